@@ -106,7 +106,7 @@ const firstWorld: Plugin = {
       `data:text/javascript;base64,${Buffer.from(output[0].code).toString('base64')}`
     )) as typeof import('./src/worker/first-world.ts');
     // JSON parses faster than an object literal.
-    return `export const firstWorld = JSON.parse(${JSON.stringify(JSON.stringify(await makeFirstWorld()))});`;
+    return `export const firstSnapshot = JSON.parse(${JSON.stringify(JSON.stringify(await makeFirstWorld()))});`;
   },
 };
 

@@ -1,6 +1,6 @@
 /** The Application view: networks as areas, real connections as arrows, and one request followed step by step. */
 import { expect, type Locator } from '@playwright/test';
-import { startNamed } from '../src/content/scenarios/scenarios.ts';
+import { scenarioNamed } from '../src/content/scenarios/scenarios.ts';
 import { expectCleanLayout, laptopSizes, phoneSize } from './support/layout-checks.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 
@@ -109,7 +109,7 @@ volumes: {data: {}}
   await swarm.page.setViewportSize({ width: 1366, height: 650 });
   await swarm.open('./?lens=application');
   await swarm.page.evaluate((start) => window.swarmscope.load(start), {
-    ...startNamed('3+2')!,
+    ...scenarioNamed('3+2')!,
     files: { 'app.yml': file },
   });
   await swarm.page.evaluate(() => window.swarmscope.time.pause());

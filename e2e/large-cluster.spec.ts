@@ -46,7 +46,7 @@ test('nodes keep their positions after a failure, and zooming in names every tas
   await swarm.page.evaluate(() => window.swarmscope.fault('power-off', 'node7'));
   await swarm.advance(30);
   const after = await sceneAt(1);
-  expect([...after.places.boxes]).toEqual([...before.places.boxes]);
+  expect([...after.positions.boxes]).toEqual([...before.positions.boxes]);
   const levels = await Promise.all(
     [1, 3, 8].map(async (zoom) => new Set((await sceneAt(zoom)).machines.map(({ level }) => level))),
   );

@@ -1,6 +1,6 @@
 /** A lecture: rehearsed scenes by a clicker's keys, notes in a second window, blank screen and spotlight. */
 import { expect } from '@playwright/test';
-import { shows } from '../src/content/scenarios/lecture-scenes.ts';
+import { lectureScenes } from '../src/content/scenarios/lecture-scenes.ts';
 import { test } from './support/swarm-page.ts';
 
 test("a clicker's keys play a scene, the same way each time, with notes in a second window", async ({
@@ -65,7 +65,7 @@ test('each scene produces the same events, however long the presenter waits betw
   await swarm.blur();
   const rounds: Record<string, string>[] = [{}, {}];
   for (const round of rounds)
-    for (const [index, { id, title, steps }] of shows.entries()) {
+    for (const [index, { id, title, steps }] of lectureScenes.entries()) {
       await page.keyboard.press(`Shift+Digit${index + 1}`);
       await expect(strip).toContainText(`${title} 0/${steps.length}`);
       await expect(strip).not.toContainText('…');

@@ -3,10 +3,10 @@
  * restores them all.
  */
 import { describe, expect, it } from 'vitest';
-import { startNamed } from '../content/scenarios/scenarios.ts';
+import { scenarioNamed } from '../content/scenarios/scenarios.ts';
 import { Cluster } from './cluster.ts';
 
-const world = () => Cluster.create(startNamed('5+2')!);
+const world = () => Cluster.create(scenarioNamed('5+2')!);
 
 describe('a partition', () => {
   it('cuts every link between the island and the rest, both ways, and no other', () => {

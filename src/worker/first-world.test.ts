@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { defaultStart, startNamed } from '../content/scenarios/scenarios.ts';
+import { defaultScenario, scenarioNamed } from '../content/scenarios/scenarios.ts';
 import { Cluster } from '../engine/cluster.ts';
 import { unpackEvents } from '../protocol/first-world.ts';
 import { ambientOrder, DEFAULT_CLIENT_RATE } from '../protocol/network-call.ts';
@@ -7,7 +7,7 @@ import { makeFirstWorld } from './first-world.ts';
 
 test('the first picture, as the page carries it, is that of the world that the engine makes of the usual start', async () => {
   const carried = JSON.parse(JSON.stringify(await makeFirstWorld()));
-  const world = Cluster.create(startNamed(defaultStart)!);
+  const world = Cluster.create(scenarioNamed(defaultScenario)!);
   world.startLoad(ambientOrder(DEFAULT_CLIENT_RATE));
   expect(carried.world.snapshot).toEqual({ ...JSON.parse(JSON.stringify(world.snapshot())), story: null });
   expect(unpackEvents(carried.events)).toEqual(JSON.parse(JSON.stringify([...world.events()])));

@@ -3,7 +3,7 @@
  * deterministic, so the worker begins in the browser at the very moment that was drawn.
  */
 
-import { defaultStart, startNamed } from '../content/scenarios/scenarios.ts';
+import { defaultScenario, scenarioNamed } from '../content/scenarios/scenarios.ts';
 import { Cluster } from '../engine/cluster.ts';
 import { type FirstWorld, packEvents } from '../protocol/first-world.ts';
 import { Session } from './session/session.ts';
@@ -19,7 +19,7 @@ export function makeFirstWorld(): Promise<FirstWorld> {
       else if (message.result.call === 'events' && world) resolve({ world, events: packEvents(message.result.events) });
       else page.receive({ type: 'call', id: 2, call: { call: 'events', from: 0, limit: ALL } });
     });
-    page.receive({ type: 'call', id: 1, call: { call: 'load', start: defaultStart, clients: true } });
+    page.receive({ type: 'call', id: 1, call: { call: 'load', start: defaultScenario, clients: true } });
   });
 }
 
@@ -38,6 +38,6 @@ function firstMomentOnly(): Session {
     createWorld: (start, onFormed) => Cluster.create(start, onFormed),
     restoreWorld: notHere,
     loadCommands: notHere,
-    startNamed,
+    startNamed: scenarioNamed,
   });
 }

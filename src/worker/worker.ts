@@ -2,7 +2,7 @@
  * The worker's entry: puts a session on the platform. The only file that knows a real clock and a real timer.
  */
 
-import { startNamed } from '../content/scenarios/scenarios.ts';
+import { scenarioNamed } from '../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../engine/checkpoint.ts';
 import { Cluster } from '../engine/cluster.ts';
 import { retrying } from '../lib/retry.ts';
@@ -18,7 +18,7 @@ const session = new Session({
   turn: createMessageTurn(),
   createWorld: (start, onFormed) => Cluster.create(start, onFormed),
   restoreWorld: (checkpoint) => Cluster.restore(checkpoint as Checkpoint),
-  startNamed,
+  startNamed: scenarioNamed,
   loadCommands,
   loadAutosave: () => retrying(() => import('./persistence/autosave/autosave.ts')),
   unixTime: () => Date.now(),

@@ -104,8 +104,8 @@ const sorted = (fault: Fault): object =>
   Object.fromEntries(Object.entries(fault).toSorted(([a], [b]) => (a < b ? -1 : 1)));
 
 /** Returns the label of the button that causes the fault. */
-export function faultWords(fault: Fault): string {
-  if ('from' in fault) return linkFaultWords(fault);
+export function faultLabel(fault: Fault): string {
+  if ('from' in fault) return linkFaultLabel(fault);
   if ('machines' in fault) {
     const nodes = fault.machines.join(', ');
     return fault.kind === 'partition' ? t`Partition ${nodes} from the other nodes` : t`Restore the links of ${nodes}`;
@@ -168,7 +168,7 @@ export function faultWords(fault: Fault): string {
   }
 }
 
-function linkFaultWords(fault: Extract<Fault, { from: string }>): string {
+function linkFaultLabel(fault: Extract<Fault, { from: string }>): string {
   const { from, to } = fault;
   switch (fault.kind) {
     case 'link-cut':
@@ -180,13 +180,13 @@ function linkFaultWords(fault: Extract<Fault, { from: string }>): string {
     case 'link-unclog':
       return t`Resume the link from ${from} to ${to}`;
     case 'link-quality': {
-      const settings = qualityWords(fault);
+      const settings = qualityLabel(fault);
       return t`Set the link between ${from} and ${to}: ${settings}`;
     }
   }
 }
 
-function qualityWords(quality: Extract<Fault, { kind: 'link-quality' }>): string {
+function qualityLabel(quality: Extract<Fault, { kind: 'link-quality' }>): string {
   const { delayMs, jitterMs } = quality;
   const [loss, duplication, reordering] = [quality.loss, quality.duplication, quality.reordering].map((share) =>
     share === undefined ? undefined : `${Math.round(share * 1000) / 10} %`,
@@ -203,7 +203,7 @@ function qualityWords(quality: Extract<Fault, { kind: 'link-quality' }>): string
 }
 
 /** The fault as a lesson writes it, made one of this world: its container is the first that runs and whose name begins so. */
-export function inWorld(fault: Fault, { machines }: Pick<Snapshot, 'machines'>): Fault {
+export function resolveFault(fault: Fault, { machines }: Pick<Snapshot, 'machines'>): Fault {
   if (fault.kind !== 'container-crash') return fault;
   const containers = machines.find(({ name }) => name === fault.machine)?.containers ?? [];
   const found = containers.find(({ name, state }) => state === 'running' && name.startsWith(fault.container));
@@ -211,7 +211,7 @@ export function inWorld(fault: Fault, { machines }: Pick<Snapshot, 'machines'>):
 }
 
 /** The other way round: a container goes by its service, or by its own name. */
-export function inLesson(fault: Fault, { machines, tasks }: Pick<Snapshot, 'machines' | 'tasks'>): Fault {
+export function portableFault(fault: Fault, { machines, tasks }: Pick<Snapshot, 'machines' | 'tasks'>): Fault {
   if (fault.kind !== 'container-crash') return fault;
   const containers = machines.find(({ name }) => name === fault.machine)?.containers ?? [];
   const found = containers.find(({ id, name }) => id.startsWith(fault.container) || name === fault.container);

@@ -4,12 +4,12 @@
  */
 
 import { t } from '@lingui/core/macro';
-import { type LessonWorld, lessonStart, web } from '../scenarios/lesson-scenario.ts';
+import { type LessonCluster, lessonScenario, web } from '../scenarios/lesson-scenario.ts';
 import type { Goal, Hint, Lesson } from './lesson.ts';
 
 /** One generated exercise. */
 interface Incident {
-  world: LessonWorld;
+  world: LessonCluster;
   setup: readonly string[];
   /** The problem as users would report it. */
   symptom: string;
@@ -406,13 +406,13 @@ export function incidentOf(id: string, number: number): Lesson {
   if (!kind) throw new Error(`no incident: ${id}`);
   const rng = new Rng(number);
   rng.below(1000);
-  const { world, setup, symptom, goals, hints, solution, answer } = kind.draw(rng);
+  const { world: cluster, setup, symptom, goals, hints, solution, answer } = kind.draw(rng);
   const title = t`Incident ${number}`;
   return {
     id: `incident-${number}-${id}`,
     title,
     about: symptom,
-    start: lessonStart(title, { seed: 1 + (number % 1000), ...world }),
+    start: lessonScenario(title, { seed: 1 + (number % 1000), ...cluster }),
     setup,
     steps: [
       {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { chapters } from './course.ts';
-import { inLesson, inWorld, writeFault } from './fault-text.ts';
+import { portableFault, resolveFault, writeFault } from './fault-text.ts';
 import { type Lesson, moveOf } from './lesson.ts';
 import { readCheckText, readLesson, writeLesson } from './lesson-file.ts';
 
@@ -116,11 +116,14 @@ describe('faults in a lesson', () => {
 
   it('name a container by what it is in every world', () => {
     const container = { id: 'ab12', name: 'web.2.xyz', state: 'running', taskId: 't1' };
-    const world = { machines: [{ name: 'node1', containers: [container] }], tasks: [{ id: 't1', serviceName: 'web' }] };
-    const snapshot = world as unknown as Snapshot;
+    const cluster = {
+      machines: [{ name: 'node1', containers: [container] }],
+      tasks: [{ id: 't1', serviceName: 'web' }],
+    };
+    const snapshot = cluster as unknown as Snapshot;
     const fault = { kind: 'container-crash', machine: 'node1', container: 'ab12', exitCode: 1 } as const;
-    const told = inLesson(fault, snapshot);
+    const told = portableFault(fault, snapshot);
     expect(writeFault(told)).toBe('container-crash node1 web 1');
-    expect(inWorld(told, snapshot)).toEqual(fault);
+    expect(resolveFault(told, snapshot)).toEqual(fault);
   });
 });

@@ -4,7 +4,7 @@
  * that none can take for ever.
  */
 import { t } from '@lingui/core/macro';
-import { starts } from '../scenarios/scenarios.ts';
+import { scenarios } from '../scenarios/scenarios.ts';
 import type { Check } from './check.ts';
 import { type Goal, type Hint, type Lesson, moveOf, type Prediction, type Step } from './lesson.ts';
 
@@ -78,8 +78,8 @@ export function unreadableButton(paragraphs: readonly string[]): string | null {
 type Fields = Readonly<Record<string, unknown>>;
 
 function readBeginning({ start: name, moment }: Fields): Pick<Lesson, 'start' | 'moment'> {
-  if (moment !== undefined) return { start: starts[0]!, moment: textOf(moment, MAX_LESSON, 'moment') };
-  const start = starts.find((one) => one.name === name);
+  if (moment !== undefined) return { start: scenarios[0]!, moment: textOf(moment, MAX_LESSON, 'moment') };
+  const start = scenarios.find((one) => one.name === name);
   if (!start) throw new BadLesson(t`This lesson starts from an unknown scenario.`);
   return { start };
 }

@@ -5,7 +5,7 @@
 import type { Fault } from '../../protocol/faults.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { Check } from './check.ts';
-import { faultWords, readFault } from './fault-text.ts';
+import { faultLabel, readFault } from './fault-text.ts';
 
 export interface Chapter {
   id: string;
@@ -105,7 +105,7 @@ export function moveOf(text: string): Move {
   if (wait) return { kind: 'wait', seconds: Number(wait[1]) };
   if (text.startsWith('!')) {
     const fault = readFault(text.slice(1));
-    return { kind: 'fault', fault, words: faultWords(fault) };
+    return { kind: 'fault', fault, words: faultLabel(fault) };
   }
   const command = /^([\w-]+): (.+)$/s.exec(text);
   if (!command) throw new Error(`no move: ${text}`);

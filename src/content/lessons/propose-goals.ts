@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Check } from './check.ts';
 import type { Goal } from './lesson.ts';
-import { isSo } from './step-watch.ts';
+import { stateHolds } from './step-watch.ts';
 
 /** `commands`: those run since the step began. */
 export function proposeGoals(before: Snapshot, now: Snapshot, commands: readonly string[]): Goal[] {
@@ -13,7 +13,7 @@ export function proposeGoals(before: Snapshot, now: Snapshot, commands: readonly
     ...ofSwarm(before, now),
     ...now.nodes.flatMap((node) => ofNode(node, before)),
     ...ofMachines(before, now),
-    ...looks(commands),
+    ...readOnlyGoals(commands),
   ];
 }
 
@@ -34,7 +34,7 @@ function ofService(service: ServiceView, before: Snapshot): Goal[] {
   if (was && was.image !== image)
     goals.push({ say: t`${name} uses the image ${image}`, check: { service: name, image } });
   // A number that was there before is no goal: the tasks have moved, or come again.
-  return goals.filter(({ check }) => !isSo(check as Parameters<typeof isSo>[0], before));
+  return goals.filter(({ check }) => !stateHolds(check as Parameters<typeof stateHolds>[0], before));
 }
 
 function ofSwarm(before: Snapshot, now: Snapshot): Goal[] {
@@ -105,11 +105,11 @@ function ofMachines(before: Snapshot, now: Snapshot): Goal[] {
   });
 }
 
-const look =
+const readOnlyCommand =
   /\bdocker (?:(?:service|node|stack|container|image|network|volume|secret|config) )?(?:ls|ps|inspect|logs|info)\b/;
 
 /** Commands that change nothing are goals themselves. */
-function looks(commands: readonly string[]): Goal[] {
-  const typed = new Set(commands.flatMap((command) => look.exec(command.replace(/\s+/g, ' '))?.[0] ?? []));
+function readOnlyGoals(commands: readonly string[]): Goal[] {
+  const typed = new Set(commands.flatMap((command) => readOnlyCommand.exec(command.replace(/\s+/g, ' '))?.[0] ?? []));
   return [...typed].map((words) => ({ say: t`You have run ${words}`, check: { typed: words } satisfies Check }));
 }

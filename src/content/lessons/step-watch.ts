@@ -114,7 +114,7 @@ export class StepWatch {
     if ('any' in check) return check.any.some((part) => this.#holds(part));
     if ('not' in check) return !this.#holds(check.not);
     const memory = this.#memories.get(check);
-    if (!memory) return isSo(check as StateCheck, this.#snapshot);
+    if (!memory) return stateHolds(check as StateCheck, this.#snapshot);
     switch (memory.kind) {
       case 'events':
         return 'answerers' in check
@@ -167,8 +167,8 @@ function noteTask(check: AvailableCheck, memory: Extract<Memory, { kind: 'availa
 }
 
 /** Does it hold in this picture? */
-export function isSo(check: StateCheck, snapshot: Snapshot): boolean {
-  if ('service' in check) return isServiceSo(check, snapshot);
+export function stateHolds(check: StateCheck, snapshot: Snapshot): boolean {
+  if ('service' in check) return serviceMatches(check, snapshot);
   if ('tasks' in check) return fits(check.count, tasksOf(check, snapshot).length);
   if ('spread' in check) {
     const running = snapshot.tasks.filter(
@@ -176,13 +176,13 @@ export function isSo(check: StateCheck, snapshot: Snapshot): boolean {
     );
     return fits(check.machines, new Set(running.map(({ machine }) => machine)).size);
   }
-  if ('node' in check) return isNodeSo(check, snapshot);
+  if ('node' in check) return nodeMatches(check, snapshot);
   if ('nodes' in check) {
     const { role, state } = check;
     const nodes = snapshot.nodes.filter((node) => fitsWord(role, node.role) && fitsWord(state, node.state));
     return fits(check.nodes, nodes.length);
   }
-  if ('machine' in check) return isMachineSo(check, snapshot);
+  if ('machine' in check) return machineMatches(check, snapshot);
   if ('leader' in check) {
     const leader = snapshot.quorum?.leader ?? null;
     if (check.leader === 'nobody') return leader === null;
@@ -205,7 +205,7 @@ const fitsWord = (wanted: string | undefined, is: string): boolean => wanted ===
 const isWanted = ({ desiredState }: { desiredState: string }): boolean =>
   desiredState === 'running' || desiredState === 'ready';
 
-function isServiceSo(check: Extract<StateCheck, { service: string }>, { services }: Snapshot): boolean {
+function serviceMatches(check: Extract<StateCheck, { service: string }>, { services }: Snapshot): boolean {
   const service = services.find(({ name }) => name === check.service);
   if (!service) return check.desired === 0 && check.running === undefined;
   return (
@@ -230,7 +230,7 @@ function tasksOf(check: Extract<StateCheck, { tasks: string }>, { tasks }: Snaps
   );
 }
 
-function isNodeSo(check: Extract<StateCheck, { node: string }>, { nodes }: Snapshot): boolean {
+function nodeMatches(check: Extract<StateCheck, { node: string }>, { nodes }: Snapshot): boolean {
   return nodes.some(
     (node) =>
       node.machine === check.node &&
@@ -242,7 +242,7 @@ function isNodeSo(check: Extract<StateCheck, { node: string }>, { nodes }: Snaps
   );
 }
 
-function isMachineSo(check: Extract<StateCheck, { machine: string }>, { machines }: Snapshot): boolean {
+function machineMatches(check: Extract<StateCheck, { machine: string }>, { machines }: Snapshot): boolean {
   const machine = machines.find(({ name }) => name === check.machine);
   if (!machine) return false;
   const { container } = check;

@@ -2,7 +2,7 @@
 import { plural } from '@lingui/core/macro';
 
 /** Something that is not there yet. */
-export interface Missing {
+export interface UnmetGoal {
   /** `task`, `manager`: so many more of them; `wish`: something that is there is to be otherwise. */
   kind: 'task' | 'manager' | 'wish';
   count: number;
@@ -14,7 +14,7 @@ export interface Missing {
 }
 
 /** One of them as a sentence's part, for the outline and for readers. */
-export function missingWords({ kind, count, on, service, words }: Missing): string {
+export function unmetGoalText({ kind, count, on, service, words }: UnmetGoal): string {
   const name = service ?? '';
   const what =
     kind === 'task'

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import type { Check } from './check.ts';
-import { missingWords } from './unmet-goal-text.ts';
-import { missingFor, withoutPlaces } from './unmet-goals.ts';
+import { unmetGoalText } from './unmet-goal-text.ts';
+import { unmetGoals, withoutNodes } from './unmet-goals.ts';
 
 const node = (machine: string, role: NodeView['role']) =>
   ({ machine, role, state: 'ready', availability: 'active', labels: {}, manager: null }) as unknown as NodeView;
@@ -25,7 +25,7 @@ const machines = ['node1', 'node2', 'node3', 'node4'].map((name) => ({
   containers: [],
 }));
 /** One manager, three workers; two tasks of web on node1 and node2. */
-const world = {
+const cluster = {
   machines,
   nodes: [node('node1', 'manager'), ...['node2', 'node3', 'node4'].map((name) => node(name, 'worker'))],
   services: [
@@ -35,7 +35,7 @@ const world = {
   quorum: { leader: 'node1', members: [{ machine: 'node1' }] },
 } as unknown as Snapshot;
 
-const wordsFor = (...checks: Check[]) => missingFor(checks, world).map(missingWords);
+const wordsFor = (...checks: Check[]) => unmetGoals(checks, cluster).map(unmetGoalText);
 
 describe('missing', () => {
   it.each<[string, Check[], string[]]>([
@@ -85,13 +85,13 @@ describe('missing', () => {
   });
 
   it('can keep quiet about places', () => {
-    const missing = missingFor(
+    const missing = unmetGoals(
       [
         { spread: 'web', machines: 4 },
         { node: 'node2', state: 'down' },
       ],
-      world,
+      cluster,
     );
-    expect(withoutPlaces(missing).map(missingWords)).toEqual(['node2: Down', '2 more web tasks']);
+    expect(withoutNodes(missing).map(unmetGoalText)).toEqual(['node2: Down', '2 more web tasks']);
   });
 });

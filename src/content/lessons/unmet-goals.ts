@@ -6,12 +6,12 @@
 import { t } from '@lingui/core/macro';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { type Check, type Count, fits, type StateCheck } from './check.ts';
-import { isSo } from './step-watch.ts';
-import type { Missing } from './unmet-goal-text.ts';
+import { stateHolds } from './step-watch.ts';
+import type { UnmetGoal } from './unmet-goal-text.ts';
 
 /** What is missing for these checks, each thing once. */
-export function missingFor(checks: readonly Check[], snapshot: Snapshot): Missing[] {
-  const found = new Map<string, Missing>();
+export function unmetGoals(checks: readonly Check[], snapshot: Snapshot): UnmetGoal[] {
+  const found = new Map<string, UnmetGoal>();
   for (const missing of checks.flatMap((check) => missingOf(check, snapshot))) {
     const key = `${missing.kind} ${missing.on} ${missing.service} ${missing.kind === 'wish' ? missing.words : ''}`;
     if (missing.count > (found.get(key)?.count ?? 0)) found.set(key, missing);
@@ -20,7 +20,7 @@ export function missingFor(checks: readonly Check[], snapshot: Snapshot): Missin
 }
 
 /** Of a service's tasks those that have a machine are no others than those that look for one. */
-function withoutThosePlaced(all: readonly Missing[]): Missing[] {
+function withoutThosePlaced(all: readonly UnmetGoal[]): UnmetGoal[] {
   return all.flatMap((missing) => {
     if (missing.kind === 'wish' || missing.on !== null) return [missing];
     const placed = all.filter(({ kind, service, on }) => kind === missing.kind && service === missing.service && on);
@@ -30,7 +30,7 @@ function withoutThosePlaced(all: readonly Missing[]): Missing[] {
 }
 
 /** The same without a word on where tasks will be: that may be the question. */
-export function withoutPlaces(missing: readonly Missing[]): Missing[] {
+export function withoutNodes(missing: readonly UnmetGoal[]): UnmetGoal[] {
   const placed = missing.filter(({ kind, on }) => kind === 'task' && on !== null);
   const others = missing.filter((one) => !placed.includes(one));
   for (const service of new Set(placed.map((one) => one.service))) {
@@ -44,36 +44,36 @@ export function withoutPlaces(missing: readonly Missing[]): Missing[] {
   return others;
 }
 
-function missingOf(check: Check, snapshot: Snapshot): Missing[] {
+function missingOf(check: Check, snapshot: Snapshot): UnmetGoal[] {
   if ('all' in check) return check.all.flatMap((part) => missingOf(part, snapshot));
   if ('any' in check) return missingOf(check.any[0]!, snapshot);
   if ('held' in check) return missingOf(check.held, snapshot);
   if ('ever' in check) return missingOf(check.ever, snapshot);
-  if ('not' in check || isOfHistory(check) || isSo(check, snapshot)) return [];
+  if ('not' in check || isOfHistory(check) || stateHolds(check, snapshot)) return [];
   return ofState(check, snapshot);
 }
 
 const isOfHistory = (check: Check): check is Exclude<Check, StateCheck> =>
   'happened' in check || 'asked' in check || 'typed' in check || 'answerers' in check || 'available' in check;
 
-function ofState(check: StateCheck, snapshot: Snapshot): Missing[] {
+function ofState(check: StateCheck, snapshot: Snapshot): UnmetGoal[] {
   if ('service' in check) return ofService(check, snapshot);
   if ('tasks' in check) return ofTasks(check, snapshot);
   if ('spread' in check) return ofSpread(check, snapshot);
-  if ('node' in check) return nodeWishes(check, snapshot).map((words) => wish(words, check.node));
+  if ('node' in check) return nodeRequirements(check, snapshot).map((words) => requirement(words, check.node));
   if ('nodes' in check) return ofNodes(check, snapshot);
-  if ('machine' in check) return machineWishes(check, snapshot).map((words) => wish(words, check.machine));
+  if ('machine' in check) return machineRequirements(check, snapshot).map((words) => requirement(words, check.machine));
   if ('leader' in check) {
-    if (check.leader === 'nobody') return [wish(t`no leader`)];
-    return [wish(t`Leader`, check.leader === 'somebody' ? null : check.leader)];
+    if (check.leader === 'nobody') return [requirement(t`no leader`)];
+    return [requirement(t`Leader`, check.leader === 'somebody' ? null : check.leader)];
   }
   if ('managers' in check) return ofManagers(check.managers, snapshot);
-  if ('volume' in check) return [wish(`volume ${check.volume}`, check.on)];
+  if ('volume' in check) return [requirement(`volume ${check.volume}`, check.on)];
   const { overlay } = check;
-  return [wish(t`network ${overlay}`)];
+  return [requirement(t`network ${overlay}`)];
 }
 
-const wish = (words: string, on: string | null = null, service: string | null = null): Missing => ({
+const requirement = (words: string, on: string | null = null, service: string | null = null): UnmetGoal => ({
   kind: 'wish',
   count: 1,
   on,
@@ -81,7 +81,7 @@ const wish = (words: string, on: string | null = null, service: string | null = 
   words,
 });
 
-const task = (service: string, count: number, on: string | null): Missing => ({
+const task = (service: string, count: number, on: string | null): UnmetGoal => ({
   kind: 'task',
   count,
   on,
@@ -95,7 +95,7 @@ const leastOf = (count: Count | undefined): number => (typeof count === 'number'
 const wantedTasks = ({ tasks }: Snapshot, service: string) =>
   tasks.filter(({ serviceName, desiredState }) => serviceName === service && /^(running|ready)$/.test(desiredState));
 
-function ofService(check: Extract<StateCheck, { service: string }>, snapshot: Snapshot): Missing[] {
+function ofService(check: Extract<StateCheck, { service: string }>, snapshot: Snapshot): UnmetGoal[] {
   const name = check.service;
   const service = snapshot.services.find((one) => one.name === name);
   const needed = Math.max(leastOf(check.running), leastOf(check.desired), service ? 0 : check.desired === 0 ? 0 : 1);
@@ -109,21 +109,24 @@ function ofService(check: Extract<StateCheck, { service: string }>, snapshot: Sn
     wishes.push(`port ${check.port}`);
   if (check.update !== undefined && service?.updateStatus?.state !== check.update)
     wishes.push(check.update.replaceAll('_', ' '));
-  return [...(needed > there ? [task(name, needed - there, null)] : []), ...wishes.map((one) => wish(one, null, name))];
+  return [
+    ...(needed > there ? [task(name, needed - there, null)] : []),
+    ...wishes.map((one) => requirement(one, null, name)),
+  ];
 }
 
-function ofTasks(check: Extract<StateCheck, { tasks: string }>, snapshot: Snapshot): Missing[] {
+function ofTasks(check: Extract<StateCheck, { tasks: string }>, snapshot: Snapshot): UnmetGoal[] {
   // Tasks that are to fail or to end have no place of their own.
   if (check.err !== undefined || (check.desired !== undefined && check.desired !== 'running')) return [];
   const { on = null, tasks: service } = check;
   const there = wantedTasks(snapshot, service).filter(({ machine }) => on === null || machine === on).length;
   const needed = leastOf(check.count);
   if (needed > there) return [task(service, needed - there, on)];
-  return fits(check.count, there) ? [] : [wish(`${there} → ${needed}`, on, service)];
+  return fits(check.count, there) ? [] : [requirement(`${there} → ${needed}`, on, service)];
 }
 
 /** A machine without a task of the service has room for one; where there are more such machines than needed, it is open which. */
-function ofSpread(check: Extract<StateCheck, { spread: string }>, snapshot: Snapshot): Missing[] {
+function ofSpread(check: Extract<StateCheck, { spread: string }>, snapshot: Snapshot): UnmetGoal[] {
   const taken = new Set(wantedTasks(snapshot, check.spread).map(({ machine }) => machine));
   const free = snapshot.nodes.filter(({ machine, state }) => state === 'ready' && !taken.has(machine));
   const needed = leastOf(check.machines) - taken.size;
@@ -135,7 +138,7 @@ function ofSpread(check: Extract<StateCheck, { spread: string }>, snapshot: Snap
 
 const availabilities = { active: t`Active`, pause: t`Pause`, drain: t`Drain` } as const;
 
-function nodeWishes(check: Extract<StateCheck, { node: string }>, { nodes }: Snapshot): string[] {
+function nodeRequirements(check: Extract<StateCheck, { node: string }>, { nodes }: Snapshot): string[] {
   const node = nodes.find(({ machine }) => machine === check.node);
   const { role, state, availability, label, reachability } = check;
   const wishes: string[] = [];
@@ -149,24 +152,24 @@ function nodeWishes(check: Extract<StateCheck, { node: string }>, { nodes }: Sna
 }
 
 /** Where all that are left are needed, it is these. */
-function ofNodes(check: Extract<StateCheck, { nodes: Count }>, { nodes, machines }: Snapshot): Missing[] {
+function ofNodes(check: Extract<StateCheck, { nodes: Count }>, { nodes, machines }: Snapshot): UnmetGoal[] {
   const { role, state } = check;
   const fit = nodes.filter((node) => (!role || node.role === role) && (!state || node.state === state));
   const others = machines.filter(({ name }) => !fit.some(({ machine }) => machine === name));
   const needed = leastOf(check.nodes) - fit.length;
   const change = `${fit.length} → ${leastOf(check.nodes)}`;
-  if (needed <= 0) return [wish(t`nodes: ${change}`)];
+  if (needed <= 0) return [requirement(t`nodes: ${change}`)];
   const words = role ?? (state === 'down' ? t`Down` : t`Ready`);
-  if (needed === others.length) return others.map(({ name }) => wish(words, name));
-  return [wish(role === 'worker' ? t`workers: ${change}` : t`nodes: ${change}`)];
+  if (needed === others.length) return others.map(({ name }) => requirement(words, name));
+  return [requirement(role === 'worker' ? t`workers: ${change}` : t`nodes: ${change}`)];
 }
 
-function ofManagers(count: Count, { quorum, machines }: Snapshot): Missing[] {
+function ofManagers(count: Count, { quorum, machines }: Snapshot): UnmetGoal[] {
   const members = quorum?.members ?? [];
   const needed = leastOf(count) - members.length;
-  if (needed <= 0) return [wish(`managers: ${members.length} → ${leastOf(count)}`)];
+  if (needed <= 0) return [requirement(`managers: ${members.length} → ${leastOf(count)}`)];
   const others = machines.filter(({ name }) => !members.some(({ machine }) => machine === name));
-  const manager = (on: string | null, many: number): Missing => ({
+  const manager = (on: string | null, many: number): UnmetGoal => ({
     kind: 'manager',
     count: many,
     on,
@@ -176,7 +179,7 @@ function ofManagers(count: Count, { quorum, machines }: Snapshot): Missing[] {
   return needed === others.length ? others.map(({ name }) => manager(name, 1)) : [manager(null, needed)];
 }
 
-function machineWishes(check: Extract<StateCheck, { machine: string }>, { machines }: Snapshot): string[] {
+function machineRequirements(check: Extract<StateCheck, { machine: string }>, { machines }: Snapshot): string[] {
   const machine = machines.find(({ name }) => name === check.machine);
   if (!machine) return [];
   const { power, cable, swarm, container, ports } = check;

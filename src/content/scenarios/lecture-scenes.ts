@@ -5,47 +5,47 @@
 import { t } from '@lingui/core/macro';
 import type { Fault } from '../../protocol/faults.ts';
 import type { Start } from '../../protocol/start.ts';
-import { lessonStart, web } from './lesson-scenario.ts';
+import { lessonScenario, web } from './lesson-scenario.ts';
 
-export interface Show {
+export interface Scene {
   id: string;
   title: string;
   start: Start;
-  lens: 'cluster' | 'raft' | 'network' | 'orchestration';
-  steps: readonly ShowStep[];
+  view: 'cluster' | 'raft' | 'network' | 'orchestration';
+  steps: readonly SceneStep[];
 }
 
-export interface ShowStep {
+export interface SceneStep {
   /** The speaker note. */
   note: string;
-  moves: readonly ShowMove[];
+  moves: readonly SceneMove[];
 }
 
-export type ShowMove =
+export type SceneMove =
   | { kind: 'type'; host: string; command: string }
   | { kind: 'fault'; fault: Fault }
   /** Lets virtual time pass before the next move. */
   | { kind: 'wait'; seconds: number };
 
-const type = (host: string, command: string): ShowMove => ({ kind: 'type', host, command });
-const wait = (seconds: number): ShowMove => ({ kind: 'wait', seconds });
-const plain = (kind: 'power-off' | 'power-on' | 'cable-cut' | 'cable-mend', machine: string): ShowMove => ({
+const type = (host: string, command: string): SceneMove => ({ kind: 'type', host, command });
+const wait = (seconds: number): SceneMove => ({ kind: 'wait', seconds });
+const plain = (kind: 'power-off' | 'power-on' | 'cable-cut' | 'cable-mend', machine: string): SceneMove => ({
   kind: 'fault',
   fault: { kind, machine },
 });
-const slowLink = (from: string, to: string, delayMs: number): ShowMove => ({
+const slowLink = (from: string, to: string, delayMs: number): SceneMove => ({
   kind: 'fault',
   fault: { kind: 'link-quality', from, to, delayMs, jitterMs: 0, loss: 0 },
 });
 
 const usual = { managers: 3, workers: 2, services: [web(4)] };
 
-export const shows: readonly Show[] = [
+export const lectureScenes: readonly Scene[] = [
   {
     id: 'leader-dies',
     title: t`The leader fails`,
-    start: lessonStart(t`The leader fails`, usual),
-    lens: 'raft',
+    start: lessonScenario(t`The leader fails`, usual),
+    view: 'raft',
     steps: [
       {
         note: t`One of three managers is the leader. Its heartbeats reset the followers' election timers. Ask: what happens if it fails?`,
@@ -69,8 +69,8 @@ export const shows: readonly Show[] = [
     id: 'split-vote',
     title: t`Split vote`,
     // With timeouts of 150 to 300 ms and links of 20 ms, two followers can become candidates before either request arrives.
-    start: lessonStart(t`Split vote`, { ...usual, seed: 8, profile: 'paper' }),
-    lens: 'raft',
+    start: lessonScenario(t`Split vote`, { ...usual, seed: 8, profile: 'paper' }),
+    view: 'raft',
     steps: [
       {
         note: t`This cluster has slow links and the Raft paper's election timeouts of 150 to 300 ms. Timeouts are random so that managers rarely become candidates at once.`,
@@ -95,8 +95,8 @@ export const shows: readonly Show[] = [
   {
     id: 'leader-isolated',
     title: t`The leader is isolated`,
-    start: lessonStart(t`The leader is isolated`, usual),
-    lens: 'raft',
+    start: lessonScenario(t`The leader is isolated`, usual),
+    view: 'raft',
     steps: [
       {
         note: t`The leader keeps running, but it is disconnected from the network. Ask: who is the leader now?`,
@@ -119,8 +119,8 @@ export const shows: readonly Show[] = [
   {
     id: 'dies-mid-commit',
     title: t`The leader fails mid-commit`,
-    start: lessonStart(t`The leader fails mid-commit`, usual),
-    lens: 'raft',
+    start: lessonScenario(t`The leader fails mid-commit`, usual),
+    view: 'raft',
     steps: [
       {
         note: t`The links to the followers now take 400 ms each way, so that you can watch a log entry travel.`,
@@ -139,8 +139,8 @@ export const shows: readonly Show[] = [
   {
     id: 'far-behind',
     title: t`A follower is far behind`,
-    start: lessonStart(t`A follower is far behind`, usual),
-    lens: 'raft',
+    start: lessonScenario(t`A follower is far behind`, usual),
+    view: 'raft',
     steps: [
       { note: t`One manager is powered off.`, moves: [wait(3), plain('power-off', 'node3'), wait(5)] },
       {
@@ -159,8 +159,8 @@ export const shows: readonly Show[] = [
   {
     id: 'quorum-lost',
     title: t`Quorum lost and restored`,
-    start: lessonStart(t`Quorum lost`, usual),
-    lens: 'cluster',
+    start: lessonScenario(t`Quorum lost`, usual),
+    view: 'cluster',
     steps: [
       {
         note: t`Two of the three managers fail at once.`,

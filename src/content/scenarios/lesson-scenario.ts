@@ -2,7 +2,7 @@
 import type { Start, StartService } from '../../protocol/start.ts';
 import { hostsNamed } from './scenarios.ts';
 
-export interface LessonWorld {
+export interface LessonCluster {
   managers?: number;
   workers?: number;
   /** Hosts in no swarm. */
@@ -13,7 +13,7 @@ export interface LessonWorld {
   files?: Start['files'];
 }
 
-export function lessonStart(title: string, world: LessonWorld): Start {
+export function lessonScenario(title: string, world: LessonCluster): Start {
   const { managers = 0, workers = 0, blank = 0, seed = 41, profile = 'docker', services = [], files } = world;
   return {
     name: 'lesson',

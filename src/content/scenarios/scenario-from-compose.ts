@@ -9,7 +9,7 @@ const FILE = 'pasted.yml';
 export const deployCommand = `docker stack deploy -c ${FILE} pasted`;
 
 /** Returns null if the text is not a Compose file. */
-export function startFromCompose(text: string): Start | null {
+export function scenarioFromCompose(text: string): Start | null {
   if (text.length > 500_000 || !/^services:\s*$/m.test(text)) return null;
   return {
     name: 'pasted',

@@ -33,7 +33,7 @@ export type FromDocker = { ok: true; start: Start; notes: string[] } | { ok: fal
 const MOST_HOSTS = 50;
 const MOST_SERVICES = 200;
 
-export function startFromDocker(objects: DockerObjects, seed = 1): FromDocker {
+export function scenarioFromDocker(objects: DockerObjects, seed = 1): FromDocker {
   const notes: string[] = [];
   const hostnames = new Intl.Collator('en', { numeric: true });
   const hostnameOf = (node: Fields) => text(inner(node, 'Description'), 'Hostname');

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { defaultStart, hostsNamed, managersFor, startNamed, startOfSize, starts } from './scenarios.ts';
+import { defaultScenario, hostsNamed, managersFor, scenarioNamed, scenarioOfSize, scenarios } from './scenarios.ts';
 
 describe('starts', () => {
   it('opens on three managers, two workers and six web tasks behind port 80', () => {
-    expect(startNamed(defaultStart)).toMatchObject({
+    expect(scenarioNamed(defaultScenario)).toMatchObject({
       managers: 3,
       workers: 2,
       services: [{ name: 'web', image: 'nginx:1.26', replicas: 6, publish: [{ published: 80, target: 80 }] }],
     });
   });
 
-  it.each(starts.map((start) => [start.name, start] as const))('%s has a host for each of its nodes', (_, start) => {
+  it.each(scenarios.map((start) => [start.name, start] as const))('%s has a host for each of its nodes', (_, start) => {
     expect(start.hosts.length).toBeGreaterThanOrEqual(start.managers + start.workers);
   });
 
@@ -23,12 +23,12 @@ describe('starts', () => {
     ['50x1000', 5, 45, 50],
     ['1x0', 1, 0, 1],
   ])('%s: %d managers, %d workers on %d hosts', (name, managers, workers, hosts) => {
-    const start = startNamed(name);
+    const start = scenarioNamed(name);
     expect([start?.managers, start?.workers, start?.hosts.length]).toEqual([managers, workers, hosts]);
   });
 
   it.each(['', 'nonsense', '0x10', '0+3', '30+30', '5x'])('%j names no start', (name) => {
-    expect(startNamed(name)).toBeNull();
+    expect(scenarioNamed(name)).toBeNull();
   });
 
   it.each([
@@ -50,6 +50,6 @@ describe('starts', () => {
   });
 
   it('makes one service of so many tasks', () => {
-    expect(startOfSize(50, 1000).services).toMatchObject([{ name: 'web', replicas: 1000 }]);
+    expect(scenarioOfSize(50, 1000).services).toMatchObject([{ name: 'web', replicas: 1000 }]);
   });
 });

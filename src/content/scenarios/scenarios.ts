@@ -7,7 +7,7 @@ import type { Start, StartRequest, StartService } from '../../protocol/start.ts'
 import { votingAppRequests } from './voting-app-requests.ts';
 
 /** The scenario that the page opens with. */
-export const defaultStart = 'first-swarm';
+export const defaultScenario = 'first-swarm';
 
 /** The most nodes in the dialog's custom size and in a `MANAGERS+WORKERS` name. */
 export const maxMachines = 50;
@@ -37,7 +37,7 @@ interface Shape {
   requests?: readonly StartRequest[];
 }
 
-function createStart(shape: Shape): Start {
+function createScenario(shape: Shape): Start {
   return {
     name: shape.name,
     title: shape.title,
@@ -52,8 +52,8 @@ function createStart(shape: Shape): Start {
 }
 
 /** The named scenarios, in the order of the dialog. */
-export const starts: readonly Start[] = [
-  createStart({
+export const scenarios: readonly Start[] = [
+  createScenario({
     name: 'first-swarm',
     title: t`A first swarm`,
     managers: 3,
@@ -68,11 +68,11 @@ export const starts: readonly Start[] = [
       },
     ],
   }),
-  createStart({ name: 'voting-app', title: t`Voting app`, managers: 3, workers: 2, requests: votingAppRequests }),
-  createStart({ name: 'blank', title: t`Blank hosts`, managers: 0, workers: 0, blank: 5 }),
-  createStart({ name: '1+2', title: t`1 manager, 2 workers`, managers: 1, workers: 2 }),
-  createStart({ name: '3+2', title: t`3 managers, 2 workers`, managers: 3, workers: 2 }),
-  createStart({ name: '5+5', title: t`5 managers, 5 workers`, managers: 5, workers: 5 }),
+  createScenario({ name: 'voting-app', title: t`Voting app`, managers: 3, workers: 2, requests: votingAppRequests }),
+  createScenario({ name: 'blank', title: t`Blank hosts`, managers: 0, workers: 0, blank: 5 }),
+  createScenario({ name: '1+2', title: t`1 manager, 2 workers`, managers: 1, workers: 2 }),
+  createScenario({ name: '3+2', title: t`3 managers, 2 workers`, managers: 3, workers: 2 }),
+  createScenario({ name: '5+5', title: t`5 managers, 5 workers`, managers: 5, workers: 5 }),
 ];
 
 /** Returns the default number of managers for a swarm of this size: 1, 3 or 5. */
@@ -82,10 +82,10 @@ export function managersFor(machines: number): number {
 }
 
 /** A swarm of `machines` hosts, `managers` of them managers, with `tasks` tasks of one service `web`. */
-export function startOfSize(machines: number, tasks: number, managers = managersFor(machines)): Start {
+export function scenarioOfSize(machines: number, tasks: number, managers = managersFor(machines)): Start {
   const service: StartService = { name: 'web', image: 'nginx:1.26', replicas: tasks, mode: 'replicated' };
   const workers = machines - managers;
-  return createStart({
+  return createScenario({
     name: `${machines}x${tasks}`,
     title: titleOfSize(managers, workers, tasks),
     managers,
@@ -108,8 +108,8 @@ function titleOfSize(managers: number, workers: number, tasks: number): string {
 }
 
 /** Returns the scenario with this name or size (`50x1000`, `5+5`), or null if there is none. */
-export function startNamed(name: string): Start | null {
-  const named = starts.find((start) => start.name === name);
+export function scenarioNamed(name: string): Start | null {
+  const named = scenarios.find((start) => start.name === name);
   if (named) return named;
   const size = /^(\d{1,4})x(\d{1,6})$/.exec(name);
   if (size) return sizedWithin(Number(size[1]), Number(size[2]));
@@ -117,10 +117,10 @@ export function startNamed(name: string): Start | null {
   if (!split) return null;
   const [managers, workers] = [Number(split[1]), Number(split[2])];
   if (managers < 1 || managers + workers > maxMachines) return null;
-  return { ...startOfSize(managers + workers, 0, managers), name };
+  return { ...scenarioOfSize(managers + workers, 0, managers), name };
 }
 
 /** Benchmarks use sizes beyond the dialog's 50 nodes. */
 function sizedWithin(machines: number, tasks: number): Start | null {
-  return machines >= 1 && machines <= 1000 && tasks <= maxTasks ? startOfSize(machines, tasks) : null;
+  return machines >= 1 && machines <= 1000 && tasks <= maxTasks ? scenarioOfSize(machines, tasks) : null;
 }

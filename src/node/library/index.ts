@@ -1,6 +1,6 @@
 /** The library: a simulated swarm in Node.js with the scripting interface of the page. Documented in docs/scripting.md. */
 
-import { defaultStart, startNamed } from '../../content/scenarios/scenarios.ts';
+import { defaultScenario, scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Start } from '../../protocol/start.ts';
 import { createScripting, type Scripting } from '../../scripting/scripting.ts';
 import { openLocalSession } from './local-session.ts';
@@ -23,8 +23,8 @@ export interface SwarmOptions {
 }
 
 /** Creates a swarm whose time is paused: it passes only in calls that need it, so a script gives the same result each time. */
-export async function createSwarm({ start = defaultStart, seed, files }: SwarmOptions = {}): Promise<Swarm> {
-  const known = typeof start === 'string' ? startNamed(start) : start;
+export async function createSwarm({ start = defaultScenario, seed, files }: SwarmOptions = {}): Promise<Swarm> {
+  const known = typeof start === 'string' ? scenarioNamed(start) : start;
   if (!known) throw new Error(`There is no start named "${String(start)}".`);
   if (seed !== undefined && !(Number.isInteger(seed) && seed >= 0 && seed <= 0xffff_ffff))
     throw new RangeError('The seed must be a whole number below 2^32.');

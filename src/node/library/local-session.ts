@@ -1,6 +1,6 @@
 /** A session in this process, reached with the messages that the page sends to its worker. */
 
-import { startNamed } from '../../content/scenarios/scenarios.ts';
+import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { Start } from '../../protocol/start.ts';
@@ -22,7 +22,7 @@ const platform: SessionPlatform = {
   turn: () => new Promise((resolve) => void setImmediate(resolve)),
   createWorld: (start, onFormed) => Cluster.create(start, onFormed),
   restoreWorld: (checkpoint) => Cluster.restore(checkpoint as Checkpoint),
-  startNamed,
+  startNamed: scenarioNamed,
   loadCommands: () => import('../../worker/commands.ts'),
 };
 

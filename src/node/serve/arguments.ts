@@ -1,6 +1,6 @@
 /** What `npm run serve -- ...` was asked for. */
 import { isIP } from 'node:net';
-import { defaultStart, hostsNamed, maxMachines, startNamed } from '../../content/scenarios/scenarios.ts';
+import { defaultScenario, hostsNamed, maxMachines, scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Start } from '../../protocol/start.ts';
 import { MAX_SPEED, MIN_SPEED } from '../../worker/playback/pacer.ts';
 import { isLoopbackName } from './access-control.ts';
@@ -22,7 +22,7 @@ export type ReadOptions = { ok: true; options: ServeOptions } | { ok: false; mes
 export const USAGE = `usage: swarmscope serve [--nodes N | --start NAME] [--base-port 23750] [--seed S] [--speed X] [--host H --token T]
 
   --nodes N       N hosts in no swarm (1 to ${maxMachines})
-  --start NAME    the scenario: first-swarm, voting-app, blank, 3+2, 10x200 ... (default ${defaultStart})
+  --start NAME    the scenario: first-swarm, voting-app, blank, 3+2, 10x200 ... (default ${defaultScenario})
   --base-port P   the page is at port P, host i's Engine API at P + i (default 23750)
   --seed S        the random seed (default: the scenario's own)
   --speed X       virtual seconds per second (default 1)
@@ -70,7 +70,7 @@ function invalid(message: string): ReadOptions {
 function startOf(given: ReadonlyMap<string, string>): Start | string {
   const [nodes, name, seed] = [given.get('nodes'), given.get('start'), given.get('seed')];
   if (nodes !== undefined && name !== undefined) return 'either --nodes or --start, not both';
-  const found = nodes === undefined ? startNamed(name ?? defaultStart) : blankHosts(wholeNumber(nodes));
+  const found = nodes === undefined ? scenarioNamed(name ?? defaultScenario) : blankHosts(wholeNumber(nodes));
   if (!found) return nodes === undefined ? `there is no start named "${name}"` : `--nodes must be 1 to ${maxMachines}`;
   if (seed === undefined) return found;
   const number = wholeNumber(seed);
@@ -80,7 +80,7 @@ function startOf(given: ReadonlyMap<string, string>): Start | string {
 }
 
 function blankHosts(count: number | null): Start | null {
-  const blank = startNamed('blank');
+  const blank = scenarioNamed('blank');
   if (!blank || count === null || count < 1 || count > maxMachines) return null;
   return {
     ...blank,

@@ -1,14 +1,14 @@
 /** Well-framed messages and requests with one wrong value somewhere inside: the simulation goes on for everyone else. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { startNamed } from '../../content/scenarios/scenarios.ts';
+import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { PageCall, PageMessage, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { readMessage } from './read-message.ts';
 import { createSession } from './serve-cluster.ts';
 
 const host = 'node1';
 const start = {
-  ...startNamed('1+2')!,
+  ...scenarioNamed('1+2')!,
   hosts: [{ name: host, address: '192.168.99.101', cpus: 2, memoryBytes: 2 ** 32, labels: { zone: 'a' } }],
   workers: 0,
   services: [{ name: 'web', image: 'nginx', replicas: 1, publish: [{ published: 80, target: 80 }] }],
@@ -133,7 +133,7 @@ const mutations = messages.flatMap((message) =>
 /** Sends a message to a new cluster, lets time pass, and returns the crashes that another page heard of. */
 async function crashesAfter(message: PageMessage): Promise<string[]> {
   const session = createSession();
-  await session.load({ ...startNamed('1+2')!, services: start.services }, true);
+  await session.load({ ...scenarioNamed('1+2')!, services: start.services }, true);
   const crashes: string[] = [];
   let answered: (answer: WorkerMessage) => void = () => undefined;
   const other = session.attach((heard) => {

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { startNamed } from '../../content/scenarios/scenarios.ts';
+import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import { API_VERSION, MIN_API_VERSION } from '../../engine/dockerd/version.ts';
 import { createAccessControl, TOKEN_HEADER } from './access-control.ts';
 import { createEngineServer } from './engine-server.ts';
@@ -49,7 +49,7 @@ beforeAll(async () => {
   mkdirSync(join(dist, 'de'));
   writeFileSync(join(dist, 'index.html'), '<html><head></head></html>');
   writeFileSync(join(dist, 'de/index.html'), '<html lang="de"><head></head></html>');
-  await session.load(startNamed('1+2')!, true);
+  await session.load(scenarioNamed('1+2')!, true);
   session.attach((message) => {
     if (message.type === 'crashed') crashes.push(message.message);
   });
@@ -215,7 +215,7 @@ test('a busy port of a host that starts later is reported, and does not end the 
   });
   const basePort = portOf(busy) - 1;
   const listeners = new HostListeners({ session: other, access, versions, address: '127.0.0.1', basePort, onFailure });
-  const start = startNamed('1+2')!;
+  const start = scenarioNamed('1+2')!;
   await other.load({ ...start, hosts: start.hosts.slice(0, 1), workers: 0, services: [] }, true);
   expect(await logged).toMatch(/^serve: node1 has no Engine API: .*EADDRINUSE/);
   expect(onFailure).not.toHaveBeenCalled();

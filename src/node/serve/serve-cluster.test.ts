@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
-import { startNamed } from '../../content/scenarios/scenarios.ts';
+import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { PageCall, PageMessage, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { type ServedCluster, serveCluster } from './serve-cluster.ts';
 
@@ -86,7 +86,7 @@ beforeAll(async () => {
   dist = mkdtempSync(join(tmpdir(), 'dist-'));
   writeFileSync(join(dist, 'index.html'), '<html><head></head></html>');
   base = await freePorts(4);
-  const start = startNamed('1+2')!;
+  const start = scenarioNamed('1+2')!;
   cluster = await serveCluster({ start, basePort: base, speed: 20, host: '127.0.0.1', token: null }, dist);
 }, 60_000);
 

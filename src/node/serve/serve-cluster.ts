@@ -1,6 +1,6 @@
 /** A served cluster: one session with the wall's clock, the page's server, and an Engine API per host. */
 import { performance } from 'node:perf_hooks';
-import { startNamed } from '../../content/scenarios/scenarios.ts';
+import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import { API_VERSION, MIN_API_VERSION } from '../../engine/dockerd/version.ts';
@@ -56,7 +56,7 @@ export function createSession(): Session {
     unixNow: () => Date.now(),
     createWorld: (start, onFormed) => Cluster.create(start, onFormed),
     restoreWorld: (checkpoint) => Cluster.restore(checkpoint as Checkpoint),
-    startNamed,
+    startNamed: scenarioNamed,
     logViolation: (message) => console.error(`serve: ${message}`),
     loadCommands: () => import('../../worker/commands.ts'),
   });

@@ -1,6 +1,6 @@
 /** Measures saving and restoring a checkpoint, which scrubbing and branching depend on. */
 
-import { defaultStart, startNamed, startOfSize } from '../../content/scenarios/scenarios.ts';
+import { defaultScenario, scenarioNamed, scenarioOfSize } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { Start } from '../../protocol/start.ts';
 import { type Measurement, milliseconds, repeat, type Section } from './measurement.ts';
@@ -11,8 +11,8 @@ export const checkpoints: Section = {
   name: 'checkpoints',
   title: 'Checkpoint and restore',
   run: () => [
-    ...both('5 machines, 6 tasks, after 10 virtual minutes', startNamed(defaultStart)!),
-    ...both('50 machines, 1,000 tasks, after 10 virtual minutes', startOfSize(50, 1000)),
+    ...both('5 machines, 6 tasks, after 10 virtual minutes', scenarioNamed(defaultScenario)!),
+    ...both('50 machines, 1,000 tasks, after 10 virtual minutes', scenarioOfSize(50, 1000)),
   ],
 };
 

@@ -4,7 +4,7 @@
  * real time at speed 1.
  */
 
-import { startOfSize } from '../../content/scenarios/scenarios.ts';
+import { scenarioOfSize } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import { CancelSource } from '../../shell/os/cancel.ts';
 import { Capture, TextInput } from '../../shell/os/streams.ts';
@@ -67,7 +67,7 @@ class Terminal {
   readonly #cluster: Cluster;
 
   constructor(machines: number, tasks: number) {
-    const start = startOfSize(machines, tasks);
+    const start = scenarioOfSize(machines, tasks);
     this.#cluster = Cluster.create(start);
     this.#driver = new WorldDriver(this.#cluster, { turn });
     this.#runner = new CommandRunner(this.#driver, start.hosts);

@@ -4,7 +4,7 @@
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { defaultStart, startNamed } from '../../content/scenarios/scenarios.ts';
+import { defaultScenario, scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import { TRACE_CAPACITY } from '../../engine/kernel/trace.ts';
 import type { Start } from '../../protocol/start.ts';
@@ -26,7 +26,7 @@ export const heap: Section = {
   run: () => {
     setFlagsFromString('--expose-gc');
     const collect = runInNewContext('gc') as () => void;
-    const start = startNamed(defaultStart)!;
+    const start = scenarioNamed(defaultScenario)!;
     return [...grow('left alone', start, collect, false), ...grow('scaled every 8 s', start, collect, true)];
   },
 };

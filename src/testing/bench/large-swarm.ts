@@ -1,6 +1,6 @@
 /** Measures a very large swarm: the time to form it, to take a full snapshot, and to send the changes. */
 
-import { startOfSize } from '../../content/scenarios/scenarios.ts';
+import { scenarioOfSize } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { milliseconds, repeat, type Section } from './measurement.ts';
@@ -17,7 +17,7 @@ export const large: Section = {
   title: `${MACHINES} machines and ${TASKS} tasks`,
   run: () => {
     const made: Cluster[] = [];
-    const form = milliseconds(() => made.push(Cluster.create(startOfSize(MACHINES, TASKS))));
+    const form = milliseconds(() => made.push(Cluster.create(scenarioOfSize(MACHINES, TASKS))));
     const cluster = made[0]!;
     const pictures: Snapshot[] = [];
     const first = milliseconds(() => pictures.push(cluster.snapshot()));

@@ -2,7 +2,7 @@
  * Measures the engine's network alone: requests through the published ports, load balancers and tunnels of 50 machines.
  */
 
-import { startOfSize } from '../../content/scenarios/scenarios.ts';
+import { scenarioOfSize } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import { milliseconds, repeat, type Section } from './measurement.ts';
 import { aims } from './reference-figures.ts';
@@ -37,7 +37,7 @@ export const requests: Section = {
 
 /** 100 tasks behind port 80 of 50 machines. */
 function published(): Cluster {
-  const start = startOfSize(50, 100);
+  const start = scenarioOfSize(50, 100);
   const cluster = Cluster.create({
     ...start,
     services: start.services.map((service) => ({ ...service, publish: [{ published: 80, target: 80 }] })),

@@ -1,6 +1,6 @@
 /** Measures how long it takes to seek to any time in the last hour, and in the last day. */
 
-import { defaultStart, startNamed } from '../../content/scenarios/scenarios.ts';
+import { defaultScenario, scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import { Random, seedStream } from '../../engine/kernel/random.ts';
@@ -43,7 +43,7 @@ function looks(what: string, length: number, everyMinutes: number, aim: number):
 
 /** Runs a cluster for `length`, with an occasional container crash or power cut. */
 function lived(length: number, everyMinutes: number): { travel: TimeTravel; world: Cluster } {
-  const start = startNamed(defaultStart)!;
+  const start = scenarioNamed(defaultScenario)!;
   const world = Cluster.create(start);
   const travel = new TimeTravel(start, world, (checkpoint) => Cluster.restore(checkpoint as Checkpoint));
   const { recording } = travel.branch;

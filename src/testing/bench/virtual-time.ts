@@ -2,7 +2,7 @@
  * Measures how much faster than real time a cluster runs, with and without checking every invariant after every event.
  */
 
-import { defaultStart, startNamed, startOfSize } from '../../content/scenarios/scenarios.ts';
+import { defaultScenario, scenarioNamed, scenarioOfSize } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { Start } from '../../protocol/start.ts';
 import { Invariants } from '../invariants/invariants.ts';
@@ -18,15 +18,15 @@ export const virtualTime: Section = {
   title: 'Virtual seconds per second of wall time',
   run: () => [
     { ...underFaults(), beside: others.simulation },
-    steady('5 machines (3 managers, 6 tasks), checkers on', startNamed(defaultStart)!, 1200, true),
-    steady('5 machines (3 managers, 6 tasks), checkers off', startNamed(defaultStart)!, 1200, false),
-    steady('5 managers, 50 tasks, checkers on', startOfSize(5, 50, 5), 600, true),
+    steady('5 machines (3 managers, 6 tasks), checkers on', scenarioNamed(defaultScenario)!, 1200, true),
+    steady('5 machines (3 managers, 6 tasks), checkers off', scenarioNamed(defaultScenario)!, 1200, false),
+    steady('5 managers, 50 tasks, checkers on', scenarioOfSize(5, 50, 5), 600, true),
     {
-      ...steady('100 machines (5 managers), 500 tasks, checkers on', startOfSize(100, 500, 5), 60, true),
+      ...steady('100 machines (5 managers), 500 tasks, checkers on', scenarioOfSize(100, 500, 5), 60, true),
       aim: undefined,
     },
     {
-      ...steady('100 machines (5 managers), 500 tasks, checkers off', startOfSize(100, 500, 5), 60, false),
+      ...steady('100 machines (5 managers), 500 tasks, checkers off', scenarioOfSize(100, 500, 5), 60, false),
       aim: undefined,
     },
   ],

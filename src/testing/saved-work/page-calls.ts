@@ -1,6 +1,6 @@
 /** A session without a page or a wall clock, driven by the page's calls. */
 
-import { startNamed } from '../../content/scenarios/scenarios.ts';
+import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { PageCall, PageCallResult } from '../../protocol/worker-messages.ts';
@@ -20,7 +20,7 @@ export function connect(): Call {
     turn: createMessageTurn(),
     createWorld: (start) => Cluster.create(start),
     restoreWorld: (checkpoint) => Cluster.restore(checkpoint as Checkpoint),
-    startNamed,
+    startNamed: scenarioNamed,
     loadCommands: async () => commands,
   }).attach((message) => {
     if (message.type === 'result') waiting.get(message.id)?.resolve(message.result as never);

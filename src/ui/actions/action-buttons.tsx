@@ -3,11 +3,11 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { ObjectRef } from '../../protocol/events.ts';
 import { Button, type ButtonSize } from '../components/button.tsx';
-import { useWorld, type WorldState } from '../state/cluster-store.ts';
+import { type ClusterState, useCluster } from '../state/cluster-store.ts';
 import { actionsFor, subjectOf } from './actions.ts';
 import { performAction } from './perform.ts';
 
-function buttonsFor({ snapshot }: WorldState, reference: ObjectRef) {
+function buttonsFor({ snapshot }: ClusterState, reference: ObjectRef) {
   const subject = subjectOf(snapshot, reference);
   if (!subject) return [];
   return actionsFor(subject)
@@ -27,12 +27,12 @@ export function ActionButtons({
   className = 'px-5 pt-3 max-[720px]:px-[14px]',
 }: Props): JSX.Element | null {
   // Subscribing to the texts alone avoids a render for every snapshot.
-  useWorld((state) =>
+  useCluster((state) =>
     buttonsFor(state, reference)
       .map(({ label, disabled }) => `${label} ${disabled}`)
       .join(),
   );
-  const buttons = buttonsFor(useWorld.getState(), reference);
+  const buttons = buttonsFor(useCluster.getState(), reference);
   if (buttons.length === 0) return null;
   return (
     <fieldset className={`flex flex-wrap gap-2 ${className}`} aria-label={t`Actions`}>

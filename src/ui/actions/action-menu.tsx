@@ -3,17 +3,17 @@ import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { AnchoredMenu, type MenuItem } from '../components/menu.tsx';
-import { type OpenMenu, useWorld } from '../state/cluster-store.ts';
+import { type OpenMenu, useCluster } from '../state/cluster-store.ts';
 import { useMedia } from '../state/hooks.ts';
 import { type Action, actionsFor, type Subject, subjectName, subjectOf } from './actions.ts';
 import { performAction, performKey } from './perform.ts';
 
 export default function ActionMenu(): JSX.Element | null {
-  const menu = useWorld((state) => state.menu);
-  const subject = menu && subjectOf(useWorld.getState().snapshot, menu.ref);
+  const menu = useCluster((state) => state.menu);
+  const subject = menu && subjectOf(useCluster.getState().snapshot, menu.ref);
   const isEmpty = menu !== null && actionsFor(subject).length === 0;
   useEffect(() => {
-    if (isEmpty) useWorld.getState().closeMenu();
+    if (isEmpty) useCluster.getState().closeMenu();
   }, [isEmpty]);
   return subject && !isEmpty ? (
     <ContextMenu key={`${menu.ref} ${menu.x} ${menu.y}`} menu={menu} subject={subject} />
@@ -23,7 +23,7 @@ export default function ActionMenu(): JSX.Element | null {
 function ContextMenu({ menu, subject }: { menu: OpenMenu; subject: Subject }): JSX.Element {
   const [anchor, setAnchor] = useState<HTMLElement | null>(null);
   const isPhone = useMedia('(max-width: 720px)');
-  const { picked, closeMenu } = useWorld.getState();
+  const { picked, closeMenu } = useCluster.getState();
   useEffect(() => {
     // The keys that the menu lists take precedence over its type-ahead.
     const onKeyDown = (event: KeyboardEvent): void => {

@@ -19,7 +19,7 @@ import {
 } from '../state/rows.ts';
 import { watchedNow } from '../state/watched.ts';
 import { commandHost, type Effect } from './effects.ts';
-import { partitionActs } from './link-effects.ts';
+import { partitionEffects } from './link-effects.ts';
 import { killEffect } from './quick-actions.ts';
 
 /** The object of an action, with its related rows. */
@@ -151,7 +151,7 @@ const nodeActions: readonly Action[] = [
     isRare: true,
     label: () => t`Partition from the other nodes`,
     disabled: () => null,
-    effects: (subject) => partitionActs(subject.snapshot, [hostOf(subject)]),
+    effects: (subject) => partitionEffects(subject.snapshot, [hostOf(subject)]),
   },
   {
     id: 'stop-daemon',

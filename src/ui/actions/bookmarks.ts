@@ -4,7 +4,7 @@ import { create } from 'zustand';
 import type { SavedBookmark } from '../../protocol/autosave.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { timeText } from '../narration/time-text.ts';
-import { type Lens, useWorld } from '../state/cluster-store.ts';
+import { useCluster, type ViewId } from '../state/cluster-store.ts';
 import { lookAt, showBranch } from './time-control.ts';
 
 export interface Bookmark {
@@ -13,52 +13,52 @@ export interface Bookmark {
   at: Micros;
   branch: number;
   /** The view that was open; null for an imported bookmark. */
-  lens: Lens | null;
+  view: ViewId | null;
 }
 
 interface BookmarkState {
   /** In order of time. */
   list: readonly Bookmark[];
-  worldNumber: number;
+  sessionNumber: number;
 }
 
-export const useBookmarks = create<BookmarkState>()(() => ({ list: [], worldNumber: -1 }));
+export const useBookmarks = create<BookmarkState>()(() => ({ list: [], sessionNumber: -1 }));
 
 let last = 0;
 
 /** Returns the bookmarks of the loaded cluster. */
-export function bookmarksOf(state: BookmarkState, worldNumber: number): readonly Bookmark[] {
-  return state.worldNumber === worldNumber ? state.list : none;
+export function bookmarksOf(state: BookmarkState, sessionNumber: number): readonly Bookmark[] {
+  return state.sessionNumber === sessionNumber ? state.list : none;
 }
 const none: readonly Bookmark[] = [];
 
 /** Returns the name of a bookmark that the user has not named. */
-export function usualName(at: Micros): string {
+export function defaultName(at: Micros): string {
   const time = timeText(at, 1);
   return t`Moment ${time}`;
 }
 
 /** Bookmarks the moment that is shown and returns the bookmark's id. */
 export function addBookmark(name?: string): number {
-  const { snapshot, branch, worldNumber, lens } = useWorld.getState();
+  const { snapshot, branch, sessionNumber, view } = useCluster.getState();
   const at = snapshot?.now ?? 0;
   last += 1;
-  const bookmark = { id: last, name: name ?? usualName(at), at, branch, lens };
-  const list = [...bookmarksOf(useBookmarks.getState(), worldNumber), bookmark].sort((a, b) => a.at - b.at);
-  useBookmarks.setState({ list, worldNumber });
+  const bookmark = { id: last, name: name ?? defaultName(at), at, branch, view };
+  const list = [...bookmarksOf(useBookmarks.getState(), sessionNumber), bookmark].sort((a, b) => a.at - b.at);
+  useBookmarks.setState({ list, sessionNumber });
   return last;
 }
 
 /** Imports the bookmarks of a shared or autosaved session. */
-export function takeBookmarks(marks: readonly SavedBookmark[]): void {
-  const { branch: shown, worldNumber } = useWorld.getState();
-  const list = marks.map(({ at, name, branch = shown }) => ({ id: ++last, name, at, branch, lens: null }));
-  useBookmarks.setState({ list: list.sort((a, b) => a.at - b.at), worldNumber });
+export function importBookmarks(marks: readonly SavedBookmark[]): void {
+  const { branch: shown, sessionNumber } = useCluster.getState();
+  const list = marks.map(({ at, name, branch = shown }) => ({ id: ++last, name, at, branch, view: null }));
+  useBookmarks.setState({ list: list.sort((a, b) => a.at - b.at), sessionNumber });
 }
 
 /** Returns the bookmarks of all branches, for sharing and autosave. */
-export function marksNow(): SavedBookmark[] {
-  const all = bookmarksOf(useBookmarks.getState(), useWorld.getState().worldNumber);
+export function exportBookmarks(): SavedBookmark[] {
+  const all = bookmarksOf(useBookmarks.getState(), useCluster.getState().sessionNumber);
   return all.map(({ at, name, branch }) => ({ at, name, branch }));
 }
 
@@ -72,6 +72,6 @@ export function removeBookmark(id: number): void {
 
 /** Shows it: its branch, and its moment there. */
 export async function goToBookmark({ branch, at }: Bookmark): Promise<void> {
-  if (useWorld.getState().branch !== branch) await showBranch(branch);
+  if (useCluster.getState().branch !== branch) await showBranch(branch);
   await lookAt({ at });
 }

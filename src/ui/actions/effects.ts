@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { ButtonRequest, ButtonResult } from '../../protocol/buttons.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { useWorld } from '../state/cluster-store.ts';
+import { useCluster } from '../state/cluster-store.ts';
 import { storeUntil } from '../state/first-paint.ts';
 import { usePanels } from '../state/panels.ts';
 import { machineNamed } from '../state/rows.ts';
@@ -43,7 +43,7 @@ export function carryOut(effects: readonly Effect[]): void {
 
 /** Resolves when the snapshot shows the outcome. Failures are printed in the terminal, so it never rejects. */
 export async function perform(effect: Effect): Promise<ButtonResult> {
-  const { worldNumber } = useWorld.getState();
+  const { sessionNumber } = useCluster.getState();
   try {
     switch (effect.type) {
       case 'command':
@@ -66,7 +66,7 @@ export async function perform(effect: Effect): Promise<ButtonResult> {
   } catch (error) {
     const { message } = error as Error;
     // Loading another cluster cancels whatever was still running in the old one.
-    return useWorld.getState().worldNumber === worldNumber ? refuse(message) : { exit: 1, output: message };
+    return useCluster.getState().sessionNumber === sessionNumber ? refuse(message) : { exit: 1, output: message };
   }
 }
 
@@ -79,7 +79,7 @@ export function refuse(reason: string): ButtonResult {
 }
 
 export function shownTerminal(): string {
-  const { snapshot } = useWorld.getState();
+  const { snapshot } = useCluster.getState();
   return watchedNow()?.terminal ?? usePanels.getState().terminalHost ?? snapshot?.machines[0]?.name ?? '';
 }
 
@@ -90,7 +90,7 @@ const SNAPSHOT_PATIENCE_MS = 2000;
 async function shown(condition: (snapshot: Snapshot) => boolean): Promise<void> {
   let isLate = false;
   const isShown = (): boolean => {
-    const { snapshot } = useWorld.getState();
+    const { snapshot } = useCluster.getState();
     return isLate || !snapshot || condition(snapshot);
   };
   await Promise.race([storeUntil(isShown), new Promise((resolve) => setTimeout(resolve, SNAPSHOT_PATIENCE_MS))]);
@@ -105,7 +105,7 @@ async function press(request: ButtonRequest): Promise<ButtonResult> {
 }
 
 async function runCommand(on: string | null, command: string): Promise<ButtonResult> {
-  const { snapshot } = useWorld.getState();
+  const { snapshot } = useCluster.getState();
   const terminal = shownTerminal();
   const host = on ?? (snapshot && commandHost(snapshot, terminal));
   if (!host) return refuse(t`No manager is running, and this command needs one: ${command}`);
@@ -120,10 +120,10 @@ const requestedReplicas = new Map<string, { replicas: number }>();
 
 /** A click builds on the clicks before it, even if their commands are still running. */
 async function scale(id: string, by: 1 | -1): Promise<ButtonResult> {
-  const { snapshot, worldNumber } = useWorld.getState();
+  const { snapshot, sessionNumber } = useCluster.getState();
   const service = snapshot?.services.find((row) => row.id === id);
   if (!service) return refuse(t`The service no longer exists.`);
-  const key = `${worldNumber} ${id}`;
+  const key = `${sessionNumber} ${id}`;
   const request = { replicas: (requestedReplicas.get(key)?.replicas ?? service.desired) + by };
   if (request.replicas < 0) return done;
   requestedReplicas.set(key, request);
@@ -135,7 +135,7 @@ async function scale(id: string, by: 1 | -1): Promise<ButtonResult> {
 }
 
 async function injectFault(fault: Fault, note: string | undefined): Promise<ButtonResult> {
-  const { snapshot } = useWorld.getState();
+  const { snapshot } = useCluster.getState();
   const announce = (host: string): void => {
     const command = snapshot && faultCommand(fault, snapshot, host);
     ensureSession(host);

@@ -7,8 +7,8 @@ import { t } from '@lingui/core/macro';
 import { retrying } from '../../lib/retry.ts';
 import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { useWorld } from '../state/cluster-store.ts';
-import { firstPicture } from '../state/first-paint.ts';
+import { useCluster } from '../state/cluster-store.ts';
+import { firstPaint } from '../state/first-paint.ts';
 import { usePanels } from '../state/panels.ts';
 import { clearPreview } from '../state/preview-state.ts';
 import { containerWithId, machineNamed, splitRef, taskWithId } from '../state/rows.ts';
@@ -47,13 +47,13 @@ export const keyBindings: readonly KeyBinding[] = [
   ...viewIds.map((id, index) => ({
     keys: [String(index + 1)],
     does: viewName(id),
-    press: always(() => useWorld.getState().setLens(id)),
+    press: always(() => useCluster.getState().setView(id)),
   })),
   {
     keys: ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown'],
     does: t`Select the previous or next node (with Shift: add it to the selection)`,
     press: (key, shift) => {
-      const { snapshot, selection, picked, select, pick } = useWorld.getState();
+      const { snapshot, selection, picked, select, pick } = useCluster.getState();
       const next = neighbourMachine(snapshot, selection, key === 'ArrowLeft' || key === 'ArrowUp' ? -1 : 1);
       if (next && shift && selection)
         pick([...(picked.length > 0 ? picked : [selection]).filter((ref) => ref !== next), next]);
@@ -66,7 +66,7 @@ export const keyBindings: readonly KeyBinding[] = [
     does: t`Close the inspector, the event log or the timeline`,
     press: () => {
       if (clearPreview()) return true;
-      const { selection, select } = useWorld.getState();
+      const { selection, select } = useCluster.getState();
       const { eventsOpen, timelineOpen, set } = usePanels.getState();
       if (selection !== null) select(null);
       else set(eventsOpen ? { eventsOpen: false } : { timelineOpen: false });
@@ -100,7 +100,7 @@ export const keyBindings: readonly KeyBinding[] = [
   {
     keys: ['v'],
     does: t`Presentation mode`,
-    press: always(() => usePanels.getState().set({ projector: !usePanels.getState().projector })),
+    press: always(() => usePanels.getState().set({ presentationMode: !usePanels.getState().presentationMode })),
   },
   { keys: ['?'], does: t`Help and shortcuts`, press: always(() => usePanels.getState().set({ dialog: 'help' })) },
 ];
@@ -115,7 +115,7 @@ async function fetchActions(): Promise<NonNullable<typeof performing>> {
 
 /** Acts synchronously once the actions have loaded, so that the next key cannot overtake this one. */
 function actOnSelection(key: string): boolean {
-  const { selection } = useWorld.getState();
+  const { selection } = useCluster.getState();
   if (!selection) return false;
   if (performing) performing.performKey(key, selection);
   else void fetchActions().then(({ performKey }) => performKey(key, selection));
@@ -153,7 +153,7 @@ export function listenToKeys(): () => void {
     const binding = keyBindings.find((row) => row.keys.includes(key));
     if (binding?.press(key, event.shiftKey)) event.preventDefault();
   };
-  void firstPicture.then(fetchActions);
+  void firstPaint.then(fetchActions);
   document.addEventListener('keydown', onKeyDown);
   return () => document.removeEventListener('keydown', onKeyDown);
 }
@@ -206,7 +206,7 @@ export function hostOfRef(snapshot: Snapshot, ref: ObjectRef): string | null {
 
 /** Opens the menu of the focused object, or else of the selected one, at its element if the view has one. */
 function openMenuOfSelection(): boolean {
-  const { selection, openMenu } = useWorld.getState();
+  const { selection, openMenu } = useCluster.getState();
   const focused = document.activeElement?.closest('[data-ref]');
   const ref = (focused?.getAttribute('data-ref') as ObjectRef | undefined) ?? selection;
   if (!ref) return false;
@@ -219,7 +219,7 @@ function openMenuOfSelection(): boolean {
 
 /** Opens the terminal if it is folded, of the selected machine if one is selected, and puts the focus into it. */
 export function focusTerminal(): void {
-  const { snapshot, selection } = useWorld.getState();
+  const { snapshot, selection } = useCluster.getState();
   const panels = usePanels.getState();
   const host = snapshot && selection ? hostOfRef(snapshot, selection) : null;
   panels.set({

@@ -8,18 +8,18 @@ export type QualityField = keyof Quality;
 export type DirectionFault = 'link-cut' | 'link-mend' | 'link-clog' | 'link-unclog';
 
 /** Cuts or restores both directions of a pair, skipping any that is in that state already. */
-export function linkActs(links: readonly LinkView[], [a, b]: readonly [string, string], cut: boolean): Effect[] {
+export function linkEffects(links: readonly LinkView[], [a, b]: readonly [string, string], cut: boolean): Effect[] {
   const directions: (readonly [string, string])[] = [
     [a, b],
     [b, a],
   ];
   return directions
     .filter(([from, to]) => (linkBetween(links, from, to)?.cut ?? false) !== cut)
-    .flatMap(([from, to]) => directionActs(cut ? 'link-cut' : 'link-mend', from, to));
+    .flatMap(([from, to]) => directionEffects(cut ? 'link-cut' : 'link-mend', from, to));
 }
 
 /** Changes one direction of a pair. */
-export function directionActs(kind: DirectionFault, from: string, to: string): Effect[] {
+export function directionEffects(kind: DirectionFault, from: string, to: string): Effect[] {
   const notes: Partial<Record<DirectionFault, string>> = {
     'link-clog': t`Holding back packets from ${from} to ${to}.`,
     'link-unclog': t`Released the packets from ${from} to ${to}.`,
@@ -28,7 +28,7 @@ export function directionActs(kind: DirectionFault, from: string, to: string): E
 }
 
 /** Cuts all links between these nodes and the others. The note names the smaller side. */
-export function partitionActs(snapshot: Snapshot, side: readonly string[]): Effect[] {
+export function partitionEffects(snapshot: Snapshot, side: readonly string[]): Effect[] {
   const inside = new Set(side);
   const rest = snapshot.machines.map(({ name }) => name).filter((name) => !inside.has(name));
   const machines = rest.length < side.length ? rest : [...side];
@@ -40,7 +40,7 @@ export function partitionActs(snapshot: Snapshot, side: readonly string[]): Effe
 }
 
 /** Restores every link that is cut or degraded. */
-export function mendActs(snapshot: Snapshot): Effect[] {
+export function restoreEffects(snapshot: Snapshot): Effect[] {
   const ends = new Set((snapshot.links ?? []).flatMap(({ from, to }) => [from, to]));
   const machines = snapshot.machines.map(({ name }) => name).filter((name) => ends.has(name));
   if (machines.length === 0) return [];
@@ -48,7 +48,12 @@ export function mendActs(snapshot: Snapshot): Effect[] {
 }
 
 /** Changes the quality of the link between two nodes; with `to` null, of all links of `from`. */
-export function qualityActs(snapshot: Snapshot, from: string, to: string | null, change: Partial<Quality>): Effect[] {
+export function qualityEffects(
+  snapshot: Snapshot,
+  from: string,
+  to: string | null,
+  change: Partial<Quality>,
+): Effect[] {
   const others = to === null ? snapshot.machines.map(({ name }) => name).filter((name) => name !== from) : [to];
   const { delayMs, jitterMs, loss } = { ...qualityOf(snapshot, from, to), ...change };
   const percent = Math.round(loss * 100);

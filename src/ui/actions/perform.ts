@@ -1,12 +1,12 @@
 /** Applies an action to an object, and to the objects that are selected with it. */
 import type { ObjectRef } from '../../protocol/events.ts';
-import { useWorld } from '../state/cluster-store.ts';
+import { useCluster } from '../state/cluster-store.ts';
 import { type Action, actionForKey, actionsFor, subjectOf } from './actions.ts';
 import { carryOut } from './effects.ts';
 
 /** Skips objects for which the action is disabled or means the opposite, such as Start for Kill. */
 export function performAction(action: Action, ref: ObjectRef): void {
-  const { snapshot, picked } = useWorld.getState();
+  const { snapshot, picked } = useCluster.getState();
   const subject = subjectOf(snapshot, ref);
   if (!subject) return;
   const label = action.label(subject);
@@ -20,7 +20,7 @@ export function performAction(action: Action, ref: ObjectRef): void {
 
 /** Performs the action that has this key. Returns false if the object has none. */
 export function performKey(key: string, ref: ObjectRef): boolean {
-  const action = actionForKey(subjectOf(useWorld.getState().snapshot, ref), key);
+  const action = actionForKey(subjectOf(useCluster.getState().snapshot, ref), key);
   if (action) performAction(action, ref);
   return action !== undefined;
 }

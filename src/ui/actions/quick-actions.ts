@@ -5,7 +5,7 @@ import { ambientOrder, DEFAULT_CLIENT_RATE } from '../../protocol/network-call.t
 import type { LoadView } from '../../protocol/network-view.ts';
 import type { ContainerView, MachineView, Snapshot } from '../../protocol/snapshot.ts';
 import { startLoad, stopLoad } from '../state/client-requests.ts';
-import { useWorld } from '../state/cluster-store.ts';
+import { useCluster } from '../state/cluster-store.ts';
 import { usePanels } from '../state/panels.ts';
 import { containerOfTask, containerWithId, machineNamed, taskWithId } from '../state/rows.ts';
 import { useWatched } from '../state/watched.ts';
@@ -18,7 +18,7 @@ export const useCanChange = (): boolean => useWatched()?.allowWrite ?? true;
 /** Returns true if nodes and containers can be killed or added, which only a simulated swarm allows. */
 export const useCanFault = (): boolean => useWatched() === undefined;
 
-const snapshotNow = (): Snapshot | null => useWorld.getState().snapshot;
+const snapshotNow = (): Snapshot | null => useCluster.getState().snapshot;
 
 /** Nodes whose power was switched and whose button does not show it yet. */
 const switching = new Set<string>();

@@ -3,7 +3,7 @@
  * `?embed=time,terminal`, which lists the parts of a page that is embedded in a slide or an article.
  */
 
-import { type Lens, useWorld } from '../state/cluster-store.ts';
+import { useCluster, type ViewId } from '../state/cluster-store.ts';
 import { viewNamed } from '../state/views.ts';
 import { setPlaying } from './time-control.ts';
 
@@ -19,13 +19,13 @@ export function embeddedIn(search: string): readonly EmbeddedPart[] | null {
   return parts.length > 0 || wanted === 'stage' ? parts : ['time'];
 }
 
-function viewIn(search: string): Lens | undefined {
+function viewIn(search: string): ViewId | undefined {
   const wanted = new URLSearchParams(search);
   return viewNamed(wanted.get('view')) ?? viewNamed(wanted.get('lens'));
 }
 
 /** Returns the view of a link that was just followed, which wins over the autosaved view. After a reload the saved one wins. */
-export function linkedView(): Lens | undefined {
+export function linkedView(): ViewId | undefined {
   const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   return navigation?.type === 'navigate' ? viewIn(location.search) : undefined;
 }
@@ -33,10 +33,10 @@ export function linkedView(): Lens | undefined {
 /** Called once. A session in the URL brings its own view. */
 export function applyRequestedView(search: string): void {
   const wanted = new URLSearchParams(search);
-  const lens = viewIn(search);
-  if (lens) useWorld.getState().setLens(lens);
+  const view = viewIn(search);
+  if (view) useCluster.getState().setView(view);
   if (!wanted.has('paused')) return;
-  const forget = useWorld.subscribe(({ snapshot }) => {
+  const forget = useCluster.subscribe(({ snapshot }) => {
     if (!snapshot) return;
     forget();
     setPlaying(false);

@@ -1,47 +1,49 @@
 /** Controls virtual time for the scrubber's buttons and the keyboard. */
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { LookTarget, Pace, PaceChange } from '../../protocol/worker-messages.ts';
-import { useWorld, wantedTime } from '../state/cluster-store.ts';
+import { useCluster, wantedTime } from '../state/cluster-store.ts';
 import { readSetting, writeSetting } from '../state/panels.ts';
-import { askTime, call } from '../state/worker-client.ts';
+import { call, requestPlayback } from '../state/worker-client.ts';
 
 /** Slowest and fastest rate of virtual time. */
 export const minSpeed = 0.001;
 export const maxSpeed = 1000;
 
 export function setPlaying(playing: boolean): void {
-  askTime({ playing });
+  requestPlayback({ playing });
 }
 
 export function togglePlaying(): void {
-  setPlaying(!wantedTime(useWorld.getState()).playing);
+  setPlaying(!wantedTime(useCluster.getState()).playing);
 }
 
 export function setSpeed(speed: number): void {
-  askTime({ speed: clampSpeed(speed) });
+  requestPlayback({ speed: clampSpeed(speed) });
 }
 
 const paceSetting = 'swarmscope.pace-off';
 
 /** Turns one kind of automatic speed change on or off, and remembers the choice. */
 export function setPace(change: PaceChange, on: boolean): void {
-  const pace = { ...wantedTime(useWorld.getState()).pace, [change]: on };
+  const pace = { ...wantedTime(useCluster.getState()).pace, [change]: on };
   const off = (Object.keys(pace) as PaceChange[]).filter((one) => !pace[one]);
   writeSetting(paceSetting, off.join(' '));
-  askTime({ pace });
+  requestPlayback({ pace });
 }
 
 /** Restores the automatic speed changes that the user turned off earlier. */
 export function startPace(): void {
   const off = (readSetting(paceSetting) ?? '').split(' ');
   if (off[0] === '') return;
-  const { pace } = useWorld.getState().time;
-  askTime({ pace: Object.fromEntries(Object.keys(pace).map((change) => [change, !off.includes(change)])) as Pace });
+  const { pace } = useCluster.getState().time;
+  requestPlayback({
+    pace: Object.fromEntries(Object.keys(pace).map((change) => [change, !off.includes(change)])) as Pace,
+  });
 }
 
 /** Pauses and steps to the next event. */
 export async function stepToNextEvent(): Promise<TraceEvent | null> {
-  if (wantedTime(useWorld.getState()).playing) setPlaying(false);
+  if (wantedTime(useCluster.getState()).playing) setPlaying(false);
   const { event } = await call<'step'>({ call: 'step' });
   return event;
 }
@@ -85,7 +87,7 @@ export async function showBranch(id: number): Promise<void> {
 /** Sets the conditions at which time stops. Throws the worker's message for an invalid one. */
 export async function stopAt(conditions: readonly string[]): Promise<void> {
   await call<'stop-at'>({ call: 'stop-at', conditions: [...conditions] });
-  useWorld.getState().setStops(conditions);
+  useCluster.getState().setStops(conditions);
 }
 
 /** The speeds that the [ and ] keys step through: 1, 2 and 5 in each decade. */
@@ -95,7 +97,7 @@ const stops = [-3, -2, -1, 0, 1, 2]
 
 /** Changes to the next faster or slower speed. */
 export function changeSpeed(direction: 1 | -1): void {
-  setSpeed(neighbourSpeed(wantedTime(useWorld.getState()).speed, direction));
+  setSpeed(neighbourSpeed(wantedTime(useCluster.getState()).speed, direction));
 }
 
 /** The next stop faster or slower than `speed`. */

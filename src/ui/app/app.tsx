@@ -2,10 +2,10 @@
 import { Suspense, useEffect } from 'react';
 import { listenToKeys } from '../actions/keyboard.ts';
 import { embeddedIn } from '../actions/requested-view.ts';
-import { part } from '../components/lazy.tsx';
-import { Opening } from '../features/sharing/opening-progress.tsx';
-import { useWorld } from '../state/cluster-store.ts';
-import { useAfterFirstPicture } from '../state/first-paint.ts';
+import { lazyWithRetry } from '../components/lazy.tsx';
+import { OpeningProgress } from '../features/sharing/opening-progress.tsx';
+import { useCluster } from '../state/cluster-store.ts';
+import { useAfterFirstPaint } from '../state/first-paint.ts';
 import { useMedia } from '../state/hooks.ts';
 import { usePanels } from '../state/panels.ts';
 import { servedSession } from '../state/server-connection.ts';
@@ -17,46 +17,54 @@ import {
   CompareDialog,
   CrashDialog,
   HelpDialog,
-  KeptNotice,
   LessonsDialog,
   loadRemainingParts,
+  NewClusterDialog,
   PaletteDialog,
   Presenter,
+  RestoreNotice,
   ShareDialog,
-  StartsDialog,
   Tour,
   watchWorker,
 } from './lazy-parts.ts';
 import { Phone } from './phone.tsx';
 
-const Embedded = part(async () => ({ default: (await import('./embedded.tsx')).Embedded }));
-const Projector = part(async () => ({ default: (await import('./presentation.tsx')).Projector }));
+const Embedded = lazyWithRetry(async () => ({ default: (await import('./embedded.tsx')).Embedded }));
+const Presentation = lazyWithRetry(async () => ({ default: (await import('./presentation.tsx')).Presentation }));
 
 /** Null unless the page is embedded in another one. */
 const embedded = embeddedIn(location.search);
 
 /** A first picture that takes this long may be waiting for a worker that never answers. */
-const LATE_PICTURE_MS = 5000;
+const LATE_PAINT_MS = 5000;
 
 export function App() {
   const isNarrow = useMedia('(max-width: 720px)');
-  const projector = usePanels((state) => state.projector);
-  const hasPicture = useAfterFirstPicture();
+  const isPresentation = usePanels((state) => state.presentationMode);
+  const hasPainted = useAfterFirstPaint();
   useEffect(listenToKeys, []);
   useEffect(() => {
-    if (!hasPicture) {
-      const timer = setTimeout(watchWorker, LATE_PICTURE_MS);
+    if (!hasPainted) {
+      const timer = setTimeout(watchWorker, LATE_PAINT_MS);
       return () => clearTimeout(timer);
     }
     // A served cluster lives in its server, and an embedded page saves nothing.
     const autosave = servedSession() === null && embedded === null;
     // A part that cannot be loaded now is requested again when it is needed, and reports the failure then.
     loadRemainingParts({ autosave }).catch(() => {});
-  }, [hasPicture]);
+  }, [hasPainted]);
   return (
     <>
       <Suspense fallback={null}>
-        {embedded ? <Embedded parts={embedded} /> : isNarrow ? <Phone /> : projector ? <Projector /> : <Desktop />}
+        {embedded ? (
+          <Embedded parts={embedded} />
+        ) : isNarrow ? (
+          <Phone />
+        ) : isPresentation ? (
+          <Presentation />
+        ) : (
+          <Desktop />
+        )}
       </Suspense>
       <Suspense fallback={null}>
         <Overlays />
@@ -67,23 +75,23 @@ export function App() {
 
 function Overlays() {
   const dialog = usePanels((state) => state.dialog);
-  const crash = useWorld((state) => state.crash);
-  const hasMenu = useWorld((state) => state.menu !== null);
+  const crash = useCluster((state) => state.crash);
+  const hasMenu = useCluster((state) => state.menu !== null);
   const presenting = usePanels((state) => state.presenting);
-  const hasKept = usePanels((state) => state.kept !== null || state.differences.length > 0);
+  const hasRestoreNotice = usePanels((state) => state.autosaveNotice !== null || state.differences.length > 0);
   const hasTour = useTour((state) => state.stop !== null);
   return (
     <>
       {hasMenu && <ActionMenu />}
-      {dialog === 'starts' && <StartsDialog />}
+      {dialog === 'starts' && <NewClusterDialog />}
       {dialog === 'help' && <HelpDialog />}
       {dialog === 'palette' && <PaletteDialog />}
       {dialog === 'share' && <ShareDialog />}
       {dialog === 'cast' && <CastPlayer />}
       {dialog === 'lessons' && <LessonsDialog />}
       {dialog === 'compare' && <CompareDialog />}
-      <Opening />
-      {hasKept && <KeptNotice />}
+      <OpeningProgress />
+      {hasRestoreNotice && <RestoreNotice />}
       {presenting && <Presenter />}
       {hasTour && <Tour />}
       {crash && <CrashDialog crash={crash} />}

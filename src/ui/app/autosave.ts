@@ -3,57 +3,58 @@
  * beginning is in `this-tab.ts`.
  */
 import type { SavedView } from '../../protocol/autosave.ts';
-import { marksNow, useBookmarks } from '../actions/bookmarks.ts';
-import { keptSetting } from '../features/sharing/autosave/clusters-to-restore.ts';
-import { useWorld } from '../state/cluster-store.ts';
+import { exportBookmarks, useBookmarks } from '../actions/bookmarks.ts';
+import { savedClusterKey } from '../features/sharing/autosave/clusters-to-restore.ts';
+import { useCluster } from '../state/cluster-store.ts';
 import { usePanels } from '../state/panels.ts';
 import { askForPersistentStorage } from '../state/persistent-storage.ts';
-import { call, onCommandRun, onKept, send } from '../state/worker-client.ts';
+import { call, onAutosave, onCommandRun, send } from '../state/worker-client.ts';
 
 /** Called once, after the first picture. */
-export async function startKeeping(): Promise<void> {
-  onKept((message) => {
-    const { kept: notice, set } = usePanels.getState();
+export async function startAutosave(): Promise<void> {
+  onAutosave((message) => {
+    const { autosaveNotice: notice, set } = usePanels.getState();
     if (message.type === 'kept') {
-      noteWorld(message.id);
-      if (notice?.is === 'failed') set({ kept: null });
-    } else if (notice?.is !== 'aside') set({ kept: { is: 'failed', why: message.why, isFull: message.isFull } });
+      rememberSavedCluster(message.id);
+      if (notice?.is === 'failed') set({ autosaveNotice: null });
+    } else if (notice?.is !== 'aside')
+      set({ autosaveNotice: { is: 'failed', why: message.why, isFull: message.isFull } });
   });
-  const { kept } = usePanels.getState();
-  if (kept?.is === 'here') await takeUpLesson(kept.view);
-  const { kept: isKept, id, besideNewer } = await call<'keep'>({ call: 'keep', view: viewNow() });
-  if (!isKept) return;
-  if (id !== null) noteWorld(id);
+  const { autosaveNotice } = usePanels.getState();
+  if (autosaveNotice?.is === 'here') await resumeSavedLesson(autosaveNotice.view);
+  const { kept: isSaved, id, besideNewer } = await call<'keep'>({ call: 'keep', view: currentView() });
+  if (!isSaved) return;
+  if (id !== null) rememberSavedCluster(id);
   onCommandRun(() => void askForPersistentStorage());
-  if (besideNewer) usePanels.getState().set({ kept: { is: 'beside newer' } });
-  let told = JSON.stringify(viewNow());
-  const tell = (): void => {
-    const view = viewNow();
+  if (besideNewer) usePanels.getState().set({ autosaveNotice: { is: 'beside newer' } });
+  let lastSent = JSON.stringify(currentView());
+  const sendView = (): void => {
+    const view = currentView();
     const text = JSON.stringify(view);
-    if (text === told) return;
-    told = text;
+    if (text === lastSent) return;
+    lastSent = text;
     send({ type: 'view', view });
   };
-  useWorld.subscribe((state, before) => {
-    if (state.lens !== before.lens || state.worldNumber !== before.worldNumber) tell();
+  useCluster.subscribe((state, before) => {
+    if (state.view !== before.view || state.sessionNumber !== before.sessionNumber) sendView();
   });
-  useBookmarks.subscribe(tell);
+  useBookmarks.subscribe(sendView);
   const { useLesson } = await import('../features/lessons/lesson-state.ts');
-  useLesson.subscribe(tell);
-  lessonNow = () => {
+  useLesson.subscribe(sendView);
+  currentLesson = () => {
     const { lesson, stepIndex } = useLesson.getState();
     return lesson ? { lesson: lesson.id, step: stepIndex } : {};
   };
 }
 
-let lessonNow: () => SavedView = () => ({});
+let currentLesson: () => SavedView = () => ({});
 
-function viewNow(): SavedView {
-  return { lens: useWorld.getState().lens, marks: marksNow(), ...lessonNow() };
+function currentView(): SavedView {
+  return { lens: useCluster.getState().view, marks: exportBookmarks(), ...currentLesson() };
 }
 
 /** The lesson that was being taken goes on at its step. */
-async function takeUpLesson({ lesson, step }: SavedView): Promise<void> {
+async function resumeSavedLesson({ lesson, step }: SavedView): Promise<void> {
   if (typeof lesson !== 'string') return;
   const { lessonWithId, resumeLesson } = await import('../features/lessons/lesson-state.ts');
   const found = lessonWithId(lesson);
@@ -61,10 +62,10 @@ async function takeUpLesson({ lesson, step }: SavedView): Promise<void> {
 }
 
 /** A tab that is opened again, and a new one, find it by this. */
-function noteWorld(id: string): void {
+function rememberSavedCluster(id: string): void {
   try {
-    sessionStorage.setItem(keptSetting, id);
-    localStorage.setItem(keptSetting, id);
+    sessionStorage.setItem(savedClusterKey, id);
+    localStorage.setItem(savedClusterKey, id);
   } catch {
     // Storage may be forbidden or full: then this world is found in the list only.
   }

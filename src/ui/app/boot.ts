@@ -6,18 +6,18 @@
 import { t } from '@lingui/core/macro';
 import type { FirstWorld } from '../../protocol/first-world.ts';
 import type { PageMessage, WorkerMessage } from '../../protocol/worker-messages.ts';
-import { worldsToGoOnWith } from '../features/sharing/autosave/clusters-to-restore.ts';
-import { isBeside } from '../state/is-comparison-frame.ts';
-import { requestedStart } from '../state/requested-scenario.ts';
-import { sessionInAddress } from '../state/requested-session.ts';
+import { clustersToRestore } from '../features/sharing/autosave/clusters-to-restore.ts';
+import { isComparisonFrame } from '../state/is-comparison-frame.ts';
+import { requestedScenario } from '../state/requested-scenario.ts';
+import { sessionInUrl } from '../state/requested-session.ts';
 import { connectServed, servedSession } from '../state/server-connection.ts';
-import type { WorldLink } from '../state/worker-client.ts';
-import { firstWorld } from './first-snapshot.ts';
+import type { WorkerConnection } from '../state/worker-client.ts';
+import { firstSnapshot } from './first-snapshot.ts';
 
 /** The state that the page starts from. */
 interface Booted {
   /** Connects to the simulation. If there is a recorded first snapshot, this call starts loading the engine. */
-  connect(): WorldLink;
+  connect(): WorkerConnection;
   /** The snapshot to draw before connecting; null if the page must wait for the worker. */
   first: FirstWorld | null;
   /** The messages that the worker has sent so far. */
@@ -25,9 +25,9 @@ interface Booted {
   /** Registers a listener for a worker that fails to start. */
   onBroken(listener: (message: string) => void): void;
   /** The error in the scenario that the URL asks for; empty if there is none. */
-  startFailure: string;
+  scenarioFailure: string;
   /** This tab's autosaved session is being restored. */
-  wasHere: boolean;
+  isRestoring: boolean;
 }
 
 function boot(): Booted {
@@ -36,19 +36,19 @@ function boot(): Booted {
   let tell = (message: string): void => {
     broken = message;
   };
-  const listening = (link: WorldLink): WorldLink => {
+  const listening = (link: WorkerConnection): WorkerConnection => {
     link.onmessage = (event) => early.push(event.data);
     return link;
   };
-  const beside = isBeside() ? window.parent.swarmscopeBeside : undefined;
+  const beside = isComparisonFrame() ? window.parent.swarmscopeBeside : undefined;
   if (beside) {
-    const link = listening(beside.port as unknown as WorldLink);
-    return { connect: () => link, first: null, early, onBroken: () => {}, startFailure: '', wasHere: false };
+    const link = listening(beside.port as unknown as WorkerConnection);
+    return { connect: () => link, first: null, early, onBroken: () => {}, scenarioFailure: '', isRestoring: false };
   }
   const served = servedSession();
-  const { start, failure } = served === null ? requestedStart(location.search) : { start: null, failure: '' };
-  const session = sessionInAddress(location.hash);
-  const kept = served === null ? worldsToGoOnWith() : [];
+  const { start, failure } = served === null ? requestedScenario(location.search) : { start: null, failure: '' };
+  const session = sessionInUrl(location.hash);
+  const kept = served === null ? clustersToRestore() : [];
   const from = kept.length > 0 ? { kept } : session !== null ? { link: session } : null;
   const load: PageMessage | null = start && {
     type: 'call',
@@ -57,15 +57,15 @@ function boot(): Booted {
       ? { call: 'open', moment: from, otherwise: start, clients: true }
       : { call: 'load', start, clients: true },
   };
-  const open = (): WorldLink => {
+  const open = (): WorkerConnection => {
     const onBroken = (message: string): void => tell(message);
     const link = listening(served === null ? startWorker(onBroken) : connectServed(served, onBroken));
     if (load) link.postMessage(load);
     return link;
   };
   // A lesson brings its own scenario.
-  const isUsual = from === null && !/[?&]lesson=/.test(location.search);
-  const first = isUsual && firstWorld && isSame(start, firstWorld.world.start) ? firstWorld : null;
+  const isDefault = from === null && !/[?&]lesson=/.test(location.search);
+  const first = isDefault && firstSnapshot && isSame(start, firstSnapshot.world.start) ? firstSnapshot : null;
   const link = first ? null : open();
   return {
     connect: () => link ?? open(),
@@ -75,17 +75,17 @@ function boot(): Booted {
       tell = listener;
       if (broken !== null) listener(broken);
     },
-    startFailure: failure,
-    wasHere: kept.length > 0,
+    scenarioFailure: failure,
+    isRestoring: kept.length > 0,
   };
 }
 
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-function startWorker(onBroken: (message: string) => void): WorldLink {
+function startWorker(onBroken: (message: string) => void): WorkerConnection {
   const worker = new Worker(new URL('../../worker/worker.ts', import.meta.url), { type: 'module' });
   worker.onerror = (event) => onBroken(event.message || t`The simulator's worker could not be started.`);
-  return worker as WorldLink;
+  return worker as WorkerConnection;
 }
 
 export const booted = boot();

@@ -2,30 +2,30 @@
 import { t } from '@lingui/core/macro';
 import { Suspense, useEffect, useMemo } from 'react';
 import { listenToKeys } from '../actions/keyboard.ts';
-import { part } from '../components/lazy.tsx';
+import { lazyWithRetry } from '../components/lazy.tsx';
 import { DifferenceMarks } from '../features/comparison/difference-marks.tsx';
 import { differences, marked } from '../features/comparison/differences.ts';
 import { followParentBreakpoints } from '../features/comparison/parent-breakpoints.ts';
-import { useWorld } from '../state/cluster-store.ts';
-import { useAfterFirstPicture } from '../state/first-paint.ts';
+import { useCluster } from '../state/cluster-store.ts';
+import { useAfterFirstPaint } from '../state/first-paint.ts';
 import { useThrottled } from '../state/hooks.ts';
-import { StageView } from './view-area.tsx';
+import { ViewArea } from './view-area.tsx';
 
-const Inspector = part(() => import('../features/inspector/inspector.tsx'));
-const ActionMenu = part(() => import('../actions/action-menu.tsx'));
+const Inspector = lazyWithRetry(() => import('../features/inspector/inspector.tsx'));
+const ActionMenu = lazyWithRetry(() => import('../actions/action-menu.tsx'));
 
-export default function BesideApp() {
-  useEffect(() => window.parent.swarmscopeBeside?.attach(useWorld), []);
+export default function ComparisonFrame() {
+  useEffect(() => window.parent.swarmscopeBeside?.attach(useCluster), []);
   useEffect(listenToKeys, []);
   useEffect(followParentBreakpoints, []);
-  const afterPicture = useAfterFirstPicture();
-  const isInspecting = useWorld((state) => state.isInspecting);
-  const hasMenu = useWorld((state) => state.menu !== null);
+  const hasPainted = useAfterFirstPaint();
+  const isInspecting = useCluster((state) => state.isInspecting);
+  const hasMenu = useCluster((state) => state.menu !== null);
   return (
     <main className="relative flex h-dvh flex-col overflow-hidden bg-stage">
-      <StageView />
+      <ViewArea />
       <Marks />
-      {isInspecting && afterPicture && (
+      {isInspecting && hasPainted && (
         <aside
           aria-label={t`Inspector`}
           className="relative flex h-[46%] min-h-0 flex-none flex-col overflow-y-auto border-t border-line bg-chrome"
@@ -41,10 +41,10 @@ export default function BesideApp() {
 }
 
 const MARK_MS = 200;
-const readOwn = () => useWorld.getState().snapshot;
+const readOwn = () => useCluster.getState().snapshot;
 
 function Marks() {
-  const own = useThrottled(useWorld.subscribe, readOwn, MARK_MS);
+  const own = useThrottled(useCluster.subscribe, readOwn, MARK_MS);
   const refs = useMemo(() => {
     const other = window.parent.swarmscopeBeside?.left.getState().snapshot;
     return own && other ? marked(differences(other, own), 'right') : new Set<never>();

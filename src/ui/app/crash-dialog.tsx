@@ -5,11 +5,11 @@ import { Button } from '../components/button.tsx';
 import { Dialog } from '../components/dialog.tsx';
 import { ScrollRegion } from '../components/scroll-region.tsx';
 import { timeText } from '../narration/time-text.ts';
-import { type Crash, useWorld } from '../state/cluster-store.ts';
-import { loadStart } from '../state/worker-client.ts';
+import { type Crash, useCluster } from '../state/cluster-store.ts';
+import { loadScenario } from '../state/worker-client.ts';
 
 export default function CrashDialog({ crash }: { crash: Crash }) {
-  const start = useWorld((state) => state.start);
+  const start = useCluster((state) => state.start);
   return (
     <Dialog title={t`The simulation has stopped`} width="w-[720px]">
       <p className="text-t2">
@@ -41,7 +41,7 @@ export default function CrashDialog({ crash }: { crash: Crash }) {
         {start && (
           <Button
             size="large"
-            onClick={() => void loadStart(start, { clients: true })}
+            onClick={() => void loadScenario(start, { clients: true })}
           >{t`Restart the scenario`}</Button>
         )}
       </div>

@@ -7,17 +7,17 @@ import { useTerminalHost } from '../features/terminal/terminal-host.ts';
 import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
 import { watchTerminalUse } from '../features/terminal/terminal-use.ts';
 import { TimeBar } from '../features/timeline/scrubber.tsx';
-import { useWorld } from '../state/cluster-store.ts';
+import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
 import { useWindowHeight } from '../state/hooks.ts';
 import { usePanels } from '../state/panels.ts';
 import { ComparePanel, LessonPanel, SidePanel } from './lazy-parts.ts';
 import { SHORT_WINDOW, terminalHeight } from './terminal-height.ts';
 import { TopBar } from './top-bar/top-bar.tsx';
-import { StageOrStages } from './view-area.tsx';
+import { ViewOrComparison } from './view-area.tsx';
 
 /** Views are designed for this height. Under a tall terminal the picture scrolls instead of shrinking further. */
-const pictureLimit = { '--least-picture': '330px' } as CSSProperties;
+const viewHeightLimit = { '--least-picture': '330px' } as CSSProperties;
 
 export function Desktop() {
   return (
@@ -26,8 +26,8 @@ export function Desktop() {
       <div className="flex min-h-0 flex-1">
         <GuideColumn />
         <div className="flex min-w-0 flex-1 flex-col">
-          <main className="flex min-h-0 flex-1" style={pictureLimit}>
-            <StageOrStages />
+          <main className="flex min-h-0 flex-1" style={viewHeightLimit}>
+            <ViewOrComparison />
           </main>
           <Dock />
         </div>
@@ -39,7 +39,7 @@ export function Desktop() {
 
 /** The full-height column of a lesson or a comparison. */
 function GuideColumn() {
-  const hasLesson = usePanels((state) => state.lesson !== null || state.makingLesson);
+  const hasLesson = usePanels((state) => state.lesson !== null || state.editingLesson);
   const isComparing = useComparison((state) => state.active !== null);
   if (!hasLesson && !isComparing) return null;
   return (
@@ -54,12 +54,12 @@ function GuideColumn() {
 }
 
 function InspectorColumn() {
-  const isInspecting = useWorld((state) => state.isInspecting);
+  const isInspecting = useCluster((state) => state.isInspecting);
   const eventsOpen = usePanels((state) => state.eventsOpen);
   const hasLesson = usePanels((state) => state.lesson !== null);
   // Between a lesson and the inspector, the picture keeps at least 640 px on a laptop.
-  const usualWidth = innerWidth >= 1800 ? 440 : hasLesson && innerWidth < 1400 ? 300 : 360;
-  const width = usePanels((state) => state.inspectorWidth) ?? usualWidth;
+  const defaultWidth = innerWidth >= 1800 ? 440 : hasLesson && innerWidth < 1400 ? 300 : 360;
+  const width = usePanels((state) => state.inspectorWidth) ?? defaultWidth;
   if (!isInspecting && !eventsOpen) return null;
   return (
     <aside

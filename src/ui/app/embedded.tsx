@@ -3,19 +3,19 @@ import { t } from '@lingui/core/macro';
 import { ExternalLink } from 'lucide-react';
 import { Suspense } from 'react';
 import type { EmbeddedPart } from '../actions/requested-view.ts';
-import { part } from '../components/lazy.tsx';
+import { lazyWithRetry } from '../components/lazy.tsx';
 import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
 import { Scrubber } from '../features/timeline/scrubber.tsx';
 import { StepButtons } from '../features/timeline/transport.tsx';
-import { useAfterFirstPicture } from '../state/first-paint.ts';
+import { useAfterFirstPaint } from '../state/first-paint.ts';
 import { useMedia } from '../state/hooks.ts';
 import { ViewTabs } from './top-bar/view-tabs.tsx';
-import { StageView } from './view-area.tsx';
+import { ViewArea } from './view-area.tsx';
 
-const Inspector = part(() => import('../features/inspector/inspector.tsx'));
+const Inspector = lazyWithRetry(() => import('../features/inspector/inspector.tsx'));
 
 export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
-  const hasPicture = useAfterFirstPicture();
+  const hasPainted = useAfterFirstPaint();
   const isNarrow = useMedia('(max-width: 720px)');
   const has = (part: EmbeddedPart) => parts.includes(part);
   return (
@@ -26,14 +26,14 @@ export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
       </header>
       <div className="flex min-h-0 flex-1">
         <main className="flex min-w-0 flex-1">
-          <StageView />
+          <ViewArea />
         </main>
         {has('inspector') && (
           <aside
             aria-label={t`Inspector`}
             className="flex w-[min(340px,42vw)] flex-none flex-col border-l border-line bg-chrome"
           >
-            <Suspense fallback={null}>{hasPicture && <Inspector />}</Suspense>
+            <Suspense fallback={null}>{hasPainted && <Inspector />}</Suspense>
           </aside>
         )}
       </div>

@@ -4,4 +4,4 @@
  */
 import type { FirstWorld } from '../../protocol/first-world.ts';
 
-export const firstWorld: FirstWorld | null = null;
+export const firstSnapshot: FirstWorld | null = null;

@@ -1,24 +1,24 @@
 /** The layout for a narrow window: the same tabs and buttons, the picture first, and one panel at a time below it. */
 import { t } from '@lingui/core/macro';
 import { Suspense, useEffect } from 'react';
-import { part } from '../components/lazy.tsx';
+import { lazyWithRetry } from '../components/lazy.tsx';
 import { useEditorOf } from '../features/terminal/editor/open-editors.ts';
 import { useTerminalHost } from '../features/terminal/terminal-host.ts';
 import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
 import { TimeBar } from '../features/timeline/scrubber.tsx';
-import { useWorld } from '../state/cluster-store.ts';
+import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
 import { usePanels } from '../state/panels.ts';
 import { ComparePanel, LessonPanel, SidePanel } from './lazy-parts.ts';
 import { PhoneTopBar } from './top-bar/top-bar.tsx';
-import { StageOrStages } from './view-area.tsx';
+import { ViewOrComparison } from './view-area.tsx';
 
-const LessonBar = part(() => import('../features/lessons/lesson-bar.tsx'));
+const LessonBar = lazyWithRetry(() => import('../features/lessons/lesson-bar.tsx'));
 
 export function Phone() {
   useEffect(
     () =>
-      useWorld.subscribe((state, before) => {
+      useCluster.subscribe((state, before) => {
         if (state.isInspecting && (state.selection !== before.selection || !before.isInspecting))
           usePanels.getState().set({ sheet: 'inspector', browserOpen: false });
       }),
@@ -33,7 +33,7 @@ export function Phone() {
     <div className="flex h-dvh flex-col overflow-hidden">
       <PhoneTopBar />
       <main className="flex min-h-0 flex-1 flex-col">
-        <StageOrStages />
+        <ViewOrComparison />
       </main>
       <Sheet isCovered={terminalOpen} />
       <TimeBar phone />
@@ -49,9 +49,9 @@ function Sheet({ isCovered }: { isCovered: boolean }) {
   const wanted = usePanels((state) => state.sheet);
   const isUp = usePanels((state) => state.sheetUp);
   const eventsOpen = usePanels((state) => state.eventsOpen);
-  const hasLesson = usePanels((state) => state.lesson !== null || state.makingLesson);
+  const hasLesson = usePanels((state) => state.lesson !== null || state.editingLesson);
   const available = {
-    inspector: useWorld((state) => state.isInspecting) || eventsOpen,
+    inspector: useCluster((state) => state.isInspecting) || eventsOpen,
     lesson: hasLesson,
     compare: useComparison((state) => state.active !== null),
     terminal: false,

@@ -7,11 +7,11 @@ import { faultCommand } from '../actions/fault-command.ts';
 import { Button } from '../components/button.tsx';
 import { Scrubber } from '../features/timeline/scrubber.tsx';
 import { StepButtons } from '../features/timeline/transport.tsx';
-import { useWorld } from '../state/cluster-store.ts';
+import { useCluster } from '../state/cluster-store.ts';
 import { usePanels } from '../state/panels.ts';
 import { onCommandRun, onFaultCaused } from '../state/worker-client.ts';
 import { ViewTabs } from './top-bar/view-tabs.tsx';
-import { StageView } from './view-area.tsx';
+import { ViewArea } from './view-area.tsx';
 
 /** The page is laid out at this size and zoomed to fill the window. At 1920x1080 that doubles it, so no text is below 24 px. */
 const LAYOUT = { width: 960, height: 540 } as const;
@@ -20,7 +20,7 @@ function zoomNow(): number {
   return Math.max(1, Math.min(innerWidth / LAYOUT.width, innerHeight / LAYOUT.height));
 }
 
-export function Projector() {
+export function Presentation() {
   const zoom = useZoom();
   return (
     <div
@@ -36,11 +36,11 @@ export function Projector() {
           icon={Minimize2}
           aria-label={t`Exit presentation mode`}
           shortcut="v"
-          onClick={() => usePanels.getState().set({ projector: false })}
+          onClick={() => usePanels.getState().set({ presentationMode: false })}
         />
       </header>
       <main className="flex min-h-0 min-w-0 flex-1">
-        <StageView />
+        <ViewArea />
       </main>
       <section aria-label={t`Time`} className="flex-none border-t border-line bg-chrome">
         <Scrubber>
@@ -68,7 +68,7 @@ function LastCommand() {
   useEffect(
     () =>
       onFaultCaused((fault) => {
-        const { snapshot } = useWorld.getState();
+        const { snapshot } = useCluster.getState();
         const host = shownTerminal();
         const command = snapshot && faultCommand(fault, snapshot, host);
         if (command) setLast({ host, command });

@@ -3,15 +3,15 @@
  * docs/scripting.md.
  */
 
-import { startNamed } from '../../content/scenarios/scenarios.ts';
+import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Start } from '../../protocol/start.ts';
 import { createScripting, type Scripting } from '../../scripting/scripting.ts';
 import { type Shared, shareMoment } from '../actions/share-link.ts';
 import { clampSpeed, lookAt, showBranch, stopAt } from '../actions/time-control.ts';
-import { useWorld, wantedTime } from '../state/cluster-store.ts';
-import { firstPicture, storeUntil } from '../state/first-paint.ts';
+import { useCluster, wantedTime } from '../state/cluster-store.ts';
+import { firstPaint, storeUntil } from '../state/first-paint.ts';
 import { virtualNow } from '../state/virtual-now.ts';
-import { askTime, call, causeFault, loadStart } from '../state/worker-client.ts';
+import { call, causeFault, loadScenario, requestPlayback } from '../state/worker-client.ts';
 import { painted } from '../views/canvas/painted.ts';
 
 export interface Swarmscope extends Scripting {
@@ -30,17 +30,17 @@ export interface Swarmscope extends Scripting {
 }
 
 /** Resolves when the worker has confirmed it. */
-async function setTime(wish: { playing?: boolean; speed?: number }): Promise<void> {
-  const change = wish.speed === undefined ? wish : { speed: clampSpeed(wish.speed) };
-  askTime(change);
+async function setTime(request: { playing?: boolean; speed?: number }): Promise<void> {
+  const change = request.speed === undefined ? request : { speed: clampSpeed(request.speed) };
+  requestPlayback(change);
   const matches = ({ playing, speed }: { playing: boolean; speed: number }): boolean =>
     (change.playing ?? playing) === playing && (change.speed ?? speed) === speed;
   // A lesson that starts meanwhile overrides the request. It is repeated after the lesson's own has been sent.
   const repeat = (): void => {
-    if (!matches(wantedTime(useWorld.getState()))) askTime(change);
+    if (!matches(wantedTime(useCluster.getState()))) requestPlayback(change);
   };
   await storeUntil(() => {
-    if (matches(useWorld.getState().time)) return true;
+    if (matches(useCluster.getState().time)) return true;
     queueMicrotask(repeat);
     return false;
   });
@@ -51,7 +51,7 @@ export function createSwarmscope(): Swarmscope {
   return {
     ...createScripting({ call, causeFault, virtualNow, setTime, lookAt, stopAt }),
     branches() {
-      const { branches, branch, snapshot, time } = useWorld.getState();
+      const { branches, branch, snapshot, time } = useCluster.getState();
       const newest = (time.newest ?? snapshot?.now ?? 0) / 1e6;
       if (branches.length === 0) return [{ id: 1, from: null, end: newest }];
       return branches.map(({ id, from, end }) => ({
@@ -63,12 +63,12 @@ export function createSwarmscope(): Swarmscope {
     branch: showBranch,
     share: shareMoment,
     async load(start) {
-      const known = typeof start === 'string' ? startNamed(start) : start;
+      const known = typeof start === 'string' ? scenarioNamed(start) : start;
       if (!known) throw new Error(`There is no start named "${String(start)}".`);
-      await loadStart(known);
+      await loadScenario(known);
       await painted();
     },
-    ready: firstPicture,
+    ready: firstPaint,
     painted,
   };
 }

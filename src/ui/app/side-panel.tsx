@@ -4,11 +4,11 @@ import { X } from 'lucide-react';
 import { Button } from '../components/button.tsx';
 import { LiveEvents } from '../features/inspector/event-list.tsx';
 import Inspector from '../features/inspector/inspector.tsx';
-import { useWorld } from '../state/cluster-store.ts';
+import { useCluster } from '../state/cluster-store.ts';
 import { usePanels } from '../state/panels.ts';
 
 export default function SidePanel() {
-  if (useWorld((state) => state.isInspecting)) return <Inspector />;
+  if (useCluster((state) => state.isInspecting)) return <Inspector />;
   const close = () => {
     usePanels.getState().set({ eventsOpen: false });
     document.getElementById('events-button')?.focus();

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { createRoot } from 'react-dom/client';
 import { Button } from '../components/button.tsx';
-import { useWorld } from '../state/cluster-store.ts';
+import { useCluster } from '../state/cluster-store.ts';
 import { watchSilence } from '../state/silence.ts';
 import { ownWorker } from '../state/worker-client.ts';
 
@@ -30,7 +30,7 @@ export function reportSilentWorker(): void {
 
 function SilentWorkerNotice() {
   // A worker that failed to start has a dialog of its own.
-  const hasCrashed = useWorld((state) => state.crash !== null);
+  const hasCrashed = useCluster((state) => state.crash !== null);
   if (hasCrashed) return null;
   return (
     <div

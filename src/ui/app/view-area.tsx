@@ -2,43 +2,43 @@
 import { t } from '@lingui/core/macro';
 import { Suspense, useEffect, useRef } from 'react';
 import { retrying } from '../../lib/retry.ts';
-import { part } from '../components/lazy.tsx';
+import { lazyWithRetry } from '../components/lazy.tsx';
 import { Caption } from '../features/caption/caption.tsx';
-import { useWorld } from '../state/cluster-store.ts';
+import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
-import { noteStage, useAfterFirstPicture } from '../state/first-paint.ts';
-import { useMissing } from '../state/unmet-goals.ts';
+import { markViewMounted, useAfterFirstPaint } from '../state/first-paint.ts';
+import { useUnmetGoals } from '../state/unmet-goals.ts';
 import { useWatched } from '../state/watched.ts';
 import { Overview } from '../views/overview/overview-view.tsx';
 import { ApplicationView, NetworkView, RaftView, SchedulerView } from './lazy-parts.ts';
 
 /** Loaded on demand. */
-const SideBySide = part(() => import('../features/comparison/side-by-side.tsx'));
-const CutStrip = part(() => import('../views/canvas/tools/cut-strip.tsx'));
-const ViewOverlays = part(() => import('../views/canvas/tools/view-overlays.tsx'));
-const GoalGhosts = part(() => import('../views/canvas/goals/goal-ghosts.tsx'));
+const SideBySide = lazyWithRetry(() => import('../features/comparison/side-by-side.tsx'));
+const CutStrip = lazyWithRetry(() => import('../views/canvas/tools/cut-strip.tsx'));
+const ViewOverlays = lazyWithRetry(() => import('../views/canvas/tools/view-overlays.tsx'));
+const GoalGhosts = lazyWithRetry(() => import('../views/canvas/goals/goal-ghosts.tsx'));
 
 /** Shows one cluster, or two side by side during a comparison. */
-export function StageOrStages() {
+export function ViewOrComparison() {
   const isComparing = useComparison((state) => state.active !== null);
-  if (!isComparing) return <StageView />;
+  if (!isComparing) return <ViewArea />;
   return (
     <Suspense fallback={null}>
       <SideBySide>
-        <StageView />
+        <ViewArea />
       </SideBySide>
     </Suspense>
   );
 }
 
-export function StageView() {
-  const afterPicture = useAfterFirstPicture();
-  const lacks = useMissing((state) => state.missing.length > 0);
-  const hasCuts = useWorld((state) => (state.snapshot?.links?.length ?? 0) > 0);
+export function ViewArea() {
+  const hasPainted = useAfterFirstPaint();
+  const hasUnmetGoals = useUnmetGoals((state) => state.missing.length > 0);
+  const hasCuts = useCluster((state) => (state.snapshot?.links?.length ?? 0) > 0);
   const content = useRef<HTMLDivElement>(null);
   const over = useRef<HTMLCanvasElement>(null);
   useEffect(() => {
-    if (!afterPicture) return;
+    if (!hasPainted) return;
     let leave = (): void => {};
     let gone = false;
     const fetched = retrying(() => import('../views/canvas/view-transition.ts')).then(({ ViewTransition }) => {
@@ -52,12 +52,12 @@ export function StageView() {
       gone = true;
       leave();
     };
-  }, [afterPicture]);
+  }, [hasPainted]);
   useEffect(() => {
     // The Raft view's sequence chart also shows the messages from before it was opened.
-    if (afterPicture) void retrying(() => import('../views/raft/message-log.ts')).then((log) => log.startMessageLog());
-  }, [afterPicture]);
-  useEffect(noteStage, []);
+    if (hasPainted) void retrying(() => import('../views/raft/message-log.ts')).then((log) => log.startMessageLog());
+  }, [hasPainted]);
+  useEffect(markViewMounted, []);
   return (
     <div className="relative flex min-h-0 min-w-0 flex-1 flex-col bg-stage">
       <Caption />
@@ -74,8 +74,8 @@ export function StageView() {
               <CurrentView />
             </Suspense>
           </div>
-          <Suspense fallback={null}>{lacks && <GoalGhosts />}</Suspense>
-          <Suspense fallback={null}>{afterPicture && <ViewOverlays />}</Suspense>
+          <Suspense fallback={null}>{hasUnmetGoals && <GoalGhosts />}</Suspense>
+          <Suspense fallback={null}>{hasPainted && <ViewOverlays />}</Suspense>
           <canvas ref={over} className="pointer-events-none absolute inset-0 h-full w-full" width={0} />
         </div>
       </div>
@@ -84,7 +84,7 @@ export function StageView() {
 }
 
 function CurrentView() {
-  const view = useWorld((state) => state.lens);
+  const view = useCluster((state) => state.view);
   const watched = useWatched();
   if (watched && (view === 'raft' || view === 'network')) return <Unavailable view={view} />;
   switch (view) {

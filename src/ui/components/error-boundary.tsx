@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { Component, type ReactNode } from 'react';
 import { ReloadButton } from './lazy.tsx';
 
-export class Rescue extends Component<{ children: ReactNode }, { error: Error | null }> {
+export class ErrorBoundary extends Component<{ children: ReactNode }, { error: Error | null }> {
   override state: { error: Error | null } = { error: null };
 
   static getDerivedStateFromError(error: Error): { error: Error } {

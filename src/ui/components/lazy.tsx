@@ -7,10 +7,11 @@ import { lazy } from 'react';
 import { retrying } from '../../lib/retry.ts';
 
 /** Works like React's `lazy`, with retries. */
-export const part: typeof lazy = (load) => lazy(() => retrying(load).catch(() => ({ default: Missing as never })));
+export const lazyWithRetry: typeof lazy = (load) =>
+  lazy(() => retrying(load).catch(() => ({ default: LoadFailure as never })));
 
 /** Replaces a part that could not be loaded. Browsers may cache the failure until the page is reloaded. */
-function Missing() {
+function LoadFailure() {
   return (
     <div role="alert" className="flex flex-wrap items-center gap-3 border border-line2 bg-chrome p-3 text-small">
       {t`This part of the page could not be loaded.`}

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { networkIdentity, serviceIdentity, termIdentity } from './identity.ts';
 import { networkColour } from './network-colour.ts';
-import { palettes, projectorPalettes } from './palette.ts';
+import { palettes, presentationPalettes } from './palette.ts';
 import css from './tokens.css?raw';
 
 /** Relative luminance and contrast as WCAG 2 has them. */
@@ -53,7 +53,7 @@ describe.each(['dark', 'light'] as const)('the %s theme', (theme) => {
 
 describe.each(['dark', 'light'] as const)('the %s theme in presentation mode', (theme) => {
   const block = css.slice(css.indexOf(`[data-projector][data-theme="${theme}"]`));
-  const palette = projectorPalettes[theme];
+  const palette = presentationPalettes[theme];
 
   it('has the same colours on the canvas as in the style sheet', () => {
     for (const [role, colour] of Object.entries(palette)) {

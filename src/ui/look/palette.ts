@@ -74,7 +74,7 @@ export const palettes: Readonly<Record<Theme, Palette>> = {
 };
 
 /** The palettes of presentation mode (`[data-projector]` in `tokens.css`). */
-export const projectorPalettes: Readonly<Record<Theme, Palette>> = {
+export const presentationPalettes: Readonly<Record<Theme, Palette>> = {
   dark: {
     ...palettes.dark,
     line: '#3a4046',
@@ -98,9 +98,9 @@ export const projectorPalettes: Readonly<Record<Theme, Palette>> = {
 };
 
 /** The palette that is on the page now. */
-export function paletteNow(theme: Theme): Palette {
+export function currentPalette(theme: Theme): Palette {
   const isProjector = globalThis.document?.documentElement.hasAttribute('data-projector') ?? false;
-  return (isProjector ? projectorPalettes : palettes)[theme];
+  return (isProjector ? presentationPalettes : palettes)[theme];
 }
 
 /** Font families, as in `tokens.css`. */

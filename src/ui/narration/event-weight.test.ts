@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { chooseEvent, quorumVerdict } from './event-weight.ts';
+import { quorumVerdict, weightiestEvent } from './event-weight.ts';
 
 const quorum = (up, total, leader) => ({
   members: Array.from({ length: total }, (_, index) => ({ machine: `node${index + 1}`, reachable: index < up })),
@@ -19,6 +19,6 @@ test.each([
 test('the weightiest event is chosen, and none among routine ones', () => {
   const down = { kind: 'node.state', data: { state: 'down' } };
   const running = { kind: 'task.state', data: { state: 'running' } };
-  expect(chooseEvent([running, down, running])).toBe(down);
-  expect(chooseEvent([{ kind: 'store.commit', data: {} }])).toBeNull();
+  expect(weightiestEvent([running, down, running])).toBe(down);
+  expect(weightiestEvent([{ kind: 'store.commit', data: {} }])).toBeNull();
 });

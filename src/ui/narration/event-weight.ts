@@ -72,7 +72,7 @@ export function weightOf(event: TraceEvent): number {
 }
 
 /** Returns the weightiest event, the latest among equals, or null if all are routine. */
-export function chooseEvent(events: readonly TraceEvent[]): TraceEvent | null {
+export function weightiestEvent(events: readonly TraceEvent[]): TraceEvent | null {
   let chosen: TraceEvent | null = null;
   let weight = 1;
   for (const event of events) {

@@ -1,9 +1,9 @@
 /** The names of the timeline's lanes and of the event log's categories. */
 import { t } from '@lingui/core/macro';
 import type { EventLane } from '../../protocol/events.ts';
-import type { DockLane } from './lanes.ts';
+import type { TimelineLane } from './lanes.ts';
 
-export const laneNames: Readonly<Record<DockLane | EventLane | 'all', string>> = {
+export const laneNames: Readonly<Record<TimelineLane | EventLane | 'all', string>> = {
   all: t`All categories`,
   you: t`Your actions`,
   commands: t`Commands`,

@@ -2,7 +2,7 @@
 import type { EventKind, EventLane } from '../../protocol/events.ts';
 
 /** A lane of the timeline. Heartbeats and traffic counts are not events, so their lanes are drawn from snapshots. */
-export type DockLane =
+export type TimelineLane =
   | 'commands'
   | 'faults'
   | 'raft'
@@ -14,7 +14,7 @@ export type DockLane =
   | 'heartbeats';
 
 /** The timeline's lanes, from top to bottom. */
-export const dockLanes: readonly DockLane[] = [
+export const timelineLanes: readonly TimelineLane[] = [
   'commands',
   'faults',
   'raft',
@@ -26,7 +26,7 @@ export const dockLanes: readonly DockLane[] = [
   'heartbeats',
 ];
 
-const laneOfProtocol: Readonly<Record<EventLane, DockLane>> = {
+const laneOfProtocol: Readonly<Record<EventLane, TimelineLane>> = {
   you: 'commands',
   raft: 'raft',
   nodes: 'nodes',
@@ -37,7 +37,7 @@ const laneOfProtocol: Readonly<Record<EventLane, DockLane>> = {
 };
 
 /** Returns the timeline lane for a kind of event. */
-export function dockLaneOf(kind: EventKind): DockLane {
+export function timelineLaneOf(kind: EventKind): TimelineLane {
   if (kind === 'input.fault') return 'faults';
   if (/^(packet|load)\./.test(kind) || kind === 'input.connection') return 'traffic';
   return laneOfProtocol[laneOf(kind)];

@@ -6,7 +6,7 @@ import type { SchedulerFilter } from '../../protocol/reasons.ts';
 import { rejectionText, requirementText } from './reasons.ts';
 
 /** A rejected node: the first filter that rejected it, the reason as a sentence, and the filters that it would also fail. */
-export interface RefusedRow {
+export interface RejectedRow {
   node: string;
   filter: SchedulerFilter;
   words: string;
@@ -17,7 +17,7 @@ export interface DecisionText {
   /** Says how many nodes were eligible and how many were rejected. */
   summary: string;
   /** How many nodes each filter rejected. */
-  refusals: [SchedulerFilter, number][];
+  rejections: [SchedulerFilter, number][];
   columns: string[];
   /** The eligible nodes, best first, with a cell per column. */
   rows: string[][];
@@ -30,8 +30,8 @@ export interface DecisionText {
   tie: boolean;
   demands: readonly string[];
   /** The filters that apply to the task, in order. */
-  gates: readonly SchedulerFilter[];
-  refused: readonly RefusedRow[];
+  filters: readonly SchedulerFilter[];
+  rejected: readonly RejectedRow[];
   /** Docker's message if no node is eligible. */
   error: string;
 }
@@ -56,7 +56,7 @@ export function readDecision(event: TraceEvent, service?: string): DecisionText 
   const decidedBy = decidingColumn(ranking);
   return {
     summary: rejected > 0 ? t`Eligible nodes: ${eligible}. Rejected: ${rejected}.` : t`Eligible nodes: ${eligible}.`,
-    refusals,
+    rejections: refusals,
     columns: [t`Node`, t`Recent failures`, service ? t`Tasks of ${service}` : t`Tasks of the service`, t`All tasks`],
     rows: ranking.map((row) => row.map(String)),
     decidedBy,
@@ -64,8 +64,8 @@ export function readDecision(event: TraceEvent, service?: string): DecisionText 
     chosen: decision?.node ?? null,
     tie: decision?.tie ?? false,
     demands: requirements.map(requirementText),
-    gates,
-    refused: refused.map(refusedRow),
+    filters: gates,
+    rejected: refused.map(rejectedRow),
     error: event.kind === 'scheduler.unfit' ? event.data.explanation : '',
   };
 }
@@ -86,6 +86,6 @@ function verdict(node: string, ranking: readonly RankedNode[], decidedBy: number
     : t`The best nodes were tied, and ${node} was picked at random.`;
 }
 
-function refusedRow([node, filter, , also, [rejection]]: RejectedNode): RefusedRow {
+function rejectedRow([node, filter, , also, [rejection]]: RejectedNode): RejectedRow {
   return { node, filter, words: rejection ? rejectionText(rejection) : '', also: also.map(([name]) => name) };
 }

@@ -4,10 +4,10 @@
  */
 import type { Micros } from '../../protocol/events.ts';
 import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
-import { useWorld } from './cluster-store.ts';
+import { useCluster } from './cluster-store.ts';
 
 /** A heartbeat that was sent. */
-export interface Beat {
+export interface Heartbeat {
   at: Micros;
   from: string;
   to: string;
@@ -18,7 +18,7 @@ export interface Beat {
 }
 
 /** Requests counted so far. */
-export interface Count {
+export interface RequestCount {
   at: Micros;
   answered: number;
   failed: number;
@@ -28,15 +28,15 @@ const MOST_BEATS = 12_000;
 const MOST_COUNTS = 6_000;
 const DROP = 2_000;
 
-export class Pulse {
-  readonly beats: Beat[] = [];
-  readonly counts: Count[] = [];
+export class Activity {
+  readonly heartbeats: Heartbeat[] = [];
+  readonly counts: RequestCount[] = [];
   /** Beats that may still be lost on their way. */
-  readonly #open = new Map<number, Beat>();
+  readonly #open = new Map<number, Heartbeat>();
   #lastMessage = -1;
 
   clear(): void {
-    this.beats.length = 0;
+    this.heartbeats.length = 0;
     this.counts.length = 0;
     this.#open.clear();
     this.#lastMessage = -1;
@@ -54,14 +54,14 @@ export class Pulse {
     this.#lastMessage = last;
     const loads = network?.loads ?? [];
     if (loads.length > 0) this.#count(now, loads);
-    if (this.beats.length > MOST_BEATS) this.beats.splice(0, DROP);
+    if (this.heartbeats.length > MOST_BEATS) this.heartbeats.splice(0, DROP);
     if (this.counts.length > MOST_COUNTS) this.counts.splice(0, DROP);
   }
 
   #note({ id, departs, from, to, kind, dropped }: MessageView): void {
-    if (departs < (this.beats.at(-1)?.at ?? 0)) return;
+    if (departs < (this.heartbeats.at(-1)?.at ?? 0)) return;
     const beat = { at: departs, from, to, isRaft: kind.startsWith('raft.'), lost: dropped?.reason ?? null };
-    this.beats.push(beat);
+    this.heartbeats.push(beat);
     this.#open.set(id, beat);
     const [oldest] = this.#open.keys();
     if (this.#open.size > 400 && oldest !== undefined) this.#open.delete(oldest);
@@ -82,16 +82,17 @@ function isHeartbeat({ kind }: MessageView): boolean {
 }
 
 /** The page's own. */
-export const pulse = new Pulse();
+export const activity = new Activity();
 
 let isListening = false;
 
 /** Listens from now on; asked for by whoever draws it first. */
-export function startPulse(): void {
+export function startActivity(): void {
   if (isListening) return;
   isListening = true;
-  useWorld.subscribe((state, before) => {
-    if (state.worldNumber !== before.worldNumber || state.branch !== before.branch) pulse.clear();
-    if (state.snapshot && state.snapshot !== before.snapshot && state.time.newest === null) pulse.take(state.snapshot);
+  useCluster.subscribe((state, before) => {
+    if (state.sessionNumber !== before.sessionNumber || state.branch !== before.branch) activity.clear();
+    if (state.snapshot && state.snapshot !== before.snapshot && state.time.newest === null)
+      activity.take(state.snapshot);
   });
 }

@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { startNamed } from '../../content/scenarios/scenarios.ts';
+import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { TimeState } from '../../protocol/worker-messages.ts';
-import { useWorld, wantedTime } from './cluster-store.ts';
+import { useCluster, wantedTime } from './cluster-store.ts';
 import { appendEvents, createEventLog, EVENT_CAP, eventWithId, firstEventAt, prependEvents } from './event-log.ts';
 import { everyPace, extrapolate } from './virtual-now.ts';
 
@@ -49,22 +49,22 @@ describe('extrapolate', () => {
 
 describe('withheld events', () => {
   it('are nowhere until they are told', () => {
-    const { loadWorld, applyDelta, withhold, withholdUpTo, tell } = useWorld.getState();
-    const ids = () => useWorld.getState().events.list.map(({ id }) => id);
+    const { loadSession, applyDelta, withhold, withholdUpTo, reveal } = useCluster.getState();
+    const ids = () => useCluster.getState().events.list.map(({ id }) => id);
     const happen = (...happened: number[]) =>
       applyDelta(
         { now: 0, eventCount: happened.at(-1)! },
         happened.map((id) => event(id)),
         time(),
       );
-    loadWorld(empty, time(), startNamed('first')!);
+    loadSession(empty, time(), scenarioNamed('first')!);
     happen(1, 2);
     withhold();
     happen(3, 4);
     withholdUpTo(4);
     happen(5);
     expect(ids()).toEqual([1, 2, 5]);
-    tell([event(3), event(4)]);
+    reveal([event(3), event(4)]);
     expect(ids()).toEqual([1, 2, 3, 4, 5]);
   });
 });
@@ -101,67 +101,67 @@ describe('the event log', () => {
 });
 
 describe('the store', () => {
-  beforeEach(() => useWorld.getState().loadWorld(empty, time(), startNamed('blank')!));
+  beforeEach(() => useCluster.getState().loadSession(empty, time(), scenarioNamed('blank')!));
 
   it('ignores a delta before the first picture', () => {
-    useWorld.setState({ snapshot: null });
-    useWorld.getState().applyDelta({ now: 5, eventCount: 1 }, [event(1)], time());
-    expect(useWorld.getState().snapshot).toBeNull();
+    useCluster.setState({ snapshot: null });
+    useCluster.getState().applyDelta({ now: 5, eventCount: 1 }, [event(1)], time());
+    expect(useCluster.getState().snapshot).toBeNull();
   });
 
   it('counts a version up only when there are events', () => {
-    const before = useWorld.getState().eventsVersion;
-    useWorld.getState().applyDelta({ now: 5, eventCount: 0 }, [], time());
-    expect(useWorld.getState().eventsVersion).toBe(before);
-    useWorld.getState().applyDelta({ now: 6, eventCount: 1 }, [event(1)], time());
-    expect(useWorld.getState().eventsVersion).toBe(before + 1);
+    const before = useCluster.getState().eventsVersion;
+    useCluster.getState().applyDelta({ now: 5, eventCount: 0 }, [], time());
+    expect(useCluster.getState().eventsVersion).toBe(before);
+    useCluster.getState().applyDelta({ now: 6, eventCount: 1 }, [event(1)], time());
+    expect(useCluster.getState().eventsVersion).toBe(before + 1);
   });
 
   it('keeps the state of time when only the clock went on', () => {
-    const before = useWorld.getState().time;
-    useWorld.getState().applyDelta({ now: 5, eventCount: 0 }, [], time({ now: 2_000_000 }));
-    expect(useWorld.getState().time).toBe(before);
-    useWorld.getState().applyDelta({ now: 5, eventCount: 0 }, [], time({ now: 2_000_000, playing: false }));
-    expect(useWorld.getState().time.playing).toBe(false);
+    const before = useCluster.getState().time;
+    useCluster.getState().applyDelta({ now: 5, eventCount: 0 }, [], time({ now: 2_000_000 }));
+    expect(useCluster.getState().time).toBe(before);
+    useCluster.getState().applyDelta({ now: 5, eventCount: 0 }, [], time({ now: 2_000_000, playing: false }));
+    expect(useCluster.getState().time.playing).toBe(false);
   });
 
   it('forgets selection, events and a crash when another world begins', () => {
-    useWorld.getState().select('machine:node1');
-    useWorld.getState().applyDelta({ now: 6, eventCount: 1 }, [event(1)], time());
-    useWorld.getState().crashed('broken', '{}');
-    expect(useWorld.getState().crash).toMatchObject({ seed: 41, at: 6, message: 'broken' });
-    const { worldNumber } = useWorld.getState();
-    useWorld.getState().loadWorld(empty, time(), startNamed('blank')!);
-    expect(useWorld.getState()).toMatchObject({ selection: null, crash: null, worldNumber: worldNumber + 1 });
-    expect(useWorld.getState().events.list).toEqual([]);
+    useCluster.getState().select('machine:node1');
+    useCluster.getState().applyDelta({ now: 6, eventCount: 1 }, [event(1)], time());
+    useCluster.getState().crashed('broken', '{}');
+    expect(useCluster.getState().crash).toMatchObject({ seed: 41, at: 6, message: 'broken' });
+    const { sessionNumber } = useCluster.getState();
+    useCluster.getState().loadSession(empty, time(), scenarioNamed('blank')!);
+    expect(useCluster.getState()).toMatchObject({ selection: null, crash: null, sessionNumber: sessionNumber + 1 });
+    expect(useCluster.getState().events.list).toEqual([]);
   });
 
   it('a menu selects the thing it is opened on', () => {
-    useWorld.getState().openMenu('machine:node2', 10, 20);
-    expect(useWorld.getState()).toMatchObject({ selection: 'machine:node2', menu: { x: 10, y: 20 } });
+    useCluster.getState().openMenu('machine:node2', 10, 20);
+    expect(useCluster.getState()).toMatchObject({ selection: 'machine:node2', menu: { x: 10, y: 20 } });
   });
 });
 
 describe('what is asked of time', () => {
-  beforeEach(() => useWorld.getState().loadWorld(empty, time(), startNamed('blank')!));
+  beforeEach(() => useCluster.getState().loadSession(empty, time(), scenarioNamed('blank')!));
   const heard = (change: Partial<TimeState>) =>
-    useWorld.getState().applyDelta({ now: 0, eventCount: 0 }, [], time(change));
+    useCluster.getState().applyDelta({ now: 0, eventCount: 0 }, [], time(change));
 
   it('shows at once, through pictures from before, until it is confirmed', () => {
-    useWorld.getState().wishTime({ speed: 2 });
-    useWorld.getState().wishTime({ playing: false });
+    useCluster.getState().requestTime({ speed: 2 });
+    useCluster.getState().requestTime({ playing: false });
     heard({});
-    expect(wantedTime(useWorld.getState())).toEqual({ speed: 2, playing: false, autoSlow: true, pace: everyPace });
+    expect(wantedTime(useCluster.getState())).toEqual({ speed: 2, playing: false, autoSlow: true, pace: everyPace });
     heard({ speed: 2 });
-    expect(useWorld.getState().wish).toEqual({ playing: false });
+    expect(useCluster.getState().requestedTime).toEqual({ playing: false });
     heard({ speed: 2, playing: false });
     heard({ speed: 3 });
-    expect(wantedTime(useWorld.getState())).toEqual({ speed: 3, playing: true, autoSlow: true, pace: everyPace });
+    expect(wantedTime(useCluster.getState())).toEqual({ speed: 3, playing: true, autoSlow: true, pace: everyPace });
   });
 
   it('goes with its world', () => {
-    useWorld.getState().wishTime({ playing: false });
-    useWorld.getState().loadWorld(empty, time(), startNamed('blank')!);
-    expect(wantedTime(useWorld.getState()).playing).toBe(true);
+    useCluster.getState().requestTime({ playing: false });
+    useCluster.getState().loadSession(empty, time(), scenarioNamed('blank')!);
+    expect(wantedTime(useCluster.getState()).playing).toBe(true);
   });
 });

@@ -20,7 +20,7 @@ import {
 } from './event-log.ts';
 import { everyPace, noteTime, resetVirtualNow } from './virtual-now.ts';
 
-export type Lens = 'cluster' | 'application' | 'raft' | 'network' | 'orchestration';
+export type ViewId = 'cluster' | 'application' | 'raft' | 'network' | 'orchestration';
 
 /** An internal error that stopped the simulation, with the session that reproduces it. */
 export interface Crash {
@@ -31,7 +31,7 @@ export interface Crash {
 }
 
 /** A requested change to the playback. */
-export type TimeWish = Partial<Pick<TimeState, 'playing' | 'speed' | 'autoSlow' | 'pace'>>;
+export type TimeRequest = Partial<Pick<TimeState, 'playing' | 'speed' | 'autoSlow' | 'pace'>>;
 
 /** An open context menu: its object and its position on the page. */
 export interface OpenMenu {
@@ -40,7 +40,7 @@ export interface OpenMenu {
   y: number;
 }
 
-export interface WorldState {
+export interface ClusterState {
   /** Always whole; null until the first picture. Rows are immutable. */
   snapshot: Snapshot | null;
   start: Start | null;
@@ -48,7 +48,7 @@ export interface WorldState {
   isRecorded: boolean;
   time: TimeState;
   /** Playback changes that the worker has not confirmed yet. Controls show them at once, so a second press builds on the first. */
-  wish: TimeWish;
+  requestedTime: TimeRequest;
   /** Edited in place; `eventsVersion` changes with it. */
   events: EventLog;
   eventsVersion: number;
@@ -61,10 +61,10 @@ export interface WorldState {
   stops: readonly string[];
   stopped: { condition: string; event: TraceEvent } | null;
   /** Counts the loaded sessions, so that per-host state can be reset when it changes. */
-  worldNumber: number;
+  sessionNumber: number;
   crash: Crash | null;
 
-  lens: Lens;
+  view: ViewId;
   selection: ObjectRef | null;
   /** The inspector is open. A selection opens it, unless it was made for a context menu: that would move the picture under the menu. */
   isInspecting: boolean;
@@ -75,27 +75,27 @@ export interface WorldState {
   menu: OpenMenu | null;
 
   /** Replaces the session. */
-  loadWorld(snapshot: Snapshot, time: TimeState, start: Start): void;
+  loadSession(snapshot: Snapshot, time: TimeState, start: Start): void;
   /** Shows a recorded snapshot, with time standing still. */
   showRecorded(snapshot: Snapshot, time: TimeState, start: Start, events: readonly TraceEvent[]): void;
   /** Starts the clock of a recorded snapshot. */
   beginTime(time: TimeState): void;
   applyDelta(delta: SnapshotDelta, events: TraceEvent[], time: TimeState): void;
-  wishTime(wish: TimeWish): void;
+  requestTime(request: TimeRequest): void;
   setStops(stops: readonly string[]): void;
   stoppedAt(condition: string, event: TraceEvent): void;
   /** Another branch is shown: events after `keep` are its own. */
   showBranch(branches: readonly BranchView[], branch: number, keep: EventId, events: readonly TraceEvent[]): void;
   /** Prepends events from before the page connected. */
-  addOlderEvents(worldNumber: number, events: readonly TraceEvent[]): void;
+  addOlderEvents(sessionNumber: number, events: readonly TraceEvent[]): void;
   /** Events from now on are withheld. */
   withhold(): void;
   /** Ends the hidden range. The worker supplies the id, because snapshots lag behind its replies. */
   withholdUpTo(last: EventId): void;
   /** Inserts the events that were hidden. */
-  tell(events: readonly TraceEvent[]): void;
+  reveal(events: readonly TraceEvent[]): void;
   crashed(message: string, session: string): void;
-  setLens(lens: Lens): void;
+  setView(view: ViewId): void;
   select(ref: ObjectRef | null): void;
   /** Adds an object to the selection, or removes it. */
   togglePick(ref: ObjectRef): void;
@@ -119,12 +119,12 @@ const timeAtStart: TimeState = {
   newest: null,
 };
 
-export const useWorld = create<WorldState>()((set, get) => ({
+export const useCluster = create<ClusterState>()((set, get) => ({
   snapshot: null,
   start: null,
   isRecorded: false,
   time: timeAtStart,
-  wish: {},
+  requestedTime: {},
   events: createEventLog(),
   eventsVersion: 0,
   withheld: null,
@@ -132,9 +132,9 @@ export const useWorld = create<WorldState>()((set, get) => ({
   branch: 1,
   stops: [],
   stopped: null,
-  worldNumber: 0,
+  sessionNumber: 0,
   crash: null,
-  lens: 'cluster',
+  view: 'cluster',
   selection: null,
   isInspecting: false,
   picked: [],
@@ -142,21 +142,21 @@ export const useWorld = create<WorldState>()((set, get) => ({
   theme: 'dark',
   menu: null,
 
-  loadWorld(snapshot, time, start) {
+  loadSession(snapshot, time, start) {
     resetVirtualNow(time);
     set((state) => ({
       snapshot,
       time,
       start,
       isRecorded: false,
-      wish: {},
+      requestedTime: {},
       events: createEventLog(),
       eventsVersion: state.eventsVersion + 1,
       withheld: null,
       branches: [],
       branch: 1,
       stopped: null,
-      worldNumber: state.worldNumber + 1,
+      sessionNumber: state.sessionNumber + 1,
       crash: null,
       selection: null,
       isInspecting: false,
@@ -166,8 +166,8 @@ export const useWorld = create<WorldState>()((set, get) => ({
     }));
   },
   showRecorded(snapshot, time, start, events) {
-    get().loadWorld(snapshot, time, start);
-    get().addOlderEvents(get().worldNumber, events);
+    get().loadSession(snapshot, time, start);
+    get().addOlderEvents(get().sessionNumber, events);
     set({ isRecorded: true });
     resetVirtualNow({ ...time, playing: false });
   },
@@ -179,12 +179,12 @@ export const useWorld = create<WorldState>()((set, get) => ({
     const { snapshot, events: log, withheld } = get();
     if (!snapshot) return;
     noteTime(time);
-    appendEvents(log, told(events, withheld));
+    appendEvents(log, withoutWithheld(events, withheld));
     set((state) => ({
       snapshot: applyDelta(snapshot, delta),
       time: sameTimeState(state.time, time) ? state.time : time,
       stopped: state.stopped?.event.at === delta.now && !time.playing ? state.stopped : null,
-      wish: unconfirmed(state.wish, time),
+      requestedTime: unconfirmed(state.requestedTime, time),
       eventsVersion: events.length > 0 ? state.eventsVersion + 1 : state.eventsVersion,
     }));
   },
@@ -195,16 +195,16 @@ export const useWorld = create<WorldState>()((set, get) => ({
   setStops: (stops) => set({ stops }),
   stoppedAt: (condition, event) =>
     set({ stopped: { condition, event }, selection: `event:${event.id}`, isInspecting: true }),
-  wishTime: (wish) => set((state) => ({ wish: { ...state.wish, ...wish } })),
-  addOlderEvents(worldNumber, older) {
-    const { events, worldNumber: current } = get();
-    if (worldNumber !== current) return;
-    prependEvents(events, told(older, get().withheld));
+  requestTime: (request) => set((state) => ({ requestedTime: { ...state.requestedTime, ...request } })),
+  addOlderEvents(sessionNumber, older) {
+    const { events, sessionNumber: current } = get();
+    if (sessionNumber !== current) return;
+    prependEvents(events, withoutWithheld(older, get().withheld));
     set((state) => ({ eventsVersion: state.eventsVersion + 1 }));
   },
   withhold: () => set((state) => ({ withheld: { first: lastEvent(state) + 1, last: Number.POSITIVE_INFINITY } })),
   withholdUpTo: (last) => set(({ withheld }) => ({ withheld: withheld && { first: withheld.first, last } })),
-  tell(events) {
+  reveal(events) {
     insertEvents(get().events, events);
     set((state) => ({ withheld: null, eventsVersion: state.eventsVersion + 1 }));
   },
@@ -212,7 +212,7 @@ export const useWorld = create<WorldState>()((set, get) => ({
     const { snapshot } = get();
     set({ crash: { message, session, seed: snapshot?.seed ?? 0, at: snapshot?.now ?? 0 } });
   },
-  setLens: (lens) => set({ lens }),
+  setView: (view) => set({ view }),
   select: (selection) => set({ selection, picked: [], isInspecting: selection !== null }),
   togglePick: (ref) => {
     const { selection, picked } = get();
@@ -232,45 +232,53 @@ export const useWorld = create<WorldState>()((set, get) => ({
 
 /** Calls the listener when events arrive, or when another session or moment is shown. */
 export function subscribeToEvents(listener: () => void): () => void {
-  return useWorld.subscribe((state, before) => {
+  return useCluster.subscribe((state, before) => {
     const isElsewhere = isPast(state) !== isPast(before) || (isPast(state) && lastEvent(state) !== lastEvent(before));
-    if (state.eventsVersion !== before.eventsVersion || state.worldNumber !== before.worldNumber || isElsewhere)
+    if (state.eventsVersion !== before.eventsVersion || state.sessionNumber !== before.sessionNumber || isElsewhere)
       listener();
   });
 }
 
 /** Returns true if an earlier moment is shown. */
-export function isPast({ time }: Pick<WorldState, 'time'>): boolean {
+export function isPast({ time }: Pick<ClusterState, 'time'>): boolean {
   return time.newest !== null;
 }
 
 /** Filters out the withheld events. */
-export function told(events: readonly TraceEvent[], withheld: WorldState['withheld']): readonly TraceEvent[] {
+export function withoutWithheld(
+  events: readonly TraceEvent[],
+  withheld: ClusterState['withheld'],
+): readonly TraceEvent[] {
   return withheld ? events.filter(({ id }) => id < withheld.first || id > withheld.last) : events;
 }
 
-const lastEvent = ({ snapshot }: Pick<WorldState, 'snapshot'>): EventId => snapshot?.eventCount ?? 0;
+const lastEvent = ({ snapshot }: Pick<ClusterState, 'snapshot'>): EventId => snapshot?.eventCount ?? 0;
 
 /** The events that have happened at the moment that is shown, as far as the page remembers them. */
-export function eventsShown(state: Pick<WorldState, 'time' | 'snapshot' | 'events'>): readonly TraceEvent[] {
+export function eventsShown(state: Pick<ClusterState, 'time' | 'snapshot' | 'events'>): readonly TraceEvent[] {
   const { list } = state.events;
   return isPast(state) ? eventsUpTo(list, lastEvent(state)) : list;
 }
 
 /** Time as the controls show it: confirmed, or as it has just been asked for. */
-export function wantedTime({ time, wish }: Pick<WorldState, 'time' | 'wish'>): Required<TimeWish> {
-  return { playing: time.playing, speed: time.speed, autoSlow: time.autoSlow, pace: time.pace, ...wish };
+export function wantedTime({
+  time,
+  requestedTime: request,
+}: Pick<ClusterState, 'time' | 'requestedTime'>): Required<TimeRequest> {
+  return { playing: time.playing, speed: time.speed, autoSlow: time.autoSlow, pace: time.pace, ...request };
 }
 
 /** Returns the requested changes that `time` does not reflect yet. */
-function unconfirmed(wish: TimeWish, time: TimeState): TimeWish {
-  const names = Object.keys(wish) as (keyof TimeWish)[];
-  if (names.length === 0) return wish;
-  return Object.fromEntries(names.filter((name) => !sameWish(wish, time, name)).map((name) => [name, wish[name]]));
+function unconfirmed(request: TimeRequest, time: TimeState): TimeRequest {
+  const names = Object.keys(request) as (keyof TimeRequest)[];
+  if (names.length === 0) return request;
+  return Object.fromEntries(
+    names.filter((name) => !sameRequest(request, time, name)).map((name) => [name, request[name]]),
+  );
 }
 
-function sameWish(wish: TimeWish, time: TimeState, name: keyof TimeWish): boolean {
-  return name === 'pace' ? samePace(wish.pace ?? time.pace, time.pace) : wish[name] === time[name];
+function sameRequest(request: TimeRequest, time: TimeState, name: keyof TimeRequest): boolean {
+  return name === 'pace' ? samePace(request.pace ?? time.pace, time.pace) : request[name] === time[name];
 }
 
 function samePace(a: Pace, b: Pace): boolean {

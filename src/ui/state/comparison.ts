@@ -7,24 +7,24 @@ import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { useWorld } from './cluster-store.ts';
+import { useCluster } from './cluster-store.ts';
 import type { Comparison, Move } from './comparison-plan.ts';
 import { splitRef } from './rows.ts';
-import { call, causeFault, hasOwnWorker, onCompare, openBeside } from './worker-client.ts';
+import { call, causeFault, hasOwnWorker, onCompare, openComparisonPort } from './worker-client.ts';
 
 /** The interface that the iframe finds on its parent window. */
-export interface BesideWindow {
+export interface ComparisonHost {
   /** The iframe's port to the worker. */
   port: MessagePort;
   /** The left side's store. */
-  left: typeof useWorld;
+  left: typeof useCluster;
   /** Registers the iframe's store. Returns a function that unregisters it. */
-  attach(world: typeof useWorld): () => void;
+  attach(world: typeof useCluster): () => void;
 }
 
 declare global {
   interface Window {
-    swarmscopeBeside?: BesideWindow;
+    swarmscopeBeside?: ComparisonHost;
   }
 }
 
@@ -40,14 +40,14 @@ export interface ComparisonState {
   /** Null while nothing is compared. */
   active: Pick<Comparison, 'title' | 'about' | 'left' | 'right' | 'moves'> | null;
   /** True while the two clusters are being prepared. */
-  isComing: boolean;
+  isPreparing: boolean;
   failure: string;
   /** Actions apply to both sides. */
   both: boolean;
   /** The other side's latest snapshot. */
   right: Snapshot | null;
   /** The other side's store. */
-  world: typeof useWorld | null;
+  rightStore: typeof useCluster | null;
   repeated: Repeated | null;
   /** On a narrow screen one side is shown at a time. */
   shownSide: 'left' | 'right';
@@ -56,11 +56,11 @@ export interface ComparisonState {
 
 export const useComparison = create<ComparisonState>()((set) => ({
   active: null,
-  isComing: false,
+  isPreparing: false,
   failure: '',
   both: true,
   right: null,
-  world: null,
+  rightStore: null,
   repeated: null,
   shownSide: 'left',
   set: (change) => set(change),
@@ -73,31 +73,31 @@ export async function compare(wanted: Omit<Comparison, 'id'>): Promise<boolean> 
     set({ failure: t`A served cluster cannot be compared with another one.` });
     return false;
   }
-  set({ isComing: true, failure: '' });
+  set({ isPreparing: true, failure: '' });
   try {
     await call<'compare'>({ call: 'compare', with: wanted.with });
     const { port1, port2 } = new MessageChannel();
-    openBeside(port2);
-    window.swarmscopeBeside = { port: port1, left: useWorld, attach };
+    openComparisonPort(port2);
+    window.swarmscopeBeside = { port: port1, left: useCluster, attach };
     onCompare((message) => {
       if (message.type === 'compare-over') forget();
       else set({ repeated: message });
     });
     const { title, about, left, right, moves } = wanted;
     set({ active: { title, about, left, right, moves }, both: true, right: null, repeated: null, shownSide: 'left' });
-    if (useWorld.getState().branches.length > 1 && 'branch' in wanted.with) await setBoth(false);
+    if (useCluster.getState().branches.length > 1 && 'branch' in wanted.with) await setBoth(false);
     return true;
   } catch (error) {
     set({ failure: (error as Error).message });
     return false;
   } finally {
-    set({ isComing: false });
+    set({ isPreparing: false });
   }
 }
 
 /** Compares the branch shown with another one. */
 export function compareBranch(id: number): Promise<boolean> {
-  const { branch } = useWorld.getState();
+  const { branch } = useCluster.getState();
   return compare({
     title: t`Branch ${branch} vs. branch ${id}`,
     about: t`Two branches of the same cluster at the same time.`,
@@ -116,7 +116,7 @@ export async function endComparison(): Promise<void> {
 
 function forget(): void {
   delete window.swarmscopeBeside;
-  useComparison.getState().set({ active: null, right: null, world: null, repeated: null });
+  useComparison.getState().set({ active: null, right: null, rightStore: null, repeated: null });
 }
 
 /** Sets whether later commands, faults and load apply to both sides. */
@@ -134,17 +134,17 @@ export async function makeMove({ command, faults = [], load }: Move): Promise<vo
 
 /** Selects an object on each side. */
 export function selectBoth(refs: { left: ObjectRef | null; right: ObjectRef | null }): void {
-  if (refs.left) useWorld.getState().select(refs.left);
-  const { world } = useComparison.getState();
+  if (refs.left) useCluster.getState().select(refs.left);
+  const { rightStore: world } = useComparison.getState();
   if (world && refs.right) world.getState().select(refs.right);
 }
 
 /** Snapshots of the other side arrive at display rate; the list of differences needs fewer. */
 const READ_MS = 200;
 
-function attach(world: typeof useWorld): () => void {
+function attach(world: typeof useCluster): () => void {
   const { set } = useComparison.getState();
-  set({ world, right: world.getState().snapshot });
+  set({ rightStore: world, right: world.getState().snapshot });
   let timer: ReturnType<typeof setTimeout> | undefined;
   const stopPictures = world.subscribe((state, before) => {
     if (state.snapshot !== before.snapshot && timer === undefined)
@@ -152,15 +152,15 @@ function attach(world: typeof useWorld): () => void {
         timer = undefined;
         set({ right: world.getState().snapshot });
       }, READ_MS);
-    if (state.lens !== before.lens) useWorld.getState().setLens(state.lens);
+    if (state.view !== before.view) useCluster.getState().setView(state.view);
   });
-  const follow = (state = useWorld.getState()) => {
+  const follow = (state = useCluster.getState()) => {
     const other = world.getState();
-    if (other.lens !== state.lens) other.setLens(state.lens);
+    if (other.view !== state.view) other.setView(state.view);
     if (other.theme !== state.theme) other.setTheme(state.theme);
   };
   follow();
-  const stopFollowing = useWorld.subscribe((state, before) => {
+  const stopFollowing = useCluster.subscribe((state, before) => {
     follow(state);
     // A machine is the same on both sides; tasks and services have ids of their own.
     if (state.selection === before.selection || state.selection === null) return;

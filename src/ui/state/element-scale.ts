@@ -4,7 +4,7 @@
  */
 
 /** Width and height of an element in its own pixels, and how many of the page's pixels one of them is. */
-export function ownSize(element: HTMLElement): { width: number; height: number; scale: number } {
+export function unzoomedSize(element: HTMLElement): { width: number; height: number; scale: number } {
   const box = element.getBoundingClientRect();
   const scale = element.offsetWidth > 0 ? box.width / element.offsetWidth : 1;
   // Without zoom the exact size, which need not be whole pixels.
@@ -14,11 +14,11 @@ export function ownSize(element: HTMLElement): { width: number; height: number; 
 }
 
 /** A point of the page in the element's own pixels. */
-export function ownPoint(
+export function unzoomedPoint(
   element: HTMLElement,
   { clientX, clientY }: { clientX: number; clientY: number },
 ): { x: number; y: number } {
   const box = element.getBoundingClientRect();
-  const { scale } = ownSize(element);
+  const { scale } = unzoomedSize(element);
   return { x: (clientX - box.left) / scale, y: (clientY - box.top) / scale };
 }

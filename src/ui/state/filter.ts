@@ -5,15 +5,15 @@
  */
 import { create } from 'zustand';
 import type { MachineView, NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
-import { useWorld } from './cluster-store.ts';
+import { useCluster } from './cluster-store.ts';
 
 export const useFilter = create<{ text: string; setText(text: string): void }>()((set) => ({
   text: '',
   setText: (text) => set({ text }),
 }));
 
-useWorld.subscribe((state, before) => {
-  if (state.worldNumber !== before.worldNumber) useFilter.getState().setText('');
+useCluster.subscribe((state, before) => {
+  if (state.sessionNumber !== before.sessionNumber) useFilter.getState().setText('');
 });
 
 interface Filterable {
@@ -98,5 +98,5 @@ export const matchingMachines = (snapshot: Snapshot, text: string): MachineView[
 /** Selects a slice of the filtered snapshot. The selector has to return a stable value, as for `useWorld`. */
 export function useFiltered<Slice>(select: (snapshot: Snapshot | null) => Slice): Slice {
   const text = useFilter((state) => state.text);
-  return useWorld(({ snapshot }) => select(snapshot && filterSnapshot(snapshot, text)));
+  return useCluster(({ snapshot }) => select(snapshot && filterSnapshot(snapshot, text)));
 }

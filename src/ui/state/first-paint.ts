@@ -3,16 +3,16 @@
  * and made after it.
  */
 import { useEffect, useState } from 'react';
-import { useWorld } from './cluster-store.ts';
+import { useCluster } from './cluster-store.ts';
 
-let stageIsUp: () => void = () => {};
-const stageMounted = new Promise<void>((resolve) => {
-  stageIsUp = resolve;
+let resolveViewMounted: () => void = () => {};
+const viewMounted = new Promise<void>((resolve) => {
+  resolveViewMounted = resolve;
 });
 
 /** The stage is on the page. */
-export function noteStage(): void {
-  stageIsUp();
+export function markViewMounted(): void {
+  resolveViewMounted();
 }
 
 export const nextFrame = (): Promise<void> => new Promise((resolve) => requestAnimationFrame(() => resolve()));
@@ -24,7 +24,7 @@ export function storeUntil(condition: () => boolean): Promise<void> {
       resolve();
       return;
     }
-    const stop = useWorld.subscribe(() => {
+    const stop = useCluster.subscribe(() => {
       if (!condition()) return;
       stop();
       resolve();
@@ -33,19 +33,19 @@ export function storeUntil(condition: () => boolean): Promise<void> {
 }
 
 /** Resolves after the frame with the first picture. */
-export const firstPicture: Promise<void> = (async () => {
-  await storeUntil(() => useWorld.getState().snapshot !== null);
-  await stageMounted;
+export const firstPaint: Promise<void> = (async () => {
+  await storeUntil(() => useCluster.getState().snapshot !== null);
+  await viewMounted;
   // The picture is painted in the next frame; that frame is on the screen when the one after it begins.
   for (let count = 0; count < 2; count++) await nextFrame();
 })();
 
 /** Whether the first picture has been painted. */
-export function useAfterFirstPicture(): boolean {
+export function useAfterFirstPaint(): boolean {
   const [painted, setPainted] = useState(false);
   useEffect(() => {
     let current = true;
-    void firstPicture.then(() => current && setPainted(true));
+    void firstPaint.then(() => current && setPainted(true));
     return () => {
       current = false;
     };

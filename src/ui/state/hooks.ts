@@ -1,10 +1,10 @@
 /** Hooks that several panels use. */
 import { useEffect, useState, useSyncExternalStore } from 'react';
-import { isBeside } from './is-comparison-frame.ts';
+import { isComparisonFrame } from './is-comparison-frame.ts';
 import { throttled } from './throttle.ts';
 
 /** In a comparison's iframe the outer window decides, so that both sides get the same layout. */
-const mediaList = (query: string): MediaQueryList => (isBeside() ? window.parent : window).matchMedia(query);
+const mediaList = (query: string): MediaQueryList => (isComparisonFrame() ? window.parent : window).matchMedia(query);
 
 /** Whether a media query holds, now and later. */
 export function useMedia(query: string): boolean {

@@ -1,4 +1,4 @@
 /** Is this page the one in the frame, which shows the other side of a comparison? */
-export function isBeside(): boolean {
+export function isComparisonFrame(): boolean {
   return window.parent !== window && new URLSearchParams(location.search).has('beside');
 }

@@ -13,7 +13,7 @@ export type InspectorTab = 'why' | 'facts' | 'events' | 'json';
 export type OpenDialog = 'help' | 'starts' | 'palette' | 'share' | 'cast' | 'lessons' | 'compare' | null;
 
 /** A notice about autosaved sessions. */
-export type KeptNotice =
+export type AutosaveNotice =
   | AutosaveOutcome
   | { is: 'failed'; why: string; isFull?: boolean }
   | { is: 'beside newer' }
@@ -40,10 +40,10 @@ export interface PanelState {
   /** The lesson being taken, by its id. */
   lesson: string | null;
   /** The lesson editor is open in the lesson's column. */
-  makingLesson: boolean;
+  editingLesson: boolean;
   /** Another session is loading. */
   opening: OpeningWorld | null;
-  kept: KeptNotice | null;
+  autosaveNotice: AutosaveNotice | null;
   /** How the cluster that was just opened differs from what was saved. */
   differences: readonly ReplayDifference[];
   /** The files of the saved work that could not be opened. */
@@ -53,12 +53,12 @@ export interface PanelState {
   /** Why a session could not be opened. */
   sessionFailure: string;
   /** An error for the scenario chooser to show, such as an unknown scenario in the URL. */
-  startFailure: string;
+  scenarioFailure: string;
   /** The panel that a phone shows below the picture. */
   sheet: 'inspector' | 'terminal' | 'lesson' | 'compare';
   sheetUp: boolean;
   /** Presentation mode: no panels, larger text, and a contrast of at least 7:1. */
-  projector: boolean;
+  presentationMode: boolean;
   /** Single-key shortcuts are enabled. Users of speech input turn them off. */
   singleKeys: boolean;
   /** The level of detail of the caption. */
@@ -70,7 +70,7 @@ export interface PanelState {
 }
 
 const keysSetting = 'swarmscope.single-keys';
-const projectorSetting = 'swarmscope.projector';
+const presentationSetting = 'swarmscope.projector';
 
 const levelSetting = 'swarmscope.narrator-level';
 
@@ -92,23 +92,24 @@ export const usePanels = create<PanelState>()((set) => ({
   inspectorTab: 'facts',
   dialog: null,
   lesson: null,
-  makingLesson: false,
+  editingLesson: false,
   opening: null,
-  kept: null,
+  autosaveNotice: null,
   differences: [],
   rescuedFiles: [],
   presenting: false,
   sessionFailure: '',
-  startFailure: '',
+  scenarioFailure: '',
   sheet: 'inspector',
   sheetUp: false,
-  projector: readSetting(projectorSetting) === 'on',
+  presentationMode: readSetting(presentationSetting) === 'on',
   singleKeys: readSetting(keysSetting) !== 'off',
   narratorLevel: savedLevel(),
   eventText: '',
   eventLane: 'all',
   set: (change) => {
-    if (change.projector !== undefined) writeSetting(projectorSetting, change.projector ? 'on' : 'off');
+    if (change.presentationMode !== undefined)
+      writeSetting(presentationSetting, change.presentationMode ? 'on' : 'off');
     if (change.singleKeys !== undefined) writeSetting(keysSetting, change.singleKeys ? 'on' : 'off');
     if (change.narratorLevel !== undefined) writeSetting(levelSetting, change.narratorLevel);
     // Choosing a terminal brings it in front of the Browser.

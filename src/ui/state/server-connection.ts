@@ -4,7 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import type { WorkerMessage } from '../../protocol/worker-messages.ts';
-import type { WorldLink } from './worker-client.ts';
+import type { WorkerConnection } from './worker-client.ts';
 
 /** Where the served cluster is; null: the page runs its own. */
 export function servedSession(): string | null {
@@ -25,10 +25,10 @@ function hideToken(): void {
 }
 
 /** Connects; messages that are sent before the line stands wait for it. */
-export function connectServed(url: string, onBroken: (message: string) => void): WorldLink {
+export function connectServed(url: string, onBroken: (message: string) => void): WorkerConnection {
   const socket = new WebSocket(url);
   const waiting: string[] = [];
-  const link: WorldLink = {
+  const link: WorkerConnection = {
     postMessage: (message) => {
       const text = JSON.stringify(message);
       if (socket.readyState === WebSocket.CONNECTING) waiting.push(text);

@@ -2,28 +2,28 @@
 import { create } from 'zustand';
 import type { EventId } from '../../protocol/events.ts';
 import type { StoryView } from '../../protocol/story.ts';
-import { useWorld } from './cluster-store.ts';
+import { useCluster } from './cluster-store.ts';
 
 interface StoryState {
   stepByStep: boolean;
   /** Event ids repeat between clusters and between branches, so a dismissal holds for one of each. */
-  dismissed: { worldNumber: number; branch: number; upTo: EventId } | null;
+  dismissed: { sessionNumber: number; branch: number; upTo: EventId } | null;
 }
 
 export const useStories = create<StoryState>()(() => ({ stepByStep: false, dismissed: null }));
 
 /** Hides the recap of every story that began at or before this event. */
 export function dismissRecaps(upTo: EventId): void {
-  const { worldNumber, branch } = useWorld.getState();
-  useStories.setState({ dismissed: { worldNumber, branch, upTo } });
+  const { sessionNumber, branch } = useCluster.getState();
+  useStories.setState({ dismissed: { sessionNumber, branch, upTo } });
 }
 
 /** A story would give away the answer to an incident, so none is shown while events are withheld. */
 export function useShownStory(): StoryView | null {
   const dismissed = useStories((state) => state.dismissed);
-  return useWorld(({ snapshot, withheld, worldNumber, branch }) => {
+  return useCluster(({ snapshot, withheld, sessionNumber, branch }) => {
     const story = withheld ? null : (snapshot?.story ?? null);
-    const upTo = dismissed?.worldNumber === worldNumber && dismissed.branch === branch ? dismissed.upTo : 0;
+    const upTo = dismissed?.sessionNumber === sessionNumber && dismissed.branch === branch ? dismissed.upTo : 0;
     return story?.phase.is === 'recap' && story.trigger <= upTo ? null : story;
   });
 }

@@ -24,7 +24,7 @@ const HISTORY_CAP = 200_000;
 
 const sessions = new Map<string, Session>();
 /** Size of a terminal before its xterm has measured the panel. */
-let usualSize = { columns: 118, rows: 11 };
+let defaultSize = { columns: 118, rows: 11 };
 
 /** Starts to listen; called once. */
 export function startTerminals(): void {
@@ -42,7 +42,7 @@ export function startTerminals(): void {
 let focusWanted = false;
 
 /** Returns true, once per request, if the terminal of `host` should take the focus. */
-export function takeFocusWish(host: string): boolean {
+export function takeFocusRequest(host: string): boolean {
   const chosen = usePanels.getState().terminalHost;
   if (!focusWanted || (chosen !== null && chosen !== host)) return false;
   focusWanted = false;
@@ -51,7 +51,7 @@ export function takeFocusWish(host: string): boolean {
 
 /** Returns the size of a host's terminal. */
 export function terminalSize(host: string): { columns: number; rows: number } {
-  const { columns, rows } = sessions.get(host) ?? usualSize;
+  const { columns, rows } = sessions.get(host) ?? defaultSize;
   return { columns, rows };
 }
 
@@ -69,7 +69,7 @@ export function forgetTerminals(): void {
 export function ensureSession(host: string): Session {
   let session = sessions.get(host);
   if (!session) {
-    session = { sink: null, history: '', ...usualSize };
+    session = { sink: null, history: '', ...defaultSize };
     sessions.set(host, session);
     send({ type: 'terminal-open', host, columns: session.columns, rows: session.rows });
     if (sessions.size === 1) printNote(host, t`Type a docker command, or help for examples.`);
@@ -104,7 +104,7 @@ export function sendInput(host: string, data: string): void {
 /** The panel has another size: the worker's line editor and tables need to know. */
 export function resizeTerminal(host: string, columns: number, rows: number): void {
   const session = ensureSession(host);
-  usualSize = { columns, rows };
+  defaultSize = { columns, rows };
   if (session.columns === columns && session.rows === rows) return;
   session.columns = columns;
   session.rows = rows;

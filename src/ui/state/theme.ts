@@ -1,6 +1,6 @@
 /** Dark or light: the system's choice until the user makes one, which is then remembered. */
 import type { Theme } from '../look/palette.ts';
-import { useWorld } from './cluster-store.ts';
+import { useCluster } from './cluster-store.ts';
 import { readSetting, usePanels, writeSetting } from './panels.ts';
 
 const setting = 'swarmscope.theme';
@@ -9,7 +9,7 @@ const setting = 'swarmscope.theme';
 export function startTheme(): void {
   const apply = (theme: Theme) => {
     document.documentElement.dataset.theme = theme;
-    if (useWorld.getState().theme !== theme) useWorld.getState().setTheme(theme);
+    if (useCluster.getState().theme !== theme) useCluster.getState().setTheme(theme);
   };
   const system = matchMedia('(prefers-color-scheme: light)');
   const wanted = (): Theme => {
@@ -19,20 +19,20 @@ export function startTheme(): void {
   };
   apply(wanted());
   system.addEventListener('change', () => apply(wanted()));
-  useWorld.subscribe((state, before) => {
+  useCluster.subscribe((state, before) => {
     if (state.theme !== before.theme) document.documentElement.dataset.theme = state.theme;
   });
 }
 
 /** What is drawn and styled for a room is so from the first picture on. */
-export function startProjector(): void {
-  const apply = (projector: boolean) => document.documentElement.toggleAttribute('data-projector', projector);
-  apply(usePanels.getState().projector);
-  usePanels.subscribe(({ projector }) => apply(projector));
+export function startPresentationMode(): void {
+  const apply = (isOn: boolean) => document.documentElement.toggleAttribute('data-projector', isOn);
+  apply(usePanels.getState().presentationMode);
+  usePanels.subscribe(({ presentationMode }) => apply(presentationMode));
 }
 
 /** The user's choice. */
 export function chooseTheme(theme: Theme): void {
   writeSetting(setting, theme);
-  useWorld.getState().setTheme(theme);
+  useCluster.getState().setTheme(theme);
 }

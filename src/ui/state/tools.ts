@@ -1,6 +1,6 @@
 /** The state of the tools that act on the picture: the active drawing tool, the link panel and the map's zoom. */
 import { create } from 'zustand';
-import { useWorld } from './cluster-store.ts';
+import { useCluster } from './cluster-store.ts';
 import type { View } from './geometry.ts';
 
 /** `scissors` partitions the network; `lasso` selects several objects. */
@@ -36,7 +36,7 @@ export const useTools = create<ToolState>()((set) => ({
 /** Activates a tool or puts it away. Tools work on nodes, so a view without nodes gives way to the Overview. */
 export function toggleTool(tool: Tool): void {
   const { tool: active, set } = useTools.getState();
-  const { lens, setLens } = useWorld.getState();
-  if (active !== tool && (lens === 'application' || lens === 'orchestration')) setLens('cluster');
+  const { view, setView } = useCluster.getState();
+  if (active !== tool && (view === 'application' || view === 'orchestration')) setView('cluster');
   set({ tool: active === tool ? null : tool });
 }

@@ -14,7 +14,7 @@ export const useTour = create<TourState>()(() => ({ stop: null, isOffered: readS
 
 export function beginTour(): void {
   writeSetting(setting, 'taken');
-  usePanels.getState().set({ dialog: null, projector: false });
+  usePanels.getState().set({ dialog: null, presentationMode: false });
   useTour.setState({ stop: 0, isOffered: false });
 }
 

@@ -3,7 +3,7 @@
  * one frame, so that the page is laid out and painted once for them and the stage has the other frames to itself.
  */
 
-const BEAT_MS = 100;
+const TICK_MS = 100;
 
 const callbacks = new Set<() => void>();
 let timer: ReturnType<typeof setTimeout> | undefined;
@@ -11,22 +11,22 @@ let frame = 0;
 
 function wait(): void {
   timer = setTimeout(() => {
-    frame = requestAnimationFrame(beat);
-  }, BEAT_MS - 10);
+    frame = requestAnimationFrame(tick);
+  }, TICK_MS - 10);
 }
 
-function beat(): void {
+function tick(): void {
   for (const callback of callbacks) callback();
   wait();
 }
 
 /** Draws all at once what would be drawn with the next beat. */
-export function beatNow(): void {
+export function tickNow(): void {
   for (const callback of callbacks) callback();
 }
 
 /** Calls back with every beat. Returns the way to stop. */
-export function onBeat(callback: () => void): () => void {
+export function onTick(callback: () => void): () => void {
   if (callbacks.size === 0) wait();
   callbacks.add(callback);
   return () => {

@@ -30,12 +30,12 @@ let last: TimeState = {
   pace: everyPace,
   newest: null,
 };
-let heardAt = 0;
+let receivedAt = 0;
 let shown: Micros = 0;
 
 /** Virtual time now, in microseconds. */
 export function virtualNow(): Micros {
-  shown = extrapolate(last, performance.now() - heardAt, shown);
+  shown = extrapolate(last, performance.now() - receivedAt, shown);
   return shown;
 }
 
@@ -46,12 +46,12 @@ export function noteTime(time: TimeState): void {
   // To an earlier moment, and back to the newest, time does jump.
   if (time.newest !== last.newest || (time.newest !== null && time.now < last.now)) shown = time.now;
   last = time;
-  heardAt = performance.now();
+  receivedAt = performance.now();
 }
 
 /** Another world begins: time may jump to anywhere. */
 export function resetVirtualNow(time: TimeState): void {
   last = time;
-  heardAt = performance.now();
+  receivedAt = performance.now();
   shown = time.now;
 }

@@ -3,10 +3,10 @@
  * no hand on machines, cables, time or packets.
  */
 import type { Start } from '../../protocol/start.ts';
-import { useWorld } from './cluster-store.ts';
+import { useCluster } from './cluster-store.ts';
 
 /** What is watched; undefined: the world is simulated. */
-export const useWatched = (): Start['watched'] => useWorld((state) => state.start?.watched);
+export const useWatched = (): Start['watched'] => useCluster((state) => state.start?.watched);
 
 /** The same, asked once. */
-export const watchedNow = (): Start['watched'] => useWorld.getState().start?.watched;
+export const watchedNow = (): Start['watched'] => useCluster.getState().start?.watched;

@@ -14,12 +14,12 @@ import type {
   PageMessage,
   WorkerMessage,
 } from '../../protocol/worker-messages.ts';
-import { type TimeWish, told, useWorld } from './cluster-store.ts';
+import { type TimeRequest, useCluster, withoutWithheld } from './cluster-store.ts';
 import { EVENT_CAP } from './event-log.ts';
 import { usePanels } from './panels.ts';
 
 /** What the client needs of a worker; a stand-in for tests has the same. */
-export interface WorldLink {
+export interface WorkerConnection {
   postMessage(message: PageMessage): void;
   onmessage: ((event: { data: WorkerMessage }) => void) | null;
 }
@@ -32,7 +32,7 @@ interface Pending {
   reject(error: Error): void;
 }
 
-let link: WorldLink | null = null;
+let link: WorkerConnection | null = null;
 /** Said before the page was on the line. */
 let unsent: PageMessage[] = [];
 let lastCall = 0;
@@ -69,7 +69,7 @@ export function ownWorker(): Worker | null {
 }
 
 /** Whoever is at the other end of this port is shown what stands beside the world. */
-export function openBeside(port: MessagePort): void {
+export function openComparisonPort(port: MessagePort): void {
   if (!(link instanceof Worker)) throw new Error('a served cluster stands alone');
   const message: ComparisonMessage = { type: 'beside' };
   link.postMessage(message, [port]);
@@ -83,12 +83,12 @@ export function onPreview(listener: (message: PreviewMessage) => void): void {
   previewListener = listener;
 }
 
-type KeptMessage = Extract<WorkerMessage, { type: 'kept' | 'kept-failed' }>;
-let keptListener: (message: KeptMessage) => void = () => {};
+type AutosaveMessage = Extract<WorkerMessage, { type: 'kept' | 'kept-failed' }>;
+let autosaveListener: (message: AutosaveMessage) => void = () => {};
 
 /** Who hears how the browser keeps this world. */
-export function onKept(listener: (message: KeptMessage) => void): void {
-  keptListener = listener;
+export function onAutosave(listener: (message: AutosaveMessage) => void): void {
+  autosaveListener = listener;
 }
 
 let sessionListener: (result: ResultOf<'open'>) => void = () => {};
@@ -102,9 +102,9 @@ export function onSession(listener: (result: ResultOf<'open'>) => void): void {
 let awaited: FirstWorld['world'] | null = null;
 
 /** Shows what a world is like at its first moment. Its time begins when the worker has made the same one. */
-export function showFirstWorld({ world, events }: FirstWorld): void {
+export function showFirstSnapshot({ world, events }: FirstWorld): void {
   awaited = world;
-  useWorld.getState().showRecorded(world.snapshot, world.time, world.start, unpackEvents(events));
+  useCluster.getState().showRecorded(world.snapshot, world.time, world.start, unpackEvents(events));
 }
 
 /** The worker's world is the one that is shown, to the last detail: then nothing changes but that its time runs. */
@@ -115,7 +115,7 @@ function isAwaited({ snapshot }: FirstWorld['world']): boolean {
 }
 
 /** Puts the page on the line, and takes what was said there already. Called once, before anything is rendered. */
-export function connectWorld(to: WorldLink, early: readonly WorkerMessage[] = []): void {
+export function connectWorker(to: WorkerConnection, early: readonly WorkerMessage[] = []): void {
   link = to;
   link.onmessage = (event) => receive(event.data);
   for (const message of early) receive(message);
@@ -139,7 +139,7 @@ export function call<Kind extends PageCall['call']>(request: CallOf<Kind>): Prom
 }
 
 /** Loads another cluster and resolves when its first snapshot is in the store. `clients` sends traffic to its published ports. */
-export async function loadStart(start: Start | string, { clients = false } = {}): Promise<void> {
+export async function loadScenario(start: Start | string, { clients = false } = {}): Promise<void> {
   await call<'load'>({ call: 'load', start, clients: clients && hasOwnWorker() });
 }
 
@@ -159,9 +159,9 @@ export function onFaultCaused(listener: (fault: Fault) => void): () => void {
 }
 
 /** Asks the worker to pause, play or change the pace. */
-export function askTime(wish: TimeWish): void {
-  useWorld.getState().wishTime(wish);
-  send({ type: 'time', ...wish });
+export function requestPlayback(request: TimeRequest): void {
+  useCluster.getState().requestTime(request);
+  send({ type: 'time', ...request });
 }
 
 /** Events as the worker keeps them: older than what the page remembers, or only those about one object. */
@@ -170,12 +170,12 @@ export async function fetchEvents(query: {
   limit?: number;
   object?: ObjectRef;
 }): Promise<readonly TraceEvent[]> {
-  return told((await call<'events'>({ call: 'events', ...query })).events, useWorld.getState().withheld);
+  return withoutWithheld((await call<'events'>({ call: 'events', ...query })).events, useCluster.getState().withheld);
 }
 
 /** Events that were withheld are told from now on. Returns them. */
-export async function tellWithheld(): Promise<readonly TraceEvent[]> {
-  const { withheld, worldNumber } = useWorld.getState();
+export async function revealWithheld(): Promise<readonly TraceEvent[]> {
+  const { withheld, sessionNumber } = useCluster.getState();
   if (!withheld) return [];
   const { first, last } = withheld;
   const { events } = await call<'events'>({
@@ -183,8 +183,8 @@ export async function tellWithheld(): Promise<readonly TraceEvent[]> {
     from: first,
     limit: Math.min(EVENT_CAP, last - first + 1),
   });
-  if (useWorld.getState().worldNumber !== worldNumber) return [];
-  useWorld.getState().tell(events);
+  if (useCluster.getState().sessionNumber !== sessionNumber) return [];
+  useCluster.getState().reveal(events);
   return events;
 }
 
@@ -208,7 +208,7 @@ export function onChannel(listener: (message: ChannelMessage) => void): void {
 }
 
 function receive(message: WorkerMessage): void {
-  const world = useWorld.getState();
+  const store = useCluster.getState();
   switch (message.type) {
     case 'result':
       if (message.result.call === 'open') sessionListener(message.result);
@@ -216,23 +216,23 @@ function receive(message: WorkerMessage): void {
       return;
     case 'failed':
       // The first world is asked for before there is a page that waits for it.
-      if (message.id === 0) world.crashed(message.message, '');
+      if (message.id === 0) store.crashed(message.message, '');
       settle(message.id)?.reject(new Error(message.message));
       return;
     case 'world':
-      if (isAwaited(message)) return world.beginTime(message.time);
-      world.loadWorld(message.snapshot, message.time, message.start);
-      void fetchHistory(useWorld.getState().worldNumber, message.snapshot.eventCount);
+      if (isAwaited(message)) return store.beginTime(message.time);
+      store.loadSession(message.snapshot, message.time, message.start);
+      void fetchHistory(useCluster.getState().sessionNumber, message.snapshot.eventCount);
       return;
     case 'delta':
-      world.applyDelta(message.delta, message.events, message.time);
+      store.applyDelta(message.delta, message.events, message.time);
       confirmDrawn(message.sequence);
       return;
     case 'branches':
-      world.showBranch(message.branches, message.current, message.keep, message.events);
+      store.showBranch(message.branches, message.current, message.keep, message.events);
       return;
     case 'stopped':
-      world.stoppedAt(message.condition, message.event);
+      store.stoppedAt(message.condition, message.event);
       return;
     case 'terminal-output':
       for (const listener of terminalListeners) listener(message.host, message.data);
@@ -249,7 +249,7 @@ function receive(message: WorkerMessage): void {
       return;
     case 'kept':
     case 'kept-failed':
-      keptListener(message);
+      autosaveListener(message);
       return;
     case 'channel-pushed':
     case 'channel-closed':
@@ -264,7 +264,7 @@ function receive(message: WorkerMessage): void {
       editorListener(message);
       return;
     case 'crashed':
-      world.crashed(message.message, message.session);
+      store.crashed(message.message, message.session);
       // A world that has stopped answers nothing more.
       for (const waiting of pending.values()) waiting.reject(new Error(message.message));
       pending.clear();
@@ -275,9 +275,9 @@ function receive(message: WorkerMessage): void {
 /** How much of what happened before is fetched: enough for the timeline's first look. */
 const historyLimit = 4000;
 
-async function fetchHistory(worldNumber: number, eventCount: number): Promise<void> {
+async function fetchHistory(sessionNumber: number, eventCount: number): Promise<void> {
   const events = await fetchEvents({ from: Math.max(0, eventCount - historyLimit), limit: historyLimit });
-  useWorld.getState().addOlderEvents(worldNumber, events);
+  useCluster.getState().addOlderEvents(sessionNumber, events);
 }
 
 function settle(id: number): Pending | undefined {
@@ -287,7 +287,7 @@ function settle(id: number): Pending | undefined {
 }
 
 /** Pictures come at most so often; between them `virtualNow()` carries the motion on. */
-const pictureMs = 30;
+const snapshotIntervalMs = 30;
 let lastConfirmed = 0;
 let drawnSequence = 0;
 let confirming = false;
@@ -299,7 +299,7 @@ function confirmDrawn(sequence: number): void {
   if (confirming) return;
   confirming = true;
   const confirm = () => {
-    const wait = lastConfirmed + pictureMs - performance.now();
+    const wait = lastConfirmed + snapshotIntervalMs - performance.now();
     if (wait > 4 && !document.hidden) {
       setTimeout(confirm, wait);
       return;

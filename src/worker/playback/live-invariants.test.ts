@@ -1,6 +1,6 @@
 /** Each check against pictures in which it holds and in which it does not; and all of them against a swarm that suffers. */
 import { describe, expect, it } from 'vitest';
-import { startNamed } from '../../content/scenarios/scenarios.ts';
+import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { MachineView, RaftView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
@@ -177,7 +177,7 @@ describe('live checks', () => {
   });
 
   it('never break in a swarm that suffers', () => {
-    const cluster = Cluster.create({ ...startNamed('10x40')!, seed: 7 });
+    const cluster = Cluster.create({ ...scenarioNamed('10x40')!, seed: 7 });
     const checks = new LiveInvariants();
     let dice = 12345;
     const roll = (sides: number) => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { startNamed } from '../../content/scenarios/scenarios.ts';
+import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { ButtonRequest } from '../../protocol/buttons.ts';
@@ -28,7 +28,7 @@ class Page {
       turn: createMessageTurn(),
       createWorld: (start) => Cluster.create(start),
       restoreWorld: (checkpoint) => Cluster.restore(checkpoint as Checkpoint),
-      startNamed,
+      startNamed: scenarioNamed,
       loadCommands: async () => commands,
     }).attach((message) => {
       if (message.type === 'result' || message.type === 'failed') this.#waiting.get(message.id)?.(message);

@@ -1,6 +1,6 @@
 /** What would bring a task to a machine: each answer has been tried, and the true world does the same when it is done there. */
 import { describe, expect, test } from 'vitest';
-import { startNamed } from '../../content/scenarios/scenarios.ts';
+import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import { createMessageTurn } from '../simulation/message-turn.ts';
@@ -8,7 +8,7 @@ import { WorldDriver } from '../simulation/world-driver.ts';
 import { CommandRunner } from '../terminals/command-runner.ts';
 import { makeFit } from './make-fit.ts';
 
-const start = startNamed('first-swarm')!;
+const start = scenarioNamed('first-swarm')!;
 const turn = createMessageTurn();
 const platform = { restoreWorld: (kept: { weight: number }) => Cluster.restore(kept as Checkpoint), turn };
 

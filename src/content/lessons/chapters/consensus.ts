@@ -1,6 +1,6 @@
 /** Lessons on elections, quorum, partitions and disaster recovery. */
 import { t } from '@lingui/core/macro';
-import { lessonStart, web } from '../../scenarios/lesson-scenario.ts';
+import { lessonScenario, web } from '../../scenarios/lesson-scenario.ts';
 import type { Chapter } from '../lesson.ts';
 
 export const consensus: Chapter = {
@@ -11,7 +11,7 @@ export const consensus: Chapter = {
       id: 'leader-dies',
       title: t`Leader election`,
       about: t`How terms, randomised timeouts and votes produce a new leader`,
-      start: lessonStart(t`Three managers`, { managers: 3, workers: 2, services: [web(4)] }),
+      start: lessonScenario(t`Three managers`, { managers: 3, workers: 2, services: [web(4)] }),
       lens: 'raft',
       steps: [
         {
@@ -75,7 +75,12 @@ export const consensus: Chapter = {
       id: 'votes-and-timers',
       title: t`Election timeouts`,
       about: t`The same election with the Raft paper's timeouts of 150 to 300 ms`,
-      start: lessonStart(t`Five managers with short timeouts`, { managers: 5, workers: 0, profile: 'paper', seed: 5 }),
+      start: lessonScenario(t`Five managers with short timeouts`, {
+        managers: 5,
+        workers: 0,
+        profile: 'paper',
+        seed: 5,
+      }),
       lens: 'raft',
       steps: [
         {
@@ -130,7 +135,7 @@ export const consensus: Chapter = {
       id: 'odd-numbers',
       title: t`Why use an odd number of managers`,
       about: t`Four managers tolerate no more failures than three`,
-      start: lessonStart(t`Four managers`, { managers: 4, workers: 1, seed: 12 }),
+      start: lessonScenario(t`Four managers`, { managers: 4, workers: 1, seed: 12 }),
       lens: 'raft',
       steps: [
         {
@@ -181,7 +186,7 @@ export const consensus: Chapter = {
       id: 'split-brain',
       title: t`No split brain`,
       about: t`Partition the leader from the others: only the majority can make changes`,
-      start: lessonStart(t`Three managers`, { managers: 3, workers: 2, services: [web(4)] }),
+      start: lessonScenario(t`Three managers`, { managers: 3, workers: 2, services: [web(4)] }),
       lens: 'raft',
       steps: [
         {
@@ -235,7 +240,7 @@ export const consensus: Chapter = {
       id: 'quorum-lost',
       title: t`Recover from losing the quorum`,
       about: t`Two of three managers are gone for good: use --force-new-cluster`,
-      start: lessonStart(t`Three managers`, { managers: 3, workers: 2, services: [web(4)] }),
+      start: lessonScenario(t`Three managers`, { managers: 3, workers: 2, services: [web(4)] }),
       steps: [
         {
           title: t`Two managers fail`,

@@ -1,6 +1,6 @@
 /** Lessons on a shop of four services that is scaled, damaged and updated. */
 import { t } from '@lingui/core/macro';
-import { lessonStart } from '../../scenarios/lesson-scenario.ts';
+import { lessonScenario } from '../../scenarios/lesson-scenario.ts';
 import type { Chapter } from '../lesson.ts';
 
 const shop = `services:
@@ -37,7 +37,7 @@ export const microservices: Chapter = {
       id: 'shop',
       title: t`Four services behind a gateway`,
       about: t`Deploy the shop, send it requests and scale the busiest service`,
-      start: lessonStart(t`The shop's Compose file`, { managers: 3, workers: 2, files }),
+      start: lessonScenario(t`The shop's Compose file`, { managers: 3, workers: 2, files }),
       steps: [
         {
           title: t`Deploy the stack`,
@@ -88,7 +88,7 @@ export const microservices: Chapter = {
       id: 'shop-bad-day',
       title: t`Failures and updates in the shop`,
       about: t`Lose a container and a node, and still roll out a new version`,
-      start: lessonStart(t`The running shop`, { managers: 3, workers: 2, files }),
+      start: lessonScenario(t`The running shop`, { managers: 3, workers: 2, files }),
       setup,
       steps: [
         {

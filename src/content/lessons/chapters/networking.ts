@@ -1,6 +1,6 @@
 /** Lessons on overlay networks, DNS, virtual IPs, the routing mesh and isolation. */
 import { t } from '@lingui/core/macro';
-import { lessonStart, web } from '../../scenarios/lesson-scenario.ts';
+import { lessonScenario, web } from '../../scenarios/lesson-scenario.ts';
 import type { Chapter } from '../lesson.ts';
 
 const client = 'docker exec $(docker ps -q -f name=client)';
@@ -13,7 +13,7 @@ export const networking: Chapter = {
       id: 'drupal-and-postgres',
       title: t`Two services, one network`,
       about: t`Drupal finds Postgres by name, on another node`,
-      start: lessonStart(t`An empty swarm`, { managers: 1, workers: 2 }),
+      start: lessonScenario(t`An empty swarm`, { managers: 1, workers: 2 }),
       steps: [
         {
           title: t`Create an overlay network`,
@@ -74,7 +74,7 @@ export const networking: Chapter = {
       id: 'names-and-vips',
       title: t`Service names and virtual IPs`,
       about: t`One name and one address in front of many tasks`,
-      start: lessonStart(t`A network with two services`, { managers: 1, workers: 2 }),
+      start: lessonScenario(t`A network with two services`, { managers: 1, workers: 2 }),
       setup: [
         'node1: docker network create -d overlay inside',
         'node1: docker service create -d --name client --network inside --constraint node.hostname==node1 alpine:3 sleep 100000',
@@ -136,7 +136,7 @@ export const networking: Chapter = {
       id: 'routing-mesh',
       title: t`The routing mesh`,
       about: t`Reach Elasticsearch through the same port on every node`,
-      start: lessonStart(t`An empty swarm`, { managers: 3, workers: 2 }),
+      start: lessonScenario(t`An empty swarm`, { managers: 3, workers: 2 }),
       lens: 'network',
       steps: [
         {
@@ -189,7 +189,7 @@ export const networking: Chapter = {
       id: 'dns-round-robin',
       title: t`DNS round robin`,
       about: t`With endpoint mode dnsrr, the service name resolves directly to its tasks`,
-      start: lessonStart(t`A client on a network`, { managers: 1, workers: 2 }),
+      start: lessonScenario(t`A client on a network`, { managers: 1, workers: 2 }),
       setup: [
         'node1: docker network create -d overlay inside',
         'node1: docker service create -d --name client --network inside --constraint node.hostname==node1 alpine:3 sleep 100000',
@@ -241,7 +241,7 @@ export const networking: Chapter = {
       id: 'one-port-one-service',
       title: t`One port, one service`,
       about: t`What happens when two services publish port 80`,
-      start: lessonStart(t`web on port 80`, { managers: 3, workers: 0, services: [web(2)] }),
+      start: lessonScenario(t`web on port 80`, { managers: 3, workers: 0, services: [web(2)] }),
       steps: [
         {
           title: t`A port conflict`,
@@ -282,7 +282,7 @@ export const networking: Chapter = {
       id: 'front-and-back',
       title: t`Frontend and backend`,
       about: t`Services that share no network cannot reach each other`,
-      start: lessonStart(t`An empty swarm`, { managers: 1, workers: 2 }),
+      start: lessonScenario(t`An empty swarm`, { managers: 1, workers: 2 }),
       steps: [
         {
           title: t`Two networks`,

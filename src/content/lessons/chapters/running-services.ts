@@ -1,6 +1,6 @@
 /** Lessons on scaling, self-healing, placement, draining and promotion. */
 import { t } from '@lingui/core/macro';
-import { lessonStart, web } from '../../scenarios/lesson-scenario.ts';
+import { lessonScenario, web } from '../../scenarios/lesson-scenario.ts';
 import type { Chapter } from '../lesson.ts';
 
 export const runningServices: Chapter = {
@@ -11,7 +11,7 @@ export const runningServices: Chapter = {
       id: 'create-and-scale',
       title: t`Create and scale a service`,
       about: t`You set the number of replicas, and the scheduler picks the nodes`,
-      start: lessonStart(t`An empty swarm`, { managers: 3, workers: 2 }),
+      start: lessonScenario(t`An empty swarm`, { managers: 3, workers: 2 }),
       steps: [
         {
           title: t`Create a service`,
@@ -68,7 +68,7 @@ export const runningServices: Chapter = {
       id: 'self-healing',
       title: t`Self-healing`,
       about: t`When a container or a node fails, the swarm restores the replica count`,
-      start: lessonStart(t`A running swarm`, { managers: 3, workers: 2, services: [web(5)] }),
+      start: lessonScenario(t`A running swarm`, { managers: 3, workers: 2, services: [web(5)] }),
       steps: [
         {
           title: t`A container fails`,
@@ -124,7 +124,7 @@ export const runningServices: Chapter = {
       id: 'no-rebalancing',
       title: t`No automatic rebalancing`,
       about: t`A node that returns stays empty until you force an update`,
-      start: lessonStart(t`After a node failure`, { managers: 3, workers: 2, services: [web(6)] }),
+      start: lessonScenario(t`After a node failure`, { managers: 3, workers: 2, services: [web(6)] }),
       setup: ['!power-off node5', 'wait 45'],
       steps: [
         {
@@ -174,7 +174,7 @@ export const runningServices: Chapter = {
       id: 'global-and-labels',
       title: t`Control task placement`,
       about: t`Global services, node labels and placement constraints`,
-      start: lessonStart(t`An empty swarm`, { managers: 3, workers: 2 }),
+      start: lessonScenario(t`An empty swarm`, { managers: 3, workers: 2 }),
       steps: [
         {
           title: t`A global service`,
@@ -270,7 +270,7 @@ export const runningServices: Chapter = {
       id: 'drain',
       title: t`Node maintenance`,
       about: t`Drain a node, work on it and make it active again`,
-      start: lessonStart(t`A running swarm`, { managers: 3, workers: 2, services: [web(5)] }),
+      start: lessonScenario(t`A running swarm`, { managers: 3, workers: 2, services: [web(5)] }),
       steps: [
         {
           title: t`Drain the node`,
@@ -335,7 +335,7 @@ export const runningServices: Chapter = {
       id: 'promote-demote',
       title: t`Promote and demote nodes`,
       about: t`Change node roles while services keep running`,
-      start: lessonStart(t`Three managers, two workers`, { managers: 3, workers: 2, services: [web(4)] }),
+      start: lessonScenario(t`Three managers, two workers`, { managers: 3, workers: 2, services: [web(4)] }),
       steps: [
         {
           title: t`Promote two workers`,

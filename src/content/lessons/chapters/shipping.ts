@@ -1,6 +1,6 @@
 /** Lessons on stacks, rolling updates, rollbacks, health checks, secrets, volumes and registries. */
 import { t } from '@lingui/core/macro';
-import { lessonStart, web } from '../../scenarios/lesson-scenario.ts';
+import { lessonScenario, web } from '../../scenarios/lesson-scenario.ts';
 import type { Chapter } from '../lesson.ts';
 
 const blog = `services:
@@ -43,7 +43,7 @@ export const shipping: Chapter = {
       id: 'stack',
       title: t`Deploy a stack`,
       about: t`Describe all services in one file, deploy it, change it and redeploy`,
-      start: lessonStart(t`A Compose file on node1`, { managers: 3, workers: 2, files: { 'blog.yml': blog } }),
+      start: lessonScenario(t`A Compose file on node1`, { managers: 3, workers: 2, files: { 'blog.yml': blog } }),
       steps: [
         {
           title: t`Read the file`,
@@ -99,7 +99,11 @@ export const shipping: Chapter = {
       id: 'compose-to-stack',
       title: t`From Compose to a stack`,
       about: t`What Swarm ignores: build, depends_on and container_name`,
-      start: lessonStart(t`A file for Docker Compose`, { managers: 1, workers: 2, files: { 'app.yml': fromCompose } }),
+      start: lessonScenario(t`A file for Docker Compose`, {
+        managers: 1,
+        workers: 2,
+        files: { 'app.yml': fromCompose },
+      }),
       steps: [
         {
           title: t`Deploy it unchanged`,
@@ -143,7 +147,7 @@ export const shipping: Chapter = {
       id: 'rolling-update',
       title: t`Zero-downtime rolling updates`,
       about: t`Update order, parallelism and delay`,
-      start: lessonStart(t`A running swarm`, { managers: 3, workers: 2, services: [web(6)] }),
+      start: lessonScenario(t`A running swarm`, { managers: 3, workers: 2, services: [web(6)] }),
       steps: [
         {
           title: t`The default: stop first`,
@@ -198,7 +202,7 @@ export const shipping: Chapter = {
       id: 'update-paused',
       title: t`Why did my update pause?`,
       about: t`A bad image, the failure action and rollbacks`,
-      start: lessonStart(t`A running swarm`, { managers: 3, workers: 2, services: [web(4)] }),
+      start: lessonScenario(t`A running swarm`, { managers: 3, workers: 2, services: [web(4)] }),
       steps: [
         {
           title: t`A bad image`,
@@ -262,7 +266,7 @@ export const shipping: Chapter = {
       id: 'health',
       title: t`Health checks`,
       about: t`When a task starts to receive traffic, and when it is replaced`,
-      start: lessonStart(t`An empty swarm`, { managers: 1, workers: 2 }),
+      start: lessonScenario(t`An empty swarm`, { managers: 1, workers: 2 }),
       steps: [
         {
           title: t`Add a health check`,
@@ -317,7 +321,7 @@ export const shipping: Chapter = {
       id: 'secrets-and-configs',
       title: t`Secrets and configs`,
       about: t`Keep passwords out of images and environment variables`,
-      start: lessonStart(t`An empty swarm`, { managers: 1, workers: 2 }),
+      start: lessonScenario(t`An empty swarm`, { managers: 1, workers: 2 }),
       steps: [
         {
           title: t`Create a secret`,
@@ -388,7 +392,7 @@ export const shipping: Chapter = {
       id: 'volumes',
       title: t`Volumes and stateful services`,
       about: t`Why a database gets one replica on a fixed node`,
-      start: lessonStart(t`A database`, { managers: 1, workers: 2 }),
+      start: lessonScenario(t`A database`, { managers: 1, workers: 2 }),
       setup: [
         'node1: docker service create -d --name db -e POSTGRES_PASSWORD=x --mount type=volume,source=data,target=/var/lib/postgresql/data --constraint node.role==worker postgres:15',
         'wait 10',
@@ -458,7 +462,7 @@ export const shipping: Chapter = {
       id: 'images',
       title: t`Your own images`,
       about: t`Build and push, and what happens when a node cannot pull`,
-      start: lessonStart(t`An empty swarm`, { managers: 1, workers: 2 }),
+      start: lessonScenario(t`An empty swarm`, { managers: 1, workers: 2 }),
       steps: [
         {
           title: t`Build, tag, push`,

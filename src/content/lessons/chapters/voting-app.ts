@@ -1,6 +1,6 @@
 /** Lessons on the voting app, built by hand and then deployed as a stack. */
 import { t } from '@lingui/core/macro';
-import { lessonStart } from '../../scenarios/lesson-scenario.ts';
+import { lessonScenario } from '../../scenarios/lesson-scenario.ts';
 import type { Chapter } from '../lesson.ts';
 
 const stack = `services:
@@ -50,7 +50,7 @@ export const votingApp: Chapter = {
       id: 'voting-by-hand',
       title: t`Build the voting app by hand`,
       about: t`Create two networks, a volume and five services, one at a time`,
-      start: lessonStart(t`An empty swarm`, { managers: 3, workers: 0 }),
+      start: lessonScenario(t`An empty swarm`, { managers: 3, workers: 0 }),
       steps: [
         {
           title: t`The architecture`,
@@ -129,7 +129,11 @@ export const votingApp: Chapter = {
       id: 'voting-stack',
       title: t`The voting app as a stack`,
       about: t`Deploy it from a file, scale it up, then kill a node`,
-      start: lessonStart(t`The voting app's Compose file`, { managers: 3, workers: 2, files: { 'voting.yml': stack } }),
+      start: lessonScenario(t`The voting app's Compose file`, {
+        managers: 3,
+        workers: 2,
+        files: { 'voting.yml': stack },
+      }),
       steps: [
         {
           title: t`Deploy the stack`,

@@ -1,6 +1,6 @@
 /** Lessons on the limits of one host, the roles in a swarm, creating one, and the ports that it needs. */
 import { t } from '@lingui/core/macro';
-import { lessonStart, web } from '../../scenarios/lesson-scenario.ts';
+import { lessonScenario, web } from '../../scenarios/lesson-scenario.ts';
 import type { Chapter } from '../lesson.ts';
 
 export const whyASwarm: Chapter = {
@@ -11,7 +11,7 @@ export const whyASwarm: Chapter = {
       id: 'one-machine',
       title: t`One host is not enough`,
       about: t`Run a container on a single host and see how it can fail`,
-      start: lessonStart(t`Two standalone hosts`, { blank: 2 }),
+      start: lessonScenario(t`Two standalone hosts`, { blank: 2 }),
       steps: [
         {
           title: t`A web server on one host`,
@@ -86,7 +86,7 @@ export const whyASwarm: Chapter = {
       id: 'who-is-who',
       title: t`Managers, workers, services, tasks`,
       about: t`Inspect a running swarm from the terminal, then kill a node`,
-      start: lessonStart(t`A running swarm`, { managers: 3, workers: 2, services: [web(6)] }),
+      start: lessonScenario(t`A running swarm`, { managers: 3, workers: 2, services: [web(6)] }),
       steps: [
         {
           title: t`Nodes`,
@@ -153,7 +153,7 @@ export const whyASwarm: Chapter = {
       id: 'init-and-join',
       title: t`Create a swarm`,
       about: t`Use swarm init and the two join tokens to turn five hosts into a cluster`,
-      start: lessonStart(t`Standalone hosts`, { blank: 5 }),
+      start: lessonScenario(t`Standalone hosts`, { blank: 5 }),
       steps: [
         {
           title: t`The first manager`,
@@ -221,7 +221,7 @@ export const whyASwarm: Chapter = {
       id: 'ports',
       title: t`The three swarm ports`,
       about: t`2377, 7946 and 4789: what each is for, and what breaks when it is closed`,
-      start: lessonStart(t`Ports`, { managers: 1, workers: 1, blank: 1, services: [web(2)] }),
+      start: lessonScenario(t`Ports`, { managers: 1, workers: 1, blank: 1, services: [web(2)] }),
       setup: ['wait 12'],
       steps: [
         {

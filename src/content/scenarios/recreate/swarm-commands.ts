@@ -6,33 +6,33 @@ import { t } from '@lingui/core/macro';
 import {
   type Json,
   list,
-  type NodeFacts,
-  part,
-  type ServiceFacts,
-  type SwarmFacts,
+  type NodeDescription,
+  objectAt,
+  type ServiceDescription,
+  type SwarmDescription,
   text,
 } from './swarm-description.ts';
 
 /** Commands for a manager of an existing swarm: node labels and availability, networks, configs, secrets and services. */
-export function objectCommands(facts: SwarmFacts): string[] {
+export function objectCommands(swarm: SwarmDescription): string[] {
   return [
-    ...facts.nodes.flatMap(nodeCommands),
-    ...facts.networks.map(networkCommand),
-    ...facts.configs.map(({ name, text: inside }) => storeCommand('config', name, inside ?? '')),
-    ...facts.secrets.map(({ name, text: inside }) => storeCommand('secret', name, inside ?? 'changeme')),
-    ...facts.services.map((service) => serviceCommand(service, facts)),
+    ...swarm.nodes.flatMap(nodeCommands),
+    ...swarm.networks.map(networkCommand),
+    ...swarm.configs.map(({ name, text: inside }) => storeCommand('config', name, inside ?? '')),
+    ...swarm.secrets.map(({ name, text: inside }) => storeCommand('secret', name, inside ?? 'changeme')),
+    ...swarm.services.map((service) => serviceCommand(service, swarm)),
   ];
 }
 
 /** Returns a shell script that builds the whole swarm on real hosts. */
-export function wholeScript(facts: SwarmFacts, title: string): string {
-  const managers = facts.nodes.filter(({ manager }) => manager);
+export function wholeScript(swarm: SwarmDescription, title: string): string {
+  const managers = swarm.nodes.filter(({ manager }) => manager);
   const first = managers.find(({ leader }) => leader) ?? managers[0];
   const address = first?.address ?? 'ADDRESS';
   const others = managers.filter((node) => node !== first);
-  const workers = facts.nodes.filter(({ manager }) => !manager);
+  const workers = swarm.nodes.filter(({ manager }) => !manager);
   const manager = first?.name ?? 'MANAGER';
-  const joins = (nodes: readonly NodeFacts[], role: string): string[] => {
+  const joins = (nodes: readonly NodeDescription[], role: string): string[] => {
     const hosts = nodes.map(({ name }) => name).join(', ');
     const tokenCommand = `docker swarm join-token -q ${role}`;
     const advice = t`Run this on ${hosts}. For the token, run ${tokenCommand} on ${manager}.`;
@@ -47,13 +47,13 @@ export function wholeScript(facts: SwarmFacts, title: string): string {
     `docker swarm init --advertise-addr ${address}`,
     ...joins(others, 'manager'),
     ...joins(workers, 'worker'),
-    ...(facts.nodes.length > 1
-      ? [`until [ "$(docker node ls -q | wc -l)" -ge ${facts.nodes.length} ]; do sleep 2; done`, '']
+    ...(swarm.nodes.length > 1
+      ? [`until [ "$(docker node ls -q | wc -l)" -ge ${swarm.nodes.length} ]; do sleep 2; done`, '']
       : ['']),
-    ...(facts.secrets.length > 0
+    ...(swarm.secrets.length > 0
       ? [`# ${t`Docker does not reveal secrets. Replace the placeholder values below.`}`]
       : []),
-    ...objectCommands(facts),
+    ...objectCommands(swarm),
     '',
   ].join('\n');
 }
@@ -63,7 +63,7 @@ export function quoted(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }
 
-function nodeCommands({ name, labels, availability }: NodeFacts): string[] {
+function nodeCommands({ name, labels, availability }: NodeDescription): string[] {
   const flags = [
     ...Object.entries(labels).map(([label, value]) => `--label-add ${quoted(`${label}=${value}`)}`),
     ...(availability === 'active' ? [] : [`--availability ${availability}`]),
@@ -71,7 +71,13 @@ function nodeCommands({ name, labels, availability }: NodeFacts): string[] {
   return flags.length === 0 ? [] : [`docker node update ${flags.join(' ')} ${quoted(name)}`];
 }
 
-function networkCommand({ name, attachable, internal, encrypted, subnets }: SwarmFacts['networks'][number]): string {
+function networkCommand({
+  name,
+  attachable,
+  internal,
+  encrypted,
+  subnets,
+}: SwarmDescription['networks'][number]): string {
   return [
     'docker network create -d overlay',
     ...(attachable ? ['--attachable'] : []),
@@ -87,22 +93,22 @@ function storeCommand(kind: 'config' | 'secret', name: string, inside: string): 
 }
 
 /** Returns the `docker service create` command for a service's spec. */
-export function serviceCommand({ name, spec }: ServiceFacts, facts: Pick<SwarmFacts, 'networks'>): string {
-  const task = part(spec, 'TaskTemplate');
-  const container = part(task, 'ContainerSpec');
+export function serviceCommand({ name, spec }: ServiceDescription, swarm: Pick<SwarmDescription, 'networks'>): string {
+  const task = objectAt(spec, 'TaskTemplate');
+  const container = objectAt(task, 'ContainerSpec');
   const image = text(container.Image).replace(/@sha256:[0-9a-f]{64}$/, '');
   const words = [
     'docker service create -d',
     `--name ${quoted(name)}`,
-    ...modeFlags(part(spec, 'Mode')),
-    ...portFlags(part(spec, 'EndpointSpec')),
-    ...networkFlags(task, spec, facts),
+    ...modeFlags(objectAt(spec, 'Mode')),
+    ...portFlags(objectAt(spec, 'EndpointSpec')),
+    ...networkFlags(task, spec, swarm),
     ...containerFlags(container, spec),
-    ...placementFlags(part(task, 'Placement')),
-    ...resourceFlags(part(task, 'Resources')),
-    ...restartFlags(part(task, 'RestartPolicy')),
-    ...updateFlags(part(spec, 'UpdateConfig'), 'update'),
-    ...updateFlags(part(spec, 'RollbackConfig'), 'rollback'),
+    ...placementFlags(objectAt(task, 'Placement')),
+    ...resourceFlags(objectAt(task, 'Resources')),
+    ...restartFlags(objectAt(task, 'RestartPolicy')),
+    ...updateFlags(objectAt(spec, 'UpdateConfig'), 'update'),
+    ...updateFlags(objectAt(spec, 'RollbackConfig'), 'rollback'),
     quoted(image || 'nginx'),
     // Compose and `--entrypoint` both set what runs first.
     ...list(container.Args).map((arg) => quoted(text(arg))),
@@ -116,12 +122,12 @@ const texts = (value: unknown): string[] =>
     .map(text)
     .filter((one) => one !== '');
 const pairs = (value: unknown): string[] =>
-  Object.entries(part({ value }, 'value')).map(([key, one]) => `${key}=${text(one)}`);
+  Object.entries(objectAt({ value }, 'value')).map(([key, one]) => `${key}=${text(one)}`);
 
 function modeFlags(mode: Json): string[] {
   if (mode.Global) return ['--mode global'];
   if (mode.GlobalJob) return ['--mode global-job'];
-  const job = part(mode, 'ReplicatedJob');
+  const job = objectAt(mode, 'ReplicatedJob');
   if (mode.ReplicatedJob) {
     const total = numeric(job.TotalCompletions, 1);
     const together = numeric(job.MaxConcurrent, 1);
@@ -131,13 +137,13 @@ function modeFlags(mode: Json): string[] {
       ...(together === 1 ? [] : [`--max-concurrent ${together}`]),
     ];
   }
-  const replicas = numeric(part(mode, 'Replicated').Replicas, 1);
+  const replicas = numeric(objectAt(mode, 'Replicated').Replicas, 1);
   return replicas === 1 ? [] : [`--replicas ${replicas}`];
 }
 
 function portFlags(endpoint: Json): string[] {
   const ports = list(endpoint.Ports).map((port) => {
-    const { TargetPort, PublishedPort, Protocol, PublishMode } = part({ port }, 'port');
+    const { TargetPort, PublishedPort, Protocol, PublishMode } = objectAt({ port }, 'port');
     const rest = [
       ...(PublishedPort ? [`published=${numeric(PublishedPort, 0)}`] : []),
       `target=${numeric(TargetPort, 80)}`,
@@ -149,10 +155,10 @@ function portFlags(endpoint: Json): string[] {
   return [...(endpoint.Mode === 'dnsrr' ? ['--endpoint-mode dnsrr'] : []), ...ports];
 }
 
-function networkFlags(task: Json, spec: Json, { networks }: Pick<SwarmFacts, 'networks'>): string[] {
+function networkFlags(task: Json, spec: Json, { networks }: Pick<SwarmDescription, 'networks'>): string[] {
   const wanted = list(task.Networks).length > 0 ? list(task.Networks) : list(spec.Networks);
   return wanted.flatMap((attached) => {
-    const { Target, Aliases } = part({ attached }, 'attached');
+    const { Target, Aliases } = objectAt({ attached }, 'attached');
     const network = networks.find(({ id, name }) => id === Target || name === Target);
     if (!network) return [];
     const aliases = texts(Aliases);
@@ -163,7 +169,7 @@ function networkFlags(task: Json, spec: Json, { networks }: Pick<SwarmFacts, 'ne
 }
 
 function containerFlags(container: Json, spec: Json): string[] {
-  const health = part(container, 'Healthcheck');
+  const health = objectAt(container, 'Healthcheck');
   const test = texts(health.Test);
   const command = texts(container.Command);
   const grace = container.StopGracePeriod;
@@ -176,8 +182,8 @@ function containerFlags(container: Json, spec: Json): string[] {
     ...(text(container.Dir) ? each('--workdir', [text(container.Dir)]) : []),
     ...(command.length > 0 ? each('--entrypoint', [command.map(quoted).join(' ')]) : []),
     ...list(container.Mounts).flatMap(mountFlag),
-    ...list(container.Secrets).flatMap((one) => fileFlag('--secret', part({ one }, 'one'), 'SecretName')),
-    ...list(container.Configs).flatMap((one) => fileFlag('--config', part({ one }, 'one'), 'ConfigName')),
+    ...list(container.Secrets).flatMap((one) => fileFlag('--secret', objectAt({ one }, 'one'), 'SecretName')),
+    ...list(container.Configs).flatMap((one) => fileFlag('--config', objectAt({ one }, 'one'), 'ConfigName')),
     ...(container.ReadOnly === true ? ['--read-only'] : []),
     ...(container.TTY === true ? ['--tty'] : []),
     ...(container.Init === true ? ['--init'] : []),
@@ -194,7 +200,7 @@ function containerFlags(container: Json, spec: Json): string[] {
 }
 
 function mountFlag(value: unknown): string[] {
-  const { Type, Source, Target, ReadOnly } = part({ value }, 'value');
+  const { Type, Source, Target, ReadOnly } = objectAt({ value }, 'value');
   if (!text(Target) || /[,"]/.test(text(Target) + text(Source))) return [];
   const rest = [
     `type=${['bind', 'tmpfs'].includes(text(Type)) ? text(Type) : 'volume'}`,
@@ -208,12 +214,12 @@ function mountFlag(value: unknown): string[] {
 function fileFlag(flag: string, value: Json, nameField: string): string[] {
   const name = text(value[nameField]);
   if (!name) return [];
-  const target = text(part(value, 'File').Name);
+  const target = text(objectAt(value, 'File').Name);
   return each(flag, [target && target !== name ? `source=${name},target=${target}` : name]);
 }
 
 function placementFlags(placement: Json): string[] {
-  const spreads = list(placement.Preferences).map((one) => text(part(one, 'Spread').SpreadDescriptor));
+  const spreads = list(placement.Preferences).map((one) => text(objectAt(one, 'Spread').SpreadDescriptor));
   const most = numeric(placement.MaxReplicas, 0);
   return [
     ...each('--constraint', texts(placement.Constraints)),
@@ -227,7 +233,7 @@ function placementFlags(placement: Json): string[] {
 
 function resourceFlags(resources: Json): string[] {
   const of = (kind: string, flag: string): string[] => {
-    const { NanoCPUs, MemoryBytes } = part(resources, kind);
+    const { NanoCPUs, MemoryBytes } = objectAt(resources, kind);
     return [
       ...(NanoCPUs ? [`--${flag}-cpu ${numeric(NanoCPUs, 0) / 1e9}`] : []),
       ...(MemoryBytes ? [`--${flag}-memory ${numeric(MemoryBytes, 0)}`] : []),

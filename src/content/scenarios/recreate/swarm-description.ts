@@ -3,7 +3,7 @@
  * anything that is not in Docker's format is skipped.
  */
 
-export interface NodeFacts {
+export interface NodeDescription {
   name: string;
   address: string | null;
   manager: boolean;
@@ -14,7 +14,7 @@ export interface NodeFacts {
   labels: Record<string, string>;
 }
 
-export interface NetworkFacts {
+export interface NetworkDescription {
   id: string;
   name: string;
   attachable: boolean;
@@ -24,28 +24,34 @@ export interface NetworkFacts {
 }
 
 /** A secret or a config; the text of a secret is always null. */
-export interface StoredFacts {
+export interface SecretOrConfig {
   name: string;
   text: string | null;
 }
 
 /** A service's specification, in Docker's own spelling; `swarm-commands.ts` reads it field by field. */
-export interface ServiceFacts {
+export interface ServiceDescription {
   name: string;
   spec: Json;
 }
 
-export interface SwarmFacts {
-  nodes: NodeFacts[];
-  networks: NetworkFacts[];
-  secrets: StoredFacts[];
-  configs: StoredFacts[];
-  services: ServiceFacts[];
+export interface SwarmDescription {
+  nodes: NodeDescription[];
+  networks: NetworkDescription[];
+  secrets: SecretOrConfig[];
+  configs: SecretOrConfig[];
+  services: ServiceDescription[];
 }
 
 export type Json = Readonly<Record<string, unknown>>;
 
-export const noFacts = (): SwarmFacts => ({ nodes: [], networks: [], secrets: [], configs: [], services: [] });
+export const emptyDescription = (): SwarmDescription => ({
+  nodes: [],
+  networks: [],
+  secrets: [],
+  configs: [],
+  services: [],
+});
 
 /** The limit for each kind of object. */
 const MOST = 200;
@@ -56,7 +62,7 @@ export function isJson(value: unknown): value is Json {
 }
 
 /** Returns a nested object, such as `part(spec, 'TaskTemplate', 'ContainerSpec')`, or an empty one if it is missing. */
-export function part(value: unknown, ...path: readonly string[]): Json {
+export function objectAt(value: unknown, ...path: readonly string[]): Json {
   let at: unknown = value;
   for (const name of path) at = isJson(at) && Object.hasOwn(at, name) ? at[name] : undefined;
   return isJson(at) ? at : {};
@@ -79,19 +85,19 @@ export function labelsOf(value: unknown): Record<string, string> {
 }
 
 /** Adds one inspected object. Returns false if it is not a swarm object. */
-export function addInspected(facts: SwarmFacts, value: unknown): boolean {
+export function addInspected(swarm: SwarmDescription, value: unknown): boolean {
   if (!isJson(value)) return false;
-  const spec = part(value, 'Spec');
+  const spec = objectAt(value, 'Spec');
   if (isJson(value.Description) || (typeof spec.Role === 'string' && typeof spec.Availability === 'string'))
-    return add(facts.nodes, nodeOf(value));
-  if (isJson(spec.TaskTemplate)) return add(facts.services, { name: text(spec.Name), spec });
+    return add(swarm.nodes, nodeOf(value));
+  if (isJson(spec.TaskTemplate)) return add(swarm.services, { name: text(spec.Name), spec });
   if (typeof value.Driver === 'string' && typeof value.Scope === 'string') {
     if (value.Scope !== 'swarm' || value.Ingress === true) return true;
-    return add(facts.networks, networkOf(value));
+    return add(swarm.networks, networkOf(value));
   }
   if (typeof spec.Name === 'string' && typeof value.ID === 'string') {
     const isConfig = typeof spec.Data === 'string';
-    return add(isConfig ? facts.configs : facts.secrets, {
+    return add(isConfig ? swarm.configs : swarm.secrets, {
       name: spec.Name,
       text: isConfig ? fromBase64(text(spec.Data)) : null,
     });
@@ -107,30 +113,30 @@ function add<Row extends { name: string }>(rows: Row[], row: Row): boolean {
   return true;
 }
 
-function nodeOf(value: Json): NodeFacts {
-  const spec = part(value, 'Spec');
-  const manager = part(value, 'ManagerStatus');
-  const address = text(part(value, 'Status').Addr);
+function nodeOf(value: Json): NodeDescription {
+  const spec = objectAt(value, 'Spec');
+  const manager = objectAt(value, 'ManagerStatus');
+  const address = text(objectAt(value, 'Status').Addr);
   const availability = text(spec.Availability);
   return {
-    name: text(part(value, 'Description').Hostname) || text(value.ID).slice(0, 12),
+    name: text(objectAt(value, 'Description').Hostname) || text(value.ID).slice(0, 12),
     address: /^\d{1,3}(\.\d{1,3}){3}$/.test(address) && address !== '0.0.0.0' ? address : null,
     manager: spec.Role === 'manager',
     leader: manager.Leader === true,
     availability: availability === 'drain' || availability === 'pause' ? availability : 'active',
-    down: part(value, 'Status').State === 'down',
+    down: objectAt(value, 'Status').State === 'down',
     labels: labelsOf(spec.Labels),
   };
 }
 
-function networkOf(value: Json): NetworkFacts {
-  const subnets = list(part(value, 'IPAM').Config).map((config) => text(part(config).Subnet));
+function networkOf(value: Json): NetworkDescription {
+  const subnets = list(objectAt(value, 'IPAM').Config).map((config) => text(objectAt(config).Subnet));
   return {
     id: text(value.Id),
     name: text(value.Name),
     attachable: value.Attachable === true,
     internal: value.Internal === true,
-    encrypted: Object.hasOwn(part(value, 'Options'), 'encrypted'),
+    encrypted: Object.hasOwn(objectAt(value, 'Options'), 'encrypted'),
     subnets: subnets.filter((subnet) => /^\d{1,3}(\.\d{1,3}){3}\/\d{1,2}$/.test(subnet)),
   };
 }

@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { startNamed } from '../../../content/scenarios/scenarios.ts';
+import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import { type Difference, playScene, type SceneResult } from './compare-clients.ts';
 import { commandsOf } from './help-text.ts';
@@ -88,7 +88,7 @@ describe.runIf(missing === null)('the real client and ours', { tags: ['long'] },
 
 /** Returns all commands that the real client's help lists on a manager. */
 async function everyCommand(): Promise<string[]> {
-  const start = startNamed('1+2')!;
+  const start = scenarioNamed('1+2')!;
   const client = await RealClient.open(
     start.hosts.map(({ name }) => name),
     {},

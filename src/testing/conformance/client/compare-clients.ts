@@ -3,7 +3,7 @@
  * Their output, exit codes and changes to the cluster must match. The scenario then continues on our client's fork.
  */
 
-import { startNamed } from '../../../content/scenarios/scenarios.ts';
+import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../../../engine/checkpoint.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import type { ApiRequest } from '../../../protocol/api.ts';
@@ -42,7 +42,7 @@ const turn = (): Promise<void> => new Promise((resolve) => void setImmediate(res
 
 /** Runs a scenario through both clients. */
 export async function playScene(scene: Scene): Promise<SceneResult> {
-  const start = startNamed(scene.start);
+  const start = scenarioNamed(scene.start);
   if (!start) throw new Error(`${scene.name}: there is no start named ${scene.start}`);
   const client = await RealClient.open(
     start.hosts.map(({ name }) => name),

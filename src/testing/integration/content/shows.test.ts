@@ -1,6 +1,6 @@
 /** Each presentation scene behaves as its notes say when its steps are played. */
 import { expect, test } from 'vitest';
-import { type ShowMove, shows } from '../../../content/scenarios/lecture-scenes.ts';
+import { lectureScenes, type SceneMove } from '../../../content/scenarios/lecture-scenes.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import { WorldDriver } from '../../../worker/simulation/world-driver.ts';
@@ -8,11 +8,11 @@ import { CommandRunner } from '../../../worker/terminals/command-runner.ts';
 
 /** Plays a scene and returns its state after each step. */
 async function played(id: string) {
-  const { start, steps } = shows.find((show) => show.id === id)!;
+  const { start, steps } = lectureScenes.find((show) => show.id === id)!;
   const world = Cluster.create(start);
   const driver = new WorldDriver(world, { turn: () => new Promise((resolve) => void setImmediate(resolve)) });
   const runner = new CommandRunner(driver, start.hosts);
-  const act = async (move: ShowMove): Promise<void> => {
+  const act = async (move: SceneMove): Promise<void> => {
     if (move.kind === 'wait') await driver.advance(world.now + Math.round(move.seconds * 1e6));
     else if (move.kind === 'type') void runner.start(move.host, move.command, 120);
     else expect(world.fault(move.fault)).toEqual({ ok: true });

@@ -1,6 +1,6 @@
 /** Imports a swarm from its own inspect output, and expects the same hosts, services, networks and constraints. */
 import { describe, expect, it } from 'vitest';
-import { startFromDocker } from '../../../content/scenarios/scenario-from-docker.ts';
+import { scenarioFromDocker } from '../../../content/scenarios/scenario-from-docker.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import type { Start } from '../../../protocol/start.ts';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
@@ -47,7 +47,7 @@ function stand(start: Start) {
 
 describe('importing a swarm', () => {
   it('reproduces it', async () => {
-    const result = startFromDocker(await original());
+    const result = scenarioFromDocker(await original());
     if (!result.ok) throw new Error(result.message);
     expect(result.notes).toEqual(['Docker does not reveal secrets, so these get placeholder values: pw.']);
     const { nodes, services, places, refused } = stand(result.start);
@@ -78,7 +78,7 @@ describe('importing a swarm', () => {
       'No nodes were found',
     ],
   ])('from %s says what is missing', (_, objects, message) => {
-    const result = startFromDocker({ nodes: undefined, ...objects });
+    const result = scenarioFromDocker({ nodes: undefined, ...objects });
     expect(result.ok ? '' : result.message).toContain(message);
   });
 
@@ -98,7 +98,7 @@ describe('importing a swarm', () => {
         },
       },
     ];
-    const result = startFromDocker({ nodes, services });
+    const result = scenarioFromDocker({ nodes, services });
     if (!result.ok) throw new Error(result.message);
     expect(result.start.hosts.map(({ name }) => name)).toEqual(['img-onerror-x', 'ip-10']);
     const world = stand(result.start);

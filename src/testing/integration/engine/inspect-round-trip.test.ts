@@ -3,14 +3,14 @@ import { expect, test } from 'vitest';
 import { objectCommands, quoted, wholeScript } from '../../../content/scenarios/recreate/swarm-commands.ts';
 import {
   addInspected,
+  emptyDescription,
   fromBase64,
-  noFacts,
-  type SwarmFacts,
+  type SwarmDescription,
 } from '../../../content/scenarios/recreate/swarm-description.ts';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 
-async function inspected(world: ShellWorld): Promise<SwarmFacts> {
-  const facts = noFacts();
+async function inspected(world: ShellWorld): Promise<SwarmDescription> {
+  const facts = emptyDescription();
   const kinds = [
     ['node', 'docker node inspect $(docker node ls -q)'],
     ['network', 'docker network inspect $(docker network ls -q --filter driver=overlay)'],
@@ -28,7 +28,7 @@ async function inspected(world: ShellWorld): Promise<SwarmFacts> {
 }
 
 /** Ids differ between swarms. */
-const specsOf = ({ services }: SwarmFacts): string =>
+const specsOf = ({ services }: SwarmDescription): string =>
   JSON.stringify(
     services.map(({ spec }) => spec).sort((a, b) => String(a.Name).localeCompare(String(b.Name))),
     null,
@@ -66,7 +66,7 @@ test('the commands generated from inspect output recreate the swarm', async () =
 });
 
 test('the script first sets up a swarm of real machines', async () => {
-  const facts = noFacts();
+  const facts = emptyDescription();
   const node = (name: string, role: string, availability: string) => ({
     ID: name,
     Description: { Hostname: name },
@@ -93,9 +93,9 @@ test.each([
     { Description: { Hostname: '<img src=x onerror=alert(1)>' } },
   ],
 ])('%s is left out', (_, value) => {
-  const facts = noFacts();
+  const facts = emptyDescription();
   expect(addInspected(facts, value)).toBe(false);
-  expect(facts).toEqual(noFacts());
+  expect(facts).toEqual(emptyDescription());
 });
 
 test('shell metacharacters are quoted', () => {

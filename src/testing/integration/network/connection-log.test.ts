@@ -1,6 +1,6 @@
 /** Tests the connection log and request traces on the voting app. */
 import { describe, expect, test } from 'vitest';
-import { startNamed } from '../../../content/scenarios/scenarios.ts';
+import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import { seconds } from '../../../engine/kernel/time.ts';
 import { CONNECTIONS_KEPT } from '../../../engine/network/flows/connection-log.ts';
@@ -10,7 +10,7 @@ import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { Service } from '../../../protocol/engine-api.ts';
 import { diffSnapshots } from '../../../worker/playback/snapshot-delta.ts';
 
-const formed = Cluster.create(startNamed('voting-app')!).checkpoint();
+const formed = Cluster.create(scenarioNamed('voting-app')!).checkpoint();
 
 const pass = (cluster: Cluster, duration: number): void => void cluster.advance(cluster.now + seconds(duration));
 

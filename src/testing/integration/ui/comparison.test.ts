@@ -1,13 +1,13 @@
 /** Tests the described differences between two snapshots, and between the settings of two scenarios. */
 import { describe, expect, it } from 'vitest';
-import { startNamed } from '../../../content/scenarios/scenarios.ts';
+import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { differences, marked } from '../../../ui/features/comparison/differences.ts';
-import { comparisons, settingWords, withSetting } from '../../../ui/features/comparison/presets.ts';
+import { comparisons, settingText, withSetting } from '../../../ui/features/comparison/presets.ts';
 
 const SECOND = 1_000_000;
-const start = startNamed('first-swarm')!;
+const start = scenarioNamed('first-swarm')!;
 
 function pictureAfter(seconds: number, act: (world: Cluster) => void = () => {}): Snapshot {
   const world = Cluster.create(start);
@@ -105,7 +105,7 @@ describe('a setting', () => {
     [{}, 'same settings', 'same settings'],
   ])('%o', (setting, left, right) => {
     const other = withSetting(start, setting);
-    expect([settingWords(start, other), settingWords(other, start)]).toEqual([left, right]);
+    expect([settingText(start, other), settingText(other, start)]).toEqual([left, right]);
     expect(other.managers + other.workers).toBe(5);
   });
 });

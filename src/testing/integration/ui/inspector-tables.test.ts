@@ -1,6 +1,6 @@
 /** Checks the inspector's tables for a scheduling decision, an election and a rolling update against real runs. */
 import { describe, expect, test } from 'vitest';
-import { startNamed } from '../../../content/scenarios/scenarios.ts';
+import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import { electionOf } from '../../../ui/features/inspector/elections.ts';
 import { updateOf } from '../../../ui/features/inspector/updates.ts';
@@ -9,7 +9,7 @@ import { readDecision } from '../../../ui/narration/read-decision.ts';
 const SECOND = 1_000_000;
 
 function swarm(): Cluster {
-  const world = Cluster.create(startNamed('first-swarm')!);
+  const world = Cluster.create(scenarioNamed('first-swarm')!);
   world.advance(world.now + 5 * SECOND);
   return world;
 }
@@ -38,7 +38,7 @@ describe('a decision', () => {
       chosen: 'node4',
       summary: 'Eligible nodes: 1. Rejected: 4.',
     });
-    const rejected = (name) => decision.refused.find(({ node }) => node === name);
+    const rejected = (name) => decision.rejected.find(({ node }) => node === name);
     expect(rejected('node5')).toMatchObject({ filter: 'ready', words: 'Its status is Down.' });
     expect(rejected('node1')).toMatchObject({
       filter: 'constraints',
@@ -65,7 +65,7 @@ describe('a decision', () => {
       'no suitable node (scheduling constraints not satisfied on 4 nodes; 1 node not available for new tasks)',
     );
     const rejectedBy = (name) =>
-      read.refused
+      read.rejected
         .filter(({ filter }) => filter === name)
         .map(({ node }) => node)
         .sort();

@@ -1,7 +1,7 @@
 /** Checks the inspector's Why answers against the events of real runs. */
 
 import { describe, expect, test } from 'vitest';
-import { startNamed } from '../../../content/scenarios/scenarios.ts';
+import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import { faultBehind } from '../../../ui/features/inspector/conditions.ts';
@@ -17,7 +17,7 @@ import { optionsOfSeed, PROFILES, simulate } from '../../simulation/simulation.t
 const SECOND = 1_000_000;
 
 function swarm(): Cluster {
-  const world = Cluster.create(startNamed('first-swarm')!);
+  const world = Cluster.create(scenarioNamed('first-swarm')!);
   world.advance(world.now + 5 * SECOND);
   return world;
 }

@@ -1,12 +1,12 @@
 /** The entries of the search palette: objects, actions, commands, moments, breakpoints, views and scenarios. */
 import { t } from '@lingui/core/macro';
-import { starts } from '../../../content/scenarios/scenarios.ts';
+import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { actionsFor, subjectOf } from '../../actions/actions.ts';
 import { addBookmark, bookmarksOf, goToBookmark, useBookmarks } from '../../actions/bookmarks.ts';
 import { carryOut, commandHost } from '../../actions/effects.ts';
-import { linkActs, mendActs, partitionActs } from '../../actions/link-effects.ts';
+import { linkEffects, partitionEffects, restoreEffects } from '../../actions/link-effects.ts';
 import { performAction } from '../../actions/perform.ts';
 import { lookAt, lookNow, setSpeed, stopAt, togglePlaying } from '../../actions/time-control.ts';
 import { comparisons } from '../../features/comparison/presets.ts';
@@ -15,7 +15,7 @@ import { namesOf } from '../../narration/event-subjects.ts';
 import { weightOf } from '../../narration/event-weight.ts';
 import { sentenceText } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { compare, compareBranch, endComparison, useComparison } from '../../state/comparison.ts';
 import { usePanels } from '../../state/panels.ts';
 import { splitRef, taskName } from '../../state/rows.ts';
@@ -24,7 +24,7 @@ import { chooseTheme } from '../../state/theme.ts';
 import { toggleTool, useTools } from '../../state/tools.ts';
 import { beginTour } from '../../state/tour-state.ts';
 import { viewIds, viewName } from '../../state/views.ts';
-import { loadStart } from '../../state/worker-client.ts';
+import { loadScenario } from '../../state/worker-client.ts';
 import { type Entry, isReadOnly } from './rank.ts';
 
 /** Breakpoint conditions that name no object. They are commands to the worker, and are not translated. */
@@ -50,17 +50,17 @@ export function entriesOf(snapshot: Snapshot, events: readonly TraceEvent[]): En
     ...objects(snapshot),
     ...actions(snapshot),
     ...linkActions(snapshot),
-    ...suggestions(snapshot, host, useWorld.getState().selection).map(running),
+    ...suggestions(snapshot, host, useCluster.getState().selection).map(running),
     ...stops(snapshot),
     ...moments(snapshot, events),
     ...comparing(),
     ...bookmarks(),
-    ...starts.map(
+    ...scenarios.map(
       (start): Entry => ({
         group: t`Scenario`,
         text: start.title,
         changes: true,
-        run: () => void loadStart(start, { clients: true }),
+        run: () => void loadScenario(start, { clients: true }),
       }),
     ),
   ];
@@ -89,7 +89,7 @@ export function eventSearch(query: string): Entry {
     group: t`Show`,
     text: t`Search the events for "${query}"`,
     run: () => {
-      useWorld.getState().select(null);
+      useCluster.getState().select(null);
       usePanels.getState().set({ eventsOpen: true, eventText: query, sheet: 'inspector' });
     },
   };
@@ -100,7 +100,9 @@ function showing(): Entry[] {
   const show = (text: string, run: () => void): Entry => ({ group: t`Show`, text, run });
   const time = (text: string, run: () => void): Entry => ({ group: t`Time`, text, run });
   return [
-    ...viewIds.map((id): Entry => ({ group: t`View`, text: viewName(id), run: () => useWorld.getState().setLens(id) })),
+    ...viewIds.map(
+      (id): Entry => ({ group: t`View`, text: viewName(id), run: () => useCluster.getState().setView(id) }),
+    ),
     time(t`Pause or play`, togglePlaying),
     time(t`Back to before the last command or fault`, () => void lookAt('command')),
     time(t`Back to before the last event`, () => void lookAt('back')),
@@ -110,7 +112,7 @@ function showing(): Entry[] {
     show(t`Timeline`, () => set({ timelineOpen: true })),
     show(t`Dark theme`, () => chooseTheme('dark')),
     show(t`Light theme`, () => chooseTheme('light')),
-    show(t`Presentation mode`, () => set({ projector: !usePanels.getState().projector })),
+    show(t`Presentation mode`, () => set({ presentationMode: !usePanels.getState().presentationMode })),
     show(t`Learn: all lessons`, () => set({ dialog: 'lessons' })),
     show(t`Share this moment`, () => set({ dialog: 'share', sessionFailure: '' })),
     show(t`Present: speaker notes, clicker keys, prepared scenes`, () => void present()),
@@ -125,7 +127,7 @@ async function present(): Promise<void> {
 }
 
 function goTo(text: string, ref: Ref): Entry {
-  return { group: t`Go to`, text, run: () => useWorld.getState().select(ref) };
+  return { group: t`Go to`, text, run: () => useCluster.getState().select(ref) };
 }
 
 function objects({ machines, services, tasks }: Snapshot): Entry[] {
@@ -177,7 +179,7 @@ function actions(snapshot: Snapshot): Entry[] {
 function linkActions(snapshot: Snapshot): Entry[] {
   const tool = (text: string, run: () => void): Entry => ({ group: t`Tool`, text, run });
   const act = (text: string, run: () => void): Entry => ({ group: t`Action`, text, changes: true, run });
-  const picked = useWorld
+  const picked = useCluster
     .getState()
     .picked.map(splitRef)
     .filter(({ kind }) => kind === 'machine')
@@ -189,12 +191,12 @@ function linkActions(snapshot: Snapshot): Entry[] {
   return [
     tool(t`Partition the network`, () => toggleTool('scissors')),
     tool(t`Select several objects`, () => toggleTool('lasso')),
-    ...(links.length > 0 ? [act(t`Restore all links`, () => carryOut(mendActs(snapshot)))] : []),
-    ...(picked.length > 1 ? [act(t`Isolate ${nodes}`, () => carryOut(partitionActs(snapshot, picked)))] : []),
+    ...(links.length > 0 ? [act(t`Restore all links`, () => carryOut(restoreEffects(snapshot)))] : []),
+    ...(picked.length > 1 ? [act(t`Isolate ${nodes}`, () => carryOut(partitionEffects(snapshot, picked)))] : []),
     ...pairs
       .slice(0, MOST_PAIRS)
       .flatMap(([from, to]) => [
-        act(t`Cut the link between ${from} and ${to}`, () => carryOut(linkActs(links, [from, to], true))),
+        act(t`Cut the link between ${from} and ${to}`, () => carryOut(linkEffects(links, [from, to], true))),
         tool(t`Delay, jitter and loss of the link between ${from} and ${to}`, () =>
           useTools.getState().set({ link: { from, to } }),
         ),
@@ -205,7 +207,7 @@ function linkActions(snapshot: Snapshot): Entry[] {
 /** Runs a command in a manager's terminal. Its harmless form only puts it at the prompt. */
 function running(command: string): Entry {
   const onManager = (act: (host: string, command: string) => void) => () => {
-    const { snapshot } = useWorld.getState();
+    const { snapshot } = useCluster.getState();
     const panels = usePanels.getState();
     const host = snapshot && (commandHost(snapshot, panels.terminalHost) ?? snapshot.machines[0]?.name);
     if (!host) return;
@@ -219,7 +221,7 @@ function running(command: string): Entry {
 }
 
 function comparing(): Entry[] {
-  const { branches, branch } = useWorld.getState();
+  const { branches, branch } = useCluster.getState();
   const entry = (text: string, run: () => void, changes = false): Entry => ({ group: t`Compare`, text, changes, run });
   if (useComparison.getState().active) return [entry(t`End the comparison`, () => void endComparison(), true)];
   return [
@@ -232,7 +234,7 @@ function comparing(): Entry[] {
 }
 
 function bookmarks(): Entry[] {
-  const list = bookmarksOf(useBookmarks.getState(), useWorld.getState().worldNumber);
+  const list = bookmarksOf(useBookmarks.getState(), useCluster.getState().sessionNumber);
   return [
     { group: t`Moment`, text: t`Bookmark this moment`, run: () => void addBookmark() },
     ...list.map((bookmark): Entry => {
@@ -254,7 +256,7 @@ function stopping(condition: string): Entry {
   return {
     group: t`Breakpoint`,
     text: t`Stop when ${condition}`,
-    run: () => void stopAt([...new Set([...useWorld.getState().stops, condition])]),
+    run: () => void stopAt([...new Set([...useCluster.getState().stops, condition])]),
   };
 }
 
@@ -269,7 +271,7 @@ function moments(snapshot: Snapshot, events: readonly TraceEvent[]): Entry[] {
       text: `${timeText(event.at, 1)} ${sentenceText(event, names)}`,
       run: () => {
         void lookAt({ event: event.id });
-        useWorld.getState().select(`event:${event.id}`);
+        useCluster.getState().select(`event:${event.id}`);
       },
     }));
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { bestFits, fitness } from './match.ts';
+import { bestMatches, matchScore } from './match.ts';
 
 describe('what fits', () => {
   it.each([
@@ -9,7 +9,7 @@ describe('what fits', () => {
     ['in the middle of a word, too', 'Power off node3', 'de3', true],
     ['nothing typed fits all', 'Power off node3', '  ', true],
   ])('%s', (_, text, query, fits) => {
-    expect(fitness(text, query) > 0).toBe(fits);
+    expect(matchScore(text, query) > 0).toBe(fits);
   });
 
   it.each([
@@ -17,10 +17,10 @@ describe('what fits', () => {
     ['shorter ones first', ['node10', 'node1'], 'node1', ['node1', 'node10']],
     ['as they came when they are alike', ['web.2', 'web.1'], 'web', ['web.2', 'web.1']],
   ])('%s', (_, texts, query, expected) => {
-    expect(bestFits(texts, (text) => text, query, 10)).toEqual(expected);
+    expect(bestMatches(texts, (text) => text, query, 10)).toEqual(expected);
   });
 
   it('has its limit', () => {
-    expect(bestFits(['a1', 'a2', 'a3'], (text) => text, 'a', 2)).toHaveLength(2);
+    expect(bestMatches(['a1', 'a2', 'a3'], (text) => text, 'a', 2)).toHaveLength(2);
   });
 });

@@ -1,7 +1,7 @@
 /** Scores a text against a query. Every word must occur; word beginnings and shorter texts score higher. */
 
 /** Higher is better; 0: it does not fit. */
-export function fitness(text: string, query: string): number {
+export function matchScore(text: string, query: string): number {
   const wanted = query.toLowerCase().split(/\s+/).filter(Boolean);
   if (wanted.length === 0) return 1;
   const found = text.toLowerCase();
@@ -17,14 +17,14 @@ export function fitness(text: string, query: string): number {
 const isBeginning = (text: string, at: number): boolean => at > 0 && /[\s.:/-]/.test(text[at - 1] ?? '');
 
 /** The best fits, best first; of equals, those that came first. */
-export function bestFits<Entry>(
+export function bestMatches<Entry>(
   entries: readonly Entry[],
   textOf: (entry: Entry) => string,
   query: string,
   most: number,
 ): Entry[] {
   return entries
-    .map((entry, order) => ({ entry, order, score: fitness(textOf(entry), query) }))
+    .map((entry, order) => ({ entry, order, score: matchScore(textOf(entry), query) }))
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score || a.order - b.order)
     .slice(0, most)

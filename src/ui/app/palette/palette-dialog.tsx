@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { type KeyboardEvent, useId, useMemo, useState } from 'react';
 import { Dialog } from '../../components/dialog.tsx';
-import { eventsShown, useWorld } from '../../state/cluster-store.ts';
+import { eventsShown, useCluster } from '../../state/cluster-store.ts';
 import { usePanels } from '../../state/panels.ts';
 import { entriesOf, entriesOfQuery, eventSearch } from './entries.ts';
 import { type Entry, rank } from './rank.ts';
@@ -14,7 +14,7 @@ export default function PaletteDialog() {
   const close = () => usePanels.getState().set({ dialog: null });
   // The entries are collected once, so that the list does not move under the pointer.
   const all = useMemo((): Entry[] => {
-    const state = useWorld.getState();
+    const state = useCluster.getState();
     return state.snapshot ? entriesOf(state.snapshot, eventsShown(state)) : [];
   }, []);
   const found = useMemo(() => rank(entriesOfQuery(query), all, query, eventSearch(query.trim())), [all, query]);

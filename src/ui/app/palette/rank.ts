@@ -1,5 +1,5 @@
 /** Orders the palette's results so that Enter, pressed at once, never changes or destroys anything. */
-import { bestFits } from './match.ts';
+import { bestMatches } from './match.ts';
 
 export interface Entry {
   group: string;
@@ -16,7 +16,7 @@ const MOST_RESULTS = 40;
 
 /** `exact` entries come from the query itself and lead the list. `fallback` must be harmless. */
 export function rank(exact: readonly Entry[], entries: readonly Entry[], query: string, fallback: Entry): Entry[] {
-  const matches = bestFits(entries, ({ group, text }) => `${text} ${group}`, query, MOST_RESULTS);
+  const matches = bestMatches(entries, ({ group, text }) => `${text} ${group}`, query, MOST_RESULTS);
   const found = [...exact, ...matches.filter(({ text }) => !exact.some((entry) => entry.text === text))];
   const [first] = found;
   return first?.changes ? [first.harmless ?? fallback, ...found] : found;

@@ -13,7 +13,7 @@ import {
   Sun,
 } from 'lucide-react';
 import { Menu, type MenuItem, type MenuSection } from '../../components/menu.tsx';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { usePanels } from '../../state/panels.ts';
 import { servedSession } from '../../state/server-connection.ts';
 import { chooseTheme } from '../../state/theme.ts';
@@ -34,7 +34,7 @@ export function MoreMenu({ iconOnly }: { iconOnly: boolean }) {
 
 function sections(): MenuSection[] {
   const { set } = usePanels.getState();
-  const { theme, snapshot, select } = useWorld.getState();
+  const { theme, snapshot, select } = useCluster.getState();
   const ifSimulated = (item: MenuItem): MenuItem[] => (watchedNow() ? [] : [item]);
   const isNarrow = matchMedia('(max-width: 720px)').matches;
   return [
@@ -59,7 +59,7 @@ function sections(): MenuSection[] {
                 label: t`Presentation mode`,
                 icon: Presentation,
                 shortcut: 'V',
-                onAction: () => set({ projector: true }),
+                onAction: () => set({ presentationMode: true }),
               },
             ]),
         theme === 'dark'

@@ -1,14 +1,14 @@
 /** The "New cluster" dialog: a named scenario, a custom size, a copy of a real swarm, or an autosaved cluster. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
-import { starts } from '../../../content/scenarios/scenarios.ts';
+import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import type { Start } from '../../../protocol/start.ts';
 import { Dialog } from '../../components/dialog.tsx';
-import KeptList from '../../features/sharing/autosave/saved-cluster-list.tsx';
-import { useWorld } from '../../state/cluster-store.ts';
+import SavedClusterList from '../../features/sharing/autosave/saved-cluster-list.tsx';
+import { useCluster } from '../../state/cluster-store.ts';
 import { usePanels } from '../../state/panels.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
-import { loadStart } from '../../state/worker-client.ts';
+import { loadScenario } from '../../state/worker-client.ts';
 import PasteForm from './paste-form.tsx';
 import { SizeForm } from './size-form.tsx';
 
@@ -21,16 +21,16 @@ const descriptions: Readonly<Record<string, string>> = {
   '5+5': t`No services yet. Tolerates two manager failures.`,
 };
 
-export default function StartsDialog(): JSX.Element {
-  const current = useWorld((state) => state.start?.name);
-  const [failure, setFailure] = useState(() => usePanels.getState().startFailure);
-  const close = (): void => usePanels.getState().set({ dialog: null, startFailure: '' });
+export default function NewClusterDialog(): JSX.Element {
+  const current = useCluster((state) => state.start?.name);
+  const [failure, setFailure] = useState(() => usePanels.getState().scenarioFailure);
+  const close = (): void => usePanels.getState().set({ dialog: null, scenarioFailure: '' });
   const create = (start: Start, command?: string): void => {
     const finish = (): void => {
       close();
       if (command) typeCommand(start.hosts[0]!.name, command);
     };
-    loadStart(start, { clients: true }).then(finish, (error: Error) => setFailure(error.message));
+    loadScenario(start, { clients: true }).then(finish, (error: Error) => setFailure(error.message));
   };
   return (
     <Dialog title={t`New cluster`} onClose={close} width="w-[760px]">
@@ -41,7 +41,7 @@ export default function StartsDialog(): JSX.Element {
       )}
       <p className="mb-3 text-t2">{t`Choose a scenario. It replaces the cluster that is running now.`}</p>
       <ul aria-label={t`Scenarios`} className="grid gap-2 min-[480px]:grid-cols-2 min-[720px]:grid-cols-3">
-        {starts.map((start) => (
+        {scenarios.map((start) => (
           <li key={start.name} className="flex">
             <button
               type="button"
@@ -58,7 +58,7 @@ export default function StartsDialog(): JSX.Element {
       </ul>
       <SizeForm onCreate={create} />
       <PasteForm onCreate={create} />
-      <KeptList onOpened={close} />
+      <SavedClusterList onOpened={close} />
     </Dialog>
   );
 }

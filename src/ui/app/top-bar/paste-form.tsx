@@ -3,8 +3,8 @@ import { plural, t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { type FormEvent, type JSX, useId, useState } from 'react';
 import { MAX_PASTED, readDockerOutput } from '../../../content/scenarios/read-docker-output.ts';
-import { deployCommand, startFromCompose } from '../../../content/scenarios/scenario-from-compose.ts';
-import { startFromDocker } from '../../../content/scenarios/scenario-from-docker.ts';
+import { deployCommand, scenarioFromCompose } from '../../../content/scenarios/scenario-from-compose.ts';
+import { scenarioFromDocker } from '../../../content/scenarios/scenario-from-docker.ts';
 import type { Start } from '../../../protocol/start.ts';
 import { Button } from '../../components/button.tsx';
 
@@ -23,13 +23,13 @@ export default function PasteForm({ onCreate }: { onCreate: (start: Start, comma
   const id = useId();
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    const stack = startFromCompose(pasted);
+    const stack = scenarioFromCompose(pasted);
     if (stack) {
       onCreate(stack, deployCommand);
       return;
     }
     const read = readDockerOutput(pasted);
-    const result = read.ok ? startFromDocker(read.objects) : read;
+    const result = read.ok ? scenarioFromDocker(read.objects) : read;
     if (!result.ok) setFailure(result.message);
     else if (inexact || result.notes.length === 0) onCreate(result.start);
     else setInexact(result);

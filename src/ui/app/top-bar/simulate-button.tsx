@@ -1,9 +1,9 @@
 /** Turns the current state of a watched swarm into a scenario and opens it in the simulator, where failures can be tried safely. */
 import { t } from '@lingui/core/macro';
 import { useState } from 'react';
-import { startFromDocker } from '../../../content/scenarios/scenario-from-docker.ts';
+import { scenarioFromDocker } from '../../../content/scenarios/scenario-from-docker.ts';
 import { Button } from '../../components/button.tsx';
-import { TAKEN_HOME } from '../../state/requested-scenario.ts';
+import { IMPORTED_SCENARIO_KEY } from '../../state/requested-scenario.ts';
 import { call } from '../../state/worker-client.ts';
 
 export default function SimulateButton() {
@@ -12,9 +12,9 @@ export default function SimulateButton() {
     const read = async (path: string) =>
       (await call<'request'>({ call: 'request', host: '', request: { method: 'GET', path } })).response.body;
     const [nodes, services, networks] = await Promise.all(['/nodes', '/services', '/networks'].map(read));
-    const result = startFromDocker({ nodes, services, networks });
+    const result = scenarioFromDocker({ nodes, services, networks });
     if (!result.ok) throw new Error(result.message);
-    sessionStorage.setItem(TAKEN_HOME, JSON.stringify(result.start));
+    sessionStorage.setItem(IMPORTED_SCENARIO_KEY, JSON.stringify(result.start));
     location.assign('?simulate');
   };
   return (

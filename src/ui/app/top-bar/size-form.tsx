@@ -1,7 +1,7 @@
 /** Creates a cluster with any number of nodes, managers and tasks. */
 import { t } from '@lingui/core/macro';
 import { type FormEvent, type JSX, useId, useState } from 'react';
-import { managersFor, maxMachines, startOfSize } from '../../../content/scenarios/scenarios.ts';
+import { managersFor, maxMachines, scenarioOfSize } from '../../../content/scenarios/scenarios.ts';
 import type { Start } from '../../../protocol/start.ts';
 import { Button } from '../../components/button.tsx';
 
@@ -17,7 +17,7 @@ export function SizeForm({ onCreate }: { onCreate: (start: Start) => void }): JS
   const managers = Math.min(chosenManagers ?? managersFor(nodes || 1), mostManagers);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    onCreate(startOfSize(nodes, tasks, managers));
+    onCreate(scenarioOfSize(nodes, tasks, managers));
   };
   return (
     <form onSubmit={submit} aria-labelledby={titleId} className="mt-4">

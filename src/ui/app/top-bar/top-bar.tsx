@@ -3,20 +3,20 @@ import { t } from '@lingui/core/macro';
 import { BookOpen, ChevronDown, Share2 } from 'lucide-react';
 import { Suspense } from 'react';
 import { Button } from '../../components/button.tsx';
-import { part } from '../../components/lazy.tsx';
+import { lazyWithRetry } from '../../components/lazy.tsx';
 import { Logo } from '../../components/logo.tsx';
 import { TourOffer } from '../../features/tour/tour-offer.tsx';
 import { timeText } from '../../narration/time-text.ts';
-import { useWorld } from '../../state/cluster-store.ts';
-import { useAfterFirstPicture } from '../../state/first-paint.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useAfterFirstPaint } from '../../state/first-paint.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { usePanels } from '../../state/panels.ts';
 import { useWatched } from '../../state/watched.ts';
 import { MoreMenu } from './more-menu.tsx';
 import { ViewTabs } from './view-tabs.tsx';
 
-const SimulateButton = part(() => import('./simulate-button.tsx'));
-const ToolsMenu = part(() => import('../../views/canvas/tools/tools-menu.tsx'));
+const SimulateButton = lazyWithRetry(() => import('./simulate-button.tsx'));
+const ToolsMenu = lazyWithRetry(() => import('../../views/canvas/tools/tools-menu.tsx'));
 
 export function TopBar() {
   const watched = useWatched();
@@ -57,12 +57,12 @@ export function PhoneTopBar() {
 
 function Actions({ iconsOnly }: { iconsOnly: boolean }) {
   const watched = useWatched();
-  const afterPicture = useAfterFirstPicture();
+  const hasPainted = useAfterFirstPaint();
   const set = usePanels((state) => state.set);
   const dialogButton = { variant: 'quiet', 'aria-haspopup': 'dialog', className: 'font-semibold text-t1!' } as const;
   return (
     <div className="ml-auto flex flex-none items-center">
-      <Suspense fallback={null}>{afterPicture && <ToolsMenu iconOnly={iconsOnly} />}</Suspense>
+      <Suspense fallback={null}>{hasPainted && <ToolsMenu iconOnly={iconsOnly} />}</Suspense>
       {watched ? (
         <Suspense fallback={null}>
           <SimulateButton />
@@ -90,9 +90,9 @@ function Actions({ iconsOnly }: { iconsOnly: boolean }) {
 
 /** Names the scenario and opens the chooser. For a watched swarm it shows the state of the connection instead. */
 function ScenarioButton() {
-  const title = useWorld((state) => state.start?.title) ?? t`Loading`;
-  const seed = useWorld((state) => state.snapshot?.seed) ?? 0;
-  const stale = useWorld((state) => state.snapshot?.stale ?? null);
+  const title = useCluster((state) => state.start?.title) ?? t`Loading`;
+  const seed = useCluster((state) => state.snapshot?.seed) ?? 0;
+  const stale = useCluster((state) => state.snapshot?.stale ?? null);
   const watched = useWatched();
   if (watched) {
     const time = timeText(stale?.since ?? 0, 0);

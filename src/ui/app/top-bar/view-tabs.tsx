@@ -1,11 +1,11 @@
 /** The tabs that choose the view. */
 import { t } from '@lingui/core/macro';
 import { TabList } from '../../components/tabs.tsx';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { viewIds, viewName } from '../../state/views.ts';
 
 export function ViewTabs() {
-  const view = useWorld((state) => state.lens);
+  const view = useCluster((state) => state.view);
   return (
     <TabList
       name={t`View`}
@@ -13,7 +13,7 @@ export function ViewTabs() {
       className="flex h-full max-[720px]:w-full"
       tabs={viewIds.map((id, index) => ({ id, label: viewName(id), shortcut: String(index + 1) }))}
       active={view}
-      onChange={(id) => useWorld.getState().setLens(id)}
+      onChange={(id) => useCluster.getState().setView(id)}
       tabClass={(active) =>
         `h-full px-3.5 text-lens max-[1000px]:px-2 max-[720px]:flex-auto max-[720px]:px-0 max-[720px]:text-body ${
           active ? 'text-t1 shadow-[inset_0_-3px_0_var(--accent)] [-webkit-text-stroke:0.5px]' : 'text-t2 hover:text-t1'

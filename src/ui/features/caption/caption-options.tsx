@@ -1,7 +1,7 @@
 /** The level of detail of captions, step-by-step mode, and the rule behind the current caption with its source. */
 import { t } from '@lingui/core/macro';
 import { RuleLine } from '../../narration/rule-line.tsx';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { eventWithId } from '../../state/event-log.ts';
 import { useShownStory, useStories } from '../../state/stories.ts';
 import { useWatched } from '../../state/watched.ts';
@@ -12,7 +12,7 @@ export default function CaptionOptions() {
   const stepByStep = useStories((state) => state.stepByStep);
   const story = useShownStory();
   const isWatched = useWatched() !== undefined;
-  const event = story && eventWithId(useWorld.getState().events.list, story.cause);
+  const event = story && eventWithId(useCluster.getState().events.list, story.cause);
   return (
     <div className="w-[320px] max-w-full text-body">
       <LevelChoice />

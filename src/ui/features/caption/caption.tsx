@@ -11,11 +11,11 @@ import type { ObjectRef } from '../../../protocol/events.ts';
 import type { StoryView } from '../../../protocol/story.ts';
 import { killLeader, useCanFault } from '../../actions/quick-actions.ts';
 import { Button } from '../../components/button.tsx';
-import { part } from '../../components/lazy.tsx';
+import { lazyWithRetry } from '../../components/lazy.tsx';
 import { Popover } from '../../components/popover.tsx';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { eventWithId } from '../../state/event-log.ts';
-import { firstPicture } from '../../state/first-paint.ts';
+import { firstPaint } from '../../state/first-paint.ts';
 import { usePanels } from '../../state/panels.ts';
 import { useShownStory } from '../../state/stories.ts';
 import { FittedText } from './fitted-text.tsx';
@@ -24,13 +24,13 @@ import { type CaptionText, say } from './wording.ts';
 
 type StoryParts = typeof import('./story-parts.ts');
 
-const CaptionOptions = part(() => import('./caption-options.tsx'));
+const CaptionOptions = lazyWithRetry(() => import('./caption-options.tsx'));
 
 export function Caption() {
   const parts = useStoryParts();
   const shown = useShownStory();
   const story = parts && shown;
-  const resting = useRestingText(story === null);
+  const resting = useIdleText(story === null);
   const text = useStoryText(story, parts) ?? resting;
   const isSimulated = useCanFault();
   // A recap is long. In a narrow caption it takes the room of the step bar.
@@ -70,8 +70,8 @@ export function Caption() {
 
 /** It keeps its place, and the keyboard focus, while the managers elect a new leader. */
 function KillLeaderButton({ isPrimary }: { isPrimary: boolean }) {
-  const hasSwarm = useWorld(({ snapshot }) => snapshot?.machines.some(({ role }) => role === 'manager') ?? false);
-  const leader = useWorld(({ snapshot }) => snapshot?.quorum?.leader ?? null);
+  const hasSwarm = useCluster(({ snapshot }) => snapshot?.machines.some(({ role }) => role === 'manager') ?? false);
+  const leader = useCluster(({ snapshot }) => snapshot?.quorum?.leader ?? null);
   const isGuided = useIsGuided();
   if (!hasSwarm) return null;
   return (
@@ -91,7 +91,7 @@ function KillLeaderButton({ isPrimary }: { isPrimary: boolean }) {
 function WhyButton({ subject }: { subject: ObjectRef }) {
   const open = (): void => {
     usePanels.getState().set({ inspectorTab: 'why' });
-    useWorld.getState().select(subject);
+    useCluster.getState().select(subject);
   };
   return (
     <Button variant="quiet" size="small" className="font-semibold text-accent!" onClick={open}>
@@ -107,7 +107,7 @@ const useIsGuided = (): boolean => usePanels(({ lesson, presenting }) => lesson 
 function useStoryParts(): StoryParts | null {
   const [parts, setParts] = useState<StoryParts | null>(null);
   useEffect(() => {
-    firstPicture
+    firstPaint
       .then(() => retrying(() => import('./story-parts.ts')))
       .then(setParts, (error: unknown) => console.warn('Stories could not be loaded.', error));
   }, []);
@@ -116,16 +116,16 @@ function useStoryParts(): StoryParts | null {
 
 function useStoryText(story: StoryView | null, parts: StoryParts | null): CaptionText | null {
   const level = usePanels((state) => state.narratorLevel);
-  const skips = useWorld(({ time }) => time.autoSlow && time.pace.waiting);
+  const skips = useCluster(({ time }) => time.autoSlow && time.pace.waiting);
   if (!story || !parts) return null;
-  return parts.describeStory(story, eventWithId(useWorld.getState().events.list, story.cause), level, skips);
+  return parts.describeStory(story, eventWithId(useCluster.getState().events.list, story.cause), level, skips);
 }
 
-function useRestingText(isShown: boolean): CaptionText {
-  const view = useWorld((state) => state.lens);
-  const isWithheld = useWorld((state) => state.withheld !== null);
+function useIdleText(isShown: boolean): CaptionText {
+  const view = useCluster((state) => state.view);
+  const isWithheld = useCluster((state) => state.withheld !== null);
   const isGuided = useIsGuided();
-  const cluster = useWorld(
+  const cluster = useCluster(
     useShallow(({ snapshot }): Cluster | null => {
       if (!snapshot || !isShown) return null;
       const { machines, nodes, services, tasks, quorum, links = noLinks, stale = null } = snapshot;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { startNamed } from '../../../content/scenarios/scenarios.ts';
+import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import { ambientOrder } from '../../../protocol/network-call.ts';
 import { waitedFor } from '../../../worker/playback/idle-wait.ts';
@@ -11,7 +11,7 @@ const read = ({ lead, rest }) => `${lead} ${rest}`.trim().replaceAll('\u00a0', '
 
 /** The default cluster some seconds after these nodes were powered off. */
 function snapshotAfter(seconds, ...killed) {
-  const cluster = Cluster.create(startNamed('first-swarm'));
+  const cluster = Cluster.create(scenarioNamed('first-swarm'));
   cluster.startLoad(ambientOrder(2));
   for (const machine of killed) cluster.fault({ kind: 'power-off', machine });
   cluster.advance(cluster.now + seconds * 1e6);

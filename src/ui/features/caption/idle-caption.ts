@@ -5,13 +5,13 @@
 import { plural, t } from '@lingui/core/macro';
 import { outageOf, type Reachability, reachabilityOf, runningContainers } from '../../../protocol/reachability.ts';
 import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
-import type { Lens } from '../../state/cluster-store.ts';
+import type { ViewId } from '../../state/cluster-store.ts';
 import { type CaptionText, listOf, say } from './wording.ts';
 
 export type Cluster = Pick<Snapshot, 'machines' | 'nodes' | 'services' | 'tasks' | 'quorum' | 'links' | 'stale'>;
 
 /** `invites`: the caption may suggest what to try. A lesson or a presenter makes its own suggestions. */
-export function describeCluster(cluster: Cluster, view: Lens, invites: boolean): CaptionText {
+export function describeCluster(cluster: Cluster, view: ViewId, invites: boolean): CaptionText {
   const reach = reachabilityOf(cluster);
   return (
     withQuorumAsCause(describeControlPlane(cluster, reach, invites), reach) ??
@@ -66,7 +66,7 @@ function describeSilentNodes(cluster: Cluster, reach: Reachability): CaptionText
     const counted = services.reduce((sum, { running }) => sum + running, 0);
     const text = say(
       t`${node} is silent, but not marked Down yet.`,
-      truthAndBelief(runningContainers(cluster), counted),
+      countMismatchText(runningContainers(cluster), counted),
     );
     return { ...text, why: `machine:${node}` };
   }
@@ -76,7 +76,7 @@ function describeSilentNodes(cluster: Cluster, reach: Reachability): CaptionText
 }
 
 /** Empty if the managers' count is right. */
-export function truthAndBelief(running: number, counted: number): string {
+export function countMismatchText(running: number, counted: number): string {
   if (running >= counted) return '';
   return plural(running, {
     one: `# task is running, but the managers still count ${counted}.`,
@@ -144,7 +144,7 @@ function tolerance({ group, needed, total }: Reachability): string {
   });
 }
 
-function describeView({ services, nodes, machines }: Cluster, view: Lens): CaptionText | null {
+function describeView({ services, nodes, machines }: Cluster, view: ViewId): CaptionText | null {
   if (services.length === 0) return null;
   const count = services.length;
   if (view === 'application')

@@ -2,7 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import type { Outage } from '../../../protocol/reachability.ts';
 import type { Placement, ReturnedNode, ServiceChange, StoryPhase } from '../../../protocol/story.ts';
-import { truthAndBelief } from './idle-caption.ts';
+import { countMismatchText } from './idle-caption.ts';
 import { type CaptionText, duration, listOf, say } from './wording.ts';
 
 type Phase<Name extends StoryPhase['is']> = Extract<StoryPhase, { is: Name }>;
@@ -70,7 +70,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
           : skips && seconds === null
             ? t`Skipping ahead: the leader waits before it gives up on ${node}.`
             : t`The leader waits before it gives up on ${node}.`,
-        truthAndBelief(running, counted) || t`Its heartbeats are missing, but it may come back.`,
+        countMismatchText(running, counted) || t`Its heartbeats are missing, but it may come back.`,
       );
     }
     case 'down': {

@@ -5,7 +5,7 @@ import { useEffect } from 'react';
 import type { StoryView } from '../../../protocol/story.ts';
 import { lookAt, lookNow, setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
-import { isPast, useWorld, wantedTime } from '../../state/cluster-store.ts';
+import { isPast, useCluster, wantedTime } from '../../state/cluster-store.ts';
 import { usePanels } from '../../state/panels.ts';
 import { dismissRecaps, useStories } from '../../state/stories.ts';
 import { send } from '../../state/worker-client.ts';
@@ -17,16 +17,16 @@ export function setStepByStep(stepByStep: boolean): void {
 
 /** Plays the story again from just before its trigger, then returns to the newest moment. Looking back changes nothing. */
 async function replay({ trigger }: StoryView): Promise<void> {
-  const { worldNumber, branch } = useWorld.getState();
+  const { sessionNumber, branch } = useCluster.getState();
   await lookAt({ before: trigger });
   setPlaying(true);
   let hasBegun = false;
-  const stop = useWorld.subscribe((state) => {
+  const stop = useCluster.subscribe((state) => {
     const story = state.snapshot?.story;
     const isOwn = story?.trigger === trigger;
     const isOver = hasBegun && isOwn && story.phase.is === 'recap';
     const isLeft =
-      state.worldNumber !== worldNumber || state.branch !== branch || (hasBegun && !(isOwn && isPast(state)));
+      state.sessionNumber !== sessionNumber || state.branch !== branch || (hasBegun && !(isOwn && isPast(state)));
     hasBegun ||= isOwn && story.phase.is !== 'recap';
     if (isOver || isLeft) stop();
     // A user who has paused and moved the playhead to the recap wants to stay there.
@@ -49,7 +49,7 @@ export function StoryButtons({ story }: { story: StoryView }) {
 
 /** It stays enabled while a step plays, so that it keeps the keyboard focus. */
 function NextButton() {
-  const isPlaying = useWorld((state) => wantedTime(state).playing);
+  const isPlaying = useCluster((state) => wantedTime(state).playing);
   useEffect(() => {
     if (isPlaying) return;
     const onKey = (event: KeyboardEvent): void => {

@@ -6,17 +6,17 @@ import type { TimingProfile } from '../../../protocol/start.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { timeText } from '../../narration/time-text.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { compare, compareBranch, useComparison } from '../../state/comparison.ts';
 import type { Comparison } from '../../state/comparison-plan.ts';
 import { usePanels } from '../../state/panels.ts';
-import { comparisons, settingWords, withSetting } from './presets.ts';
+import { comparisons, settingText, withSetting } from './presets.ts';
 
 export default function CompareDialog() {
   const failure = useComparison((state) => state.failure);
-  const isComing = useComparison((state) => state.isComing);
-  const branches = useWorld((state) => state.branches);
-  const branch = useWorld((state) => state.branch);
+  const isPreparing = useComparison((state) => state.isPreparing);
+  const branches = useCluster((state) => state.branches);
+  const branch = useCluster((state) => state.branch);
   const close = () => usePanels.getState().set({ dialog: null });
   const begin = (going: Promise<boolean>) => void going.then((isThere) => isThere && close());
   const others = branches.filter(({ id }) => id !== branch);
@@ -37,7 +37,7 @@ export default function CompareDialog() {
             about: branchText(from?.at ?? null, end),
             pick: () => begin(compareBranch(id)),
           }))}
-          disabled={isComing}
+          disabled={isPreparing}
         />
       )}
       <Choices
@@ -48,11 +48,11 @@ export default function CompareDialog() {
           about: one.about,
           pick: () => begin(compare(one)),
         }))}
-        disabled={isComing}
+        disabled={isPreparing}
       />
-      <SettingForm disabled={isComing} onBegin={begin} />
+      <SettingForm disabled={isPreparing} onBegin={begin} />
       <p role="status" className="mt-2 min-h-5 text-small text-t2">
-        {isComing ? t`Preparing both clusters…` : ''}
+        {isPreparing ? t`Preparing both clusters…` : ''}
       </p>
     </Dialog>
   );
@@ -95,7 +95,7 @@ const field = 'h-9 rounded-control border border-line2 bg-stage px-2 text-t1 max
 
 /** Compares the current scenario with a copy that has other settings. */
 function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: Promise<boolean>): void }) {
-  const start = useWorld((state) => state.start);
+  const start = useCluster((state) => state.start);
   const [seed, setSeed] = useState((start?.seed ?? 41) + 1);
   const [managers, setManagers] = useState(start?.managers ?? 0);
   const [profile, setProfile] = useState<TimingProfile>(start?.profile ?? 'docker');
@@ -103,8 +103,8 @@ function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: 
   const ids = { seed: useId(), managers: useId(), profile: useId() };
   if (!start) return null;
   const other = withSetting(start, { seed, managers, profile, preVote });
-  const left = settingWords(start, other);
-  const right = settingWords(other, start);
+  const left = settingText(start, other);
+  const right = settingText(other, start);
   const { title, seed: ownSeed } = start;
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -177,7 +177,7 @@ function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: 
           />
           {t`Pre-vote`}
         </label>
-        <Button variant="primary" size="large" type="submit" disabled={disabled || left === settingWords(start, start)}>
+        <Button variant="primary" size="large" type="submit" disabled={disabled || left === settingText(start, start)}>
           {t`Compare`}
         </Button>
       </div>

@@ -4,7 +4,7 @@ import { X } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { Button } from '../../components/button.tsx';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { endComparison, makeMove, selectBoth, setBoth, useComparison } from '../../state/comparison.ts';
 import { type Difference, differences } from './differences.ts';
 
@@ -90,7 +90,7 @@ function Repeated() {
 function DifferenceList({ left, right }: { left: string; right: string }) {
   const other = useComparison((state) => state.right);
   const found = useMemo(() => {
-    const own = useWorld.getState().snapshot;
+    const own = useCluster.getState().snapshot;
     return own && other ? differences(own, other) : [];
   }, [other]);
   const count = found.length;

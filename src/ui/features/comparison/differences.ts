@@ -105,7 +105,7 @@ function ofRequests(left: Snapshot, right: Snapshot): Difference[] {
   const sums = (side: Snapshot) => sumOf(side.network?.loads ?? []);
   const [a, b] = [sums(left), sums(right)];
   return [
-    { what: t`Failed requests`, left: lostWords(a), right: lostWords(b), refs: nothing },
+    { what: t`Failed requests`, left: failureText(a), right: failureText(b), refs: nothing },
     { what: t`Answered by`, left: taskCount(a.answering), right: taskCount(b.answering), refs: nothing },
   ];
 }
@@ -133,7 +133,7 @@ function sumOf(loads: readonly LoadView[]): Sum {
   return { ...sum, why: most ? dropReasonText(most[0]) : '', answering: answering.size };
 }
 
-function lostWords({ sent, failed, why: reason }: Sum): string {
+function failureText({ sent, failed, why: reason }: Sum): string {
   if (sent === 0) return t`none sent`;
   return reason === '' ? t`${failed} of ${sent}` : t`${failed} of ${sent} (${reason})`;
 }
@@ -185,8 +185,8 @@ function ofMachines(left: Snapshot, right: Snapshot): Difference[] {
     return [
       {
         what: name,
-        left: a ? machineWords(left, a) : t`absent`,
-        right: b ? machineWords(right, b) : t`absent`,
+        left: a ? machineText(left, a) : t`absent`,
+        right: b ? machineText(right, b) : t`absent`,
         refs,
       },
       ...roles,
@@ -194,7 +194,7 @@ function ofMachines(left: Snapshot, right: Snapshot): Difference[] {
   });
 }
 
-function machineWords(side: Snapshot, machine: MachineView): string {
+function machineText(side: Snapshot, machine: MachineView): string {
   const node = nodeOfMachine(side, machine.name);
   const words = [node ? node.role : t`not in the swarm`];
   if (!machine.power) words.push(t`powered off`);
@@ -212,8 +212,8 @@ function ofTasks(left: Snapshot, right: Snapshot): Difference[] {
   const here = (side: Snapshot) => slotsOf(side).filter(({ serviceName }) => common.has(serviceName));
   return paired(here(left), here(right), slotName).map(([name, a, b]) => ({
     what: name,
-    left: a ? taskWords(a) : t`absent`,
-    right: b ? taskWords(b) : t`absent`,
+    left: a ? taskText(a) : t`absent`,
+    right: b ? taskText(b) : t`absent`,
     refs: { left: a ? `task:${a.id}` : null, right: b ? `task:${b.id}` : null },
   }));
 }
@@ -236,6 +236,6 @@ function slotsOf({ tasks }: Snapshot): TaskView[] {
   return [...newest.values()].filter(({ desiredState }) => desiredState !== 'remove');
 }
 
-function taskWords({ state, machine: node, slot }: TaskView): string {
+function taskText({ state, machine: node, slot }: TaskView): string {
   return node && slot > 0 ? t`${state} on ${node}` : state;
 }

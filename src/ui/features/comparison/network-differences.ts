@@ -42,8 +42,8 @@ function ofPorts(left: Snapshot, right: Snapshot): Difference[] {
     const port = name.replace('/tcp', '');
     return {
       what: t`Port ${port}`,
-      left: portWords(a, left),
-      right: portWords(b, right),
+      left: portText(a, left),
+      right: portText(b, right),
       refs: nothing,
       parts: { left: differing(a, b), right: differing(b, a) },
     };
@@ -53,7 +53,7 @@ function ofPorts(left: Snapshot, right: Snapshot): Difference[] {
 /** More nodes than this are counted instead of named. */
 const MOST_NAMES = 4;
 
-function portWords(port: Port | undefined, { machines }: Snapshot): string {
+function portText(port: Port | undefined, { machines }: Snapshot): string {
   if (!port) return t`closed`;
   const open = machines.filter(({ name }) => port.modes.has(name)).map(({ name }) => name);
   const isHost = [...port.modes.values()].includes('host');

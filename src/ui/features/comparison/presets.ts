@@ -132,7 +132,7 @@ const publish: Comparison = {
 export const comparisons: readonly Comparison[] = [managers, order, publish];
 
 /** The settings that can differ between two copies of a scenario. */
-export interface Setting {
+export interface ScenarioSettings {
   seed?: number;
   managers?: number;
   profile?: Start['profile'];
@@ -140,7 +140,7 @@ export interface Setting {
 }
 
 /** Returns the scenario with the settings changed; its nodes and services stay. */
-export function withSetting(start: Start, { seed, managers: wanted, profile, preVote }: Setting): Start {
+export function withSetting(start: Start, { seed, managers: wanted, profile, preVote }: ScenarioSettings): Start {
   const members = start.managers + start.workers;
   const count = wanted === undefined ? start.managers : Math.max(1, Math.min(members, wanted));
   return {
@@ -154,7 +154,7 @@ export function withSetting(start: Start, { seed, managers: wanted, profile, pre
 }
 
 /** Names the settings in which `start` differs from `other`. */
-export function settingWords(start: Start, other: Start): string {
+export function settingText(start: Start, other: Start): string {
   const words: string[] = [];
   const { seed, managers: count } = start;
   if (seed !== other.seed) words.push(t`seed ${seed}`);

@@ -1,7 +1,7 @@
 /** Shows the views of both clusters side by side. The right one is a page of its own in an iframe. A narrow screen shows one at a time. */
 import { t } from '@lingui/core/macro';
 import { type ReactNode, useMemo } from 'react';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { useComparison } from '../../state/comparison.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { DifferenceMarks } from './difference-marks.tsx';
@@ -80,7 +80,7 @@ const noMarks: ReadonlySet<never> = new Set();
 function useMarks(side: 'left' | 'right') {
   const right = useComparison((state) => state.right);
   return useMemo(() => {
-    const left = useWorld.getState().snapshot;
+    const left = useCluster.getState().snapshot;
     return left && right ? marked(differences(left, right), side) : noMarks;
   }, [right, side]);
 }

@@ -8,7 +8,7 @@ import { namesOf } from '../../narration/event-subjects.ts';
 import { isKeyEvent } from '../../narration/key-events.ts';
 import { sentenceOf } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { useWatched } from '../../state/watched.ts';
 import { withoutSmallSteps } from './why-chain.ts';
 
@@ -40,7 +40,7 @@ export function Chain({ chain, ends }: { chain: readonly TraceEvent[]; ends: Rea
 }
 
 function Step({ event, isLast }: { event: TraceEvent; isLast: boolean }) {
-  const { lead, rest } = sentenceOf(event, namesOf(useWorld.getState().snapshot));
+  const { lead, rest } = sentenceOf(event, namesOf(useCluster.getState().snapshot));
   const time = timeText(event.at, 1);
   const isInput = event.kind.startsWith('input.');
   const mark = isInput
@@ -64,7 +64,7 @@ function Step({ event, isLast }: { event: TraceEvent; isLast: boolean }) {
       </span>
       <button
         type="button"
-        onClick={() => useWorld.getState().select(`event:${event.id}`)}
+        onClick={() => useCluster.getState().select(`event:${event.id}`)}
         className="min-h-6 pt-0.5 pb-1.5 text-left text-body underline-offset-2 wrap-anywhere hover:underline max-[720px]:min-h-11"
       >
         <span className={isInput || isLast ? 'font-[650]' : ''}>{lead}</span> <span className="text-t2">{rest}</span>

@@ -5,7 +5,7 @@ import { objectId } from '../../narration/event-subjects.ts';
 import { type DecisionText, readDecision } from '../../narration/read-decision.ts';
 import { filterName } from '../../narration/reasons.ts';
 import { listed } from '../../narration/sentence.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { serviceWithId } from '../../state/rows.ts';
 import { Evidence, Table } from './evidence.tsx';
 import { ObjectLink } from './object-link.tsx';
@@ -14,10 +14,10 @@ import { WhyNot } from './why-not.tsx';
 export function Decision({ event }: { event: TraceEvent }) {
   const decision = readDecision(
     event,
-    serviceWithId(useWorld.getState().snapshot, objectId(event.objects, 'service'))?.name,
+    serviceWithId(useCluster.getState().snapshot, objectId(event.objects, 'service'))?.name,
   );
   if (!decision) return null;
-  const { summary, note, columns, rows, chosen, refused, refusals } = decision;
+  const { summary, note, columns, rows, chosen, rejected: refused, rejections: refusals } = decision;
   const counts = refusals.map(([filter, count]) => `${filterName(filter)} (${count})`).join(', ');
   return (
     <Evidence title={t`The scheduler's decision`} note={`${summary} ${note}`}>
@@ -42,7 +42,7 @@ export function Decision({ event }: { event: TraceEvent }) {
   );
 }
 
-function Rejected({ decision: { refused } }: { decision: DecisionText }) {
+function Rejected({ decision: { rejected: refused } }: { decision: DecisionText }) {
   return (
     <Table
       name={t`Rejected nodes`}

@@ -44,7 +44,7 @@ export interface DetailRows {
 }
 
 /** Longer lists end with a count. */
-const MOST_VALUES = 24;
+const MAX_VALUES = 24;
 
 type Text = string | false | null | undefined;
 const row = (name: string, ...texts: Text[]): DetailRow => ({
@@ -61,8 +61,8 @@ const isCurrent = ({ desiredState }: TaskView): boolean =>
   desiredState === 'running' || desiredState === 'ready' || desiredState === 'complete';
 
 function links(name: string, values: readonly DetailValue[]): DetailRow {
-  const count = values.length - MOST_VALUES;
-  return { name, values: count > 0 ? [...values.slice(0, MOST_VALUES), { text: t`and ${count} more` }] : values };
+  const count = values.length - MAX_VALUES;
+  return { name, values: count > 0 ? [...values.slice(0, MAX_VALUES), { text: t`and ${count} more` }] : values };
 }
 
 export function detailRowsOf(snapshot: Snapshot, inspected: Inspected): DetailRows {

@@ -11,11 +11,11 @@ import { say } from '../../narration/sentence.ts';
 import { endpointNewsText } from '../../narration/sentences/network.ts';
 import { sentenceOf, sentenceText } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
-import { eventsShown, subscribeToEvents, useWorld } from '../../state/cluster-store.ts';
+import { eventsShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
 import { EVENT_CAP } from '../../state/event-log.ts';
 import { useMedia, useThrottled } from '../../state/hooks.ts';
 import { usePanels } from '../../state/panels.ts';
-import { type EventFilter, type EventRow, filterEvents, MOST_ROWS } from './filter-events.ts';
+import { type EventFilter, type EventRow, filterEvents, MAX_ROWS } from './filter-events.ts';
 
 const REFRESH_MS = 250;
 /** More rows than fit, and cheap to lay out four times a second. The rest is added on scrolling. */
@@ -84,12 +84,12 @@ export function EventList({ text = '', lane = 'all', objects }: Partial<Omit<Eve
     element?.addEventListener('scroll', onScroll, { passive: true, once: true });
     return () => element?.removeEventListener('scroll', onScroll);
   }, []);
-  const most = isPhone || hasScrolled ? MOST_ROWS : FIRST_ROWS;
+  const most = isPhone || hasScrolled ? MAX_ROWS : FIRST_ROWS;
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` identifies `objects`, which is a new array on every render.
   const read = useCallback((): EventRow[] => {
     const isScrolled = (region.current?.scrollTop ?? 0) > 4;
     if (isScrolled && shown.current?.by === read) return shown.current.rows;
-    const state = useWorld.getState();
+    const state = useCluster.getState();
     const names = namesOf(state.snapshot);
     const rows = filterEvents(
       eventsShown(state),
@@ -126,7 +126,7 @@ export function EventList({ text = '', lane = 'all', objects }: Partial<Omit<Eve
           ))}
         </ol>
         {rows.length === 0 && <p className="px-4 py-3 text-t2">{t`No matching events.`}</p>}
-        {rows.length >= MOST_ROWS && (
+        {rows.length >= MAX_ROWS && (
           <p className="px-4 py-3 text-caption text-t3">{t`Search to find older events. The log keeps the last ${capacity}.`}</p>
         )}
       </ScrollRegion>
@@ -144,7 +144,7 @@ function moveFocus(event: KeyboardEvent<HTMLOListElement>): void {
 }
 
 const Row = memo(function Row({ event, times, isTabStop }: EventRow & { isTabStop: boolean }) {
-  const { select, setHover, snapshot } = useWorld.getState();
+  const { select, setHover, snapshot } = useCluster.getState();
   const news = event.kind === 'gossip.endpoint' && !event.data.own ? event.data : null;
   const { lead, rest } = news
     ? say(endpointNewsText(news, event.machine ?? '', times))

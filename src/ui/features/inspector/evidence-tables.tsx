@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../../protocol/events.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { taskStateText } from '../../narration/docker-terms.ts';
 import { spanText } from '../../narration/time-text.ts';
-import { eventsShown, useWorld } from '../../state/cluster-store.ts';
+import { eventsShown, useCluster } from '../../state/cluster-store.ts';
 import { type Ballot, type ElectionEvent, electionOf } from './elections.ts';
 import { Evidence, Table } from './evidence.tsx';
 import { ObjectLink } from './object-link.tsx';
@@ -12,8 +12,8 @@ import { updateOf } from './updates.ts';
 
 const answers: Record<Ballot['answer'], string> = { yes: t`Yes`, no: t`No`, none: t`No reply` };
 
-export function ElectionReceipt({ event }: { event: ElectionEvent }) {
-  const state = useWorld.getState();
+export function ElectionTable({ event }: { event: ElectionEvent }) {
+  const state = useCluster.getState();
   const election = state.snapshot && electionOf(event, eventsShown(state), state.snapshot);
   if (!election) return null;
   const { term, winner, needed, members, ballots, candidates } = election;
@@ -49,7 +49,7 @@ export function ElectionReceipt({ event }: { event: ElectionEvent }) {
   );
 }
 
-export function UpdateReceipt({ service: { name }, own }: { service: ServiceView; own: readonly TraceEvent[] }) {
+export function UpdateTable({ service: { name }, own }: { service: ServiceView; own: readonly TraceEvent[] }) {
   const slots = updateOf(own);
   if (slots.length === 0) return null;
   return (

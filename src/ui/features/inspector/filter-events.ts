@@ -4,7 +4,7 @@ import { isKeyEvent } from '../../narration/key-events.ts';
 import { laneOf } from '../../narration/lanes.ts';
 
 /** The most rows that a list shows. */
-export const MOST_ROWS = 200;
+export const MAX_ROWS = 200;
 
 export interface EventFilter {
   /** Each word must occur in the sentence, the kind or the host name, in any case. */
@@ -29,7 +29,7 @@ export function filterEvents(
   list: readonly TraceEvent[],
   filter: EventFilter,
   textOf: (event: TraceEvent) => string,
-  most = MOST_ROWS,
+  most = MAX_ROWS,
 ): EventRow[] {
   const { lane, objects } = filter;
   const words = filter.text.toLowerCase().split(/\s+/).filter(Boolean);

@@ -10,7 +10,7 @@ import { Button } from '../../components/button.tsx';
 import { TabList } from '../../components/tabs.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
 import { networkColour } from '../../look/network-colour.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { type InspectorTab, usePanels } from '../../state/panels.ts';
 import { Details } from './details.tsx';
 import { EventList, LiveEvents } from './event-list.tsx';
@@ -23,7 +23,7 @@ import { useSlowSnapshot } from './use-snapshot.ts';
 import { QuestionList, Why } from './why.tsx';
 
 export default function Inspector() {
-  const selection = useWorld((state) => state.selection);
+  const selection = useCluster((state) => state.selection);
   if (selection?.startsWith('flow:')) return <RequestInspector />;
   return selection ? <ObjectInspector selection={selection} /> : <LiveEvents />;
 }
@@ -31,7 +31,7 @@ export default function Inspector() {
 function ObjectInspector({ selection }: { selection: ObjectRef }) {
   const snapshot = useSlowSnapshot();
   if (!snapshot) return null;
-  const inspected = inspect(snapshot, useWorld.getState().events.list, selection);
+  const inspected = inspect(snapshot, useCluster.getState().events.list, selection);
   return (
     <div
       className="flex min-h-0 flex-1 flex-col max-[720px]:min-h-fit max-[720px]:flex-none"
@@ -74,7 +74,7 @@ function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspe
         icon={isOverLog ? ArrowLeft : X}
         aria-label={isOverLog ? t`Back to the event log` : t`Close the inspector`}
         shortcut="Escape"
-        onClick={() => useWorld.getState().select(null)}
+        onClick={() => useCluster.getState().select(null)}
         className="-mr-1"
       />
     </div>
@@ -83,7 +83,7 @@ function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspe
 
 /** Repeats the colour that the views give a service or a network. */
 function Swatch({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspected }) {
-  const theme = useWorld((state) => state.theme);
+  const theme = useCluster((state) => state.theme);
   if (inspected.kind === 'network') {
     const { network } = inspected;
     const position = network.ingress

@@ -1,13 +1,13 @@
 /** The name of an object as a link: a click selects it, and hover or focus highlights it in the view. */
 import type { ReactNode } from 'react';
 import type { ObjectRef } from '../../../protocol/events.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 
 export function ObjectLink({ to, children }: { to: ObjectRef; children: ReactNode }) {
-  const hover = (ref: ObjectRef | null) => () => useWorld.getState().setHover(ref);
+  const hover = (ref: ObjectRef | null) => () => useCluster.getState().setHover(ref);
   const select = () => {
-    useWorld.getState().setHover(null);
-    useWorld.getState().select(to);
+    useCluster.getState().setHover(null);
+    useCluster.getState().select(to);
     // The link disappears with the selection, so the heading takes the focus.
     document.getElementById('inspector-title')?.focus();
   };

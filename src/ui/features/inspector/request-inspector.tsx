@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import type { JSX } from 'react';
 import { Button } from '../../components/button.tsx';
-import { eventsShown, useWorld } from '../../state/cluster-store.ts';
+import { eventsShown, useCluster } from '../../state/cluster-store.ts';
 import { routeOf } from '../../views/network/route.ts';
 import { requestTitle, routeText } from '../../views/network/route-text.ts';
 import { flowRef } from '../../views/network/shown-request.ts';
@@ -13,10 +13,10 @@ import { Answer } from './why.tsx';
 const noEvents: readonly never[] = [];
 
 export function RequestInspector(): JSX.Element | null {
-  const selection = useWorld((state) => state.selection);
-  const flow = useWorld((state) => state.snapshot?.network?.flows.find((one) => flowRef(one) === state.selection));
-  const isInView = useWorld((state) => state.lens === 'network');
-  const world = useWorld.getState();
+  const selection = useCluster((state) => state.selection);
+  const flow = useCluster((state) => state.snapshot?.network?.flows.find((one) => flowRef(one) === state.selection));
+  const isInView = useCluster((state) => state.view === 'network');
+  const world = useCluster.getState();
   const { snapshot } = world;
   if (!snapshot) return null;
   const text = flow && routeText(snapshot, routeOf(snapshot, flow));
@@ -40,7 +40,7 @@ export function RequestInspector(): JSX.Element | null {
         <p className="text-t2">{t`This request is no longer stored. Only the most recent requests are kept.`}</p>
       )}
       {flow && !isInView && (
-        <Button className="self-start" onClick={() => world.setLens('network')}>
+        <Button className="self-start" onClick={() => world.setView('network')}>
           {t`Show it in the Network view`}
         </Button>
       )}

@@ -3,7 +3,7 @@ import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import { isKeyEvent } from '../../narration/key-events.ts';
 import { laneOf } from '../../narration/lanes.ts';
-import { eventsShown, subscribeToEvents, useWorld } from '../../state/cluster-store.ts';
+import { eventsShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { fetchEvents } from '../../state/worker-client.ts';
 import { type Question, questionsOf } from './questions.ts';
@@ -27,7 +27,7 @@ const noEvents: readonly TraceEvent[] = [];
 export function useQuestions(inspected: Inspected, isShown: boolean): KnownQuestions {
   const key = objectsOf(inspected).join(' ');
   const objects = useMemo(() => (key ? (key.split(' ') as ObjectRef[]) : []), [key]);
-  const readNewest = useCallback(() => newestAbout(eventsShown(useWorld.getState()), objects), [objects]);
+  const readNewest = useCallback(() => newestAbout(eventsShown(useCluster.getState()), objects), [objects]);
   const newest = useThrottled(subscribeToEvents, readNewest, REFRESH_MS);
   const [own, setOwn] = useState<readonly TraceEvent[] | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a change of `newest` means that the object has new events.
@@ -42,7 +42,7 @@ export function useQuestions(inspected: Inspected, isShown: boolean): KnownQuest
       isCurrent = false;
     };
   }, [objects, newest, isShown]);
-  const state = useWorld.getState();
+  const state = useCluster.getState();
   const { snapshot } = state;
   const questions =
     isShown && own && snapshot ? questionsOf(inspected, { snapshot, events: eventsShown(state), own }) : [];

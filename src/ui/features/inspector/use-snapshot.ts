@@ -1,13 +1,13 @@
 /** Gives the inspector the snapshot a few times a second, which is enough for text. */
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 
 const REFRESH_MS = 200;
-const read = (): Snapshot | null => useWorld.getState().snapshot;
+const read = (): Snapshot | null => useCluster.getState().snapshot;
 
 export function useSlowSnapshot(): Snapshot | null {
-  useThrottled(useWorld.subscribe, read, REFRESH_MS);
+  useThrottled(useCluster.subscribe, read, REFRESH_MS);
   // A render for another reason, such as a new selection, must not see an older snapshot.
   return read();
 }

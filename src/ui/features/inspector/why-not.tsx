@@ -6,14 +6,14 @@ import { perform } from '../../actions/effects.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { dockerErrorText, rejectionText } from '../../narration/reasons.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { taskWithId } from '../../state/rows.ts';
 import { call } from '../../state/worker-client.ts';
 
 export function WhyNot({ task }: { task: string }) {
   /** The result, or a status message. */
   const [outcome, setOutcome] = useState<Fit | string>('');
-  const { snapshot } = useWorld.getState();
+  const { snapshot } = useCluster.getState();
   const here = taskWithId(snapshot, task)?.machine;
   const others = [...new Set(snapshot?.nodes.map(({ machine }) => machine))].filter((name) => name !== here);
   if (others.length === 0) return null;

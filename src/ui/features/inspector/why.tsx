@@ -6,13 +6,13 @@ import { type EventId, isKind, type TraceEvent } from '../../../protocol/events.
 import { namesOf } from '../../narration/event-subjects.ts';
 import { RuleLine } from '../../narration/rule-line.tsx';
 import { sentenceText } from '../../narration/sentences.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { eventWithId } from '../../state/event-log.ts';
 import { useWatched } from '../../state/watched.ts';
 import { fetchEvents } from '../../state/worker-client.ts';
 import { Chain } from './chain.tsx';
 import { Decision } from './decision.tsx';
-import { ElectionReceipt, UpdateReceipt } from './evidence-tables.tsx';
+import { ElectionTable, UpdateTable } from './evidence-tables.tsx';
 import type { Question } from './questions.ts';
 import type { Inspected } from './subject.ts';
 import type { KnownQuestions } from './use-questions.ts';
@@ -41,7 +41,7 @@ export function Why({ inspected, known: { own, questions, isLoaded }, asked, onA
   return (
     <>
       <Answer question={question} own={inspected.kind === 'task' ? own : noEvents} />
-      {inspected.kind === 'service' && <UpdateReceipt service={inspected.service} own={own} />}
+      {inspected.kind === 'service' && <UpdateTable service={inspected.service} own={own} />}
       <QuestionList name={t`Other questions`} questions={questions.filter((one) => one !== question)} onAsk={onAsk} />
     </>
   );
@@ -57,7 +57,7 @@ interface QuestionListProps {
 
 export function QuestionList({ name, questions, onAsk, previewsFirst = false }: QuestionListProps) {
   if (questions.length === 0) return null;
-  const names = namesOf(useWorld.getState().snapshot);
+  const names = namesOf(useCluster.getState().snapshot);
   return (
     <section
       aria-label={name}
@@ -101,7 +101,7 @@ export function Answer({ question, own }: { question: Question; own: readonly Tr
       <h3 className="text-large font-[650] wrap-anywhere">{question.question}</h3>
       {question.facts.length > 0 && <p className="mt-1 text-body wrap-anywhere">{question.facts.join(' ')}</p>}
       <Chain chain={chain} ends={new Set(ends.map(({ id }) => id))} />
-      {election ? <ElectionReceipt event={election} /> : decision && <Decision key={decision.id} event={decision} />}
+      {election ? <ElectionTable event={election} /> : decision && <Decision key={decision.id} event={decision} />}
       <RuleLine
         event={
           election ?? (decision && (own.length > 0 || decision.id === question.event.id) ? decision : question.event)
@@ -113,7 +113,7 @@ export function Answer({ question, own }: { question: Question; own: readonly Tr
 
 /** Looks an event up in the page's log, then in the worker's longer one. */
 async function findEvent(id: EventId): Promise<TraceEvent | null> {
-  const remembered = eventWithId(useWorld.getState().events.list, id);
+  const remembered = eventWithId(useCluster.getState().events.list, id);
   if (remembered) return remembered;
   const [found] = await fetchEvents({ from: id, limit: 1 });
   return found?.id === id ? found : null;

@@ -8,7 +8,7 @@ import { Dialog } from '../../components/dialog.tsx';
 import { usePanels } from '../../state/panels.ts';
 import { beginIncident, beginLesson, useLesson } from './lesson-state.ts';
 import { startPresenting } from './presenter/presenter-state.ts';
-import { OwnLessons } from './user-lesson-list.tsx';
+import { UserLessonList } from './user-lesson-list.tsx';
 
 export default function ChooserDialog() {
   const { done, steps, points } = useLesson((state) => state.progress);
@@ -69,7 +69,7 @@ export default function ChooserDialog() {
         </section>
       ))}
       <Incidents fixed={done.filter((id) => id.startsWith('incident-')).length} points={points} />
-      <OwnLessons />
+      <UserLessonList />
     </Dialog>
   );
 }

@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { usePanels } from '../../state/panels.ts';
-import { goOn, useLesson } from './lesson-state.ts';
+import { nextStep, useLesson } from './lesson-state.ts';
 
 export default function LessonBar() {
   const title = useLesson(({ lesson, stepIndex }) => lesson?.steps[stepIndex]?.title);
@@ -18,7 +18,7 @@ export default function LessonBar() {
         {title}
       </button>
       {isDone && (
-        <button type="button" onClick={goOn} className="flex-none bg-accent px-5 font-semibold text-on-inverse">
+        <button type="button" onClick={nextStep} className="flex-none bg-accent px-5 font-semibold text-on-inverse">
           {t`Next`}
         </button>
       )}

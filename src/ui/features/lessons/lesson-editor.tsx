@@ -19,14 +19,14 @@ import {
   tryLesson,
   useRecorder,
 } from './lesson-recorder.ts';
-import { useOwnLessons, whatLacks } from './user-lessons.ts';
+import { draftProblem, useUserLessons } from './user-lessons.ts';
 
 export function LessonEditor() {
   const { lesson, stepIndex, isRecording, notice } = useRecorder();
-  const isLost = useOwnLessons((state) => state.isLost);
+  const isLost = useUserLessons((state) => state.isLost);
   const step = lesson?.steps[stepIndex];
   if (!lesson || !step) return null;
-  const lacks = whatLacks(lesson);
+  const lacks = draftProblem(lesson);
   const [number, total] = [stepIndex + 1, lesson.steps.length];
   return (
     <section aria-label={t`Lesson editor`} className="flex min-h-0 flex-1 flex-col">

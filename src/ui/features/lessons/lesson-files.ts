@@ -4,7 +4,7 @@ import { t } from '@lingui/core/macro';
 import type { Lesson } from '../../../content/lessons/lesson.ts';
 import { BadLesson, MAX_LESSON, readLesson, writeLesson } from '../../../content/lessons/lesson-file.ts';
 import { downloadText } from '../../components/download.ts';
-import { keepOwn, newId, tidied, useOwnLessons } from './user-lessons.ts';
+import { newId, saveUserLesson, tidied, useUserLessons } from './user-lessons.ts';
 
 export function saveAsFile(lesson: Lesson): void {
   const whole = tidied(lesson);
@@ -21,8 +21,8 @@ export async function openLessonFile(file: Blob): Promise<string | null> {
   if (file.size > MAX_LESSON * 4) return t`This lesson file is too large.`;
   try {
     const lesson = readLesson(await file.text(), newId());
-    const same = useOwnLessons.getState().lessons.find((other) => writeLesson(other) === writeLesson(lesson));
-    if (!same) keepOwn(lesson);
+    const same = useUserLessons.getState().lessons.find((other) => writeLesson(other) === writeLesson(lesson));
+    if (!same) saveUserLesson(lesson);
     return null;
   } catch (error) {
     if (error instanceof BadLesson) return error.message;

@@ -6,7 +6,7 @@ import type { Lesson } from '../../../content/lessons/lesson.ts';
 import { Button } from '../../components/button.tsx';
 import { usePanels } from '../../state/panels.ts';
 import { LessonEditor } from './lesson-editor.tsx';
-import { editOwn } from './lesson-recorder.ts';
+import { editUserLesson } from './lesson-recorder.ts';
 import {
   beginIncident,
   beginLesson,
@@ -17,7 +17,7 @@ import {
   useLesson,
 } from './lesson-state.ts';
 import { type EvidenceProps, LessonStep } from './lesson-step.tsx';
-import { isOwn } from './user-lessons.ts';
+import { isUserLesson } from './user-lessons.ts';
 
 export default function LessonPanel({ Evidence }: EvidenceProps): JSX.Element | null {
   const lesson = useLesson((state) => state.lesson);
@@ -30,7 +30,7 @@ export default function LessonPanel({ Evidence }: EvidenceProps): JSX.Element | 
     else if (!found && requested !== null && useLesson.getState().lesson === null)
       usePanels.getState().set({ lesson: null, sheet: 'inspector', dialog: 'lessons' });
   }, [requested]);
-  const isEditing = usePanels((state) => state.makingLesson);
+  const isEditing = usePanels((state) => state.editingLesson);
   if (isEditing) return <LessonEditor />;
   if (!lesson) return null;
   const step = lesson.steps[stepIndex];
@@ -42,8 +42,13 @@ export default function LessonPanel({ Evidence }: EvidenceProps): JSX.Element | 
           <h2 className="font-semibold wrap-anywhere">{lesson.title}</h2>
           <p className="text-small text-t2">{step ? t`Step ${number} of ${total}` : t`All steps completed`}</p>
         </div>
-        {isOwn(lesson) && (
-          <Button variant="quiet" icon={Pencil} aria-label={t`Edit this lesson`} onClick={() => editOwn(lesson.id)} />
+        {isUserLesson(lesson) && (
+          <Button
+            variant="quiet"
+            icon={Pencil}
+            aria-label={t`Edit this lesson`}
+            onClick={() => editUserLesson(lesson.id)}
+          />
         )}
         <Button variant="quiet" icon={X} aria-label={t`Leave the lesson`} onClick={leaveLesson} className="-mr-2" />
       </header>

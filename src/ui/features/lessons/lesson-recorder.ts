@@ -6,23 +6,23 @@
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { Check } from '../../../content/lessons/check.ts';
-import { inLesson, readFault, writeFault } from '../../../content/lessons/fault-text.ts';
+import { portableFault, readFault, writeFault } from '../../../content/lessons/fault-text.ts';
 import { type Goal, joinTokens, type Lesson, type Step } from '../../../content/lessons/lesson.ts';
 import { MAX_LESSON } from '../../../content/lessons/lesson-file.ts';
 import { proposeGoals } from '../../../content/lessons/propose-goals.ts';
-import { starts } from '../../../content/scenarios/scenarios.ts';
+import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Start } from '../../../protocol/start.ts';
-import { marksNow } from '../../actions/bookmarks.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { exportBookmarks } from '../../actions/bookmarks.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { eventsAfter } from '../../state/event-log.ts';
 import { usePanels } from '../../state/panels.ts';
 import { throttled } from '../../state/throttle.ts';
-import { call, loadStart, onCommandRun, onFaultCaused } from '../../state/worker-client.ts';
+import { call, loadScenario, onCommandRun, onFaultCaused } from '../../state/worker-client.ts';
 import { beginLesson, leaveLesson, promptOf, tokensNow } from './lesson-state.ts';
 import { prolonged, type Wait, waitedSeconds } from './recorded-wait.ts';
-import { keepOwn, newId, tidied, useOwnLessons } from './user-lessons.ts';
+import { newId, saveUserLesson, tidied, useUserLessons } from './user-lessons.ts';
 
 interface RecorderState {
   /** Null while no lesson is being edited. */
@@ -51,34 +51,36 @@ const emptyStep: Step = { title: '', text: [] };
 
 /** Starts recording from the given scenario, or from the current cluster. Rejects with the reason if that fails. */
 export async function recordLesson(start: Start | null): Promise<void> {
-  const { lens } = useWorld.getState();
-  const from = start ?? starts[0]!;
-  const moment = start ? undefined : (await call<'share'>({ call: 'share', lens, marks: marksNow() })).link;
+  const { view } = useCluster.getState();
+  const from = start ?? scenarios[0]!;
+  const moment = start
+    ? undefined
+    : (await call<'share'>({ call: 'share', lens: view, marks: exportBookmarks() })).link;
   if (moment && moment.length > MAX_LESSON / 2)
     throw new Error('So much has been done in this world that no lesson can begin with it: choose another one.');
-  if (start) await loadStart(start);
-  const isLens = lens === 'cluster' || lens === 'raft' || lens === 'network';
+  if (start) await loadScenario(start);
+  const isLessonView = view === 'cluster' || view === 'raft' || view === 'network';
   const lesson: Lesson = {
     id: newId(),
     title: '',
     about: '',
     start: from,
     ...(moment !== undefined && { moment }),
-    ...(isLens && { lens }),
+    ...(isLessonView && { lens: view }),
     steps: [emptyStep],
   };
   open(lesson, true);
 }
 
 /** Opens a stored lesson in the editor. */
-export function editOwn(id: string): void {
-  const lesson = useOwnLessons.getState().lessons.find((one) => one.id === id);
+export function editUserLesson(id: string): void {
+  const lesson = useUserLessons.getState().lessons.find((one) => one.id === id);
   if (lesson) open(lesson, false);
 }
 
 function open(lesson: Lesson, isRecording: boolean): void {
   leaveLesson();
-  usePanels.getState().set({ dialog: null, makingLesson: true, sheet: 'lesson', sheetUp: true, browserOpen: false });
+  usePanels.getState().set({ dialog: null, editingLesson: true, sheet: 'lesson', sheetUp: true, browserOpen: false });
   set({ ...nothing, lesson, isRecording });
   beginStep();
 }
@@ -87,7 +89,7 @@ export function closeRecorder(): void {
   set(nothing);
   before = null;
   const { sheet } = usePanels.getState();
-  usePanels.getState().set({ makingLesson: false, ...(sheet === 'lesson' && { sheet: 'inspector' }) });
+  usePanels.getState().set({ editingLesson: false, ...(sheet === 'lesson' && { sheet: 'inspector' }) });
 }
 
 /** Takes the lesson from its beginning, as a learner would. */
@@ -108,7 +110,7 @@ export function changeLesson(change: Partial<Pick<Lesson, 'title' | 'about' | 's
   if (!lesson) return;
   const changed = { ...lesson, ...change };
   set({ lesson: changed });
-  keepOwn(changed);
+  saveUserLesson(changed);
 }
 
 export function changeStep(change: Partial<Step>): void {
@@ -170,7 +172,7 @@ export function isSame(one: Check, other: Check): boolean {
 }
 
 function beginStep(): void {
-  before = useWorld.getState().snapshot;
+  before = useCluster.getState().snapshot;
   commands = [];
   beginWait();
   set({ proposed: [], notice: '' });
@@ -207,7 +209,7 @@ function withButton(paragraphs: readonly string[], text: string): string[] {
 let wait: Wait = { since: 0, until: 0 };
 
 function beginWait(): void {
-  const now = useWorld.getState().snapshot?.now ?? 0;
+  const now = useCluster.getState().snapshot?.now ?? 0;
   wait = { since: now, until: now };
 }
 
@@ -220,7 +222,7 @@ function takeWait(): number {
 
 function noteChange(now: Snapshot, last: Snapshot | null): void {
   if (now.now < wait.since) return beginWait();
-  const news = eventsAfter(useWorld.getState().events.list, last?.eventCount ?? 0);
+  const news = eventsAfter(useCluster.getState().events.list, last?.eventCount ?? 0);
   wait = prolonged(wait, news, now.now);
 }
 
@@ -235,7 +237,7 @@ async function withoutTokens(command: string): Promise<string> {
 let written: Promise<void> = Promise.resolve();
 
 /** Another lesson may have taken the place of the editor. */
-const isRecordingNow = (): boolean => get().isRecording && usePanels.getState().makingLesson;
+const isRecordingNow = (): boolean => get().isRecording && usePanels.getState().editingLesson;
 
 onCommandRun((host, command) => {
   if (!isRecordingNow()) return;
@@ -248,29 +250,29 @@ onCommandRun((host, command) => {
 });
 
 onFaultCaused((fault: Fault) => {
-  const { snapshot } = useWorld.getState();
+  const { snapshot } = useCluster.getState();
   if (!isRecordingNow() || !snapshot) return;
   const waited = takeWait();
-  const text = writeFault(inLesson(fault, snapshot));
+  const text = writeFault(portableFault(fault, snapshot));
   written = written.then(() => record(text && `!${text}`, fault.kind, waited));
 });
 
 /** The interval at which goals are proposed. */
-const LOOK_MS = 400;
+const PROPOSE_MS = 400;
 
-const look = throttled((now: Snapshot) => {
+const updateProposals = throttled((now: Snapshot) => {
   if (!before || !isRecordingNow()) return;
   const { proposed } = get();
   // After a jump back in time, changes are measured from that moment.
   if (now.eventCount < before.eventCount) before = now;
   const goals = proposeGoals(before, now, commands);
   if (JSON.stringify(goals) !== JSON.stringify(proposed)) set({ proposed: goals });
-}, LOOK_MS);
+}, PROPOSE_MS);
 
-useWorld.subscribe((state, last) => {
+useCluster.subscribe((state, last) => {
   if (!isRecordingNow()) return;
-  if (state.worldNumber !== last.worldNumber) return beginStep();
+  if (state.sessionNumber !== last.sessionNumber) return beginStep();
   if (!state.snapshot || state.snapshot === last.snapshot) return;
   noteChange(state.snapshot, last.snapshot);
-  look(state.snapshot);
+  updateProposals(state.snapshot);
 });

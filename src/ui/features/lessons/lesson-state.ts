@@ -4,7 +4,7 @@
  */
 import { create } from 'zustand';
 import { chapters } from '../../../content/lessons/course.ts';
-import { inWorld } from '../../../content/lessons/fault-text.ts';
+import { resolveFault } from '../../../content/lessons/fault-text.ts';
 import {
   INCIDENTS,
   incident,
@@ -15,27 +15,27 @@ import {
 } from '../../../content/lessons/incidents.ts';
 import { joinTokens, type Lesson, type Move, moveOf, type Step, solutionOf } from '../../../content/lessons/lesson.ts';
 import { type StepState, StepWatch } from '../../../content/lessons/step-watch.ts';
-import { missingFor, withoutPlaces } from '../../../content/lessons/unmet-goals.ts';
+import { unmetGoals, withoutNodes } from '../../../content/lessons/unmet-goals.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import { openSession } from '../../actions/share-link.ts';
 import { lookAt, setPlaying } from '../../actions/time-control.ts';
-import { chooseEvent } from '../../narration/event-weight.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { weightiestEvent } from '../../narration/event-weight.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { eventsAfter } from '../../state/event-log.ts';
 import { usePanels } from '../../state/panels.ts';
 import { dismissRecaps } from '../../state/stories.ts';
 import { printNote, typeCommand } from '../../state/terminal-sessions.ts';
-import { setMissing } from '../../state/unmet-goals.ts';
+import { setUnmetGoals } from '../../state/unmet-goals.ts';
 import {
   call,
   causeFault,
-  loadStart,
+  loadScenario,
   onCommandRun,
   onTerminalOutput,
-  tellWithheld,
+  revealWithheld,
 } from '../../state/worker-client.ts';
 import { type Progress, readProgress, writeProgress } from './progress.ts';
-import { tidied, useOwnLessons, whatLacks } from './user-lessons.ts';
+import { draftProblem, tidied, useUserLessons } from './user-lessons.ts';
 
 export interface LessonState {
   lesson: Lesson | null;
@@ -76,8 +76,8 @@ const set = useLesson.setState;
 
 let watch: StepWatch | null = null;
 /** The newest event that the watch has seen. */
-let told = 0;
-let worldNumber = -1;
+let lastObserved = 0;
+let sessionNumber = -1;
 /** Restarting the step returns to just after this event. */
 let beganAfter = 0;
 /** When the first step began, and whether the solution of one has been shown. */
@@ -89,8 +89,8 @@ let run = 0;
 export function lessonWithId(id: string): Lesson | undefined {
   const drawn = /^incident-(\d{1,6})-([\w-]+)$/.exec(id);
   if (drawn && incidentKinds().includes(drawn[2]!)) return incidentOf(drawn[2]!, Number(drawn[1]));
-  const own = useOwnLessons.getState().lessons.find((lesson) => lesson.id === id);
-  if (own) return whatLacks(own) === null ? tidied(own) : undefined;
+  const own = useUserLessons.getState().lessons.find((lesson) => lesson.id === id);
+  if (own) return draftProblem(own) === null ? tidied(own) : undefined;
   return chapters.flatMap(({ lessons }) => lessons).find((lesson) => lesson.id === id);
 }
 
@@ -114,43 +114,43 @@ export async function beginLesson(lesson: Lesson): Promise<void> {
   set({ lesson, stepIndex: 0, watched: unwatched, isDone: false, answer: null, busy: 'beginning', ...noResult });
   usePanels.getState().set({
     lesson: lesson.id,
-    makingLesson: false,
+    editingLesson: false,
     dialog: null,
     sheet: 'lesson',
     sheetUp: true,
     browserOpen: false,
   });
-  await beginWorld(lesson);
+  await loadLessonCluster(lesson);
   if (mine !== run) return;
-  worldNumber = useWorld.getState().worldNumber;
-  useWorld.getState().setLens(lesson.lens ?? 'cluster');
-  if (isIncident(lesson)) useWorld.getState().withhold();
+  sessionNumber = useCluster.getState().sessionNumber;
+  useCluster.getState().setView(lesson.lens ?? 'cluster');
+  if (isIncident(lesson)) useCluster.getState().withhold();
   await prepare(lesson);
   if (mine !== run) return;
   const { snapshot } = await call<'snapshot'>({ call: 'snapshot' });
   if (mine !== run) return;
-  if (isIncident(lesson)) useWorld.getState().withholdUpTo(snapshot.eventCount);
+  if (isIncident(lesson)) useCluster.getState().withholdUpTo(snapshot.eventCount);
   // The lesson's own setup needs no recap.
   dismissRecaps(snapshot.eventCount);
   set({ busy: null });
   enterStep(0);
-  firstBegan = useWorld.getState().snapshot?.now ?? 0;
+  firstBegan = useCluster.getState().snapshot?.now ?? 0;
   setPlaying(true);
 }
 
 /** If the lesson's saved session cannot be opened, the page shows the reason, and the lesson can still be read beside the default scenario. */
-async function beginWorld({ start, moment }: Lesson): Promise<void> {
-  if (moment === undefined || !(await openSession({ link: moment }))) await loadStart(start);
+async function loadLessonCluster({ start, moment }: Lesson): Promise<void> {
+  if (moment === undefined || !(await openSession({ link: moment }))) await loadScenario(start);
 }
 
 /** Continues a lesson in a restored cluster. Goals that span time are watched from now on. */
 export function resumeLesson(lesson: Lesson, step: number): void {
   run += 1;
-  worldNumber = useWorld.getState().worldNumber;
+  sessionNumber = useCluster.getState().sessionNumber;
   set({ lesson, stepIndex: step, watched: unwatched, isDone: false, answer: null, busy: null, ...noResult });
   usePanels.getState().set({ lesson: lesson.id, sheet: 'lesson', sheetUp: true });
   enterStep(step, true);
-  firstBegan = useWorld.getState().snapshot?.now ?? 0;
+  firstBegan = useCluster.getState().snapshot?.now ?? 0;
 }
 
 /** Starts a random incident, or the one with the given number, optionally of one level. */
@@ -173,7 +173,7 @@ async function prepare(lesson: Lesson): Promise<void> {
     const move = moveOf(text);
     if (move.kind === 'command') await call<'run'>({ call: 'run', host: move.host, command: move.command });
     else if (move.kind === 'fault')
-      await causeFault(inWorld(move.fault, (await call<'snapshot'>({ call: 'snapshot' })).snapshot));
+      await causeFault(resolveFault(move.fault, (await call<'snapshot'>({ call: 'snapshot' })).snapshot));
     else await call<'advance'>({ call: 'advance', seconds: move.seconds });
   }
 }
@@ -182,30 +182,30 @@ async function prepare(lesson: Lesson): Promise<void> {
 export function leaveLesson(): void {
   run += 1;
   watch = null;
-  void tellWithheld();
+  void revealWithheld();
   set({ lesson: null, busy: null });
   usePanels.getState().set({ lesson: null, ...(usePanels.getState().sheet === 'lesson' && { sheet: 'inspector' }) });
 }
 
-export function enterStep(index: number, keepLens = false): void {
+export function enterStep(index: number, keepView = false): void {
   const { lesson } = get();
   const step = lesson?.steps[index];
-  const { snapshot } = useWorld.getState();
+  const { snapshot } = useCluster.getState();
   if (!lesson || !step || !snapshot) return;
-  if (step.lens && !keepLens) useWorld.getState().setLens(step.lens);
+  if (step.lens && !keepView) useCluster.getState().setView(step.lens);
   beganAfter = snapshot.eventCount;
   watchFrom(step);
   set({ stepIndex: index, isDone: !step.goals, answer: null });
-  if (!isIncident(lesson)) keep({ steps: { ...get().progress.steps, [lesson.id]: index } });
+  if (!isIncident(lesson)) saveProgress({ steps: { ...get().progress.steps, [lesson.id]: index } });
 }
 
 /** Goes to the next step, or completes the lesson. */
-export function goOn(): void {
+export function nextStep(): void {
   const { lesson, stepIndex, progress } = get();
   if (!lesson) return;
   usePanels.getState().set({ sheet: 'lesson', sheetUp: true });
   if (stepIndex + 1 < lesson.steps.length) return enterStep(stepIndex + 1);
-  keep({ done: [...new Set([...progress.done, lesson.id])] });
+  saveProgress({ done: [...new Set([...progress.done, lesson.id])] });
   set({ stepIndex: lesson.steps.length });
 }
 
@@ -213,7 +213,7 @@ export function goOn(): void {
 export async function beginStepAgain(): Promise<void> {
   const step = stepOf(get());
   // Several events can share one virtual time, so the target is an event and not a time.
-  if ((useWorld.getState().snapshot?.eventCount ?? 0) > beganAfter) await lookAt({ before: beganAfter + 1 });
+  if ((useCluster.getState().snapshot?.eventCount ?? 0) > beganAfter) await lookAt({ before: beganAfter + 1 });
   if (step) watchFrom(step);
   set({ isDone: !step?.goals, answer: null });
 }
@@ -237,8 +237,8 @@ export async function perform(move: Move): Promise<void> {
     return;
   }
   if (host) printNote(host, move.words);
-  const { snapshot } = useWorld.getState();
-  const result = await causeFault(snapshot ? inWorld(move.fault, snapshot) : move.fault);
+  const { snapshot } = useCluster.getState();
+  const result = await causeFault(snapshot ? resolveFault(move.fault, snapshot) : move.fault);
   if (!result.ok && host) printNote(host, result.error.message);
 }
 
@@ -268,7 +268,7 @@ async function withTokens(command: string): Promise<string> {
 
 /** Asks the leader for the join tokens. Returns null if there is no leader. */
 export async function tokensNow(): Promise<Record<'Worker' | 'Manager', string> | null> {
-  const leader = useWorld.getState().snapshot?.quorum?.leader;
+  const leader = useCluster.getState().snapshot?.quorum?.leader;
   if (!leader) return null;
   const request = { method: 'GET', path: '/swarm' } as const;
   const { response } = await call<'request'>({ call: 'request', host: leader, request });
@@ -298,60 +298,60 @@ export function promptOf(host: string): Promise<boolean> {
   });
 }
 
-function keep(change: Partial<Progress>): void {
+function saveProgress(change: Partial<Progress>): void {
   const progress = { ...get().progress, ...change };
   set({ progress });
   writeProgress(progress);
 }
 
 function watchFrom(step: Step): void {
-  const { snapshot } = useWorld.getState();
+  const { snapshot } = useCluster.getState();
   if (!snapshot) return;
   watch = new StepWatch(step, snapshot);
-  told = snapshot.eventCount;
+  lastObserved = snapshot.eventCount;
   set({ watched: watch.state });
 }
 
 /** Checks the goals against the latest snapshot. */
 function observe(): void {
-  const state = useWorld.getState();
+  const state = useCluster.getState();
   const { snapshot, events } = state;
   const { lesson, busy } = get();
   if (!lesson || busy === 'beginning') return;
-  if (state.worldNumber !== worldNumber) return leaveLesson();
+  if (state.sessionNumber !== sessionNumber) return leaveLesson();
   const step = stepOf(get());
   if (!watch || !snapshot || !step) return;
-  if (snapshot.eventCount < told) return watchFrom(step);
-  const fresh = eventsAfter(events.list, told).filter(({ id }) => id <= snapshot.eventCount);
-  told = fresh.at(-1)?.id ?? told;
+  if (snapshot.eventCount < lastObserved) return watchFrom(step);
+  const fresh = eventsAfter(events.list, lastObserved).filter(({ id }) => id <= snapshot.eventCount);
+  lastObserved = fresh.at(-1)?.id ?? lastObserved;
   const watched = watch.observe(snapshot, fresh);
   if (!isSame(watched, get().watched)) set({ watched });
   if (!watched.done || get().isDone) return;
   set({ isDone: true });
-  if (isIncident(lesson) && get().result === null) void mended(lesson, (snapshot.now - firstBegan) / 1e6);
+  if (isIncident(lesson) && get().result === null) void completeIncident(lesson, (snapshot.now - firstBegan) / 1e6);
 }
 
 /** Awards the points and reveals the withheld events. */
-async function mended({ id }: Lesson, seconds: number): Promise<void> {
+async function completeIncident({ id }: Lesson, seconds: number): Promise<void> {
   const { done, points: before } = get().progress;
   const points = wasShown || done.includes(id) ? 0 : pointsFor(levelOf(id), seconds);
   set({ result: { seconds, points, shown: wasShown } });
-  if (points > 0) keep({ points: before + points });
-  set({ evidence: chooseEvent(await tellWithheld()) });
+  if (points > 0) saveProgress({ points: before + points });
+  set({ evidence: weightiestEvent(await revealWithheld()) });
 }
 
 /** Publishes what the goals still lack. Nodes are left out until the prediction is answered, to avoid spoiling it. */
-function tellMissing(): void {
-  const { snapshot } = useWorld.getState();
+function publishUnmetGoals(): void {
+  const { snapshot } = useCluster.getState();
   const { lesson, watched, isDone, busy, answer, stepIndex } = get();
   const step = stepOf({ lesson, stepIndex });
   // In an incident, finding out what is missing is the exercise.
   const isToFind = lesson !== null && isIncident(lesson);
-  if (!step?.goals || !snapshot || isDone || busy === 'beginning' || isToFind) return setMissing([]);
+  if (!step?.goals || !snapshot || isDone || busy === 'beginning' || isToFind) return setUnmetGoals([]);
   const open = step.goals.flatMap(({ check }, index) => (watched.goals[index] ? [] : [check]));
-  const missing = missingFor(open, snapshot);
+  const missing = unmetGoals(open, snapshot);
   const isSecret = step.predict !== undefined && answer === null;
-  setMissing(isSecret ? withoutPlaces(missing) : missing);
+  setUnmetGoals(isSecret ? withoutNodes(missing) : missing);
 }
 
 function isSame(a: StepState, b: StepState): boolean {
@@ -370,11 +370,11 @@ onCommandRun((host, command) => {
   observe();
 });
 
-useWorld.subscribe((state, before) => {
-  if (state.snapshot !== before.snapshot || state.worldNumber !== before.worldNumber) observe();
+useCluster.subscribe((state, before) => {
+  if (state.snapshot !== before.snapshot || state.sessionNumber !== before.sessionNumber) observe();
 });
 
-useLesson.subscribe(tellMissing);
-useWorld.subscribe((state, before) => {
-  if (state.snapshot !== before.snapshot) tellMissing();
+useLesson.subscribe(publishUnmetGoals);
+useCluster.subscribe((state, before) => {
+  if (state.snapshot !== before.snapshot) publishUnmetGoals();
 });

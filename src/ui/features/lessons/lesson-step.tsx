@@ -6,7 +6,7 @@ import { type Goal, type Prediction, piecesOf, type Step } from '../../../conten
 import type { TraceEvent } from '../../../protocol/events.ts';
 import { Button } from '../../components/button.tsx';
 import { call } from '../../state/worker-client.ts';
-import { answerWith, beginStepAgain, enterStep, goOn, showSolution, useLesson } from './lesson-state.ts';
+import { answerWith, beginStepAgain, enterStep, nextStep, showSolution, useLesson } from './lesson-state.ts';
 import { InlineText, LessonText } from './lesson-text.tsx';
 
 export interface EvidenceProps {
@@ -184,7 +184,7 @@ function Footer({ isLast, hasGoals }: { isLast: boolean; hasGoals: boolean }): J
           </Button>
         </>
       )}
-      <Button ref={next} variant="primary" disabled={!isDone} onClick={goOn} className="ml-auto min-w-16">
+      <Button ref={next} variant="primary" disabled={!isDone} onClick={nextStep} className="ml-auto min-w-16">
         {isLast ? t`Finish` : t`Next`}
       </Button>
       <p role="status" className="sr-only">

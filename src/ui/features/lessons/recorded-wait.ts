@@ -8,7 +8,7 @@ export interface Wait {
 }
 
 /** Shorter waits, in seconds, are dropped, because the learner takes that long to read. */
-const LEAST_WAIT = 5;
+const MIN_WAIT = 5;
 const LONGEST_WAIT = 3600;
 
 /** The events that are worth waiting for. */
@@ -23,5 +23,5 @@ export function prolonged(wait: Wait, events: readonly TraceEvent[], now: Micros
 /** Returns the wait in multiples of five seconds, or 0. Idle time does not count. */
 export function waitedSeconds({ since, until }: Wait): number {
   const seconds = (until - since) / 1e6;
-  return seconds < LEAST_WAIT ? 0 : Math.min(LONGEST_WAIT, Math.ceil(seconds / 5) * 5);
+  return seconds < MIN_WAIT ? 0 : Math.min(LONGEST_WAIT, Math.ceil(seconds / 5) * 5);
 }

@@ -3,15 +3,15 @@ import { t } from '@lingui/core/macro';
 import { Download, Pencil, Trash2 } from 'lucide-react';
 import { type ChangeEvent, type FormEvent, useId, useState } from 'react';
 import type { Lesson } from '../../../content/lessons/lesson.ts';
-import { starts } from '../../../content/scenarios/scenarios.ts';
+import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import { Button } from '../../components/button.tsx';
 import { openLessonFile, saveAsFile } from './lesson-files.ts';
-import { editOwn, recordLesson } from './lesson-recorder.ts';
+import { editUserLesson, recordLesson } from './lesson-recorder.ts';
 import { beginLesson } from './lesson-state.ts';
-import { dropOwn, keepOwn, tidied, useOwnLessons, whatLacks } from './user-lessons.ts';
+import { deleteUserLesson, draftProblem, saveUserLesson, tidied, useUserLessons } from './user-lessons.ts';
 
-export function OwnLessons() {
-  const lessons = useOwnLessons((state) => state.lessons);
+export function UserLessonList() {
+  const lessons = useUserLessons((state) => state.lessons);
   const [failure, setFailure] = useState('');
   const [removed, setRemoved] = useState<Lesson | null>(null);
   const title = removed ? tidied(removed).title : '';
@@ -23,7 +23,7 @@ export function OwnLessons() {
       {lessons.length > 0 && (
         <ul className="mb-3 border-t border-line">
           {lessons.map((lesson) => (
-            <OwnLesson key={lesson.id} lesson={lesson} onRemoved={setRemoved} />
+            <UserLesson key={lesson.id} lesson={lesson} onRemoved={setRemoved} />
           ))}
         </ul>
       )}
@@ -32,7 +32,7 @@ export function OwnLessons() {
           {t`Removed ${title}.`}{' '}
           <Button
             onClick={() => {
-              keepOwn(removed);
+              saveUserLesson(removed);
               setRemoved(null);
             }}
           >
@@ -51,23 +51,23 @@ export function OwnLessons() {
   );
 }
 
-function OwnLesson({ lesson, onRemoved }: { lesson: Lesson; onRemoved: (lesson: Lesson) => void }) {
+function UserLesson({ lesson, onRemoved }: { lesson: Lesson; onRemoved: (lesson: Lesson) => void }) {
   const { title } = tidied(lesson);
   const remove = () => {
-    dropOwn(lesson.id);
+    deleteUserLesson(lesson.id);
     onRemoved(lesson);
   };
   return (
     <li className="flex items-center gap-1 border-b border-line">
       <button
         type="button"
-        onClick={() => (whatLacks(lesson) === null ? void beginLesson(tidied(lesson)) : editOwn(lesson.id))}
+        onClick={() => (draftProblem(lesson) === null ? void beginLesson(tidied(lesson)) : editUserLesson(lesson.id))}
         className="min-w-0 flex-1 px-3 py-[7px] text-left hover:bg-raise max-[720px]:min-h-11"
       >
         <span className="block font-semibold">{title}</span>
         <span className="block text-small text-t2">{lesson.about}</span>
       </button>
-      <Button variant="quiet" icon={Pencil} aria-label={t`Edit ${title}`} onClick={() => editOwn(lesson.id)} />
+      <Button variant="quiet" icon={Pencil} aria-label={t`Edit ${title}`} onClick={() => editUserLesson(lesson.id)} />
       <Button
         variant="quiet"
         icon={Download}
@@ -86,7 +86,7 @@ function RecordForm({ onFailure }: { onFailure: (words: string) => void }) {
   const id = useId();
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    recordLesson(starts.find(({ name }) => name === from) ?? null).catch((error: Error) => onFailure(error.message));
+    recordLesson(scenarios.find(({ name }) => name === from) ?? null).catch((error: Error) => onFailure(error.message));
   };
   return (
     <form onSubmit={submit} className="flex flex-wrap items-center gap-2">
@@ -101,7 +101,7 @@ function RecordForm({ onFailure }: { onFailure: (words: string) => void }) {
         className="h-8 min-w-0 rounded-control border border-line2 bg-stage px-2 max-[720px]:h-11"
       >
         <option value={here}>{t`The current cluster`}</option>
-        {starts.map(({ name, title }) => (
+        {scenarios.map(({ name, title }) => (
           <option key={name} value={name}>
             {title}
           </option>

@@ -2,22 +2,22 @@
 import { describe, expect, it } from 'vitest';
 import type { Lesson } from '../../../content/lessons/lesson.ts';
 import { writeLesson } from '../../../content/lessons/lesson-file.ts';
-import { starts } from '../../../content/scenarios/scenarios.ts';
-import { readKept, tidied, unreadable, whatLacks } from './user-lessons.ts';
+import { scenarios } from '../../../content/scenarios/scenarios.ts';
+import { draftProblem, readStoredLessons, tidied, unreadable } from './user-lessons.ts';
 
 const lesson: Lesson = {
   id: 'own-a',
   title: 'Mine',
   about: '',
-  start: starts[0]!,
+  start: scenarios[0]!,
   steps: [{ title: 'One', text: ['', '[node1: docker node ls]'] }],
 };
 
 describe('kept lessons', () => {
   it('come back; what is none stays out', () => {
     const kept = { 'own-a': writeLesson(lesson), 'own-b': '{}', 'split-brain': writeLesson(lesson), 'own-c': 7 };
-    expect(readKept(JSON.stringify(kept))).toEqual([lesson]);
-    for (const text of [null, 'null', '{"own-a', '[1]']) expect(readKept(text)).toEqual([]);
+    expect(readStoredLessons(JSON.stringify(kept))).toEqual([lesson]);
+    for (const text of [null, 'null', '{"own-a', '[1]']) expect(readStoredLessons(text)).toEqual([]);
   });
 
   it('stay in the storage when this version cannot read them', () => {
@@ -28,9 +28,9 @@ describe('kept lessons', () => {
 
 describe('a lesson that is being written', () => {
   it('can be taken when it has something in it and all its buttons do something', () => {
-    expect(whatLacks(lesson)).toBeNull();
-    expect(whatLacks({ ...lesson, steps: [{ title: '', text: ['', ' '] }] })).toBe('The lesson is still empty.');
-    expect(whatLacks({ ...lesson, steps: [{ title: 'a', text: ['[node 1 off]'] }] })).toContain(
+    expect(draftProblem(lesson)).toBeNull();
+    expect(draftProblem({ ...lesson, steps: [{ title: '', text: ['', ' '] }] })).toBe('The lesson is still empty.');
+    expect(draftProblem({ ...lesson, steps: [{ title: 'a', text: ['[node 1 off]'] }] })).toContain(
       '[node 1 off] is not a valid button',
     );
   });

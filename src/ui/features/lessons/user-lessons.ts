@@ -6,7 +6,7 @@ import { BadLesson, readLesson, unreadableButton, writeLesson } from '../../../c
 import { readSetting } from '../../state/panels.ts';
 import { askForPersistentStorage } from '../../state/persistent-storage.ts';
 
-interface OwnLessons {
+interface UserLessonState {
   lessons: readonly Lesson[];
   /** The browser's storage is full or blocked, so only a file outlives the page. */
   isLost: boolean;
@@ -15,10 +15,10 @@ interface OwnLessons {
 const setting = 'swarmscope.own-lessons';
 
 /** Reads the stored lessons and skips invalid ones. */
-export function readKept(text: string | null): Lesson[] {
+export function readStoredLessons(text: string | null): Lesson[] {
   return storedEntries(text).flatMap(([id, file]) => {
     try {
-      return isOwn({ id }) ? [readLesson(String(file), id, true)] : [];
+      return isUserLesson({ id }) ? [readLesson(String(file), id, true)] : [];
     } catch (error) {
       if (error instanceof BadLesson) return [];
       throw error;
@@ -28,14 +28,14 @@ export function readKept(text: string | null): Lesson[] {
 
 /** Returns the stored entries that `readKept` skips. Another version may be able to read them, so they are written back. */
 export function unreadable(text: string | null): Record<string, unknown> {
-  const readable = new Set(readKept(text).map(({ id }) => id));
-  return Object.fromEntries(storedEntries(text).filter(([id]) => isOwn({ id }) && !readable.has(id)));
+  const readable = new Set(readStoredLessons(text).map(({ id }) => id));
+  return Object.fromEntries(storedEntries(text).filter(([id]) => isUserLesson({ id }) && !readable.has(id)));
 }
 
 function storedEntries(text: string | null): [string, unknown][] {
   try {
-    const kept: unknown = JSON.parse(text ?? '{}');
-    return Object.entries(typeof kept === 'object' && kept !== null ? kept : {});
+    const stored: unknown = JSON.parse(text ?? '{}');
+    return Object.entries(typeof stored === 'object' && stored !== null ? stored : {});
   } catch (error) {
     // The stored value is corrupt.
     if (error instanceof SyntaxError) return [];
@@ -43,9 +43,12 @@ function storedEntries(text: string | null): [string, unknown][] {
   }
 }
 
-export const useOwnLessons = create<OwnLessons>()(() => ({ lessons: readKept(readSetting(setting)), isLost: false }));
+export const useUserLessons = create<UserLessonState>()(() => ({
+  lessons: readStoredLessons(readSetting(setting)),
+  isLost: false,
+}));
 
-export function isOwn({ id }: Pick<Lesson, 'id'>): boolean {
+export function isUserLesson({ id }: Pick<Lesson, 'id'>): boolean {
   return /^own-[\w-]{1,40}$/.test(id);
 }
 
@@ -54,27 +57,27 @@ export function newId(): string {
 }
 
 /** Stores a lesson, replacing the one with the same id. */
-export function keepOwn(lesson: Lesson): void {
-  const { lessons } = useOwnLessons.getState();
+export function saveUserLesson(lesson: Lesson): void {
+  const { lessons } = useUserLessons.getState();
   const isThere = lessons.some(({ id }) => id === lesson.id);
   void askForPersistentStorage();
-  keep(isThere ? lessons.map((one) => (one.id === lesson.id ? lesson : one)) : [...lessons, lesson]);
+  persist(isThere ? lessons.map((one) => (one.id === lesson.id ? lesson : one)) : [...lessons, lesson]);
 }
 
-export function dropOwn(id: string): void {
-  keep(useOwnLessons.getState().lessons.filter((lesson) => lesson.id !== id));
+export function deleteUserLesson(id: string): void {
+  persist(useUserLessons.getState().lessons.filter((lesson) => lesson.id !== id));
 }
 
-function keep(lessons: readonly Lesson[]): void {
+function persist(lessons: readonly Lesson[]): void {
   let isLost = false;
   try {
-    const kept = Object.fromEntries(lessons.map((lesson) => [lesson.id, writeLesson(lesson)]));
-    localStorage.setItem(setting, JSON.stringify({ ...unreadable(readSetting(setting)), ...kept }));
+    const stored = Object.fromEntries(lessons.map((lesson) => [lesson.id, writeLesson(lesson)]));
+    localStorage.setItem(setting, JSON.stringify({ ...unreadable(readSetting(setting)), ...stored }));
   } catch {
     // The storage is full or blocked. The editor reports it.
     isLost = true;
   }
-  useOwnLessons.setState({ lessons, isLost });
+  useUserLessons.setState({ lessons, isLost });
 }
 
 /** Returns the lesson without empty lines and steps, and with default titles. */
@@ -101,7 +104,7 @@ function withoutEmptyExtras({ hints = [], predict, ...step }: Step): Step {
 }
 
 /** Returns why the lesson cannot be taken yet, or null if it can. */
-export function whatLacks(lesson: Lesson): string | null {
+export function draftProblem(lesson: Lesson): string | null {
   if (tidied(lesson).steps.length === 0) return t`The lesson is still empty.`;
   const button = unreadableButton(lesson.steps.flatMap(({ text }) => text));
   return button && t`${button} is not a valid button. Write [node1: docker node ls], [!power-off node1] or [wait 30].`;

@@ -11,7 +11,7 @@ const titles: Readonly<Record<OpeningWorld['from'], string>> = {
   kept: t`Restoring your cluster`,
 };
 
-export function Opening() {
+export function OpeningProgress() {
   const opening = usePanels((state) => state.opening);
   if (!opening) return null;
   const percent = Math.round(opening.share * 100);

@@ -8,7 +8,7 @@ import { differenceTexts } from './difference-text.ts';
 
 const SHOWN_AT_FIRST = 3;
 
-export function Differences({ differences }: { differences: readonly ReplayDifference[] }) {
+export function ReplayDifferences({ differences }: { differences: readonly ReplayDifference[] }) {
   const [showsAll, setShowsAll] = useState(false);
   const texts = differenceTexts(differences);
   const shown = showsAll ? texts : texts.slice(0, SHOWN_AT_FIRST);

@@ -5,7 +5,7 @@ import { printNote } from '../../state/terminal-sessions.ts';
 import { send } from '../../state/worker-client.ts';
 
 /** Hand-written files are far smaller than this. */
-const MOST_BYTES = 1_000_000;
+const MAX_BYTES = 1_000_000;
 const MOST_FILES = 20;
 
 /** Listens on the terminal's element. Returns a function that stops it. */
@@ -51,7 +51,7 @@ async function take(host: string, files: readonly File[]): Promise<void> {
 async function readText(file: File): Promise<{ text: string } | { refusal: string }> {
   const { name } = file;
   const notText = { refusal: t`${name} was not written: it is not a UTF-8 text file.` };
-  if (file.size > MOST_BYTES) return { refusal: t`${name} was not written: it is larger than 1 MB.` };
+  if (file.size > MAX_BYTES) return { refusal: t`${name} was not written: it is larger than 1 MB.` };
   try {
     const text = new TextDecoder('utf-8', { fatal: true }).decode(await file.arrayBuffer());
     return text.includes('\0') ? notText : { text };

@@ -2,7 +2,7 @@
 import type { IDecoration, Terminal } from '@xterm/xterm';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { palettes } from '../../look/palette.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { nodeWithId, splitRef } from '../../state/rows.ts';
 import { refInLine } from './find-in-line.ts';
 import { promptPattern } from './names-in-line.ts';
@@ -12,7 +12,7 @@ const REFRESH_MS = 150;
 
 /** Returns the object that a row names. The host in the prompt does not count. */
 export function refInRow(terminal: Terminal, row: number): ObjectRef | null {
-  const { snapshot } = useWorld.getState();
+  const { snapshot } = useCluster.getState();
   const { active } = terminal.buffer;
   const line = active.getLine(active.viewportY + row)?.translateToString(true) ?? '';
   return snapshot && refInLine(line.replace(promptPattern, ''), snapshot);
@@ -26,17 +26,17 @@ export function markSelected(terminal: Terminal): () => void {
     timer = null;
     for (const mark of marks) mark.marker.dispose();
     marks = [];
-    const selection = machineOfNode(useWorld.getState().selection);
+    const selection = machineOfNode(useCluster.getState().selection);
     // A program that fills the screen itself draws it anew all the time.
     if (!selection || terminal.buffer.active.type === 'alternate') return;
     const rows = Array.from({ length: terminal.rows }, (_, row) => row);
     marks = rows.filter((row) => refInRow(terminal, row) === selection).flatMap((row) => markRow(terminal, row));
   };
   const later = () => {
-    if (useWorld.getState().selection || marks.length > 0) timer ??= setTimeout(refresh, REFRESH_MS);
+    if (useCluster.getState().selection || marks.length > 0) timer ??= setTimeout(refresh, REFRESH_MS);
   };
   const stops = [terminal.onWriteParsed(later), terminal.onScroll(later), terminal.onResize(later)];
-  const forget = useWorld.subscribe((state, before) => {
+  const forget = useCluster.subscribe((state, before) => {
     if (state.selection !== before.selection) later();
   });
   later();
@@ -59,6 +59,6 @@ function markRow(terminal: Terminal, row: number): IDecoration[] {
 function machineOfNode(selection: ObjectRef | null): ObjectRef | null {
   if (!selection) return null;
   const { kind, id } = splitRef(selection);
-  const machine = kind === 'node' ? nodeWithId(useWorld.getState().snapshot, id)?.machine : undefined;
+  const machine = kind === 'node' ? nodeWithId(useCluster.getState().snapshot, id)?.machine : undefined;
   return machine ? `machine:${machine}` : selection;
 }

@@ -5,7 +5,7 @@
 import type { IDecoration, ILink, Terminal } from '@xterm/xterm';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { palettes } from '../../look/palette.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { usePanels } from '../../state/panels.ts';
 import { type NameInLine, namesInLine } from './names-in-line.ts';
 
@@ -14,7 +14,7 @@ const REFRESH_MS = 60;
 
 /** Names of a line of the buffer. Simplified: a name that goes over the end of a row is found only in the part that is whole. */
 function namesAt(terminal: Terminal, line: number, host: string): NameInLine[] {
-  const { snapshot } = useWorld.getState();
+  const { snapshot } = useCluster.getState();
   const text = terminal.buffer.active.getLine(line)?.translateToString(true) ?? '';
   return snapshot && text !== '' ? namesInLine(text, snapshot, host) : [];
 }
@@ -42,7 +42,7 @@ function linkOf({ from, to, target }: NameInLine, y: number, hovering: (ref: Obj
     decorations: { pointerCursor: true, underline: true },
     activate: () => {
       if ('url' in target) void openPage(target.url);
-      else useWorld.getState().select(target.ref);
+      else useCluster.getState().select(target.ref);
     },
     hover: () => ref && hovering(ref),
     leave: () => ref && hovering(null),
@@ -64,7 +64,7 @@ function markHovered(terminal: Terminal, host: string): () => void {
     timer = null;
     for (const mark of marks) mark.marker.dispose();
     marks = [];
-    const { hover } = useWorld.getState();
+    const { hover } = useCluster.getState();
     if (!hover || terminal.buffer.active.type === 'alternate') return;
     const top = terminal.buffer.active.viewportY;
     for (let row = 0; row < terminal.rows; row++)
@@ -72,10 +72,10 @@ function markHovered(terminal: Terminal, host: string): () => void {
         if ('ref' in name.target && name.target.ref === hover) marks.push(...markName(terminal, top + row, name));
   };
   const later = () => {
-    if (useWorld.getState().hover || marks.length > 0) timer ??= setTimeout(refresh, REFRESH_MS);
+    if (useCluster.getState().hover || marks.length > 0) timer ??= setTimeout(refresh, REFRESH_MS);
   };
   const stops = [terminal.onWriteParsed(later), terminal.onScroll(later), terminal.onResize(later)];
-  const forget = useWorld.subscribe((state, before) => {
+  const forget = useCluster.subscribe((state, before) => {
     if (state.hover !== before.hover) later();
   });
   return () => {

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { useRef } from 'react';
 import { useWidth } from '../../components/use-width.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { usePanels } from '../../state/panels.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { suggestions } from './suggestions.ts';
@@ -15,7 +15,7 @@ const MOST_SHOWN = 3;
 export function SuggestedCommands({ host, className }: { host: string; className: string }) {
   const row = useRef<HTMLFieldSetElement>(null);
   let room = useWidth(row);
-  const lines = useWorld(({ snapshot, selection }) =>
+  const lines = useCluster(({ snapshot, selection }) =>
     snapshot ? suggestions(snapshot, host, selection).join('\n') : '',
   );
   const shown = lines

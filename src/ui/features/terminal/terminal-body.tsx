@@ -1,15 +1,15 @@
 /** Holds one xterm per host, and shows that of the chosen host. */
 import { useEffect, useRef } from 'react';
 import { retrying } from '../../../lib/retry.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { usePanels } from '../../state/panels.ts';
-import { takeFocusWish } from '../../state/terminal-sessions.ts';
+import { takeFocusRequest } from '../../state/terminal-sessions.ts';
 import type { TerminalView } from './xterm-view.ts';
 
 export default function TerminalBody({ host }: { host: string }) {
   const parent = useRef<HTMLDivElement>(null);
   const views = useRef(new Map<string, Promise<TerminalView>>());
-  const worldNumber = useWorld((state) => state.worldNumber);
+  const sessionNumber = useCluster((state) => state.sessionNumber);
   const readerMode = usePanels((state) => state.readerMode);
 
   // A new cluster gets new terminals.
@@ -20,7 +20,7 @@ export default function TerminalBody({ host }: { host: string }) {
       for (const view of made.values()) void view.then((done) => done.dispose());
       made.clear();
     };
-  }, [worldNumber]);
+  }, [sessionNumber]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: worldNumber: after it the host's terminal is another one.
   useEffect(() => {
@@ -30,23 +30,23 @@ export default function TerminalBody({ host }: { host: string }) {
       if (!current) return;
       for (const sibling of parent.current?.children ?? []) (sibling as HTMLElement).hidden = sibling !== view.element;
       view.fit();
-      if (takeFocusWish(host)) view.focus();
+      if (takeFocusRequest(host)) view.focus();
     });
     const watch = new ResizeObserver(() => void shown.then((view) => current && view.fit()));
     if (parent.current) watch.observe(parent.current);
-    const onFocus = () => void shown.then((view) => takeFocusWish(host) && view.focus());
+    const onFocus = () => void shown.then((view) => takeFocusRequest(host) && view.focus());
     document.addEventListener('swarmscope:focus-terminal', onFocus);
     return () => {
       current = false;
       watch.disconnect();
       document.removeEventListener('swarmscope:focus-terminal', onFocus);
     };
-  }, [host, worldNumber]);
+  }, [host, sessionNumber]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: a newly shown host's terminal needs the mode too.
   useEffect(() => {
     for (const view of views.current.values()) void view.then((done) => done.setScreenReaderMode(readerMode));
-  }, [readerMode, host, worldNumber]);
+  }, [readerMode, host, sessionNumber]);
 
   return <div ref={parent} className="absolute inset-0 overflow-hidden" />;
 }

@@ -1,14 +1,14 @@
 /** Decides which host's terminal is shown, and moves it off a node that has died. */
 import { t } from '@lingui/core/macro';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
-import { isPast, useWorld } from '../../state/cluster-store.ts';
+import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { usePanels } from '../../state/panels.ts';
 import { moveTerminal } from '../../state/terminal-sessions.ts';
 
 /** Returns the chosen host while it exists, otherwise the first one. */
 export function useTerminalHost(): string | null {
   const chosen = usePanels((state) => state.terminalHost);
-  return useWorld(({ start, snapshot }) => start?.watched?.terminal ?? hostOf(snapshot, chosen)?.name ?? null);
+  return useCluster(({ start, snapshot }) => start?.watched?.terminal ?? hostOf(snapshot, chosen)?.name ?? null);
 }
 
 function hostOf(snapshot: Snapshot | null, chosen: string | null): MachineView | undefined {
@@ -25,7 +25,7 @@ export function liveHost(machines: readonly MachineView[]): MachineView | undefi
 /** Starts to keep the terminal on a live host. Called once. */
 export function startFollowingLiveHost(): void {
   const follow = (): void => {
-    const world = useWorld.getState();
+    const world = useCluster.getState();
     const { snapshot } = world;
     // Reviewing an earlier failure does not move the terminal.
     if (!snapshot || world.start?.watched || isPast(world)) return;
@@ -39,7 +39,7 @@ export function startFollowingLiveHost(): void {
     usePanels.setState({ terminalHost: to });
     moveTerminal(from, to, t`${from} is down, so this terminal moved to ${to}.`);
   };
-  useWorld.subscribe((state, before) => {
+  useCluster.subscribe((state, before) => {
     if (state.snapshot?.machines !== before.snapshot?.machines || isPast(state) !== isPast(before)) follow();
   });
   usePanels.subscribe((state, before) => {

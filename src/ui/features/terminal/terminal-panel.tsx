@@ -3,10 +3,10 @@ import { t } from '@lingui/core/macro';
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { type ReactNode, Suspense, useEffect } from 'react';
 import { Button } from '../../components/button.tsx';
-import { part } from '../../components/lazy.tsx';
+import { lazyWithRetry } from '../../components/lazy.tsx';
 import { Menu, type MenuSection } from '../../components/menu.tsx';
-import { useWorld } from '../../state/cluster-store.ts';
-import { useAfterFirstPicture } from '../../state/first-paint.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useAfterFirstPaint } from '../../state/first-paint.ts';
 import { usePanels } from '../../state/panels.ts';
 import { ensureSession } from '../../state/terminal-sessions.ts';
 import { useWatched } from '../../state/watched.ts';
@@ -15,20 +15,20 @@ import { SuggestedCommands } from './suggested-commands.tsx';
 import { useTerminalHost } from './terminal-host.ts';
 
 const browserWindow = () => import('./browser/browser-window.tsx');
-const BrowserWindow = part(browserWindow);
+const BrowserWindow = lazyWithRetry(browserWindow);
 const editorPane = () => import('./editor/editor-pane.tsx');
-const EditorPane = part(editorPane);
-const PreviewOfLine = part(async () => ({ default: (await import('./preview-of-line.tsx')).PreviewOfLine }));
+const EditorPane = lazyWithRetry(editorPane);
+const PreviewOfLine = lazyWithRetry(async () => ({ default: (await import('./preview-of-line.tsx')).PreviewOfLine }));
 const terminalBody = () => import('./terminal-body.tsx');
-const TerminalBody = part(terminalBody);
+const TerminalBody = lazyWithRetry(terminalBody);
 
 /** Loads the terminal's code. */
-export async function terminalModules(): Promise<void> {
+export async function loadTerminal(): Promise<void> {
   await Promise.all([terminalBody(), import('./xterm-view.ts')]);
 }
 
 /** Loads the code of the Browser and the editor. */
-export async function besideTerminals(): Promise<void> {
+export async function loadBrowserAndEditor(): Promise<void> {
   await Promise.all([browserWindow(), editorPane()]);
 }
 
@@ -45,12 +45,12 @@ export function TerminalPanel({ folded = false, onFold, children }: TerminalPane
   const host = useTerminalHost();
   const browserOpen = usePanels((state) => state.browserOpen);
   const editor = useEditorOf(host);
-  const afterPicture = useAfterFirstPicture();
-  const worldNumber = useWorld((state) => state.worldNumber);
+  const afterPicture = useAfterFirstPaint();
+  const sessionNumber = useCluster((state) => state.sessionNumber);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new cluster needs a new session.
   useEffect(() => {
     if (host && afterPicture) ensureSession(host);
-  }, [host, afterPicture, worldNumber]);
+  }, [host, afterPicture, sessionNumber]);
   return (
     <section aria-label={t`Terminals`} data-tour="terminal" className="relative flex h-full flex-col bg-stage">
       {children}
@@ -157,7 +157,7 @@ function showTerminal(host: string): void {
 }
 
 function hostSections(current: string): MenuSection[] {
-  const items = (useWorld.getState().snapshot?.machines ?? []).map(({ name, power, role, isLeader }) => ({
+  const items = (useCluster.getState().snapshot?.machines ?? []).map(({ name, power, role, isLeader }) => ({
     label: name,
     description: !power
       ? t`Powered off`

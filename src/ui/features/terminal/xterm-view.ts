@@ -10,8 +10,8 @@ import { themeOf } from '../../look/terminal-theme.ts';
 import '@xterm/xterm/css/xterm.css';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { fontMono } from '../../look/palette.ts';
-import { useWorld } from '../../state/cluster-store.ts';
-import { fontsThere } from '../../state/fonts.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { fontsLoaded } from '../../state/fonts.ts';
 import { usePanels } from '../../state/panels.ts';
 import { clearPreview } from '../../state/preview-state.ts';
 import { attachSink, PREVIEW_KEY, resizeTerminal, sendInput } from '../../state/terminal-sessions.ts';
@@ -30,7 +30,7 @@ export interface TerminalView {
 
 /** Makes the terminal of a host inside `parent`. The mono font must be there first: xterm measures its cells once. */
 export async function createTerminalView(host: string, parent: HTMLElement): Promise<TerminalView> {
-  await fontIsThere();
+  await fontLoaded();
   const element = document.createElement('div');
   element.className =
     'absolute inset-y-0 right-0 left-4 max-[720px]:left-2 data-dropping:outline-2 data-dropping:-outline-offset-4 data-dropping:outline-t1';
@@ -116,8 +116,8 @@ function keepForPreview(event: KeyboardEvent, host: string): boolean {
 }
 
 /** Waits for the mono font, but not for long: a terminal in another font is better than none. */
-async function fontIsThere(): Promise<void> {
-  await Promise.race([fontsThere, new Promise<void>((resolve) => setTimeout(resolve, 1500))]);
+async function fontLoaded(): Promise<void> {
+  await Promise.race([fontsLoaded, new Promise<void>((resolve) => setTimeout(resolve, 1500))]);
 }
 
 /** The row under the pointer: if it names a thing, that thing is shown on the stage; the very name under the pointer comes first. */
@@ -128,7 +128,7 @@ function watchHover(terminal: Terminal, element: HTMLElement): { name(ref: Objec
   const tell = () => {
     const ref = named ?? (row < 0 ? null : refInRow(terminal, row));
     // Mouse events follow pointer events, so the picture may already have set a hover of its own.
-    const { hover, setHover } = useWorld.getState();
+    const { hover, setHover } = useCluster.getState();
     if (ref !== null || hover === told) setHover(ref);
     told = ref;
   };

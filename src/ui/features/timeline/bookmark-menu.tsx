@@ -14,11 +14,11 @@ import {
 import { Button } from '../../components/button.tsx';
 import { Popover } from '../../components/popover.tsx';
 import { timeText } from '../../narration/time-text.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 
 export function BookmarkMenu() {
-  const worldNumber = useWorld((state) => state.worldNumber);
-  const list = useBookmarks((state) => bookmarksOf(state, worldNumber));
+  const sessionNumber = useCluster((state) => state.sessionNumber);
+  const list = useBookmarks((state) => bookmarksOf(state, sessionNumber));
   const count = list.length;
   return (
     <Popover

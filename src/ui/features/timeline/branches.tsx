@@ -6,7 +6,7 @@ import { showBranch } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { Popover } from '../../components/popover.tsx';
 import { timeText } from '../../narration/time-text.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { compareBranch } from '../../state/comparison.ts';
 
 const WIDTH = 200;
@@ -16,8 +16,8 @@ const RIGHT = 8;
 
 /** Hidden while there is only one branch. */
 export function BranchPicker() {
-  const count = useWorld((state) => state.branches.length);
-  const current = useWorld((state) => state.branch);
+  const count = useCluster((state) => state.branches.length);
+  const current = useCluster((state) => state.branch);
   if (count < 2) return null;
   return (
     <Popover
@@ -33,7 +33,7 @@ export function BranchPicker() {
 }
 
 function BranchTree({ close }: { close: () => void }) {
-  const { branches: known, branch: current, snapshot, time } = useWorld.getState();
+  const { branches: known, branch: current, snapshot, time } = useCluster.getState();
   const now = time.newest ?? snapshot?.now ?? 0;
   // The current branch has grown since the worker last sent the tree.
   const branches = known.map((branch) => (branch.id === current ? { ...branch, end: now } : branch));

@@ -1,9 +1,9 @@
 /** The two lanes at the foot of the timeline: requests per second as they were answered and lost, and heartbeats as they were sent. */
 import { palettes, type Theme } from '../../look/palette.ts';
-import type { Beat, Count } from '../../state/activity.ts';
-import { type Place, startOf, timeToX } from './lane-geometry.ts';
+import type { Heartbeat, RequestCount } from '../../state/activity.ts';
+import { type LaneGeometry, startOf, timeToX } from './lane-geometry.ts';
 
-type View = Place & { theme: Theme };
+type View = LaneGeometry & { theme: Theme };
 interface Row {
   y: number;
   height: number;
@@ -13,7 +13,12 @@ interface Row {
 const COLUMN = 4;
 
 /** Draws the request rate as bars, with failed requests on top. */
-export function drawTraffic(context: CanvasRenderingContext2D, counts: readonly Count[], view: View, row: Row): void {
+export function drawTraffic(
+  context: CanvasRenderingContext2D,
+  counts: readonly RequestCount[],
+  view: View,
+  row: Row,
+): void {
   const columns = trafficColumns(counts, view);
   let most = 0;
   for (const { answered, failed } of columns.values()) most = Math.max(most, answered + failed);
@@ -33,7 +38,7 @@ export function drawTraffic(context: CanvasRenderingContext2D, counts: readonly 
 
 /** Requests by column: what was counted between two pictures is spread over the time between them. */
 export function trafficColumns(
-  counts: readonly Count[],
+  counts: readonly RequestCount[],
   view: View,
 ): Map<number, { answered: number; failed: number }> {
   const columns = new Map<number, { answered: number; failed: number }>();
@@ -54,13 +59,18 @@ export function trafficColumns(
 }
 
 /** Small ticks: above the line those of the Raft leader, under it those of the agents. A lost one is a cross. */
-export function drawBeats(context: CanvasRenderingContext2D, beats: readonly Beat[], view: View, row: Row): void {
+export function drawHeartbeats(
+  context: CanvasRenderingContext2D,
+  heartbeats: readonly Heartbeat[],
+  view: View,
+  row: Row,
+): void {
   const { t1, t3 } = palettes[view.theme];
   const start = startOf(view);
   const drawn = [Number.NaN, Number.NaN];
   const lost = [Number.NaN, Number.NaN];
   context.lineWidth = 1;
-  for (const beat of beats) {
+  for (const beat of heartbeats) {
     if (beat.at < start || beat.at > view.end) continue;
     const x = Math.round(timeToX(beat.at, view));
     const side = beat.isRaft ? 0 : 1;

@@ -7,13 +7,22 @@ import type { EventId, Micros, TraceEvent } from '../../../protocol/events.ts';
 import { serviceIdentity } from '../../look/identity.ts';
 import { fontMono, fontUi, palettes, type Theme } from '../../look/palette.ts';
 import { weightOf } from '../../narration/event-weight.ts';
-import { type DockLane, dockLaneOf, dockLanes } from '../../narration/lanes.ts';
+import { type TimelineLane, timelineLaneOf, timelineLanes } from '../../narration/lanes.ts';
 import { timeText } from '../../narration/time-text.ts';
-import type { Pulse } from '../../state/activity.ts';
+import type { Activity } from '../../state/activity.ts';
 import { firstEventAt } from '../../state/event-log.ts';
 import { axisStep } from '../../views/canvas/time-axis.ts';
-import { drawBeats, drawTraffic } from './draw-activity.ts';
-import { axisHeight, endX, laneNameWidth, laneStep, laneY, type Place, startOf, timeToX } from './lane-geometry.ts';
+import { drawHeartbeats, drawTraffic } from './draw-activity.ts';
+import {
+  axisHeight,
+  endX,
+  type LaneGeometry,
+  laneNameWidth,
+  laneStep,
+  laneY,
+  startOf,
+  timeToX,
+} from './lane-geometry.ts';
 import { isLoss, type Losses, lossesIn, lossText, placeLossLabels } from './losses.ts';
 import type { TimeScale } from './time-scale.ts';
 
@@ -31,7 +40,7 @@ export interface LanesView {
   /** Where quiet stretches are folded; absent: nowhere. */
   scale?: TimeScale;
   /** Heartbeats and counts; absent: none are drawn. */
-  pulse?: Pick<Pulse, 'beats' | 'counts'>;
+  activity?: Pick<Activity, 'heartbeats' | 'counts'>;
   selected: number | null;
   /** Tests whether an event concerns the selection; the others are dimmed. Null dims none. */
   isAbout: ((event: TraceEvent) => boolean) | null;
@@ -41,8 +50,8 @@ export interface LanesView {
   hueOf: (event: TraceEvent) => number | null;
 }
 
-const indexOf = new Map(dockLanes.map((lane, index) => [lane, index]));
-const laneIndex = (lane: DockLane): number => indexOf.get(lane) ?? 0;
+const indexOf = new Map(timelineLanes.map((lane, index) => [lane, index]));
+const laneIndex = (lane: TimelineLane): number => indexOf.get(lane) ?? 0;
 /** The lane of lost messages. */
 const lossLane = laneIndex('network');
 const inputLanes = [laneIndex('commands'), laneIndex('faults')];
@@ -64,10 +73,10 @@ export function drawLanes(context: CanvasRenderingContext2D, events: readonly Tr
   context.rect(laneNameWidth, 0, right - laneNameWidth + 8, view.height);
   context.clip();
   drawFolds(context, view);
-  if (view.pulse) {
-    const row = (lane: DockLane) => ({ y: laneY(laneIndex(lane), view), height: laneStep(view) });
-    drawTraffic(context, view.pulse.counts, view, row('traffic'));
-    drawBeats(context, view.pulse.beats, view, row('heartbeats'));
+  if (view.activity) {
+    const row = (lane: TimelineLane) => ({ y: laneY(laneIndex(lane), view), height: laneStep(view) });
+    drawTraffic(context, view.activity.counts, view, row('traffic'));
+    drawHeartbeats(context, view.activity.heartbeats, view, row('heartbeats'));
   }
   drawEvents(context, events, view);
   context.restore();
@@ -76,7 +85,7 @@ export function drawLanes(context: CanvasRenderingContext2D, events: readonly Tr
 function drawLaneLines(context: CanvasRenderingContext2D, view: LanesView): void {
   const step = laneStep(view);
   context.fillStyle = palettes[view.theme].line;
-  for (let index = 1; index <= dockLanes.length; index++) {
+  for (let index = 1; index <= timelineLanes.length; index++) {
     context.fillRect(laneNameWidth, Math.round(axisHeight + step * index), endX(view) - laneNameWidth, 1);
   }
 }
@@ -163,16 +172,16 @@ const isFaint = (event: TraceEvent, view: LanesView) =>
 
 /** Light marks first, one per pixel column; over them the heavy ones with their labels; last what is about the selected thing. */
 function drawEvents(context: CanvasRenderingContext2D, events: readonly TraceEvent[], view: LanesView): void {
-  const heavy: TraceEvent[][] = dockLanes.map(() => []);
-  const column = dockLanes.map(() => Number.NaN);
-  const nearColumn = dockLanes.map(() => Number.NaN);
+  const heavy: TraceEvent[][] = timelineLanes.map(() => []);
+  const column = timelineLanes.map(() => Number.NaN);
+  const nearColumn = timelineLanes.map(() => Number.NaN);
   const near: [event: TraceEvent, x: number, lane: number][] = [];
   const first = firstEventAt(events, startOf(view));
   for (let index = first; index < events.length; index++) {
     const event = events[index] as TraceEvent;
     if (event.at > view.end) break;
     if (isLoss(event) && event.id !== view.selected) continue;
-    const lane = laneIndex(dockLaneOf(event.kind));
+    const lane = laneIndex(timelineLaneOf(event.kind));
     if (inputLanes.includes(lane) || weightOf(event) >= 2 || event.id === view.selected) {
       heavy[lane]?.push(event);
       continue;
@@ -298,12 +307,12 @@ function labelWidth(context: CanvasRenderingContext2D, text: string): number {
 }
 
 /** Least room, in pixels, in which a shortened label still says something. */
-const leastRoom = 64;
+const minLabelWidth = 64;
 
 /** The label as far as there is room for it; empty when there is too little. */
 function fitText(context: CanvasRenderingContext2D, text: string, room: number): string {
   if (text === '' || labelWidth(context, text) <= room) return room > 0 ? text : '';
-  if (room < leastRoom) return '';
+  if (room < minLabelWidth) return '';
   let end = Math.min(text.length - 1, Math.floor((text.length * room) / labelWidth(context, text)) + 1);
   while (end > 4 && labelWidth(context, `${text.slice(0, end).trimEnd()}…`) > room) end -= 1;
   return `${text.slice(0, end).trimEnd()}…`;
@@ -375,14 +384,19 @@ function ring(context: CanvasRenderingContext2D, x: number, y: number, colour: s
 }
 
 /** The event under the pointer: the nearest within 8 px in the lane it is over. */
-export function eventAtPoint(events: readonly TraceEvent[], view: Place, x: number, y: number): TraceEvent | null {
+export function eventAtPoint(
+  events: readonly TraceEvent[],
+  view: LaneGeometry,
+  x: number,
+  y: number,
+): TraceEvent | null {
   const lane = Math.floor((y - axisHeight) / laneStep(view));
-  if (lane < 0 || lane >= dockLanes.length || x < laneNameWidth) return null;
+  if (lane < 0 || lane >= timelineLanes.length || x < laneNameWidth) return null;
   let best: TraceEvent | null = null;
   let bestScore = 8;
   for (let index = firstEventAt(events, startOf(view)); index < events.length; index++) {
     const event = events[index] as TraceEvent;
-    if (laneIndex(dockLaneOf(event.kind)) !== lane) continue;
+    if (laneIndex(timelineLaneOf(event.kind)) !== lane) continue;
     // An important event gets a bonus of three pixels, because it is the likelier target.
     const score = Math.abs(timeToX(event.at, view) - x) - Math.min(weightOf(event), 3);
     if (score < bestScore) [best, bestScore] = [event, score];

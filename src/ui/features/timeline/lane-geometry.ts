@@ -1,6 +1,6 @@
 /** Converts between times, lanes and CSS pixels, for both drawing and hit-testing. */
 import type { Micros } from '../../../protocol/events.ts';
-import { dockLanes } from '../../narration/lanes.ts';
+import { timelineLanes } from '../../narration/lanes.ts';
 import { plainScale, type TimeScale } from './time-scale.ts';
 
 /** From the playhead to the right edge. */
@@ -10,7 +10,7 @@ export const laneNameWidth = 112;
 export const axisHeight = 24;
 
 /** The geometry of the lanes. */
-export interface Place {
+export interface LaneGeometry {
   width: number;
   height: number;
   /** Time at the right edge. */
@@ -22,35 +22,35 @@ export interface Place {
 }
 
 /** The right edge of time. */
-export function endX(view: Pick<Place, 'width'>): number {
+export function endX(view: Pick<LaneGeometry, 'width'>): number {
   return Math.max(laneNameWidth + 40, view.width - rightMargin);
 }
 
-export function timeToX(at: Micros, view: Omit<Place, 'height'>): number {
+export function timeToX(at: Micros, view: Omit<LaneGeometry, 'height'>): number {
   const right = endX(view);
   const { squeeze } = view.scale ?? plainScale;
   return right - ((squeeze(view.end) - squeeze(at)) / view.span) * (right - laneNameWidth);
 }
 
 /** Time at the left edge. */
-export function startOf(view: Pick<Place, 'end' | 'span' | 'scale'>): Micros {
+export function startOf(view: Pick<LaneGeometry, 'end' | 'span' | 'scale'>): Micros {
   const { squeeze, stretch } = view.scale ?? plainScale;
   return stretch(squeeze(view.end) - view.span);
 }
 
 /** The time at a place. */
-export function xToTime(x: number, view: Omit<Place, 'height'>): Micros {
+export function xToTime(x: number, view: Omit<LaneGeometry, 'height'>): Micros {
   const right = endX(view);
   const { squeeze, stretch } = view.scale ?? plainScale;
   return stretch(squeeze(view.end) - ((right - x) / (right - laneNameWidth)) * view.span);
 }
 
 /** Height of a lane. */
-export function laneStep(view: Pick<Place, 'height'>): number {
-  return (view.height - axisHeight) / dockLanes.length;
+export function laneStep(view: Pick<LaneGeometry, 'height'>): number {
+  return (view.height - axisHeight) / timelineLanes.length;
 }
 
 /** Middle of a lane. */
-export function laneY(index: number, view: Pick<Place, 'height'>): number {
+export function laneY(index: number, view: Pick<LaneGeometry, 'height'>): number {
   return axisHeight + laneStep(view) * (index + 0.5);
 }

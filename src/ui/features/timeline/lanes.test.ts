@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { NetworkView } from '../../../protocol/network-view.ts';
 import type { MessageView, Snapshot } from '../../../protocol/snapshot.ts';
-import { Pulse } from '../../state/activity.ts';
+import { Activity } from '../../state/activity.ts';
 import { axisStep, spanFor } from '../../views/canvas/time-axis.ts';
 import { trafficColumns } from './draw-activity.ts';
 import { eventAtPoint, foldText } from './draw-lanes.ts';
@@ -165,23 +165,23 @@ describe('the pulse', () => {
   });
 
   it('has each heartbeat once, and what became of it', () => {
-    const pulse = new Pulse();
-    pulse.take(picture(10, [message(1, 5, 'raft.heartbeat'), message(2, 6, 'raft.append')]));
-    pulse.take(
+    const activity = new Activity();
+    activity.take(picture(10, [message(1, 5, 'raft.heartbeat'), message(2, 6, 'raft.append')]));
+    activity.take(
       picture(20, [message(1, 5, 'raft.heartbeat', 'node2 has no power'), message(3, 15, 'dispatcher.heartbeat')]),
     );
-    expect(pulse.beats.map(({ at, isRaft, lost }) => [at, isRaft, lost])).toEqual([
+    expect(activity.heartbeats.map(({ at, isRaft, lost }) => [at, isRaft, lost])).toEqual([
       [5, true, 'node2 has no power'],
       [15, false, null],
     ]);
   });
 
   it('spreads what was counted over the time between two pictures', () => {
-    const pulse = new Pulse();
-    pulse.take(picture(30e6, [], [{ answered: 0, failed: 0 }]));
-    pulse.take(picture(45e6, [], [{ answered: 100, failed: 0 }]));
-    pulse.take(picture(60e6, [], [{ answered: 100, failed: 50 }]));
-    const columns = [...trafficColumns(pulse.counts, { ...view, theme: 'dark' }).values()];
+    const activity = new Activity();
+    activity.take(picture(30e6, [], [{ answered: 0, failed: 0 }]));
+    activity.take(picture(45e6, [], [{ answered: 100, failed: 0 }]));
+    activity.take(picture(60e6, [], [{ answered: 100, failed: 50 }]));
+    const columns = [...trafficColumns(activity.counts, { ...view, theme: 'dark' }).values()];
     expect(columns.reduce((sum, { answered }) => sum + answered, 0)).toBeCloseTo(100);
     expect(columns.reduce((sum, { failed }) => sum + failed, 0)).toBeCloseTo(50);
     expect(columns.length).toBeGreaterThan(200);
@@ -228,10 +228,10 @@ describe('words of lost messages', () => {
   });
 
   it('are left out where there is no room', () => {
-    const wishes = [
+    const requests = [
       { left: 300, right: 440, width: 120 },
       { left: 300, right: 480, width: 120 },
     ];
-    expect(placeLossLabels(wishes).filter((end) => end !== null)).toHaveLength(0);
+    expect(placeLossLabels(requests).filter((end) => end !== null)).toHaveLength(0);
   });
 });

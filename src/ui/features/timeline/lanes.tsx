@@ -7,13 +7,13 @@ import { type Bookmark, bookmarksOf, goToBookmark, useBookmarks } from '../../ac
 import { lookAt, scrubTo } from '../../actions/time-control.ts';
 import { namesOf } from '../../narration/event-subjects.ts';
 import { laneNames } from '../../narration/lane-names.ts';
-import { dockLanes } from '../../narration/lanes.ts';
+import { timelineLanes } from '../../narration/lanes.ts';
 import { sentenceText } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
-import { pulse } from '../../state/activity.ts';
-import { isPast, useWorld } from '../../state/cluster-store.ts';
+import { activity } from '../../state/activity.ts';
+import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { serviceWithId, splitRef, taskWithId } from '../../state/rows.ts';
-import { onBeat } from '../../state/ui-tick.ts';
+import { onTick } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 import { spanFor } from '../../views/canvas/time-axis.ts';
 import { drawLanes, eventAtPoint, forgetWidths, type LanesView } from './draw-lanes.ts';
@@ -21,7 +21,7 @@ import { axisHeight, endX, laneNameWidth, timeToX, xToTime } from './lane-geomet
 import { aboutSelection } from './selection-events.ts';
 import { shortLabel } from './short-label.ts';
 import { foldedScale, plainScale, type TimeScale } from './time-scale.ts';
-import { moved, shownWindow, spanOf, type TimeWindow, useTimeline, usualWindow, zoomed } from './time-window.ts';
+import { defaultWindow, moved, shownWindow, spanOf, type TimeWindow, useTimeline, zoomed } from './time-window.ts';
 import { Clock } from './transport.tsx';
 
 interface Hint {
@@ -33,11 +33,12 @@ export function Lanes() {
   const canvas = useRef<HTMLCanvasElement>(null);
   const playhead = useRef<HTMLDivElement>(null);
   const view = useRef<LanesView | null>(null);
-  const wish = useRef<TimeWindow>(usualWindow);
+  const requested = useRef<TimeWindow>(defaultWindow);
   const [hint, setHint] = useState<Hint | null>(null);
 
   useEffect(
-    () => (canvas.current && playhead.current ? runLanes(canvas.current, playhead.current, view, wish) : undefined),
+    () =>
+      canvas.current && playhead.current ? runLanes(canvas.current, playhead.current, view, requested) : undefined,
     [],
   );
 
@@ -47,7 +48,7 @@ export function Lanes() {
   };
   const eventUnder = (event: MouseEvent): TraceEvent | null => {
     const { x, y } = placeOf(event);
-    return view.current && eventAtPoint(useWorld.getState().events.list, view.current, x, y);
+    return view.current && eventAtPoint(useCluster.getState().events.list, view.current, x, y);
   };
   const onMove = (event: PointerEvent) => {
     if (drag.current) {
@@ -59,7 +60,7 @@ export function Lanes() {
       setHint(null);
       return;
     }
-    const { snapshot } = useWorld.getState();
+    const { snapshot } = useCluster.getState();
     const text = `${timeText(found.at, 3)}  ${sentenceText(found, namesOf(snapshot))}`;
     setHint({ x: placeOf(event).x, text });
   };
@@ -77,7 +78,7 @@ export function Lanes() {
   const startScrubbing = (x: number) => {
     if (!drag.current || !view.current) return;
     // The visible range stays fixed during a drag.
-    if (!drag.current.moved) wish.current = { end: view.current.end, span: view.current.span };
+    if (!drag.current.moved) requested.current = { end: view.current.end, span: view.current.span };
     drag.current.moved = true;
     void scrubTo(xToTime(x, view.current));
   };
@@ -88,20 +89,20 @@ export function Lanes() {
   const onUp = (event: PointerEvent) => {
     const found = drag.current?.moved ? null : eventUnder(event);
     drag.current = null;
-    if (found) useWorld.getState().select(`event:${found.id}`);
+    if (found) useCluster.getState().select(`event:${found.id}`);
   };
   const onDoubleClick = (event: MouseEvent) => {
     const found = eventUnder(event);
     if (found) void lookAt({ event: found.id });
-    else wish.current = usualWindow;
+    else requested.current = defaultWindow;
   };
   useWheel(canvas, (event) => {
     const shown = view.current;
     if (!shown) return;
     const perPixel = shown.span / shown.width;
-    wish.current =
+    requested.current =
       event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)
-        ? moved(wish.current, shown, (event.deltaX + (event.shiftKey ? event.deltaY : 0)) * perPixel, shown.scale)
+        ? moved(requested.current, shown, (event.deltaX + (event.shiftKey ? event.deltaY : 0)) * perPixel, shown.scale)
         : zoomed(shown, 1.002 ** event.deltaY, xToTime(placeOf(event as unknown as MouseEvent).x, shown), shown.scale);
   });
   return (
@@ -155,7 +156,7 @@ function LaneNames() {
       className="pointer-events-none absolute bottom-0 left-0 flex flex-col text-caption text-t2"
       style={{ top: axisHeight, width: laneNameWidth }}
     >
-      {dockLanes.map((lane) => (
+      {timelineLanes.map((lane) => (
         <span key={lane} className="flex min-h-0 flex-1 items-center pl-4 leading-none">
           {laneNames[lane]}
         </span>
@@ -169,9 +170,9 @@ const flagName = ({ name }: Bookmark): string => t`Bookmark: ${name}`;
 
 /** The bookmarks on the axis. `placeFlags` positions them. */
 function Flags() {
-  const worldNumber = useWorld((state) => state.worldNumber);
-  const branch = useWorld((state) => state.branch);
-  const list = useBookmarks((state) => bookmarksOf(state, worldNumber));
+  const sessionNumber = useCluster((state) => state.sessionNumber);
+  const branch = useCluster((state) => state.branch);
+  const list = useBookmarks((state) => bookmarksOf(state, sessionNumber));
   return list.map((mark) => (
     <button
       key={mark.id}
@@ -224,12 +225,12 @@ function runLanes(
   canvas: HTMLCanvasElement,
   playhead: HTMLElement,
   current: { current: LanesView | null },
-  wish: { current: TimeWindow },
+  requested: { current: TimeWindow },
 ): () => void {
   const context = canvas.getContext('2d');
   if (!context) return () => {};
   let size = { width: 0, height: 0 };
-  let span = spanFor(useWorld.getState().time.rate);
+  let span = spanFor(useCluster.getState().time.rate);
   let lastDrawn = '';
   let drawnAt = performance.now();
   const stillMotion = matchMedia('(prefers-reduced-motion: reduce)');
@@ -251,25 +252,25 @@ function runLanes(
   document.fonts.addEventListener('loadingdone', fontsCame);
   const draw = () => {
     if (size.width === 0) return;
-    const state = useWorld.getState();
+    const state = useCluster.getState();
     const now = virtualNow();
     const { newest, rate } = state.time;
     // Returning to the newest moment makes the range follow it again.
-    if (newest === null && wish.current.end !== null) wish.current = { ...wish.current, end: null };
+    if (newest === null && requested.current.end !== null) requested.current = { ...requested.current, end: null };
     const latest = newest ?? now;
     const scale = useTimeline.getState().folded
-      ? foldedScale(state.events.list, latest, spanOf(wish.current, { rate }))
+      ? foldedScale(state.events.list, latest, spanOf(requested.current, { rate }))
       : plainScale;
-    const wanted = shownWindow(wish.current, { now, newest, rate }, scale);
+    const wanted = shownWindow(requested.current, { now, newest, rate }, scale);
     span =
-      stillMotion.matches || wish.current.span !== null || Math.abs(Math.log(wanted.span / span)) < 0.005
+      stillMotion.matches || requested.current.span !== null || Math.abs(Math.log(wanted.span / span)) < 0.005
         ? wanted.span
         : span * (wanted.span / span) ** easing(performance.now() - drawnAt);
     drawnAt = performance.now();
     const { end } = wanted;
     const perPixel = span / endX({ width: size.width });
-    const marks = bookmarksOf(useBookmarks.getState(), state.worldNumber).length;
-    const drawn = `${Math.floor(now / perPixel)} ${end - now} ${span} ${state.eventsVersion} ${state.theme} ${state.selection} ${state.worldNumber} ${scale.folds.length} ${marks}`;
+    const marks = bookmarksOf(useBookmarks.getState(), state.sessionNumber).length;
+    const drawn = `${Math.floor(now / perPixel)} ${end - now} ${span} ${state.eventsVersion} ${state.theme} ${state.selection} ${state.sessionNumber} ${scale.folds.length} ${marks}`;
     if (drawn === lastDrawn) return;
     lastDrawn = drawn;
     const view = viewOf(size, now, end, span, scale);
@@ -278,7 +279,7 @@ function runLanes(
     drawLanes(context, state.events.list, view);
     placeFlags(playhead, view);
   };
-  const stop = onBeat(draw);
+  const stop = onTick(draw);
   // Under the pointer events must not jump.
   let frame = 0;
   const follow = () => {
@@ -305,7 +306,7 @@ function viewOf(
   span: Micros,
   scale: TimeScale,
 ): LanesView {
-  const state = useWorld.getState();
+  const state = useCluster.getState();
   const { snapshot, theme, selection } = state;
   const names = namesOf(snapshot);
   const selected = selection ? splitRef(selection) : null;
@@ -313,7 +314,7 @@ function viewOf(
     ...size,
     theme,
     scale,
-    pulse,
+    activity,
     now,
     end,
     lastEvent: isPast(state) ? (snapshot?.eventCount ?? 0) : Number.POSITIVE_INFINITY,

@@ -52,7 +52,7 @@ export function lossText(losses: Losses): string {
 }
 
 /** A stretch on the lane, in pixels, and how wide its words are. */
-interface LabelWish {
+interface LabelRequest {
   left: number;
   right: number;
   width: number;
@@ -61,21 +61,23 @@ interface LabelWish {
 /** Half the width of a cross, plus a margin. */
 const CROSS = 7;
 /** The gap beside a label. */
-const AIR = 8;
+const LABEL_GAP = 8;
 
 /**
  * Returns the right end of each label: as far right in its stretch as it stays clear of crosses and other labels, or
  * null if there is no room. Later stretches have priority.
  */
-export function placeLossLabels(wishes: readonly LabelWish[]): (number | null)[] {
-  const taken = wishes.flatMap(({ left, right }) => [left, right].map((x): [number, number] => [x - CROSS, x + CROSS]));
-  const ends = wishes.map((): number | null => null);
-  for (let index = wishes.length - 1; index >= 0; index--) {
-    const { left, right, width } = wishes[index]!;
-    let end = right - CROSS - AIR;
-    const inTheWay = () => taken.find(([from, to]) => from < end + AIR && to > end - width - AIR);
-    for (let other = inTheWay(); other && end - width > left; other = inTheWay()) end = other[0] - AIR;
-    if (end - width < left + CROSS + AIR) continue;
+export function placeLossLabels(requests: readonly LabelRequest[]): (number | null)[] {
+  const taken = requests.flatMap(({ left, right }) =>
+    [left, right].map((x): [number, number] => [x - CROSS, x + CROSS]),
+  );
+  const ends = requests.map((): number | null => null);
+  for (let index = requests.length - 1; index >= 0; index--) {
+    const { left, right, width } = requests[index]!;
+    let end = right - CROSS - LABEL_GAP;
+    const inTheWay = () => taken.find(([from, to]) => from < end + LABEL_GAP && to > end - width - LABEL_GAP);
+    for (let other = inTheWay(); other && end - width > left; other = inTheWay()) end = other[0] - LABEL_GAP;
+    if (end - width < left + CROSS + LABEL_GAP) continue;
     ends[index] = end;
     taken.push([end - width, end]);
   }

@@ -4,9 +4,9 @@ import { ChartNoAxesGantt, ChevronsRight, List, OctagonPause, X } from 'lucide-r
 import { type ReactNode, Suspense, useRef, useState } from 'react';
 import { lookNow, stopAt } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
-import { part } from '../../components/lazy.tsx';
+import { lazyWithRetry } from '../../components/lazy.tsx';
 import { Menu } from '../../components/menu.tsx';
-import { isPast, useWorld, type WorldState } from '../../state/cluster-store.ts';
+import { type ClusterState, isPast, useCluster } from '../../state/cluster-store.ts';
 import { usePanels } from '../../state/panels.ts';
 import { useWatched } from '../../state/watched.ts';
 import { SpeedMenu } from './speed-menu.tsx';
@@ -14,7 +14,7 @@ import { Track } from './track.tsx';
 import { Clock, PlayButton } from './transport.tsx';
 
 export const loadTimeline = () => import('./timeline-panel.tsx');
-const TimelinePanel = part(loadTimeline);
+const TimelinePanel = lazyWithRetry(loadTimeline);
 
 /** The scrubber with the timeline's lanes below it, when they are open. */
 export function TimeBar({ phone = false }: { phone?: boolean }) {
@@ -35,7 +35,7 @@ export function TimeBar({ phone = false }: { phone?: boolean }) {
   );
 }
 
-function paceNote({ isRecorded, time: { slowed, skipping } }: WorldState, isBrief: boolean): string | null {
+function paceNote({ isRecorded, time: { slowed, skipping } }: ClusterState, isBrief: boolean): string | null {
   if (isBrief) return isRecorded ? t`Loading` : slowed ? t`Slowed` : skipping ? t`Skipping` : null;
   if (isRecorded) return t`Loading the simulator`;
   if (slowed) return t`Slow motion: ${slowed}`;
@@ -47,9 +47,9 @@ export function Scrubber({ phone = false, children }: { phone?: boolean; childre
   const watched = useWatched();
   const [isDragging, setDragging] = useState(false);
   // The track must keep its width under the pointer.
-  const showsPast = useHeld(useWorld(isPast), isDragging);
+  const showsPast = useHeld(useCluster(isPast), isDragging);
   const note = useHeld(
-    useWorld((state) => paceNote(state, phone)),
+    useCluster((state) => paceNote(state, phone)),
     isDragging,
   );
   return (
@@ -83,7 +83,7 @@ function useHeld<Value>(value: Value, isHeld: boolean): Value {
 }
 
 function LiveNote({ showsPast }: { showsPast: boolean }) {
-  const isStale = useWorld((state) => Boolean(state.snapshot?.stale));
+  const isStale = useCluster((state) => Boolean(state.snapshot?.stale));
   const text = showsPast ? t`Recorded` : isStale ? t`Reconnecting` : t`Live`;
   return <span className="flex-none px-2 text-small text-t2">{text}</span>;
 }
@@ -91,11 +91,11 @@ function LiveNote({ showsPast }: { showsPast: boolean }) {
 function PanelButtons({ phone }: { phone: boolean }) {
   const timelineOpen = usePanels((state) => state.timelineOpen);
   const eventsOpen = usePanels((state) => state.eventsOpen);
-  const isInspecting = useWorld((state) => state.isInspecting);
+  const isInspecting = useCluster((state) => state.isInspecting);
   const showsEvents = eventsOpen && !isInspecting;
   const set = usePanels((state) => state.set);
   const toggleEvents = () => {
-    if (!showsEvents) useWorld.getState().select(null);
+    if (!showsEvents) useCluster.getState().select(null);
     set({ eventsOpen: !showsEvents, ...(!showsEvents && { sheet: 'inspector' }) });
   };
   const [timeline, events] = [t`Timeline`, t`Events`];
@@ -120,8 +120,8 @@ function PanelButtons({ phone }: { phone: boolean }) {
 
 /** The conditions that pause time, and the one that has just done so. */
 function Breakpoints({ phone }: { phone: boolean }) {
-  const stops = useWorld((state) => state.stops);
-  const condition = useWorld((state) => state.stopped?.condition);
+  const stops = useCluster((state) => state.stops);
+  const condition = useCluster((state) => state.stopped?.condition);
   const count = stops.length;
   if (count === 0) return null;
   const label = condition ? t`Stopped: ${condition}` : t`Breakpoints: ${count}`;

@@ -4,14 +4,14 @@ import type { PaceChange } from '../../../protocol/worker-messages.ts';
 import { setPace, setSpeed } from '../../actions/time-control.ts';
 import { Menu, type MenuSection } from '../../components/menu.tsx';
 import { rateText } from '../../narration/time-text.ts';
-import { useWorld, wantedTime } from '../../state/cluster-store.ts';
+import { useCluster, wantedTime } from '../../state/cluster-store.ts';
 
 const speeds = [0.001, 0.01, 0.1, 0.5, 1, 2, 10, 100, 1000];
 
 /** `note` says why time does not run at the chosen speed; null if it does. */
 export function SpeedMenu({ note }: { note: string | null }) {
-  const speed = useWorld((state) => wantedTime(state).speed);
-  const pace = useWorld((state) => wantedTime(state).pace);
+  const speed = useCluster((state) => wantedTime(state).speed);
+  const pace = useCluster((state) => wantedTime(state).pace);
   const sections = (): MenuSection[] => {
     const changes: [PaceChange, string][] = [
       ['elections', t`Slow down for elections`],

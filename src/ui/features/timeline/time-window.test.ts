@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { moved, shownWindow, usualWindow, zoomed } from './time-window.ts';
+import { defaultWindow, moved, shownWindow, zoomed } from './time-window.ts';
 
 const live = { now: 100e6, newest: null, rate: 1 };
 const past = { now: 60e6, newest: 100e6, rate: 1 };
 
 describe('the stretch of time that the lanes show', () => {
   it.each([
-    ['ends now', usualWindow, live, { end: 100e6, span: 30e6 }],
+    ['ends now', defaultWindow, live, { end: 100e6, span: 30e6 }],
     ['ends now however long it was made', { end: null, span: 5e6 }, live, { end: 100e6, span: 5e6 }],
     ['cannot be left behind by time that goes on', { end: 50e6, span: null }, live, { end: 100e6, span: 30e6 }],
     [
@@ -15,15 +15,15 @@ describe('the stretch of time that the lanes show', () => {
       past,
       { end: 80e6, span: 30e6 },
     ],
-    ['goes to where the moment is when that is outside', usualWindow, past, { end: 72e6, span: 30e6 }],
+    ['goes to where the moment is when that is outside', defaultWindow, past, { end: 72e6, span: 30e6 }],
     [
       'never ends after the newest moment',
       { end: 300e6, span: null },
       { ...past, now: 99e6 },
       { end: 100e6, span: 30e6 },
     ],
-  ])('%s', (_, wish, moment, expected) => {
-    expect(shownWindow(wish, moment)).toEqual(expected);
+  ])('%s', (_, requested, moment, expected) => {
+    expect(shownWindow(requested, moment)).toEqual(expected);
   });
 
   it('is zoomed about a moment, which stays where it is', () => {
@@ -36,7 +36,7 @@ describe('the stretch of time that the lanes show', () => {
   });
 
   it('is moved by as much as the hand goes', () => {
-    expect(moved(usualWindow, { end: 100e6, span: 40e6 }, -10e6)).toEqual({ span: null, end: 90e6 });
-    expect(moved(usualWindow, { end: 100e6, span: 40e6 }, -400e6).end).toBe(20e6);
+    expect(moved(defaultWindow, { end: 100e6, span: 40e6 }, -10e6)).toEqual({ span: null, end: 90e6 });
+    expect(moved(defaultWindow, { end: 100e6, span: 40e6 }, -400e6).end).toBe(20e6);
   });
 });

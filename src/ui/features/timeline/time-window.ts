@@ -17,7 +17,7 @@ export interface TimeWindow {
 /** Whether idle time is collapsed. */
 export const useTimeline = create<{ folded: boolean }>()(() => ({ folded: false }));
 
-export const usualWindow: TimeWindow = { end: null, span: null };
+export const defaultWindow: TimeWindow = { end: null, span: null };
 
 const LEAST_SPAN: Micros = 1000;
 const MOST_SPAN: Micros = 24 * 3600 * 1_000_000;
@@ -25,7 +25,7 @@ const MOST_SPAN: Micros = 24 * 3600 * 1_000_000;
 const INSIDE = 0.6;
 
 /** Time as far as the window is concerned. */
-export interface Moment {
+export interface PlaybackState {
   now: Micros;
   /** Null unless an earlier moment is shown. */
   newest: Micros | null;
@@ -33,20 +33,20 @@ export interface Moment {
 }
 
 /** Returns the length of the range. */
-export function spanOf(wish: TimeWindow, { rate }: Pick<Moment, 'rate'>): Micros {
-  return wish.span ?? spanFor(rate);
+export function spanOf(requested: TimeWindow, { rate }: Pick<PlaybackState, 'rate'>): Micros {
+  return requested.span ?? spanFor(rate);
 }
 
 /** The stretch to show: its right edge and its length. The playhead is always in it. */
 export function shownWindow(
-  wish: TimeWindow,
-  { now, newest, rate }: Moment,
+  requested: TimeWindow,
+  { now, newest, rate }: PlaybackState,
   { squeeze, stretch }: TimeScale = plainScale,
 ): { end: Micros; span: Micros } {
-  const span = spanOf(wish, { rate });
+  const span = spanOf(requested, { rate });
   const latest = newest ?? now;
   if (newest === null) return { end: latest, span };
-  const end = Math.min(wish.end ?? latest, latest);
+  const end = Math.min(requested.end ?? latest, latest);
   const isOutside = now > end || squeeze(now) < squeeze(end) - span;
   return { end: isOutside ? Math.min(latest, stretch(squeeze(now) + span * (1 - INSIDE))) : end, span };
 }
@@ -64,10 +64,10 @@ export function zoomed(
 
 /** Pans by `by`. */
 export function moved(
-  wish: TimeWindow,
+  requested: TimeWindow,
   shown: { end: Micros; span: Micros },
   by: Micros,
   { squeeze, stretch }: TimeScale = plainScale,
 ): TimeWindow {
-  return { span: wish.span, end: Math.max(shown.span / 2, stretch(squeeze(shown.end) + by)) };
+  return { span: requested.span, end: Math.max(shown.span / 2, stretch(squeeze(shown.end) + by)) };
 }

@@ -5,33 +5,33 @@ import type { Micros } from '../../../protocol/events.ts';
 import { lookAt, lookNow, scrubTo } from '../../actions/time-control.ts';
 import { useWidth } from '../../components/use-width.ts';
 import { timeText } from '../../narration/time-text.ts';
-import { subscribeToEvents, useWorld, type WorldState } from '../../state/cluster-store.ts';
+import { type ClusterState, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
-import { onBeat } from '../../state/ui-tick.ts';
+import { onTick } from '../../state/ui-tick.ts';
 import { type Milestone, milestonesOf, placeMilestones } from './milestones.ts';
 
 const SECOND: Micros = 1_000_000;
 /** A pointer that moves less than this many pixels has clicked, not dragged. */
 const CLICK_SLACK = 4;
 
-const shownOf = ({ snapshot }: WorldState): Micros => snapshot?.now ?? 0;
-const endOf = (state: WorldState): Micros => Math.max(1, state.time.newest ?? shownOf(state));
-const readMilestones = (): Milestone[] => milestonesOf(useWorld.getState().events.list);
+const shownOf = ({ snapshot }: ClusterState): Micros => snapshot?.now ?? 0;
+const endOf = (state: ClusterState): Micros => Math.max(1, state.time.newest ?? shownOf(state));
+const readMilestones = (): Milestone[] => milestonesOf(useCluster.getState().events.list);
 
 export function Track({ onDragging }: { onDragging: (isDragging: boolean) => void }) {
   const slider = useRef<HTMLDivElement>(null);
   const width = useWidth(slider);
   const milestones = useThrottled(subscribeToEvents, readMilestones, 500);
   // Labels are placed again whenever the session has grown by 3 %; in between only their CSS position follows.
-  useWorld((state) => Math.round(Math.log(endOf(state)) * 32));
-  const placed = placeMilestones(milestones, endOf(useWorld.getState()), width);
+  useCluster((state) => Math.round(Math.log(endOf(state)) * 32));
+  const placed = placeMilestones(milestones, endOf(useCluster.getState()), width);
   useEffect(() => (slider.current ? followTime(slider.current) : undefined), []);
 
   const drag = useRef<{ from: number; milestone: EventTarget; hasMoved: boolean } | null>(null);
   const scrub = ({ clientX, currentTarget }: PointerEvent) => {
     const { left, width } = currentTarget.getBoundingClientRect();
     const share = (clientX - left) / width;
-    void scrubTo(share > 0.995 ? Number.MAX_SAFE_INTEGER : share * endOf(useWorld.getState()));
+    void scrubTo(share > 0.995 ? Number.MAX_SAFE_INTEGER : share * endOf(useCluster.getState()));
   };
   const onPointerUp = (event: PointerEvent) => {
     if (!drag.current || drag.current.hasMoved) return;
@@ -96,7 +96,7 @@ export function Track({ onDragging }: { onDragging: (isDragging: boolean) => voi
 function followTime(slider: HTMLElement): () => void {
   let written = '';
   const write = () => {
-    const state = useWorld.getState();
+    const state = useCluster.getState();
     const [shown, end] = [shownOf(state), endOf(state)];
     // The milestones move only in steps of about a pixel, which spares most beats a layout.
     const key = `${Math.round(Math.log(end) * 400)} ${(shown / end).toFixed(3)} ${Math.floor(shown / SECOND)}`;
@@ -109,12 +109,12 @@ function followTime(slider: HTMLElement): () => void {
     slider.ariaValueText = timeText(shown, 0);
   };
   write();
-  return onBeat(write);
+  return onTick(write);
 }
 
 /** Arrows move by a second (ten with Shift), Page Up and Page Down by a milestone, Home and End to the ends. */
 function onKey(event: KeyboardEvent, milestones: readonly Milestone[]): void {
-  const shown = shownOf(useWorld.getState());
+  const shown = shownOf(useCluster.getState());
   const stride = event.shiftKey ? 10 * SECOND : SECOND;
   const goTo = (milestone: Milestone | undefined, otherwise: Micros) =>
     milestone ? lookAt({ event: milestone.id }) : scrubTo(otherwise);

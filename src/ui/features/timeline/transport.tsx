@@ -5,13 +5,13 @@ import { useEffect, useRef } from 'react';
 import { lookAt, stepToNextEvent, togglePlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { decimalsFor, timeText } from '../../narration/time-text.ts';
-import { useWorld, wantedTime } from '../../state/cluster-store.ts';
-import { onBeat } from '../../state/ui-tick.ts';
+import { useCluster, wantedTime } from '../../state/cluster-store.ts';
+import { onTick } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 import { useWatched } from '../../state/watched.ts';
 
 export function PlayButton() {
-  const playing = useWorld((state) => wantedTime(state).playing);
+  const playing = useCluster((state) => wantedTime(state).playing);
   return (
     <Button
       variant="inverse"
@@ -71,7 +71,7 @@ export function Clock({ className = '', leastDigits = 7, mostDecimals = 3 }: Clo
   useEffect(() => {
     let shown = '';
     const tick = () => {
-      const { playing, rate } = useWorld.getState().time;
+      const { playing, rate } = useCluster.getState().time;
       const text = timeText(virtualNow(), playing && rate >= 1 ? 0 : Math.min(mostDecimals, decimalsFor(rate)));
       if (text === shown || !ref.current) return;
       ref.current.textContent = text;
@@ -79,7 +79,7 @@ export function Clock({ className = '', leastDigits = 7, mostDecimals = 3 }: Clo
       shown = text;
     };
     tick();
-    return onBeat(tick);
+    return onTick(tick);
   }, [leastDigits, mostDecimals]);
   return (
     <time

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { placeOfCard, type Rectangle } from './card-position.ts';
+import { cardPosition, type Rectangle } from './card-position.ts';
 
 const card = { width: 320, height: 160 };
 const page = { width: 1440, height: 900 };
@@ -14,6 +14,6 @@ describe("the tour's card", () => {
     ['inside the window beside a corner', thing(1400, 0, 40, 40), { left: 1108, top: 52 }],
     ['over one that has no room around it', thing(0, 0, 1440, 900), { left: 560, top: 370 }],
   ])('%s', (_, rectangle, expected) => {
-    expect(placeOfCard(rectangle, card, page)).toEqual(expected);
+    expect(cardPosition(rectangle, card, page)).toEqual(expected);
   });
 });

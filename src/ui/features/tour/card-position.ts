@@ -11,7 +11,7 @@ type Size = Pick<Rectangle, 'width' | 'height'>;
 /** Between the card and the thing, and the card and the window's edge. */
 const GAP = 12;
 
-export function placeOfCard(thing: Rectangle, card: Size, page: Size): { left: number; top: number } {
+export function cardPosition(thing: Rectangle, card: Size, page: Size): { left: number; top: number } {
   const within = (at: number, size: number, room: number): number => Math.max(GAP, Math.min(at, room - size - GAP));
   const left = within(thing.left + (thing.width - card.width) / 2, card.width, page.width);
   const top = within(thing.top + (thing.height - card.height) / 2, card.height, page.height);

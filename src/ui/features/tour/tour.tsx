@@ -5,7 +5,7 @@ import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { Button } from '../../components/button.tsx';
 import { usePanels } from '../../state/panels.ts';
 import { endTour, useTour } from '../../state/tour-state.ts';
-import { placeOfCard, type Rectangle } from './card-position.ts';
+import { cardPosition, type Rectangle } from './card-position.ts';
 
 interface Stop {
   /** The selector of the element to frame. */
@@ -78,7 +78,7 @@ function StopView({ stop, index }: { stop: Stop; index: number }) {
       const thing = document.querySelector(stop.at)?.getBoundingClientRect();
       if (!thing || !card.current) return;
       const { offsetWidth: width, offsetHeight: height } = card.current;
-      setPlace({ thing, ...placeOfCard(thing, { width, height }, { width: innerWidth, height: innerHeight }) });
+      setPlace({ thing, ...cardPosition(thing, { width, height }, { width: innerWidth, height: innerHeight }) });
     };
     lay();
     // The element moves when a panel opens or the window is resized.

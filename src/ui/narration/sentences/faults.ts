@@ -6,7 +6,7 @@ import { listed, type Sentence, say } from '../sentence.ts';
 import { spanText } from '../time-text.ts';
 
 /** Larger groups are counted instead of named. */
-const MOST_NAMED = 4;
+const MAX_NAMED = 4;
 
 export function faultSentence(fault: Fault, names: Names): Sentence {
   if ('machines' in fault) return groupSentence(fault);
@@ -107,7 +107,7 @@ function linkSentence({ kind, from, to }: Extract<Fault, { from: string }>): Sen
 
 function groupSentence({ kind, machines }: Extract<Fault, { machines: string[] }>): Sentence {
   const count = machines.length;
-  const nodes = count > MOST_NAMED ? plural(count, { one: '# node', other: '# nodes' }) : listed(machines);
+  const nodes = count > MAX_NAMED ? plural(count, { one: '# node', other: '# nodes' }) : listed(machines);
   return say(
     kind === 'partition' ? t`You partitioned ${nodes} from the rest.` : t`You restored all links of ${nodes}.`,
   );

@@ -7,7 +7,7 @@ import { dropDetailText, dropReasonText } from '../reasons.ts';
 import { listed, say } from '../sentence.ts';
 
 /** More targets than this are not listed. */
-const MOST_NAMED = 3;
+const MAX_NAMED = 3;
 
 export const trafficSentences: SentenceTable<TrafficPayloads> = {
   'packet.opened': ({ target }) => {
@@ -39,7 +39,7 @@ export const trafficSentences: SentenceTable<TrafficPayloads> = {
         one: 'Clients started to send # request per second.',
         other: 'Clients started to send # requests per second.',
       }),
-      all.length > 0 && all.length <= MOST_NAMED ? t`They connect to ${targets}.` : '',
+      all.length > 0 && all.length <= MAX_NAMED ? t`They connect to ${targets}.` : '',
     );
   },
   'load.stopped': ({ sent, failed }) => say(t`The clients stopped.`, t`Requests sent: ${sent}. Failed: ${failed}.`),

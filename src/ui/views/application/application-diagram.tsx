@@ -15,7 +15,7 @@ import { WorkloadBox } from './workload-box.tsx';
 /** Free space on each side. The horizontal one also leaves room for a scrollbar. */
 const MARGIN = { x: 16, y: 4 };
 
-export function DiagramPicture({ diagram, emphasis }: { diagram: Diagram; emphasis: Emphasis }): JSX.Element {
+export function ApplicationDiagram({ diagram, emphasis }: { diagram: Diagram; emphasis: Emphasis }): JSX.Element {
   const container = useRef<HTMLDivElement>(null);
   const [size, setSize] = useState<Size | null>(null);
   useLayoutEffect(() => {
@@ -35,7 +35,7 @@ export function DiagramPicture({ diagram, emphasis }: { diagram: Diagram; emphas
       {layout && (
         <div className="relative isolate m-auto flex-none" style={{ width: layout.width, height: layout.height }}>
           {layout.groups.map((placed, index) => (
-            <GroupPicture
+            <GroupDiagram
               key={placed.id}
               group={diagram.groups[index]!}
               placed={placed}
@@ -50,7 +50,7 @@ export function DiagramPicture({ diagram, emphasis }: { diagram: Diagram; emphas
   );
 }
 
-function GroupPicture(props: {
+function GroupDiagram(props: {
   group: Group;
   placed: PlacedGroup & Point;
   diagram: Diagram;

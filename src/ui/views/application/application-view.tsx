@@ -1,10 +1,10 @@
 /** The Application view: services as boxes, networks as areas, and arrows for the connections that containers really opened. */
 import { type JSX, useEffect, useMemo, useState } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { useFilter } from '../../state/filter.ts';
 import { useThrottled } from '../../state/hooks.ts';
-import { DiagramPicture } from './application-diagram.tsx';
+import { ApplicationDiagram } from './application-diagram.tsx';
 import { carries, diagramOf, type Link, linksOf } from './diagram.ts';
 import { stopFollowing, useFollowing } from './follow-request.ts';
 import { InfoBar } from './info-bar.tsx';
@@ -16,8 +16,8 @@ import { useWalk } from './use-walk.ts';
 const REFRESH_MS = 250;
 
 const onSnapshot = (listener: () => void): (() => void) =>
-  useWorld.subscribe((state, before) => state.snapshot !== before.snapshot && listener());
-const readSnapshot = (): Snapshot | null => useWorld.getState().snapshot;
+  useCluster.subscribe((state, before) => state.snapshot !== before.snapshot && listener());
+const readSnapshot = (): Snapshot | null => useCluster.getState().snapshot;
 
 export default function ApplicationView(): JSX.Element | null {
   const snapshot = useThrottled(onSnapshot, readSnapshot, REFRESH_MS);
@@ -42,7 +42,7 @@ export default function ApplicationView(): JSX.Element | null {
         <NoServices isFiltered={diagram.isFiltered} />
       ) : (
         <>
-          <DiagramPicture diagram={diagram} emphasis={emphasis} />
+          <ApplicationDiagram diagram={diagram} emphasis={emphasis} />
           <InfoBar diagram={diagram} emphasis={emphasis} />
         </>
       )}

@@ -3,7 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import type { ConnectionFailure, ConnectionView } from '../../../protocol/connection-view.ts';
 import type { FlowGoal } from '../../../protocol/network-view.ts';
 import { type Link, shareNetwork, worstPort } from './diagram.ts';
-import { isTrouble } from './link-status.ts';
+import { isProblem } from './link-status.ts';
 
 export interface Explanation {
   readonly headline: string;
@@ -16,7 +16,7 @@ export function explainLink(link: Link): Explanation {
   const to = link.to?.name ?? connection?.target.host ?? '';
   const from = link.from?.name ?? null;
   if (!connection) return { headline: t`${to} publishes port ${port}.`, detail: t`No request to it has been seen.` };
-  if (!isTrouble(status)) return { headline: routeSentence(from, to, connection), detail: countSentences(connection) };
+  if (!isProblem(status)) return { headline: routeSentence(from, to, connection), detail: countSentences(connection) };
   const { lastFailure, lastSuccessAt, lastStatus } = connection;
   if (!lastFailure || (lastStatus >= 500 && (lastSuccessAt ?? 0) > lastFailure.at))
     return {

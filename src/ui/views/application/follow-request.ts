@@ -5,7 +5,7 @@ import type { ConnectCall } from '../../../protocol/network-call.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { shownTerminal } from '../../actions/effects.ts';
 import { openRequest } from '../../state/client-requests.ts';
-import { useWorld, wantedTime } from '../../state/cluster-store.ts';
+import { useCluster, wantedTime } from '../../state/cluster-store.ts';
 import { printNote } from '../../state/terminal-sessions.ts';
 import { call } from '../../state/worker-client.ts';
 import { takesVotes, type WorkloadInfo } from './workloads.ts';
@@ -55,7 +55,7 @@ export function entrancesOf(workloads: readonly WorkloadInfo[]): Entrance[] {
 let votesCast = 0;
 
 export async function followRequest(entrance: Entrance): Promise<void> {
-  const { snapshot } = useWorld.getState();
+  const { snapshot } = useCluster.getState();
   const host = snapshot && hostFor(entrance, snapshot);
   if (!host) return show({ phase: 'refused', message: t`No node is up that could take the request.` });
   const { port, takesVotes: isVote } = entrance;
@@ -83,7 +83,7 @@ export async function followRequest(entrance: Entrance): Promise<void> {
 /** A request cannot travel while time stands still, so a paused cluster is advanced just as far as the request needs. */
 async function withTimePassing<Result>(pending: Promise<Result>, isWanted: () => boolean): Promise<Result> {
   let isSettled = false;
-  const mustAdvance = (): boolean => isWanted() && !wantedTime(useWorld.getState()).playing;
+  const mustAdvance = (): boolean => isWanted() && !wantedTime(useCluster.getState()).playing;
   const advance = async (): Promise<void> => {
     while (!isSettled && mustAdvance()) await call<'advance'>({ call: 'advance', seconds: STEP_SECONDS });
     if (isSettled && mustAdvance()) await call<'advance'>({ call: 'advance', seconds: AFTERMATH_SECONDS });
@@ -113,6 +113,6 @@ export function stopFollowing(): void {
   show(null);
 }
 
-useWorld.subscribe((state, before) => {
-  if (state.worldNumber !== before.worldNumber) stopFollowing();
+useCluster.subscribe((state, before) => {
+  if (state.sessionNumber !== before.sessionNumber) stopFollowing();
 });

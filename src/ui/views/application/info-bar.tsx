@@ -12,7 +12,7 @@ import { type Explanation, explainLink } from './explain-link.ts';
 import { FollowButtons } from './follow-buttons.tsx';
 import { entrancesOf, showStep, stopFollowing, useFollowing } from './follow-request.ts';
 import type { Emphasis } from './link-arrows.tsx';
-import { byStatus, isTrouble } from './link-status.ts';
+import { byStatus, isProblem } from './link-status.ts';
 import type { Walk } from './use-walk.ts';
 import { takesVotes } from './workloads.ts';
 
@@ -54,7 +54,7 @@ export function InfoBar({ diagram, emphasis }: { diagram: Diagram; emphasis: Emp
 }
 
 function problemsOf(diagram: Diagram): Link[] {
-  const problems = linksOf(diagram).filter((link) => isTrouble(worstPort(link).status));
+  const problems = linksOf(diagram).filter((link) => isProblem(worstPort(link).status));
   // A back end that fails is usually the reason for the errors that clients see, so it comes first.
   return problems.sort((a, b) => Number(!a.from) - Number(!b.from) || byStatus(worstPort(a), worstPort(b)));
 }
@@ -73,7 +73,7 @@ function Situation(props: { diagram: Diagram; picked: Link | undefined; isWatche
   const link = picked ?? problemsOf(diagram)[0];
   const { headline, detail } = link ? explainLink(link) : legendOf(diagram, isWatched);
   return (
-    <Message headline={headline} isBad={link && isTrouble(worstPort(link).status)}>
+    <Message headline={headline} isBad={link && isProblem(worstPort(link).status)}>
       {detail}
     </Message>
   );

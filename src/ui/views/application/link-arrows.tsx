@@ -4,7 +4,7 @@ import { X } from 'lucide-react';
 import type { JSX } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { networkColour } from '../../look/network-colour.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { carries, type Group, type Link, worstPort } from './diagram.ts';
 import { explainLink } from './explain-link.ts';
 import { showStep } from './follow-request.ts';
@@ -12,7 +12,7 @@ import { portsText } from './graph.ts';
 import { LABEL_HEIGHT } from './layout/metrics.ts';
 import type { PlacedArrow, PlacedGroup, Point, Rect } from './layout/types.ts';
 import { headPath, linePath, middleOf } from './line-geometry.ts';
-import { byStatus, isTrouble, type LinkStatus } from './link-status.ts';
+import { byStatus, isProblem, type LinkStatus } from './link-status.ts';
 import { rectStyle } from './rect-style.ts';
 import type { Walk } from './use-walk.ts';
 
@@ -55,7 +55,7 @@ export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis:
           .map(({ arrow: { id, points }, link, steps, status }) => {
             const stroke = strokes[status];
             const isFollowed = link === active || (walk !== null && steps.some((step) => step <= walk.step));
-            const colour = isFollowed && !isTrouble(status) ? 'var(--accent)' : stroke.colour;
+            const colour = isFollowed && !isProblem(status) ? 'var(--accent)' : stroke.colour;
             const hasHead = status !== 'unused';
             return (
               <g key={id} opacity={walk && steps.length === 0 ? 0.35 : 1}>
@@ -87,7 +87,7 @@ function PortLabel(props: { arrow: PlacedArrow; link: Link; status: LinkStatus; 
   const { headline, detail } = explainLink(link);
   const ports = portsText(link);
   const middle = middleOf(arrow.points);
-  const ingressColour = useWorld(({ theme }) => networkColour('ingress', theme));
+  const ingressColour = useCluster(({ theme }) => networkColour('ingress', theme));
   const [start, end] = arrow.points as [Point, Point];
   const isIngress = link.from === null && link.to?.ports.every(({ mode }) => mode === 'ingress');
   const hasRoomForRoute = isIngress && arrow.points.length === 2 && end.x - start.x >= ROUTE_NOTE_WIDTH;
@@ -114,7 +114,7 @@ function PortLabel(props: { arrow: PlacedArrow; link: Link; status: LinkStatus; 
             style={rectStyle(arrow.label)}
           >
             <span
-              className={`w-full rounded-full text-center font-mono text-caption leading-[18px] ${isTrouble(status) ? 'bg-danger font-bold text-on-inverse' : 'bg-stage text-t2 group-hover:bg-raise group-aria-pressed:bg-accent group-aria-pressed:text-on-inverse'}`}
+              className={`w-full rounded-full text-center font-mono text-caption leading-[18px] ${isProblem(status) ? 'bg-danger font-bold text-on-inverse' : 'bg-stage text-t2 group-hover:bg-raise group-aria-pressed:bg-accent group-aria-pressed:text-on-inverse'}`}
             >
               {ports}
             </span>

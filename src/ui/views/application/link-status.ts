@@ -21,7 +21,7 @@ export function statusOf({ lastSuccessAt, lastFailure, lastStatus }: ConnectionV
   return sinceFailure < RECENT_FAILURE ? 'flaky' : 'ok';
 }
 
-export const isTrouble = (status: LinkStatus): boolean => status === 'failing' || status === 'flaky';
+export const isProblem = (status: LinkStatus): boolean => status === 'failing' || status === 'flaky';
 
 export const byStatus = (a: { status: LinkStatus }, b: { status: LinkStatus }): number =>
   linkStatuses.indexOf(a.status) - linkStatuses.indexOf(b.status);

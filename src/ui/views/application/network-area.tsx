@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { networkColour } from '../../look/network-colour.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { fitText, textWidth } from './fit-text.ts';
 import { DETAIL_FONT, NAME_FONT } from './graph.ts';
 import { LABEL_HEIGHT } from './layout/metrics.ts';
@@ -20,8 +20,8 @@ interface Props {
 
 export function NetworkArea({ area: { rect, label }, network, stack, density }: Props): JSX.Element {
   const { id, name, subnet, position } = network;
-  const colour = useWorld(({ theme }) => networkColour(position, theme));
-  const isMarked = useWorld(({ selection, hover }) => [selection, hover].includes(`network:${id}`));
+  const colour = useCluster(({ theme }) => networkColour(position, theme));
+  const isMarked = useCluster(({ selection, hover }) => [selection, hover].includes(`network:${id}`));
   const shown = fitText(nameWithin(name, stack), label.width, NAME_FONT);
   const hasSubnet = textWidth(shown, NAME_FONT) + textWidth(subnet, DETAIL_FONT) + 8 <= label.width;
   const isSmall = density === 'tiny' || density === 'compact';

@@ -1,10 +1,10 @@
 /** Makes an element stand for an object of the cluster: a click selects it, and a right-click opens its menu. */
 import type { ComponentProps } from 'react';
 import type { ObjectRef } from '../../../protocol/events.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 
 export function objectProps(ref: ObjectRef): ComponentProps<'button'> & { 'data-ref': ObjectRef } {
-  const { select, setHover, openMenu } = useWorld.getState();
+  const { select, setHover, openMenu } = useCluster.getState();
   return {
     'data-ref': ref,
     onClick: () => select(ref),

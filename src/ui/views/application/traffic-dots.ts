@@ -2,7 +2,7 @@
  * Moves a dot along an arrow whenever its connection has carried a request. Dots are a sample, slowed down to be seen. They are
  * animated by the browser, outside React, and stand still while time does.
  */
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import type { Point } from './layout/types.ts';
 import { distancesAlong } from './line-geometry.ts';
 
@@ -19,7 +19,7 @@ const looks = {
 
 /** Does nothing while time is paused, or if the user prefers reduced motion. */
 export function sendDot(layer: HTMLElement, points: readonly Point[], look: keyof typeof looks): void {
-  if (!useWorld.getState().time.playing || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
+  if (!useCluster.getState().time.playing || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
   const distances = distancesAlong(points);
   const length = distances.at(-1)!;
   const dot = layer.appendChild(document.createElement('div'));
@@ -36,7 +36,7 @@ export function sendDot(layer: HTMLElement, points: readonly Point[], look: keyo
 /** `lines`: the line that carries each connection, by its key. Returns the function that stops and removes the dots. */
 export function showTraffic(layer: HTMLElement, lines: ReadonlyMap<string, readonly Point[]>): () => void {
   const lastSent = new Map<readonly Point[], number>();
-  const stop = useWorld.subscribe((state, before) => {
+  const stop = useCluster.subscribe((state, before) => {
     if (state.time.playing !== before.time.playing)
       for (const animation of layer.getAnimations({ subtree: true }))
         animation[state.time.playing ? 'play' : 'pause']();

@@ -1,7 +1,7 @@
 /** The followed request as the view shows it. While time plays, its steps follow each other at a reading pace. */
 import { useEffect } from 'react';
 import type { RequestHop } from '../../../protocol/connection-view.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { showStep, useFollowing } from './follow-request.ts';
 
 export interface Walk {
@@ -16,8 +16,8 @@ const STEP_MS = 3500;
 /** Returns null if no request is followed, or if the moment shown lies before it. */
 export function useWalk(): Walk | null {
   const walking = useFollowing(({ following }) => (following?.phase === 'walking' ? following : null));
-  const hops = useWorld(({ snapshot }) => snapshot?.network?.traces.find(({ flow }) => flow === walking?.flow)?.hops);
-  const isPlaying = useWorld(({ time }) => time.playing);
+  const hops = useCluster(({ snapshot }) => snapshot?.network?.traces.find(({ flow }) => flow === walking?.flow)?.hops);
+  const isPlaying = useCluster(({ time }) => time.playing);
   const next = walking?.isAuto && isPlaying && walking.step + 1 < (hops?.length ?? 0) ? walking.step + 1 : null;
   useEffect(() => {
     if (next === null) return;

@@ -4,7 +4,7 @@ import { Database, FolderOpen } from 'lucide-react';
 import type { JSX } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { type Font, firstThatFits, fitText, onTwoLines, textWidth } from './fit-text.ts';
 import { metricsOf } from './layout/metrics.ts';
 import type { Density, Rect } from './layout/types.ts';
@@ -29,9 +29,9 @@ interface Props {
 
 export function WorkloadBox({ workload, rect, density, isActive }: Props): JSX.Element {
   const { ref, name, stack, replicas, mounts } = workload;
-  const theme = useWorld((state) => state.theme);
-  const isSelected = useWorld((state) => state.selection === ref);
-  const isHovered = useWorld((state) => state.hover === ref);
+  const theme = useCluster((state) => state.theme);
+  const isSelected = useCluster((state) => state.selection === ref);
+  const isHovered = useCluster((state) => state.hover === ref);
   const { fill, ink } = serviceIdentity(workload.hueIndex, theme);
   const look = looks[density];
   const { boxHeight, volumeHeight } = metricsOf[density];

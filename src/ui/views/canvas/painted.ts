@@ -1,10 +1,10 @@
 /** Waits until the page shows everything that the engine has reported. */
 
-import { isPast, useWorld } from '../../state/cluster-store.ts';
+import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { nextFrame, storeUntil } from '../../state/first-paint.ts';
-import { fontsThere } from '../../state/fonts.ts';
+import { fontsLoaded } from '../../state/fonts.ts';
 import { flushThrottled } from '../../state/throttle.ts';
-import { beatNow } from '../../state/ui-tick.ts';
+import { tickNow } from '../../state/ui-tick.ts';
 import { call } from '../../state/worker-client.ts';
 import { finishTransitions } from './objects/view-shapes.ts';
 
@@ -13,7 +13,7 @@ async function frame(): Promise<void> {
   await nextFrame();
   // A view's code may still be loading.
   while (document.querySelector('#stage [aria-busy="true"]')) await nextFrame();
-  beatNow();
+  tickNow();
   flushThrottled();
   finishTransitions();
   // A frame is painted when the next one begins.
@@ -23,15 +23,15 @@ async function frame(): Promise<void> {
 /** Resolves after the frame that shows the engine's current state. */
 export async function painted(): Promise<void> {
   const { snapshot: said } = await call<'snapshot'>({ call: 'snapshot' });
-  const { worldNumber } = useWorld.getState();
+  const { sessionNumber } = useCluster.getState();
   await storeUntil(() => {
-    const state = useWorld.getState();
-    if (state.worldNumber !== worldNumber) return true;
+    const state = useCluster.getState();
+    if (state.sessionNumber !== sessionNumber) return true;
     if (!state.snapshot) return false;
     if (isPast(state) && !state.time.playing)
       return state.snapshot.now === said.now && state.snapshot.eventCount === said.eventCount;
     return state.snapshot.eventCount >= said.eventCount && state.snapshot.now >= said.now;
   });
-  await Promise.race([fontsThere, new Promise<void>((resolve) => setTimeout(resolve, 2000))]);
+  await Promise.race([fontsLoaded, new Promise<void>((resolve) => setTimeout(resolve, 2000))]);
   await frame();
 }

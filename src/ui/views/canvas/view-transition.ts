@@ -4,8 +4,8 @@
  */
 import { interpolateRgb } from 'd3-interpolate';
 import type { ObjectRef } from '../../../protocol/events.ts';
-import { type Lens, useWorld } from '../../state/cluster-store.ts';
-import { type Brush, fontOf } from './map/draw/map-style.ts';
+import { useCluster, type ViewId } from '../../state/cluster-store.ts';
+import { type Context2D, fontOf } from './map/draw/map-style.ts';
 import { elementShapes } from './objects/element-shapes.ts';
 import { type ObjectShape, paintedShapes, transitions } from './objects/view-shapes.ts';
 
@@ -22,8 +22,8 @@ type Shapes = ReadonlyMap<ObjectRef, ObjectShape>;
 const MAX_MOVING = 900;
 
 /** Returns the shapes of the view that is on the page now. */
-function shapesOf(lens: Lens): Shapes {
-  const painted = paintedShapes(lens);
+function shapesOf(view: ViewId): Shapes {
+  const painted = paintedShapes(view);
   const shapes = painted.length > 0 ? painted : elementShapes();
   const moving = shapes.length > MAX_MOVING ? shapes.filter(({ ref }) => ref.startsWith('machine:')) : shapes;
   return new Map(moving.map((shape) => [shape.ref, shape]));
@@ -31,7 +31,7 @@ function shapesOf(lens: Lens): Shapes {
 
 interface Switch {
   from: Shapes;
-  to: Lens;
+  to: ViewId;
   begun: number;
   /** When the new view's shapes were known; null until then. */
   since: number | null;
@@ -49,9 +49,9 @@ export class ViewTransition {
   constructor(canvas: HTMLCanvasElement, content: HTMLElement) {
     this.#canvas = canvas;
     this.#content = content;
-    this.#stop = useWorld.subscribe((state, before) => {
-      if (state.lens !== before.lens) this.#begin(before.lens, state.lens);
-      else if (state.worldNumber !== before.worldNumber) this.finish();
+    this.#stop = useCluster.subscribe((state, before) => {
+      if (state.view !== before.view) this.#begin(before.view, state.view);
+      else if (state.sessionNumber !== before.sessionNumber) this.finish();
     });
     transitions.add(this);
   }
@@ -70,7 +70,7 @@ export class ViewTransition {
     this.#canvas.width = 0;
   }
 
-  #begin(from: Lens, to: Lens): void {
+  #begin(from: ViewId, to: ViewId): void {
     if (this.#still.matches) return;
     const now = this.#now ? shownAt(this.#now, this.#shareNow()) : shapesOf(from);
     if (now.size === 0) return this.finish();
@@ -148,7 +148,7 @@ export function between(a: ObjectShape, b: ObjectShape, share: number): ObjectSh
   };
 }
 
-function drawShape(ctx: Brush, shape: ObjectShape, strength: number): void {
+function drawShape(ctx: Context2D, shape: ObjectShape, strength: number): void {
   if (strength <= 0.01) return;
   const { x, y, w, h } = shape.box;
   ctx.globalAlpha = strength;

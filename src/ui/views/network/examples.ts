@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 
 /** A command for a node's terminal, or a fault. */
 export type ExampleStep = { readonly text: string } & (
@@ -21,8 +21,8 @@ export interface Example {
 /** The example in progress, and the index of its next step. */
 export const useExample = create<{ example: Example | null; step: number }>()(() => ({ example: null, step: 0 }));
 
-useWorld.subscribe((state, before) => {
-  if (state.worldNumber !== before.worldNumber) useExample.setState({ example: null });
+useCluster.subscribe((state, before) => {
+  if (state.sessionNumber !== before.sessionNumber) useExample.setState({ example: null });
 });
 
 /** Fits the examples to the cluster's running nodes and published ports. Services are created without `-d`, so each step waits for its tasks. */

@@ -5,7 +5,7 @@ import { type JSX, useState } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
 import { copyText } from '../../components/copy-text.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { Candidates } from './candidates.tsx';
 import { hopTitle, inspectCommands, ruleText } from './hop-text.ts';
 import { addressOf } from './names.ts';
@@ -45,7 +45,7 @@ export function HopDetails({ snapshot, route, index, isSample }: Props): JSX.Ele
         <CopyableCommand key={command} command={command} />
       ))}
       {!isSample && (
-        <Button size="small" className="self-start" onClick={() => useWorld.getState().select(`event:${hop.event}`)}>
+        <Button size="small" className="self-start" onClick={() => useCluster.getState().select(`event:${hop.event}`)}>
           {t`Why did this hop happen?`}
         </Button>
       )}

@@ -9,10 +9,10 @@ import { typingHost } from '../../actions/actions.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { TabList } from '../../components/tabs.tsx';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { useComparison } from '../../state/comparison.ts';
 import { filterSnapshot, useFilter } from '../../state/filter.ts';
-import { isBeside } from '../../state/is-comparison-frame.ts';
+import { isComparisonFrame } from '../../state/is-comparison-frame.ts';
 import { usePanels } from '../../state/panels.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { send } from '../../state/worker-client.ts';
@@ -23,7 +23,7 @@ import { NetworksTable } from './networks-table.tsx';
 import { type PublishedPort, publishedPorts } from './published-ports.ts';
 import { ExamplesMenu, RequestPicker, SendControls } from './request-controls.tsx';
 import { type Route, routeOf } from './route.ts';
-import { RoutePicture } from './route-diagram.tsx';
+import { RouteDiagram } from './route-diagram.tsx';
 import { routeModel } from './route-model.ts';
 import { RouteSteps } from './route-steps.tsx';
 import { type RouteText, routeText } from './route-text.ts';
@@ -43,11 +43,11 @@ export default function NetworkView(): JSX.Element | null {
 function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const depth = useNetworkView((state) => state.depth);
   const picked = useNetworkView((state) => state.picked);
-  const selection = useWorld((state) => state.selection);
+  const selection = useCluster((state) => state.selection);
   const filter = useFilter((state) => state.text);
   const chosenPort = useSender((state) => state.port);
   // A comparison applies its own actions to both sides at once.
-  const canSend = useComparison((state) => state.active === null) && !isBeside();
+  const canSend = useComparison((state) => state.active === null) && !isComparisonFrame();
   const [showsNetworks, setShowsNetworks] = useState(false);
   const [body, size] = useSize();
   const traced = shownFlow(snapshot.network, selection, picked);
@@ -99,7 +99,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
         className="flex min-h-0 flex-1 flex-col overflow-x-hidden overflow-y-auto @max-[440px]:flex-none"
       >
         {depth === 'route' && size.width > 0 && (
-          <RoutePicture
+          <RouteDiagram
             model={routeModel(snapshot, machines, route, port ?? { service: services[0] })}
             {...{ snapshot, route, size, canSend }}
           />
@@ -121,23 +121,23 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
 
 /** Returns the snapshot, and renders again only when a part that this view shows has changed. */
 function useNetworkSnapshot(): Snapshot | null {
-  useWorld(
+  useCluster(
     useShallow(({ snapshot }) => {
       const { overlays, endpoints, balancers, flows, sample } = snapshot?.network ?? {};
       return [snapshot?.machines, snapshot?.nodes, snapshot?.services, overlays, endpoints, balancers, flows, sample];
     }),
   );
-  return useWorld.getState().snapshot;
+  return useCluster.getState().snapshot;
 }
 
 /** Returns the latest sample of the background traffic. While `isHeld` the same one stays, so that it can be studied. */
 function useSample({ network, now }: Snapshot, isHeld: boolean): FlowView | null {
-  const worldNumber = useWorld((state) => state.worldNumber);
+  const sessionNumber = useCluster((state) => state.sessionNumber);
   const latest = network?.sample && network.sample.openedAt <= now ? network.sample : null;
-  const [held, setHeld] = useState({ sample: latest, worldNumber });
-  const isValid = isHeld && held.sample !== null && held.sample.openedAt <= now && held.worldNumber === worldNumber;
-  if (!isValid && (held.sample !== latest || held.worldNumber !== worldNumber))
-    setHeld({ sample: latest, worldNumber });
+  const [held, setHeld] = useState({ sample: latest, sessionNumber });
+  const isValid = isHeld && held.sample !== null && held.sample.openedAt <= now && held.sessionNumber === sessionNumber;
+  if (!isValid && (held.sample !== latest || held.sessionNumber !== sessionNumber))
+    setHeld({ sample: latest, sessionNumber });
   return isValid ? held.sample : latest;
 }
 
@@ -186,7 +186,7 @@ interface SummaryProps {
 
 function Summary({ snapshot, route, port, canSend, isTraced, children }: SummaryProps) {
   const { isWaiting, error } = useSender();
-  const isPaused = useWorld((state) => !state.time.playing);
+  const isPaused = useCluster((state) => !state.time.playing);
   const isFiltered = useFilter((state) => state.text.trim() !== '');
   const isPending = isWaiting || route?.status === 'pending';
   const hasFailed = error !== '' || (route?.status === 'failed' && !isWaiting);
@@ -211,7 +211,7 @@ function Summary({ snapshot, route, port, canSend, isTraced, children }: Summary
         </Button>
       )}
       {route?.status === 'failed' && isTraced && !isWaiting && (
-        <Button size="small" onClick={() => useWorld.getState().select(flowRef(route.flow))}>
+        <Button size="small" onClick={() => useCluster.getState().select(flowRef(route.flow))}>
           {t`Why?`}
         </Button>
       )}
@@ -241,7 +241,7 @@ function invitation(published: PublishedPort | undefined, isFiltered: boolean, c
 }
 
 function publishService(): void {
-  const { snapshot } = useWorld.getState();
+  const { snapshot } = useCluster.getState();
   const host = snapshot && typingHost(snapshot, usePanels.getState().terminalHost, PUBLISH_COMMAND);
   if (!host) return;
   usePanels.getState().set({ terminalHost: host });

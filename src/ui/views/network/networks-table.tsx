@@ -8,7 +8,7 @@ import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snaps
 import { Popover } from '../../components/popover.tsx';
 import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
 import { dropReasonText } from '../../narration/reasons.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { serviceWithId } from '../../state/rows.ts';
 import { Candidates } from './candidates.tsx';
@@ -25,7 +25,7 @@ const MAX_NODES = 50;
 const MAX_CONTAINERS = 24;
 const MAX_GOSSIP_SENTENCES = 3;
 
-const readSnapshot = () => useWorld.getState().snapshot;
+const readSnapshot = () => useCluster.getState().snapshot;
 
 interface Props {
   /** The nodes and services that pass the filter. */
@@ -34,7 +34,7 @@ interface Props {
 }
 
 export function NetworksTable({ machines, services }: Props): JSX.Element | null {
-  const snapshot = useThrottled(useWorld.subscribe, readSnapshot, REFRESH_MS);
+  const snapshot = useThrottled(useCluster.subscribe, readSnapshot, REFRESH_MS);
   const [meter] = useState(() => new LoadMeter());
   const colorOf = useNetworkColour();
   const highlight = useHighlight();
@@ -182,7 +182,7 @@ interface MembersProps {
 }
 
 function Members({ snapshot, network, label, balancers, endpoints, rates }: MembersProps) {
-  const theme = useWorld((state) => state.theme);
+  const theme = useCluster((state) => state.theme);
   const highlight = useHighlight();
   const count = endpoints.length - MAX_CONTAINERS;
   if (balancers.length + endpoints.length === 0) return null;

@@ -1,10 +1,10 @@
 /** Makes an element stand for an object of the cluster: a click selects it, hovering highlights it, a right-click opens its menu. */
 import type { MouseEvent } from 'react';
 import type { ObjectRef } from '../../../protocol/events.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 
 export function objectProps(ref: ObjectRef) {
-  const { select, setHover, openMenu } = useWorld.getState();
+  const { select, setHover, openMenu } = useCluster.getState();
   return {
     'data-ref': ref,
     onClick: () => select(ref),
@@ -19,7 +19,7 @@ export function objectProps(ref: ObjectRef) {
 
 /** Returns the classes that outline an object while it is selected, or hovered anywhere on the page. */
 export function useHighlight(): (ref: ObjectRef) => string {
-  const selection = useWorld((state) => state.selection);
-  const hover = useWorld((state) => state.hover);
+  const selection = useCluster((state) => state.selection);
+  const hover = useCluster((state) => state.hover);
   return (ref) => (ref === selection ? 'outline-2 outline-t1' : ref === hover ? 'outline-2 outline-line2' : '');
 }

@@ -7,7 +7,7 @@ import type { MachineView } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu, type MenuSection } from '../../components/menu.tsx';
 import { timeText } from '../../narration/time-text.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { examplesFor, useExample } from './examples.ts';
 import type { PublishedPort } from './published-ports.ts';
 import { routeOf } from './route.ts';
@@ -64,7 +64,7 @@ export function SendControls({ machines, ports, port: { port } }: SendProps): JS
 
 export function ExamplesMenu({ isIconOnly }: { isIconOnly: boolean }): JSX.Element {
   const sections = (): MenuSection[] => {
-    const { snapshot } = useWorld.getState();
+    const { snapshot } = useCluster.getState();
     const items = (snapshot ? examplesFor(snapshot) : []).map((example) => ({
       label: example.title,
       onAction: () => useExample.setState({ example, step: 0 }),
@@ -83,7 +83,7 @@ export function ExamplesMenu({ isIconOnly }: { isIconOnly: boolean }): JSX.Eleme
 /** `shown` is null while the view shows the background traffic. */
 export function RequestPicker({ shown }: { shown: FlowView | null }): JSX.Element {
   const sections = (): MenuSection[] => {
-    const { snapshot } = useWorld.getState();
+    const { snapshot } = useCluster.getState();
     const { pick } = useNetworkView.getState();
     if (!snapshot?.network) return [];
     const sample = { label: t`Background traffic`, checked: shown === null, onAction: () => pick('sample') };

@@ -4,7 +4,7 @@ import { Check, Laptop, Package, SquareTerminal, X } from 'lucide-react';
 import { type CSSProperties, type JSX, useEffect, useRef } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import type { Box, Point } from '../../state/geometry.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { containerName, targetName } from './names.ts';
@@ -33,7 +33,7 @@ interface Props {
 const place = ({ x, y, w, h }: Box): CSSProperties => ({ position: 'absolute', left: x, top: y, width: w, height: h });
 const line = (points: readonly Point[]): string => `M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`;
 
-export function RoutePicture({ snapshot, model, route, size, canSend }: Props): JSX.Element {
+export function RouteDiagram({ snapshot, model, route, size, canSend }: Props): JSX.Element {
   const scale = Math.max(1, Math.min(MAX_SCALE, size.width / DESIGN.width, size.height / DESIGN.height));
   const width = size.width / scale;
   const layout = layoutRoute(model, route, width, Math.max(MIN_HEIGHT, Math.min(MAX_HEIGHT, size.height / scale)));
@@ -113,7 +113,7 @@ function Arrowheads({ path }: { path: readonly Point[] }) {
 function Packet({ path }: { path: string }) {
   const element = useRef<HTMLDivElement>(null);
   const flight = useRef<Animation | null>(null);
-  const isPlaying = useWorld((state) => state.time.playing);
+  const isPlaying = useCluster((state) => state.time.playing);
   const isStill = useMedia('(prefers-reduced-motion: reduce)');
   useEffect(() => {
     if (isStill || !isPlaying || flight.current?.playState === 'finished') return;
@@ -226,7 +226,7 @@ function NodeContents({ node: layout, model, route, canSend, isColumn }: NodePro
     more,
     label,
   } = layout;
-  const theme = useWorld((world) => world.theme);
+  const theme = useCluster((world) => world.theme);
   const highlight = useHighlight();
   const identity = serviceIdentity(model.service?.hueIndex ?? NO_SERVICE, theme);
   const isEntry = route?.entry === node;

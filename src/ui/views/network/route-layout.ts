@@ -4,17 +4,17 @@
  */
 import type { Box, Point } from '../../state/geometry.ts';
 import type { Route } from './route.ts';
-import type { PictureNode, PictureTask, RouteModel } from './route-model.ts';
+import type { DiagramNode, DiagramTask, RouteModel } from './route-model.ts';
 
 export interface NodeLayout {
-  node: PictureNode;
+  node: DiagramNode;
   box: Box;
   port: Box;
   label: Box;
   /** Where the line from the port meets the overlay network. */
   junction: Point;
   /** `approach` leads from the overlay network to the task. */
-  tasks: { task: PictureTask; box: Box; approach: Point[] }[];
+  tasks: { task: DiagramTask; box: Box; approach: Point[] }[];
   more: { count: number; box: Box } | null;
   /** The line from the client to the port. */
   access: Point[];
@@ -51,11 +51,11 @@ function keep<Item>(items: readonly Item[], limit: number, isRequired: (item: It
   return items.filter((item) => isRequired(item) || spare-- > 0);
 }
 
-const keepNodes = (model: RouteModel, route: Route | null, limit: number): PictureNode[] =>
+const keepNodes = (model: RouteModel, route: Route | null, limit: number): DiagramNode[] =>
   keep(model.nodes, limit, ({ name }) => name === route?.entry || name === route?.task?.machine);
 
 /** One cell is left for the count if not all tasks fit. */
-const keepTasks = ({ tasks }: PictureNode, route: Route | null, cells: number): PictureTask[] =>
+const keepTasks = ({ tasks }: DiagramNode, route: Route | null, cells: number): DiagramTask[] =>
   keep(tasks, tasks.length > cells ? cells - 1 : cells, ({ ref }) => ref === route?.task?.ref);
 
 function layoutRow(model: RouteModel, route: Route | null, width: number, height: number): RouteLayout {

@@ -5,24 +5,24 @@ import { nodeProblem, withoutIds } from './names.ts';
 import { openPorts } from './published-ports.ts';
 import type { Route } from './route.ts';
 
-export interface PictureTask {
+export interface DiagramTask {
   ref: ObjectRef;
   name: string;
   /** Its container no longer runs; it is shown because the request was sent to it. */
   isGone: boolean;
 }
 
-export interface PictureNode {
+export interface DiagramNode {
   name: string;
   problem: string;
   isUp: boolean;
   /** Null if the picture shows no port on this node. */
   port: 'open' | 'closed' | null;
-  tasks: PictureTask[];
+  tasks: DiagramTask[];
 }
 
 export interface RouteModel {
-  nodes: PictureNode[];
+  nodes: DiagramNode[];
   service: ServiceView | undefined;
   /** The published port that the picture is about. Null for a request between containers. */
   port: number | null;
@@ -41,8 +41,8 @@ export function routeModel(
   const usesPort = route?.via === 'mesh' || route?.via === 'host-port' || route?.via === 'port';
   const port = route ? (usesPort && route.flow.target.port) || null : (fallback.port ?? null);
   const open = openPorts(snapshot.network);
-  const tasks = new Map<string, PictureTask[]>();
-  const add = (node: string, task: PictureTask) => tasks.set(node, [...(tasks.get(node) ?? []), task]);
+  const tasks = new Map<string, DiagramTask[]>();
+  const add = (node: string, task: DiagramTask) => tasks.set(node, [...(tasks.get(node) ?? []), task]);
   const powered = new Set(snapshot.machines.filter(({ power }) => power).map(({ name }) => name));
   for (const endpoint of snapshot.network?.endpoints ?? []) {
     const ref: ObjectRef = endpoint.task ? `task:${endpoint.task}` : `container:${endpoint.container}`;
@@ -58,7 +58,7 @@ export function routeModel(
   const shown = new Set([...machines.map(({ name }) => name), route?.entry, chosen?.machine]);
   const nodes = snapshot.machines
     .filter(({ name }) => shown.has(name))
-    .map((machine): PictureNode => {
+    .map((machine): DiagramNode => {
       const isOpen = machine.power && open.get(machine.name)?.some((one) => one.port === port);
       return {
         name: machine.name,

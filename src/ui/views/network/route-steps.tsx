@@ -5,7 +5,7 @@ import type { JSX, ReactNode } from 'react';
 import type { Hop, PacketStage } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { Candidates } from './candidates.tsx';
 import { gapsOf } from './gossip-gap.ts';
 import { addressOf, portOf } from './names.ts';
@@ -273,7 +273,7 @@ function taskStep(route: Route): Step | null {
 }
 
 function TaskFigure({ route: { task, service }, address }: { route: Route; address: string }) {
-  const theme = useWorld((state) => state.theme);
+  const theme = useCluster((state) => state.theme);
   if (!task) return null;
   const { fill, edge, ink } = serviceIdentity(service?.hueIndex ?? NO_SERVICE, theme);
   return (

@@ -1,7 +1,7 @@
 /** Sends an HTTP request from a client outside the cluster, for the Network view to show. */
 import { create } from 'zustand';
 import { openRequest } from '../../state/client-requests.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 
 /** Long enough for two TCP retransmissions, short enough to wait for. */
 const TIMEOUT_MS = 4000;
@@ -21,14 +21,14 @@ export const useSender = create<SenderState>()(() => initial);
 
 let newest = 0;
 
-useWorld.subscribe((state, before) => {
-  if (state.worldNumber === before.worldNumber) return;
+useCluster.subscribe((state, before) => {
+  if (state.sessionNumber === before.sessionNumber) return;
   newest += 1;
   useSender.setState(initial);
 });
 
 export async function sendRequest(node: string, port: number): Promise<void> {
-  const { selection, select } = useWorld.getState();
+  const { selection, select } = useCluster.getState();
   if (selection?.startsWith('flow:')) select(null);
   const own = ++newest;
   useSender.setState({ node, port, isWaiting: true, error: '' });

@@ -5,7 +5,7 @@
 import { create } from 'zustand';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { FlowView, Hop, NetworkView } from '../../../protocol/network-view.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 
 export type Depth = 'route' | 'steps' | 'hops';
 
@@ -42,7 +42,7 @@ export const useNetworkView = create<NetworkViewState>()((set, get) => ({
     set({ depth });
   },
   pick(id) {
-    const { snapshot, selection, select } = useWorld.getState();
+    const { snapshot, selection, select } = useCluster.getState();
     if (selection?.startsWith('flow:')) select(null);
     get().stopReplay();
     set({ picked: { id, newest: newestFirst(snapshot?.network?.flows ?? [])[0]?.id ?? null } });
@@ -68,8 +68,8 @@ export const useNetworkView = create<NetworkViewState>()((set, get) => ({
 }));
 
 // Flow ids start again in a new cluster.
-useWorld.subscribe((state, before) => {
-  if (state.worldNumber === before.worldNumber) return;
+useCluster.subscribe((state, before) => {
+  if (state.sessionNumber === before.sessionNumber) return;
   useNetworkView.getState().stopReplay();
   useNetworkView.setState({ picked: null, hop: null });
 });

@@ -3,9 +3,9 @@ import { t } from '@lingui/core/macro';
 import { type JSX, useLayoutEffect, useRef } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
 import { Tooltip } from '../../components/tooltip.tsx';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
-import { onBeat } from '../../state/ui-tick.ts';
+import { onTick } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 import { type Countdown, countdownText } from './node-status.ts';
 
@@ -13,7 +13,7 @@ import { type Countdown, countdownText } from './node-status.ts';
 const RING_STEPS = 48;
 
 function timerOf(node: string, countdown: Countdown): { left: Micros; total: Micros } | null {
-  const { snapshot } = useWorld.getState();
+  const { snapshot } = useCluster.getState();
   if (countdown === 'down') {
     const silence = nodeOfMachine(snapshot, node)?.silence;
     return silence ? { left: silence.downAt - virtualNow(), total: silence.downAt - silence.heardAt } : null;
@@ -35,7 +35,7 @@ export function ElectionRing({ node }: { node: string }): JSX.Element {
       shown = steps;
     };
     draw();
-    return onBeat(draw);
+    return onTick(draw);
   }, [node]);
   return (
     <Tooltip
@@ -67,7 +67,7 @@ export function CountdownText({ node, countdown }: { node: string; countdown: Co
       shown = seconds;
     };
     draw();
-    return onBeat(draw);
+    return onTick(draw);
   }, [node, countdown]);
   return <span ref={element} />;
 }

@@ -12,13 +12,13 @@ import type { Measure } from './geometry.ts';
 import type { Layout, Tray } from './layout.ts';
 import { ClientLines, NetworkLine, NetworkNames, PortLabel } from './networks.tsx';
 import { NodeCard } from './node-card.tsx';
-import { pictureHandlers } from './pointer.ts';
+import { diagramHandlers } from './pointer.ts';
 import { RaftArcs, RaftBands } from './raft-group.tsx';
 import { TaskTile } from './task-tile.tsx';
 import { useTileMotion } from './tile-motion.ts';
 import './overview.css';
 
-export function Picture({ layout, measure }: { layout: Layout; measure: Measure }): JSX.Element {
+export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: Measure }): JSX.Element {
   const { model, density, width, height, tray } = layout;
   const canKill = useCanFault();
   // A lesson gives its own instructions.
@@ -45,7 +45,7 @@ export function Picture({ layout, measure }: { layout: Layout; measure: Measure 
       data-wrapped={layout.rows.length > 1 || undefined}
       className="overview"
       style={{ width, height, ...sizesOf(density) }}
-      {...pictureHandlers}
+      {...diagramHandlers}
     >
       <RaftBands layout={layout} />
       {!model.raft && !hasLesson && <NoSwarmHint layout={layout} />}

@@ -4,8 +4,8 @@
  * stands in the middle of its arc, and a request shows its route with numbered steps.
  */
 
-import { useWorld, type WorldState } from '../../state/cluster-store.ts';
-import { onBeat } from '../../state/ui-tick.ts';
+import { type ClusterState, useCluster } from '../../state/cluster-store.ts';
+import { onTick } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 import { type Flight, Flights, hasArrived, isStillUnderWay } from './flights.ts';
 import { type Box, lengthOf, type Measure, overlaps, type Point, pathOf, pointAlong } from './geometry.ts';
@@ -44,8 +44,8 @@ export class FlightLayer {
     this.#measure = measure;
     this.#reducedMotion = reducedMotion;
     this.#flights = new Flights(layout);
-    this.#stops = [useWorld.subscribe((state, before) => this.#follow(state, before)), onBeat(this.#tick)];
-    const { snapshot } = useWorld.getState();
+    this.#stops = [useCluster.subscribe((state, before) => this.#follow(state, before)), onTick(this.#tick)];
+    const { snapshot } = useCluster.getState();
     if (snapshot) this.#flights.take(snapshot, 1);
     this.#tick();
   }
@@ -64,11 +64,11 @@ export class FlightLayer {
     this.#trails.replaceChildren();
   }
 
-  #follow({ snapshot, time, worldNumber, branch, isRecorded }: WorldState, before: WorldState): void {
+  #follow({ snapshot, time, sessionNumber, branch, isRecorded }: ClusterState, before: ClusterState): void {
     if (!snapshot || (snapshot === before.snapshot && time === before.time && isRecorded === before.isRecorded)) return;
     this.#catchUp();
     const passed = snapshot.now - (before.snapshot?.now ?? 0);
-    if (passed < 0 || worldNumber !== before.worldNumber || branch !== before.branch) this.#flights.clear();
+    if (passed < 0 || sessionNumber !== before.sessionNumber || branch !== before.branch) this.#flights.clear();
     // While paused, time moves only in steps; the flights follow them as if they had played at normal speed.
     else if (!time.playing) this.#flights.advance(passed / 1000, snapshot.now);
     if (snapshot !== before.snapshot) this.#flights.take(snapshot, time.playing ? Math.max(1, time.rate) : 1);
@@ -80,7 +80,7 @@ export class FlightLayer {
     const wall = performance.now();
     if (this.#isPlaying) this.#flights.advance(wall - this.#advancedAt, virtualNow());
     this.#advancedAt = wall;
-    const { time, isRecorded } = useWorld.getState();
+    const { time, isRecorded } = useCluster.getState();
     this.#isPlaying = time.playing && !isRecorded;
   }
 

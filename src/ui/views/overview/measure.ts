@@ -1,7 +1,7 @@
 /** Measures texts in the interface font for the layout. */
 import { useEffect, useState } from 'react';
 import { fontUi } from '../../look/palette.ts';
-import { fontsThere } from '../../state/fonts.ts';
+import { fontsLoaded } from '../../state/fonts.ts';
 import type { Measure } from './geometry.ts';
 
 const WIDTHS_KEPT = 5000;
@@ -28,7 +28,7 @@ function createMeasure(): Measure {
 export function useMeasure(): Measure {
   const [measure, setMeasure] = useState(createMeasure);
   useEffect(() => {
-    void fontsThere.then(() => setMeasure(createMeasure));
+    void fontsLoaded.then(() => setMeasure(createMeasure));
   }, []);
   return measure;
 }

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { networkColour } from '../../look/network-colour.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { type Measure, pathOf } from './geometry.ts';
 import { useHighlight } from './highlight.ts';
 import type { Card, Layout } from './layout.ts';
@@ -19,7 +19,7 @@ export function NetworkLine({ layout, network }: NetworkProps): JSX.Element {
   const { id, position } = network;
   const colour = networkColour(
     position,
-    useWorld((state) => state.theme),
+    useCluster((state) => state.theme),
   );
   const highlight = useHighlight(`network:${id}`);
   const cards = [...layout.cards.values()];
@@ -59,7 +59,7 @@ export function NetworkNames({ layout, network, measure }: NetworkProps & { meas
   const { id, name, position } = network;
   const color = networkColour(
     position,
-    useWorld((state) => state.theme),
+    useCluster((state) => state.theme),
   );
   const hint =
     position === 'ingress'

@@ -1,15 +1,15 @@
 /** The Overview: the sidebar, and the cluster as cards. A cluster that is too large for cards is shown on the zoomable map instead. */
 import { type JSX, type RefObject, Suspense, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { part } from '../../components/lazy.tsx';
+import { lazyWithRetry } from '../../components/lazy.tsx';
 import { useMedia } from '../../state/hooks.ts';
-import { Picture } from './cluster-diagram.tsx';
+import { ClusterDiagram } from './cluster-diagram.tsx';
 import { layoutOverview } from './layout.ts';
 import { useMeasure } from './measure.ts';
 import { ClientsBox } from './sidebar/clients-box.tsx';
 import { ServicesPanel } from './sidebar/services-panel.tsx';
 import { useOverviewModel } from './use-model.ts';
 
-const ClusterMap = part(() => import('../canvas/map/cluster-map.tsx'));
+const ClusterMap = lazyWithRetry(() => import('../canvas/map/cluster-map.tsx'));
 
 const SIDEBAR_WIDTH = { usual: 206, wide: 250 } as const;
 /** Below this width the sidebar moves under the picture; from the other on it gets wider. */
@@ -44,7 +44,7 @@ export function Overview(): JSX.Element {
   }, [model, width, height, sidebar, isStacked, touch, measure]);
 
   const picture = layout ? (
-    <Picture layout={layout} measure={measure} />
+    <ClusterDiagram layout={layout} measure={measure} />
   ) : (
     model !== null &&
     width > 0 && (

@@ -1,7 +1,7 @@
 /** Handles selection, hover and the context menu for every element with a `data-ref`, at the picture's root. */
 import type { DOMAttributes, MouseEvent } from 'react';
 import type { ObjectRef } from '../../../protocol/events.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { usePanels } from '../../state/panels.ts';
 
 /** Tooltips are portals, whose events bubble through React although they lie outside the picture. */
@@ -18,7 +18,7 @@ const isAction = (event: MouseEvent): boolean => targetOf(event)?.closest('[data
 /** The node that the last single click fell on. */
 let clickedNode: string | undefined;
 
-export const pictureHandlers: DOMAttributes<HTMLElement> = {
+export const diagramHandlers: DOMAttributes<HTMLElement> = {
   // A click opens the inspector, which moves the cards. The second click of a double click must not hit what has moved under it.
   onClickCapture(event) {
     if (event.detail < 2) {
@@ -31,7 +31,7 @@ export const pictureHandlers: DOMAttributes<HTMLElement> = {
   onClick(event) {
     if (isAction(event)) return;
     const ref = refAt(event);
-    const { select, togglePick } = useWorld.getState();
+    const { select, togglePick } = useCluster.getState();
     if (!event.shiftKey) select(ref);
     else if (ref) togglePick(ref);
   },
@@ -39,12 +39,12 @@ export const pictureHandlers: DOMAttributes<HTMLElement> = {
     const ref = refAt(event);
     if (!ref) return;
     event.preventDefault();
-    useWorld.getState().openMenu(ref, event.clientX, event.clientY);
+    useCluster.getState().openMenu(ref, event.clientX, event.clientY);
   },
   onPointerOver(event) {
-    if (event.pointerType !== 'touch') useWorld.getState().setHover(refAt(event));
+    if (event.pointerType !== 'touch') useCluster.getState().setHover(refAt(event));
   },
   onPointerLeave() {
-    useWorld.getState().setHover(null);
+    useCluster.getState().setHover(null);
   },
 };

@@ -5,7 +5,7 @@ import type { CSSProperties, JSX } from 'react';
 import { killContainer, killTask } from '../../actions/quick-actions.ts';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { splitRef } from '../../state/rows.ts';
 import type { PlacedTile } from './card-layout.ts';
 import type { Density } from './density.ts';
@@ -32,7 +32,7 @@ interface Props {
 }
 
 export function TaskTile({ placed: { tile, box, state, image }, origin, form, canKill }: Props): JSX.Element {
-  const theme = useWorld((world) => world.theme);
+  const theme = useCluster((world) => world.theme);
   const highlight = useTileHighlight(tile);
   const { fill, edge, ink } = serviceIdentity(tile.hueIndex, theme);
   const { name } = tile;

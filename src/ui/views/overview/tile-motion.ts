@@ -1,6 +1,6 @@
 /** Animates tiles from one layout to the next, so that a replacement is seen to come from the task that it replaces. */
 import { type RefObject, useLayoutEffect, useRef } from 'react';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import type { PlacedTile } from './card-layout.ts';
 import type { Layout } from './layout.ts';
 
@@ -25,11 +25,11 @@ function tilesOf({ cards, tray }: Layout): Located[] {
 export function useTileMotion(root: RefObject<HTMLElement | null>, layout: Layout, reducedMotion: boolean): void {
   const last = useRef<{ tiles: Located[]; width: number; cluster: number } | null>(null);
   useLayoutEffect(() => {
-    const { time, worldNumber } = useWorld.getState();
+    const { time, sessionNumber } = useCluster.getState();
     const before = last.current;
     const tiles = tilesOf(layout);
-    last.current = { tiles, width: layout.width, cluster: worldNumber };
-    if (reducedMotion || !time.playing || before?.cluster !== worldNumber || before.width !== layout.width) return;
+    last.current = { tiles, width: layout.width, cluster: sessionNumber };
+    if (reducedMotion || !time.playing || before?.cluster !== sessionNumber || before.width !== layout.width) return;
     const byRef = new Map(before.tiles.map((one) => [one.tile.ref, one]));
     const onCards = before.tiles.filter(({ node }) => node !== null);
     let travellers = 0;

@@ -112,7 +112,7 @@ function taskState(task: TaskView, container: ContainerView | undefined, context
   if (isWantedDown(task)) return { look: 'starting', states: [t`Stopping`] };
   if (task.state === 'ready' && task.desiredState === 'ready')
     return { look: 'starting', states: [t`Waiting to start`, t`Waiting`] };
-  const trouble = container && troubleOf(container);
+  const trouble = container && problemOf(container);
   if (trouble) return trouble;
   // The agent cannot report while there is no leader, so a container may run before its task does.
   if (task.state !== 'running' && container?.state !== 'running') return { look: 'starting', states: [dockerState] };
@@ -120,7 +120,7 @@ function taskState(task: TaskView, container: ContainerView | undefined, context
   return { look: 'running', states: [container?.health === 'healthy' ? t`Healthy` : t`Running`] };
 }
 
-function troubleOf({ state, health }: ContainerView): State | null {
+function problemOf({ state, health }: ContainerView): State | null {
   if (state === 'paused') return { look: 'ailing', states: [t`Paused`] };
   if (state !== 'running') return null;
   if (health === 'unhealthy') return { look: 'ailing', states: [t`Unhealthy`] };
@@ -180,6 +180,6 @@ function containerState(container: ContainerView, power: boolean): State {
   if (state === 'created') return { look: 'starting', states: [t`Created`] };
   if (state === 'restarting') return { look: 'starting', states: [t`Restarting`] };
   return (
-    troubleOf(container) ?? { look: 'running', states: [container.health === 'healthy' ? t`Healthy` : t`Running`] }
+    problemOf(container) ?? { look: 'running', states: [container.health === 'healthy' ? t`Healthy` : t`Running`] }
   );
 }

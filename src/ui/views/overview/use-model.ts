@@ -1,6 +1,6 @@
 /** Keeps the Overview's model up to date, and renders React again only when something that it shows has changed. */
 import { useEffect, useState } from 'react';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { filterSnapshot, useFilter } from '../../state/filter.ts';
 import { usePreview } from '../../state/preview-state.ts';
 import { throttled } from '../../state/throttle.ts';
@@ -30,9 +30,9 @@ export function useOverviewModel(): ModelState {
     const updateSoon = throttled(update, BUSY.intervalMs);
     const stops = [
       updateSoon.cancel,
-      useWorld.subscribe(({ snapshot, worldNumber }, before) => {
+      useCluster.subscribe(({ snapshot, sessionNumber }, before) => {
         if (snapshot === before.snapshot) return;
-        if (worldNumber === before.worldNumber && (snapshot?.tasks.length ?? 0) > BUSY.tasks) updateSoon(undefined);
+        if (sessionNumber === before.sessionNumber && (snapshot?.tasks.length ?? 0) > BUSY.tasks) updateSoon(undefined);
         else update();
       }),
       usePreview.subscribe(update),
@@ -46,7 +46,7 @@ export function useOverviewModel(): ModelState {
 }
 
 function currentModel(hues: Map<string, number>): ModelState {
-  const { snapshot } = useWorld.getState();
+  const { snapshot } = useCluster.getState();
   if (!snapshot) return null;
   const whole = withPreview(snapshot, usePreview.getState().preview);
   const shown = filterSnapshot(whole, useFilter.getState().text);

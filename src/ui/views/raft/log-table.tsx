@@ -6,7 +6,7 @@ import type { Micros } from '../../../protocol/events.ts';
 import type { RaftView } from '../../../protocol/snapshot.ts';
 import { termIdentity } from '../../look/identity.ts';
 import { spanText } from '../../narration/time-text.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { statusLabel } from './labels.ts';
 import { type EntryState, entryState, entryText } from './log-entries.ts';
 import { isRunning, type Manager, newestWithRole, SILENCE } from './managers.ts';
@@ -99,7 +99,7 @@ function stateText(state: Exclude<EntryState, 'missing'>): string {
 }
 
 function Entry({ raft, index }: { raft: RaftView | undefined; index: number }): JSX.Element {
-  const theme = useWorld((state) => state.theme);
+  const theme = useCluster((state) => state.theme);
   const state = entryState(raft, index);
   const cell = 'flex h-6 items-center justify-center gap-1 rounded-control border text-caption';
   if (state === 'missing') return <div className="h-6" />;

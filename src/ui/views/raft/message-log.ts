@@ -4,7 +4,7 @@
  * Simplified: a snapshot carries only the newest hundred messages, so at high speed the log is a sample.
  */
 import type { MessageView } from '../../../protocol/snapshot.ts';
-import { isPast, useWorld } from '../../state/cluster-store.ts';
+import { isPast, useCluster } from '../../state/cluster-store.ts';
 
 const messageTypes = [
   'vote-request',
@@ -39,9 +39,9 @@ export const loggedMessages = (): Iterable<MessageView> => messages.values();
 export function startMessageLog(): void {
   if (isRecording) return;
   isRecording = true;
-  record(useWorld.getState().snapshot?.messages ?? []);
-  useWorld.subscribe((state, before) => {
-    if (state.worldNumber !== before.worldNumber || state.branch !== before.branch) messages.clear();
+  record(useCluster.getState().snapshot?.messages ?? []);
+  useCluster.subscribe((state, before) => {
+    if (state.sessionNumber !== before.sessionNumber || state.branch !== before.branch) messages.clear();
     if (state.snapshot && state.snapshot.messages !== before.snapshot?.messages && !isPast(state))
       record(state.snapshot.messages);
   });

@@ -4,7 +4,7 @@ import { type JSX, useMemo, useRef, useState } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
 import type { RaftView as RaftState } from '../../../protocol/snapshot.ts';
 import { TabList } from '../../components/tabs.tsx';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { useFilter, useFiltered } from '../../state/filter.ts';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import { useElementSize } from '../canvas/element-size.ts';
@@ -24,10 +24,10 @@ startMessageLog();
 
 export default function RaftView(): JSX.Element {
   const [root, { width, height }] = useElementSize<HTMLDivElement>();
-  const machines = useWorld((state) => state.snapshot?.machines);
-  const quorum = useWorld((state) => state.snapshot?.quorum ?? null);
+  const machines = useCluster((state) => state.snapshot?.machines);
+  const quorum = useCluster((state) => state.snapshot?.quorum ?? null);
   // Followers count as silent after two seconds, so half-second steps are precise enough.
-  const now = useWorld((state) => Math.floor((state.snapshot?.now ?? 0) / 500_000) * 500_000);
+  const now = useCluster((state) => Math.floor((state.snapshot?.now ?? 0) / 500_000) * 500_000);
   const managers = useMemo(() => managersOf({ machines: machines ?? [], quorum }), [machines, quorum]);
   const isWide = width >= TWO_COLUMNS;
   return (
@@ -166,7 +166,7 @@ function Details({ managers, now, width, showsBoth, className }: DetailsProps): 
 
 /** Keeps each manager's last Raft state while it is down. Another cluster or a jump back in time discards them. */
 function useLastKnownLogs(managers: readonly Manager[], now: Micros): ReadonlyMap<string, RaftState> {
-  const history = useWorld((state) => `${state.worldNumber} ${state.branch}`);
+  const history = useCluster((state) => `${state.sessionNumber} ${state.branch}`);
   const known = useRef({ history, now, logs: new Map<string, RaftState>() });
   const { logs } = known.current;
   if (known.current.history !== history || now < known.current.now) logs.clear();

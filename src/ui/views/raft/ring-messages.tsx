@@ -1,7 +1,7 @@
 /** Animates the messages on the ring. It moves its own elements, so React does not render for each frame. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useRef } from 'react';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import type { Box, Point } from '../../state/geometry.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
@@ -52,7 +52,7 @@ function animate(layer: HTMLElement, ring: Props, reducedMotion: boolean): () =>
   let frame = 0;
 
   const draw = (wall: number): void => {
-    const { playing } = useWorld.getState().time;
+    const { playing } = useCluster.getState().time;
     if (playing && lastFrameAt !== null) clock += wall - lastFrameAt;
     const positions = flights.positions(virtualNow(), clock);
     for (const [flight, { root }] of sprites) {
@@ -71,16 +71,17 @@ function animate(layer: HTMLElement, ring: Props, reducedMotion: boolean): () =>
     frame = continues ? requestAnimationFrame(draw) : 0;
   };
   const update = (): void => {
-    const { snapshot, time } = useWorld.getState();
+    const { snapshot, time } = useCluster.getState();
     flights.update(snapshot?.messages ?? [], clock, time.playing);
     frame ||= requestAnimationFrame(draw);
   };
 
   update();
-  const unsubscribe = useWorld.subscribe((state, before) => {
+  const unsubscribe = useCluster.subscribe((state, before) => {
     if (state.snapshot === before.snapshot && state.time === before.time) return;
     const jumped = !state.time.playing && !before.time.playing && state.snapshot?.now !== before.snapshot?.now;
-    if (jumped || state.worldNumber !== before.worldNumber || state.time.newest !== before.time.newest) flights.clear();
+    if (jumped || state.sessionNumber !== before.sessionNumber || state.time.newest !== before.time.newest)
+      flights.clear();
     update();
   });
   return () => {

@@ -4,7 +4,7 @@ import { Crown, Power, Unplug } from 'lucide-react';
 import { type JSX, useEffect, useRef } from 'react';
 import { toggleNodePower } from '../../actions/quick-actions.ts';
 import { Button } from '../../components/button.tsx';
-import { onBeat } from '../../state/ui-tick.ts';
+import { onTick } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 import { objectProps, useEmphasis } from '../canvas/objects/object-props.ts';
 import { statusLabel } from './labels.ts';
@@ -92,7 +92,7 @@ function ElectionTimer({ manager, radius }: { manager: Manager; radius: number }
       arc.current?.setAttribute('stroke-dasharray', `${left / timeout} 1`);
     };
     draw();
-    return onBeat(draw);
+    return onTick(draw);
   }, [manager]);
   const width = Math.max(5, Math.round(radius / 7));
   const circle = { cx: radius, cy: radius, r: radius - width / 2, strokeWidth: width, fill: 'none' };

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { type JSX, useMemo } from 'react';
 import { linkBetween } from '../../actions/link-effects.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import type { Point } from '../../state/geometry.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { useTools } from '../../state/tools.ts';
@@ -56,7 +56,7 @@ type LinkEnd = readonly [name: string, center: Point];
 
 /** A click opens the link's settings. The keyboard reaches them through a manager's context menu. */
 function Link({ a: [from, start], b: [to, end], radius }: { a: LinkEnd; b: LinkEnd; radius: number }): JSX.Element {
-  const state = useWorld(({ snapshot }) => {
+  const state = useCluster(({ snapshot }) => {
     const links = snapshot?.links ?? [];
     const directions = [linkBetween(links, from, to), linkBetween(links, to, from)].filter((link) => link !== null);
     if (directions.some(({ cut }) => cut)) return 'cut';

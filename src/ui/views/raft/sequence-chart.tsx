@@ -1,7 +1,7 @@
 /** The message sequence chart: one lifeline per manager, with time running downwards. */
 import { t } from '@lingui/core/macro';
 import { type JSX, memo, useCallback, useLayoutEffect, useRef } from 'react';
-import { eventsShown, useWorld } from '../../state/cluster-store.ts';
+import { eventsShown, useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { loggedMessages } from './message-log.ts';
 import { type Row, sequenceRows } from './sequence.ts';
@@ -11,7 +11,7 @@ const MAX_ROWS = 120;
 const REFRESH_MS = 250;
 
 function subscribe(listener: () => void): () => void {
-  return useWorld.subscribe((state, before) => {
+  return useCluster.subscribe((state, before) => {
     if (state.snapshot !== before.snapshot || state.eventsVersion !== before.eventsVersion) listener();
   });
 }
@@ -29,7 +29,7 @@ const StableRow = memo(
 export const SequenceChart = memo(function SequenceChart(props: { names: string; collapse: boolean }): JSX.Element {
   const { names, collapse } = props;
   const read = useCallback((): Row[] => {
-    const state = useWorld.getState();
+    const state = useCluster.getState();
     const source = { events: eventsShown(state), messages: loggedMessages(), now: state.snapshot?.now ?? 0 };
     return sequenceRows({ ...source, managers: names.split(' '), collapse }).slice(-MAX_ROWS);
   }, [names, collapse]);

@@ -2,8 +2,8 @@
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import { type JSX, useEffect } from 'react';
-import { pulse, startPulse } from '../../state/activity.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { activity, startActivity } from '../../state/activity.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import { heartbeatRows, statusText } from './heartbeats.ts';
 import { TimeChart } from './time-chart.tsx';
@@ -16,12 +16,12 @@ const sentMark = 'h-3 w-0.5 bg-t2';
 const missedMark = 'size-2.5 rounded-full border-2 border-danger';
 
 export function HeartbeatChart({ nodes, width }: { nodes: ReadonlySet<string>; width: number }): JSX.Element {
-  useEffect(startPulse, []);
+  useEffect(startActivity, []);
   const window = useTimeWindow(width - LABEL_WIDTH - RIGHT_MARGIN);
   const { from, now, x } = window;
-  const { snapshot } = useWorld.getState();
+  const { snapshot } = useCluster.getState();
   const matching = snapshot && { ...snapshot, nodes: snapshot.nodes.filter(({ machine }) => nodes.has(machine)) };
-  const rows = matching ? heartbeatRows(matching, pulse.beats, from) : [];
+  const rows = matching ? heartbeatRows(matching, activity.heartbeats, from) : [];
   const centered = 'absolute top-1/2 -translate-1/2';
   const item = 'flex items-center gap-1';
   return (
@@ -44,7 +44,7 @@ export function HeartbeatChart({ nodes, width }: { nodes: ReadonlySet<string>; w
                 </span>
               )}
               {!row.isOwn &&
-                row.beats.map(({ at, isLost }) =>
+                row.heartbeats.map(({ at, isLost }) =>
                   isLost ? (
                     <X key={at} size={12} className={`${centered} text-danger`} style={{ left: x(at) }} />
                   ) : (

@@ -1,7 +1,7 @@
 /** The ladder of heartbeats: which rows there are, and what a silent one says. */
 import { expect, it } from 'vitest';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import type { Beat } from '../../state/activity.ts';
+import type { Heartbeat } from '../../state/activity.ts';
 import { heartbeatRows, statusText } from './heartbeats.ts';
 
 const SECOND = 1_000_000;
@@ -14,7 +14,7 @@ const swarm = (count: number, silent: string): Snapshot => {
     nodes: names.map((machine) => ({ machine, state: 'ready', ...(machine === silent && { silence }) })),
   } as unknown as Snapshot;
 };
-const beat = (from: string, at: number, more: Partial<Beat> = {}): Beat => ({
+const beat = (from: string, at: number, more: Partial<Heartbeat> = {}): Heartbeat => ({
   from,
   at: at * SECOND,
   to: 'node1',
@@ -31,7 +31,9 @@ it('has the beats that agents sent, and rings for those that were missed', () =>
     beat('node2', 22, { isRaft: true }),
   ];
   const rows = heartbeatRows(swarm(3, 'node2'), beats, 10 * SECOND);
-  expect(rows.map(({ machine, beats }) => [machine, beats.map(({ at, isLost }) => [at / SECOND, isLost])])).toEqual([
+  expect(
+    rows.map(({ machine, heartbeats: beats }) => [machine, beats.map(({ at, isLost }) => [at / SECOND, isLost])]),
+  ).toEqual([
     ['node1', []],
     ['node2', [[20, false]]],
     ['node3', [[21, true]]],

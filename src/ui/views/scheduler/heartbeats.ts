@@ -5,14 +5,14 @@
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import type { Beat } from '../../state/activity.ts';
+import type { Heartbeat } from '../../state/activity.ts';
 
 /** In a cluster with more nodes than this, only those that miss heartbeats are shown. */
 const MOST = 7;
 
 export interface HeartbeatRow {
   machine: string;
-  beats: readonly { at: Micros; isLost: boolean }[];
+  heartbeats: readonly { at: Micros; isLost: boolean }[];
   /** When the missed heartbeats were due, and when the node will be marked Down. Null while heartbeats arrive. */
   grace: { missed: readonly Micros[]; downAt: Micros } | null;
   /** Its agent reports to the manager on the same node, so no heartbeat crosses the network. */
@@ -23,7 +23,7 @@ export interface HeartbeatRow {
 /** Returns one row per node, in the order of their creation. */
 export function heartbeatRows(
   { nodes, machines, now }: Snapshot,
-  beats: readonly Beat[],
+  beats: readonly Heartbeat[],
   from: Micros,
 ): HeartbeatRow[] {
   const isShown = nodes.length <= MOST ? () => true : ({ silence }: Snapshot['nodes'][number]) => silence !== undefined;
@@ -43,8 +43,8 @@ export function heartbeatRows(
       const { silence } = node;
       return {
         machine: machine.name,
-        beats: byMachine.get(machine.name) ?? [],
-        grace: silence ? { missed: missedBeats(silence, now), downAt: silence.downAt } : null,
+        heartbeats: byMachine.get(machine.name) ?? [],
+        grace: silence ? { missed: missedHeartbeats(silence, now), downAt: silence.downAt } : null,
         isOwn: machine.sessionWith === machine.name,
         isDown: node.state === 'down',
       };
@@ -52,7 +52,7 @@ export function heartbeatRows(
     .slice(0, MOST);
 }
 
-function missedBeats(
+function missedHeartbeats(
   { heardAt, downAt, periods }: NonNullable<Snapshot['nodes'][number]['silence']>,
   now: Micros,
 ): Micros[] {

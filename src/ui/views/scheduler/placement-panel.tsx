@@ -7,7 +7,7 @@ import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
 import { timeText } from '../../narration/time-text.ts';
-import { eventsShown, subscribeToEvents, useWorld } from '../../state/cluster-store.ts';
+import { eventsShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { useWatched } from '../../state/watched.ts';
 import { NodeTable } from './node-table.tsx';
@@ -24,17 +24,17 @@ interface Props {
 
 export function PlacementPanel({ service, nodes, className }: Props): JSX.Element {
   const { id, name } = service;
-  const read = useCallback(() => decisionsOf(eventsShown(useWorld.getState()), id), [id]);
+  const read = useCallback(() => decisionsOf(eventsShown(useCluster.getState()), id), [id]);
   const decisions = useThrottled(subscribeToEvents, read, REFRESH_MS);
   /** Null follows the newest decision. */
   const [pinned, setPinned] = useState<EventId | null>(null);
   const index = pinned === null ? decisions.length - 1 : decisions.findLastIndex((event) => event.id <= pinned);
   const event = decisions[index] ?? decisions[0];
-  const placement = useMemo(() => event && placementOf(event, useWorld.getState().snapshot, name), [event, name]);
+  const placement = useMemo(() => event && placementOf(event, useCluster.getState().snapshot, name), [event, name]);
   const watched = useWatched();
   const look = serviceIdentity(
     service.hueIndex,
-    useWorld((state) => state.theme),
+    useCluster((state) => state.theme),
   );
   const label = t`Scheduling decision`;
   if (watched || !placement) {
@@ -73,7 +73,7 @@ export function PlacementPanel({ service, nodes, className }: Props): JSX.Elemen
           disabled={number === total}
           onClick={() => go(number)}
         />
-        <Button size="small" onClick={() => useWorld.getState().select(`event:${placement.event.id}`)}>
+        <Button size="small" onClick={() => useCluster.getState().select(`event:${placement.event.id}`)}>
           {t`Details`}
         </Button>
       </div>

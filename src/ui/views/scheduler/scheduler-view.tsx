@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useMemo, useState } from 'react';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { TabList } from '../../components/tabs.tsx';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { useFiltered } from '../../state/filter.ts';
 import { splitRef, taskWithId } from '../../state/rows.ts';
 import { useWatched } from '../../state/watched.ts';
@@ -24,8 +24,8 @@ export default function SchedulerView(): JSX.Element {
   const [root, { width }] = useElementSize<HTMLDivElement>();
   const services = useFiltered((snapshot) => snapshot?.services) ?? [];
   const machines = useFiltered((snapshot) => snapshot?.machines);
-  const hasServices = useWorld((state) => (state.snapshot?.services.length ?? 0) > 0);
-  const allNodes = useWorld((state) => state.snapshot?.machines.length === machines?.length);
+  const hasServices = useCluster((state) => (state.snapshot?.services.length ?? 0) > 0);
+  const allNodes = useCluster((state) => state.snapshot?.machines.length === machines?.length);
   const nodes = useMemo(() => new Set(machines?.map(({ name }) => name)), [machines]);
   const [chosen, setChosen] = useChosenService();
   const service = services.find(({ id }) => id === chosen) ?? services[0];
@@ -74,7 +74,7 @@ export default function SchedulerView(): JSX.Element {
 
 /** Selecting a service or one of its tasks, anywhere on the page, also chooses that service here. */
 function useChosenService(): [string | null, (id: string) => void] {
-  const selected = useWorld(({ selection, snapshot }) => {
+  const selected = useCluster(({ selection, snapshot }) => {
     if (!selection) return null;
     const { kind, id } = splitRef(selection);
     return kind === 'service' ? id : kind === 'task' ? (taskWithId(snapshot, id)?.serviceId ?? null) : null;

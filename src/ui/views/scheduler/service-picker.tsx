@@ -5,7 +5,7 @@ import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
-import { useWorld } from '../../state/cluster-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { countText } from '../../state/service-count.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
 
@@ -41,7 +41,7 @@ export function ServicePicker({ services, shown, onChoose, width }: Props): JSX.
           aria-pressed={service === shown}
           // The first click shows the service here; the second also opens the inspector.
           onClick={() =>
-            service === shown ? useWorld.getState().select(`service:${service.id}`) : onChoose(service.id)
+            service === shown ? useCluster.getState().select(`service:${service.id}`) : onChoose(service.id)
           }
         >
           <ServiceLabel service={service} />
@@ -52,7 +52,7 @@ export function ServicePicker({ services, shown, onChoose, width }: Props): JSX.
 }
 
 function ServiceLabel({ service }: { service: ServiceView }): JSX.Element {
-  const theme = useWorld((state) => state.theme);
+  const theme = useCluster((state) => state.theme);
   const { fill, edge } = serviceIdentity(service.hueIndex, theme);
   return (
     <>

@@ -74,7 +74,7 @@ describe('a slot as a lane', () => {
     const [old, next] = lanes[0]!.bars;
     expect(phases(old)?.slice(-2)).toEqual(['running 15-31', 'stopping 31-34']);
     expect(old).toMatchObject({ end: { state: 'shutdown', at: 34 }, isNew: false });
-    expect(next).toMatchObject({ isNew: true, isBeside: true });
+    expect(next).toMatchObject({ isNew: true, overlapsPrevious: true });
     expect(lanes[0]!.isChanging).toBe(true);
     expect(marks.map(({ text }) => text)).toEqual(['New image']);
   });
@@ -89,7 +89,7 @@ describe('a slot as a lane', () => {
 
   it('has what failed and what came for it', () => {
     const { lanes } = lanesOf([...life('t1', 1, 10), state(20, 't1', 'failed', 'node2'), ...life('t2', 1, 25)]);
-    expect(lanes[0]!.bars.map(({ end, isBeside }) => [end?.state ?? null, isBeside])).toEqual([
+    expect(lanes[0]!.bars.map(({ end, overlapsPrevious }) => [end?.state ?? null, overlapsPrevious])).toEqual([
       ['failed', false],
       [null, false],
     ]);

@@ -33,7 +33,7 @@ export interface Bar {
   /** Why the orchestrator created it. */
   why: string;
   /** It overlaps its predecessor in time, so it is drawn in the lower half of the row. */
-  isBeside: boolean;
+  overlapsPrevious: boolean;
 }
 
 export interface Lane {
@@ -179,8 +179,9 @@ function barOf(history: History, end: Bar['end'], isNew: boolean, before: readon
     if (!ended.includes(state) && (to === null || to > at)) add(state, at, to);
   });
   const last = before.at(-1);
-  const isBeside = last !== undefined && !last.isBeside && (last.end === null || last.end.at > createdAt);
-  return { task, machine, isNew, stretches, end, why, isBeside };
+  const overlapsPrevious =
+    last !== undefined && !last.overlapsPrevious && (last.end === null || last.end.at > createdAt);
+  return { task, machine, isNew, stretches, end, why, overlapsPrevious };
 }
 
 function phaseOf(state: TaskStateName): Phase {

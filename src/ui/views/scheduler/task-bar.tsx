@@ -61,8 +61,8 @@ export function TaskBar(props: { bar: Bar; lane: Lane; window: TimeWindow; look:
   const { x, now } = window;
   const emphasis = useEmphasis(`task:${bar.task}`);
   const left = x(bar.stretches[0]?.from ?? bar.end?.at ?? now);
-  const isShared = lane.bars.some(({ isBeside }) => isBeside);
-  const position = !isShared ? 'inset-y-[18%]' : bar.isBeside ? 'top-1/2 bottom-px' : 'top-px bottom-1/2';
+  const isShared = lane.bars.some(({ overlapsPrevious }) => overlapsPrevious);
+  const position = !isShared ? 'inset-y-[18%]' : bar.overlapsPrevious ? 'top-1/2 bottom-px' : 'top-px bottom-1/2';
   const summary = barSummary(bar);
   return (
     <div

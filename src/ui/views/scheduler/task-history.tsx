@@ -3,7 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import { type JSX, useMemo } from 'react';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { serviceIdentity } from '../../look/identity.ts';
-import { eventsShown, useWorld } from '../../state/cluster-store.ts';
+import { eventsShown, useCluster } from '../../state/cluster-store.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import { type Lane, slotLanes } from './slot-lanes.ts';
 import { BarLegend, barSummary, TaskBar } from './task-bar.tsx';
@@ -28,14 +28,14 @@ export function TaskHistory({ service, nodes, width, height }: Props): JSX.Eleme
   const { name } = service;
   const labelWidth = Math.min(width * 0.4, Math.max(76, textWidth(`${name}.00`) + 28));
   const window = useTimeWindow(width - labelWidth - RIGHT_MARGIN);
-  const theme = useWorld((state) => state.theme);
+  const theme = useCluster((state) => state.theme);
   const look = serviceIdentity(service.hueIndex, theme);
-  const tasks = useWorld((state) => state.snapshot?.tasks);
-  const version = useWorld((state) => `${state.branch} ${state.time.newest} ${state.events.dropped}`);
+  const tasks = useCluster((state) => state.snapshot?.tasks);
+  const version = useCluster((state) => `${state.branch} ${state.time.newest} ${state.events.dropped}`);
   const from = Math.floor(window.from / 1e6) * 1e6;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the event log is edited in place, and `version` stands for it.
   const { lanes, marks } = useMemo(
-    () => slotLanes({ tasks: tasks ?? [] }, service, eventsShown(useWorld.getState()), from),
+    () => slotLanes({ tasks: tasks ?? [] }, service, eventsShown(useCluster.getState()), from),
     [tasks, service, from, version],
   );
   const matching = lanes.filter(({ bars }) => !nodes || bars.some(({ machine }) => !machine || nodes.has(machine)));

@@ -2,8 +2,8 @@
 import { type ScaleLinear, scaleLinear } from 'd3-scale';
 import { useEffect, useState } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
-import { useWorld } from '../../state/cluster-store.ts';
-import { onBeat } from '../../state/ui-tick.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { onTick } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 
 export interface TimeWindow {
@@ -19,8 +19,8 @@ const USUAL: Micros = 60e6;
 /** The window ends now. It widens at high speed, so that bars do not rush past. */
 export function useTimeWindow(width: number): TimeWindow {
   const [now, setNow] = useState(virtualNow);
-  useEffect(() => onBeat(() => setNow(virtualNow())), []);
-  const speed = useWorld((state) => Math.max(1, state.time.speed));
+  useEffect(() => onTick(() => setNow(virtualNow())), []);
+  const speed = useCluster((state) => Math.max(1, state.time.speed));
   const from = Math.max(0, now - USUAL * speed ** 0.7);
   return { from, now, x: scaleLinear([from, Math.max(now, SHORTEST)], [0, width]).clamp(true) };
 }

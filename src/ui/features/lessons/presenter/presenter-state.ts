@@ -1,15 +1,15 @@
 /** The presenter's state: the current scene and step, the blank screen and the spotlight. The clicker keys and the notes window share it. */
 import { create } from 'zustand';
-import { type Show, type ShowMove, shows } from '../../../../content/scenarios/lecture-scenes.ts';
+import { lectureScenes, type Scene, type SceneMove } from '../../../../content/scenarios/lecture-scenes.ts';
 import { lookAt } from '../../../actions/time-control.ts';
-import { useWorld, wantedTime } from '../../../state/cluster-store.ts';
+import { useCluster, wantedTime } from '../../../state/cluster-store.ts';
 import { usePanels } from '../../../state/panels.ts';
 import { typeCommand } from '../../../state/terminal-sessions.ts';
 import { call, causeFault } from '../../../state/worker-client.ts';
 
 export interface PresenterState {
   on: boolean;
-  show: Show | null;
+  scene: Scene | null;
   /** The index of the next step; the number of steps once the scene is over. */
   next: number;
   busy: boolean;
@@ -19,7 +19,7 @@ export interface PresenterState {
 
 const begun: PresenterState = {
   on: false,
-  show: null,
+  scene: null,
   next: 0,
   busy: false,
   blank: false,
@@ -39,7 +39,7 @@ let stopListening: (() => void) | null = null;
 
 export function startPresenting(): void {
   set({ ...begun, on: true });
-  usePanels.getState().set({ projector: true, presenting: true, dialog: null });
+  usePanels.getState().set({ presentationMode: true, presenting: true, dialog: null });
   document.addEventListener('keydown', onKey, true);
   stopListening = () => {
     document.removeEventListener('keydown', onKey, true);
@@ -50,29 +50,29 @@ export function stopPresenting(): void {
   stopListening?.();
   stopListening = null;
   set(begun);
-  usePanels.getState().set({ projector: false, presenting: false });
+  usePanels.getState().set({ presentationMode: false, presenting: false });
 }
 
 /** Loads a scene, paused before its first step. */
-export async function beginShow(show: Show): Promise<void> {
+export async function beginScene(show: Scene): Promise<void> {
   if (get().busy) return;
-  set({ show, next: 0, busy: true });
+  set({ scene: show, next: 0, busy: true });
   began = [];
   const { snapshot } = await call<'load'>({ call: 'load', start: show.start, paused: true });
   clock = snapshot.now;
-  useWorld.getState().setLens(show.lens);
+  useCluster.getState().setView(show.view);
   set({ busy: false });
 }
 
 /** Plays the next step. Its commands and faults happen at the same virtual times in every run. */
 export async function nextStep(): Promise<void> {
-  const { show, next, busy } = get();
+  const { scene: show, next, busy } = get();
   const step = show?.steps[next];
   if (!step || busy) return;
   set({ busy: true, next: next + 1 });
-  began[next] = { event: useWorld.getState().snapshot?.eventCount ?? 0, clock };
+  began[next] = { event: useCluster.getState().snapshot?.eventCount ?? 0, clock };
   for (const move of step.moves) {
-    if (get().show !== show) break;
+    if (get().scene !== show) break;
     await perform(move);
   }
   set({ busy: false });
@@ -80,19 +80,19 @@ export async function nextStep(): Promise<void> {
 
 /** Rewinds to before the last step; continuing from there starts a branch. */
 export async function stepBack(): Promise<void> {
-  const { show, next, busy } = get();
+  const { scene: show, next, busy } = get();
   if (busy) return;
   const before = show ? began[next - 1] : undefined;
   if (before === undefined) {
     await lookAt('command');
     return;
   }
-  if ((useWorld.getState().snapshot?.eventCount ?? 0) > before.event) await lookAt({ before: before.event + 1 });
+  if ((useCluster.getState().snapshot?.eventCount ?? 0) > before.event) await lookAt({ before: before.event + 1 });
   clock = before.clock;
   set({ next: next - 1 });
 }
 
-async function perform(move: ShowMove): Promise<void> {
+async function perform(move: SceneMove): Promise<void> {
   if (move.kind === 'fault') await causeFault(move.fault);
   else if (move.kind === 'type') {
     usePanels.getState().set({ terminalHost: move.host });
@@ -108,16 +108,16 @@ const SLICE_MS = 30;
  * whenever its key is pressed.
  */
 async function waitFor(seconds: number): Promise<void> {
-  const { show } = get();
+  const { scene: show } = get();
   const advance = (by: number) => call<'advance'>({ call: 'advance', seconds: by });
   const { snapshot } = await call<'snapshot'>({ call: 'snapshot' });
   clock = Math.max(clock, snapshot.now) + Math.round(seconds * 1e6);
   let left = (clock - snapshot.now) / 1e6;
   let last = performance.now();
-  while (left > 0 && get().on && get().show === show) {
+  while (left > 0 && get().on && get().scene === show) {
     await new Promise((resolve) => setTimeout(resolve, SLICE_MS));
     const wall = performance.now();
-    const slice = Math.min(left, ((wall - last) / 1000) * wantedTime(useWorld.getState()).speed);
+    const slice = Math.min(left, ((wall - last) / 1000) * wantedTime(useCluster.getState()).speed);
     last = wall;
     const { result } = await advance(Math.round(slice * 1e6) / 1e6);
     left = Math.round((left - result.virtualSeconds) * 1e6) / 1e6;
@@ -135,7 +135,8 @@ function onKey(event: KeyboardEvent): void {
   else if (isTyping) return;
   else if (event.key === 'b' || event.key === '.') set({ blank: !get().blank });
   else if (event.key === 's') set({ spotlight: !get().spotlight });
-  else if (event.shiftKey && scene && shows[Number(scene[1]) - 1]) void beginShow(shows[Number(scene[1]) - 1]!);
+  else if (event.shiftKey && scene && lectureScenes[Number(scene[1]) - 1])
+    void beginScene(lectureScenes[Number(scene[1]) - 1]!);
   else if (event.key === 'Escape' && (get().blank || get().spotlight)) set({ blank: false, spotlight: false });
   else return;
   event.preventDefault();

@@ -3,17 +3,17 @@ import { t } from '@lingui/core/macro';
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { shows } from '../../../../content/scenarios/lecture-scenes.ts';
+import { lectureScenes } from '../../../../content/scenarios/lecture-scenes.ts';
 import { Button } from '../../../components/button.tsx';
 import { Menu } from '../../../components/menu.tsx';
-import { useWorld } from '../../../state/cluster-store.ts';
-import { ownSize } from '../../../state/element-scale.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { unzoomedSize } from '../../../state/element-scale.ts';
 import type { Box } from '../../../state/geometry.ts';
 import { type ObjectBoxes, watchObjectBoxes } from '../../../views/canvas/objects/object-boxes.ts';
-import { beginShow, nextStep, stepBack, stopPresenting, usePresenter } from './presenter-state.ts';
+import { beginScene, nextStep, stepBack, stopPresenting, usePresenter } from './presenter-state.ts';
 
 export default function Presenter() {
-  const { show, next, blank, spotlight, busy } = usePresenter();
+  const { scene: show, next, blank, spotlight, busy } = usePresenter();
   const [notes, setNotes] = useState<Window | null>(null);
   const [isBlocked, setBlocked] = useState(false);
   useEffect(() => () => notes?.close(), [notes]);
@@ -22,12 +22,12 @@ export default function Presenter() {
     setBlocked(opened === null);
     if (opened) setNotes(prepareWindow(opened, () => setNotes(null)));
   };
-  const scenes = shows.map((one, index) => ({
+  const scenes = lectureScenes.map((one, index) => ({
     label: one.title,
     shortcut: `Shift+${index + 1}`,
     checked: one === show,
     disabled: busy,
-    onAction: () => void beginShow(one),
+    onAction: () => void beginScene(one),
   }));
   return (
     <>
@@ -90,7 +90,7 @@ function Spotlight() {
       boxes = next;
     });
     const follow = () => {
-      const { selection, hover } = useWorld.getState();
+      const { selection, hover } = useCluster.getState();
       const ref = selection ?? hover;
       const place = (ref && spotAround(boxes.get(ref))) || {
         x: pointer.x - SPOT,
@@ -130,7 +130,7 @@ function spotAround(box: Box | undefined): (Box & { round: number }) | null {
   const stage = document.getElementById('stage');
   if (!box || !stage) return null;
   const { left, top } = stage.getBoundingClientRect();
-  const { scale } = ownSize(stage);
+  const { scale } = unzoomedSize(stage);
   return {
     x: left + box.x * scale - MARGIN,
     y: top + box.y * scale - MARGIN,
@@ -142,7 +142,7 @@ function spotAround(box: Box | undefined): (Box & { round: number }) | null {
 
 /** The speaker notes: the current step, the next one, and the list of scenes. */
 function Notes() {
-  const { show, next, busy } = usePresenter();
+  const { scene: show, next, busy } = usePresenter();
   const done = show?.steps[next - 1];
   const coming = show?.steps[next];
   const note = coming?.note ?? '';
@@ -166,13 +166,13 @@ function Notes() {
         </p>
       )}
       <ol className="border-t border-line text-body">
-        {shows.map((one, index) => (
+        {lectureScenes.map((one, index) => (
           <li key={one.id} className="border-b border-line">
             <button
               type="button"
               aria-current={one === show ? 'true' : undefined}
               disabled={busy}
-              onClick={() => void beginShow(one)}
+              onClick={() => void beginScene(one)}
               className="w-full px-2 py-2 text-left hover:bg-raise aria-[current]:font-[650]"
             >
               <span className="font-mono text-t3">Shift {index + 1}</span> {one.title}

@@ -10,7 +10,7 @@ import { Dialog } from '../../../components/dialog.tsx';
 import { fontMono } from '../../../look/palette.ts';
 import { themeOf } from '../../../look/terminal-theme.ts';
 import { timeText } from '../../../narration/time-text.ts';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { usePanels } from '../../../state/panels.ts';
 import type { Cast } from './read-cast.ts';
 
@@ -53,7 +53,7 @@ function Player({ cast }: { cast: Cast }) {
       cols: cast.columns,
       rows: cast.rows,
       fontFamily: fontMono,
-      theme: themeOf(useWorld.getState().theme),
+      theme: themeOf(useCluster.getState().theme),
       disableStdin: true,
       cursorInactiveStyle: 'outline',
       minimumContrastRatio: 4.5,

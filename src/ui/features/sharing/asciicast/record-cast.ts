@@ -3,7 +3,7 @@
  * long waits to `idle_time_limit`.
  */
 
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { terminalHistories } from '../../../state/terminal-sessions.ts';
 import { virtualNow } from '../../../state/virtual-now.ts';
 import { onTerminalOutput } from '../../../state/worker-client.ts';
@@ -20,8 +20,8 @@ const casts = new Map<string, { written: Written[]; size: number }>();
 
 /** Starts recording. Call it once; earlier output becomes the first entry. */
 export function startCasts(): void {
-  useWorld.subscribe((state, before) => {
-    if (state.worldNumber !== before.worldNumber) casts.clear();
+  useCluster.subscribe((state, before) => {
+    if (state.sessionNumber !== before.sessionNumber) casts.clear();
   });
   const note = (host: string, text: string): void => {
     const cast = casts.get(host) ?? { written: [], size: 0 };

@@ -4,20 +4,20 @@
  */
 
 /** Holds this tab's cluster in `sessionStorage`, and the one saved last by any tab in `localStorage`. */
-export const keptSetting = 'swarmscope.kept';
+export const savedClusterKey = 'swarmscope.kept';
 
 /** Returns the ids to try, best first. With none, the page starts as its URL says. */
-export function worldsToGoOnWith(): string[] {
+export function clustersToRestore(): string[] {
   try {
     const { search, hash } = location;
     if (/[?&]embed\b/.test(search)) return [];
     const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-    const isAgain = navigation !== undefined && navigation.type !== 'navigate';
+    const isReload = navigation !== undefined && navigation.type !== 'navigate';
     const asks = hash.startsWith('#s=') || /[?&](start|lesson)=/.test(search);
     // Otherwise a reload before the first autosave would restore the previous cluster.
-    if (asks && !isAgain) sessionStorage.removeItem(keptSetting);
-    const ids = isAgain ? [sessionStorage[keptSetting]] : [];
-    if (!asks) ids.push(localStorage[keptSetting]);
+    if (asks && !isReload) sessionStorage.removeItem(savedClusterKey);
+    const ids = isReload ? [sessionStorage[savedClusterKey]] : [];
+    if (!asks) ids.push(localStorage[savedClusterKey]);
     return ids.filter((id, index): id is string => typeof id === 'string' && ids.indexOf(id) === index);
   } catch {
     // If storage is blocked, nothing was saved.

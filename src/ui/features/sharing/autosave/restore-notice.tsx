@@ -2,17 +2,17 @@
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import { useEffect } from 'react';
-import { defaultStart } from '../../../../content/scenarios/scenarios.ts';
+import { defaultScenario } from '../../../../content/scenarios/scenarios.ts';
 import { openSession } from '../../../actions/share-link.ts';
 import { Button } from '../../../components/button.tsx';
 import { timeText } from '../../../narration/time-text.ts';
-import { useWorld } from '../../../state/cluster-store.ts';
-import { type KeptNotice as Notice, usePanels } from '../../../state/panels.ts';
-import { loadStart } from '../../../state/worker-client.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { type AutosaveNotice as Notice, usePanels } from '../../../state/panels.ts';
+import { loadScenario } from '../../../state/worker-client.ts';
 import { takeNewVersion } from '../offline/offline.ts';
-import { Differences } from '../replay-differences.tsx';
+import { ReplayDifferences } from '../replay-differences.tsx';
 import { RescuedFiles } from '../rescued-files.tsx';
-import { downloadKept } from './saved-clusters.ts';
+import { downloadSavedCluster } from './saved-clusters.ts';
 
 /** The notice of a restored cluster closes by itself after this time. */
 const SHOWN_MS = 20_000;
@@ -20,66 +20,66 @@ const SHOWN_MS = 20_000;
 const card =
   'fixed right-3 bottom-3 z-20 flex max-w-[min(420px,calc(100vw-24px))] gap-x-3 gap-y-1 rounded-card border border-line2 bg-chrome py-[6px] pr-1 pl-4 shadow-overlay';
 
-const close = (): void => usePanels.getState().set({ kept: null, differences: [] });
+const close = (): void => usePanels.getState().set({ autosaveNotice: null, differences: [] });
 
-export default function KeptNotice() {
-  const kept = usePanels((state) => state.kept);
-  const worldNumber = useWorld((state) => state.worldNumber);
+export default function RestoreNotice() {
+  const notice = usePanels((state) => state.autosaveNotice);
+  const sessionNumber = useCluster((state) => state.sessionNumber);
   const differences = usePanels((state) => state.differences);
-  const isRestored = kept?.is === 'here' && differences.length === 0;
+  const isRestored = notice?.is === 'here' && differences.length === 0;
   useEffect(() => {
-    if (!isRestored || worldNumber === 0) return;
+    if (!isRestored || sessionNumber === 0) return;
     const timer = setTimeout(close, SHOWN_MS);
     return () => clearTimeout(timer);
-  }, [isRestored, worldNumber]);
+  }, [isRestored, sessionNumber]);
   // The notice is obsolete once another cluster is loaded.
   useEffect(
     () =>
-      useWorld.subscribe((state, before) => {
-        if (state.worldNumber !== before.worldNumber && before.worldNumber > 0) close();
+      useCluster.subscribe((state, before) => {
+        if (state.sessionNumber !== before.sessionNumber && before.sessionNumber > 0) close();
       }),
     [],
   );
   // Anything else about autosave is more urgent.
-  if (differences.length > 0 && (!kept || kept.is === 'here' || !noticeText(kept)))
+  if (differences.length > 0 && (!notice || notice.is === 'here' || !noticeText(notice)))
     return (
       <aside aria-label={t`Saved work`} className={`${card} items-start`}>
-        <Differences differences={differences} />
+        <ReplayDifferences differences={differences} />
         <Button variant="quiet" icon={X} aria-label={t`Dismiss`} onClick={close} />
       </aside>
     );
-  const text = kept && noticeText(kept);
-  if (!kept || !text) return null;
+  const text = notice && noticeText(notice);
+  if (!notice || !text) return null;
   return (
     <aside aria-label={t`Autosave`} className={`${card} flex-wrap items-center`}>
       <p role="status" className="max-w-[64ch]">
         {text}
       </p>
-      {kept.is === 'aside' && <RescuedFiles />}
-      <Buttons kept={kept} />
+      {notice.is === 'aside' && <RescuedFiles />}
+      <Buttons notice={notice} />
       <Button variant="quiet" icon={X} aria-label={t`Dismiss`} onClick={close} className="ml-auto" />
     </aside>
   );
 }
 
-function noticeText(kept: Notice): string | null {
-  switch (kept.is) {
+function noticeText(notice: Notice): string | null {
+  switch (notice.is) {
     case 'here': {
-      const [title, time] = [kept.title, timeText(kept.at, 1)];
+      const [title, time] = [notice.title, timeText(notice.at, 1)];
       return t`Restored your last cluster: ${title}, at ${time}.`;
     }
     case 'none':
-      return kept.elsewhere === null
+      return notice.elsewhere === null
         ? null
         : t`Your last cluster is open in another tab, so this tab started a new one.`;
     case 'aside': {
-      const reason = kept.why;
+      const reason = notice.why;
       return t`Your last cluster cannot be opened, but it has not been deleted. ${reason}`;
     }
     case 'failed': {
-      if (kept.isFull)
+      if (notice.isFull)
         return t`Autosave is paused because this browser's storage is full. Free some disk space or delete autosaved clusters in the scenario list. Until then, use Share to save your work.`;
-      const reason = kept.why;
+      const reason = notice.why;
       return t`This browser cannot autosave the cluster (${reason}). Use Share to save it before you reload.`;
     }
     case 'beside newer':
@@ -91,22 +91,23 @@ function noticeText(kept: Notice): string | null {
   }
 }
 
-function Buttons({ kept }: { kept: Notice }) {
-  const start = useWorld((state) => state.start);
-  if (kept.is === 'here')
+function Buttons({ notice }: { notice: Notice }) {
+  const start = useCluster((state) => state.start);
+  if (notice.is === 'here')
     return (
       <>
-        {start && start.name !== defaultStart && (
-          <Button onClick={() => void loadStart(defaultStart, { clients: true })}>{t`Default cluster`}</Button>
+        {start && start.name !== defaultScenario && (
+          <Button onClick={() => void loadScenario(defaultScenario, { clients: true })}>{t`Default cluster`}</Button>
         )}
-        <Button onClick={() => start && void loadStart(start, { clients: true })}>{t`Start over`}</Button>
+        <Button onClick={() => start && void loadScenario(start, { clients: true })}>{t`Start over`}</Button>
       </>
     );
-  if (kept.is === 'none' && kept.elsewhere !== null) {
-    const { elsewhere } = kept;
+  if (notice.is === 'none' && notice.elsewhere !== null) {
+    const { elsewhere } = notice;
     return <Button onClick={() => void openSession({ copy: elsewhere })}>{t`Open a copy here`}</Button>;
   }
-  if (kept.is === 'aside') return <Button onClick={() => void downloadKept(kept.id)}>{t`Download it`}</Button>;
-  if (kept.is === 'new version') return <Button onClick={() => void takeNewVersion()}>{t`Reload`}</Button>;
+  if (notice.is === 'aside')
+    return <Button onClick={() => void downloadSavedCluster(notice.id)}>{t`Download it`}</Button>;
+  if (notice.is === 'new version') return <Button onClick={() => void takeNewVersion()}>{t`Reload`}</Button>;
   return null;
 }

@@ -8,18 +8,18 @@ import { openSession } from '../../../actions/share-link.ts';
 import { Button } from '../../../components/button.tsx';
 import { timeText } from '../../../narration/time-text.ts';
 import { usePanels } from '../../../state/panels.ts';
-import { downloadKept, dropKept, keptWorlds } from './saved-clusters.ts';
+import { deleteSavedCluster, downloadSavedCluster, savedClusters } from './saved-clusters.ts';
 
 const SHOWN_AT_FIRST = 8;
 
-export default function KeptList({ onOpened }: { onOpened: () => void }) {
-  const [worlds, setWorlds] = useState<AutosaveSummary[]>([]);
+export default function SavedClusterList({ onOpened }: { onOpened: () => void }) {
+  const [clusters, setClusters] = useState<AutosaveSummary[]>([]);
   const [showsAll, setShowsAll] = useState(false);
   useEffect(() => {
     // A served cluster has no autosave and rejects the call, which leaves the list empty.
-    keptWorlds().then(setWorlds, () => setWorlds([]));
+    savedClusters().then(setClusters, () => setClusters([]));
   }, []);
-  const all = worlds.filter(hasWork);
+  const all = clusters.filter(hasWork);
   const shown = showsAll ? all : all.slice(0, SHOWN_AT_FIRST);
   if (shown.length === 0) return null;
   const open = async ({ id, elsewhere }: Pick<AutosaveSummary, 'id' | 'elsewhere'>) => {
@@ -33,19 +33,19 @@ export default function KeptList({ onOpened }: { onOpened: () => void }) {
         {t`Autosaved clusters`}
       </h3>
       <ul className="border-t border-line">
-        {shown.map(({ title, ...world }) => (
-          <li key={world.id} className="flex items-center border-b border-line">
+        {shown.map(({ title, ...cluster }) => (
+          <li key={cluster.id} className="flex items-center border-b border-line">
             <button
               type="button"
-              onClick={() => void open(world)}
+              onClick={() => void open(cluster)}
               className="flex min-w-0 flex-1 flex-col px-3 py-[7px] text-left hover:bg-raise"
             >
               <span className="font-semibold">{title}</span>
-              <span className="text-small text-t2">{`${timeText(world.at, 0)}, ${agoText(world.savedAt)}`}</span>
-              {world.aside !== null && (
+              <span className="text-small text-t2">{`${timeText(cluster.at, 0)}, ${agoText(cluster.savedAt)}`}</span>
+              {cluster.aside !== null && (
                 <span className="text-small text-t2">{t`It did not open last time. Select it to try again.`}</span>
               )}
-              {world.elsewhere && (
+              {cluster.elsewhere && (
                 <span className="text-small text-t2">{t`It is open in another tab, so this opens a copy.`}</span>
               )}
             </button>
@@ -53,14 +53,14 @@ export default function KeptList({ onOpened }: { onOpened: () => void }) {
               variant="quiet"
               icon={Download}
               aria-label={t`Download ${title}`}
-              onClick={() => void downloadKept(world.id)}
+              onClick={() => void downloadSavedCluster(cluster.id)}
             />
-            {!world.elsewhere && (
+            {!cluster.elsewhere && (
               <Button
                 variant="quiet"
                 icon={Trash2}
                 aria-label={t`Delete ${title}`}
-                onClick={() => void dropKept(world.id).then(setWorlds)}
+                onClick={() => void deleteSavedCluster(cluster.id).then(setClusters)}
               />
             )}
           </li>

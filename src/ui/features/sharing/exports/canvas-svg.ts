@@ -1,14 +1,14 @@
 /** Paints the canvas of a large cluster again as vector graphics, so that its SVG export is not a bitmap. */
 
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { virtualNow } from '../../../state/virtual-now.ts';
-import { StagePainter } from '../../../views/canvas/map/map-painter.ts';
-import { SvgBrush } from './svg-context.ts';
+import { MapPainter } from '../../../views/canvas/map/map-painter.ts';
+import { SvgContext } from './svg-context.ts';
 
 export async function canvasSvg({ width, height }: DOMRect, background: string, title: string): Promise<string> {
-  const [lower, upper] = [new SvgBrush(width, height), new SvgBrush(width, height)];
-  const { snapshot, theme, selection, time } = useWorld.getState();
-  const painter = new StagePainter(canvasFor(lower), canvasFor(upper), virtualNow, () => {});
+  const [lower, upper] = [new SvgContext(width, height), new SvgContext(width, height)];
+  const { snapshot, theme, selection, time } = useCluster.getState();
+  const painter = new MapPainter(canvasFor(lower), canvasFor(upper), virtualNow, () => {});
   painter.update({
     snapshot,
     theme,
@@ -32,8 +32,8 @@ export async function canvasSvg({ width, height }: DOMRect, background: string, 
 }
 
 /** Returns a canvas whose 2D context writes SVG. */
-function canvasFor(brush: SvgBrush): HTMLCanvasElement {
+function canvasFor(ctx: SvgContext): HTMLCanvasElement {
   const canvas = document.createElement('canvas');
-  canvas.getContext = (() => brush) as unknown as HTMLCanvasElement['getContext'];
+  canvas.getContext = (() => ctx) as unknown as HTMLCanvasElement['getContext'];
   return canvas;
 }

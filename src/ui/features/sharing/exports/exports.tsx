@@ -5,15 +5,15 @@ import { useState } from 'react';
 import {
   addBookmark,
   bookmarksOf,
+  defaultName,
   removeBookmark,
   renameBookmark,
   useBookmarks,
-  usualName,
 } from '../../../actions/bookmarks.ts';
 import { Button } from '../../../components/button.tsx';
 import { downloadBlob, downloadText } from '../../../components/download.ts';
 import { timeText } from '../../../narration/time-text.ts';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { usePanels } from '../../../state/panels.ts';
 import { terminalSize } from '../../../state/terminal-sessions.ts';
 import { fetchEvents } from '../../../state/worker-client.ts';
@@ -123,8 +123,8 @@ async function playTerminal(host: string): Promise<void> {
 
 /** Lists the bookmarks as they will appear on the handout. */
 function Handout({ run }: { run: Run }) {
-  const worldNumber = useWorld((state) => state.worldNumber);
-  const bookmarks = useBookmarks((state) => bookmarksOf(state, worldNumber));
+  const sessionNumber = useCluster((state) => state.sessionNumber);
+  const bookmarks = useBookmarks((state) => bookmarksOf(state, sessionNumber));
   const count = bookmarks.length;
   const save = async () => downloadText('swarmscope-handout.html', await handout(), 'text/html');
   return (
@@ -142,8 +142,8 @@ function Handout({ run }: { run: Run }) {
               <input
                 aria-label={t`Caption of bookmark ${number}`}
                 placeholder={t`Leave empty to use the page's caption`}
-                value={name === usualName(at) ? '' : name}
-                onChange={(event) => renameBookmark(id, event.target.value || usualName(at))}
+                value={name === defaultName(at) ? '' : name}
+                onChange={(event) => renameBookmark(id, event.target.value || defaultName(at))}
                 className="h-8 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 max-[720px]:h-11"
               />
               <Button
@@ -171,13 +171,13 @@ function Handout({ run }: { run: Run }) {
 }
 
 function fileName(): string {
-  const { start, snapshot } = useWorld.getState();
+  const { start, snapshot } = useCluster.getState();
   return `swarmscope-${start?.name.replace(/[^\w-]+/g, '-') ?? 'cluster'}-${Math.round((snapshot?.now ?? 0) / 1e6)}s`;
 }
 
 /** Returns the events that the worker still has, up to the moment shown. */
 async function eventLog(): Promise<string> {
-  const { start, snapshot } = useWorld.getState();
+  const { start, snapshot } = useCluster.getState();
   const events = await fetchEvents({ limit: MAX_EVENTS });
   const lines = events.map((event) => JSON.stringify(event)).join(',\n');
   return `{"world": ${JSON.stringify(start?.title)}, "seed": ${snapshot?.seed}, "times": "microseconds of virtual time", "events": [\n${lines}\n]}\n`;

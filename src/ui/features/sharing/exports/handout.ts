@@ -1,14 +1,14 @@
 /** Builds the handout: a standalone page with a picture and a caption for each bookmark. */
 import { t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
-import { bookmarksOf, goToBookmark, useBookmarks, usualName } from '../../../actions/bookmarks.ts';
+import { bookmarksOf, defaultName, goToBookmark, useBookmarks } from '../../../actions/bookmarks.ts';
 import { shareMoment } from '../../../actions/share-link.ts';
 import { lookAt, setPlaying, showBranch } from '../../../actions/time-control.ts';
 import { timeText } from '../../../narration/time-text.ts';
-import { isPast, useWorld } from '../../../state/cluster-store.ts';
+import { isPast, useCluster } from '../../../state/cluster-store.ts';
 import { painted } from '../../../views/canvas/painted.ts';
 import { qrCode } from '../qr-code.ts';
-import { viewPicture } from './view-export.ts';
+import { viewAsDataUrl } from './view-export.ts';
 
 export interface Figure {
   at: number;
@@ -19,21 +19,21 @@ export interface Figure {
 
 /** Visits each bookmark to take its picture, then returns to the moment shown. The resulting page has no scripts. */
 export async function handout(): Promise<string> {
-  const before = useWorld.getState();
+  const before = useCluster.getState();
   const { address } = await shareMoment();
   const figures: Figure[] = [];
-  for (const bookmark of bookmarksOf(useBookmarks.getState(), before.worldNumber)) {
+  for (const bookmark of bookmarksOf(useBookmarks.getState(), before.sessionNumber)) {
     await goToBookmark(bookmark);
-    before.setLens(bookmark.lens ?? before.lens);
+    before.setView(bookmark.view ?? before.view);
     await painted();
     // A bookmark without a name of its own gets the page's caption.
     const pageCaption = document.querySelector('main [role="status"]')?.textContent?.trim() ?? '';
-    const caption = bookmark.name === usualName(bookmark.at) ? pageCaption : bookmark.name;
-    figures.push({ at: bookmark.at, caption, picture: (await viewPicture(1.5)).toDataURL('image/png') });
+    const caption = bookmark.name === defaultName(bookmark.at) ? pageCaption : bookmark.name;
+    figures.push({ at: bookmark.at, caption, picture: (await viewAsDataUrl(1.5)).toDataURL('image/png') });
   }
-  if (useWorld.getState().branch !== before.branch) await showBranch(before.branch);
+  if (useCluster.getState().branch !== before.branch) await showBranch(before.branch);
   await lookAt(isPast(before) ? { at: before.snapshot?.now ?? 0 } : 'now');
-  before.setLens(before.lens);
+  before.setView(before.view);
   setPlaying(before.time.playing);
   const code = qrCode(address);
   return handoutPage(before.start?.title ?? 'Swarmscope', figures, code ? qrSvg(code) : null);

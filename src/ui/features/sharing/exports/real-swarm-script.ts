@@ -1,16 +1,16 @@
 /** Writes the docker commands that recreate the cluster on real hosts, from what the leader's Engine API reports. */
 import { t } from '@lingui/core/macro';
 import { wholeScript } from '../../../../content/scenarios/recreate/swarm-commands.ts';
-import { addInspected, noFacts } from '../../../../content/scenarios/recreate/swarm-description.ts';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { addInspected, emptyDescription } from '../../../../content/scenarios/recreate/swarm-description.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { call } from '../../../state/worker-client.ts';
 
 /** Rejects with a readable message if there is no leader to ask. */
 export async function realSwarmScript(): Promise<string> {
-  const { snapshot, start } = useWorld.getState();
+  const { snapshot, start } = useCluster.getState();
   const leader = snapshot?.quorum?.leader;
   if (!leader) throw new Error(t`There is no swarm, or it has no leader.`);
-  const facts = noFacts();
+  const facts = emptyDescription();
   for (const path of ['/nodes', '/networks', '/configs', '/secrets', '/services']) {
     const { response } = await call<'request'>({ call: 'request', host: leader, request: { method: 'GET', path } });
     if (response.status !== 200 || !Array.isArray(response.body)) throw new Error(t`${leader} does not answer.`);

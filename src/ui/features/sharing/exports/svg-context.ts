@@ -5,11 +5,11 @@
 
 type Matrix = readonly [number, number, number, number, number, number];
 /** A colour, or a pattern of `createPattern`. */
-type Ink = string | { url: string };
+type Paint = string | { url: string };
 
 interface Style {
-  fillStyle: Ink;
-  strokeStyle: Ink;
+  fillStyle: Paint;
+  strokeStyle: Paint;
   lineWidth: number;
   lineCap: string;
   lineJoin: string;
@@ -31,7 +31,7 @@ const plain: Style = {
   textBaseline: 'alphabetic',
 };
 
-interface Standing {
+interface SavedState {
   style: Style;
   dash: readonly number[];
   matrix: Matrix;
@@ -41,9 +41,9 @@ interface Standing {
 const anchors: Readonly<Record<string, string>> = { center: 'middle', right: 'end', end: 'end' };
 const baselines: Readonly<Record<string, string>> = { middle: 'central', top: 'hanging', hanging: 'hanging' };
 
-export class SvgBrush implements Style {
-  fillStyle: Ink = plain.fillStyle;
-  strokeStyle: Ink = plain.strokeStyle;
+export class SvgContext implements Style {
+  fillStyle: Paint = plain.fillStyle;
+  strokeStyle: Paint = plain.strokeStyle;
   lineWidth = plain.lineWidth;
   lineCap = plain.lineCap;
   lineJoin = plain.lineJoin;
@@ -60,7 +60,7 @@ export class SvgBrush implements Style {
   #marks: string[] = [];
   #defs: string[] = [];
   #path = '';
-  #saved: Standing[] = [];
+  #saved: SavedState[] = [];
 
   constructor(width: number, height: number) {
     this.#width = width;
@@ -68,13 +68,13 @@ export class SvgBrush implements Style {
   }
 
   /** What has been drawn, on a ground of this colour. */
-  text(ground: string, title: string): string {
+  text(background: string, title: string): string {
     const size = `width="${this.#width}" height="${this.#height}"`;
     return [
       `<svg xmlns="http://www.w3.org/2000/svg" ${size} viewBox="0 0 ${this.#width} ${this.#height}">`,
       `<title>${escaped(title)}</title>`,
       `<defs>${this.#defs.join('')}</defs>`,
-      `<rect ${size} fill="${ground}"/>`,
+      `<rect ${size} fill="${background}"/>`,
       ...this.#marks,
       '</svg>',
     ].join('\n');
@@ -229,7 +229,7 @@ export class SvgBrush implements Style {
 
   fill(rule?: string): void {
     const evenOdd = rule === 'evenodd' ? ' fill-rule="evenodd"' : '';
-    this.#mark(`<path d="${this.#path}" fill="${inkOf(this.fillStyle)}"${evenOdd}`);
+    this.#mark(`<path d="${this.#path}" fill="${paintOf(this.fillStyle)}"${evenOdd}`);
   }
 
   stroke(): void {
@@ -260,7 +260,7 @@ export class SvgBrush implements Style {
   }
 
   fillText(text: string, x: number, y: number): void {
-    this.#mark(`<text ${this.#letters(text, x, y)} fill="${inkOf(this.fillStyle)}"`, text);
+    this.#mark(`<text ${this.#letters(text, x, y)} fill="${paintOf(this.fillStyle)}"`, text);
   }
 
   strokeText(text: string, x: number, y: number): void {
@@ -277,14 +277,14 @@ export class SvgBrush implements Style {
     const { width, height } = tile as HTMLCanvasElement;
     this.#defs.push(
       `<pattern id="${name}" width="${width}" height="${height}" patternUnits="userSpaceOnUse">` +
-        `<image href="${pictureOf(tile)}" width="${width}" height="${height}"/></pattern>`,
+        `<image href="${dataUrlOf(tile)}" width="${width}" height="${height}"/></pattern>`,
     );
     // A picture has no pixels to fit the pattern to.
     return { url: `url(#${name})`, setTransform: () => {} };
   }
 
   drawImage(image: CanvasImageSource, x: number, y: number, w: number, h: number): void {
-    this.#mark(`<image href="${pictureOf(image)}" x="${x}" y="${y}" width="${w}" height="${h}" ${this.#transform()}`);
+    this.#mark(`<image href="${dataUrlOf(image)}" x="${x}" y="${y}" width="${w}" height="${h}" ${this.#transform()}`);
   }
 
   #mark(beginning: string, text?: string): void {
@@ -304,7 +304,7 @@ export class SvgBrush implements Style {
     const dash =
       this.#dash.length > 0 ? ` stroke-dasharray="${this.#dash.map((part) => rounded(part * scale)).join(' ')}"` : '';
     const ends = `${this.lineCap === 'butt' ? '' : ` stroke-linecap="${this.lineCap}"`}${this.lineJoin === 'miter' ? '' : ` stroke-linejoin="${this.lineJoin}"`}`;
-    return `stroke="${inkOf(this.strokeStyle)}" stroke-width="${rounded(this.lineWidth * scale)}"${dash}${ends}`;
+    return `stroke="${paintOf(this.strokeStyle)}" stroke-width="${rounded(this.lineWidth * scale)}"${dash}${ends}`;
   }
 
   #transform(): string {
@@ -326,7 +326,7 @@ export class SvgBrush implements Style {
   }
 }
 
-function inkOf(ink: Ink): string {
+function paintOf(ink: Paint): string {
   return typeof ink === 'string' ? ink : ink.url;
 }
 
@@ -338,11 +338,11 @@ function escaped(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 }
 
-const pictures = new WeakMap<object, string>();
+const dataUrls = new WeakMap<object, string>();
 
 /** Bitmaps that the lenses make beforehand. */
-function pictureOf(image: CanvasImageSource): string {
-  const known = pictures.get(image);
+function dataUrlOf(image: CanvasImageSource): string {
+  const known = dataUrls.get(image);
   if (known) return known;
   const { width, height } = image as HTMLCanvasElement;
   const canvas = document.createElement('canvas');
@@ -350,6 +350,6 @@ function pictureOf(image: CanvasImageSource): string {
   canvas.height = height;
   canvas.getContext('2d')!.drawImage(image, 0, 0);
   const url = canvas.toDataURL();
-  pictures.set(image, url);
+  dataUrls.set(image, url);
   return url;
 }

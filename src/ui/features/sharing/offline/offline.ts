@@ -7,7 +7,8 @@ export async function startOffline(): Promise<void> {
   const registration = await navigator.serviceWorker.register('./sw.js');
   const announce = (): void => {
     // The first installation is not an update. The controller cannot tell: it may be the worker of the English page, a folder above.
-    if (registration.waiting && registration.active) usePanels.getState().set({ kept: { is: 'new version' } });
+    if (registration.waiting && registration.active)
+      usePanels.getState().set({ autosaveNotice: { is: 'new version' } });
   };
   const followInstallation = (): void => registration.installing?.addEventListener('statechange', announce);
   announce();

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { addressOf, cookieFrom, follow, headerOf, placeOf } from './address.ts';
+import { cookieFrom, follow, formatUrl, headerOf, parseUrl } from './address.ts';
 
 describe('an address', () => {
   test.each([
@@ -8,13 +8,13 @@ describe('an address', () => {
     ['http://192.168.99.101', 'http://192.168.99.101:80/'],
     ['HTTP://node1:80/x', 'http://node1:80/x'],
   ])('%j is %s', (typed, address) => {
-    const place = placeOf(typed);
-    expect(place && addressOf(place)).toBe(address);
+    const url = parseUrl(typed);
+    expect(url && formatUrl(url)).toBe(address);
   });
 
   test.each(['', 'https://node1', 'javascript:alert(1)//', 'file:///etc', 'http://', 'node1:99999', 'two words'])(
     '%j names no place',
-    (typed) => expect(placeOf(typed)).toBeNull(),
+    (typed) => expect(parseUrl(typed)).toBeNull(),
   );
 });
 
@@ -25,8 +25,8 @@ describe('a link on http://node1:5000/shop/', () => {
     ['cart?x=1', 'http://node1:5000/shop/cart?x=1'],
     ['http://node2/', 'http://node2:80/'],
   ])('%j leads to %s', (link, address) => {
-    const place = follow(from, link);
-    expect(place && addressOf(place)).toBe(address);
+    const url = follow(from, link);
+    expect(url && formatUrl(url)).toBe(address);
   });
 
   test.each(['javascript:alert(1)', 'data:text/html,x', 'https://example.org/', 'mailto:a@b'])(

@@ -1,7 +1,7 @@
 /** What is typed into an address bar, and where links and forms of a page lead. */
 
 /** A place in the simulated network; only http is spoken there. */
-export interface Place {
+export interface HttpUrl {
   host: string;
   port: number;
   /** With its query. */
@@ -9,7 +9,7 @@ export interface Place {
 }
 
 /** The place that an address names: `node1`, `node1:8080/path`, `http://192.168.99.101/`. Null: it names none. */
-export function placeOf(address: string): Place | null {
+export function parseUrl(address: string): HttpUrl | null {
   const text = address.trim();
   const url = parse(/^[a-z][a-z0-9+.-]*:\/\//i.test(text) ? text : `http://${text}`);
   if (url?.protocol !== 'http:' || url.hostname === '') return null;
@@ -17,14 +17,14 @@ export function placeOf(address: string): Place | null {
 }
 
 /** The address as the bar shows it: the port always, because it is what was published. */
-export function addressOf({ host, port, path }: Place): string {
+export function formatUrl({ host, port, path }: HttpUrl): string {
   return `http://${host}:${port}${path}`;
 }
 
 /** Where a link on the page of `from` leads; null when it leads out of the simulated network (another scheme). */
-export function follow(from: Place, link: string): Place | null {
-  const url = parse(link, addressOf(from));
-  return url?.protocol === 'http:' ? placeOf(url.href) : null;
+export function follow(from: HttpUrl, link: string): HttpUrl | null {
+  const url = parse(link, formatUrl(from));
+  return url?.protocol === 'http:' ? parseUrl(url.href) : null;
 }
 
 function parse(text: string, base?: string): URL | null {

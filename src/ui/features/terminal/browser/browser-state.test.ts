@@ -1,11 +1,11 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { CallResult, ConnectCall } from '../../../../protocol/network-call.ts';
 import type { PageMessage, WorkerMessage } from '../../../../protocol/worker-messages.ts';
-import { connectWorld, type WorldLink } from '../../../state/worker-client.ts';
+import { connectWorker, type WorkerConnection } from '../../../state/worker-client.ts';
 import { useBrowser } from './browser-state.ts';
 
 /** A worker that answers the window's requests as told, and remembers them. */
-class Link implements WorldLink {
+class Link implements WorkerConnection {
   onmessage: ((event: { data: WorkerMessage }) => void) | null = null;
   asked: ConnectCall[] = [];
   answer: (call: ConnectCall) => CallResult | null = () => page('hello');
@@ -36,7 +36,7 @@ const paths = (places: readonly { path: string }[]) => places.map(({ path }) => 
 let link = new Link();
 beforeEach(() => {
   link = new Link();
-  connectWorld(link);
+  connectWorker(link);
   useBrowser.setState({ address: '', page: null, loading: null, problem: '', back: [], forward: [], live: null });
 });
 
@@ -52,18 +52,14 @@ describe('history', () => {
     await settled();
     browser().goBack();
     await settled();
-    expect([browser().page?.place.path, paths(browser().back), paths(browser().forward)]).toEqual([
+    expect([browser().page?.url.path, paths(browser().back), paths(browser().forward)]).toEqual([
       '/a',
       [],
       ['/b', '/c'],
     ]);
     browser().goForward();
     await settled();
-    expect([browser().page?.place.path, paths(browser().back), paths(browser().forward)]).toEqual([
-      '/b',
-      ['/a'],
-      ['/c'],
-    ]);
+    expect([browser().page?.url.path, paths(browser().back), paths(browser().forward)]).toEqual(['/b', ['/a'], ['/c']]);
     browser().reload();
     await settled();
     expect([paths(browser().back), paths(browser().forward)]).toEqual([['/a'], ['/c']]);
@@ -119,7 +115,7 @@ it('reports an invalid address and keeps the page', async () => {
   browser().go();
   expect(browser()).toMatchObject({
     problem: expect.stringContaining('not a valid address'),
-    page: { place: { path: '/a' } },
+    page: { url: { path: '/a' } },
   });
 });
 

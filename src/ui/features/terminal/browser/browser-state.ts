@@ -3,8 +3,8 @@ import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { CallResult, ConnectCall } from '../../../../protocol/network-call.ts';
 import { type OpenRequest, openRequest } from '../../../state/client-requests.ts';
-import { useWorld } from '../../../state/cluster-store.ts';
-import { addressOf, cookieFrom, follow, headerOf, type Place, placeOf } from './address.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { cookieFrom, follow, formatUrl, type HttpUrl, headerOf, parseUrl } from './address.ts';
 
 /** The submission of a form, or null for a plain GET. */
 type Sent = { method: 'POST'; body: string } | null;
@@ -12,7 +12,7 @@ type Sent = { method: 'POST'; body: string } | null;
 /** The result of the last request. `number` distinguishes one load of a page from the next. */
 export interface ShownPage {
   number: number;
-  place: Place;
+  url: HttpUrl;
   result: CallResult;
 }
 
@@ -26,17 +26,17 @@ interface BrowserState {
   /** The text of the address bar. */
   address: string;
   page: ShownPage | null;
-  loading: Place | null;
+  loading: HttpUrl | null;
   /** An error that prevented the request from being sent. */
   problem: string;
   /** The history before and after the current page. */
-  back: readonly Place[];
-  forward: readonly Place[];
+  back: readonly HttpUrl[];
+  forward: readonly HttpUrl[];
   live: Live | null;
   setAddress(address: string): void;
   /** Goes where the address bar says. */
   go(): void;
-  visit(place: Place, sent?: Sent): void;
+  visit(url: HttpUrl, sent?: Sent): void;
   /** Follows a link or submits a form of the current page. */
   followLink(link: string, sent?: Sent): void;
   goBack(): void;
@@ -44,7 +44,7 @@ interface BrowserState {
   reload(): void;
   stop(): void;
   /** Keeps a connection open for the current page. Returns a function that closes it. */
-  holdLive(place: Place): () => void;
+  holdLive(url: HttpUrl): () => void;
 }
 
 /** Roughly a real browser's timeout, in virtual time. */
@@ -69,35 +69,35 @@ export const useBrowser = create<BrowserState>()((set, get) => ({
 
   setAddress: (address) => set({ address }),
   go() {
-    const place = placeOf(get().address);
-    if (place) get().visit(place);
+    const url = parseUrl(get().address);
+    if (url) get().visit(url);
     else set({ problem: t`That is not a valid address. Enter a node and a port, such as http://node1:80/.` });
   },
-  visit(place, sent = null) {
+  visit(url, sent = null) {
     const { page, back, forward } = get();
     // Visiting another address clears the forward history; reloading does not.
-    const moves = page !== null && addressOf(page.place) !== addressOf(place);
-    void load(place, sent, moves ? { back: [...back, page.place], forward: [] } : { back, forward });
+    const moves = page !== null && formatUrl(page.url) !== formatUrl(url);
+    void load(url, sent, moves ? { back: [...back, page.url], forward: [] } : { back, forward });
   },
   followLink(link, sent = null) {
     const { page, visit } = get();
-    const place = page && follow(page.place, link);
-    if (place) visit(place, sent);
+    const url = page && follow(page.url, link);
+    if (url) visit(url, sent);
     else set({ problem: t`${link} is outside the simulated network.` });
   },
   goBack() {
     const { back, forward, page } = get();
-    const place = back.at(-1);
-    if (place) void load(place, null, { back: back.slice(0, -1), forward: page ? [page.place, ...forward] : forward });
+    const url = back.at(-1);
+    if (url) void load(url, null, { back: back.slice(0, -1), forward: page ? [page.url, ...forward] : forward });
   },
   goForward() {
     const { back, forward, page } = get();
-    const [place, ...rest] = forward;
-    if (place) void load(place, null, { back: page ? [...back, page.place] : back, forward: rest });
+    const [url, ...rest] = forward;
+    if (url) void load(url, null, { back: page ? [...back, page.url] : back, forward: rest });
   },
   reload() {
     const { page, back, forward, go } = get();
-    if (page) void load(page.place, null, { back, forward });
+    if (page) void load(page.url, null, { back, forward });
     else go();
   },
   stop() {
@@ -105,25 +105,25 @@ export const useBrowser = create<BrowserState>()((set, get) => ({
     open = null;
     set({ loading: null });
   },
-  holdLive(place) {
-    return holdLive(place, (change) => set(({ live }) => ({ live: { ...(live ?? noLive), ...change } })));
+  holdLive(url) {
+    return holdLive(url, (change) => set(({ live }) => ({ live: { ...(live ?? noLive), ...change } })));
   },
 }));
 
 const noLive: Live = { fields: {}, state: 'connecting' };
 
 // A new cluster resets the browser.
-useWorld.subscribe((state, before) => {
-  if (state.worldNumber === before.worldNumber) return;
+useCluster.subscribe((state, before) => {
+  if (state.sessionNumber === before.sessionNumber) return;
   useBrowser.getState().stop();
   cookies.clear();
   useBrowser.setState({ address: '', ...nothing });
 });
 
-async function load(place: Place, sent: Sent, history: Pick<BrowserState, 'back' | 'forward'>): Promise<void> {
+async function load(url: HttpUrl, sent: Sent, history: Pick<BrowserState, 'back' | 'forward'>): Promise<void> {
   useBrowser.getState().stop();
-  useBrowser.setState({ loading: place, address: addressOf(place), problem: '', ...history });
-  let at = place;
+  useBrowser.setState({ loading: url, address: formatUrl(url), problem: '', ...history });
+  let at = url;
   let saying = sent;
   for (let count = 0; ; count++) {
     const request = openRequest(callTo(at, saying));
@@ -144,24 +144,24 @@ async function load(place: Place, sent: Sent, history: Pick<BrowserState, 'back'
   }
 }
 
-function show(place: Place, result: CallResult): void {
+function show(url: HttpUrl, result: CallResult): void {
   open = null;
   pages += 1;
   useBrowser.setState({
     loading: null,
-    address: addressOf(place),
-    page: { number: pages, place, result },
+    address: formatUrl(url),
+    page: { number: pages, url, result },
     live: null,
   });
 }
 
-function redirectOf(from: Place, result: CallResult): Place | null {
+function redirectOf(from: HttpUrl, result: CallResult): HttpUrl | null {
   if (!result.ok || result.response.status < 301 || result.response.status > 308) return null;
   const location = headerOf(result.response.headers, 'location');
   return location === undefined ? null : follow(from, location);
 }
 
-function keepCookie({ host }: Place, result: CallResult): void {
+function keepCookie({ host }: HttpUrl, result: CallResult): void {
   const given = result.ok ? headerOf(result.response.headers, 'set-cookie') : undefined;
   const cookie = given === undefined ? null : cookieFrom(given);
   if (!cookie) return;
@@ -169,7 +169,7 @@ function keepCookie({ host }: Place, result: CallResult): void {
   cookies.set(host, jar.set(...cookie));
 }
 
-function callTo({ host, port, path }: Place, sent: Sent): ConnectCall {
+function callTo({ host, port, path }: HttpUrl, sent: Sent): ConnectCall {
   const jar = [...(cookies.get(host) ?? [])].map(([name, value]) => `${name}=${value}`).join('; ');
   return {
     kind: 'connect',
@@ -191,7 +191,7 @@ function callTo({ host, port, path }: Place, sent: Sent): ConnectCall {
   };
 }
 
-function holdLive(place: Place, change: (live: Partial<Live>) => void): () => void {
+function holdLive(url: HttpUrl, change: (live: Partial<Live>) => void): () => void {
   let ended = false;
   let request: OpenRequest | null = null;
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -206,7 +206,7 @@ function holdLive(place: Place, change: (live: Partial<Live>) => void): () => vo
     timer = setTimeout(connect, ++failures > QUICK_RECONNECTS ? SLOW_RECONNECT_MS : RECONNECT_MS);
   };
   const connect = () => {
-    request = openRequest(callTo(place, null), { pushed: take, closed: lost });
+    request = openRequest(callTo(url, null), { pushed: take, closed: lost });
     request.result.then(
       (result) => {
         // A failed connection is also reported as closed, which reconnects.

@@ -6,7 +6,7 @@ import type { CallFailure, CallResult } from '../../../../protocol/network-call.
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { Button } from '../../../components/button.tsx';
 import { dropReasonText } from '../../../narration/reasons.ts';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { taskName } from '../../../state/rows.ts';
 import { routeOf } from '../../../views/network/route.ts';
 import { dropText } from '../../../views/network/route-text.ts';
@@ -14,7 +14,7 @@ import { useNetworkView } from '../../../views/network/shown-request.ts';
 import { type ShownPage, useBrowser } from './browser-state.ts';
 import { LoadGenerator } from './load-generator.tsx';
 import { PageView } from './page-view.tsx';
-import { placesPublished } from './published.ts';
+import { publishedUrls } from './published.ts';
 
 export default function BrowserWindow() {
   return (
@@ -80,7 +80,7 @@ function Content() {
       {problem !== '' ? (
         <p role="alert">{problem}</p>
       ) : !page ? (
-        <Offers />
+        <PublishedLinks />
       ) : page.result.ok ? (
         <PageView page={page} />
       ) : (
@@ -91,10 +91,10 @@ function Content() {
 }
 
 /** The start page lists the published ports. */
-function Offers() {
-  const offers = useWorld((state) =>
+function PublishedLinks() {
+  const offers = useCluster((state) =>
     state.snapshot
-      ? placesPublished(state.snapshot)
+      ? publishedUrls(state.snapshot)
           .map(({ service, address }) => `${service} ${address}`)
           .join('\n')
       : '',
@@ -137,8 +137,8 @@ type Failed = Extract<CallResult, { ok: false }>;
 
 /** Shows a browser's error page, followed by where the packet was really dropped. */
 function Failure({ page, result }: { page: ShownPage; result: Failed }) {
-  const reason = useWorld((state) => realReason(state.snapshot, result.flow));
-  const { host, port } = page.place;
+  const reason = useCluster((state) => realReason(state.snapshot, result.flow));
+  const { host, port } = page.url;
   return (
     <div role="alert">
       <h1 className="mb-2 text-heading font-[650]">{failureWords(result, host)}</h1>
@@ -204,13 +204,13 @@ function realReason(snapshot: Snapshot | null, id: number): string {
 function StatusLine() {
   const loading = useBrowser((state) => state.loading);
   const page = useBrowser((state) => state.page);
-  const isPaused = useWorld((state) => !state.time.playing);
-  const status = useWorld((state) => (page ? statusText(state.snapshot, page.result) : ''));
+  const isPaused = useCluster((state) => !state.time.playing);
+  const status = useCluster((state) => (page ? statusText(state.snapshot, page.result) : ''));
   const flow = page?.result.flow ?? 0;
   const address = loading ? `${loading.host}:${loading.port}` : '';
   const follow = () => {
     useNetworkView.getState().pick(flow);
-    useWorld.getState().setLens('network');
+    useCluster.getState().setView('network');
   };
   return (
     <p

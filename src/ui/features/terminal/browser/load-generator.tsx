@@ -9,22 +9,22 @@ import { type Identity, serviceIdentity } from '../../../look/identity.ts';
 import type { Theme } from '../../../look/palette.ts';
 import { dropDetailText, dropReasonText } from '../../../narration/reasons.ts';
 import { startLoad, stopLoad } from '../../../state/client-requests.ts';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { useThrottled } from '../../../state/hooks.ts';
 import { serviceWithId, taskName } from '../../../state/rows.ts';
-import { placeOf } from './address.ts';
+import { parseUrl } from './address.ts';
 import { useBrowser } from './browser-state.ts';
-import { placesPublished } from './published.ts';
+import { publishedUrls } from './published.ts';
 
 const MAX_PER_SECOND = 1000;
 const TIMEOUT_MS = 5000;
 /** More containers than this are counted, not listed. */
-const MOST_ROWS = 60;
+const MAX_ROWS = 60;
 /** The counts refresh at this interval, so that they can be read. */
 const COUNTS_MS = 200;
 
 export function LoadGenerator() {
-  const shown = useThrottled(useWorld.subscribe, shownLoad, COUNTS_MS);
+  const shown = useThrottled(useCluster.subscribe, shownLoad, COUNTS_MS);
   return (
     <section aria-label={t`Load generator`} className="flex min-h-0 flex-col gap-2 text-small">
       <Controls running={shown?.running ? shown : null} />
@@ -35,13 +35,13 @@ export function LoadGenerator() {
 
 /** Returns the running load, else the last one. The cluster's background clients have their own controls. */
 function shownLoad(): LoadView | undefined {
-  const loads = (useWorld.getState().snapshot?.network?.loads ?? []).filter(({ ambient }) => !ambient);
+  const loads = (useCluster.getState().snapshot?.network?.loads ?? []).filter(({ ambient }) => !ambient);
   return loads.findLast(({ running }) => running) ?? loads.at(-1);
 }
 
 function Controls({ running }: { running: LoadView | null }) {
-  const current = useBrowser((state) => state.page?.place ?? null);
-  const first = useWorld((state) => (state.snapshot ? placesPublished(state.snapshot)[0]?.address : undefined));
+  const current = useBrowser((state) => state.page?.url ?? null);
+  const first = useCluster((state) => (state.snapshot ? publishedUrls(state.snapshot)[0]?.address : undefined));
   const [typed, setTyped] = useState<string | null>(null);
   const [perSecond, setPerSecond] = useState('50');
   const [isEveryNode, setEveryNode] = useState(false);
@@ -58,15 +58,15 @@ function Controls({ running }: { running: LoadView | null }) {
       stopLoad(running.id).catch(failed);
       return;
     }
-    const place = placeOf(target);
+    const url = parseUrl(target);
     const rate = Number(perSecond);
-    if (!place) setProblem(t`The target is not a valid address.`);
+    if (!url) setProblem(t`The target is not a valid address.`);
     else if (!(rate >= 1 && rate <= MAX_PER_SECOND))
       setProblem(t`Enter a rate between 1 and ${MAX_PER_SECOND} requests per second.`);
     else {
-      const names = useWorld.getState().snapshot?.machines.map(({ name }) => name) ?? [];
-      const targets = (isEveryNode ? names : [place.host]).map((host) => ({ host, port: place.port }));
-      startLoad({ targets, path: place.path, perSecond: rate, timeoutMs: TIMEOUT_MS }).catch(failed);
+      const names = useCluster.getState().snapshot?.machines.map(({ name }) => name) ?? [];
+      const targets = (isEveryNode ? names : [url.host]).map((host) => ({ host, port: url.port }));
+      startLoad({ targets, path: url.path, perSecond: rate, timeoutMs: TIMEOUT_MS }).catch(failed);
     }
   };
   const field =
@@ -116,21 +116,21 @@ function Controls({ running }: { running: LoadView | null }) {
 }
 
 function Counts({ load }: { load: LoadView }) {
-  const tasks = useWorld((state) => state.snapshot?.tasks);
-  const theme = useWorld((state) => state.theme);
+  const tasks = useCluster((state) => state.snapshot?.tasks);
+  const theme = useCluster((state) => state.theme);
   const byContainer = useMemo(() => new Map(tasks?.map((task) => [task.containerId, task])), [tasks]);
-  const { snapshot } = useWorld.getState();
+  const { snapshot } = useCluster.getState();
   if (!snapshot) return null;
   const all = Object.entries(load.byContainer);
   const rows = all
-    .slice(0, MOST_ROWS)
+    .slice(0, MAX_ROWS)
     .map(([id, count]) => ({ id, count, ...whose(snapshot, byContainer.get(id), id, theme) }));
   const failures = gatheredFailures(load);
   const most = Math.max(1, ...rows.map(({ count }) => count), ...failures.map(({ count }) => count));
   const { inFlight } = load;
   const [total, recent] = [countsText(load), countsText(load.lastSecond)];
   const [median, p95, max] = [ms(load.latency.median), ms(load.latency.p95), ms(load.latency.most)];
-  const hidden = all.length - MOST_ROWS;
+  const hidden = all.length - MAX_ROWS;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard.
     <div tabIndex={0} className="min-h-0 flex-1 overflow-y-auto pr-1">

@@ -6,7 +6,7 @@
 import { t } from '@lingui/core/macro';
 import { createElement, type FormEvent, type ReactNode, useEffect, useMemo } from 'react';
 import { serviceIdentity } from '../../../look/identity.ts';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { serviceWithId, taskName } from '../../../state/rows.ts';
 import { follow, headerOf } from './address.ts';
 import { type ShownPage, useBrowser } from './browser-state.ts';
@@ -14,7 +14,7 @@ import { type ShownPage, useBrowser } from './browser-state.ts';
 type Fields = Readonly<Record<string, string>>;
 
 /** Tags that may be on a page, and how they look. */
-const looks: Readonly<Record<string, string>> = {
+const tagClasses: Readonly<Record<string, string>> = {
   h1: 'mb-2 text-narrator font-[650]',
   h2: 'mt-3 mb-1 text-heading font-[650]',
   h3: 'mt-2 mb-1 text-lens font-[650]',
@@ -69,9 +69,9 @@ function HtmlPage({ page, html }: { page: ShownPage; html: string }) {
   const live = useBrowser((state) => state.live);
   const livePath = parsed.querySelector('[data-live]')?.getAttribute('data-live') ?? null;
   useEffect(() => {
-    const place = livePath === null ? null : follow(page.place, livePath);
-    return place ? useBrowser.getState().holdLive(place) : undefined;
-  }, [livePath, page.place]);
+    const url = livePath === null ? null : follow(page.url, livePath);
+    return url ? useBrowser.getState().holdLive(url) : undefined;
+  }, [livePath, page.url]);
   return (
     <article aria-label={parsed.title || t`Page`} className="text-body">
       {childrenOf(parsed.body, live?.fields ?? {})}
@@ -146,7 +146,7 @@ function elementOf(element: Element, fields: Fields, key: number): ReactNode {
     case 'hr':
       return createElement(tag, { key });
   }
-  const look = looks[tag];
+  const look = tagClasses[tag];
   // What is not on the list is left out with all that is in it: script, style, img, iframe, svg.
   if (look === undefined) return null;
   if (element.hasAttribute('data-swarm')) return <SwarmDrawing key={key} />;
@@ -207,8 +207,8 @@ function Bar({ width }: { width: string }) {
 
 /** What the visualizer draws: a column per node, a box per task on it. */
 function SwarmDrawing() {
-  const snapshot = useWorld((state) => state.snapshot);
-  const theme = useWorld((state) => state.theme);
+  const snapshot = useCluster((state) => state.snapshot);
+  const theme = useCluster((state) => state.theme);
   if (!snapshot) return null;
   return (
     <div className="flex flex-wrap gap-3">

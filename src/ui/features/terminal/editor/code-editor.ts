@@ -20,8 +20,8 @@ import {
 } from '@codemirror/view';
 import { t } from '@lingui/core/macro';
 import type { EditorDocument, EditorProblem } from '../../../../protocol/editor.ts';
-import { inkHighlighting, inkTheme } from './editor-theme.ts';
-import { askEditor, keepState, keptState } from './open-editors.ts';
+import { editorHighlighting, editorTheme } from './editor-theme.ts';
+import { askEditor, savedState, saveState } from './open-editors.ts';
 import { newlineInYaml } from './yaml-enter.ts';
 
 /** What the pane around it is asked to do. */
@@ -57,7 +57,7 @@ export async function createCodeEditor(
   panes.set(document.id, actions);
   const pane = actionsOfPane(document.id);
   const keys = isVi(document) ? (await import('./vi-keys.ts')).viKeys(pane) : Prec.highest(keymap.of(nanoKeys(pane)));
-  const state = keptState(document.id) ?? firstState(document, pane, keys);
+  const state = savedState(document.id) ?? firstState(document, pane, keys);
   const view = new EditorView({ state: state as EditorState, parent });
   return {
     text: () => view.state.doc.toString(),
@@ -69,7 +69,7 @@ export async function createCodeEditor(
       view.focus();
     },
     destroy: () => {
-      keepState(document.id, view.state);
+      saveState(document.id, view.state);
       view.destroy();
     },
   };
@@ -99,7 +99,7 @@ function firstState(document: EditorDocument, actions: EditorActions, keys: Exte
     extensions: [
       Prec.highest(keymap.of(saveKeys(actions))),
       keys,
-      inkTheme,
+      editorTheme,
       lineNumbers(),
       highlightActiveLine(),
       highlightActiveLineGutter(),
@@ -115,8 +115,8 @@ function firstState(document: EditorDocument, actions: EditorActions, keys: Exte
       EditorView.updateListener.of((update) => {
         if (update.docChanged) actions.changed();
       }),
-      syntaxHighlighting(inkHighlighting),
-      isYaml ? [yaml(), complaints(document, actions), suggestions(document)] : [],
+      syntaxHighlighting(editorHighlighting),
+      isYaml ? [yaml(), diagnostics(document, actions), suggestions(document)] : [],
       keymap.of([
         { key: 'Tab', run: acceptCompletion },
         ...completionKeymap,
@@ -196,7 +196,7 @@ function nanoKeys(actions: EditorActions): KeyBinding[] {
 
 // --- what is known of the text --------------------------------------------------------------------------------------------------
 
-function complaints(document: EditorDocument, actions: EditorActions): Extension {
+function diagnostics(document: EditorDocument, actions: EditorActions): Extension {
   const check = async (view: EditorView): Promise<Diagnostic[]> => {
     const text = view.state.doc.toString();
     const answer = await askEditor<'check'>(document.id, { ask: 'check', text, name: document.name });

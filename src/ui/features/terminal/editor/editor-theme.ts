@@ -3,7 +3,7 @@ import { HighlightStyle } from '@codemirror/language';
 import { EditorView } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 
-export const inkHighlighting = HighlightStyle.define([
+export const editorHighlighting = HighlightStyle.define([
   { tag: [tags.propertyName, tags.definition(tags.propertyName)], fontWeight: '700', color: 'var(--t1)' },
   { tag: tags.comment, color: 'var(--t3)', fontStyle: 'italic' },
   { tag: [tags.punctuation, tags.separator, tags.bracket, tags.squareBracket, tags.brace], color: 'var(--t3)' },
@@ -12,7 +12,7 @@ export const inkHighlighting = HighlightStyle.define([
   { tag: tags.keyword, fontWeight: '700' },
 ]);
 
-export const inkTheme = EditorView.theme({
+export const editorTheme = EditorView.theme({
   '&': { height: '100%', color: 'var(--t1)', backgroundColor: 'var(--stage)', fontSize: '13px' },
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': { fontFamily: 'var(--mono)', fontVariantLigatures: 'none', lineHeight: '18px' },

@@ -15,7 +15,7 @@ interface OpenEditors {
 export const useEditors = create<OpenEditors>()(() => ({ documents: [], modified: new Set() }));
 
 /** What panes keep of their documents: the state of an editor, by the document's id. */
-const kept = new Map<number, unknown>();
+const savedStates = new Map<number, unknown>();
 
 /** Starts to listen; called once. */
 export function startEditors(): void {
@@ -31,13 +31,13 @@ export function startEditors(): void {
 
 /** Another world: what was open is gone with the one before. */
 export function forgetEditors(): void {
-  kept.clear();
+  savedStates.clear();
   useEditors.setState({ documents: [], modified: new Set() });
 }
 
 function forget(editor: number): void {
   const { documents } = useEditors.getState();
-  kept.delete(editor);
+  savedStates.delete(editor);
   setModified(editor, false);
   useEditors.setState({ documents: documents.filter(({ id }) => id !== editor) });
 }
@@ -71,10 +71,10 @@ export function setModified(editor: number, isModified: boolean): void {
   useEditors.setState({ modified: next });
 }
 
-export function keepState(editor: number, state: unknown): void {
-  if (useEditors.getState().documents.some(({ id }) => id === editor)) kept.set(editor, state);
+export function saveState(editor: number, state: unknown): void {
+  if (useEditors.getState().documents.some(({ id }) => id === editor)) savedStates.set(editor, state);
 }
 
-export function keptState(editor: number): unknown {
-  return kept.get(editor);
+export function savedState(editor: number): unknown {
+  return savedStates.get(editor);
 }

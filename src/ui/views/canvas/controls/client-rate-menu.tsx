@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { ambientLoad, setClientRate, useCanFault } from '../../../actions/quick-actions.ts';
 import { Menu } from '../../../components/menu.tsx';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 
 const RATES = [0, 1, 2, 5, 20, 100];
 
@@ -11,7 +11,7 @@ const rateText = (perSecond: number): string => (perSecond === 0 ? t`Off` : t`${
 
 export function ClientRateMenu(): JSX.Element | null {
   const isSimulated = useCanFault();
-  const rate = useWorld(({ snapshot }) => {
+  const rate = useCluster(({ snapshot }) => {
     const load = ambientLoad(snapshot);
     return load?.running ? load.perSecond : 0;
   });

@@ -1,7 +1,7 @@
 /** A button that types a command in the terminal. */
 import type { JSX } from 'react';
 import { typingHost } from '../../../actions/actions.ts';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { usePanels } from '../../../state/panels.ts';
 import { typeCommand } from '../../../state/terminal-sessions.ts';
 
@@ -18,7 +18,7 @@ export const stepLook =
   'min-h-9 max-w-full rounded-control border border-line2 bg-stage px-3 py-1 text-left font-mono text-small break-words hover:bg-raise max-[720px]:min-h-11';
 
 export function typeOn(host: string | null, command: string): void {
-  const { snapshot } = useWorld.getState();
+  const { snapshot } = useCluster.getState();
   const panels = usePanels.getState();
   const on = host ?? (snapshot && typingHost(snapshot, panels.terminalHost, command));
   if (!on) return;

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useRef, useState } from 'react';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { Button } from '../../../components/button.tsx';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { useFilter, useFiltered } from '../../../state/filter.ts';
 
 const MAX_SUGGESTIONS = 12;
@@ -24,13 +24,13 @@ export function FilterForm({ onDone }: { onDone: () => void }): JSX.Element {
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => input.current?.select(), []);
   const [suggestions] = useState(() => {
-    const { snapshot } = useWorld.getState();
+    const { snapshot } = useCluster.getState();
     return snapshot ? suggestedTerms(snapshot) : [];
   });
   const nodes = useFiltered((snapshot) => snapshot?.machines.length ?? 0);
   const services = useFiltered((snapshot) => snapshot?.services.length ?? 0);
-  const allNodes = useWorld(({ snapshot }) => snapshot?.machines.length ?? 0);
-  const allServices = useWorld(({ snapshot }) => snapshot?.services.length ?? 0);
+  const allNodes = useCluster(({ snapshot }) => snapshot?.machines.length ?? 0);
+  const allServices = useCluster(({ snapshot }) => snapshot?.services.length ?? 0);
   const terms = text.split(/[\s,]+/).filter(Boolean);
   const toggle = (term: string): void =>
     setText((terms.includes(term) ? terms.filter((other) => other !== term) : [...terms, term]).join(' '));

@@ -4,20 +4,20 @@
  */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { type Missing, missingWords } from '../../../../content/lessons/unmet-goal-text.ts';
+import { type UnmetGoal, unmetGoalText } from '../../../../content/lessons/unmet-goal-text.ts';
 import { serviceIdentity } from '../../../look/identity.ts';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import type { Box } from '../../../state/geometry.ts';
-import { useMissing } from '../../../state/unmet-goals.ts';
+import { useUnmetGoals } from '../../../state/unmet-goals.ts';
 import { type ObjectBoxes, useObjectBoxes } from '../objects/object-boxes.ts';
 import { freeSlot } from './free-slot.ts';
 
 export default function GoalGhosts(): JSX.Element | null {
-  const missing = useMissing((state) => state.missing);
-  const lens = useWorld((state) => state.lens);
+  const missing = useUnmetGoals((state) => state.missing);
+  const view = useCluster((state) => state.view);
   const boxes = useObjectBoxes();
   // The Raft view shows no tasks or services.
-  const shown = missing.filter(({ kind, service }) => lens !== 'raft' || (kind !== 'task' && service === null));
+  const shown = missing.filter(({ kind, service }) => view !== 'raft' || (kind !== 'task' && service === null));
   if (shown.length === 0) return null;
   const nodes = [...new Set(shown.flatMap(({ on }) => (on !== null && boxes.has(`machine:${on}`) ? [on] : [])))];
   const unplaced = shown.filter(({ on }) => on === null || !nodes.includes(on));
@@ -35,7 +35,7 @@ export default function GoalGhosts(): JSX.Element | null {
         <div className="absolute right-3 bottom-0 flex max-w-[60%] flex-wrap items-center justify-end gap-x-2 gap-y-1 rounded-control bg-stage p-0.5">
           <span aria-hidden="true" className="pl-1 text-t2">{t`Still missing`}</span>
           {unplaced.map((one) => (
-            <Ghost key={missingWords(one)} missing={one} label={missingWords(one)} />
+            <Ghost key={unmetGoalText(one)} missing={one} label={unmetGoalText(one)} />
           ))}
         </div>
       )}
@@ -44,7 +44,15 @@ export default function GoalGhosts(): JSX.Element | null {
 }
 
 /** Puts the first missing task where the node's next task would go, and everything else on the node's upper edge. */
-function OnNode({ node, boxes, missing }: { node: Box; boxes: ObjectBoxes; missing: readonly Missing[] }): JSX.Element {
+function OnNode({
+  node,
+  boxes,
+  missing,
+}: {
+  node: Box;
+  boxes: ObjectBoxes;
+  missing: readonly UnmetGoal[];
+}): JSX.Element {
   const task = missing.find(({ kind }) => kind === 'task');
   const slot = task && freeSlot(node, boxes);
   const onEdge = missing.filter((one) => !slot || one !== task);
@@ -60,7 +68,7 @@ function OnNode({ node, boxes, missing }: { node: Box; boxes: ObjectBoxes; missi
         style={{ left: node.x + node.w / 2, top: Math.max(16, node.y) }}
       >
         {onEdge.map((one) => (
-          <Ghost key={missingWords(one)} missing={one} label={shortLabel(one)} />
+          <Ghost key={unmetGoalText(one)} missing={one} label={shortLabel(one)} />
         ))}
       </div>
     </>
@@ -68,15 +76,15 @@ function OnNode({ node, boxes, missing }: { node: Box; boxes: ObjectBoxes; missi
 }
 
 /** Leaves out the node, which the position shows. */
-function shortLabel({ kind, count, service, words }: Missing): string {
+function shortLabel({ kind, count, service, words }: UnmetGoal): string {
   if (kind === 'manager') return t`Manager`;
   if (kind === 'wish') return [service, words].filter(Boolean).join(' ');
   return count > 1 ? `${count} × ${service}` : (service ?? '');
 }
 
 /** A missing task has its service's colour; a service that does not exist yet gets the next free one. */
-function Ghost({ missing, label }: { missing: Missing; label: string }): JSX.Element {
-  const colour = useWorld(({ snapshot, theme }) => {
+function Ghost({ missing, label }: { missing: UnmetGoal; label: string }): JSX.Element {
+  const colour = useCluster(({ snapshot, theme }) => {
     if (missing.kind !== 'task') return 'var(--t2)';
     const services = snapshot?.services ?? [];
     const next = 1 + Math.max(-1, ...services.map(({ hueIndex }) => hueIndex));
@@ -87,7 +95,7 @@ function Ghost({ missing, label }: { missing: Missing; label: string }): JSX.Ele
       className="grid place-content-center rounded-control border-[1.5px] border-dashed bg-stage px-2 font-semibold whitespace-nowrap"
       style={{ borderColor: colour }}
     >
-      <span className="sr-only">{missingWords(missing)}</span>
+      <span className="sr-only">{unmetGoalText(missing)}</span>
       <span aria-hidden="true">{label}</span>
     </span>
   );

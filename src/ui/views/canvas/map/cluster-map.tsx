@@ -6,12 +6,12 @@ import { plural, t } from '@lingui/core/macro';
 import { type JSX, Suspense, useEffect, useMemo, useRef, useState } from 'react';
 import { retrying } from '../../../../lib/retry.ts';
 import type { ObjectRef } from '../../../../protocol/events.ts';
-import { part } from '../../../components/lazy.tsx';
-import { useWorld } from '../../../state/cluster-store.ts';
-import { ownSize } from '../../../state/element-scale.ts';
+import { lazyWithRetry } from '../../../components/lazy.tsx';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { unzoomedSize } from '../../../state/element-scale.ts';
 import { filterSnapshot, useFilter } from '../../../state/filter.ts';
-import { firstPicture, useAfterFirstPicture } from '../../../state/first-paint.ts';
-import { fontsThere } from '../../../state/fonts.ts';
+import { firstPaint, useAfterFirstPaint } from '../../../state/first-paint.ts';
+import { fontsLoaded } from '../../../state/fonts.ts';
 import { useMedia } from '../../../state/hooks.ts';
 import { usePanels } from '../../../state/panels.ts';
 import { usePreview } from '../../../state/preview-state.ts';
@@ -20,35 +20,35 @@ import { useTools, wholeView } from '../../../state/tools.ts';
 import { virtualNow } from '../../../state/virtual-now.ts';
 import { measureIn } from '../objects/object-boxes.ts';
 import { type ObjectShape, registerShapes } from '../objects/view-shapes.ts';
-import { StagePainter } from './map-painter.ts';
+import { MapPainter } from './map-painter.ts';
 import { Outline } from './outline.tsx';
 import type { PointerBinding } from './pointer.ts';
 import type { Scene } from './scene/layout.ts';
 import { withPreview } from './scene/with-preview.ts';
 
 /** The mini-map loads after the first picture. */
-const MiniMap = part(() => import('./mini-map.tsx'));
+const MiniMap = lazyWithRetry(() => import('./mini-map.tsx'));
 
-export default function Stage(): JSX.Element {
+export default function ClusterMap(): JSX.Element {
   const place = useRef<HTMLDivElement>(null);
   const lower = useRef<HTMLCanvasElement>(null);
   const upper = useRef<HTMLCanvasElement>(null);
-  const painter = useRef<StagePainter | null>(null);
+  const painter = useRef<MapPainter | null>(null);
   const [scene, setScene] = useState<Scene | null>(null);
   const [focus, setFocus] = useState<ObjectRef | null>(null);
   const reset = useRef<() => void>(() => {});
   const reducedMotion = useMedia('(prefers-reduced-motion: reduce)');
-  const afterPicture = useAfterFirstPicture();
+  const afterPicture = useAfterFirstPaint();
   const summary = useMemo(() => (scene ? summaryOf(scene) : t`Cluster map`), [scene]);
 
   useEffect(() => {
-    const own = new StagePainter(lower.current!, upper.current!, virtualNow, throttled(setScene, 250));
+    const own = new MapPainter(lower.current!, upper.current!, virtualNow, throttled(setScene, 250));
     painter.current = own;
     const unregister = registerShapes('cluster', () => inStage(own.shapes(), place.current));
     const resize = () => {
       // The observer may fire once more after unmounting.
       if (!place.current) return;
-      const { width, height, scale } = ownSize(place.current);
+      const { width, height, scale } = unzoomedSize(place.current);
       own.resize(Math.floor(width), Math.floor(height), (window.devicePixelRatio || 1) * scale);
     };
     const observer = new ResizeObserver(resize);
@@ -56,10 +56,10 @@ export default function Stage(): JSX.Element {
     resize();
     const forgetDensity = onDensityChange(resize);
     // A canvas does not wait for fonts, so it is repainted when they arrive.
-    void fontsThere.then(() => own.fontsChanged());
+    void fontsLoaded.then(() => own.fontsChanged());
     let pointer: PointerBinding | null = null;
     let gone = false;
-    void firstPicture.then(async () => {
+    void firstPaint.then(async () => {
       const { bindPointer } = await retrying(() => import('./pointer.ts'));
       if (gone || !place.current) return;
       pointer = bindPointer(place.current, own, (view) => useTools.getState().set({ view }));
@@ -80,7 +80,7 @@ export default function Stage(): JSX.Element {
 
   useEffect(() => {
     const tell = () => {
-      const { snapshot, theme, selection, picked, hover, time } = useWorld.getState();
+      const { snapshot, theme, selection, picked, hover, time } = useCluster.getState();
       painter.current?.update({
         snapshot:
           snapshot && filterSnapshot(withPreview(snapshot, usePreview.getState().preview), useFilter.getState().text),
@@ -96,7 +96,7 @@ export default function Stage(): JSX.Element {
     };
     tell();
     const forget = usePreview.subscribe(tell);
-    const forgetWorld = useWorld.subscribe(tell);
+    const forgetWorld = useCluster.subscribe(tell);
     const forgetFilter = useFilter.subscribe(tell);
     return () => {
       forget();
@@ -105,9 +105,9 @@ export default function Stage(): JSX.Element {
     };
   }, [focus, reducedMotion]);
 
-  const projector = usePanels((state) => state.projector);
+  const isPresentation = usePanels((state) => state.presentationMode);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another palette is read from the page itself.
-  useEffect(() => painter.current?.setPalette(), [projector]);
+  useEffect(() => painter.current?.setPalette(), [isPresentation]);
 
   return (
     <section
@@ -136,7 +136,7 @@ function inStage(shapes: ObjectShape[] | null, map: HTMLElement | null): ObjectS
 function summaryOf({ from, machines }: Scene): string {
   const leader = from.quorum?.leader;
   const count = machines.length;
-  const down = machines.filter(({ facts }) => facts.down || !facts.power).length;
+  const down = machines.filter(({ info }) => info.down || !info.power).length;
   return [
     plural(count, { one: 'Map of # node.', other: 'Map of # nodes.' }),
     leader ? t`${leader} is the leader.` : t`There is no leader.`,

@@ -6,13 +6,13 @@
 
 import type { Micros, ObjectRef } from '../../../../protocol/events.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import { paletteNow, type Theme } from '../../../look/palette.ts';
+import { currentPalette, type Theme } from '../../../look/palette.ts';
 import type { View } from '../../../state/geometry.ts';
 import type { ObjectShape } from '../objects/view-shapes.ts';
 import { ShapeStore } from './draw/draw-message.ts';
 import { emphasisOf, resolveSelection } from './draw/emphasis.ts';
 import type { Frame, Moving } from './draw/frame.ts';
-import { type Brush, createLook, createMeasure, forgetFont } from './draw/map-style.ts';
+import { type Context2D, createMapStyle, createMeasure, forgetFont } from './draw/map-style.ts';
 import { clusterAt, paintCluster, paintClusterMoving, Routes } from './draw/paint-map.ts';
 import { Stills } from './draw/stills.ts';
 import { mapShapes } from './map-shapes.ts';
@@ -20,7 +20,7 @@ import { Flights } from './scene/flights.ts';
 import { layoutScene, type Scene } from './scene/layout.ts';
 
 /** The page state that the painter depends on. */
-export interface StageInput {
+export interface MapInput {
   snapshot: Snapshot | null;
   theme: Theme;
   selection: ObjectRef | null;
@@ -33,7 +33,7 @@ export interface StageInput {
 }
 
 /** For measurements: milliseconds each paint took, kept only while `window.swarmscopeStageMeter` is an array. */
-export interface StageMeterEntry {
+export interface PaintTiming {
   at: number;
   layoutMs: number;
   staticMs: number;
@@ -43,19 +43,19 @@ export interface StageMeterEntry {
 
 declare global {
   interface Window {
-    swarmscopeStageMeter?: StageMeterEntry[];
+    swarmscopeStageMeter?: PaintTiming[];
   }
 }
 
 /** While the user zooms a map with more tasks than this, a still image is scaled instead of repainting. */
-const MOST_LIVE = 3000;
+const MAX_LIVE_TASKS = 3000;
 /** The map is repainted when zooming has paused for this long. */
 const REST_MS = 140;
 
 /** A timer that restarts is redrawn within this wall time. */
 const TIMER_NEWS_MS = 50;
 
-const emptyInput: StageInput = {
+const emptyInput: MapInput = {
   snapshot: null,
   theme: 'dark',
   selection: null,
@@ -67,11 +67,11 @@ const emptyInput: StageInput = {
   rate: 1,
 };
 
-export class StagePainter {
+export class MapPainter {
   readonly #lower: HTMLCanvasElement;
   readonly #upper: HTMLCanvasElement;
-  readonly #lowerCtx: Brush;
-  readonly #upperCtx: Brush;
+  readonly #lowerCtx: Context2D;
+  readonly #upperCtx: Context2D;
   readonly #virtualNow: () => Micros;
   readonly #measure = createMeasure();
   readonly #flights = new Flights();
@@ -172,7 +172,7 @@ export class StagePainter {
     this.#repaint();
   }
 
-  update(input: StageInput): void {
+  update(input: MapInput): void {
     const before = this.#input;
     this.#input = input;
     if (input.snapshot !== before.snapshot) this.#takeSnapshot(before.snapshot);
@@ -187,7 +187,7 @@ export class StagePainter {
   }
 
   setView(view: View): void {
-    const isLarge = (this.#scene?.from.tasks.length ?? 0) > MOST_LIVE;
+    const isLarge = (this.#scene?.from.tasks.length ?? 0) > MAX_LIVE_TASKS;
     if (isLarge && this.#restAt === 0 && this.#painted !== null) this.#stills.take(this.#lower, this.#view);
     this.#restAt = isLarge ? performance.now() + REST_MS : 0;
     this.#view = view;
@@ -247,9 +247,9 @@ export class StagePainter {
     const { snapshot, theme, selection, picked, hover, focus, reducedMotion, playing, rate } = this.#input;
     const selected = snapshot ? resolveSelection(snapshot, selection) : null;
     const look =
-      this.#frame?.look.theme === theme && this.#frame.look.palette === paletteNow(theme)
+      this.#frame?.look.theme === theme && this.#frame.look.palette === currentPalette(theme)
         ? this.#frame.look
-        : createLook(theme, this.#lowerCtx);
+        : createMapStyle(theme, this.#lowerCtx);
     const emphasis = emphasisOf(selected);
     if (this.#frame && this.#frame.emphasis.key !== emphasis.key) this.#painted = null;
     this.#frame = {

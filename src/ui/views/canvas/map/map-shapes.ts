@@ -1,10 +1,10 @@
 /** Lists the map's nodes and tasks as shapes, for the transition between views and for the tools. */
 import type { View } from '../../../state/geometry.ts';
 import type { ObjectShape } from '../objects/view-shapes.ts';
-import type { StageLook } from './draw/map-style.ts';
+import type { MapStyle } from './draw/map-style.ts';
 import type { Scene } from './scene/layout.ts';
 
-export function mapShapes(scene: Scene, { k, x, y }: View, look: StageLook): ObjectShape[] {
+export function mapShapes(scene: Scene, { k, x, y }: View, look: MapStyle): ObjectShape[] {
   const { palette } = look;
   return scene.machines.flatMap((mark) => {
     const box = { x: mark.box.x * k + x, y: mark.box.y * k + y, w: mark.box.w * k, h: mark.box.h * k };
@@ -14,7 +14,7 @@ export function mapShapes(scene: Scene, { k, x, y }: View, look: StageLook): Obj
       point: mark.point,
       radius: 12,
       fill: palette.node,
-      edge: mark.facts.leads ? palette.t1 : palette.nodeEdge,
+      edge: mark.info.leads ? palette.t1 : palette.nodeEdge,
       label: mark.nameText,
       ink: palette.t1,
       size: mark.nameSize,

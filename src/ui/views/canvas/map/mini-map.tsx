@@ -1,9 +1,9 @@
 /** A thumbnail of the zoomed map with a frame around the visible part. The pointer and the arrow keys move the frame. */
 import { t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, type PointerEvent, useEffect, useRef } from 'react';
-import { paletteNow } from '../../../look/palette.ts';
-import { useWorld } from '../../../state/cluster-store.ts';
-import { ownPoint } from '../../../state/element-scale.ts';
+import { currentPalette } from '../../../look/palette.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { unzoomedPoint } from '../../../state/element-scale.ts';
 import { useTools } from '../../../state/tools.ts';
 import type { Scene } from './scene/layout.ts';
 
@@ -18,7 +18,7 @@ export default function MiniMap({ scene }: { scene: Scene }): JSX.Element | null
 
 function Shown({ scene }: { scene: Scene }): JSX.Element {
   const canvas = useRef<HTMLCanvasElement>(null);
-  const theme = useWorld((state) => state.theme);
+  const theme = useCluster((state) => state.theme);
   const { k, x, y } = useTools((state) => state.view);
   const { width, height } = scene.options;
   const scale = WIDTH / width;
@@ -31,11 +31,11 @@ function Shown({ scene }: { scene: Scene }): JSX.Element {
     element.height = Math.round(high * density);
     const ctx = element.getContext('2d')!;
     ctx.scale(density, density);
-    const palette = paletteNow(theme);
-    for (const { box, facts } of scene.machines) {
+    const palette = currentPalette(theme);
+    for (const { box, info } of scene.machines) {
       const [w, h] = [Math.max(1.5, box.w * scale - 1), Math.max(1.5, box.h * scale - 1)];
-      const isThere = facts.alive && !facts.down;
-      ctx.fillStyle = facts.leads ? palette.t1 : facts.role === 'manager' ? palette.t3 : palette.line2;
+      const isThere = info.alive && !info.down;
+      ctx.fillStyle = info.leads ? palette.t1 : info.role === 'manager' ? palette.t3 : palette.line2;
       ctx.strokeStyle = palette.t2;
       ctx.lineWidth = 1;
       // A node that is down is drawn hollow.
@@ -47,7 +47,7 @@ function Shown({ scene }: { scene: Scene }): JSX.Element {
   const follow = (event: PointerEvent<HTMLElement>) => {
     if (event.buttons === 0) return;
     event.currentTarget.setPointerCapture(event.pointerId);
-    const at = ownPoint(event.currentTarget, event);
+    const at = unzoomedPoint(event.currentTarget, event);
     move(at.x / scale, at.y / scale);
   };
   const onKeyDown = (event: KeyboardEvent) => {
@@ -63,10 +63,10 @@ function Shown({ scene }: { scene: Scene }): JSX.Element {
     event.stopPropagation();
     move(seen.x + seen.w * (0.5 + step[0]), seen.y + seen.h * (0.5 + step[1]));
   };
-  const places = scene.machines.filter(
+  const positions = scene.machines.filter(
     ({ box }) => box.x < seen.x + seen.w && seen.x < box.x + box.w && box.y < seen.y + seen.h && seen.y < box.y + box.h,
   );
-  const [visible, total] = [places.length, scene.machines.length];
+  const [visible, total] = [positions.length, scene.machines.length];
   return (
     <button
       type="button"

@@ -4,14 +4,14 @@
  */
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, memo, useEffect, useMemo, useRef, useState } from 'react';
-import { type Missing, missingWords } from '../../../../content/lessons/unmet-goal-text.ts';
+import { type UnmetGoal, unmetGoalText } from '../../../../content/lessons/unmet-goal-text.ts';
 import type { ObjectRef } from '../../../../protocol/events.ts';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { countWords } from '../../../state/service-count.ts';
-import { useMissing } from '../../../state/unmet-goals.ts';
+import { useUnmetGoals } from '../../../state/unmet-goals.ts';
 import type { Scene } from './scene/layout.ts';
 import type { MachineMark, TaskMark } from './scene/scene.ts';
-import { isLone } from './scene/standalone-containers.ts';
+import { isStandalone } from './scene/standalone-containers.ts';
 import { taskSentence } from './scene/task-look.ts';
 
 interface OutlineProps {
@@ -42,7 +42,7 @@ export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null
   const [current, setCurrent] = useState<ObjectRef | null>(null);
   const [stays, setStays] = useState(false);
   const tree = useRef<HTMLDivElement>(null);
-  const missing = useMissing((state) => state.missing);
+  const missing = useUnmetGoals((state) => state.missing);
   const lines = useMemo(() => (scene ? linesOf(scene, open, missing) : []), [scene, open, missing]);
   const active = lines.some((line) => line.ref === current) ? current : (lines[0]?.ref ?? null);
 
@@ -73,11 +73,11 @@ export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null
     setCurrent(ref);
     const isThing = !ref.startsWith('outline:');
     onFocusRef(isThing ? ref : null);
-    if (isThing) useWorld.getState().select(ref);
+    if (isThing) useCluster.getState().select(ref);
   };
   useEffect(() => () => onFocusRef(null), [onFocusRef]);
 
-  const selection = useWorld((state) => state.selection);
+  const selection = useCluster((state) => state.selection);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only another selection moves the current line, not each scene.
   useEffect(() => {
     if (!selection || !scene || tree.current?.contains(document.activeElement)) return;
@@ -184,7 +184,7 @@ const OutlineLine = memo(
 );
 
 /** The tree from top to bottom, closed branches left out. `missing`: what a lesson's step still lacks. */
-export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>, missing: readonly Missing[] = []): Line[] {
+export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>, missing: readonly UnmetGoal[] = []): Line[] {
   const lines: Line[] = [];
   const waiting = scene.tray;
   const branches = 2 + (waiting ? 1 : 0) + (missing.length > 0 ? 1 : 0);
@@ -195,7 +195,7 @@ export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>, missing: rea
   };
   if (missing.length > 0 && branch(MISSING, `${t`Still missing`}, ${missing.length}`)) {
     missing.forEach((one, index) => {
-      const label = missingWords(one);
+      const label = unmetGoalText(one);
       const [position, of] = [index + 1, missing.length];
       lines.push({ ref: `${MISSING} ${label}`, parent: MISSING, level: 2, label, expanded: null, position, of });
     });
@@ -239,9 +239,9 @@ function tasksOf(mark: MachineMark): TaskMark[] {
 }
 
 function machineLabel(mark: MachineMark, tasks: TaskMark[]): string {
-  const lone = tasks.filter(({ task }) => isLone(task)).length;
+  const lone = tasks.filter(({ task }) => isStandalone(task)).length;
   const count = tasks.length - lone;
-  const words = [mark.facts.sentence, plural(count, { one: '# task', other: '# tasks' })];
+  const words = [mark.info.sentence, plural(count, { one: '# task', other: '# tasks' })];
   if (lone > 0) words.push(plural(lone, { one: '# standalone container', other: '# standalone containers' }));
   return words.join(', ');
 }
@@ -256,7 +256,7 @@ function addTasks(lines: Line[], tasks: TaskMark[], parent: ObjectRef, scene: Sc
       ref: mark.ref,
       parent,
       level,
-      label: isLone(task) ? task.sentence : taskSentence(task, mark.look, successorMachine),
+      label: isStandalone(task) ? task.sentence : taskSentence(task, mark.look, successorMachine),
       expanded: null,
       position: index + 1,
       of: tasks.length,
@@ -303,5 +303,5 @@ export function keyAction(
 function openMenuAt(ref: ObjectRef, element: Element | null): void {
   if (ref.startsWith('outline:')) return;
   const box = element?.getBoundingClientRect();
-  useWorld.getState().openMenu(ref, box ? box.left + 40 : 0, box ? box.bottom : 0);
+  useCluster.getState().openMenu(ref, box ? box.left + 40 : 0, box ? box.bottom : 0);
 }

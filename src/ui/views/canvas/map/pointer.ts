@@ -3,12 +3,12 @@
 import { select } from 'd3-selection';
 import { type D3ZoomEvent, type ZoomBehavior, zoom, zoomIdentity } from 'd3-zoom';
 import type { ObjectRef } from '../../../../protocol/events.ts';
-import { useWorld } from '../../../state/cluster-store.ts';
-import { ownPoint, ownSize } from '../../../state/element-scale.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { unzoomedPoint, unzoomedSize } from '../../../state/element-scale.ts';
 import type { View } from '../../../state/geometry.ts';
 import { usePanels } from '../../../state/panels.ts';
 import { splitRef } from '../../../state/rows.ts';
-import type { StagePainter } from './map-painter.ts';
+import type { MapPainter } from './map-painter.ts';
 
 const LONG_PRESS_MS = 500;
 /** Fingers are wider than a pointer. */
@@ -23,13 +23,13 @@ export interface PointerBinding {
 }
 
 /** Pan and zoom by d3, selection, hover, menu and terminal by pointer. */
-export function bindPointer(element: HTMLElement, painter: StagePainter, onView: (view: View) => void): PointerBinding {
+export function bindPointer(element: HTMLElement, painter: MapPainter, onView: (view: View) => void): PointerBinding {
   const behavior = zoomOver(element, painter, onView);
   const host = select(element);
   host.call(behavior).on('dblclick.zoom', null);
-  const world = () => useWorld.getState();
+  const world = () => useCluster.getState();
   const refAt = (event: MouseEvent, slack = 0) => {
-    const { x, y } = ownPoint(element, event);
+    const { x, y } = unzoomedPoint(element, event);
     return painter.at(x, y, slack);
   };
   const onCanvas = (event: Event) => event.target instanceof HTMLCanvasElement;
@@ -80,7 +80,7 @@ export function bindPointer(element: HTMLElement, painter: StagePainter, onView:
     pressedLong = false;
     endPress();
     if (event.touches.length !== 1 || !touch || !onCanvas(event)) return;
-    const { x, y } = ownPoint(element, touch);
+    const { x, y } = unzoomedPoint(element, touch);
     const ref = painter.at(x, y, TOUCH_SLACK);
     if (ref === null) return;
     press = setTimeout(() => {
@@ -95,7 +95,7 @@ export function bindPointer(element: HTMLElement, painter: StagePainter, onView:
     reset: () => behavior.transform(host, zoomIdentity),
     zoomBy: (factor) => behavior.scaleBy(host, factor),
     moveTo: (x, y) => {
-      const { scale } = ownSize(element);
+      const { scale } = unzoomedSize(element);
       behavior.translateTo(host, x * scale, y * scale);
     },
     unbind() {
@@ -114,11 +114,11 @@ function machineOf(ref: ObjectRef): string | null {
 
 function zoomOver(
   element: HTMLElement,
-  painter: StagePainter,
+  painter: MapPainter,
   onView: (view: View) => void,
 ): ZoomBehavior<HTMLElement, unknown> {
   // d3 works in page pixels.
-  const scale = () => ownSize(element).scale;
+  const scale = () => unzoomedSize(element).scale;
   return zoom<HTMLElement, unknown>()
     .scaleExtent([1, 12])
     .extent(() => [

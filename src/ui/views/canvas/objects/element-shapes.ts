@@ -1,6 +1,6 @@
 /** Reads the shapes of nodes and tasks off a view that is drawn as elements, for the transition between views. */
-import { paletteNow } from '../../../look/palette.ts';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { currentPalette } from '../../../look/palette.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { refName } from '../../../state/rows.ts';
 import { objectElements } from './object-boxes.ts';
 import type { ObjectShape } from './view-shapes.ts';
@@ -11,8 +11,8 @@ const LABEL_SIZE = 14;
 const MIN_LABELLED_WIDTH = 56;
 
 export function elementShapes(): ObjectShape[] {
-  const { snapshot, theme } = useWorld.getState();
-  const palette = paletteNow(theme);
+  const { snapshot, theme } = useCluster.getState();
+  const palette = currentPalette(theme);
   const moving = [...objectElements()].filter(([ref]) => /^(machine|task):/.test(ref));
   return moving.map(([ref, { element, box }]) => {
     const shape = element instanceof SVGGElement ? (element.querySelector('rect, circle, path') ?? element) : element;

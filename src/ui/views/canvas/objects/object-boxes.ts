@@ -1,8 +1,8 @@
 /** Finds where objects are in the current view: elements by their `data-ref`, and whatever a canvas has registered. */
 import { useEffect, useState } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
-import { useWorld } from '../../../state/cluster-store.ts';
-import { ownSize } from '../../../state/element-scale.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { unzoomedSize } from '../../../state/element-scale.ts';
 import { useFilter } from '../../../state/filter.ts';
 import type { Box } from '../../../state/geometry.ts';
 import { throttled } from '../../../state/throttle.ts';
@@ -14,7 +14,7 @@ export type ObjectBoxes = ReadonlyMap<ObjectRef, Box>;
 /** Returns a function that gives an element's box in the pixels of `#stage`, which presentation mode scales. */
 export function measureIn(stage: HTMLElement): (element: Element) => Box {
   const origin = stage.getBoundingClientRect();
-  const { scale } = ownSize(stage);
+  const { scale } = unzoomedSize(stage);
   return (element) => {
     const { left, top, width, height } = element.getBoundingClientRect();
     return { x: (left - origin.left) / scale, y: (top - origin.top) / scale, w: width / scale, h: height / scale };
@@ -40,7 +40,7 @@ export function objectElements(): Map<ObjectRef, { element: Element; box: Box }>
 /** Returns the box of every object in the current view, relative to `#stage`. */
 export function objectBoxes(): ObjectBoxes {
   const boxes = new Map([...objectElements()].map(([ref, { box }]) => [ref, box]));
-  for (const { ref, box } of paintedShapes(useWorld.getState().lens)) boxes.set(ref, box);
+  for (const { ref, box } of paintedShapes(useCluster.getState().view)) boxes.set(ref, box);
   return boxes;
 }
 
@@ -64,7 +64,7 @@ export function watchObjectBoxes(listener: (boxes: ObjectBoxes) => void): () => 
   }
   stage?.addEventListener('scroll', measure, true);
   stage?.addEventListener('transitionend', measure);
-  const subscriptions = [useWorld.subscribe(measure), useTools.subscribe(measure), useFilter.subscribe(measure)];
+  const subscriptions = [useCluster.subscribe(measure), useTools.subscribe(measure), useFilter.subscribe(measure)];
   listener(objectBoxes());
   return () => {
     resizes.disconnect();

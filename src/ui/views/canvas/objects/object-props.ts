@@ -1,7 +1,7 @@
 /** Makes an element stand for an object: a click selects it, hover highlights it, a right-click opens its menu. */
 import type { MouseEvent } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 
 export interface ObjectProps {
   'data-ref': ObjectRef;
@@ -12,7 +12,7 @@ export interface ObjectProps {
 }
 
 export function objectProps(ref: ObjectRef): ObjectProps {
-  const { select, togglePick, openMenu, setHover } = useWorld.getState();
+  const { select, togglePick, openMenu, setHover } = useCluster.getState();
   return {
     'data-ref': ref,
     onClick: ({ shiftKey }) => (shiftKey ? togglePick(ref) : select(ref)),
@@ -26,7 +26,7 @@ export function objectProps(ref: ObjectRef): ObjectProps {
 }
 
 export function useEmphasis(ref: ObjectRef): 'selected' | 'hovered' | null {
-  return useWorld(({ selection, picked, hover }) =>
+  return useCluster(({ selection, picked, hover }) =>
     selection === ref || picked.includes(ref) ? 'selected' : hover === ref ? 'hovered' : null,
   );
 }

@@ -4,7 +4,7 @@
  */
 
 import type { ObjectRef } from '../../../../protocol/events.ts';
-import type { Lens } from '../../../state/cluster-store.ts';
+import type { ViewId } from '../../../state/cluster-store.ts';
 import type { Box } from '../../../state/geometry.ts';
 
 export interface ObjectShape {
@@ -31,17 +31,17 @@ export function finishTransitions(): void {
   for (const one of transitions) one.finish();
 }
 
-const providers = new Map<Lens, () => ObjectShape[] | null>();
+const providers = new Map<ViewId, () => ObjectShape[] | null>();
 
 /** Registers a view's shapes. Returns a function that unregisters them. */
-export function registerShapes(lens: Lens, shapes: () => ObjectShape[] | null): () => void {
-  providers.set(lens, shapes);
+export function registerShapes(view: ViewId, shapes: () => ObjectShape[] | null): () => void {
+  providers.set(view, shapes);
   return () => {
-    if (providers.get(lens) === shapes) providers.delete(lens);
+    if (providers.get(view) === shapes) providers.delete(view);
   };
 }
 
 /** Returns the objects that a view paints on a canvas; none if it is drawn as elements. */
-export function paintedShapes(lens: Lens): ObjectShape[] {
-  return providers.get(lens)?.() ?? [];
+export function paintedShapes(view: ViewId): ObjectShape[] {
+  return providers.get(view)?.() ?? [];
 }

@@ -2,9 +2,9 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { carryOut } from '../../../actions/effects.ts';
-import { mendActs } from '../../../actions/link-effects.ts';
+import { restoreEffects } from '../../../actions/link-effects.ts';
 import { Button } from '../../../components/button.tsx';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { cutsOf } from './cuts.ts';
 import { Tag } from './node-tags.tsx';
 import { namesText } from './partitions.ts';
@@ -13,15 +13,15 @@ import { namesText } from './partitions.ts';
 export const MAX_ENTRIES = 4;
 
 export function restoreLinks(): void {
-  const { snapshot } = useWorld.getState();
-  if (snapshot) carryOut(mendActs(snapshot));
+  const { snapshot } = useCluster.getState();
+  if (snapshot) carryOut(restoreEffects(snapshot));
 }
 
 export default function CutStrip(): JSX.Element {
-  const { islands, odd } = useWorld(({ snapshot }) => cutsOf(snapshot));
+  const { partitions, odd } = useCluster(({ snapshot }) => cutsOf(snapshot));
   const entries =
-    islands.length > 1
-      ? islands.map(({ letter, machines, verdict, hasQuorum }) => ({
+    partitions.length > 1
+      ? partitions.map(({ letter, machines, verdict, hasQuorum }) => ({
           tag: letter,
           names: namesText(machines, 3),
           text: verdict,

@@ -19,7 +19,7 @@ const told = (links: LinkView[]) => {
   const odd = cuts.odd.map(
     ({ number, from, to, both: isBoth, words }) => `${number} ${from}${isBoth ? '↔' : '→'}${to} ${words}`,
   );
-  return [...cuts.islands.map(({ letter, machines }) => `${letter} ${machines.join('+')}`), ...odd];
+  return [...cuts.partitions.map(({ letter, machines }) => `${letter} ${machines.join('+')}`), ...odd];
 };
 
 describe('cutsOf', () => {

@@ -1,11 +1,11 @@
 /** Summarises the links that are cut or degraded: as partitions where they split the cluster, otherwise one by one. */
 import { t } from '@lingui/core/macro';
 import type { LinkView, Snapshot } from '../../../../protocol/snapshot.ts';
-import { type Island, islandsOf, linkText } from './partitions.ts';
+import { linkText, type Partition, partitionsOf } from './partitions.ts';
 
 export interface Cuts {
   /** More than one means that the cluster is partitioned. Disconnected nodes are left out, because they say so themselves. */
-  islands: readonly Island[];
+  partitions: readonly Partition[];
   /** Each node's partition, while there are several. */
   letters: ReadonlyMap<string, string>;
   /** The affected links that the partitions do not account for. */
@@ -22,7 +22,7 @@ export interface OddLink {
   words: string;
 }
 
-const none: Cuts = { islands: [], letters: new Map(), odd: [] };
+const none: Cuts = { partitions: [], letters: new Map(), odd: [] };
 const cache = new WeakMap<readonly LinkView[], { key: string; cuts: Cuts }>();
 
 /** Returns the same object until a link, a node's power or the quorum changes. */
@@ -32,14 +32,14 @@ export function cutsOf(snapshot: Snapshot | null): Cuts {
   const key = `${machines.map(({ power, cable }) => Number(power) * 2 + Number(cable)).join('')} ${quorum?.leader} ${quorum?.members.length}`;
   const cached = cache.get(links);
   if (cached?.key === key) return cached.cuts;
-  const islands = islandsOf({ machines: machines.filter(({ cable }) => cable), links, quorum });
+  const partitions = partitionsOf({ machines: machines.filter(({ cable }) => cable), links, quorum });
   const letters = new Map(
-    islands.flatMap(({ letter, machines: names }) => names.map((name) => [name, letter] as const)),
+    partitions.flatMap(({ letter, machines: names }) => names.map((name) => [name, letter] as const)),
   );
   const isBetweenIslands = ({ from, to, cut }: LinkView) => cut && letters.get(from) !== letters.get(to);
   const cuts: Cuts = {
-    islands,
-    letters: islands.length > 1 ? letters : new Map(),
+    partitions,
+    letters: partitions.length > 1 ? letters : new Map(),
     odd: oddLinks(links.filter((link) => !isBetweenIslands(link))),
   };
   cache.set(links, { key, cuts });

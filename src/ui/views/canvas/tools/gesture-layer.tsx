@@ -42,7 +42,7 @@ export function GestureLayer({ tool, gesture }: { tool: Tool; gesture: Gesture |
       {gesture?.tool === 'scissors' && (
         <NodeTags
           boxes={gesture.boxes}
-          tags={gesture.islands.flatMap(({ letter, machines }) => machines.map((name) => [name, letter] as const))}
+          tags={gesture.partitions.flatMap(({ letter, machines }) => machines.map((name) => [name, letter] as const))}
         />
       )}
       <div className={`${floatingBar} pointer-events-none`}>
@@ -73,10 +73,10 @@ function instruction(tool: Tool): string {
 
 function Outcome({ gesture }: { gesture: Gesture }): JSX.Element | string {
   if (gesture.tool === 'lasso') return selectionText(gesture.refs);
-  if (gesture.islands.length < 2) return t`The line does not separate any nodes yet.`;
+  if (gesture.partitions.length < 2) return t`The line does not separate any nodes yet.`;
   return (
     <ul className="flex flex-wrap gap-x-5 gap-y-1">
-      {gesture.islands.map(({ letter, machines, verdict, hasQuorum }) => (
+      {gesture.partitions.map(({ letter, machines, verdict, hasQuorum }) => (
         <li key={letter} className="flex items-center gap-2">
           <Tag text={letter} />
           <span>

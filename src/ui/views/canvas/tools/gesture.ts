@@ -2,19 +2,19 @@
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { carryOut } from '../../../actions/effects.ts';
-import { partitionActs } from '../../../actions/link-effects.ts';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { partitionEffects } from '../../../actions/link-effects.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import type { Point } from '../../../state/geometry.ts';
 import type { Tool } from '../../../state/tools.ts';
 import type { ObjectBoxes } from '../objects/object-boxes.ts';
-import { type Island, islandsOf } from './partitions.ts';
+import { type Partition, partitionsOf } from './partitions.ts';
 import { centreOf, isInside, sideOf, wholeStroke } from './stroke.ts';
 
 export type Gesture = { path: readonly Point[]; boxes: ObjectBoxes } & (
   | {
       tool: 'scissors' /** The nodes on one side of the stroke. */;
       side: readonly string[];
-      islands: readonly Island[];
+      partitions: readonly Partition[];
     }
   | { tool: 'lasso'; refs: readonly ObjectRef[] }
 );
@@ -23,8 +23,8 @@ export function gestureOf(tool: Tool, path: readonly Point[], boxes: ObjectBoxes
   if (tool === 'lasso') return { tool, path, boxes, refs: refsInside(path, boxes) };
   const side = smallerSide(path, boxes, snapshot);
   const inside = new Set(side);
-  const islands = side.length > 0 ? islandsOf(snapshot, (a, b) => inside.has(a) !== inside.has(b)) : [];
-  return { tool, path, boxes, side, islands };
+  const partitions = side.length > 0 ? partitionsOf(snapshot, (a, b) => inside.has(a) !== inside.has(b)) : [];
+  return { tool, path, boxes, side, partitions };
 }
 
 /** Nodes that the view does not show stay with the larger side. */
@@ -46,7 +46,7 @@ function refsInside(path: readonly Point[], boxes: ObjectBoxes): ObjectRef[] {
 }
 
 export function finishGesture(gesture: Gesture): void {
-  const { snapshot, pick } = useWorld.getState();
+  const { snapshot, pick } = useCluster.getState();
   if (gesture.tool === 'lasso') pick(gesture.refs);
-  else if (snapshot) carryOut(partitionActs(snapshot, gesture.side));
+  else if (snapshot) carryOut(partitionEffects(snapshot, gesture.side));
 }

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { Check, Ellipsis, type LucideIcon, Minus, X } from 'lucide-react';
 import type { JSX } from 'react';
 import type { CheckView } from '../../../../protocol/snapshot.ts';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 
 const states: Record<CheckView['state'], { icon: LucideIcon; label: string; className: string }> = {
   holds: { icon: Check, label: t`Holds`, className: '' },
@@ -13,7 +13,7 @@ const states: Record<CheckView['state'], { icon: LucideIcon; label: string; clas
 };
 
 export default function InvariantList(): JSX.Element {
-  const checks = useWorld(({ snapshot }) => snapshot?.checks);
+  const checks = useCluster(({ snapshot }) => snapshot?.checks);
   return (
     <div className="w-[400px] max-w-full text-small">
       <h2 className="text-large font-bold">{t`Invariants`}</h2>

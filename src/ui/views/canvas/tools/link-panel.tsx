@@ -6,15 +6,15 @@ import { defaultLink } from '../../../../protocol/snapshot.ts';
 import { carryOut } from '../../../actions/effects.ts';
 import {
   type DirectionFault,
-  directionActs,
-  linkActs,
+  directionEffects,
   linkBetween,
+  linkEffects,
   type QualityField,
-  qualityActs,
+  qualityEffects,
   qualityOf,
 } from '../../../actions/link-effects.ts';
 import { Button } from '../../../components/button.tsx';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { type LinkChoice, useTools } from '../../../state/tools.ts';
 import { floatingPanel } from './panel-classes.ts';
 
@@ -64,7 +64,7 @@ export default function LinkPanel({ link: { from, to } }: { link: LinkChoice }):
       if (before instanceof HTMLElement) before.focus({ preventScroll: true });
     };
   }, []);
-  const names = useWorld(({ snapshot }) => snapshot?.machines.map(({ name }) => name).join(' ') ?? '').split(' ');
+  const names = useCluster(({ snapshot }) => snapshot?.machines.map(({ name }) => name).join(' ') ?? '').split(' ');
   const select = 'h-8 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-1 max-[720px]:h-11';
   return (
     <section
@@ -115,7 +115,7 @@ export default function LinkPanel({ link: { from, to } }: { link: LinkChoice }):
 }
 
 function reset(from: string, to: string | null): void {
-  const { snapshot } = useWorld.getState();
+  const { snapshot } = useCluster.getState();
   if (!snapshot) return;
   const { links = [], machines } = snapshot;
   const others = to === null ? machines.map(({ name }) => name) : [to];
@@ -125,21 +125,21 @@ function reset(from: string, to: string | null): void {
   );
   const { delayMs, jitterMs, loss } = defaultLink;
   carryOut([
-    ...others.flatMap((other) => linkActs(links, [from, other], false)),
-    ...clogged.flatMap((link) => directionActs('link-unclog', link.from, link.to)),
-    ...qualityActs(snapshot, from, to, { delayMs, jitterMs, loss }),
+    ...others.flatMap((other) => linkEffects(links, [from, other], false)),
+    ...clogged.flatMap((link) => directionEffects('link-unclog', link.from, link.to)),
+    ...qualityEffects(snapshot, from, to, { delayMs, jitterMs, loss }),
   ]);
 }
 
 function apply(field: QualityField, from: string, to: string | null, value: number): void {
-  const { snapshot } = useWorld.getState();
-  if (snapshot) carryOut(qualityActs(snapshot, from, to, { [field]: value }));
+  const { snapshot } = useCluster.getState();
+  if (snapshot) carryOut(qualityEffects(snapshot, from, to, { [field]: value }));
 }
 
 /** Takes effect when it is released. */
 function QualitySlider({ scale, from, to }: { scale: Scale } & LinkChoice): JSX.Element {
   const { field, name, stops, text } = scale;
-  const value = useWorld(({ snapshot }) => (snapshot ? qualityOf(snapshot, from, to)[field] : stops[0]!));
+  const value = useCluster(({ snapshot }) => (snapshot ? qualityOf(snapshot, from, to)[field] : stops[0]!));
   // The chosen stop is shown until the snapshot has caught up with it.
   const [chosen, setChosen] = useState<number | null>(null);
   const [isPressed, setPressed] = useState(false);
@@ -172,9 +172,9 @@ function QualitySlider({ scale, from, to }: { scale: Scale } & LinkChoice): JSX.
 }
 
 function Direction({ from, to }: { from: string; to: string }): JSX.Element {
-  const link = useWorld(({ snapshot }) => linkBetween(snapshot?.links ?? [], from, to));
+  const link = useCluster(({ snapshot }) => linkBetween(snapshot?.links ?? [], from, to));
   const button = (label: string, kind: DirectionFault, tooltip?: string): JSX.Element => (
-    <Button size="small" tooltip={tooltip} onClick={() => carryOut(directionActs(kind, from, to))}>
+    <Button size="small" tooltip={tooltip} onClick={() => carryOut(directionEffects(kind, from, to))}>
       {label}
     </Button>
   );

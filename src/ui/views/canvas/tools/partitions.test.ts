@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LinkView, Snapshot } from '../../../../protocol/snapshot.ts';
-import { type AlsoCut, islandsOf, linkText, namesText } from './partitions.ts';
+import { type AlsoCut, linkText, namesText, partitionsOf } from './partitions.ts';
 
 const names = ['node1', 'node2', 'node3', 'node4', 'node5', 'node6'];
 /** Five managers of six machines; `node1` leads. */
@@ -25,11 +25,11 @@ const cut = (from: string, to: string): LinkView => ({
   loss: 0,
 });
 const around =
-  (...island: string[]): AlsoCut =>
+  (...partition: string[]): AlsoCut =>
   (a, b) =>
-    island.includes(a) !== island.includes(b);
+    partition.includes(a) !== partition.includes(b);
 const described = (snapshot: Snapshot, also?: AlsoCut) =>
-  islandsOf(snapshot, also).map(({ letter, machines, verdict }) => `${letter} ${machines.join('+')}: ${verdict}`);
+  partitionsOf(snapshot, also).map(({ letter, machines, verdict }) => `${letter} ${machines.join('+')}: ${verdict}`);
 
 describe('islands', () => {
   it('are one while nothing is cut', () => {
@@ -46,19 +46,19 @@ describe('islands', () => {
       ['3 of 5 managers: keeps leader node1', '2 of 5 managers: no quorum'],
     ],
     [['node6'], ['5 of 5 managers: keeps leader node1', 'no manager: containers keep running, nothing can change']],
-  ])('around %j', (island, verdicts) => {
-    expect(islandsOf(world(), around(...island)).map(({ verdict }) => verdict)).toEqual(verdicts);
+  ])('around %j', (partition, verdicts) => {
+    expect(partitionsOf(world(), around(...partition)).map(({ verdict }) => verdict)).toEqual(verdicts);
   });
 
   it('need both directions cut', () => {
-    expect(islandsOf(world({ links: names.slice(1).map((name) => cut('node1', name)) }))).toHaveLength(1);
+    expect(partitionsOf(world({ links: names.slice(1).map((name) => cut('node1', name)) }))).toHaveLength(1);
     const both = names.slice(1).flatMap((name) => [cut('node1', name), cut(name, 'node1')]);
     expect(described(world({ links: both }))[0]).toBe('A node1: 1 of 5 managers: no quorum');
   });
 
   it('hold together over one machine that reaches both', () => {
     const links = [cut('node1', 'node2'), cut('node2', 'node1')];
-    expect(islandsOf(world({ links }))).toHaveLength(1);
+    expect(partitionsOf(world({ links }))).toHaveLength(1);
   });
 
   it('leave out nodes that are off, and isolate a disconnected one', () => {

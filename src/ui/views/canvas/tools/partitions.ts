@@ -6,7 +6,7 @@ import { plural, t } from '@lingui/core/macro';
 import type { LinkView, Snapshot } from '../../../../protocol/snapshot.ts';
 
 /** A group of nodes that can reach each other. */
-export interface Island {
+export interface Partition {
   /** Also shown on the group's nodes. */
   letter: string;
   machines: readonly string[];
@@ -20,29 +20,29 @@ export type AlsoCut = (a: string, b: string) => boolean;
 type Topology = Pick<Snapshot, 'machines' | 'links' | 'quorum'>;
 
 /** Returns the partitions in node order. Nodes that are off belong to none; a disconnected node is alone. */
-export function islandsOf(snapshot: Topology, alsoCut: AlsoCut = () => false): Island[] {
+export function partitionsOf(snapshot: Topology, alsoCut: AlsoCut = () => false): Partition[] {
   const isCut = cutPairs(snapshot.links ?? []);
   const disconnected = new Set(snapshot.machines.filter(({ cable }) => !cable).map(({ name }) => name));
   const apart = (a: string, b: string): boolean =>
     disconnected.has(a) || disconnected.has(b) || isCut(a, b) || alsoCut(a, b);
   const left = new Set(snapshot.machines.filter(({ power }) => power).map(({ name }) => name));
-  const islands: Set<string>[] = [];
+  const partitions: Set<string>[] = [];
   for (const first of left) {
     left.delete(first);
-    const island = new Set([first]);
-    for (const member of island) {
+    const partition = new Set([first]);
+    for (const member of partition) {
       for (const other of left) {
         if (apart(member, other)) continue;
         left.delete(other);
-        island.add(other);
+        partition.add(other);
       }
     }
-    islands.push(island);
+    partitions.push(partition);
   }
-  return islands.map((island, index) => ({
+  return partitions.map((partition, index) => ({
     letter: String.fromCharCode(65 + (index % 26)),
-    machines: snapshot.machines.map(({ name }) => name).filter((name) => island.has(name)),
-    ...verdictOf(snapshot, island),
+    machines: snapshot.machines.map(({ name }) => name).filter((name) => partition.has(name)),
+    ...verdictOf(snapshot, partition),
   }));
 }
 
@@ -51,14 +51,14 @@ function cutPairs(links: readonly LinkView[]): AlsoCut {
   return (a, b) => cut.size > 0 && cut.has(`${a} ${b}`) && cut.has(`${b} ${a}`);
 }
 
-function verdictOf({ quorum }: Topology, island: ReadonlySet<string>): Pick<Island, 'verdict' | 'hasQuorum'> {
+function verdictOf({ quorum }: Topology, partition: ReadonlySet<string>): Pick<Partition, 'verdict' | 'hasQuorum'> {
   if (!quorum || quorum.members.length === 0) return { verdict: t`no swarm yet`, hasQuorum: false };
   const { leader, needed, members } = quorum;
   const total = members.length;
-  const here = members.filter(({ machine }) => island.has(machine)).length;
+  const here = members.filter(({ machine }) => partition.has(machine)).length;
   if (here === 0) return { verdict: t`no manager: containers keep running, nothing can change`, hasQuorum: false };
   if (here < needed) return { verdict: t`${here} of ${total} managers: no quorum`, hasQuorum: false };
-  if (leader === null || !island.has(leader))
+  if (leader === null || !partition.has(leader))
     return { verdict: t`${here} of ${total} managers: elects a new leader`, hasQuorum: true };
   const verdict = plural(total, {
     one: `the only manager: keeps leader ${leader}`,

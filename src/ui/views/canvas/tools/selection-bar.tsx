@@ -5,24 +5,24 @@ import type { JSX } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { ActionButtons } from '../../../actions/action-buttons.tsx';
 import { carryOut } from '../../../actions/effects.ts';
-import { partitionActs } from '../../../actions/link-effects.ts';
+import { partitionEffects } from '../../../actions/link-effects.ts';
 import { useCanFault } from '../../../actions/quick-actions.ts';
 import { Button } from '../../../components/button.tsx';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { refName, splitRef } from '../../../state/rows.ts';
 import { useTools } from '../../../state/tools.ts';
 import { floatingBar } from './panel-classes.ts';
 import { namesText } from './partitions.ts';
 
 export function SelectionBar({ picked }: { picked: readonly ObjectRef[] }): JSX.Element {
-  const names = useWorld(({ snapshot }) => namesText(picked.map((ref) => refName(snapshot, ref))));
+  const names = useCluster(({ snapshot }) => namesText(picked.map((ref) => refName(snapshot, ref))));
   const count = picked.length;
   const nodes = picked.filter((ref) => ref.startsWith('machine:')).map((ref) => splitRef(ref).id);
   const hasLinks = useCanFault() && nodes.length === count;
   const [from, to] = nodes;
   const partition = (): void => {
-    const { snapshot } = useWorld.getState();
-    if (snapshot) carryOut(partitionActs(snapshot, nodes));
+    const { snapshot } = useCluster.getState();
+    if (snapshot) carryOut(partitionEffects(snapshot, nodes));
   };
   return (
     <fieldset aria-label={t`Selection`} data-tool-panel="" className={`${floatingBar} flex-wrap`}>
@@ -39,7 +39,7 @@ export function SelectionBar({ picked }: { picked: readonly ObjectRef[] }): JSX.
         size="small"
         icon={X}
         aria-label={t`Clear the selection`}
-        onClick={() => useWorld.getState().select(null)}
+        onClick={() => useCluster.getState().select(null)}
       />
     </fieldset>
   );

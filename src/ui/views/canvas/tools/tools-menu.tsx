@@ -14,16 +14,16 @@ import {
 } from 'lucide-react';
 import { type JSX, useEffect, useRef, useState } from 'react';
 import type { CheckView } from '../../../../protocol/snapshot.ts';
-import { part } from '../../../components/lazy.tsx';
+import { lazyWithRetry } from '../../../components/lazy.tsx';
 import { Menu, type MenuItem, type MenuSection } from '../../../components/menu.tsx';
 import { AnchoredPopover } from '../../../components/popover.tsx';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { splitRef } from '../../../state/rows.ts';
 import { toggleTool, useTools } from '../../../state/tools.ts';
 import { watchedNow } from '../../../state/watched.ts';
 import { restoreLinks } from './cut-strip.tsx';
 
-const InvariantList = part(() => import('./invariant-list.tsx'));
+const InvariantList = lazyWithRetry(() => import('./invariant-list.tsx'));
 
 const countOf = (checks: readonly CheckView[] = [], state: CheckView['state']): number =>
   checks.filter((check) => check.state === state).length;
@@ -31,7 +31,7 @@ const countOf = (checks: readonly CheckView[] = [], state: CheckView['state']): 
 export default function ToolsMenu({ iconOnly = false }: { iconOnly?: boolean }): JSX.Element {
   const button = useRef<HTMLButtonElement>(null);
   const [showsInvariants, setShowsInvariants] = useState(false);
-  const broken = useWorld(({ snapshot }) => countOf(snapshot?.checks, 'broken'));
+  const broken = useCluster(({ snapshot }) => countOf(snapshot?.checks, 'broken'));
   // A violation stops time, so its explanation opens by itself.
   useEffect(() => {
     if (broken > 0) setShowsInvariants(true);
@@ -81,7 +81,7 @@ function toolSections(): MenuSection[] {
 }
 
 function networkItems(): MenuItem[] {
-  const { snapshot, selection } = useWorld.getState();
+  const { snapshot, selection } = useCluster.getState();
   const from = selection?.startsWith('machine:') ? splitRef(selection).id : snapshot?.machines[0]?.name;
   const disabled = (snapshot?.machines.length ?? 0) < 2;
   return [
@@ -105,7 +105,7 @@ function networkItems(): MenuItem[] {
 }
 
 function invariantItems(onAction: () => void): MenuItem[] {
-  const checks = useWorld.getState().snapshot?.checks;
+  const checks = useCluster.getState().snapshot?.checks;
   if (!checks) return [];
   const total = checks.length - countOf(checks, 'idle');
   const holding = total - countOf(checks, 'broken');

@@ -4,8 +4,8 @@
  */
 import { useEffect, useState } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
-import { useWorld } from '../../../state/cluster-store.ts';
-import { ownPoint } from '../../../state/element-scale.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { unzoomedPoint } from '../../../state/element-scale.ts';
 import type { Point } from '../../../state/geometry.ts';
 import { type Tool, useTools } from '../../../state/tools.ts';
 import { watchedNow } from '../../../state/watched.ts';
@@ -56,21 +56,21 @@ function listen(stage: HTMLElement, onGesture: (gesture: Gesture | null) => void
     ignoresClick = false;
     if (press) return end();
     if (event.button !== 0) return;
-    press = { pointer: event.pointerId, from: ownPoint(stage, event), tool: toolFor(event) };
+    press = { pointer: event.pointerId, from: unzoomedPoint(stage, event), tool: toolFor(event) };
     // Without a mousedown, no text is selected and the map does not pan.
     if (press.tool) return event.preventDefault();
     const ref = refOf(event);
     if (event.pointerType !== 'touch' || !ref) return;
     longPress = setTimeout(() => {
       ignoresClick = true;
-      useWorld.getState().openMenu(ref, event.clientX, event.clientY);
+      useCluster.getState().openMenu(ref, event.clientX, event.clientY);
     }, LONG_PRESS_MS);
   };
   const onPointerMove = (event: PointerEvent): void => {
-    const { snapshot } = useWorld.getState();
+    const { snapshot } = useCluster.getState();
     if (press?.pointer !== event.pointerId || !snapshot) return;
     const { from, tool } = press;
-    const at = ownPoint(stage, event);
+    const at = unzoomedPoint(stage, event);
     if (!gesture && Math.hypot(at.x - from.x, at.y - from.y) < DRAG_DISTANCE) return;
     if (!tool) return end();
     ignoresClick = true;
@@ -92,7 +92,7 @@ function listen(stage: HTMLElement, onGesture: (gesture: Gesture | null) => void
     if (!isIgnored && !ref) return;
     event.stopPropagation();
     event.preventDefault();
-    if (ref && !isIgnored) useWorld.getState().togglePick(ref);
+    if (ref && !isIgnored) useCluster.getState().togglePick(ref);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== 'Escape' || !(gesture || useTools.getState().tool)) return;

@@ -1,7 +1,7 @@
 /** Everything that the tools put over the current view. The shell mounts it inside `#stage`. */
 import { type JSX, Suspense } from 'react';
-import { part } from '../../../components/lazy.tsx';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { lazyWithRetry } from '../../../components/lazy.tsx';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { useTools } from '../../../state/tools.ts';
 import { useObjectBoxes } from '../objects/object-boxes.ts';
 import { MAX_ENTRIES } from './cut-strip.tsx';
@@ -11,17 +11,17 @@ import { NodeTags } from './node-tags.tsx';
 import { SelectionBar } from './selection-bar.tsx';
 import { useGesture } from './use-gesture.ts';
 
-const LinkPanel = part(() => import('./link-panel.tsx'));
+const LinkPanel = lazyWithRetry(() => import('./link-panel.tsx'));
 
 export default function ViewOverlays(): JSX.Element {
   const gesture = useGesture();
   const tool = useTools((state) => gesture?.tool ?? state.tool);
   const link = useTools((state) => state.link);
-  const picked = useWorld((state) => state.picked);
+  const picked = useCluster((state) => state.picked);
   // The other views mark partitions and links themselves.
   const isMap = useTools((state) => state.move !== null);
-  const hasCuts = useWorld(({ snapshot }) => (snapshot?.links?.length ?? 0) > 0);
-  const hasLink = useWorld(({ snapshot }) => {
+  const hasCuts = useCluster(({ snapshot }) => (snapshot?.links?.length ?? 0) > 0);
+  const hasLink = useCluster(({ snapshot }) => {
     const exists = (name: string | null) =>
       name === null || snapshot?.machines.some((machine) => machine.name === name);
     return link !== null && exists(link.from) && exists(link.to);
@@ -36,7 +36,7 @@ export default function ViewOverlays(): JSX.Element {
 }
 
 function CutTags(): JSX.Element {
-  const { letters, odd } = useWorld(({ snapshot }) => cutsOf(snapshot));
+  const { letters, odd } = useCluster(({ snapshot }) => cutsOf(snapshot));
   const numbers = odd
     .slice(0, MAX_ENTRIES)
     .flatMap(({ number, from, to }) => [from, to].map((end) => [end, String(number)] as const));

@@ -3,14 +3,14 @@ import { t } from '@lingui/core/macro';
 import { type FormEvent, Fragment, type JSX, useId, useState } from 'react';
 import { addService } from '../../../actions/quick-actions.ts';
 import { Button } from '../../../components/button.tsx';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { createCommand, type DraftErrors, presetsFor, type ServiceDraft, validate } from './service-draft.ts';
 
-const servicesNow = () => useWorld.getState().snapshot?.services ?? [];
+const servicesNow = () => useCluster.getState().snapshot?.services ?? [];
 
 export default function AddServiceForm({ onDone }: { onDone: () => void }): JSX.Element {
   const id = useId();
-  const hasManager = useWorld(({ snapshot }) => Boolean(snapshot?.quorum));
+  const hasManager = useCluster(({ snapshot }) => Boolean(snapshot?.quorum));
   const [presets] = useState(() => presetsFor(servicesNow()));
   const [draft, setDraft] = useState(presets[0]!.draft);
   const [errors, setErrors] = useState<DraftErrors>({});

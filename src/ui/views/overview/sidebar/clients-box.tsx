@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { type JSX, memo } from 'react';
 import { useCanFault } from '../../../actions/quick-actions.ts';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { ClientRateMenu } from '../../canvas/controls/client-rate-menu.tsx';
 
 export const ClientsBox = memo(function ClientsBox(): JSX.Element | null {
@@ -23,11 +23,11 @@ export const ClientsBox = memo(function ClientsBox(): JSX.Element | null {
 
 /** Adds up the requests of every load generator, because the picture draws them all. */
 function Counters(): JSX.Element {
-  const total = (field: 'answered' | 'failed') => (state: ReturnType<typeof useWorld.getState>) =>
+  const total = (field: 'answered' | 'failed') => (state: ReturnType<typeof useCluster.getState>) =>
     state.snapshot?.network?.loads.reduce((sum, load) => sum + load[field], 0) ?? 0;
-  const answered = useWorld(total('answered'));
-  const failed = useWorld(total('failed'));
-  const hasPorts = useWorld(({ snapshot }) => snapshot?.services.some(({ ports }) => ports.length > 0) ?? false);
+  const answered = useCluster(total('answered'));
+  const failed = useCluster(total('failed'));
+  const hasPorts = useCluster(({ snapshot }) => snapshot?.services.some(({ ports }) => ports.length > 0) ?? false);
   if (!hasPorts && answered + failed === 0) return <p className="text-small text-t2">{t`No service has a port`}</p>;
   return (
     <p className="text-small whitespace-nowrap text-t2 tabular-nums">

@@ -8,7 +8,7 @@ import { scaleService, useCanChange } from '../../../actions/quick-actions.ts';
 import { Button } from '../../../components/button.tsx';
 import { Tooltip } from '../../../components/tooltip.tsx';
 import { serviceIdentity } from '../../../look/identity.ts';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { reallyRunning } from '../../../state/running-count.ts';
 import { serviceStatus } from './service-status.ts';
 
@@ -31,11 +31,11 @@ function imageLabel(image: string, room: number): string {
 export const ServiceRow = memo(function ServiceRow({ service, isCompact }: Props): JSX.Element {
   const { id, name, image, desired, mode } = service;
   const ref: ObjectRef = `service:${id}`;
-  const running = useWorld(({ snapshot }) => (snapshot ? reallyRunning(snapshot, service) : 0));
-  const isSelected = useWorld(({ selection, picked }) => selection === ref || picked.includes(ref));
+  const running = useCluster(({ snapshot }) => (snapshot ? reallyRunning(snapshot, service) : 0));
+  const isSelected = useCluster(({ selection, picked }) => selection === ref || picked.includes(ref));
   const isScalable = useCanChange() && (mode === 'replicated' || mode === 'replicated-job');
   const { count, note, longNote, summary, isFailing } = serviceStatus(service, running);
-  const { select, setHover, openMenu } = useWorld.getState();
+  const { select, setHover, openMenu } = useCluster.getState();
   const size = isCompact ? 'small' : 'medium';
   const noteColour = isFailing ? 'text-danger' : 'text-t2';
   return (
@@ -138,7 +138,7 @@ function RowLabel({
 function Swatch({ hueIndex }: { hueIndex: number }): JSX.Element {
   const { fill, edge, ink, striped } = serviceIdentity(
     hueIndex,
-    useWorld((state) => state.theme),
+    useCluster((state) => state.theme),
   );
   const background = striped ? `linear-gradient(135deg, ${fill} 42%, ${ink} 42% 58%, ${fill} 58%)` : fill;
   return <span className="size-3.5 flex-none rounded-[3px] border" style={{ background, borderColor: edge }} />;

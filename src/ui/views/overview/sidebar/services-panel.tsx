@@ -4,16 +4,16 @@ import { Plus } from 'lucide-react';
 import { type JSX, memo } from 'react';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { addNode, useCanChange, useCanFault } from '../../../actions/quick-actions.ts';
-import { part } from '../../../components/lazy.tsx';
+import { lazyWithRetry } from '../../../components/lazy.tsx';
 import { Menu, type MenuSection } from '../../../components/menu.tsx';
 import { Popover } from '../../../components/popover.tsx';
-import { useWorld } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { useFiltered } from '../../../state/filter.ts';
 import { useMedia } from '../../../state/hooks.ts';
 import { FilterControl } from '../../canvas/controls/filter-control.tsx';
 import { ServiceRow } from './service-row.tsx';
 
-const AddServiceForm = part(() => import('./add-service-form.tsx'));
+const AddServiceForm = lazyWithRetry(() => import('./add-service-form.tsx'));
 
 /** More services than this are shown as one-line rows instead of cards. */
 const MAX_CARDS = 2;
@@ -81,7 +81,7 @@ function nodeRoles(): MenuSection[] {
 }
 
 function NoServices(): JSX.Element {
-  const reason = useWorld(({ snapshot }) => {
+  const reason = useCluster(({ snapshot }) => {
     if (snapshot?.services.length) return t`No service matches the filter.`;
     if (snapshot?.quorum) return t`No services yet.`;
     const hasSwarm = snapshot?.machines.some(({ role }) => role !== null);

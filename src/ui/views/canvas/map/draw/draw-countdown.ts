@@ -8,16 +8,16 @@ import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../../../protocol/events.ts';
 import { SHORT_COUNTDOWN } from '../scene/node-info.ts';
 import type { MachineMark } from '../scene/scene.ts';
-import { type Brush, drawText, type StageLook } from './map-style.ts';
+import { type Context2D, drawText, type MapStyle } from './map-style.ts';
 
 /** Draws the countdown of the node whose corner is at `x`, `y`. Returns the virtual time until its text changes. */
 export function drawCountdown(
-  ctx: Brush,
-  { title, facts: { silence } }: MachineMark,
+  ctx: Context2D,
+  { title, info: { silence } }: MachineMark,
   x: number,
   y: number,
   now: Micros,
-  { palette }: StageLook,
+  { palette }: MapStyle,
 ): Micros {
   if (!title || !silence) return Number.POSITIVE_INFINITY;
   const { heardAt, downAt, periods } = silence;

@@ -1,14 +1,14 @@
 /** Draws the map's small icons: crown, cross, barred circle, tick, question mark, power and scissors. */
-import type { Brush, Pen } from './map-style.ts';
+import type { AnyContext2D, Context2D } from './map-style.ts';
 
 /** A cross with a rim of the ground's colour, so that it can lie over an edge. */
 export function drawCross(
-  ctx: Pen,
+  ctx: AnyContext2D,
   x: number,
   y: number,
   size: number,
   color: string,
-  ground: string | null,
+  background: string | null,
   width = 2.2,
 ): void {
   const half = size / 2;
@@ -23,17 +23,17 @@ export function drawCross(
     ctx.stroke();
   };
   ctx.setLineDash([]);
-  if (ground !== null) stroke(width + 3.6, ground);
+  if (background !== null) stroke(width + 3.6, background);
   stroke(width, color);
 }
 
 export function drawTick(
-  ctx: Pen,
+  ctx: AnyContext2D,
   x: number,
   y: number,
   size: number,
   color: string,
-  ground: string | null,
+  background: string | null,
   width = 2.2,
 ): void {
   const stroke = (lineWidth: number, style: string) => {
@@ -47,16 +47,23 @@ export function drawTick(
     ctx.stroke();
   };
   ctx.setLineDash([]);
-  if (ground !== null) stroke(width + 3.6, ground);
+  if (background !== null) stroke(width + 3.6, background);
   stroke(width, color);
 }
 
 /** A circle with a bar: rejected. */
-export function drawBarred(ctx: Brush, x: number, y: number, size: number, color: string, ground: string): void {
+export function drawBarred(
+  ctx: Context2D,
+  x: number,
+  y: number,
+  size: number,
+  color: string,
+  background: string,
+): void {
   ctx.setLineDash([]);
   ctx.beginPath();
   ctx.arc(x, y, size * 0.52, 0, Math.PI * 2);
-  ctx.fillStyle = ground;
+  ctx.fillStyle = background;
   ctx.fill();
   ctx.lineWidth = 2;
   ctx.strokeStyle = color;
@@ -67,7 +74,7 @@ export function drawBarred(ctx: Brush, x: number, y: number, size: number, color
 }
 
 /** Three points over a base line. `size` is the width. */
-export function drawCrown(ctx: Brush, x: number, y: number, size: number, color: string): void {
+export function drawCrown(ctx: Context2D, x: number, y: number, size: number, color: string): void {
   const w = size;
   const h = size * 0.66;
   const left = x - w / 2;
@@ -93,7 +100,7 @@ export function drawCrown(ctx: Brush, x: number, y: number, size: number, color:
 }
 
 /** An open ring with a stroke at the top. */
-export function drawPower(ctx: Brush, x: number, y: number, size: number, color: string): void {
+export function drawPower(ctx: Context2D, x: number, y: number, size: number, color: string): void {
   ctx.setLineDash([]);
   ctx.strokeStyle = color;
   ctx.lineWidth = Math.max(1.3, size * 0.13);
@@ -107,7 +114,7 @@ export function drawPower(ctx: Brush, x: number, y: number, size: number, color:
 }
 
 /** Scissors, open to the right. */
-export function drawScissors(ctx: Brush, x: number, y: number, size: number, color: string): void {
+export function drawScissors(ctx: Context2D, x: number, y: number, size: number, color: string): void {
   const unit = size / 20;
   ctx.setLineDash([]);
   ctx.strokeStyle = color;

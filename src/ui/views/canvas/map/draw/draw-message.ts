@@ -8,22 +8,22 @@ import type { Point } from '../../../../state/geometry.ts';
 import type { FlightState } from '../scene/flights.ts';
 import { pointAt, type Route } from '../scene/routes.ts';
 import { drawCross, drawTick } from './draw-glyphs.ts';
-import { type Brush, drawText, fontOf, type Pen, type ShapeInk, type StageLook } from './map-style.ts';
+import { type AnyContext2D, type Context2D, drawText, fontOf, type MapStyle, type ShapeInk } from './map-style.ts';
 
 /** Caches bitmaps by shape and colour. A new theme or pixel density needs a new store. */
 export class ShapeStore {
   #bitmaps = new Map<MessageShape, Map<ShapeInk, Map<string, Bitmap>>>();
   #scale = 0;
-  readonly #look: StageLook;
+  readonly #look: MapStyle;
   readonly #density: number;
 
-  constructor(look: StageLook, density: number) {
+  constructor(look: MapStyle, density: number) {
     this.#look = look;
     this.#density = density;
   }
 
   /** Draws a shape centred on a point. */
-  draw(ctx: Brush, shape: MessageShape, label: string, ink: ShapeInk, scale: number, x: number, y: number): void {
+  draw(ctx: Context2D, shape: MessageShape, label: string, ink: ShapeInk, scale: number, x: number, y: number): void {
     if (scale !== this.#scale) {
       this.#bitmaps.clear();
       this.#scale = scale;
@@ -50,10 +50,10 @@ export class ShapeStore {
     const half = Math.ceil((shape.size * scale * (label ? 1.7 : 1.1)) / 2 + 4);
     const side = Math.ceil(half * 2 * this.#density);
     const canvas = new OffscreenCanvas(side, side);
-    const pen = canvas.getContext('2d')!;
-    pen.scale(this.#density, this.#density);
-    pen.translate(half, half);
-    paintShape(pen, shape, label, ink, scale, this.#look.palette.stage);
+    const ctx = canvas.getContext('2d')!;
+    ctx.scale(this.#density, this.#density);
+    ctx.translate(half, half);
+    paintShape(ctx, shape, label, ink, scale, this.#look.palette.stage);
     // A bitmap is faster to draw than a canvas, which is copied every time.
     return { image: canvas.transferToImageBitmap(), half, side: side / this.#density };
   }
@@ -67,42 +67,49 @@ interface Bitmap {
 }
 
 /** Paints a shape around the origin, with a rim of the ground's colour that keeps it apart from lines. */
-function paintShape(pen: Pen, shape: MessageShape, label: string, ink: ShapeInk, scale: number, ground: string): void {
+function paintShape(
+  ctx: AnyContext2D,
+  shape: MessageShape,
+  label: string,
+  ink: ShapeInk,
+  scale: number,
+  background: string,
+): void {
   const size = shape.size * scale;
-  tracers[shape.form](pen, size, label !== '');
-  pen.lineJoin = 'round';
-  pen.strokeStyle = ground;
-  pen.lineWidth = 4.5;
-  pen.stroke();
-  pen.fillStyle = shape.filled ? ink.fill : ground;
-  pen.fill();
+  tracers[shape.form](ctx, size, label !== '');
+  ctx.lineJoin = 'round';
+  ctx.strokeStyle = background;
+  ctx.lineWidth = 4.5;
+  ctx.stroke();
+  ctx.fillStyle = shape.filled ? ink.fill : background;
+  ctx.fill();
   if (!shape.filled) {
-    pen.strokeStyle = ink.edge ?? ink.fill;
-    pen.lineWidth = size < 10 ? 1.6 : 1.8;
-    pen.stroke();
+    ctx.strokeStyle = ink.edge ?? ink.fill;
+    ctx.lineWidth = size < 10 ? 1.6 : 1.8;
+    ctx.stroke();
   } else if (ink.edge) {
-    pen.strokeStyle = ink.edge;
-    pen.lineWidth = 1.2;
-    pen.stroke();
+    ctx.strokeStyle = ink.edge;
+    ctx.lineWidth = 1.2;
+    ctx.stroke();
   }
-  paintDetail(pen, shape, label, shape.filled ? ink.on : (ink.edge ?? ink.fill), size);
+  paintDetail(ctx, shape, label, shape.filled ? ink.on : (ink.edge ?? ink.fill), size);
 }
 
 /** Outlines by form, around the origin. */
-const tracers: Record<MessageShape['form'], (pen: Pen, size: number, labelled: boolean) => void> = {
-  ballot: (pen, size, labelled) => rectangle(pen, labelled ? size * 1.65 : size, labelled ? size * 1.3 : size, 2),
-  beat: (pen, size) => disc(pen, size / 2),
-  dot: (pen, size) => disc(pen, size / 2),
-  envelope: (pen, size) => rectangle(pen, size, size * 0.72, 1.5),
-  crate: (pen, size) => rectangle(pen, size, size * 0.86, 1),
-  'half-disc'(pen, size) {
-    pen.beginPath();
-    pen.arc(0, size * 0.25, size / 2, Math.PI, 0);
-    pen.closePath();
+const tracers: Record<MessageShape['form'], (ctx: AnyContext2D, size: number, labelled: boolean) => void> = {
+  ballot: (ctx, size, labelled) => rectangle(ctx, labelled ? size * 1.65 : size, labelled ? size * 1.3 : size, 2),
+  beat: (ctx, size) => disc(ctx, size / 2),
+  dot: (ctx, size) => disc(ctx, size / 2),
+  envelope: (ctx, size) => rectangle(ctx, size, size * 0.72, 1.5),
+  crate: (ctx, size) => rectangle(ctx, size, size * 0.86, 1),
+  'half-disc'(ctx, size) {
+    ctx.beginPath();
+    ctx.arc(0, size * 0.25, size / 2, Math.PI, 0);
+    ctx.closePath();
   },
-  triangle: (pen, size) =>
+  triangle: (ctx, size) =>
     polygon(
-      pen,
+      ctx,
       [
         [-0.5, 0.42],
         [0, -0.5],
@@ -110,9 +117,9 @@ const tracers: Record<MessageShape['form'], (pen: Pen, size: number, labelled: b
       ],
       size,
     ),
-  slip: (pen, size) =>
+  slip: (ctx, size) =>
     polygon(
-      pen,
+      ctx,
       [
         [-0.4, -0.5],
         [0.15, -0.5],
@@ -122,9 +129,9 @@ const tracers: Record<MessageShape['form'], (pen: Pen, size: number, labelled: b
       ],
       size,
     ),
-  flag: (pen, size) =>
+  flag: (ctx, size) =>
     polygon(
-      pen,
+      ctx,
       [
         [-0.5, -0.5],
         [0.5, -0.2],
@@ -134,16 +141,16 @@ const tracers: Record<MessageShape['form'], (pen: Pen, size: number, labelled: b
       ],
       size,
     ),
-  key(pen, size) {
-    pen.beginPath();
-    pen.arc(-size * 0.15, 0, size * 0.32, 0.35, Math.PI * 2 - 0.35);
-    pen.lineTo(size * 0.55, -size * 0.12);
-    pen.lineTo(size * 0.55, size * 0.12);
-    pen.closePath();
+  key(ctx, size) {
+    ctx.beginPath();
+    ctx.arc(-size * 0.15, 0, size * 0.32, 0.35, Math.PI * 2 - 0.35);
+    ctx.lineTo(size * 0.55, -size * 0.12);
+    ctx.lineTo(size * 0.55, size * 0.12);
+    ctx.closePath();
   },
-  chevron: (pen, size) =>
+  chevron: (ctx, size) =>
     polygon(
-      pen,
+      ctx,
       [
         [-0.5, -0.5],
         [0.1, -0.5],
@@ -156,68 +163,68 @@ const tracers: Record<MessageShape['form'], (pen: Pen, size: number, labelled: b
     ),
 };
 
-function rectangle(pen: Pen, w: number, h: number, radius: number): void {
-  pen.beginPath();
-  pen.roundRect(-w / 2, -h / 2, w, h, radius);
+function rectangle(ctx: AnyContext2D, w: number, h: number, radius: number): void {
+  ctx.beginPath();
+  ctx.roundRect(-w / 2, -h / 2, w, h, radius);
 }
 
-function disc(pen: Pen, radius: number): void {
-  pen.beginPath();
-  pen.arc(0, 0, radius, 0, Math.PI * 2);
+function disc(ctx: AnyContext2D, radius: number): void {
+  ctx.beginPath();
+  ctx.arc(0, 0, radius, 0, Math.PI * 2);
 }
 
-function polygon(pen: Pen, points: [number, number][], size: number): void {
-  pen.beginPath();
-  for (const [x, y] of points) pen.lineTo(x * size, y * size);
-  pen.closePath();
+function polygon(ctx: AnyContext2D, points: [number, number][], size: number): void {
+  ctx.beginPath();
+  for (const [x, y] of points) ctx.lineTo(x * size, y * size);
+  ctx.closePath();
 }
 
-function paintDetail(pen: Pen, shape: MessageShape, label: string, color: string, size: number): void {
-  pen.strokeStyle = color;
-  pen.lineWidth = 1.4;
+function paintDetail(ctx: AnyContext2D, shape: MessageShape, label: string, color: string, size: number): void {
+  ctx.strokeStyle = color;
+  ctx.lineWidth = 1.4;
   if (shape.form === 'envelope') {
     const [w, h] = [size, size * 0.72];
-    if (shape.text) centred(pen, shape.text, Math.max(10, h * 0.8), color, 0);
+    if (shape.text) centred(ctx, shape.text, Math.max(10, h * 0.8), color, 0);
     else {
-      pen.beginPath();
-      pen.moveTo(-w / 2 + 1, -h / 2 + 1);
-      pen.lineTo(0, h * 0.12);
-      pen.lineTo(w / 2 - 1, -h / 2 + 1);
-      pen.stroke();
+      ctx.beginPath();
+      ctx.moveTo(-w / 2 + 1, -h / 2 + 1);
+      ctx.lineTo(0, h * 0.12);
+      ctx.lineTo(w / 2 - 1, -h / 2 + 1);
+      ctx.stroke();
     }
   } else if (shape.form === 'ballot') {
-    if (label) centred(pen, label, size * 0.82, color, 0);
-    else centred(pen, '?', size * 0.86, color, 0);
+    if (label) centred(ctx, label, size * 0.82, color, 0);
+    else centred(ctx, '?', size * 0.86, color, 0);
   } else if (shape.form === 'crate') {
-    pen.beginPath();
+    ctx.beginPath();
     for (const y of [-0.16, 0.16]) {
-      pen.moveTo(-size / 2 + 1, size * y);
-      pen.lineTo(size / 2 - 1, size * y);
+      ctx.moveTo(-size / 2 + 1, size * y);
+      ctx.lineTo(size / 2 - 1, size * y);
     }
-    pen.stroke();
+    ctx.stroke();
   } else if (shape.form === 'slip') {
-    pen.beginPath();
+    ctx.beginPath();
     for (const y of [-0.08, 0.14]) {
-      pen.moveTo(-size * 0.22, size * y);
-      pen.lineTo(size * 0.22, size * y);
+      ctx.moveTo(-size * 0.22, size * y);
+      ctx.lineTo(size * 0.22, size * y);
     }
-    pen.stroke();
+    ctx.stroke();
   } else if (shape.answer !== null && size >= 9) {
     const glyph = Math.max(5, size * 0.36);
-    if (shape.answer === 'yes') drawTick(pen, 0, size * 0.03, glyph, color, null, 1.8);
-    else drawCross(pen, 0, size * 0.03, glyph * 0.85, color, null, 1.8);
+    if (shape.answer === 'yes') drawTick(ctx, 0, size * 0.03, glyph, color, null, 1.8);
+    else drawCross(ctx, 0, size * 0.03, glyph * 0.85, color, null, 1.8);
   }
 }
 
-function centred(pen: Pen, text: string, size: number, color: string, y: number): void {
-  pen.font = fontOf(size, 750);
-  pen.textAlign = 'center';
-  pen.fillStyle = color;
-  pen.fillText(text, 0, y + size * 0.35);
+function centred(ctx: AnyContext2D, text: string, size: number, color: string, y: number): void {
+  ctx.font = fontOf(size, 750);
+  ctx.textAlign = 'center';
+  ctx.fillStyle = color;
+  ctx.fillText(text, 0, y + size * 0.35);
 }
 
 /** Traces a lane, from `from` to `to` (shares of the way). */
-export function traceRoute(ctx: Brush, route: Route, from = 0, to = 1): void {
+export function traceRoute(ctx: Context2D, route: Route, from = 0, to = 1): void {
   const [low, high] = [from * route.total, to * route.total];
   let drawing = false;
   for (let index = 0; index < route.points.length; index++) {
@@ -238,9 +245,9 @@ export function traceRoute(ctx: Brush, route: Route, from = 0, to = 1): void {
   ctx.lineTo(end.x, end.y);
 }
 
-export interface MessageBrush {
-  ctx: Brush;
-  look: StageLook;
+export interface MessageContext {
+  ctx: Context2D;
+  look: MapStyle;
   shapes: ShapeStore;
   scale: number;
   reducedMotion: boolean;
@@ -248,7 +255,7 @@ export interface MessageBrush {
 
 /** Draws one message in its state of flight on a route in screen pixels. */
 export function drawFlight(
-  { ctx, look, shapes, scale, reducedMotion }: MessageBrush,
+  { ctx, look, shapes, scale, reducedMotion }: MessageContext,
   shape: MessageShape,
   label: string,
   ink: ShapeInk,
@@ -300,8 +307,8 @@ function besideLane({ x, y, angle }: Point & { angle: number }): Point {
 
 /** Three numbered places on the way; the message stands at one of them. */
 function drawSteps(
-  ctx: Brush,
-  look: StageLook,
+  ctx: Context2D,
+  look: MapStyle,
   shapes: ShapeStore,
   shape: MessageShape,
   label: string,

@@ -5,9 +5,9 @@
 
 import type { MachineMark, TaskMark } from '../scene/scene.ts';
 import { drawCross, drawCrown, drawPower, drawScissors } from './draw-glyphs.ts';
-import { drawHolding } from './draw-storage.ts';
+import { drawStorageItem } from './draw-storage.ts';
 import { drawTask, drawWords } from './draw-task.ts';
-import { type Brush, drawText, forgetFont, type StageLook } from './map-style.ts';
+import { type Context2D, drawText, forgetFont, type MapStyle } from './map-style.ts';
 
 /** The opacity of each part: 1, or less while something else is selected. */
 export interface Emphasis {
@@ -16,14 +16,14 @@ export interface Emphasis {
 }
 
 /** Draws a machine with its upper left corner at `x`, `y` and the size `w`, `h`, all in screen pixels. */
-export function drawMachine(
-  ctx: Brush,
+export function drawNode(
+  ctx: Context2D,
   mark: MachineMark,
   x: number,
   y: number,
   w: number,
   h: number,
-  look: StageLook,
+  look: MapStyle,
   emphasis: Emphasis,
 ): void {
   const strength = emphasis.machine(mark);
@@ -31,7 +31,7 @@ export function drawMachine(
   drawOutline(ctx, mark, x, y, w, h, look);
   drawHeader(ctx, mark, x, y, look);
   if (mark.foot) drawFoot(ctx, mark, x, y, look);
-  for (const holding of mark.holdings) drawHolding(ctx, holding, x, y, look);
+  for (const item of mark.storage) drawStorageItem(ctx, item, x, y, look);
   for (const group of mark.groups) drawGroupLabel(ctx, x, y, group, look);
   for (const task of tasksOf(mark)) {
     ctx.globalAlpha = emphasis.task(task);
@@ -51,7 +51,7 @@ function* tasksOf(mark: MachineMark): Iterable<TaskMark> {
 
 /** The path of a machine's outline, `inset` pixels within its box. */
 export function tracePath(
-  ctx: Brush,
+  ctx: Context2D,
   mark: Pick<MachineMark, 'shape' | 'point' | 'level'>,
   x: number,
   y: number,
@@ -76,27 +76,35 @@ export function tracePath(
   ctx.closePath();
 }
 
-function drawOutline(ctx: Brush, mark: MachineMark, x: number, y: number, w: number, h: number, look: StageLook): void {
-  const { facts } = mark;
+function drawOutline(
+  ctx: Context2D,
+  mark: MachineMark,
+  x: number,
+  y: number,
+  w: number,
+  h: number,
+  look: MapStyle,
+): void {
+  const { info } = mark;
   const { palette } = look;
   const small = mark.level === 'dot';
   tracePath(ctx, mark, x, y, w, h, 0.75);
-  ctx.fillStyle = facts.power && facts.role !== null ? palette.node : palette.stage;
+  ctx.fillStyle = info.power && info.role !== null ? palette.node : palette.stage;
   ctx.fill();
-  if (facts.down) {
+  if (info.down) {
     ctx.fillStyle = look.hatch;
     ctx.fill();
     clearWithin(ctx, mark, x, y, w, h, look);
   }
   tracePath(ctx, mark, x, y, w, h, 0.75);
   ctx.lineJoin = 'miter';
-  if (facts.down) stroke(ctx, palette.ghost, 1.5, small ? [2, 2] : [5, 4]);
-  else if (!facts.power) stroke(ctx, palette.ghost, 1.5, small ? [1, 2] : [2, 4]);
-  else if (facts.leads) stroke(ctx, palette.t1, small ? 1.5 : 2, []);
-  else if (facts.candidate) stroke(ctx, palette.t1, small ? 1.5 : 2.5, small ? [3, 2] : [8, 5]);
-  else if (facts.role === null) stroke(ctx, palette.line2, 1, [2, 3]);
+  if (info.down) stroke(ctx, palette.ghost, 1.5, small ? [2, 2] : [5, 4]);
+  else if (!info.power) stroke(ctx, palette.ghost, 1.5, small ? [1, 2] : [2, 4]);
+  else if (info.leads) stroke(ctx, palette.t1, small ? 1.5 : 2, []);
+  else if (info.candidate) stroke(ctx, palette.t1, small ? 1.5 : 2.5, small ? [3, 2] : [8, 5]);
+  else if (info.role === null) stroke(ctx, palette.line2, 1, [2, 3]);
   else stroke(ctx, palette.nodeEdge, small ? 1 : 1.5, []);
-  if (facts.leads && !small) {
+  if (info.leads && !small) {
     // In a tight node the second line goes outside.
     const roomy = mark.level === 'card' && w >= 160;
     tracePath(ctx, mark, x, y, w, h, roomy ? 5.5 : -2.75);
@@ -105,7 +113,7 @@ function drawOutline(ctx: Brush, mark: MachineMark, x: number, y: number, w: num
   drawCable(ctx, mark, x, y, w, h, look);
 }
 
-function stroke(ctx: Brush, color: string, width: number, dash: number[]): void {
+function stroke(ctx: Context2D, color: string, width: number, dash: number[]): void {
   ctx.setLineDash(dash);
   ctx.strokeStyle = color;
   ctx.lineWidth = width;
@@ -114,7 +122,15 @@ function stroke(ctx: Brush, color: string, width: number, dash: number[]): void 
 }
 
 /** Text and squares stand on plain ground, the hatch only around them. */
-function clearWithin(ctx: Brush, mark: MachineMark, x: number, y: number, w: number, h: number, look: StageLook): void {
+function clearWithin(
+  ctx: Context2D,
+  mark: MachineMark,
+  x: number,
+  y: number,
+  w: number,
+  h: number,
+  look: MapStyle,
+): void {
   ctx.fillStyle = look.palette.stage;
   if (mark.level === 'dot') return;
   const margin = mark.level === 'card' ? (w < 150 ? 5 : 9) : 4;
@@ -124,7 +140,7 @@ function clearWithin(ctx: Brush, mark: MachineMark, x: number, y: number, w: num
     return;
   }
   const header = mark.nameAt.y + 6;
-  const hasFoot = mark.foot !== null || mark.holdings.length > 0;
+  const hasFoot = mark.foot !== null || mark.storage.length > 0;
   ctx.fillRect(x + left, y + margin, w - 2 * left, header - margin);
   if (mark.tasks.length === 0 && mark.groups.length === 0 && !hasFoot) return;
   const foot = hasFoot ? h - margin : Math.max(...mark.tasks.map(({ box }) => box.y + box.h), 0) + 8;
@@ -133,9 +149,17 @@ function clearWithin(ctx: Brush, mark: MachineMark, x: number, y: number, w: num
 }
 
 /** Draws a disconnected node's outline as open on the side that faces the network. */
-function drawCable(ctx: Brush, mark: MachineMark, x: number, y: number, w: number, h: number, look: StageLook): void {
+function drawCable(
+  ctx: Context2D,
+  mark: MachineMark,
+  x: number,
+  y: number,
+  w: number,
+  h: number,
+  look: MapStyle,
+): void {
   const { palette } = look;
-  if (mark.facts.cable) return;
+  if (mark.info.cable) return;
   // The network is below the managers and above the workers.
   const socket = { x: x + Math.round(w / 2), y: mark.shape === 'hexagon' ? y + h : y };
   const gap = mark.level === 'dot' ? 6 : 22;
@@ -153,9 +177,9 @@ function drawCable(ctx: Brush, mark: MachineMark, x: number, y: number, w: numbe
   if (mark.level === 'card') drawScissors(ctx, socket.x, socket.y, 13, palette.t1);
 }
 
-function drawHeader(ctx: Brush, mark: MachineMark, x: number, y: number, look: StageLook): void {
+function drawHeader(ctx: Context2D, mark: MachineMark, x: number, y: number, look: MapStyle): void {
   const { palette } = look;
-  const dead = mark.facts.down || !mark.facts.power;
+  const dead = mark.info.down || !mark.info.power;
   drawText(ctx, mark.nameText, x + mark.nameAt.x, y + mark.nameAt.y, {
     size: mark.nameSize,
     weight: 700,
@@ -187,18 +211,24 @@ function drawHeader(ctx: Brush, mark: MachineMark, x: number, y: number, look: S
   }
 }
 
-function drawFoot(ctx: Brush, mark: MachineMark, x: number, y: number, look: StageLook): void {
+function drawFoot(ctx: Context2D, mark: MachineMark, x: number, y: number, look: MapStyle): void {
   const foot = mark.foot!;
   let left = x + foot.at.x;
   const base = y + foot.at.y;
-  if (!mark.facts.power) {
+  if (!mark.info.power) {
     drawPower(ctx, left + foot.size * 0.45, base - foot.size * 0.35, foot.size * 0.9, look.palette.t1);
     left += foot.size * 1.25;
   }
   drawText(ctx, foot.text, left, base, { size: foot.size, color: look.palette.t2 });
 }
 
-function drawGroupLabel(ctx: Brush, x: number, y: number, group: MachineMark['groups'][number], look: StageLook): void {
+function drawGroupLabel(
+  ctx: Context2D,
+  x: number,
+  y: number,
+  group: MachineMark['groups'][number],
+  look: MapStyle,
+): void {
   if (!group.label) return;
   const size = Math.min(14, Math.max(12, group.box.h * 0.6));
   drawText(ctx, group.label, x + group.box.x, y + group.box.y + group.dot * 0.4 + size * 0.35, {
@@ -209,7 +239,7 @@ function drawGroupLabel(ctx: Brush, x: number, y: number, group: MachineMark['gr
 }
 
 /** Restores what a clip or a transform may have left. */
-export function resetContext(ctx: Brush): void {
+export function resetContext(ctx: Context2D): void {
   ctx.globalAlpha = 1;
   ctx.setLineDash([]);
   ctx.textBaseline = 'alphabetic';

@@ -1,7 +1,7 @@
 /** Strokes the outline of a shape whose path has been traced. */
-import type { Brush } from './map-style.ts';
+import type { Context2D } from './map-style.ts';
 
-export function outline(ctx: Brush, color: string, width: number, dash: number[]): void {
+export function outline(ctx: Context2D, color: string, width: number, dash: number[]): void {
   ctx.setLineDash(dash);
   ctx.strokeStyle = color;
   ctx.lineWidth = width;

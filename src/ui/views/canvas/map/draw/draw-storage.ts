@@ -2,37 +2,37 @@
  * Draws the icons for a node's volumes (cylinders), secrets (keys) and configs (pages). A volume is hollow while it is empty, and
  * dashed while no running container mounts it.
  */
-import { type HoldingMark, signWidth } from '../scene/node-storage.ts';
-import { type Brush, drawText, type StageLook } from './map-style.ts';
+import { type StorageMark, signWidth } from '../scene/node-storage.ts';
+import { type Context2D, drawText, type MapStyle } from './map-style.ts';
 
 /** Draws one with the machine's upper left corner at `x`, `y`. */
-export function drawHolding(
-  ctx: Brush,
-  { holding, text, size, at }: HoldingMark,
+export function drawStorageItem(
+  ctx: Context2D,
+  { item, text, size, at }: StorageMark,
   x: number,
   y: number,
-  look: StageLook,
+  look: MapStyle,
 ): void {
   const { palette } = look;
   const left = x + at.x;
   const base = y + at.y;
-  if (holding === null) {
+  if (item === null) {
     drawText(ctx, text, left, base, { size, weight: 600, color: palette.t3 });
     return;
   }
-  const color = holding.idle ? palette.t3 : palette.t2;
+  const color = item.idle ? palette.t3 : palette.t2;
   const middle = { x: left + size * 0.42, y: base - size * 0.35 };
   ctx.strokeStyle = color;
   ctx.fillStyle = color;
   ctx.lineWidth = Math.max(1.2, size * 0.1);
   ctx.lineJoin = 'round';
-  if (holding.kind === 'volume') drawCylinder(ctx, middle.x, middle.y, size, !holding.empty, holding.idle);
-  else if (holding.kind === 'secret') drawKey(ctx, middle.x, middle.y, size);
+  if (item.kind === 'volume') drawCylinder(ctx, middle.x, middle.y, size, !item.empty, item.idle);
+  else if (item.kind === 'secret') drawKey(ctx, middle.x, middle.y, size);
   else drawPage(ctx, middle.x, middle.y, size);
   drawText(ctx, text, left + signWidth(size), base, { size, color });
 }
 
-function drawCylinder(ctx: Brush, x: number, y: number, size: number, full: boolean, dashed: boolean): void {
+function drawCylinder(ctx: Context2D, x: number, y: number, size: number, full: boolean, dashed: boolean): void {
   const [rx, ry, half] = [size * 0.38, size * 0.15, size * 0.32];
   if (full) {
     ctx.globalAlpha *= 0.45;
@@ -55,7 +55,7 @@ function drawCylinder(ctx: Brush, x: number, y: number, size: number, full: bool
   ctx.setLineDash([]);
 }
 
-function drawKey(ctx: Brush, x: number, y: number, size: number): void {
+function drawKey(ctx: Context2D, x: number, y: number, size: number): void {
   const radius = size * 0.19;
   ctx.setLineDash([]);
   ctx.beginPath();
@@ -68,7 +68,7 @@ function drawKey(ctx: Brush, x: number, y: number, size: number): void {
   ctx.stroke();
 }
 
-function drawPage(ctx: Brush, x: number, y: number, size: number): void {
+function drawPage(ctx: Context2D, x: number, y: number, size: number): void {
   const [w, h, fold] = [size * 0.3, size * 0.4, size * 0.22];
   ctx.setLineDash([]);
   ctx.beginPath();

@@ -5,12 +5,12 @@
 import type { Identity } from '../../../../look/identity.ts';
 import { nameSizeIn, shortSizeIn, slotSizeIn } from '../scene/node-layout.ts';
 import type { TaskMark, TaskWords } from '../scene/scene.ts';
-import { isLone } from '../scene/standalone-containers.ts';
+import { isStandalone } from '../scene/standalone-containers.ts';
 import { drawBarred, drawCross, drawTick } from './draw-glyphs.ts';
-import { type Brush, drawText, type StageLook } from './map-style.ts';
+import { type Context2D, drawText, type MapStyle } from './map-style.ts';
 
 /** Draws a square at its box, moved by `x`, `y`. */
-export function drawTask(ctx: Brush, mark: TaskMark, x: number, y: number, look: StageLook): void {
+export function drawTask(ctx: Context2D, mark: TaskMark, x: number, y: number, look: MapStyle): void {
   const identity = look.service(mark.service.hueIndex);
   const side = mark.box.w;
   const left = crisp(x + mark.box.x);
@@ -29,13 +29,13 @@ export function drawTask(ctx: Brush, mark: TaskMark, x: number, y: number, look:
 const crisp = (value: number): number => Math.round(value);
 
 function drawSpeck(
-  ctx: Brush,
+  ctx: Context2D,
   mark: TaskMark,
   x: number,
   y: number,
   side: number,
   identity: Identity,
-  look: StageLook,
+  look: MapStyle,
 ): void {
   const { kind, progress } = mark.look;
   const s = Math.max(1, side);
@@ -68,13 +68,13 @@ function drawSpeck(
 }
 
 function drawBody(
-  ctx: Brush,
+  ctx: Context2D,
   mark: TaskMark,
   x: number,
   y: number,
   side: number,
   identity: Identity,
-  look: StageLook,
+  look: MapStyle,
 ): void {
   const radius = side >= 30 ? 4 : side >= 18 ? 3 : 2;
   const { kind, stillRuns, progress, glyph } = mark.look;
@@ -105,9 +105,9 @@ function drawBody(
 }
 
 /** A task has round corners, a standalone container bevelled ones. */
-function traceSquare(ctx: Brush, mark: TaskMark, x: number, y: number, side: number, radius: number): void {
+function traceSquare(ctx: Context2D, mark: TaskMark, x: number, y: number, side: number, radius: number): void {
   ctx.beginPath();
-  if (!isLone(mark.task)) {
+  if (!isStandalone(mark.task)) {
     ctx.roundRect(x, y, side, side, radius);
     return;
   }
@@ -133,7 +133,7 @@ function dashOf(kind: TaskMark['look']['kind'], glyph: TaskMark['look']['glyph']
 }
 
 /** Seventh service and later: the same hue with a diagonal stripe. */
-function drawStripe(ctx: Brush, x: number, y: number, side: number, identity: Identity): void {
+function drawStripe(ctx: Context2D, x: number, y: number, side: number, identity: Identity): void {
   ctx.save();
   ctx.clip();
   ctx.globalAlpha *= 0.28;
@@ -149,7 +149,7 @@ function drawStripe(ctx: Brush, x: number, y: number, side: number, identity: Id
 }
 
 /** The bar at the foot fills while the node works on the task. */
-function drawBar(ctx: Brush, x: number, y: number, side: number, progress: number, identity: Identity): void {
+function drawBar(ctx: Context2D, x: number, y: number, side: number, progress: number, identity: Identity): void {
   const height = Math.max(3, side * 0.085);
   const inset = side >= 20 ? 3 : 2;
   const top = y + side - inset - height;
@@ -162,13 +162,13 @@ function drawBar(ctx: Brush, x: number, y: number, side: number, progress: numbe
 }
 
 function drawLabel(
-  ctx: Brush,
+  ctx: Context2D,
   mark: TaskMark,
   x: number,
   y: number,
   side: number,
   identity: Identity,
-  look: StageLook,
+  look: MapStyle,
 ): void {
   const [first, second] = mark.label;
   if (first === undefined) return;
@@ -201,7 +201,7 @@ function drawLabel(
 }
 
 /** A folded corner marks a task whose desired state differs from its current state. */
-function drawFlag(ctx: Brush, mark: TaskMark, x: number, y: number, side: number, look: StageLook): void {
+function drawFlag(ctx: Context2D, mark: TaskMark, x: number, y: number, side: number, look: MapStyle): void {
   const size = Math.max(5, side * 0.28);
   const right = x + side;
   ctx.beginPath();
@@ -221,7 +221,7 @@ function drawFlag(ctx: Brush, mark: TaskMark, x: number, y: number, side: number
 }
 
 /** Draws an ended task's icon: over the upper right corner, or in the middle of a square without text. */
-function drawEnd(ctx: Brush, mark: TaskMark, x: number, y: number, side: number, look: StageLook): void {
+function drawEnd(ctx: Context2D, mark: TaskMark, x: number, y: number, side: number, look: MapStyle): void {
   const glyph = mark.look.glyph;
   if (glyph === null) return;
   const atCorner = mark.label.length > 0;
@@ -249,7 +249,7 @@ function drawEnd(ctx: Brush, mark: TaskMark, x: number, y: number, side: number,
 }
 
 /** Words under squares; a bracket ties several squares to one text. */
-export function drawWords(ctx: Brush, words: TaskWords, x: number, y: number, size: number, look: StageLook): void {
+export function drawWords(ctx: Context2D, words: TaskWords, x: number, y: number, size: number, look: MapStyle): void {
   if (words.bracket > 0) {
     const line = Math.round(y + words.y - size - 1) + 0.5;
     ctx.strokeStyle = look.palette.line2;

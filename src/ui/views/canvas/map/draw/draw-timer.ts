@@ -1,11 +1,11 @@
 /** Draws the election timer beside a manager's name. */
 import type { TimerArcs } from '../scene/election-timer.ts';
-import type { Brush, StageLook } from './map-style.ts';
+import type { Context2D, MapStyle } from './map-style.ts';
 
 const top = -Math.PI / 2;
 
 /** A ring of radius `radius` around `x`, `y`. */
-export function drawTimer(ctx: Brush, arcs: TimerArcs, x: number, y: number, radius: number, look: StageLook): void {
+export function drawTimer(ctx: Context2D, arcs: TimerArcs, x: number, y: number, radius: number, look: MapStyle): void {
   const { palette } = look;
   const large = radius > 20;
   const width = large ? Math.max(3, radius * 0.097) : Math.max(2, radius * 0.34);

@@ -3,17 +3,17 @@ import { t } from '@lingui/core/macro';
 import type { TrayMark } from '../scene/scene.ts';
 import type { Emphasis } from './draw-node.ts';
 import { drawTask } from './draw-task.ts';
-import { type Brush, drawText, type StageLook } from './map-style.ts';
+import { type Context2D, drawText, type MapStyle } from './map-style.ts';
 
 /** Draws an open box with the first few tasks, and their total above it. */
 export function drawTray(
-  ctx: Brush,
+  ctx: Context2D,
   tray: TrayMark,
   x: number,
   y: number,
   w: number,
   h: number,
-  look: StageLook,
+  look: MapStyle,
   emphasis: Emphasis,
 ): void {
   const { palette } = look;

@@ -6,13 +6,13 @@ import type { Measure } from '../scene/layout.ts';
 import type { Route } from '../scene/routes.ts';
 import type { ShapeStore } from './draw-message.ts';
 import type { emphasisOf } from './emphasis.ts';
-import type { Brush, StageLook } from './map-style.ts';
+import type { Context2D, MapStyle } from './map-style.ts';
 
 export interface Frame {
   width: number;
   height: number;
   view: View;
-  look: StageLook;
+  look: MapStyle;
   shapes: ShapeStore;
   measure: Measure;
   emphasis: ReturnType<typeof emphasisOf>;
@@ -36,10 +36,10 @@ export interface Moving {
 }
 
 /** Traces an object's outline, `away` pixels outside it. Returns false if it is not on the map. */
-export type TraceThing = (ref: ObjectRef, away: number) => boolean;
+export type TraceObject = (ref: ObjectRef, away: number) => boolean;
 
 /** Draws rings around the selected, hovered and focused objects. */
-export function drawRings(ctx: Brush, frame: Frame, trace: TraceThing): void {
+export function drawRings(ctx: Context2D, frame: Frame, trace: TraceObject): void {
   const { palette } = frame.look;
   const ring = (ref: ObjectRef | null, width: number, color: string, offset: number, dash: number[]) => {
     if (ref === null || !trace(ref, offset + width / 2)) return;
@@ -57,7 +57,7 @@ export function drawRings(ctx: Brush, frame: Frame, trace: TraceThing): void {
 }
 
 /** A rounded box, `away` pixels outside of `box`. */
-export function traceBox(ctx: Brush, box: Box, away: number): void {
+export function traceBox(ctx: Context2D, box: Box, away: number): void {
   const radius = box.w > 120 ? 12 + away : Math.min(4 + away, box.w * 0.16 + 2);
   ctx.beginPath();
   ctx.roundRect(

@@ -3,12 +3,12 @@
  * and device pixel ratio.
  */
 import { type Identity, serviceIdentity, termIdentity } from '../../../../look/identity.ts';
-import { fontMono, fontUi, type Palette, paletteNow, type Theme } from '../../../../look/palette.ts';
+import { currentPalette, fontMono, fontUi, type Palette, type Theme } from '../../../../look/palette.ts';
 import type { Measure } from '../scene/layout.ts';
 
-export type Brush = CanvasRenderingContext2D;
+export type Context2D = CanvasRenderingContext2D;
 /** What a bitmap that is made beforehand is painted with. */
-export type Pen = Brush | OffscreenCanvasRenderingContext2D;
+export type AnyContext2D = Context2D | OffscreenCanvasRenderingContext2D;
 
 /** The colours of a message's shape. */
 export interface ShapeInk {
@@ -19,7 +19,7 @@ export interface ShapeInk {
   edge?: string;
 }
 
-export interface StageLook {
+export interface MapStyle {
   theme: Theme;
   palette: Palette;
   service(hueIndex: number): Identity;
@@ -30,8 +30,8 @@ export interface StageLook {
   hatch: CanvasPattern | string;
 }
 
-export function createLook(theme: Theme, ctx: Brush): StageLook {
-  const palette = paletteNow(theme);
+export function createMapStyle(theme: Theme, ctx: Context2D): MapStyle {
+  const palette = currentPalette(theme);
   const services = new Map<number, Identity>();
   const plain: ShapeInk = { fill: palette.t1, on: palette.onInverse };
   const terms = Array.from({ length: 6 }, (_, term): ShapeInk => {
@@ -56,7 +56,7 @@ export function createLook(theme: Theme, ctx: Brush): StageLook {
 }
 
 /** Lines at 45 degrees, 7 px apart, in a tile that repeats without a seam. */
-function hatchPattern(ctx: Brush, palette: Palette): CanvasPattern | null {
+function hatchPattern(ctx: Context2D, palette: Palette): CanvasPattern | null {
   const side = 10;
   const density = 2;
   const tile = document.createElement('canvas');
@@ -97,7 +97,7 @@ export interface TextStyle {
 }
 
 /** Draws one line of text on its base line. */
-export function drawText(ctx: Brush, text: string, x: number, y: number, style: TextStyle): void {
+export function drawText(ctx: Context2D, text: string, x: number, y: number, style: TextStyle): void {
   if (text === '') return;
   const font = fontOf(style.size, style.weight ?? 400, style.family);
   if (lastFont.get(ctx) !== font) {
@@ -116,16 +116,16 @@ export function drawText(ctx: Brush, text: string, x: number, y: number, style: 
 }
 
 /** Setting the font costs more than looking up which is set. Cleared when a canvas is resized or restored. */
-const lastFont = new WeakMap<Brush, string>();
+const lastFont = new WeakMap<Context2D, string>();
 
 /** After `restore()` or a resize the canvas has another font than we last set. */
-export function forgetFont(ctx: Brush): void {
+export function forgetFont(ctx: Context2D): void {
   lastFont.delete(ctx);
 }
 
 /** Measures text with a canvas of its own; widths grow evenly with size, so one width per text and weight is kept. */
 export function createMeasure(): { measure: Measure; forget(): void } {
-  const pen = document.createElement('canvas').getContext('2d');
+  const ctx = document.createElement('canvas').getContext('2d');
   const known = new Map<string, number>();
   const sample = 40;
   return {
@@ -133,9 +133,9 @@ export function createMeasure(): { measure: Measure; forget(): void } {
       const key = `${weight}|${text}`;
       let width = known.get(key);
       if (width === undefined) {
-        if (!pen) return text.length * size * 0.56;
-        pen.font = fontOf(sample, weight);
-        width = pen.measureText(text).width / sample;
+        if (!ctx) return text.length * size * 0.56;
+        ctx.font = fontOf(sample, weight);
+        width = ctx.measureText(text).width / sample;
         if (known.size > 5000) known.clear();
         known.set(key, width);
       }

@@ -15,14 +15,14 @@ import { type Route, routeBetween, type Stop } from '../scene/routes.ts';
 import type { MachineMark, TaskMark, TrayMark } from '../scene/scene.ts';
 import { drawCountdown } from './draw-countdown.ts';
 import { drawFlight, traceRoute } from './draw-message.ts';
-import { drawMachine, resetContext, tracePath } from './draw-node.ts';
+import { drawNode, resetContext, tracePath } from './draw-node.ts';
 import { drawTimer } from './draw-timer.ts';
 import { drawTray } from './draw-tray.ts';
 import { drawRings, type Frame, type Moving, onScreen, traceBox } from './frame.ts';
-import { type Brush, drawText } from './map-style.ts';
+import { type Context2D, drawText } from './map-style.ts';
 
 /** Paints the nodes, or with `before` only those that changed since. Returns how many it painted. */
-export function paintCluster(ctx: Brush, scene: Scene, frame: Frame, before: Scene | null): number {
+export function paintCluster(ctx: Context2D, scene: Scene, frame: Frame, before: Scene | null): number {
   resetContext(ctx);
   const part = before !== null && canPaintParts(scene, before);
   if (!part) {
@@ -35,7 +35,7 @@ export function paintCluster(ctx: Brush, scene: Scene, frame: Frame, before: Sce
   for (const [index, mark] of scene.machines.entries()) {
     if (mark === before.machines[index]) continue;
     const box = screenBox(mark, frame.view);
-    const margin = Math.min(9, (scene.places.workerGap * frame.view.k) / 2);
+    const margin = Math.min(9, (scene.positions.workerGap * frame.view.k) / 2);
     ctx.clearRect(box.x - margin, box.y - margin, box.w + 2 * margin, box.h + 2 * margin);
     paintMachine(ctx, mark, frame);
     painted++;
@@ -46,21 +46,21 @@ export function paintCluster(ctx: Brush, scene: Scene, frame: Frame, before: Sce
 /** The tray and the leader's second outline reach between nodes, so a change to either needs a full repaint. */
 function canPaintParts(scene: Scene, before: Scene): boolean {
   return (
-    scene.places === before.places &&
+    scene.positions === before.positions &&
     scene.machines.length === before.machines.length &&
-    scene.machines.every(({ facts }, index) => facts.leads === before.machines[index]!.facts.leads) &&
+    scene.machines.every(({ info }, index) => info.leads === before.machines[index]!.info.leads) &&
     scene.tray === null &&
     before.tray === null
   );
 }
 
-function paintMachine(ctx: Brush, mark: MachineMark, frame: Frame): void {
+function paintMachine(ctx: Context2D, mark: MachineMark, frame: Frame): void {
   const box = screenBox(mark, frame.view);
   if (box.x > frame.width || box.y > frame.height || box.x + box.w < 0 || box.y + box.h < 0) return;
-  drawMachine(ctx, mark, box.x, box.y, box.w, box.h, frame.look, frame.emphasis);
+  drawNode(ctx, mark, box.x, box.y, box.w, box.h, frame.look, frame.emphasis);
 }
 
-function paintTray(ctx: Brush, scene: Scene, frame: Frame): void {
+function paintTray(ctx: Context2D, scene: Scene, frame: Frame): void {
   if (!scene.tray) return;
   const box = screenBox(scene.tray, frame.view);
   drawTray(ctx, scene.tray, box.x, box.y, box.w, box.h, frame.look, frame.emphasis);
@@ -80,15 +80,15 @@ export function screenBox({ box }: { box: Box }, { k, x, y }: View): Box {
 
 /** Caches the routes between nodes until their positions or the zoom change. */
 export class Routes {
-  #places: Scene['places'] | null = null;
+  #positions: Scene['positions'] | null = null;
   #view: View | null = null;
   #stops = new Map<string, Stop>();
   #routes = new Map<string, Map<string, Route>>();
 
   /** Returns the route in screen pixels, or null if one end is not on the map. */
   between(scene: Scene, view: View, from: string, to: string): Route | null {
-    if (scene.places !== this.#places || view !== this.#view) {
-      this.#places = scene.places;
+    if (scene.positions !== this.#positions || view !== this.#view) {
+      this.#positions = scene.positions;
       this.#view = view;
       this.#routes.clear();
       this.#stops = stopsOf(scene);
@@ -102,7 +102,7 @@ export class Routes {
     if (known) return known;
     const [start, end] = [this.#stops.get(from), this.#stops.get(to)];
     if (!start || !end) return null;
-    const { arcRoom, corridorY, compact } = scene.places;
+    const { arcRoom, corridorY, compact } = scene.positions;
     const route = onScreen(routeBetween(start, end, { arcRoom, corridorY, lane: compact ? 2.5 : 3.5 }), view);
     ways.set(to, route);
     return route;
@@ -111,13 +111,13 @@ export class Routes {
 
 function stopsOf(scene: Scene): Map<string, Stop> {
   const stops = new Map<string, Stop>();
-  for (const [row, { names, role }] of scene.places.rows.entries()) {
+  for (const [row, { names, role }] of scene.positions.rows.entries()) {
     for (const name of names) {
       stops.set(name, {
-        box: scene.places.boxes.get(name)!,
+        box: scene.positions.boxes.get(name)!,
         row,
         manager: role === 'manager',
-        gap: scene.places.workerGap,
+        gap: scene.positions.workerGap,
       });
     }
   }
@@ -126,7 +126,7 @@ function stopsOf(scene: Scene): Map<string, Stop> {
 
 /** Paints what moves at virtual time `now` and wall time `wall`. */
 export function paintClusterMoving(
-  ctx: Brush,
+  ctx: Context2D,
   scene: Scene,
   frame: Frame,
   flights: Flights,
@@ -143,7 +143,7 @@ export function paintClusterMoving(
 }
 
 function paintFlights(
-  ctx: Brush,
+  ctx: Context2D,
   scene: Scene,
   frame: Frame,
   flights: Flights,
@@ -155,7 +155,9 @@ function paintFlights(
   const lanes = new Set<Route>();
   const drawn: Parameters<typeof drawFlight>[] = [];
   const ink = frame.look.ink(null);
-  const scale = scene.places.compact ? 0.8 : Math.max(0.75, Math.min(1.4, scene.places.unit * Math.sqrt(frame.view.k)));
+  const scale = scene.positions.compact
+    ? 0.8
+    : Math.max(0.75, Math.min(1.4, scene.positions.unit * Math.sqrt(frame.view.k)));
   const roundScale = Math.round(scale * 20) / 20;
   const tools = {
     ctx,
@@ -193,7 +195,7 @@ function strengthOf(message: { from: string; to: string }, frame: Frame): number
   return message.from === name || message.to === name ? 1 : 0.6;
 }
 
-function paintTimers(ctx: Brush, scene: Scene, frame: Frame, now: Micros): number | null {
+function paintTimers(ctx: Context2D, scene: Scene, frame: Frame, now: Micros): number | null {
   let soonest: number | null = null;
   for (const mark of scene.machines) {
     if (mark.title?.glyph === 'pips') {
@@ -233,7 +235,7 @@ export function msPerHalfPixel(base: Micros, radius: number, frame: Pick<Frame, 
 }
 
 /** Traces an object's outline. A linear search is enough for the one or two objects per frame. */
-function traceObject(ctx: Brush, scene: Scene, view: View, ref: ObjectRef, away: number): boolean {
+function traceObject(ctx: Context2D, scene: Scene, view: View, ref: ObjectRef, away: number): boolean {
   const machine = scene.machines.find((mark) => mark.ref === ref);
   if (machine) {
     const box = screenBox(machine, view);

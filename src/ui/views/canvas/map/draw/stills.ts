@@ -3,7 +3,7 @@
  * of squares for every wheel event would take longer than a frame.
  */
 import type { View } from '../../../../state/geometry.ts';
-import type { Brush } from './map-style.ts';
+import type { Context2D } from './map-style.ts';
 
 interface Still {
   canvas: HTMLCanvasElement;
@@ -28,7 +28,7 @@ export class Stills {
   }
 
   /** Paints the stills as this view would show them. Returns false if there are none. */
-  paint(ctx: Brush, view: View, width: number, height: number, ground: string): boolean {
+  paint(ctx: Context2D, view: View, width: number, height: number, background: string): boolean {
     const stills = [this.#whole, this.#near].filter((still) => still !== null);
     if (stills.length === 0) return false;
     ctx.save();
@@ -38,7 +38,7 @@ export class Stills {
       const scale = view.k / from.k;
       const [x, y] = [view.x - from.x * scale, view.y - from.y * scale];
       // The still below must not show through transparent areas.
-      ctx.fillStyle = ground;
+      ctx.fillStyle = background;
       ctx.fillRect(x, y, width * scale, height * scale);
       ctx.drawImage(canvas, x, y, width * scale, height * scale);
     }

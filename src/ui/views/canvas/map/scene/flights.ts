@@ -17,9 +17,9 @@ export const STREAK_MS = 220;
 /** Streaks that follow each other within this time on one lane are merged. */
 export const STEADY_MS = 450;
 /** Enough to show that much is going on; more would only be noise. */
-const MOST_MOMENTS = 80;
+const MAX_STREAKS = 80;
 /** Messages that can be followed are drawn whatever their number, within reason. */
-const MOST_FLIGHTS = 1000;
+const MAX_FLIGHTS = 1000;
 
 export interface Flight {
   message: MessageView;
@@ -49,11 +49,11 @@ export function flightState(flight: Flight, now: Micros, wall: number, rate: num
     const share = shareAt(message, dropped.at);
     const age = (now - dropped.at) / LOST_MICROS;
     // Ink at first, gone in the last third.
-    const strength = fleeting ? momentStrength(flight, wall) : Math.min(1, (1 - age) * 3);
+    const strength = fleeting ? streakOpacity(flight, wall) : Math.min(1, (1 - age) * 3);
     return strength > 0 ? { phase: 'lost', share, strength } : { phase: 'over' };
   }
   if (fleeting) {
-    const strength = momentStrength(flight, wall);
+    const strength = streakOpacity(flight, wall);
     return strength > 0 ? { phase: 'streak', strength } : { phase: 'over' };
   }
   if (now < departs) return { phase: 'waiting' };
@@ -67,7 +67,7 @@ function isFleeting({ departs, arrives, dropped }: MessageView, rate: number): b
   return span / 1000 < SHORT_MS * rate;
 }
 
-function momentStrength({ seenAt, steady }: Flight, wall: number): number {
+function streakOpacity({ seenAt, steady }: Flight, wall: number): number {
   const age = wall - seenAt;
   return steady ? Math.min(0.5, 1 - age / STEADY_MS) : Math.min(1, 1 - age / STREAK_MS);
 }
@@ -81,7 +81,7 @@ export class Flights {
   readonly live = new Map<number, Flight>();
   #finished = new Set<number>();
   /** The fleeting ones by lane and kind. */
-  #moments = new Map<string, Flight>();
+  #streaks = new Map<string, Flight>();
 
   /** Adds the new messages of a snapshot. Known ones stay until they have ended. */
   take(messages: readonly MessageView[], wall: number, rate: number): void {
@@ -98,21 +98,21 @@ export class Flights {
   #begin(message: MessageView, wall: number, rate: number): void {
     const flight: Flight = { message, shape: shapeOf(message), seenAt: wall, steady: false };
     if (!isFleeting(message, rate)) {
-      if (this.live.size < MOST_FLIGHTS) this.live.set(message.id, flight);
+      if (this.live.size < MAX_FLIGHTS) this.live.set(message.id, flight);
       else this.#finished.add(message.id);
       return;
     }
     const key = `${message.from}>${message.to} ${message.kind} ${message.dropped !== undefined}`;
-    const before = this.#moments.get(key);
+    const before = this.#streaks.get(key);
     if (before) {
       this.live.delete(before.message.id);
       this.#finished.add(before.message.id);
       flight.steady = before.steady || wall > before.seenAt;
-    } else if (this.#moments.size >= MOST_MOMENTS) {
+    } else if (this.#streaks.size >= MAX_STREAKS) {
       this.#finished.add(message.id);
       return;
     }
-    this.#moments.set(key, flight);
+    this.#streaks.set(key, flight);
     this.live.set(message.id, flight);
   }
 
@@ -123,8 +123,8 @@ export class Flights {
       this.live.delete(id);
       this.#finished.add(id);
     }
-    for (const [key, flight] of this.#moments) {
-      if (this.live.get(flight.message.id) !== flight) this.#moments.delete(key);
+    for (const [key, flight] of this.#streaks) {
+      if (this.live.get(flight.message.id) !== flight) this.#streaks.delete(key);
     }
     return this.live.size > 0;
   }
@@ -132,6 +132,6 @@ export class Flights {
   clear(): void {
     this.live.clear();
     this.#finished.clear();
-    this.#moments.clear();
+    this.#streaks.clear();
   }
 }

@@ -12,7 +12,7 @@ import type { Box } from '../../../../state/geometry.ts';
 import { clusterTargets } from './hit-test.ts';
 import { type LayoutOptions, layoutScene, type Scene } from './layout.ts';
 import { GROUP_ABOVE, gridFor } from './node-layout.ts';
-import { isLone } from './standalone-containers.ts';
+import { isStandalone } from './standalone-containers.ts';
 
 /** About as wide as the page's typeface. */
 const measure = (text: string, size: number) => text.length * size * 0.54;
@@ -24,7 +24,7 @@ const sceneOf = (name: string, options = desktop): Scene => {
   return layoutScene(snapshot, options, snapshot.now, null);
 };
 const tasksOn = (scene: Scene, machine: string) =>
-  scene.byName.get(machine)!.tasks.flatMap(({ task }) => (isLone(task) ? [] : [task]));
+  scene.byName.get(machine)!.tasks.flatMap(({ task }) => (isStandalone(task) ? [] : [task]));
 const overlap = (a: Box, b: Box) =>
   a.x < b.x + b.w - 0.01 && b.x < a.x + a.w - 0.01 && a.y < b.y + b.h - 0.01 && b.y < a.y + a.h - 0.01;
 const within = (inner: Box, outer: Box) =>
@@ -72,7 +72,7 @@ describe('places', () => {
 
   it('puts managers in the rows above all others, in the order in which the machines were made', () => {
     const scene = sceneOf('ten');
-    const [managers, workers] = [scene.places.rows[0]!, scene.places.rows.slice(1)];
+    const [managers, workers] = [scene.positions.rows[0]!, scene.positions.rows.slice(1)];
     expect(managers).toMatchObject({ role: 'manager', names: ['node1', 'node2', 'node3', 'node4', 'node5'] });
     expect(workers.flatMap((row) => row.names)).toEqual(['node6', 'node7', 'node8', 'node9', 'node10']);
     expect(workers.every((row) => row.y > managers.y + managers.h)).toBe(true);
@@ -88,8 +88,8 @@ describe('places', () => {
       services: off.services.map((one) => ({ ...one, running: 1 })),
     };
     for (const changed of [off, fewer, situations.steady!()]) {
-      expect(layoutScene(changed, desktop, changed.now, scene).places).toBe(scene.places);
-      expect(layoutScene(changed, desktop, changed.now, null).places.boxes).toEqual(scene.places.boxes);
+      expect(layoutScene(changed, desktop, changed.now, scene).positions).toBe(scene.positions);
+      expect(layoutScene(changed, desktop, changed.now, null).positions.boxes).toEqual(scene.positions.boxes);
     }
   });
 });

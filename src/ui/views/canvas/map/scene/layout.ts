@@ -6,11 +6,11 @@ import type { Micros } from '../../../../../protocol/events.ts';
 import type { MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../../../../protocol/snapshot.ts';
 import type { Box } from '../../../../state/geometry.ts';
 import { monogramsOf } from './monograms.ts';
-import { type MachineFacts, machineFacts } from './node-info.ts';
-import { labelOf, layInside, type VisibleTask } from './node-layout.ts';
-import { type Places, placeMachines } from './node-positions.ts';
+import { type NodeInfo, nodeInfo } from './node-info.ts';
+import { labelOf, layoutNode, type VisibleTask } from './node-layout.ts';
+import { type NodePositions, positionNodes } from './node-positions.ts';
 import type { MachineMark, ServiceMark, TaskMark, TrayMark } from './scene.ts';
-import { loneContainersOn, refOf } from './standalone-containers.ts';
+import { refOf, standaloneContainersOn } from './standalone-containers.ts';
 import { ghostUntil, isVisible, isWantedDown, taskLook } from './task-look.ts';
 
 /** Width of a text in pixels. The page measures with its canvas; tests use an estimate. */
@@ -30,7 +30,7 @@ export interface LayoutOptions {
 
 export interface Scene {
   options: LayoutOptions;
-  places: Places;
+  positions: NodePositions;
   machines: MachineMark[];
   byName: Map<string, MachineMark>;
   tray: TrayMark | null;
@@ -54,22 +54,22 @@ export function layoutScene(
   whole: Scene | null = null,
 ): Scene {
   const nodeOf = nodesByMachine(snapshot);
-  const facts = snapshot.machines.map((machine) => factsOf(machine, nodeOf.get(machine.name)));
-  const managers = snapshot.machines.filter((_, index) => facts[index]!.role === 'manager').map(({ name }) => name);
-  const workers = snapshot.machines.filter((_, index) => facts[index]!.role === 'worker').map(({ name }) => name);
-  const outside = snapshot.machines.filter((_, index) => facts[index]!.role === null).map(({ name }) => name);
+  const info = snapshot.machines.map((machine) => infoOf(machine, nodeOf.get(machine.name)));
+  const managers = snapshot.machines.filter((_, index) => info[index]!.role === 'manager').map(({ name }) => name);
+  const workers = snapshot.machines.filter((_, index) => info[index]!.role === 'worker').map(({ name }) => name);
+  const outside = snapshot.machines.filter((_, index) => info[index]!.role === null).map(({ name }) => name);
   const services = marksOf(snapshot, before);
-  const same = before !== null && canKeepPlaces(before, options, [...managers, '|', ...workers, ...outside]);
-  const places = same
-    ? before.places
-    : placeMachines(managers, [...workers, ...outside], {
+  const same = before !== null && canKeepPositions(before, options, [...managers, '|', ...workers, ...outside]);
+  const positions = same
+    ? before.positions
+    : positionNodes(managers, [...workers, ...outside], {
         width: options.width,
         height: options.height,
         bottom: BOTTOM_MARGIN,
       });
   const grouped = groupTasks(snapshot.tasks, before?.from.tasks ?? [], before?.grouped ?? null);
   const isKept = (scene: Scene | null): boolean =>
-    scene?.places === places &&
+    scene?.positions === positions &&
     scene.services === services &&
     scene.options.measure === options.measure &&
     scene.from.now <= snapshot.now;
@@ -85,7 +85,7 @@ export function layoutScene(
       if (!source || source.machine !== machine || source.node !== node || source.tasks !== tasks) return false;
       return !source.isFleeting;
     };
-    const box = places.boxes.get(name)!;
+    const box = positions.boxes.get(name)!;
     const last = canKeep ? (before!.byName.get(name) ?? null) : null;
     const isSeen = options.seen === undefined || touches(options.seen, box);
     if (last && isOf(last) && (before!.options.zoom === options.zoom || !isSeen)) return last;
@@ -95,9 +95,9 @@ export function layoutScene(
     for (const { until } of visible)
       if (until !== null && (nextExpiry === null || until < nextExpiry)) nextExpiry = until;
     const isFleeting = visible.some(({ until, task }) => until !== null || task.successor !== null);
-    const lone = loneContainersOn(machine);
-    const input = { machine, facts: facts[index]!, box, tasks: lone.length > 0 ? [...visible, ...lone] : visible };
-    const mark = layInside(input, places, options, before?.byName.get(name) ?? null);
+    const lone = standaloneContainersOn(machine);
+    const input = { machine, info: info[index]!, box, tasks: lone.length > 0 ? [...visible, ...lone] : visible };
+    const mark = layoutNode(input, positions, options, before?.byName.get(name) ?? null);
     sources.set(mark, { machine, node, tasks, isFleeting });
     return mark;
   });
@@ -107,10 +107,10 @@ export function layoutScene(
   );
   return {
     options,
-    places,
+    positions,
     machines,
     byName,
-    tray: layTray(waiting, snapshot, places, byName, options),
+    tray: layTray(waiting, snapshot, positions, byName, options),
     services,
     nextExpiry,
     grouped,
@@ -134,14 +134,14 @@ function touches(a: Box, b: Box): boolean {
   return a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
 }
 
-const knownFacts = new WeakMap<MachineView, { node: NodeView | undefined; facts: MachineFacts }>();
+const infoCache = new WeakMap<MachineView, { node: NodeView | undefined; info: NodeInfo }>();
 
-function factsOf(machine: MachineView, node: NodeView | undefined): MachineFacts {
-  const known = knownFacts.get(machine);
-  if (known && known.node === node) return known.facts;
-  const facts = machineFacts(machine, node);
-  knownFacts.set(machine, { node, facts });
-  return facts;
+function infoOf(machine: MachineView, node: NodeView | undefined): NodeInfo {
+  const known = infoCache.get(machine);
+  if (known && known.node === node) return known.info;
+  const info = nodeInfo(machine, node);
+  infoCache.set(machine, { node, info });
+  return info;
 }
 
 /** Rows of tasks by machine; a machine of whose rows none has changed keeps its list. */
@@ -202,14 +202,14 @@ function regroup(grouped: GroupedTasks, changes: ReadonlyMap<TaskView, TaskView>
 }
 
 /** Returns true if the previous positions still apply: the size, the nodes and their roles are unchanged. */
-function canKeepPlaces(before: Scene, options: LayoutOptions, order: string[]): boolean {
+function canKeepPositions(before: Scene, options: LayoutOptions, order: string[]): boolean {
   if (before.options.width !== options.width || before.options.height !== options.height) return false;
-  return orderOf(before.places).join() === order.join();
+  return orderOf(before.positions).join() === order.join();
 }
 
-function orderOf(places: Places): string[] {
+function orderOf(positions: NodePositions): string[] {
   const names = (role: 'manager' | 'worker') =>
-    places.rows.filter((row) => row.role === role).flatMap((row) => row.names);
+    positions.rows.filter((row) => row.role === role).flatMap((row) => row.names);
   return [...names('manager'), '|', ...names('worker')];
 }
 
@@ -288,18 +288,18 @@ function unknownService(task: TaskView): ServiceMark {
 function layTray(
   waiting: VisibleTask[],
   snapshot: Snapshot,
-  places: Places,
+  positions: NodePositions,
   machines: Map<string, MachineMark>,
   options: LayoutOptions,
 ): TrayMark | null {
   if (waiting.length === 0) return null;
-  const home = machines.get(snapshot.quorum?.leader ?? '') ?? machines.get(places.rows[0]?.names[0] ?? '');
+  const home = machines.get(snapshot.quorum?.leader ?? '') ?? machines.get(positions.rows[0]?.names[0] ?? '');
   if (!home) return null;
   const zoom = options.zoom;
-  const side = places.compact ? 24 : Math.round(Math.min(32, Math.max(18, 32 * Math.min(1, places.unit * zoom))));
-  const row = places.rows.find((one) => one.names.includes(home.name))!;
+  const side = positions.compact ? 24 : Math.round(Math.min(32, Math.max(18, 32 * Math.min(1, positions.unit * zoom))));
+  const row = positions.rows.find((one) => one.names.includes(home.name))!;
   const isLast = row.names.at(-1) === home.name && row.names.length > 1;
-  const gap = places.managerGap * zoom;
+  const gap = positions.managerGap * zoom;
   const slope = home.point;
   // Between two hexagons the gap widens towards the foot: there the squares stand, one over the other.
   const pitch = side + 4;
@@ -311,7 +311,7 @@ function layTray(
   const w = Math.min(Math.max(side + 8, 40), Math.max(side + 4, room));
   const h = shown * pitch + 4;
   const left = Math.max(2, Math.min(options.width * zoom - w - 2, centreX - w / 2));
-  const top = (home.box.y + home.box.h) * zoom - h + (places.compact ? 2 : -4);
+  const top = (home.box.y + home.box.h) * zoom - h + (positions.compact ? 2 : -4);
   const tasks = waiting.slice(0, shown).map((visible, index): TaskMark => {
     const box = { x: (w - side) / 2, y: h - (index + 1) * pitch, w: side, h: side };
     return {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { MachineView, NodeView, TaskView } from '../../../../../protocol/snapshot.ts';
 import { steadySwarm, taskOf } from '../../../../../testing/fixtures/ui/snapshots.ts';
 import { monogramsOf } from './monograms.ts';
-import { machineFacts, shortMachineName } from './node-info.ts';
+import { nodeInfo, shortMachineName } from './node-info.ts';
 import { ghostUntil, isVisible, taskLook, taskSentence } from './task-look.ts';
 
 const swarm = steadySwarm({ managers: 3, workers: 1, services: [] });
@@ -41,27 +41,24 @@ describe('machineFacts', () => {
     ['port closed', worker, { closedPorts: [{ port: 2377, protocol: 'tcp' }] }, {}, 'worker', ['2377/tcp blocked']],
   ];
   it.each(cases)('%s', (_, machine, change, nodeChange, title, notes) => {
-    const facts = machineFacts({ ...machine, ...change }, { ...nodeOf(machine), ...nodeChange });
-    expect([facts.title.text, facts.notes]).toEqual([title, notes]);
-    expect(facts.sentence).toContain(machine.name);
+    const info = nodeInfo({ ...machine, ...change }, { ...nodeOf(machine), ...nodeChange });
+    expect([info.title.text, info.notes]).toEqual([title, notes]);
+    expect(info.sentence).toContain(machine.name);
   });
 
   it('says that a disconnected node still runs its containers', () => {
     const container = { state: 'running', taskId: 't' } as MachineView['containers'][number];
-    const facts = machineFacts(
-      { ...worker, cable: false, containers: [container] },
-      { ...nodeOf(worker), state: 'down' },
-    );
-    expect(facts.notes).toEqual(['disconnected', 'containers still running']);
+    const info = nodeInfo({ ...worker, cable: false, containers: [container] }, { ...nodeOf(worker), state: 'down' });
+    expect(info.notes).toEqual(['disconnected', 'containers still running']);
   });
 
   it('counts down to Down while it misses heartbeats', () => {
     const silence = { heardAt: 40_000_000, downAt: 70_000_000, periods: 6 };
-    const facts = machineFacts({ ...worker, power: false }, { ...nodeOf(worker), state: 'unknown', silence });
-    expect(facts.title.glyph).toBe('pips');
-    expect(facts.notes).toEqual(['powered off', 'Unknown']);
-    expect(facts.sentence).toContain('no heartbeat since 0:40.00, will be marked Down at 1:10.00');
-    expect(machineFacts(leader, { ...nodeOf(leader), silence }).sentence).toContain('manager, Leader');
+    const info = nodeInfo({ ...worker, power: false }, { ...nodeOf(worker), state: 'unknown', silence });
+    expect(info.title.glyph).toBe('pips');
+    expect(info.notes).toEqual(['powered off', 'Unknown']);
+    expect(info.sentence).toContain('no heartbeat since 0:40.00, will be marked Down at 1:10.00');
+    expect(nodeInfo(leader, { ...nodeOf(leader), silence }).sentence).toContain('manager, Leader');
   });
 
   it.each([

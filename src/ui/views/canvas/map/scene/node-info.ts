@@ -5,7 +5,7 @@
 import { t } from '@lingui/core/macro';
 import type { MachineView, NodeView } from '../../../../../protocol/snapshot.ts';
 import { spanText, timeText } from '../../../../narration/time-text.ts';
-import { type Holding, holdingsOf, holdingWords } from './node-storage.ts';
+import { type StorageItem, storageOf, storageText } from './node-storage.ts';
 
 /** The widest text that the countdown can have. */
 const WIDEST_COUNTDOWN = t`Down in 00 s`;
@@ -21,7 +21,7 @@ export type TitleGlyph =
   | 'pips'
   | null;
 
-export interface MachineFacts {
+export interface NodeInfo {
   /** Whether its shape is that of a manager. */
   role: 'manager' | 'worker' | null;
   leads: boolean;
@@ -43,13 +43,13 @@ export interface MachineFacts {
   /** The other facts, most important first. */
   notes: string[];
   /** Volumes, secrets and configs that are here. */
-  holdings: Holding[];
+  storage: StorageItem[];
   /** The full description, for the outline. */
   sentence: string;
 }
 
 /** Reads the facts off the host's row and the node's row. */
-export function machineFacts(machine: MachineView, node: NodeView | undefined): MachineFacts {
+export function nodeInfo(machine: MachineView, node: NodeView | undefined): NodeInfo {
   const role = machine.role ?? (machine.swarm === 'inactive' ? null : (node?.role ?? null));
   const alive = machine.power && machine.daemon === 'running';
   const down = node?.state === 'down' && role !== null;
@@ -59,7 +59,7 @@ export function machineFacts(machine: MachineView, node: NodeView | undefined): 
   const title = titles[0] ?? { text: '', glyph: null, strong: false };
   const rest = titles.slice(1).filter((other) => other.strong);
   const notes = [...hostNotes(machine, down), ...rest.map((other) => other.text)];
-  const holdings = holdingsOf(machine);
+  const storage = storageOf(machine);
   return {
     role,
     leads,
@@ -73,17 +73,17 @@ export function machineFacts(machine: MachineView, node: NodeView | undefined): 
     silence: node?.silence ?? null,
     title,
     notes,
-    holdings,
+    storage,
     // The countdown is described by its deadline, which stays true while it is being read.
     sentence: sentenceOf(machine, role, title.glyph === 'pips' ? '' : title.text, [
       ...notes,
       ...(title.glyph === 'pips' ? [silenceText(node!.silence!)] : []),
-      ...holdings.map(holdingWords),
+      ...storage.map(storageText),
     ]),
   };
 }
 
-type Title = MachineFacts['title'];
+type Title = NodeInfo['title'];
 
 function titleCandidates(
   machine: MachineView,

@@ -8,25 +8,25 @@ import type { Micros } from '../../../../../protocol/events.ts';
 import type { MachineView, TaskView } from '../../../../../protocol/snapshot.ts';
 import type { Box } from '../../../../state/geometry.ts';
 import type { LayoutOptions, Measure } from './layout.ts';
-import type { MachineFacts } from './node-info.ts';
+import type { NodeInfo } from './node-info.ts';
 import { SHORT_COUNTDOWN } from './node-info.ts';
-import type { Places } from './node-positions.ts';
-import { layHoldings } from './node-storage.ts';
+import type { NodePositions } from './node-positions.ts';
+import { layoutStorage } from './node-storage.ts';
 import type { Level, MachineMark, ServiceMark, TaskGroup, TaskMark, TaskWords } from './scene.ts';
-import { isLone, type LoneContainer, loneGroup, refOf } from './standalone-containers.ts';
+import { isStandalone, refOf, type StandaloneContainer, standaloneGroup } from './standalone-containers.ts';
 import type { TaskLook } from './task-look.ts';
 
 /** A task or standalone container that has no position yet. */
 export interface VisibleTask {
-  task: TaskView | LoneContainer;
+  task: TaskView | StandaloneContainer;
   service: ServiceMark;
   look: TaskLook;
   until: Micros | null;
 }
 
-export interface InsideInput {
+export interface NodeLayoutInput {
   machine: MachineView;
-  facts: MachineFacts;
+  info: NodeInfo;
   /** World pixels. */
   box: Box;
   tasks: VisibleTask[];
@@ -36,9 +36,9 @@ export interface InsideInput {
 export const GROUP_ABOVE = 60;
 
 /** Lays out a machine; returns `before` when nothing visible changed. */
-export function layInside(
-  input: InsideInput,
-  places: Places,
+export function layoutNode(
+  input: NodeLayoutInput,
+  positions: NodePositions,
   options: LayoutOptions,
   before: MachineMark | null,
 ): MachineMark {
@@ -46,14 +46,14 @@ export function layInside(
   const zoom = options.zoom;
   const w = input.box.w * zoom;
   const h = input.box.h * zoom;
-  const hexagon = input.facts.role === 'manager';
+  const hexagon = input.info.role === 'manager';
   const level = levelOf(w, h);
-  const unit = Math.min(3, places.unit * zoom);
+  const unit = Math.min(3, positions.unit * zoom);
   const point = hexagon ? Math.min(28 * Math.max(0.55, unit), w * 0.13, h * 0.3) : 0;
   const mark: MachineMark = {
     ref: `machine:${input.machine.name}`,
     name: input.machine.name,
-    facts: input.facts,
+    info: input.info,
     shape: hexagon ? 'hexagon' : 'rounded',
     box: input.box,
     point,
@@ -65,7 +65,7 @@ export function layInside(
     nameEnd: 0,
     title: null,
     foot: null,
-    holdings: [],
+    storage: [],
     timer: null,
     tasks: [],
     words: [],
@@ -84,16 +84,14 @@ export function layInside(
 const keys = new WeakMap<MachineMark, string>();
 const sources = new WeakMap<MachineMark, VisibleTask[]>();
 
-function keyOf({ box, facts, machine }: InsideInput, zoom: number): string {
+function keyOf({ box, info, machine }: NodeLayoutInput, zoom: number): string {
   const raft = machine.raft;
-  const timer = raft && facts.alive ? `${raft.role}${raft.term}` : '';
-  const votes = facts.candidate ? `${raft?.votesGranted.length}/${raft?.votesRejected.length}` : '';
-  return [box.x, box.y, box.w, box.h, zoom, facts.sentence, facts.leads, facts.down, facts.alive, timer, votes].join(
-    '|',
-  );
+  const timer = raft && info.alive ? `${raft.role}${raft.term}` : '';
+  const votes = info.candidate ? `${raft?.votesGranted.length}/${raft?.votesRejected.length}` : '';
+  return [box.x, box.y, box.w, box.h, zoom, info.sentence, info.leads, info.down, info.alive, timer, votes].join('|');
 }
 
-function isSame(before: MachineMark, input: InsideInput, options: LayoutOptions): boolean {
+function isSame(before: MachineMark, input: NodeLayoutInput, options: LayoutOptions): boolean {
   if (keys.get(before) !== keyOf(input, options.zoom)) return false;
   const tasks = sources.get(before)!;
   return (
@@ -106,7 +104,8 @@ function isSame(before: MachineMark, input: InsideInput, options: LayoutOptions)
 }
 
 function sameThing(a: VisibleTask, b: VisibleTask): boolean {
-  if (isLone(a.task) && isLone(b.task)) return a.task.id === b.task.id && a.task.sentence === b.task.sentence;
+  if (isStandalone(a.task) && isStandalone(b.task))
+    return a.task.id === b.task.id && a.task.sentence === b.task.sentence;
   return a.task === b.task && a.service === b.service;
 }
 
@@ -128,8 +127,8 @@ export function levelOf(w: number, h: number): Level {
   return 'dot';
 }
 
-function layCard(mark: MachineMark, input: InsideInput, w: number, h: number, measure: Measure): void {
-  const { facts } = input;
+function layCard(mark: MachineMark, input: NodeLayoutInput, w: number, h: number, measure: Measure): void {
+  const { info } = input;
   const compact = w < 150 || h < 100;
   const scale = Math.max(1, Math.min(3, mark.unit));
   const pad =
@@ -140,18 +139,18 @@ function layCard(mark: MachineMark, input: InsideInput, w: number, h: number, me
   mark.nameAt = { x: pad, y: headerY };
   layName(mark, inner, measure);
   layTimer(mark, input, compact, headerY, inner, pad, measure);
-  const notes = [...layTitle(mark, w - pad, headerY, compact, measure), ...facts.notes];
-  if (facts.candidate && input.machine.raft) notes.unshift(votesText(input.machine.raft));
+  const notes = [...layTitle(mark, w - pad, headerY, compact, measure), ...info.notes];
+  if (info.candidate && input.machine.raft) notes.unshift(votesText(input.machine.raft));
   const footSize = compact ? 12 : Math.round(13 * Math.max(1, Math.min(2.4, mark.unit)));
   const keepFoot = h >= 128;
-  const iconRoom = facts.power ? 0 : footSize * 1.25;
+  const iconRoom = info.power ? 0 : footSize * 1.25;
   const footText = fitJoined(notes, inner - iconRoom, footSize, measure);
   const footY = h - (compact ? 8 : footSize * 0.85);
   if (footText) mark.foot = { text: footText, size: footSize, at: { x: pad, y: footY } };
   const taken = footText ? iconRoom + measure(footText, footSize, 400) + footSize : 0;
-  mark.holdings = layHoldings(facts.holdings, w - pad, footY, inner - taken, footSize, measure);
+  mark.storage = layoutStorage(info.storage, w - pad, footY, inner - taken, footSize, measure);
   const top = headerY + (compact ? 7 : Math.min(20 * scale, h * 0.1));
-  const bottom = footText || mark.holdings.length > 0 || keepFoot ? footSize + (compact ? 9 : 12) : compact ? 6 : 12;
+  const bottom = footText || mark.storage.length > 0 || keepFoot ? footSize + (compact ? 9 : 12) : compact ? 6 : 12;
   mark.inner = { x: pad, y: top, w: inner, h: Math.max(8, h - top - bottom) };
   layTasks(mark, input.tasks, measure, Math.round(48 * Math.max(0.9, Math.min(3, mark.unit))), 5);
 }
@@ -161,7 +160,7 @@ function layCard(mark: MachineMark, input: InsideInput, w: number, h: number, me
  * bottom line. On a phone the crown alone marks the leader.
  */
 function layTitle(mark: MachineMark, right: number, y: number, compact: boolean, measure: Measure): string[] {
-  const { title } = mark.facts;
+  const { title } = mark.info;
   const size = title.strong ? Math.max(13, mark.nameSize - 2) : Math.max(12, mark.nameSize - 5);
   const width = measure(title.text, size, title.strong ? 700 : 400) + (title.glyph === null ? 0 : size * 1.35);
   const place = (text: string) => {
@@ -203,16 +202,16 @@ function headerEnd(mark: MachineMark, measure: Measure): number {
 
 /** A leader has no timer, so without the term nothing is left of it. */
 function dropTerm(mark: MachineMark): void {
-  mark.timer = mark.facts.leads || !mark.timer ? null : { ...mark.timer, term: null };
+  mark.timer = mark.info.leads || !mark.timer ? null : { ...mark.timer, term: null };
 }
 
-function layCell(mark: MachineMark, input: InsideInput, w: number, h: number, measure: Measure): void {
+function layCell(mark: MachineMark, input: NodeLayoutInput, w: number, h: number, measure: Measure): void {
   const pad = mark.shape === 'hexagon' ? mark.point * 0.7 + 3 : 5;
   const inner = w - 2 * pad;
   mark.nameSize = 12;
   mark.nameAt = { x: pad, y: 14 };
   layName(mark, inner, measure);
-  const title = input.facts.title;
+  const title = input.info.title;
   const size = 12;
   const glyphRoom = title.glyph === null ? 0 : size * 1.3;
   const right = w - pad;
@@ -225,7 +224,7 @@ function layCell(mark: MachineMark, input: InsideInput, w: number, h: number, me
   layTasks(mark, input.tasks, measure, 30, 4);
 }
 
-function layDot(mark: MachineMark, input: InsideInput, w: number, h: number, measure: Measure): void {
+function layDot(mark: MachineMark, input: NodeLayoutInput, w: number, h: number, measure: Measure): void {
   const pad = mark.shape === 'hexagon' ? Math.max(2, mark.point * 0.6) : 2;
   mark.inner = { x: pad, y: 2, w: Math.max(2, w - 2 * pad), h: Math.max(2, h - 4) };
   layTasks(mark, input.tasks, measure, 12, 2);
@@ -250,7 +249,7 @@ function layName(mark: MachineMark, inner: number, measure: Measure): void {
 
 /** Term beside the timer: `T7`. */
 export function termText(mark: MachineMark): string {
-  return `T${mark.facts.term ?? 0}`;
+  return `T${mark.info.term ?? 0}`;
 }
 
 /** Size of the term's text. */
@@ -260,21 +259,21 @@ export function timerTextSize(mark: MachineMark): number {
 
 function layTimer(
   mark: MachineMark,
-  input: InsideInput,
+  input: NodeLayoutInput,
   compact: boolean,
   headerY: number,
   inner: number,
   pad: number,
   measure: Measure,
 ): void {
-  if (!input.machine.raft || !input.facts.alive || input.facts.role !== 'manager') return;
+  if (!input.machine.raft || !input.info.alive || input.info.role !== 'manager') return;
   const radius = compact ? 5.5 : Math.max(7.5, mark.nameSize * 0.46);
   const at = { x: mark.nameEnd + radius + (compact ? 5 : 10), y: headerY - mark.nameSize * 0.33 };
   const size = timerTextSize(mark);
-  const termX = input.facts.leads ? at.x - radius : at.x + radius + 5;
+  const termX = input.info.leads ? at.x - radius : at.x + radius + 5;
   const termEnd = termX + measure(termText(mark), size, 600);
   const hasTerm = !compact && termEnd <= pad + inner - 8;
-  if (input.facts.leads && !hasTerm) return;
+  if (input.info.leads && !hasTerm) return;
   if (at.x + radius > pad + inner) return;
   mark.timer = { at, radius, term: hasTerm ? { x: termX, y: headerY } : null };
 }
@@ -443,7 +442,7 @@ function layWords(tasks: TaskMark[], grid: TaskGrid, inner: Box, measure: Measur
 function layGroups(mark: MachineMark, tasks: VisibleTask[], measure: Measure): void {
   const byService = new Map<ServiceMark, VisibleTask[]>();
   for (const visible of tasks) {
-    const service = isLone(visible.task) ? loneGroup : visible.service;
+    const service = isStandalone(visible.task) ? standaloneGroup : visible.service;
     const list = byService.get(service);
     if (list) list.push(visible);
     else byService.set(service, [visible]);

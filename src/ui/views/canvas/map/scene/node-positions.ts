@@ -8,7 +8,7 @@ import type { Box } from '../../../../state/geometry.ts';
 /** Natural size of a card; text and squares have their full size there. */
 export const naturalCard = { manager: { w: 304, h: 150 }, worker: { w: 245, h: 150 } } as const;
 
-export interface Places {
+export interface NodePositions {
   /** World pixels, by machine name. */
   boxes: Map<string, Box>;
   /** Rows from top to bottom, by names. */
@@ -25,7 +25,7 @@ export interface Places {
   compact: boolean;
 }
 
-interface Room {
+interface AvailableSpace {
   width: number;
   height: number;
   /** Kept free below the machines. */
@@ -44,7 +44,11 @@ interface Grid {
 export const COMPACT_WIDTH = 600;
 
 /** Places for the machines; `managers` and `others` in their fixed order. */
-export function placeMachines(managers: readonly string[], others: readonly string[], room: Room): Places {
+export function positionNodes(
+  managers: readonly string[],
+  others: readonly string[],
+  room: AvailableSpace,
+): NodePositions {
   const compact = room.width < COMPACT_WIDTH;
   const pad = compact ? 12 : 20;
   const inner = Math.max(40, room.width - 2 * pad);
@@ -61,7 +65,7 @@ export function placeMachines(managers: readonly string[], others: readonly stri
   const corridor = metrics.corridor + Math.min(slack * 0.3, 40);
 
   const boxes = new Map<string, Box>();
-  const rows: Places['rows'] = [];
+  const rows: NodePositions['rows'] = [];
   let y = top;
   const lay = (names: readonly string[], columns: number, role: 'manager' | 'worker', gap: number, most: number) => {
     const w = Math.min(most, (inner - gap * (columns - 1)) / Math.max(1, columns));

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { MachineView } from '../../../../../protocol/snapshot.ts';
 import { steadySwarm } from '../../../../../testing/fixtures/ui/snapshots.ts';
-import { machineFacts } from './node-info.ts';
-import { holdingsOf, holdingWords, layHoldings } from './node-storage.ts';
+import { nodeInfo } from './node-info.ts';
+import { layoutStorage, storageOf, storageText } from './node-storage.ts';
 
 const machine = steadySwarm({ managers: 1, workers: 0, services: [] }).machines[0]!;
 const container = (id: string, state: string) => ({ id, state }) as MachineView['containers'][number];
@@ -29,7 +29,7 @@ const holder: MachineView = {
 
 describe('what a machine holds', () => {
   it('says which volumes are in use, and what was delivered', () => {
-    expect(holdingsOf(holder).map(holdingWords)).toEqual([
+    expect(storageOf(holder).map(storageText)).toEqual([
       'volume data',
       'volume left, not in use',
       'volume fresh, empty',
@@ -39,7 +39,7 @@ describe('what a machine holds', () => {
   });
 
   it('is in the sentence of the outline', () => {
-    expect(machineFacts(holder, undefined).sentence).toContain('volume left, not in use');
+    expect(nodeInfo(holder, undefined).sentence).toContain('volume left, not in use');
   });
 
   const measure = (text: string, size: number) => text.length * size * 0.5;
@@ -48,7 +48,7 @@ describe('what a machine holds', () => {
     ['some and a number', 130, ['data', 'left', '+3']],
     ['nothing where there is no room', 20, []],
   ])('shows %s', (_, width, texts) => {
-    const marks = layHoldings(holdingsOf(holder), 500, 100, width, 13, measure);
+    const marks = layoutStorage(storageOf(holder), 500, 100, width, 13, measure);
     expect(marks.map(({ text }) => text)).toEqual(texts);
     for (const { at } of marks) expect(at.x).toBeGreaterThanOrEqual(500 - width);
   });

@@ -8,7 +8,7 @@ import type { MachineView } from '../../../../../protocol/snapshot.ts';
 import type { Point } from '../../../../state/geometry.ts';
 import type { Measure } from './layout.ts';
 
-export interface Holding {
+export interface StorageItem {
   kind: 'volume' | 'secret' | 'config';
   name: string;
   /** Volume: nothing has been written to it. */
@@ -18,8 +18,8 @@ export interface Holding {
 }
 
 /** A sign and a name on the foot line; `at` is the left end of the base line, in screen pixels from the machine's corner. */
-export interface HoldingMark {
-  holding: Holding | null;
+export interface StorageMark {
+  item: StorageItem | null;
   /** The name, or how many more there are. */
   text: string;
   size: number;
@@ -27,12 +27,12 @@ export interface HoldingMark {
 }
 
 /** Everything worth a sign: anonymous volumes go with their containers, so they get none. */
-export function holdingsOf(machine: MachineView): Holding[] {
+export function storageOf(machine: MachineView): StorageItem[] {
   const running = new Set(machine.containers.filter(({ state }) => state === 'running').map(({ id }) => id));
   const volumes = (machine.volumes ?? [])
     .filter((volume) => !volume.anonymous)
     .map(
-      ({ name, empty, containers }): Holding => ({
+      ({ name, empty, containers }): StorageItem => ({
         kind: 'volume',
         name,
         empty,
@@ -40,38 +40,38 @@ export function holdingsOf(machine: MachineView): Holding[] {
       }),
     );
   const held = (kind: 'secret' | 'config', names: readonly string[] = []) =>
-    names.map((name): Holding => ({ kind, name, empty: false, idle: false }));
+    names.map((name): StorageItem => ({ kind, name, empty: false, idle: false }));
   return [...volumes, ...held('secret', machine.secrets), ...held('config', machine.configs)];
 }
 
 /** `volume data, not in use`. */
-export function holdingWords({ kind, name, empty, idle }: Holding): string {
+export function storageText({ kind, name, empty, idle }: StorageItem): string {
   return [`${kind} ${name}`, empty && t`empty`, idle && t`not in use`].filter(Boolean).join(', ');
 }
 
 /** As many as fit into `width`, the last one ending at `right`; the rest as a number. */
-export function layHoldings(
-  holdings: readonly Holding[],
+export function layoutStorage(
+  storage: readonly StorageItem[],
   right: number,
   baseline: number,
   width: number,
   size: number,
   measure: Measure,
-): HoldingMark[] {
-  const widthOf = (holding: Holding) => signWidth(size) + measure(holding.name, size, 400);
-  for (let count = holdings.length; count > 0; count--) {
-    const shown = holdings.slice(0, count);
-    const more = holdings.length > count ? `+${holdings.length - count}` : '';
+): StorageMark[] {
+  const widthOf = (item: StorageItem) => signWidth(size) + measure(item.name, size, 400);
+  for (let count = storage.length; count > 0; count--) {
+    const shown = storage.slice(0, count);
+    const more = storage.length > count ? `+${storage.length - count}` : '';
     const moreWidth = more ? measure(more, size, 600) + size * GAP : 0;
-    const needed = shown.reduce((sum, holding) => sum + widthOf(holding) + size * GAP, moreWidth) - size * GAP;
+    const needed = shown.reduce((sum, item) => sum + widthOf(item) + size * GAP, moreWidth) - size * GAP;
     if (needed > width) continue;
     let x = right - needed;
-    const marks = shown.map((holding): HoldingMark => {
-      const mark = { holding, text: holding.name, size, at: { x, y: baseline } };
-      x += widthOf(holding) + size * GAP;
+    const marks = shown.map((item): StorageMark => {
+      const mark = { item, text: item.name, size, at: { x, y: baseline } };
+      x += widthOf(item) + size * GAP;
       return mark;
     });
-    if (more) marks.push({ holding: null, text: more, size, at: { x, y: baseline } });
+    if (more) marks.push({ item: null, text: more, size, at: { x, y: baseline } });
     return marks;
   }
   return [];

@@ -21,7 +21,7 @@ export interface Stop {
   gap: number;
 }
 
-export interface RouteRoom {
+export interface RouteSpace {
   arcRoom: number;
   corridorY: number | null;
   /** Half the distance between the two lanes of a link. */
@@ -29,7 +29,7 @@ export interface RouteRoom {
 }
 
 /** Returns the route from one node to another; the way back uses another lane. */
-export function routeBetween(from: Stop, to: Stop, room: RouteRoom): Route {
+export function routeBetween(from: Stop, to: Stop, room: RouteSpace): Route {
   if (from.manager && to.manager) {
     return from.row === to.row && from.row === 0 ? arcAbove(from, to, room) : straight(from, to, room);
   }
@@ -43,7 +43,7 @@ export function routeBetween(from: Stop, to: Stop, room: RouteRoom): Route {
 }
 
 /** An arc over the row: farther machines, higher arcs; the way to the right outside, the way back inside. */
-function arcAbove(from: Stop, to: Stop, room: RouteRoom): Route {
+function arcAbove(from: Stop, to: Stop, room: RouteSpace): Route {
   const right = to.box.x > from.box.x;
   const [left, other] = right ? [from, to] : [to, from];
   const distance = other.box.x - left.box.x;
@@ -77,7 +77,7 @@ function throughCorridor(upper: Stop, lower: Stop, corridorY: number, lane: numb
   return [...head, { x: gapX, y: arrive - 3 }, { x: lower.box.x, y: arrive }];
 }
 
-function straight(from: Stop, to: Stop, room: RouteRoom): Route {
+function straight(from: Stop, to: Stop, room: RouteSpace): Route {
   const a = centre(from.box);
   const b = centre(to.box);
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;

@@ -7,9 +7,9 @@
 import type { Micros, ObjectRef } from '../../../../../protocol/events.ts';
 import type { TaskView } from '../../../../../protocol/snapshot.ts';
 import type { Box, Point } from '../../../../state/geometry.ts';
-import type { MachineFacts, TitleGlyph } from './node-info.ts';
-import type { HoldingMark } from './node-storage.ts';
-import type { LoneContainer } from './standalone-containers.ts';
+import type { NodeInfo, TitleGlyph } from './node-info.ts';
+import type { StorageMark } from './node-storage.ts';
+import type { StandaloneContainer } from './standalone-containers.ts';
 import type { TaskLook } from './task-look.ts';
 
 /** The level of detail: a card with labelled tasks, a cell with small tasks, or a plain tile. */
@@ -26,7 +26,7 @@ export interface ServiceMark {
 /** A task or standalone container as a square in its node or in the tray. */
 export interface TaskMark {
   ref: ObjectRef;
-  task: TaskView | LoneContainer;
+  task: TaskView | StandaloneContainer;
   service: ServiceMark;
   look: TaskLook;
   /** Screen pixels from the machine's corner. */
@@ -61,7 +61,7 @@ export interface TaskGroup {
 export interface MachineMark {
   ref: ObjectRef;
   name: string;
-  facts: MachineFacts;
+  info: NodeInfo;
   shape: 'hexagon' | 'rounded';
   /** World pixels. */
   box: Box;
@@ -84,7 +84,7 @@ export interface MachineMark {
   } | null;
   foot: { text: string; size: number; at: Point } | null;
   /** At the right end of the foot line. */
-  holdings: HoldingMark[];
+  storage: StorageMark[];
   /** Place of the election timer, if this is a manager. */
   timer: { at: Point; radius: number; term: Point | null } | null;
   tasks: TaskMark[];

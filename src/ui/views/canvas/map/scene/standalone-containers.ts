@@ -11,7 +11,7 @@ import type { ServiceMark } from './scene.ts';
 import type { EndGlyph, TaskLook } from './task-look.ts';
 
 /** The fields that a square needs of a standalone container. */
-export interface LoneContainer {
+export interface StandaloneContainer {
   id: string;
   /** Number among the containers of its Compose service; 0: it is of none. */
   slot: number;
@@ -22,17 +22,22 @@ export interface LoneContainer {
 }
 
 /** Returns true for a standalone container. */
-export const isLone = (task: TaskView | LoneContainer): task is LoneContainer => 'sentence' in task;
+export const isStandalone = (task: TaskView | StandaloneContainer): task is StandaloneContainer => 'sentence' in task;
 
 /** Returns the object that a click on the square selects. */
-export const refOf = (task: TaskView | LoneContainer): ObjectRef =>
-  isLone(task) ? `container:${task.id}` : `task:${task.id}`;
+export const refOf = (task: TaskView | StandaloneContainer): ObjectRef =>
+  isStandalone(task) ? `container:${task.id}` : `task:${task.id}`;
 
 /** The group for a node's standalone containers where there are too many for squares. */
-export const loneGroup: ServiceMark = { serviceId: null, name: t`containers`, monogram: 'c', hueIndex: NO_SERVICE };
+export const standaloneGroup: ServiceMark = {
+  serviceId: null,
+  name: t`containers`,
+  monogram: 'c',
+  hueIndex: NO_SERVICE,
+};
 
 /** Returns the host's standalone containers in order of creation. */
-export function loneContainersOn(machine: MachineView): VisibleTask[] {
+export function standaloneContainersOn(machine: MachineView): VisibleTask[] {
   const lone: VisibleTask[] = [];
   for (const container of machine.containers) if (container.taskId === null) lone.push(visibleOf(container, machine));
   return lone;
