@@ -193,7 +193,7 @@ describe('the leader is killed', () => {
     ['a paused daemon', (viewer) => viewer.fault({ kind: 'daemon-pause', machine: 'node1' })],
     ['a disconnect', (viewer) => viewer.fault({ kind: 'cable-cut', machine: 'node1' })],
     ['a partition', (viewer) => viewer.fault({ kind: 'partition', machines: ['node1'] })],
-  ])('by %s', async (_name, act) => {
+  ])('by %s', { tags: ['long'] }, async (_name, act) => {
     const viewer = await Viewer.of();
     await act(viewer);
     await viewer.recap();
