@@ -2,10 +2,12 @@ import { describe, expect, test } from 'vitest';
 import type { Transcript, TranscriptStep } from '../../../protocol/transcript.ts';
 import { compareStep, compareTranscripts, describeComparison, normaliseLine } from './compare.ts';
 
-describe('a line is compared by what a person would call the same', () => {
+describe('normalising a line replaces free values', () => {
   test.each<[string, string]>([
     ['jpofkc0i9uo9wtx1zesuk649w *  node1   Ready', 'ID25 *  node1  Ready'],
     ['a1b2c3d4e5f6  nginx:1.26', 'ID12  nginx:1.26'],
+    ['oglssuewppyp   web', 'ID12  web'],
+    ['unauthorized to configurable', 'unauthorized to configurable'],
     ['Up 5 seconds', 'Up AGE'],
     ['Running About a minute ago', 'Running AGE'],
     ['Created at: 2026-01-02 03:04:05.678901 +0000 utc', 'Created at: TIME'],
@@ -20,7 +22,7 @@ describe('a line is compared by what a person would call the same', () => {
     expect(normaliseLine(line, {})).toBe(normalised);
   });
 
-  test('node names, too, where placement was free', () => {
+  test('including node names if placement was free', () => {
     expect(normaliseLine('web.1  node3', { nodes: 'any' })).toBe('web.1  NODE');
   });
 });
@@ -40,7 +42,7 @@ describe('a step', () => {
       { screen: ['A', 'y  z'] },
       'line 1\n      expected "2 columns"\n      got      "1 columns"',
     ],
-    ['passes in another order if that means nothing', { order: 'any' }, { screen: ['x  node1', 'ID  NAME'] }, null],
+    ['passes in another order if the order is free', { order: 'any' }, { screen: ['x  node1', 'ID  NAME'] }, null],
   ])('%s', (_name, rule, change, why) => {
     expect(compareStep({ ...want, ...rule }, { ...want, ...rule, ...change })).toBe(why);
   });
@@ -64,7 +66,7 @@ describe('a step', () => {
   });
 });
 
-describe('how long steps took', () => {
+describe('step durations', () => {
   const list = (took: number): TranscriptStep => ({ on: 'node1', run: 'docker node ls', exit: 0, screen: [], took });
   const until: TranscriptStep = { on: 'node1', until: 'docker service ls', matches: '2/2', took: 121 };
   const transcript = (...steps: TranscriptStep[]): Transcript => ({
@@ -77,7 +79,7 @@ describe('how long steps took', () => {
   });
   const replayed = transcript(list(0), { ...until, took: 5.2 });
 
-  test('is told of repeated steps, recorded and replayed', () => {
+  test('are reported for repeated steps', () => {
     const comparison = compareTranscripts(transcript(list(0.1), { ...until, took: 5.4 }), replayed);
     expect(comparison.failures).toEqual([]);
     expect(describeComparison(comparison)).toBe(
@@ -85,7 +87,7 @@ describe('how long steps took', () => {
     );
   });
 
-  test('is no matter where a machine was so busy that plain lists took seconds', () => {
+  test('are ignored if the recording machine was busy', () => {
     expect(compareTranscripts(transcript(list(0.1), until), replayed).failures).toHaveLength(1);
     const busy = compareTranscripts(transcript(list(2.4), until), replayed);
     expect(busy.failures).toEqual([]);

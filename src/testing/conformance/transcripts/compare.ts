@@ -1,8 +1,7 @@
 /**
- * Holds a replayed transcript against a recorded one. What a real swarm chooses freely - ids, tokens, times, ages, versions -
- * becomes a placeholder first, so that only what a person would call different counts. Of help pages the descriptions are our own words.
- * Rules: the recordings' own description (`compare`, `nodes`, `order`). What was repeated until it matched may take half or twice
- * as long as recorded, or six seconds more or less.
+ * Compares a replay with its recording. Values that a real swarm chooses freely (ids, tokens, times, ages, versions) are replaced by
+ * placeholders first. Help pages are compared by structure, because their descriptions are our own. A step can relax the comparison with
+ * `compare`, `nodes` and `order`. An `until` step may take half or twice as long as recorded, or six seconds more or less.
  */
 import type { Transcript, TranscriptStep } from '../../../protocol/transcript.ts';
 import { helpShape, isHelp } from '../client/help-text.ts';
@@ -29,14 +28,14 @@ export interface Comparison {
   passed: number;
   failures: StepFailure[];
   times: StepTime[];
-  /** Was the recording made on a machine so busy that its times say nothing? */
+  /** True if the recording machine was so busy that its times are meaningless. */
   busy: boolean;
 }
 
 const age =
   /(?:[Ll]ess than a second|[Aa]bout an? (?:minute|hour)|\d+ (?:seconds?|minutes?|hours?|days?|weeks?))(?: ago)?/g;
 
-/** Placeholders, in the order in which they are put in: longer forms before the shorter ones they contain. */
+/** Applied in order, so longer patterns precede the shorter ones that they contain. */
 const placeholders: readonly (readonly [RegExp, string])[] = [
   [/SWMTKN-1-[0-9a-z]{50}-[0-9a-z]{25}/g, 'TOKEN'],
   [/SWMKEY-1-[A-Za-z0-9+/]{43}/g, 'KEY'],
@@ -44,6 +43,8 @@ const placeholders: readonly (readonly [RegExp, string])[] = [
   [/\b[0-9a-f]{64}\b/g, 'HEX64'],
   [/\b[0-9a-z]{25}\b/g, 'ID25'],
   [/\b(?=[0-9a-z]*[0-9])[0-9a-z]{12}\b/g, 'ID12'],
+  // One short id in 50 has no digit. Only its place in the first column tells it from a word.
+  [/^[a-z]{12}(?= {2}|\t|$)/, 'ID12'],
   [/\b\d{4}-\d{2}-\d{2}[T ]\d{2}:\d{2}:\d{2}(?:\.\d+)?(?: \+0000 (?:utc|UTC)|Z)?/g, 'TIME'],
   [age, 'AGE'],
   [/(?<![\d.])\d+\.\d+\.\d+(?:\+dfsg1)?(?![\d.])/g, 'VERSION'],
@@ -52,27 +53,27 @@ const placeholders: readonly (readonly [RegExp, string])[] = [
   [/ {2,}/g, '  '],
 ];
 
-/** A line with placeholders. */
+/** Replaces the free values in a line by placeholders. */
 export function normaliseLine(line: string, step: TranscriptStep): string {
   const text = placeholders.reduce((result, [pattern, name]) => result.replace(pattern, name), line);
   return step.nodes === 'any' ? text.replace(/\bnode\d+\b/g, 'NODE') : text;
 }
 
-/** A screen with placeholders, without empty lines at the end. */
+/** Normalises each line and drops trailing empty lines. */
 export function normaliseScreen(screen: readonly string[], step: TranscriptStep): string[] {
   const lines = screen.map((line) => normaliseLine(line, step));
   while (lines.at(-1) === '') lines.pop();
   return step.order === 'any' ? lines.sort() : lines;
 }
 
-/** Columns of the first line, and the number of lines. */
+/** Describes a screen by its number of lines and the number of columns in the first. */
 function shapeOf(screen: readonly string[], step: TranscriptStep): string[] {
   const [first] = normaliseScreen(screen, step);
   const columns = first === undefined ? [] : [`${first.split('  ').length} columns`];
   return [...columns, `${screen.length} lines`];
 }
 
-/** Why a replayed step is not the recorded one; null if it is. */
+/** Describes how the replayed step differs from the recorded one. Returns null if it does not. */
 export function compareStep(want: TranscriptStep, got: TranscriptStep | undefined): string | null {
   if (!got) return 'the step was not replayed';
   if (want.until !== undefined)
@@ -96,25 +97,25 @@ function firstDifference(expected: string[], actual: string[]): string | null {
   return null;
 }
 
-/** Seconds by which times may differ, however short they are. */
-const LEEWAY_SECONDS = 6;
+/** Durations may always differ by this much. */
+const TOLERANCE_SECONDS = 6;
 
 function compareTime(recorded: number, replayed: number): string | null {
-  const isNear = Math.abs(recorded - replayed) <= LEEWAY_SECONDS;
+  const isNear = Math.abs(recorded - replayed) <= TOLERANCE_SECONDS;
   if (isNear || (replayed <= 2 * recorded && recorded <= 2 * replayed)) return null;
   return `matched after ${replayed} s, recorded after ${recorded} s`;
 }
 
-/** A command that only looks takes a tenth of a second on a machine that has time. */
+/** A read-only command takes a tenth of a second on an idle machine. */
 const BUSY_SECONDS = 1;
 
-/** Did half of the commands that only look take long? */
+/** Returns true if most read-only commands were slow. */
 function wasBusy({ steps }: Transcript): boolean {
-  const looks = steps.filter(({ run }) => run !== undefined && /^docker (\w+ )?(ls|ps|inspect)\b/.test(run));
-  return looks.filter(({ took = 0 }) => took > BUSY_SECONDS).length > looks.length / 2;
+  const reads = steps.filter(({ run }) => run !== undefined && /^docker (\w+ )?(ls|ps|inspect)\b/.test(run));
+  return reads.filter(({ took = 0 }) => took > BUSY_SECONDS).length > reads.length / 2;
 }
 
-/** Compares step by step; steps without a command only set the scene. */
+/** Compares the steps that run a command. Waits and faults have no output. */
 export function compareTranscripts(want: Transcript, got: Transcript): Comparison {
   const comparison: Comparison = { name: want.name, passed: 0, failures: [], times: [], busy: wasBusy(want) };
   for (const [index, step] of want.steps.entries()) {
@@ -131,10 +132,10 @@ export function compareTranscripts(want: Transcript, got: Transcript): Compariso
   return comparison;
 }
 
-/** What a person reads of a comparison; `seed` made the course that was compared. */
+/** Formats a comparison for the terminal. `seed` is the seed of the replay. */
 export function describeComparison({ name, passed, failures, times, busy }: Comparison, seed = 1): string {
   const remarks = [
-    ...(seed === 1 ? [] : [`chance as with seed ${seed}`]),
+    ...(seed === 1 ? [] : [`seed ${seed}`]),
     ...(busy ? ['recorded on a busy machine: times are not compared'] : []),
   ];
   const remark = remarks.length > 0 ? ` (${remarks.join('; ')})` : '';

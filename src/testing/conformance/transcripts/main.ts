@@ -1,13 +1,16 @@
 /**
- * `npm run -s replay -- [--out DIR] FILE...`: plays recorded transcripts in the simulator, prints every step that differs and a
- * last line `N passed, N failed`. With `--out`, writes what it got in the same format. Exit status 1 if a step differs.
+ * `npm run -s replay -- [--out DIR] FILE...` replays recordings in the simulator. It prints every step that differs, then
+ * `N passed, N failed`. `--out` saves the replays in the format of the recordings. Exits with 1 if a step differs.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { Cluster } from '../../../engine/cluster.ts';
 import type { Transcript } from '../../../protocol/transcript.ts';
 import { describeComparison } from './compare.ts';
-import { replayAsRecorded } from './seed-search.ts';
+import { findMatchingReplay } from './seed-search.ts';
+
+/** Fewer than in the tests: a recording with a real difference is replayed with every seed. */
+const MAX_SEEDS = 16;
 
 interface Arguments {
   out: string | null;
@@ -31,7 +34,9 @@ async function replayFiles({ out, files }: Arguments): Promise<number> {
   let failed = 0;
   for (const file of files) {
     const recorded = JSON.parse(readFileSync(file, 'utf8')) as Transcript;
-    const { seed, replayed, comparison } = await replayAsRecorded(recorded, (start) => Cluster.create(start));
+    const { seed, replayed, comparison } = await findMatchingReplay(recorded, (start) => Cluster.create(start), {
+      maxSeeds: MAX_SEEDS,
+    });
     if (out !== null) {
       mkdirSync(out, { recursive: true });
       writeFileSync(join(out, basename(file)), `${JSON.stringify(replayed, null, 1)}\n`);

@@ -1,6 +1,6 @@
 /**
- * Plays a transcript in the simulated world: the same hosts, the same commands, with as much time between them as in the
- * recording. The result is the same document with what was seen here.
+ * Replays a recording in the simulator, with the same hosts, commands and pauses. The result is the same document with the simulator's
+ * output.
  */
 
 import type { FaultKind } from '../../../protocol/faults.ts';
@@ -11,20 +11,24 @@ import type { World } from '../../../worker/simulation/world.ts';
 import { WorldDriver } from '../../../worker/simulation/world-driver.ts';
 import { CommandRunner } from '../../../worker/terminals/command-runner.ts';
 
-/** `until` repeats its command after so many seconds, and gives up after so many. */
+/** An `until` step repeats its command at this interval until it matches or times out. */
 const POLL_SECONDS = 0.4;
-const PATIENCE_SECONDS = 120;
+const UNTIL_TIMEOUT_SECONDS = 120;
 
-/** One turn of Node's event loop: promises that could go on have gone on. */
+/** Waits for one turn of the event loop, so that all pending promise callbacks have run. */
 const turn = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve));
 
-/** Times of a recording are rounded to tenths; between two commands there was at least the time a client takes to start. */
+/** The shortest pause between two commands: the client's start-up time, which the recording's rounding to tenths hides. */
 const CLIENT_START_SECONDS = 0.03;
 
-/** A command that has not ended after so many virtual seconds gets Ctrl-C. */
-const COMMAND_SECONDS = 600;
+/** A command that is still running after this much virtual time gets Ctrl-C. */
+const COMMAND_TIMEOUT_SECONDS = 600;
 
-/** The world a transcript begins in. */
+/** The exit status of `timeout`. A command that was recorded with it gets Ctrl-C shortly after its recorded duration. */
+const TIMED_OUT = 124;
+const TIMED_OUT_MARGIN_SECONDS = 5;
+
+/** Returns the initial cluster of a recording. */
 export function startOf(transcript: Transcript, seed = 1): Start {
   const managers = transcript.swarm?.managers ?? 0;
   return {
@@ -71,7 +75,7 @@ class TranscriptReplayer {
     const steps: TranscriptStep[] = [];
     let recordedEnd = 0;
     for (const step of this.#transcript.steps) {
-      if (step.at !== undefined) await this.#pass(Math.max(step.at - recordedEnd, CLIENT_START_SECONDS));
+      if (step.at !== undefined) await this.#wait(Math.max(step.at - recordedEnd, CLIENT_START_SECONDS));
       recordedEnd = (step.at ?? recordedEnd) + (step.took ?? 0) + (step.wait ?? 0);
       steps.push(await this.#play(step));
     }
@@ -83,25 +87,26 @@ class TranscriptReplayer {
     return (this.#world.now - this.#startedAt) / 1e6;
   }
 
-  async #pass(seconds: number): Promise<void> {
+  async #wait(seconds: number): Promise<void> {
     if (seconds > 0) await this.#driver.advance(this.#world.now + Math.round(seconds * 1e6));
   }
 
   async #play(step: TranscriptStep): Promise<TranscriptStep> {
     const at = rounded(this.#now);
     if (step.wait !== undefined) {
-      await this.#pass(step.wait);
+      await this.#wait(step.wait);
       return step;
     }
     if (step.fault !== undefined) {
-      this.#cause(step.fault, step.node ?? '');
+      this.#injectFault(step.fault, step.node ?? '');
       return { ...step, at };
     }
     return step.until === undefined ? this.#run(step, at) : this.#repeat(step, at);
   }
 
   async #run(step: TranscriptStep, at: number): Promise<TranscriptStep> {
-    const { exit, screen, took } = await this.#command(step.on ?? '', step.run ?? '');
+    const timeout = step.exit === TIMED_OUT ? (step.took ?? 0) + TIMED_OUT_MARGIN_SECONDS : COMMAND_TIMEOUT_SECONDS;
+    const { exit, screen, took } = await this.#command(step.on ?? '', step.run ?? '', timeout);
     if (step.save !== undefined) this.#saved.set(step.save, screen.join('\n'));
     return { ...step, at, exit, screen, took };
   }
@@ -114,19 +119,23 @@ class TranscriptReplayer {
       const took = rounded(this.#now - startedAt);
       const { gaveUp: _gaveUp, ...rest } = step;
       if (pattern.test(screen.join('\n'))) return { ...rest, at, took };
-      if (took >= PATIENCE_SECONDS) return { ...rest, at, took, gaveUp: true };
-      await this.#pass(POLL_SECONDS);
+      if (took >= UNTIL_TIMEOUT_SECONDS) return { ...rest, at, took, gaveUp: true };
+      await this.#wait(POLL_SECONDS);
     }
   }
 
-  async #command(host: string, command: string): Promise<{ exit: number; screen: string[]; took: number }> {
+  async #command(
+    host: string,
+    command: string,
+    timeout = COMMAND_TIMEOUT_SECONDS,
+  ): Promise<{ exit: number; screen: string[]; took: number }> {
     const startedAt = this.#now;
     const text = command.replace(/\{\{save:(\w+)\}\}/g, (_, name: string) => this.#saved.get(name) ?? '');
-    const result = await this.#runner.run(host, text, this.#transcript.columns, COMMAND_SECONDS);
+    const result = await this.#runner.run(host, text, this.#transcript.columns, timeout);
     return { ...result, took: rounded(this.#now - startedAt) };
   }
 
-  #cause(fault: NonNullable<TranscriptStep['fault']>, machine: string): void {
+  #injectFault(fault: NonNullable<TranscriptStep['fault']>, machine: string): void {
     const kind = this.#faultKind(fault, machine);
     const result = this.#world.fault({ kind, machine });
     if (!result.ok) throw new Error(`${this.#transcript.name}: ${fault} ${machine}: ${result.error.message}`);
