@@ -1,8 +1,8 @@
 /**
- * `npm run test:real -- [--against-simulator]`: the watcher, or the simulator, beside a real Docker Swarm. Without a tool that raises one (named by
- * `SWARMSCOPE_REAL_SWARM`) this says that it was not run.
+ * `npm run test:real -- [--against-simulator]` compares the watcher, or the simulator, with a real Docker Swarm that it starts on this
+ * machine. Exits with 1 if they differ, and with 2 if the comparison could not run.
  */
-import { hasRealHosts } from './real-hosts.ts';
+import { checkPrerequisites } from './real-hosts.ts';
 import { compareWithSimulator } from './simulator-suite.ts';
 import { compareWithWatcher } from './watcher-suite.ts';
 
@@ -11,10 +11,16 @@ if ((option !== undefined && option !== '--against-simulator') || more.length > 
   console.error('usage: npm run test:real -- [--against-simulator]');
   process.exit(2);
 }
-if (!hasRealHosts) {
-  console.log('test:real was not run: SWARMSCOPE_REAL_SWARM names no tool that raises a real swarm on this machine');
-  process.exit(0);
+// Without a handler, a signal would skip the exit hook that stops the swarm.
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(2));
+
+try {
+  checkPrerequisites();
+  const differing = await (option === undefined ? compareWithWatcher() : compareWithSimulator());
+  console.log(differing === 0 ? 'test:real: all steps agree' : `test:real: ${differing} steps differ`);
+  process.exit(differing === 0 ? 0 : 1);
+} catch (error) {
+  const { stderr, stack } = error as Error & { stderr?: string };
+  console.error(`test:real could not run: ${stderr?.trim() || stack}`);
+  process.exit(2);
 }
-const differing = await (option === undefined ? compareWithWatcher() : compareWithSimulator());
-console.log(differing === 0 ? 'test:real: all agreed' : `test:real: ${differing} steps differ`);
-process.exit(differing === 0 ? 0 : 1);

@@ -1,48 +1,52 @@
 /**
- * The hosts of a real Docker Swarm on this machine, by the tool that `SWARMSCOPE_REAL_SWARM` names: a daemon each, in a network of their own. The tool knows
- * `up N`, `form M`, `docker I ...`, `kill I`, `start I`, `down`, and keeps the sockets of the daemons below `REAL_SWARM`.
+ * Controls the hosts of a real Docker Swarm on this machine through `local-swarm.sh`. `SWARMSCOPE_REAL_SWARM` can name another tool with
+ * the verbs `up N`, `form M`, `docker I ...`, `kill I`, `start I` and `down`, which puts its sockets below `REAL_SWARM` in the same way.
  */
 import { execFileSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 
-const tool = process.env.SWARMSCOPE_REAL_SWARM;
+const customTool = process.env.SWARMSCOPE_REAL_SWARM;
+// npm runs its scripts in the project's root.
+const tool = customTool ?? resolve('src/testing/conformance/real-swarm/local-swarm.sh');
+const folder = process.env.REAL_SWARM ?? join(tmpdir(), customTool ? 'real-swarm' : `swarmscope-${process.pid}`);
 
-/** Can there be a real swarm here? */
-export const hasRealHosts = tool !== undefined;
+/** A daemon that was killed may need several attempts to start. */
+const START_ATTEMPTS = 3;
 
-/** Runs the tool to its end; throws when it fails, with what it said as `stderr`. */
+/** Returns the tool's output. If it fails, throws an error with its `stderr`. */
 function run(...args: string[]): string {
-  if (tool === undefined) throw new Error('SWARMSCOPE_REAL_SWARM names no tool that raises a real swarm');
-  return execFileSync(tool, args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
+  const env = { ...process.env, REAL_SWARM: folder };
+  return execFileSync(tool, args, { encoding: 'utf8', env, stdio: ['ignore', 'pipe', 'pipe'] });
 }
 
-/** Fresh hosts `node1` ... in one swarm, of which the first are managers. */
-export function raiseSwarm({ hosts, managers }: { hosts: number; managers: number }): void {
+/** Throws if this machine cannot run the swarm. */
+export function checkPrerequisites(): void {
+  if (customTool === undefined) run('check');
+}
+
+/** Starts fresh hosts `node1`, `node2`, ... as one swarm whose first hosts are managers. It is stopped when this process exits. */
+export function startSwarm({ hosts, managers }: { hosts: number; managers: number }): void {
+  process.once('exit', () => run('down'));
   run('up', String(hosts));
   run('form', String(managers));
 }
 
-export const endSwarm = (): void => void run('down');
-
-/** What the docker command prints on a host. */
+/** Runs the docker client against a host and returns its output. */
 export const docker = (host: number, ...args: string[]): string => run('docker', String(host), ...args);
 
-/** Everything on the host ends at once, and nothing reaches it any more. */
+/** Kills all processes of the host at once and disconnects it. */
 export const powerOff = (host: number): void => void run('kill', String(host));
 
-/** A daemon that was killed may need more than one try to come up. */
 export function powerOn(host: number): void {
   for (let attempt = 1; ; attempt++) {
     try {
       run('start', String(host));
       return;
     } catch (error) {
-      if (attempt === 3) throw error;
+      if (attempt === START_ATTEMPTS) throw error;
     }
   }
 }
 
-/** Where the daemon of a host listens. */
-export const socketOf = (host: number): string =>
-  join(process.env.REAL_SWARM ?? join(tmpdir(), 'real-swarm'), `n${host}`, 'docker.sock');
+export const socketOf = (host: number): string => join(folder, `n${host}`, 'docker.sock');

@@ -1,22 +1,22 @@
 /**
- * The watcher on a real swarm: after each step its picture must come to say what `docker node ls`, `docker service ls` and `docker service ps` say, and in
- * the end its events must have told of every task once.
+ * Runs the watcher on a real swarm. After each step its snapshot must converge to the output of `docker node ls`, `service ls` and
+ * `service ps`. At the end its events must actual reported every task exactly once.
  */
 
 import { type WatchedSwarm, wall, watchSwarm } from '../../../node/watch/watch-swarm.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { docker as dockerOn, endSwarm, powerOff, powerOn, raiseSwarm, socketOf } from './real-hosts.ts';
+import { docker as dockerOn, powerOff, powerOn, socketOf, startSwarm } from './real-hosts.ts';
 
-/** So long the picture may take to agree (seconds). */
-const PATIENCE = 90;
+/** The time that the snapshot may take to converge. */
+const TIMEOUT_SECONDS = 90;
 /** The manager whose daemon is watched: a follower, so that the leader can be killed. */
 const WATCHED = 2;
 
 const docker = (...args: string[]): string => dockerOn(WATCHED, ...args);
 
-/** What the command line prints of the swarm, in the order of names. */
-function printed(): string[] {
+/** Returns the docker client's view of the swarm as sorted lines. */
+function cliLines(): string[] {
   const lines = (...args: string[]) =>
     docker(...args)
       .split('\n')
@@ -39,8 +39,8 @@ function printed(): string[] {
     .sort();
 }
 
-/** The same lines from the page's picture. */
-function pictured({ nodes, services, tasks }: Snapshot): string[] {
+/** Returns the same lines from the watcher's snapshot. */
+function snapshotLines({ nodes, services, tasks }: Snapshot): string[] {
   const word = (state: string) => state.slice(0, 1).toUpperCase() + state.slice(1);
   const managerWord = (manager: Snapshot['nodes'][number]['manager']) =>
     manager ? (manager.leader ? 'Leader' : word(manager.reachability)) : '';
@@ -55,30 +55,30 @@ function pictured({ nodes, services, tasks }: Snapshot): string[] {
     .sort();
 }
 
-/** What is wrong with the story that the events tell of these tasks. */
-export function faultsOfStory(events: readonly TraceEvent[], taskIds: Iterable<string>): string[] {
+/** Lists duplicate and missing events for these tasks. */
+export function eventProblems(events: readonly TraceEvent[], taskIds: Iterable<string>): string[] {
   const created = new Map<string, number>();
   const states = new Map<string, string>();
-  const faults: string[] = [];
+  const problems: string[] = [];
   for (const { kind, objects, data } of events) {
     const id = objects.find((one) => one.startsWith('task:'));
     if (id === undefined) continue;
     if (kind === 'task.created') created.set(id, (created.get(id) ?? 0) + 1);
     if (kind !== 'task.state') continue;
-    // The same state with a reason that was not known before is news.
+    // The same state with a new error is not a duplicate.
     const state = `${String(data?.state)} ${String(data?.err)}`;
-    if (states.get(id) === state) faults.push(`${id} became ${state} twice`);
+    if (states.get(id) === state) problems.push(`${id} became ${state} twice`);
     states.set(id, state);
   }
-  for (const [id, times] of created) if (times > 1) faults.push(`${id} was created ${times} times`);
-  for (const id of taskIds) if (!created.has(`task:${id}`)) faults.push(`task:${id} was never told of`);
-  return faults;
+  for (const [id, times] of created) if (times > 1) problems.push(`${id} was created ${times} times`);
+  for (const id of taskIds) if (!created.has(`task:${id}`)) problems.push(`task:${id} was never reported`);
+  return problems;
 }
 
-/** A suite's steps, one after the other, and what did not agree. */
+/** Runs steps in order and counts those that fail. */
 class Steps {
   failed = 0;
-  /** Every task that docker has printed. */
+  /** Every task that docker has cliLines. */
   readonly taskIds = new Set<string>();
   readonly #watched: WatchedSwarm;
 
@@ -86,16 +86,16 @@ class Steps {
     this.#watched = watched;
   }
 
-  /** `until`: what the command line has to say before both are compared. */
+  /** The docker client's output must match `until` before the two views are compared. */
   async step(name: string, act: () => void, until = /^/): Promise<void> {
     act();
-    const begun = wall.now();
+    const startedAt = wall.now();
     let difference: string[] = [];
     do {
       await new Promise((resolve) => setTimeout(resolve, 300));
       difference = this.#difference(until);
-    } while (difference.length > 0 && wall.now() - begun < PATIENCE * 1000);
-    this.report(`${name} (${((wall.now() - begun) / 1000).toFixed(1)} s)`, difference);
+    } while (difference.length > 0 && wall.now() - startedAt < TIMEOUT_SECONDS * 1000);
+    this.report(`${name} (${((wall.now() - startedAt) / 1000).toFixed(1)} s)`, difference);
   }
 
   report(name: string, differences: readonly string[]): void {
@@ -106,12 +106,12 @@ class Steps {
 
   #difference(until: RegExp): string[] {
     try {
-      const [want, have] = [printed(), pictured(this.#watched.swarm.snapshot())];
-      for (const line of want) if (line.startsWith('task ')) this.taskIds.add(line.split(' ')[1]!);
-      if (!until.test(want.join('\n'))) return [`docker does not say ${until} yet`];
+      const [expected, actual] = [cliLines(), snapshotLines(this.#watched.swarm.snapshot())];
+      for (const line of expected) if (line.startsWith('task ')) this.taskIds.add(line.split(' ')[1]!);
+      if (!until.test(expected.join('\n'))) return [`docker does not say ${until} yet`];
       return [
-        ...want.filter((line) => !have.includes(line)).map((line) => `- ${line}`),
-        ...have.filter((line) => !want.includes(line)).map((line) => `+ ${line}`),
+        ...expected.filter((line) => !actual.includes(line)).map((line) => `- ${line}`),
+        ...actual.filter((line) => !expected.includes(line)).map((line) => `+ ${line}`),
       ];
     } catch (error) {
       // While the manager has no leader or is down docker prints nothing to compare with.
@@ -120,9 +120,9 @@ class Steps {
   }
 }
 
-/** Raises a swarm, plays all steps, and ends it; returns how many did not agree. */
+/** Starts a swarm and runs all steps. Returns the number that failed. */
 export async function compareWithWatcher(): Promise<number> {
-  raiseSwarm({ hosts: 5, managers: 3 });
+  startSwarm({ hosts: 5, managers: 3 });
   const path = socketOf(WATCHED);
   const watched = await watchSwarm(
     { endpoint: { kind: 'unix', path }, address: path, port: 0, host: '127.0.0.1', token: null, allowWrite: false },
@@ -132,16 +132,15 @@ export async function compareWithWatcher(): Promise<number> {
   try {
     await playAll(steps);
     const { tasks, stale } = watched.swarm.snapshot();
-    steps.report('the daemon is heard', stale ? [stale.reason] : []);
+    steps.report('the watcher is connected', stale ? [stale.reason] : []);
     steps.report(
       `${tasks.length} tasks, each once`,
-      tasks.length === new Set(tasks.map(({ id }) => id)).size ? [] : ['not so'],
+      tasks.length === new Set(tasks.map(({ id }) => id)).size ? [] : ['a task is listed twice'],
     );
     const events = watched.session.record.events({ limit: Number.POSITIVE_INFINITY });
-    steps.report(`${steps.taskIds.size} tasks came and went, each told of once`, faultsOfStory(events, steps.taskIds));
+    steps.report(`${steps.taskIds.size} tasks were each reported once`, eventProblems(events, steps.taskIds));
   } finally {
     watched.close();
-    endSwarm();
   }
   return steps.failed;
 }
@@ -161,21 +160,21 @@ async function playAll(steps: Steps): Promise<void> {
     docker('service', 'update', '-d', '--env-add', 'A=1', '--update-parallelism', '2', 'web'),
   );
   await step('a node is drained', () => docker('node', 'update', '--availability', 'drain', 'node4'));
-  await step('a worker loses its power', () => powerOff(5), /node5 Down/);
-  await step('and gets it back', () => powerOn(5), /node5 Ready/);
-  await step('the leader loses its power', () => powerOff(1), /node[23] .* Leader/);
-  await step('and gets it back', () => powerOn(1), /node1 Ready Active Reachable/);
+  await step('a worker loses power', () => powerOff(5), /node5 Down/);
+  await step('it is powered on again', () => powerOn(5), /node5 Ready/);
+  await step('the leader loses power', () => powerOff(1), /node[23] .* Leader/);
+  await step('it is powered on again', () => powerOn(1), /node1 Ready Active Reachable/);
   await step('the watched daemon stops and starts', () => {
     powerOff(WATCHED);
     powerOn(WATCHED);
   });
   await step('a service is removed', () => docker('service', 'rm', 'web'));
   await step(
-    'a node is removed',
+    'a node goes down',
     () => {
       powerOff(5);
     },
     /node5 Down/,
   );
-  await step('for good', () => docker('node', 'rm', '--force', 'node5'));
+  await step('it is removed', () => docker('node', 'rm', '--force', 'node5'));
 }

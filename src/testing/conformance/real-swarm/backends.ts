@@ -1,48 +1,48 @@
-/** A real and a simulated swarm behind the same few words, so that one script can be played on both. */
+/** A real and a simulated swarm behind one interface, so that the same script runs on both. */
 import { Cluster } from '../../../engine/cluster.ts';
 import { connectDaemon, type DaemonClient, DaemonError } from '../../../node/watch/daemon-client.ts';
 import { jsonLines } from '../../../node/watch/stream-chunks.ts';
 import type { ApiRequest, ApiResponse } from '../../../protocol/api.ts';
-import { powerOff, powerOn, raiseSwarm, socketOf } from './real-hosts.ts';
+import { powerOff, powerOn, socketOf, startSwarm } from './real-hosts.ts';
 
 /** Hosts are numbered from 1; the first three are managers. */
 export const HOSTS = 5;
 export const MANAGERS = 3;
 
 /** A swarm of five hosts. */
-export interface Ground {
-  /** Seconds on its clock. */
+export interface Backend {
+  /** The time on the swarm's clock, in seconds. */
   now(): number;
-  pass(seconds: number): Promise<void>;
-  /** Looks at something; null: no answer within a second. */
-  look(host: number, path: string): Promise<unknown>;
-  /** Changes something, however long it takes. */
+  wait(seconds: number): Promise<void>;
+  /** Returns the body of a GET request, or null unless it succeeds within a second. */
+  get(host: number, path: string): Promise<unknown>;
+  /** Sends a request and waits for its response. */
   send(host: number, request: ApiRequest): Promise<ApiResponse>;
   power(host: number, isOn: boolean): void;
 }
 
-const PATIENCE_SECONDS = 1;
+const TIMEOUT_SECONDS = 1;
 
-/** Raises a real swarm; `endSwarm` ends it. */
-export function realGround(): Ground {
-  raiseSwarm({ hosts: HOSTS, managers: MANAGERS });
+/** Starts a real swarm. */
+export function realBackend(): Backend {
+  startSwarm({ hosts: HOSTS, managers: MANAGERS });
   const daemons = new Map<number, DaemonClient>();
   const daemonOf = (host: number): DaemonClient => {
     const daemon = daemons.get(host) ?? connectDaemon({ kind: 'unix', path: socketOf(host) });
     daemons.set(host, daemon);
     return daemon;
   };
-  const pass = (seconds: number) => new Promise<void>((resolve) => setTimeout(resolve, seconds * 1000));
+  const wait = (seconds: number) => new Promise<void>((resolve) => setTimeout(resolve, seconds * 1000));
   return {
     now: () => performance.now() / 1000,
-    pass,
-    async look(host, path) {
+    wait,
+    async get(host, path) {
       let value: unknown = null;
       const read = jsonLines((line) => {
         value = line;
       });
       const { response, done, close } = daemonOf(host).stream({ method: 'GET', path }, read);
-      const timer = setTimeout(close, PATIENCE_SECONDS * 1000);
+      const timer = setTimeout(close, TIMEOUT_SECONDS * 1000);
       try {
         const { status } = await response;
         await done;
@@ -59,8 +59,8 @@ export function realGround(): Ground {
   };
 }
 
-/** The same swarm in the engine. */
-export function simulatedGround(seed: number): Ground {
+/** Creates the same swarm in the engine. */
+export function simulatedBackend(seed: number): Backend {
   const hosts = Array.from({ length: HOSTS }, (_, i) => ({ name: `node${i + 1}`, address: `192.168.99.${101 + i}` }));
   const cluster = Cluster.create({
     name: 'five',
@@ -86,9 +86,9 @@ export function simulatedGround(seed: number): Ground {
   };
   return {
     now: () => cluster.now / 1e6,
-    pass: async (seconds) => void cluster.advance(cluster.now + Math.round(seconds * 1e6)),
-    async look(host, path) {
-      const response = answer(host, { method: 'GET', path }, PATIENCE_SECONDS);
+    wait: async (seconds) => void cluster.advance(cluster.now + Math.round(seconds * 1e6)),
+    async get(host, path) {
+      const response = answer(host, { method: 'GET', path }, TIMEOUT_SECONDS);
       return response?.status === 200 ? response.body : null;
     },
     async send(host, request) {
