@@ -12,8 +12,8 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 /** These mutants are caught early in their first seed, so they run in `npm test`. */
 const QUICK = [
   'the vote is not persisted',
-  'updates ignore their parallelism',
-  'load balancers keep tasks that are gone',
+  'the scheduler picks the fullest node',
+  'load balancers always pick the first backend',
 ];
 
 describe('mutants', () => {

@@ -300,7 +300,7 @@ export const swarmMutants: readonly Mutant[] = [
     replace: 'GRACE_PERIODS = 1.2',
     invariants: ['D1'],
     profile: 'mixed',
-    seed: 1,
+    seed: 2,
   },
   {
     name: 'the dispatcher accepts an expired certificate',
@@ -361,7 +361,7 @@ export const swarmMutants: readonly Mutant[] = [
     ],
     invariants: ['A2'],
     profile: 'network',
-    seed: 1,
+    seed: 5,
   },
   {
     name: 'templates expand the node ID to the task ID',

@@ -61,7 +61,7 @@ describe('the checkers', () => {
   it.each([
     ['exit', ['sh', '-c', 'sleep 9; exit 1']],
     ['keep running', []],
-  ])('accept that rejections of a task that would %s outrun the reaper, as on a real swarm', (_, Command) => {
+  ])('accept that rejections of a task that would %s outrun the reaper, as on a real swarm', { tags: ['long'] }, (_, Command) => {
     const run = new Run({ seed: 1, minutes: 0, managers: 1, workers: 0 });
     const TaskTemplate = {
       ContainerSpec: { Image: 'nginx:1.26', Command },
