@@ -1,83 +1,91 @@
 /**
- * Reading what a daemon says without trusting it: every value is looked at before it is used, text is cut at a length that a page can carry, lists
- * at a number. What is missing or of another type becomes the fallback; nothing here throws.
+ * Lenient readers for JSON from a real daemon or from a user. A value that is missing or has the wrong type becomes a fallback, and
+ * long texts and lists are truncated. Nothing here throws. This file imports valibot, so the first picture must not import it.
  */
+import * as v from 'valibot';
 
-/** An object from outside. Its keys are only read by name. */
+/** An untrusted object. Its keys are only read by name. */
 export type Fields = Readonly<Record<string, unknown>>;
 
-/** Longer texts (names, messages, labels) end here. */
+/** Longer texts (names, messages, labels) are truncated. */
 export const MAX_TEXT = 400;
-/** Longer lists end here: labels of a node, ports of a service. */
+/** Longer lists (a node's labels, a service's ports) are truncated. */
 export const MAX_LIST = 200;
 
-const nothing: Fields = Object.freeze({});
+/** Valibot's own object schemas also accept arrays. */
+export const jsonObject = v.custom<Fields>(
+  (value) => typeof value === 'object' && value !== null && !Array.isArray(value),
+);
 
-/** The value as an object; anything else is one without fields. */
+const anyText = v.string();
+const finite = v.pipe(v.number(), v.finite());
+const timeText = v.pipe(anyText, v.maxLength(63));
+const objectId = v.pipe(anyText, v.regex(/^[a-z0-9]{1,64}$/i));
+const label = v.tuple([anyText, anyText]);
+
+const noFields: Fields = Object.freeze({});
+
+/** Returns the value if it is an object, and an empty object otherwise. */
 export function fieldsOf(value: unknown): Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : nothing;
+  return v.is(jsonObject, value) ? value : noFields;
 }
 
-/** A field of an object that is an object itself. */
+/** Reads a nested object. */
 export const inner = (fields: Fields, key: string): Fields => fieldsOf(own(fields, key));
 
-/** A field as text; control characters, which could move a reader's cursor, are gone. */
+/** Reads a text, cleaned by `cleanText`. */
 export function text(fields: Fields, key: string, fallback = ''): string {
-  const value = own(fields, key);
-  return typeof value === 'string' ? cleanText(value) : fallback;
+  const value = read(anyText, fields, key);
+  return value === null ? fallback : cleanText(value);
 }
 
-/** One of these words, or the first. */
+/** Reads one of `words`. The first is the fallback. */
 export function word<Word extends string>(fields: Fields, key: string, words: readonly [Word, ...Word[]]): Word {
-  const value = own(fields, key);
-  return words.find((one) => one === value) ?? words[0];
+  return read<Word>(v.picklist(words), fields, key) ?? words[0];
 }
 
-/** A field as a finite number. */
+/** Reads a finite number. */
 export function number(fields: Fields, key: string, fallback = 0): number {
-  const value = own(fields, key);
-  return typeof value === 'number' && Number.isFinite(value) ? value : fallback;
+  return read(finite, fields, key) ?? fallback;
 }
 
 export function flag(fields: Fields, key: string): boolean {
   return own(fields, key) === true;
 }
 
-/** A field as a list of objects. */
+/** Reads a list of objects. */
 export function list(fields: Fields, key: string): Fields[] {
-  const value = own(fields, key);
-  return Array.isArray(value) ? value.slice(0, MAX_LIST).map(fieldsOf) : [];
+  return items(fields, key).map(fieldsOf);
 }
 
-/** A field as a list of texts; other items are skipped. */
+/** Reads a list of texts, and skips other items. */
 export function texts(fields: Fields, key: string): string[] {
-  const value = own(fields, key);
-  const items: unknown[] = Array.isArray(value) ? value.slice(0, MAX_LIST) : [];
-  return items.filter((item) => typeof item === 'string').map(cleanText);
+  return items(fields, key)
+    .filter((item) => v.is(anyText, item))
+    .map(cleanText);
 }
 
-/** A field as labels: text by text. */
+/** Reads labels, and skips those whose value is not a text. */
 export function labels(fields: Fields, key: string): Record<string, string> {
   const entries = Object.entries(inner(fields, key))
-    .filter((entry): entry is [string, string] => typeof entry[1] === 'string')
+    .filter((entry) => v.is(label, entry))
     .slice(0, MAX_LIST)
     .map(([name, value]) => [cleanText(name), cleanText(value)]);
   return Object.fromEntries(entries) as Record<string, string>;
 }
 
-/** An RFC 3339 time in milliseconds since the Unix epoch; null: none, or Go's zero time. */
+/** Reads an RFC 3339 time as Unix milliseconds. Returns null if it is invalid or Go's zero time. */
 export function time(fields: Fields, key: string): number | null {
-  const value = own(fields, key);
-  const ms = typeof value === 'string' && value.length < 64 ? Date.parse(value) : Number.NaN;
+  const ms = Date.parse(read(timeText, fields, key) ?? '');
   return Number.isNaN(ms) || ms < 0 ? null : ms;
 }
 
-/** An id as Docker gives them; null: it is none, and what has it is left out. */
+/** Reads a Docker object id. Returns null if it is invalid; callers skip that object. */
 export function idOf(fields: Fields, key = 'ID'): string | null {
-  const value = own(fields, key);
-  return typeof value === 'string' && /^[a-z0-9]{1,64}$/i.test(value) ? value : null;
+  return read(objectId, fields, key);
 }
 
+/** Truncates a text and blanks control characters, which could move a terminal's cursor. */
 export function cleanText(value: string): string {
   const clean = value.slice(0, MAX_TEXT + 1).replace(/[\u0000-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069]/g, ' ');
   return clean.length > MAX_TEXT ? `${clean.slice(0, MAX_TEXT)}…` : clean;
@@ -85,4 +93,15 @@ export function cleanText(value: string): string {
 
 function own(fields: Fields, key: string): unknown {
   return Object.hasOwn(fields, key) ? fields[key] : undefined;
+}
+
+function read<Value>(schema: v.GenericSchema<Value>, fields: Fields, key: string): Value | null {
+  const value = own(fields, key);
+  return v.is(schema, value) ? value : null;
+}
+
+/** Truncates before validating, so that a huge list costs no time. */
+function items(fields: Fields, key: string): unknown[] {
+  const value = own(fields, key);
+  return Array.isArray(value) ? value.slice(0, MAX_LIST) : [];
 }

@@ -4,7 +4,8 @@
  */
 import { Cluster } from '../../engine/cluster.ts';
 import { Replayer } from '../../worker/history/recording.ts';
-import { encodeLink, positionOf, type SavedSession } from '../../worker/persistence/saved-session.ts';
+import { positionOf, type SavedSession } from '../../worker/persistence/saved-session.ts';
+import { encodeLink } from '../../worker/sharing/encode-link.ts';
 import { ENGINE_ASSERTION, type SimulationResult } from '../simulation/simulation.ts';
 
 /** Chat and mail programs truncate longer URLs. */

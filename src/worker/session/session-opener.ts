@@ -1,53 +1,21 @@
 /** A moment of the world as a link or a file for somebody else, and the way back: what was shared, or kept in this browser, goes on here. */
 import { t } from '@lingui/core/macro';
+import { retrying } from '../../lib/retry.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { AutosaveOutcome, PageCall, PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { type RestoredEntry, UnreadableEntryError } from '../persistence/autosave/autosave-api.ts';
 import type { SavedShells } from '../persistence/autosave/autosave-entry.ts';
 import type { LazyAutosave } from '../persistence/autosave/lazy-autosave.ts';
-import { bookmarksOf, delayBookmarks, withBookmarks } from '../persistence/saved-bookmarks.ts';
-import { saveSession } from '../persistence/saved-branches.ts';
-import { listSavedFiles, readSavedFiles, type SavedFiles } from '../persistence/saved-files.ts';
-import {
-  decodeLink,
-  encodeLink,
-  InvalidSessionError,
-  readSessionFile,
-  type SavedSession,
-} from '../persistence/saved-session.ts';
-import { CallError, type SessionPlatform } from '../platform.ts';
-import type { LoadedWorld } from '../playback/loaded-world.ts';
+import { bookmarksOf, delayBookmarks } from '../persistence/saved-bookmarks.ts';
+import { listSavedFiles, type SavedFiles } from '../persistence/saved-files.ts';
+import { InvalidSessionError, type SavedSession } from '../persistence/saved-session.ts';
+import type { SessionPlatform } from '../platform.ts';
 import type { Pacer } from '../playback/pacer.ts';
 import type { Playback } from '../playback/playback.ts';
 import { type OpenedSession, replaySavedSession } from '../replay/replay-session.ts';
 
-type ShareCall = Extract<PageCall, { call: 'share' }>;
 type OpenCall = Extract<PageCall, { call: 'open' }>;
 type Opened = Extract<PageCallResult, { call: 'open' }>;
-
-/** What is shared: the moment that is shown, with how it came about. Throws `Refusal` when too much has been done to be noted. */
-export async function share(
-  { travel, start, files }: LoadedWorld,
-  { lens, marks = [] }: ShareCall,
-): Promise<Extract<PageCallResult, { call: 'share' }>> {
-  const { recording } = travel.branch;
-  if (!recording.complete) throw new CallError(t`this cluster's history is too long to share`);
-  const saved = saveSession(start, travel);
-  const { at, hash, inputs } = saved;
-  const moment: SavedSession = {
-    ...withBookmarks(saved, marks, travel.branch.id),
-    lens,
-    ...(Object.keys(files).length > 0 && { files }),
-  };
-  return {
-    call: 'share',
-    link: await encodeLink(moment),
-    file: JSON.stringify(moment),
-    at,
-    inputs: inputs.length,
-    hash,
-  };
-}
 
 /** What an opening needs of the session that it happens in. */
 export interface OpenerHost {
@@ -88,6 +56,14 @@ export class SessionOpener {
 
   async #openShared(from: Exclude<OpenCall['moment'], { kept: unknown }>): Promise<Opened> {
     const { platform, autosave, post } = this.#host;
+    let readers: typeof import('../sharing/readers.ts');
+    try {
+      readers = await retrying(() => import('../sharing/readers.ts'));
+    } catch {
+      const failure = t`This part of the page could not be loaded.`;
+      return { call: 'open', failure, lens: null, hash: '' };
+    }
+    const { decodeLink, readSavedFiles, readSessionFile } = readers;
     let files: SavedFiles | null = null;
     try {
       const moment =

@@ -4,21 +4,16 @@
  * docker clients beside them. Knows the platform only through `SessionPlatform`, so that tests play it without a worker or a clock.
  */
 import { t } from '@lingui/core/macro';
-import type { ApiChunk, ApiClient, ApiRequest, ApiResponse } from '../../protocol/api.ts';
-import type { ButtonRequest } from '../../protocol/buttons.ts';
+import type { ApiChunk, ApiClient, ApiRequest } from '../../protocol/api.ts';
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
-import type { Fault, FaultResult } from '../../protocol/faults.ts';
 import type { Fit } from '../../protocol/fit.ts';
-import type { CallResult, ConnectCall, LoadOrder } from '../../protocol/network-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import type {
-  ComparedStart,
   CompareWith,
   PageCall,
   PageCallResult,
   PageMessage,
-  RunResult,
   WorkerMessage,
 } from '../../protocol/worker-messages.ts';
 import { startAmbientClients } from '../history/ambient-clients.ts';
@@ -28,14 +23,15 @@ import { CallError, type SessionPlatform } from '../platform.ts';
 import { Breakpoints } from '../playback/breakpoints.ts';
 import { LoadedWorld, type WorldListener } from '../playback/loaded-world.ts';
 import { Pacer } from '../playback/pacer.ts';
-import { PageNetwork } from '../playback/page-network.ts';
 import { PageView } from '../playback/page-view.ts';
 import { Playback, type PlaybackHost } from '../playback/playback.ts';
 import type { OpenedSession } from '../replay/replay-session.ts';
-import type { World } from '../simulation/world.ts';
-import { WorldDriver } from '../simulation/world-driver.ts';
+import { share } from '../sharing/share.ts';
 import type { TypedCommand } from '../terminals/command-runner.ts';
-import { SessionOpener, share } from './session-opener.ts';
+import { alignSides, syncFollower } from './comparison.ts';
+import type { SessionContext } from './session-context.ts';
+import { DEFAULT_COLUMNS, SessionInputs } from './session-inputs.ts';
+import { SessionOpener } from './session-opener.ts';
 
 /** A page's end of the line. */
 export interface PageLink {
@@ -49,31 +45,19 @@ const FRAME_MS = 1000 / 60;
 /** A tick works at most so long, so that messages of the page are heard in between. */
 const TICK_BUDGET_MS = 12;
 
-/** A script's command gets Ctrl-C after so much virtual time. */
-const RUN_SECONDS = 600;
-
-/** While time stands still, a request may take this much of it: a look is over at once, a change may need the leader. */
-const READ_LIMIT = 20_000;
-const WRITE_LIMIT = 30_000_000;
-
-/** While time is paused, a button may take this much of it. A new node has to boot first. */
-const BUTTON_LIMIT: Record<ButtonRequest['kind'], Micros> = { command: 1_000_000, 'add-node': 10_000_000 };
-
-const DEFAULT_COLUMNS = 120;
-
 export class Session {
   readonly #platform: SessionPlatform;
   /** The session whose time this one has: the other side of a comparison. */
   readonly #leader: Session | null;
   /** What stands beside this world and has its time. */
-  #beside: Session | null = null;
+  #follower: Session | null = null;
   /** What is done here is done there, too, and the other way round. */
-  #both = true;
+  #mirrorsInputs = true;
   readonly #pacer: Pacer;
   readonly #pages = new Set<PageView>();
   #playback: Playback | null = null;
-  /** Load generators of the other side, by the number of the one here that they go with. */
-  readonly #loadsBeside = new Map<number, number | null>();
+  readonly #context: SessionContext;
+  readonly #inputs: SessionInputs;
   readonly #breakpoints = new Breakpoints();
   /** For the playbacks of this session's worlds. */
   readonly #host: PlaybackHost;
@@ -90,6 +74,19 @@ export class Session {
     this.#pacer = leader ? leader.#pacer : new Pacer();
     const post = (message: WorkerMessage): void => this.#postAll(message);
     this.#autosave = new LazyAutosave(platform, post);
+    this.#context = {
+      platform,
+      pacer: this.#pacer,
+      hasWorld: () => this.#playback !== null,
+      hasCrashed: () => this.#crashed !== null,
+      current: () => this.#current,
+      follower: () => (this.#follower ? this.#follower.#context : null),
+      exclusive: (work) => this.#exclusive(work),
+      wake: () => this.#wake(),
+      post,
+      crash: (error) => this.crash(error),
+    };
+    this.#inputs = new SessionInputs(this.#context, () => (this.#other ? this.#other.#inputs : null));
     this.#host = {
       platform,
       pacer: this.#pacer,
@@ -99,7 +96,7 @@ export class Session {
       post,
       wake: () => this.#wake(),
       timeChanged: () => this.#timeChanged(),
-      syncFollower: () => this.#leadBeside(),
+      syncFollower: () => syncFollower(this.#context),
       saveInputs: () => this.#saveInputs(),
     };
     this.#opener = new SessionOpener({
@@ -138,7 +135,7 @@ export class Session {
 
   /** A page comes that looks at what stands beside this world; null when nothing does. */
   attachToFollower(post: (message: WorkerMessage) => void): PageLink | null {
-    return this.#beside?.attach(post) ?? null;
+    return this.#follower?.attach(post) ?? null;
   }
 
   /** Begins a world; its time runs, unless it is `paused`. Null: there is no start with this name. */
@@ -153,26 +150,9 @@ export class Session {
     });
   }
 
-  /** A request from outside to the daemon of a host; time passes for it as for a page's. */
+  /** Sends a real client's request to a host's daemon. Time passes for it as it does for a page's request. */
   openStream(host: string, request: ApiRequest, onChunk: (chunk: ApiChunk) => void): ReturnType<ApiClient['stream']> {
-    const playback = this.#current;
-    playback.lookNow();
-    const { driver } = playback.loaded;
-    const { world } = driver;
-    playback.alignClock();
-    this.#pacer.noteCommand();
-    const stream = driver.client(host).stream(request, onChunk);
-    const limit = world.now + limitOf(request);
-    if (this.#pacer.playing) this.#wake();
-    else this.#exclusive(() => driver.settle(stream.response, limit)).catch((error: unknown) => this.crash(error));
-    const touched =
-      <Args extends unknown[]>(act: (...args: Args) => void) =>
-      (...args: Args): void => {
-        act(...args);
-        driver.touch();
-        this.#wake();
-      };
-    return { ...stream, cancel: touched(stream.cancel), send: touched(stream.send) };
+    return this.#inputs.openStream(host, request, onChunk);
   }
 
   #receive(page: PageView, message: PageMessage): void {
@@ -245,9 +225,9 @@ export class Session {
   /** All pages are told how time runs now. */
   #timeChanged(): void {
     for (const page of this.#pages) page.timeChanged = true;
-    if (!this.#beside) return;
-    this.#beside.#timeChanged();
-    this.#beside.#wake();
+    if (!this.#follower) return;
+    this.#follower.#timeChanged();
+    this.#follower.#wake();
   }
 
   // --- calls ----------------------------------------------------------------------------------------------------------------
@@ -256,7 +236,7 @@ export class Session {
     try {
       const result =
         this.#leader && isTimeCall(call) ? await this.#leader.#call(page, call) : await this.#call(page, call);
-      await this.#align();
+      await alignSides((this.#leader ?? this).#context);
       await this.#saveInputs();
       this.#playback?.flushTerminals();
       page.post({ type: 'result', id, result });
@@ -278,19 +258,22 @@ export class Session {
         return { call: 'load', snapshot };
       }
       case 'run':
-        return { call: 'run', result: await this.#run(call.host, call.command, call.columns ?? DEFAULT_COLUMNS) };
+        return {
+          call: 'run',
+          result: await this.#inputs.run(call.host, call.command, call.columns ?? DEFAULT_COLUMNS),
+        };
       case 'button':
-        return this.#pressButton(call.request);
+        return this.#inputs.pressButton(call.request);
       case 'request':
-        return { call: 'request', response: await this.#request(call.host, call.request) };
+        return { call: 'request', response: await this.#inputs.request(call.host, call.request) };
       case 'fault':
-        return { call: 'fault', result: this.#fault(call.fault) };
+        return { call: 'fault', result: this.#inputs.fault(call.fault) };
       case 'browse':
-        return { call: 'browse', result: await this.#browse(page, call.channel, call.connect) };
+        return { call: 'browse', result: await this.#inputs.browse(page, call.channel, call.connect) };
       case 'load-start':
-        return { call: 'load-start', id: this.#startLoad(page, call.order) };
+        return { call: 'load-start', id: this.#inputs.startLoad(page, call.order) };
       case 'load-stop':
-        this.#stopLoad(page, call.id);
+        this.#inputs.stopLoad(page, call.id);
         return { call: 'load-stop' };
       case 'editor':
         return { call: 'editor', answer: this.#loaded.editors.answer(call.editor, call.question) };
@@ -312,7 +295,7 @@ export class Session {
         this.#endCompare();
         return { call: 'compare-end' };
       case 'compare-both':
-        this.#both = call.on;
+        this.#mirrorsInputs = call.on;
         return { call: 'compare-both' };
       case 'stop-at':
         this.#breakpoints.set(call.conditions);
@@ -388,7 +371,7 @@ export class Session {
       onCommand: (host, command) => {
         this.#pacer.noteCommand();
         this.#postAll({ type: 'ran', host, command });
-        void this.#runBeside(host, command);
+        void this.#inputs.mirrorCommand(host, command);
       },
       onPreview: (loaded, typed) => void this.#preview(loaded, typed),
       onCommands: () => this.#wake(),
@@ -413,96 +396,6 @@ export class Session {
     return this.#exclusive(() => makeFit(loaded.travel.shown, runner, task, machine, this.#platform));
   }
 
-  async #run(host: string, command: string, columns: number): Promise<RunResult> {
-    const loaded = this.#loaded;
-    if (!loaded.hasHost(host)) throw new CallError(t`no host is named "${host}"`);
-    const runner = await loaded.whileHere(loaded.commands());
-    loaded.inputs.before();
-    this.#pacer.noteCommand();
-    this.#postAll({ type: 'ran', host, command });
-    if (!this.#pacer.playing) {
-      const beside = this.#runBeside(host, command, true);
-      const { exit, screen } = await this.#exclusive(() => runner.run(host, command, columns, RUN_SECONDS));
-      await beside;
-      return { exit, screen: screen.join('\n') };
-    }
-    this.#runBeside(host, command);
-    const running = runner.start(host, command, columns)!;
-    this.#wake();
-    const { exit, screen } = await loaded.whileHere(running.ended);
-    return { exit, screen: screen.join('\n') };
-  }
-
-  /** While time is paused, it advances only as far as the button needs; work that takes longer goes on with the clock. */
-  async #pressButton(request: ButtonRequest, isRepeated = false): Promise<Extract<PageCallResult, { call: 'button' }>> {
-    const loaded = this.#loaded;
-    const { driver, inputs } = loaded;
-    if (!loaded.buttons) await loaded.whileHere(loaded.commands());
-    const other = isRepeated ? null : this.#other;
-    if (other) void other.#repeatButton(request, this);
-    inputs.before();
-    this.#pacer.noteCommand();
-    const done = loaded.buttons!.press(request);
-    driver.touch();
-    this.#wake();
-    if (!this.#pacer.playing)
-      await this.#exclusive(() => driver.settle(done, driver.world.now + BUTTON_LIMIT[request.kind]));
-    this.#wake();
-    const result = await loaded.whileHere(done);
-    return { call: 'button', result, eventCount: driver.world.lastEventId };
-  }
-
-  /** Presses a button of the other side of a comparison here too, and reports to that side how it ended. */
-  async #repeatButton(request: ButtonRequest, origin: Session): Promise<void> {
-    try {
-      const { exit, output } = (await this.#pressButton(request, true)).result;
-      if (request.kind === 'command')
-        origin.#postAll({ type: 'ran-beside', host: request.host, command: request.command, exit, screen: output });
-    } catch (error) {
-      // A refusal means that the comparison ended in the meantime.
-      if (!(error instanceof CallError)) this.crash(error);
-    }
-  }
-
-  /** While time stands still, only as much of it passes as the answer needs. */
-  async #request(host: string, request: ApiRequest): Promise<ApiResponse> {
-    const loaded = this.#loaded;
-    const { driver, travel, inputs } = loaded;
-    if (!loaded.hasHost(host)) throw new CallError(t`no host is named "${host}"`);
-    if (travel.isPast && isRead(request)) return this.#exclusive(() => this.#askPast(travel.shown, host, request));
-    inputs.before();
-    const { world } = driver;
-    const answer = driver
-      .client(host)
-      .request(request)
-      .catch((error: Error) => {
-        throw new CallError(error.message);
-      });
-    if (!this.#pacer.playing) await this.#exclusive(() => driver.settle(answer, world.now + limitOf(request)));
-    else this.#wake();
-    return loaded.whileHere(answer);
-  }
-
-  /** Time that stands still stands still for the browser window, too: its request goes on with the clock. */
-  #browse({ network }: PageView, channel: number, connect: ConnectCall): Promise<CallResult | null> {
-    const loaded = this.#loaded;
-    if (!network) throw new CallError(t`no cluster has been loaded yet`);
-    const answer = network.browse(channel, connect);
-    this.#wake();
-    return loaded.whileHere(answer);
-  }
-
-  /** An answer of an earlier moment, from a copy of it: looking must not change what was. */
-  async #askPast(past: World, host: string, request: ApiRequest): Promise<ApiResponse> {
-    const copy = this.#platform.restoreWorld(past.checkpoint());
-    const driver = new WorldDriver(copy, { turn: () => this.#platform.turn() });
-    const answer = driver.client(host).request(request);
-    await driver.settle(answer, copy.now + READ_LIMIT);
-    return answer.catch((error: Error) => {
-      throw new CallError(error.message);
-    });
-  }
-
   /** What a line would do, tried on a copy of the moment that is shown. */
   async #preview(loaded: LoadedWorld, typed: TypedCommand): Promise<void> {
     const { previewCommand } = await this.#platform.loadCommands();
@@ -516,26 +409,13 @@ export class Session {
     }).catch((error: unknown) => this.crash(error));
   }
 
-  #fault(fault: Fault, isRepeated = false): FaultResult {
-    const other = isRepeated ? null : this.#other;
-    if (other) other.#fault(fault, true);
-    const { inputs, driver, terminals } = this.#loaded;
-    inputs.before();
-    const result = driver.world.fault(fault);
-    if (result.ok) inputs.note({ kind: 'fault', fault });
-    terminals?.powerMayHaveChanged();
-    driver.touch();
-    this.#current.lookAround();
-    return result;
-  }
-
   #switchTo(id: number): void {
     const playback = this.#current;
     const before = playback.loaded.travel.branch;
     playback.switchTo(id);
     // No branch is on both sides: they change places.
     const { branch } = playback.loaded.travel;
-    const other = this.#beside;
+    const other = this.#follower;
     if (branch !== before && other && other.#loaded.travel.branch === branch) other.#current.switchTo(before.id);
   }
 
@@ -570,7 +450,7 @@ export class Session {
     const playback = this.#playback;
     if (!playback || this.#crashed) return;
     const startedAt = this.#platform.wallNow();
-    await playback.tick(this.#beside ? TICK_BUDGET_MS / 2 : TICK_BUDGET_MS);
+    await playback.tick(this.#follower ? TICK_BUDGET_MS / 2 : TICK_BUDGET_MS);
     this.#autosave.saveProgress(playback.loaded, this.#pace, startedAt);
     playback.publish();
     const spent = this.#platform.wallNow() - startedAt;
@@ -578,7 +458,7 @@ export class Session {
     if (this.#pacer.playing && !this.#leader && !this.#tickIsSet) this.#setTick(Math.max(0, FRAME_MS - spent));
   }
 
-  // --- beside one another -------------------------------------------------------------------------------------------------------
+  // --- comparison -------------------------------------------------------------------------------------------------------
 
   async #compare(wanted: CompareWith): Promise<void> {
     if (this.#leader) throw new CallError(t`this cluster is already part of a comparison`);
@@ -589,34 +469,24 @@ export class Session {
       this.#endCompare();
       const other = new Session(this.#platform, this);
       other.#load(start, { world: beside.branch.world, travel: beside });
-      this.#beside = other;
-      return this.#exclusive(() => this.#leadBeside());
+      this.#follower = other;
+      return this.#exclusive(() => syncFollower(this.#context));
     }
     await this.load(wanted.left.start);
     this.#pacer.playing = false;
     const other = new Session(this.#platform, this);
     other.#load(wanted.right.start);
-    this.#beside = other;
-    this.#both = true;
-    await Promise.all([this.#prepare(wanted.left), other.#prepare(wanted.right)]);
-    await this.#align();
+    this.#follower = other;
+    this.#mirrorsInputs = true;
+    await Promise.all([this.#inputs.prepare(wanted.left), other.#inputs.prepare(wanted.right)]);
+    await alignSides((this.#leader ?? this).#context);
     await this.#exclusive(() => this.#current.advance(wanted.settleSeconds));
   }
 
-  /** What is done before anybody looks. */
-  async #prepare({ commands = [] }: ComparedStart): Promise<void> {
-    const loaded = this.#loaded;
-    const runner = await loaded.commands();
-    for (const { host, command } of commands) {
-      if (!loaded.hasHost(host)) throw new CallError(t`no host is named "${host}"`);
-      await this.#exclusive(() => runner.run(host, command, DEFAULT_COLUMNS, RUN_SECONDS));
-    }
-  }
-
   #endCompare(): void {
-    const other = this.#beside;
+    const other = this.#follower;
     if (!other) return;
-    this.#beside = null;
+    this.#follower = null;
     this.#pacer.forget(other.#host);
     other.#loaded.leave();
     other.#playback = null;
@@ -625,72 +495,8 @@ export class Session {
 
   /** The other side, if what is done on this one is done there, too. */
   get #other(): Session | null {
-    const other = this.#leader ?? this.#beside;
-    return other && (this.#leader ?? this).#both ? other : null;
-  }
-
-  /** Runs a command line on the other side, too, from this very moment. `isScript`: time passes there until it has ended. */
-  async #runBeside(host: string, command: string, isScript = false): Promise<void> {
-    const other = this.#other;
-    if (!other) return;
-    const loaded = other.#loaded;
-    if (!loaded.hasHost(host)) return;
-    const runner = await loaded.commands();
-    loaded.inputs.before();
-    const ended = isScript
-      ? other.#exclusive(() => runner.run(host, command, DEFAULT_COLUMNS, RUN_SECONDS))
-      : runner.start(host, command, DEFAULT_COLUMNS)!.ended;
-    other.#wake();
-    const { exit, screen } = await ended;
-    this.#postAll({ type: 'ran-beside', host, command, exit, screen: screen.join('\n') });
-  }
-
-  #startLoad(page: PageView, order: LoadOrder): number {
-    const id = startLoad(page, order);
-    const other = this.#other;
-    if (other) this.#loadsBeside.set(id, other.#ownNetwork.startLoad(order));
-    return id;
-  }
-
-  #stopLoad(page: PageView, id: number): void {
-    page.network?.stopLoad(id);
-    const other = this.#other;
-    if (!other) return;
-    // Both sides may have had their ambient clients before the comparison began.
-    const ambientOf = (side: Session) =>
-      side.#loaded.driver.world.snapshot().network?.loads.find(({ ambient }) => ambient)?.id;
-    const twin = (id === ambientOf(this) ? ambientOf(other) : this.#loadsBeside.get(id)) ?? null;
-    if (twin !== null) other.#ownNetwork.stopLoad(twin);
-  }
-
-  /** The network as nobody's page uses it. */
-  get #ownNetwork(): PageNetwork {
-    const { driver, inputs } = this.#loaded;
-    return new PageNetwork(driver, inputs, () => {});
-  }
-
-  /** The other side comes to the moment that is shown here. */
-  async #leadBeside(): Promise<void> {
-    const other = this.#beside;
-    if (!other || !this.#playback) return;
-    const { now } = this.#loaded.travel.shown;
-    await other.#exclusive(() => other.#comeTo(now));
-  }
-
-  /** After something that took time on one side only, the other one follows. */
-  async #align(): Promise<void> {
-    const leader = this.#leader ?? this;
-    const other = leader.#beside;
-    if (!other || !leader.#playback) return;
-    const { travel } = other.#loaded;
-    const ahead = travel.isPast ? 0 : travel.shown.now;
-    const { travel: leading } = leader.#loaded;
-    if (!leading.isPast && ahead > leading.shown.now) await leader.#exclusive(() => leader.#comeTo(ahead));
-    await leader.#exclusive(() => leader.#leadBeside());
-  }
-
-  async #comeTo(at: Micros): Promise<void> {
-    if (!this.#crashed) await this.#playback?.seekTo(at);
+    const other = this.#leader ?? this.#follower;
+    return other && (this.#leader ?? this).#mirrorsInputs ? other : null;
   }
 }
 
@@ -698,24 +504,7 @@ function fail(page: PageView, id: number, message: string): void {
   page.post({ type: 'failed', id, message });
 }
 
-function startLoad({ network }: PageView, order: LoadOrder): number {
-  const id = network?.startLoad(order) ?? null;
-  if (id === null)
-    throw new CallError(t`a load generator needs a target, 1 to 1000 requests per second and a time limit`);
-  return id;
-}
-
 /** Does a call concern time, which two sides have in common? */
 function isTimeCall({ call }: PageCall): boolean {
   return call === 'advance' || call === 'step' || call === 'look' || call === 'stop-at';
-}
-
-/** Does a request change nothing? */
-function isRead({ method }: ApiRequest): boolean {
-  return method === 'GET' || method === 'HEAD';
-}
-
-/** How much time may pass for a request while time stands still. */
-function limitOf(request: ApiRequest): number {
-  return isRead(request) ? READ_LIMIT : WRITE_LIMIT;
 }

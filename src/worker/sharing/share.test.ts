@@ -5,15 +5,12 @@ import { Cluster } from '../../engine/cluster.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { PageCall, PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
 import * as commands from '../commands.ts';
-import {
-  decodeLink,
-  encodeLink,
-  InvalidSessionError,
-  readSessionFile,
-  type SavedSession,
-} from '../persistence/saved-session.ts';
+import { InvalidSessionError, type SavedSession } from '../persistence/saved-session.ts';
+import { readSessionFile } from '../persistence/session-file.ts';
 import { type PageLink, Session } from '../session/session.ts';
 import { createMessageTurn } from '../simulation/message-turn.ts';
+import { decodeLink } from './decode-link.ts';
+import { encodeLink } from './encode-link.ts';
 
 const start: Start = {
   name: 'test',

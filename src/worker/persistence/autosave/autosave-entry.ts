@@ -4,12 +4,16 @@
  * What is read back is trusted no more than a file from outside.
  */
 import { t } from '@lingui/core/macro';
+import * as v from 'valibot';
 import type { SavedView } from '../../../protocol/autosave.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Start } from '../../../protocol/start.ts';
+import { fieldsOf } from '../../../protocol/untrusted.ts';
 import type { RecordedInput } from '../../history/recording.ts';
-import { readSavedFiles, type SavedFiles } from '../saved-files.ts';
-import { InvalidSessionError, readSessionFile, type SavedSession } from '../saved-session.ts';
+import { readSavedFiles } from '../read-saved-files.ts';
+import type { SavedFiles } from '../saved-files.ts';
+import { InvalidSessionError, type SavedSession } from '../saved-session.ts';
+import { readSessionFile } from '../session-file.ts';
 
 /** How far a kept world had come, and all that is not in its inputs. */
 export interface AutosaveHead extends Pick<SavedSession, 'outcome' | 'branches' | 'branch'> {
@@ -51,6 +55,8 @@ export interface AutosaveBatch {
   from: number;
   inputs: RecordedInput[];
 }
+
+const screenEntry = v.tuple([v.string(), v.string()]);
 
 /** The inputs that the batches add up to. */
 export function joinBatches(batches: readonly AutosaveBatch[]): RecordedInput[] {
@@ -95,15 +101,9 @@ export function commonInputs(before: readonly RecordedInput[], now: readonly Rec
   return common;
 }
 
-/** Files as they came back; what is no file is left out. */
+/** Reads stored files and screens, and skips damaged entries. */
 export function readSavedShells(value: unknown): SavedShells {
-  const { files, screens } = (isRecord(value) ? value : {}) as Partial<Record<keyof SavedShells, unknown>>;
-  const kept: SavedShells = { files: readSavedFiles(files), screens: {} };
-  for (const [host, text] of Object.entries(isRecord(screens) ? screens : {}))
-    if (typeof text === 'string') kept.screens[host] = text;
-  return kept;
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
+  const { files, screens } = fieldsOf(value);
+  const valid = Object.entries(fieldsOf(screens)).filter((entry) => v.is(screenEntry, entry));
+  return { files: readSavedFiles(files), screens: Object.fromEntries(valid) };
 }

@@ -1,0 +1,138 @@
+/**
+ * The schemas of a saved session. They bound sizes and check the fields that a replay relies on. Unknown fields are allowed, and
+ * the daemon validates request bodies itself. Use them with `v.is`: their output is not the saved value.
+ */
+import * as v from 'valibot';
+import type { Micros } from '../../protocol/events.ts';
+import { MAX_DECISIONS, MAX_DRAW_POSITION } from '../../protocol/replay.ts';
+import { jsonObject } from '../../protocol/untrusted.ts';
+import { MAX_BRANCHES } from './saved-session.ts';
+
+const MAX_BOOKMARKS = 1000;
+const MAX_HOSTS = 1000;
+const MAX_REPLICAS = 20_000;
+/** One week. */
+const MAX_TIME: Micros = 7 * 24 * 3600 * 1_000_000;
+
+const upTo = (max = Number.MAX_SAFE_INTEGER) => v.pipe(v.number(), v.minValue(0), v.maxValue(max));
+const count = (max?: number) => v.pipe(upTo(max), v.integer());
+const text = (maxLength: number) => v.pipe(v.string(), v.maxLength(maxLength));
+const list = <Item extends v.GenericSchema>(item: Item, maxLength: number) =>
+  v.pipe(v.array(item), v.maxLength(maxLength));
+/** Unlike `v.record`, this rejects arrays and also checks the values of keys such as `constructor`. */
+const valuesOf = (values: v.GenericSchema<unknown[]>) =>
+  v.pipe(
+    jsonObject,
+    v.transform((object) => Object.values(object)),
+    values,
+  );
+
+const time = upTo(MAX_TIME);
+const name = text(63);
+
+/** The decisions of one topic, by subject. `max` bounds the numbers among them. */
+const topic = (max: number) =>
+  v.pipe(
+    valuesOf(v.array(v.array(v.union([count(max), name])))),
+    v.check((subjects) => subjects.flat().length <= MAX_DECISIONS),
+  );
+const timesTopic = topic(MAX_TIME);
+const positionsTopic = topic(MAX_DRAW_POSITION);
+
+const decisions = v.pipe(
+  jsonObject,
+  v.maxEntries(2 * MAX_HOSTS),
+  v.check((topics) =>
+    Object.entries(topics).every(
+      // The values of `leader` are times, not positions.
+      ([key, subjects]) => !(key in Object.prototype) && v.is(key === 'leader' ? timesTopic : positionsTopic, subjects),
+    ),
+  ),
+);
+
+const table = valuesOf(v.array(text(2000)));
+
+const outcome = v.object({
+  engine: upTo(),
+  decisions,
+  rejected: v.array(v.unknown()),
+  summary: v.object({ leader: v.nullable(name), nodes: table, services: table, tasks: table, digest: text(64) }),
+});
+
+const service = v.object({
+  name,
+  image: text(1000),
+  replicas: v.optional(upTo(MAX_REPLICAS)),
+  publish: v.optional(v.array(v.object({ published: upTo(65_535), target: upTo(65_535) }))),
+});
+
+const start = v.pipe(
+  v.object({
+    name: text(200),
+    title: text(200),
+    seed: v.pipe(v.number(), v.safeInteger()),
+    profile: v.picklist(['docker', 'paper']),
+    hosts: v.pipe(
+      list(v.object({ name, address: v.pipe(v.string(), v.regex(/^\d+(\.\d+){3}$/)) }), MAX_HOSTS),
+      v.nonEmpty(),
+    ),
+    managers: upTo(),
+    workers: upTo(),
+    services: list(service, 200),
+    requests: v.optional(list(v.object({ method: v.literal('POST'), path: text(200), body: jsonObject }), 1000)),
+    files: v.optional(valuesOf(v.array(text(1_000_000)))),
+    decisions: v.optional(decisions),
+    watched: v.optional(v.never()),
+  }),
+  v.check(({ hosts, managers, workers }) => managers + workers <= hosts.length && (managers > 0 || workers === 0)),
+);
+
+/** The inputs are checked separately, because their errors have messages of their own. */
+const run = {
+  inputs: v.array(v.unknown()),
+  at: time,
+  executed: upTo(),
+  hash: v.string(),
+  marks: v.optional(list(v.object({ at: time, name: text(200) }), MAX_BOOKMARKS)),
+  outcome: v.optional(outcome),
+};
+
+export const sessionSchema = v.object({
+  ...run,
+  start,
+  branches: v.optional(list(v.unknown(), MAX_BRANCHES)),
+  branch: v.optional(v.pipe(count(), v.minValue(1))),
+});
+
+export const branchSchema = v.object({
+  ...run,
+  id: count(),
+  shared: count(),
+  from: v.nullable(v.object({ branch: count(), at: upTo(), executed: upTo(), inputs: count() })),
+});
+
+const loadOrder = v.pipe(
+  v.object({
+    perSecond: v.pipe(upTo(1000), v.minValue(1)),
+    timeoutMs: upTo(3_600_000),
+    targets: v.array(v.unknown()),
+    ambient: v.optional(v.unknown()),
+  }),
+  v.check(({ targets, ambient }) => targets.length > 0 || ambient === true),
+);
+
+const input = <Kind extends string, Fields extends v.ObjectEntries>(kind: Kind, fields: Fields) =>
+  v.object({ kind: v.literal(kind), at: time, after: upTo(), ...fields });
+
+export const inputSchema = v.variant('kind', [
+  input('request', { host: name, request: v.object({ method: text(10), path: text(10_000) }) }),
+  input('cancel', { id: upTo() }),
+  input('input', { id: upTo(), text: v.nullable(text(1_000_000)) }),
+  input('connect', { origin: v.union([v.literal('outside'), jsonObject]), call: jsonObject }),
+  input('disconnect', { id: upTo() }),
+  input('fault', { fault: v.object({ kind: text(40) }) }),
+  input('load-start', { order: loadOrder }),
+  input('load-stop', { id: upTo() }),
+  input('abandon', {}),
+  input('steer', { decisions: v.nullable(decisions) }),
+]);

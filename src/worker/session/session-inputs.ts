@@ -1,0 +1,250 @@
+/**
+ * Applies inputs to a session's simulation: commands, buttons, API requests, faults and client traffic. While time is paused, an input
+ * advances it only as far as it needs. During a comparison, commands, buttons, faults and traffic are mirrored to the other side.
+ */
+import { t } from '@lingui/core/macro';
+import type { ApiChunk, ApiClient, ApiRequest, ApiResponse } from '../../protocol/api.ts';
+import type { ButtonRequest } from '../../protocol/buttons.ts';
+import type { Micros } from '../../protocol/events.ts';
+import type { Fault, FaultResult } from '../../protocol/faults.ts';
+import type { CallResult, ConnectCall, LoadOrder } from '../../protocol/network-call.ts';
+import type { ComparedStart, PageCallResult, RunResult } from '../../protocol/worker-messages.ts';
+import { CallError } from '../platform.ts';
+import type { LoadedWorld } from '../playback/loaded-world.ts';
+import { PageNetwork } from '../playback/page-network.ts';
+import type { PageView } from '../playback/page-view.ts';
+import type { World } from '../simulation/world.ts';
+import { WorldDriver } from '../simulation/world-driver.ts';
+import type { SessionContext } from './session-context.ts';
+
+/** A script's command gets Ctrl-C after so much virtual time. */
+const RUN_SECONDS = 600;
+
+/** While time stands still, a request may take this much of it: a look is over at once, a change may need the leader. */
+const READ_LIMIT = 20_000;
+const WRITE_LIMIT = 30_000_000;
+
+/** While time is paused, a button may take this much of it. A new node has to boot first. */
+const BUTTON_LIMIT: Record<ButtonRequest['kind'], Micros> = { command: 1_000_000, 'add-node': 10_000_000 };
+
+export const DEFAULT_COLUMNS = 120;
+
+export class SessionInputs {
+  readonly #context: SessionContext;
+  /** Returns the other side of a comparison, or null if inputs are not mirrored. */
+  readonly #mirror: () => SessionInputs | null;
+  /** The other side's load generators, by the id of their counterpart on this side. */
+  readonly #mirroredLoads = new Map<number, number | null>();
+
+  constructor(context: SessionContext, mirror: () => SessionInputs | null) {
+    this.#context = context;
+    this.#mirror = mirror;
+  }
+
+  get #loaded(): LoadedWorld {
+    return this.#context.current().loaded;
+  }
+
+  async run(host: string, command: string, columns: number): Promise<RunResult> {
+    const loaded = this.#loaded;
+    if (!loaded.hasHost(host)) throw new CallError(t`no host is named "${host}"`);
+    const runner = await loaded.whileHere(loaded.commands());
+    loaded.inputs.before();
+    this.#context.pacer.noteCommand();
+    this.#context.post({ type: 'ran', host, command });
+    if (!this.#context.pacer.playing) {
+      const mirrored = this.mirrorCommand(host, command, true);
+      const { exit, screen } = await this.#context.exclusive(() => runner.run(host, command, columns, RUN_SECONDS));
+      await mirrored;
+      return { exit, screen: screen.join('\n') };
+    }
+    this.mirrorCommand(host, command);
+    const running = runner.start(host, command, columns)!;
+    this.#context.wake();
+    const { exit, screen } = await loaded.whileHere(running.ended);
+    return { exit, screen: screen.join('\n') };
+  }
+
+  /** Runs a command line on the other side, too, from this very moment. `isScript`: time passes there until it has ended. */
+  async mirrorCommand(host: string, command: string, isScript = false): Promise<void> {
+    const other = this.#mirror();
+    if (!other) return;
+    const loaded = other.#loaded;
+    if (!loaded.hasHost(host)) return;
+    const runner = await loaded.commands();
+    loaded.inputs.before();
+    const ended = isScript
+      ? other.#context.exclusive(() => runner.run(host, command, DEFAULT_COLUMNS, RUN_SECONDS))
+      : runner.start(host, command, DEFAULT_COLUMNS)!.ended;
+    other.#context.wake();
+    const { exit, screen } = await ended;
+    this.#context.post({ type: 'ran-beside', host, command, exit, screen: screen.join('\n') });
+  }
+
+  /** What is done before anybody looks. */
+  async prepare({ commands = [] }: ComparedStart): Promise<void> {
+    const loaded = this.#loaded;
+    const runner = await loaded.commands();
+    for (const { host, command } of commands) {
+      if (!loaded.hasHost(host)) throw new CallError(t`no host is named "${host}"`);
+      await this.#context.exclusive(() => runner.run(host, command, DEFAULT_COLUMNS, RUN_SECONDS));
+    }
+  }
+
+  /** While time is paused, it advances only as far as the button needs; work that takes longer goes on with the clock. */
+  async pressButton(request: ButtonRequest, isRepeated = false): Promise<Extract<PageCallResult, { call: 'button' }>> {
+    const loaded = this.#loaded;
+    const { driver, inputs } = loaded;
+    if (!loaded.buttons) await loaded.whileHere(loaded.commands());
+    const other = isRepeated ? null : this.#mirror();
+    if (other) void other.#repeatButton(request, this);
+    inputs.before();
+    this.#context.pacer.noteCommand();
+    const done = loaded.buttons!.press(request);
+    driver.touch();
+    this.#context.wake();
+    if (!this.#context.pacer.playing)
+      await this.#context.exclusive(() => driver.settle(done, driver.world.now + BUTTON_LIMIT[request.kind]));
+    this.#context.wake();
+    const result = await loaded.whileHere(done);
+    return { call: 'button', result, eventCount: driver.world.lastEventId };
+  }
+
+  /** Presses a button of the other side of a comparison here too, and reports to that side how it ended. */
+  async #repeatButton(request: ButtonRequest, origin: SessionInputs): Promise<void> {
+    try {
+      const { exit, output } = (await this.pressButton(request, true)).result;
+      if (request.kind === 'command')
+        origin.#context.post({
+          type: 'ran-beside',
+          host: request.host,
+          command: request.command,
+          exit,
+          screen: output,
+        });
+    } catch (error) {
+      // A refusal means that the comparison ended in the meantime.
+      if (!(error instanceof CallError)) this.#context.crash(error);
+    }
+  }
+
+  /** While time stands still, only as much of it passes as the answer needs. */
+  async request(host: string, request: ApiRequest): Promise<ApiResponse> {
+    const loaded = this.#loaded;
+    const { driver, travel, inputs } = loaded;
+    if (!loaded.hasHost(host)) throw new CallError(t`no host is named "${host}"`);
+    if (travel.isPast && isRead(request))
+      return this.#context.exclusive(() => this.#askPast(travel.shown, host, request));
+    inputs.before();
+    const { world } = driver;
+    const answer = driver
+      .client(host)
+      .request(request)
+      .catch((error: Error) => {
+        throw new CallError(error.message);
+      });
+    if (!this.#context.pacer.playing)
+      await this.#context.exclusive(() => driver.settle(answer, world.now + limitOf(request)));
+    else this.#context.wake();
+    return loaded.whileHere(answer);
+  }
+
+  /** An answer of an earlier moment, from a copy of it: looking must not change what was. */
+  async #askPast(past: World, host: string, request: ApiRequest): Promise<ApiResponse> {
+    const copy = this.#context.platform.restoreWorld(past.checkpoint());
+    const driver = new WorldDriver(copy, { turn: () => this.#context.platform.turn() });
+    const answer = driver.client(host).request(request);
+    await driver.settle(answer, copy.now + READ_LIMIT);
+    return answer.catch((error: Error) => {
+      throw new CallError(error.message);
+    });
+  }
+
+  /** A request from outside to the daemon of a host; time passes for it as for a page's. */
+  openStream(host: string, request: ApiRequest, onChunk: (chunk: ApiChunk) => void): ReturnType<ApiClient['stream']> {
+    const playback = this.#context.current();
+    playback.lookNow();
+    const { driver } = playback.loaded;
+    const { world } = driver;
+    playback.alignClock();
+    this.#context.pacer.noteCommand();
+    const stream = driver.client(host).stream(request, onChunk);
+    const limit = world.now + limitOf(request);
+    if (this.#context.pacer.playing) this.#context.wake();
+    else
+      this.#context
+        .exclusive(() => driver.settle(stream.response, limit))
+        .catch((error: unknown) => this.#context.crash(error));
+    const touched =
+      <Args extends unknown[]>(act: (...args: Args) => void) =>
+      (...args: Args): void => {
+        act(...args);
+        driver.touch();
+        this.#context.wake();
+      };
+    return { ...stream, cancel: touched(stream.cancel), send: touched(stream.send) };
+  }
+
+  /** Time that stands still stands still for the browser window, too: its request goes on with the clock. */
+  browse({ network }: PageView, channel: number, connect: ConnectCall): Promise<CallResult | null> {
+    const loaded = this.#loaded;
+    if (!network) throw new CallError(t`no cluster has been loaded yet`);
+    const answer = network.browse(channel, connect);
+    this.#context.wake();
+    return loaded.whileHere(answer);
+  }
+
+  fault(fault: Fault, isRepeated = false): FaultResult {
+    const other = isRepeated ? null : this.#mirror();
+    if (other) other.fault(fault, true);
+    const { inputs, driver, terminals } = this.#loaded;
+    inputs.before();
+    const result = driver.world.fault(fault);
+    if (result.ok) inputs.note({ kind: 'fault', fault });
+    terminals?.powerMayHaveChanged();
+    driver.touch();
+    this.#context.current().lookAround();
+    return result;
+  }
+
+  startLoad(page: PageView, order: LoadOrder): number {
+    const id = startLoad(page, order);
+    const other = this.#mirror();
+    if (other) this.#mirroredLoads.set(id, other.#ownNetwork.startLoad(order));
+    return id;
+  }
+
+  stopLoad(page: PageView, id: number): void {
+    page.network?.stopLoad(id);
+    const other = this.#mirror();
+    if (!other) return;
+    // Both sides may have had their ambient clients before the comparison began.
+    const ambientOf = (side: SessionInputs) =>
+      side.#loaded.driver.world.snapshot().network?.loads.find(({ ambient }) => ambient)?.id;
+    const twin = (id === ambientOf(this) ? ambientOf(other) : this.#mirroredLoads.get(id)) ?? null;
+    if (twin !== null) other.#ownNetwork.stopLoad(twin);
+  }
+
+  /** The network as nobody's page uses it. */
+  get #ownNetwork(): PageNetwork {
+    const { driver, inputs } = this.#loaded;
+    return new PageNetwork(driver, inputs, () => {});
+  }
+}
+
+function startLoad({ network }: PageView, order: LoadOrder): number {
+  const id = network?.startLoad(order) ?? null;
+  if (id === null)
+    throw new CallError(t`a load generator needs a target, 1 to 1000 requests per second and a time limit`);
+  return id;
+}
+
+/** Does a request change nothing? */
+function isRead({ method }: ApiRequest): boolean {
+  return method === 'GET' || method === 'HEAD';
+}
+
+/** How much time may pass for a request while time stands still. */
+function limitOf(request: ApiRequest): number {
+  return isRead(request) ? READ_LIMIT : WRITE_LIMIT;
+}

@@ -1,0 +1,72 @@
+/** Reads a share link, which is as untrusted as a session file. See `link-format.ts`. */
+import { t } from '@lingui/core/macro';
+import * as v from 'valibot';
+import { fieldsOf, jsonObject } from '../../protocol/untrusted.ts';
+import {
+  InvalidSessionError,
+  MAX_BRANCHES,
+  MAX_INPUTS,
+  MAX_SESSION_SIZE,
+  type SavedSession,
+} from '../persistence/saved-session.ts';
+import { parseSessionJson, readSessionFile, validateSession } from '../persistence/session-file.ts';
+import { decompress, type InputColumns, LINK_PREFIX, LINK_PREFIX_V1 } from './link-format.ts';
+
+const MAX_LINK_LENGTH = 20_000_000;
+
+/** The cells are validated later, as part of the inputs that they add up to. */
+const column = v.array(v.any());
+const runInColumns: v.GenericSchema<{ inputs: InputColumns }> = v.object({
+  inputs: v.object({ what: column, of: column, at: column, after: column, id: column }),
+});
+
+/** Reads the part of the URL that follows `#s=`. Throws `InvalidSessionError`. */
+export async function decodeLink(link: string): Promise<SavedSession> {
+  if (link.length > MAX_LINK_LENGTH) throw new InvalidSessionError(t`This link is too long to be read.`);
+  const isV1 = link.startsWith(LINK_PREFIX_V1);
+  if (!isV1 && !link.startsWith(LINK_PREFIX)) {
+    const isOtherFormat = /^\d+\./.test(link);
+    throw new InvalidSessionError(
+      isOtherFormat
+        ? t`This link was made by another version of Swarmscope, in a format that this version does not know.`
+        : t`This link contains no session: it was truncated or changed.`,
+    );
+  }
+  let text: string;
+  try {
+    text = await decompress(link.slice(LINK_PREFIX.length));
+  } catch (error) {
+    if (error instanceof InvalidSessionError) throw error;
+    // Every decoder error means the same to the user: the link is not the one that was sent.
+    throw new InvalidSessionError(t`This link is broken: it was truncated or changed.`);
+  }
+  return isV1 ? readSessionFile(text) : validateSession(fromLink(parseSessionJson(text)));
+}
+
+function fromLink(value: unknown): unknown {
+  const session = fromColumns(value);
+  const { branches } = fieldsOf(session);
+  if (!Array.isArray(branches) || branches.length > MAX_BRANCHES) return session;
+  return { ...session, branches: branches.map(fromColumns) };
+}
+
+/** Expands the columns of a run into a list of inputs. */
+function fromColumns(run: unknown): object {
+  const broken = new InvalidSessionError(t`This session is broken: its inputs cannot be read.`);
+  if (!v.is(runInColumns, run)) throw broken;
+  const { what, of, at, after, id } = run.inputs;
+  if (of.length > MAX_INPUTS) throw new InvalidSessionError(t`This session has more than ${MAX_INPUTS} inputs.`);
+  // A large input can be referenced many times.
+  const sizes = what.map((input) => JSON.stringify(input).length);
+  if (of.reduce((sum, index) => sum + (sizes[index] ?? 0), 0) > MAX_SESSION_SIZE)
+    throw new InvalidSessionError(t`This session is too long to be read.`);
+  let last = { at: 0, after: 0, id: 0 };
+  const inputs = of.map((index, row) => {
+    const input = what[index];
+    const idStep = id[row];
+    if (!v.is(jsonObject, input) || idStep === undefined) throw broken;
+    last = { at: last.at + at[row]!, after: last.after + after[row]!, id: last.id + (idStep ?? 0) };
+    return { ...input, at: last.at, after: last.after, ...(idStep !== null && { id: last.id }) };
+  });
+  return { ...run, inputs };
+}
