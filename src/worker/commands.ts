@@ -1,4 +1,6 @@
-/** All that a prompt needs, as one module: the worker loads it after the first picture is on its way. */
+/**
+ * Bundles everything that runs commands into one lazy chunk, which the worker loads after sending the first snapshot.
+ */
 import { fetchEditors } from '../cli/editor/lazy-editors.ts';
 import { fetchTools as fetchShellTools } from '../shell/tools/lazy-tools.ts';
 

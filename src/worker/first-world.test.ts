@@ -5,7 +5,7 @@ import { unpackEvents } from '../protocol/first-world.ts';
 import { ambientOrder, DEFAULT_CLIENT_RATE } from '../protocol/network-call.ts';
 import { makeFirstWorld } from './first-world.ts';
 
-test('the first picture, as the page carries it, is that of the world that the engine makes of the usual start', async () => {
+test("the first snapshot in the built page equals the engine's for the default scenario", async () => {
   const carried = JSON.parse(JSON.stringify(await makeFirstWorld()));
   const world = Cluster.create(scenarioNamed(defaultScenario)!);
   world.startLoad(ambientOrder(DEFAULT_CLIENT_RATE));

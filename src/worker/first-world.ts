@@ -1,6 +1,6 @@
 /**
- * What the page draws before it has the engine: the usual world at its first moment, asked of a session as any page asks. The engine is
- * deterministic, so the worker begins in the browser at the very moment that was drawn.
+ * Computes the default scenario's first snapshot, which the page draws before the engine has loaded. The engine is
+ * deterministic, so the worker later starts from exactly this state.
  */
 
 import { defaultScenario, scenarioNamed } from '../content/scenarios/scenarios.ts';
@@ -23,10 +23,10 @@ export function makeFirstWorld(): Promise<FirstWorld> {
   });
 }
 
-/** More events than a small world has when it begins. */
+/** More events than a small cluster has at its start. */
 const ALL = 100_000;
 
-/** Time stands still in it. */
+/** Creates a session whose time never advances. */
 function firstMomentOnly(): Session {
   const notHere = (): never => {
     throw new Error('only the first moment is wanted');

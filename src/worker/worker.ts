@@ -1,5 +1,6 @@
 /**
- * The worker's entry: puts a session on the platform. The only file that knows a real clock and a real timer.
+ * The worker's entry point: creates a session on the browser's platform, with the real clock and timers. Lazy chunks
+ * must never import this file, because WebKit would run it again.
  */
 
 import { scenarioNamed } from '../content/scenarios/scenarios.ts';
@@ -28,7 +29,7 @@ const page = session.attach((message) => {
   self.postMessage(message);
   if (message.type !== 'terminal-output' || hasPrompt) return;
   hasPrompt = true;
-  // While somebody reads the prompt. What does not come now is asked for again by the first command that needs it.
+  // Prefetches while the user reads the prompt. After a failure, the first command that needs the code loads it again.
   loadCommands()
     .then(({ fetchTools }) => retrying(fetchTools))
     .catch((error: unknown) => console.warn(error));
@@ -42,7 +43,7 @@ self.onmessage = (event: MessageEvent<PageMessage | ComparisonMessage | PingMess
   if (event.data.type === 'ping') return self.postMessage(event.data);
   if (event.data.type === 'drawn' && !hasDrawn) {
     hasDrawn = true;
-    // While the page makes its first terminal. What does not come now is asked for again when a command is typed.
+    // Prefetches while the page creates its first terminal. After a failure, the first command loads the code again.
     loadCommands().catch((error: unknown) => console.warn(error));
   }
   if (event.data.type !== 'beside') return page.receive(event.data);

@@ -25,7 +25,7 @@ import type { SwarmState } from './swarm-state.ts';
 import { completers, watchShell } from './watch-shell.ts';
 
 /** A page gets a picture at most so often. */
-const PICTURE_MS = 30;
+const SNAPSHOT_MS = 30;
 /** A page that comes is told of so many events before. */
 const MAX_EVENTS = 2000;
 /** So much may wait for a page to have drawn; a browser hardly lets one work that nobody looks at. Then it is told all the same. */
@@ -64,7 +64,7 @@ export class WatchSession {
   changed(): void {
     if (this.#timerIsSet) return;
     this.#timerIsSet = true;
-    const wait = Math.max(0, this.#lastAdded + PICTURE_MS - this.#options.wall.now());
+    const wait = Math.max(0, this.#lastAdded + SNAPSHOT_MS - this.#options.wall.now());
     this.#options.wall.later(() => {
       this.#timerIsSet = false;
       this.#publish();
@@ -228,7 +228,7 @@ class WatchPage {
   async #call(call: PageCall): Promise<PageCallResult | null> {
     switch (call.call) {
       case 'snapshot':
-        return { call: 'snapshot', snapshot: this.#swarm() };
+        return { call: 'snapshot', snapshot: this.#snapshot() };
       case 'events':
         return { call: 'events', events: this.#recordOf().events(call) };
       case 'look':
@@ -262,15 +262,15 @@ class WatchPage {
     const record = this.#recordOf();
     if (this.#waiting.length > 0) this.#notify(mergeDeltas(this.#waiting));
     this.#waiting = [];
-    const before = this.#swarm();
+    const before = this.#snapshot();
     const isPast = moment !== null && moment < record.now;
     this.#shownAt = isPast ? Math.max(moment, record.from) : null;
     this.#past = this.#shownAt === null ? null : record.at(this.#shownAt);
-    this.#notify(diffSnapshots(before, this.#swarm()));
+    this.#notify(diffSnapshots(before, this.#snapshot()));
   }
 
   /** What the page is to show. */
-  #swarm(): Snapshot {
+  #snapshot(): Snapshot {
     return this.#past ?? this.#options.swarm.snapshot();
   }
 

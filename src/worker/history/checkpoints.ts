@@ -1,31 +1,30 @@
 /**
- * Moments of a world that are kept whole, so that any moment in between can be had by playing on from the one before it. Many of
- * the last minutes, ever fewer of what is long ago, within a bound of memory.
+ * Stores checkpoints of a simulation, so that any earlier time can be reached by replaying from the checkpoint before
+ * it. Recent minutes are covered densely and older history sparsely, within a memory budget.
  */
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { World, WorldCheckpoint } from '../simulation/world.ts';
 import type { Position } from './recording.ts';
 
-/** A moment that is kept. */
 export interface StoredCheckpoint extends Position {
   readonly lastEvent: EventId;
   readonly checkpoint: WorldCheckpoint;
 }
 
-/** No two kept moments are closer than this. */
+/** The minimum virtual time between checkpoints. */
 const SPACING: Micros = 5_000_000;
 
-/** Keeping moments takes at most this share of the wall's time. */
+/** Checkpointing takes at most this share of wall time. */
 const SHARE = 1 / 40;
 
-/** Objects that all kept moments hold together: some 80 MB. */
+/** The total number of objects in all checkpoints: about 80 MB. */
 const MAX_WEIGHT = 600_000;
 
 export class Checkpoints {
   /** Earliest first. */
   readonly #stored: StoredCheckpoint[];
   #weight: number;
-  /** By the wall: not before this. */
+  /** The earliest wall time for the next checkpoint. */
   #notBefore = 0;
 
   constructor(kept: readonly StoredCheckpoint[] = []) {
@@ -33,7 +32,7 @@ export class Checkpoints {
     this.#weight = kept.reduce((sum, { checkpoint }) => sum + checkpoint.weight, 0);
   }
 
-  /** Keeps the world of now, if it is time to. `wallNow`: milliseconds. */
+  /** Takes a checkpoint if one is due. `wallNow` returns milliseconds. */
   saveCheckpoint(world: World, inputs: number, wallNow: () => number): void {
     const last = this.#stored.at(-1);
     if (last && world.now < last.at + SPACING) return;
@@ -48,22 +47,22 @@ export class Checkpoints {
     this.#notBefore = ended + (ended - started) / SHARE;
   }
 
-  /** The latest kept moment that is not after this time. */
+  /** Returns the latest checkpoint at or before this time. */
   before(at: Micros): StoredCheckpoint {
     return this.#last((kept) => kept.at <= at);
   }
 
-  /** The latest kept moment at which the trace had not come to this event. */
+  /** Returns the latest checkpoint taken before this event. */
   beforeEvent(event: EventId): StoredCheckpoint {
     return this.#last((kept) => kept.lastEvent < event);
   }
 
-  /** What is kept up to a position: the past of whatever begins there. */
+  /** Returns the checkpoints up to a position, for a branch that forks there. */
   upTo({ executed, inputs }: Position): Checkpoints {
     return new Checkpoints(this.#stored.filter((kept) => kept.executed <= executed && kept.inputs <= inputs));
   }
 
-  /** The earliest moment that can be had. */
+  /** The earliest checkpoint. */
   get first(): StoredCheckpoint {
     const [first] = this.#stored;
     if (!first) throw new Error('a history without a beginning');
@@ -78,7 +77,10 @@ export class Checkpoints {
     return this.#stored.findLast(isBefore) ?? this.first;
   }
 
-  /** Lets that moment go whose neighbours are closest together, for how long ago it is. The first and the last one stay. */
+  /**
+   * Drops the checkpoint whose neighbours are closest together relative to its age. The first and last are never
+   * dropped.
+   */
   #thin(): void {
     const kept = this.#stored;
     const now = kept.at(-1)!.at;

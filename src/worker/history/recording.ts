@@ -1,7 +1,7 @@
 /**
- * A session as text: where the world began, and every input with its moment. Played into a fresh world, the same inputs at the
- * same moments give the same events, so this is all that a bug report or a link has to carry.
- * A moment is a virtual time and the number of events run before, because several events may share one time.
+ * Records a session as its scenario and its timed inputs, and replays it. The same inputs at the same positions give
+ * the same events, so a bug report or a link needs nothing more. A position includes the number of events executed,
+ * because several events may share one virtual time.
  */
 
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
@@ -12,7 +12,7 @@ import type { Start } from '../../protocol/start.ts';
 import type { AdvanceOptions, World } from '../simulation/world.ts';
 import type { DriverInput } from '../simulation/world-driver.ts';
 
-/** What goes into a world: by programs and the browser window, and by the page itself. */
+/** An input to the simulation, from a program, the browser window or the page itself. */
 export type SessionInput =
   | DriverInput
   | { kind: 'load-start'; order: LoadOrder }
@@ -24,19 +24,19 @@ export type SessionInput =
 
 export type RecordedInput = { at: Micros; after: number } & SessionInput;
 
-/** What is saved. */
+/** A recording in its saved form. */
 export interface SessionText {
   version: 1;
   start: Start;
-  /** False if there were more inputs than are kept. */
+  /** False if the recording overflowed. */
   complete: boolean;
   inputs: RecordedInput[];
 }
 
-/** `watch` in a few terminals makes some ten inputs a second; this is an hour of that. */
+/** About an hour of `watch` in a few terminals, at ten inputs a second. */
 const MAX_INPUTS = 50_000;
 
-/** Notes inputs as they go in. */
+/** Records inputs as they are applied. */
 export class SessionRecording {
   readonly #start: Start;
   readonly #inputs: RecordedInput[];
@@ -48,7 +48,7 @@ export class SessionRecording {
     this.#complete = complete;
   }
 
-  /** Called right after the input: the world is still at its moment. */
+  /** Must be called right after the input, before the simulation advances. */
   note(world: Pick<World, 'now' | 'executed'>, input: SessionInput): void {
     if (this.#inputs.length >= MAX_INPUTS) {
       this.#complete = false;
@@ -57,17 +57,17 @@ export class SessionRecording {
     this.#inputs.push({ at: world.now, after: world.executed, ...input });
   }
 
-  /** In the order in which they went in. */
+  /** Oldest first. */
   get inputs(): readonly RecordedInput[] {
     return this.#inputs;
   }
 
-  /** False if there were more inputs than are kept: what came after them cannot be played again. */
+  /** False if the recording overflowed. Anything after that point cannot be replayed. */
   get complete(): boolean {
     return this.#complete;
   }
 
-  /** Another recording, of the first so many inputs and then `more`. */
+  /** Returns a new recording with the first `inputs` inputs, followed by `more`. */
   fork(inputs: number, more: readonly RecordedInput[] = []): SessionRecording {
     return new SessionRecording(this.#start, [...this.#inputs.slice(0, inputs), ...more], this.#complete);
   }
@@ -81,7 +81,6 @@ export class SessionRecording {
   }
 }
 
-/** Puts an input into a world. */
 export function applyInput(world: World, input: SessionInput): void {
   switch (input.kind) {
     case 'request':
@@ -111,25 +110,25 @@ export function applyInput(world: World, input: SessionInput): void {
   }
 }
 
-/** Plays a session into a fresh world made from its start, and lets time pass to `until`. */
+/** Replays a session into a fresh simulation of its scenario, up to `until`. */
 export function replaySession(session: SessionText, world: World, until: Micros): void {
   new Replayer(world, session.inputs).playTo(until);
 }
 
-/** Exactly one moment of a recorded world: so many queue events have run and so many inputs gone in, and it is this late. */
+/** An exact point in a recorded run: its time, and the numbers of queue events executed and inputs applied. */
 export interface Position {
   readonly at: Micros;
   readonly executed: number;
   readonly inputs: number;
 }
 
-/** Plays recorded inputs into a world that is as it was before them. */
+/** Applies recorded inputs to a simulation that is in the state that preceded them. */
 export class Replayer {
   readonly world: World;
   readonly #inputs: readonly RecordedInput[];
   #next: number;
 
-  /** `next`: the first input that the world has not had yet. `inputs` may grow while it plays. */
+  /** `next` is the index of the first input that has not been applied. `inputs` may grow during the replay. */
   constructor(world: World, inputs: readonly RecordedInput[], next = 0) {
     this.world = world;
     this.#inputs = inputs;
@@ -141,8 +140,8 @@ export class Replayer {
   }
 
   /**
-   * All that happens up to and including `until`; with `stopOnHop` only until a watched packet has moved, with `stopOn` until an event
-   * of which that says yes.
+   * Plays up to and including `until`. `stopOnHop` stops early when a watched packet moves, and `stopOn` at a matching
+   * event.
    */
   playTo(until: Micros, { stopOnHop = false, stopOn }: Pick<AdvanceOptions, 'stopOnHop' | 'stopOn'> = {}): void {
     const { world } = this;
@@ -163,14 +162,17 @@ export class Replayer {
     world.takeReplies();
   }
 
-  /** To right after the trace has this event, or to the end of what is known until `until`. */
+  /** Plays until just after this trace event, but no further than `until`. */
   playToEvent(event: EventId, until: Micros): void {
     while (this.world.lastEventId < event && this.#stepInput(until, { untilEvent: event }));
     if (this.world.lastEventId < event) this.world.advance(until, { untilEvent: event });
     this.world.takeReplies();
   }
 
-  /** One thing: a queue event, or the time of an input, or that input. False: nothing more happens until then, and it is that late now. */
+  /**
+   * Takes one step: runs a queue event, advances to an input's time, or applies that input. If nothing is left before
+   * `until`, advances to it and returns false.
+   */
   step(until: Micros): boolean {
     const input = this.#inputs[this.#next];
     const { world } = this;
@@ -188,7 +190,7 @@ export class Replayer {
     return world.executed > before;
   }
 
-  /** To exactly this moment, which must be one that was. */
+  /** Plays to exactly this position, which must have occurred in the recorded run. */
   playToPosition({ at, executed, inputs }: Position): void {
     while (this.#next < inputs && this.#stepInput(at));
     if (this.world.executed < executed) this.world.advance(at, { limit: executed - this.world.executed });
@@ -196,7 +198,10 @@ export class Replayer {
     this.world.takeReplies();
   }
 
-  /** Up to the next input and with it. False: it comes later than `until`, or something came first at which to stop. */
+  /**
+   * Plays up to the next input and applies it. Returns false if it comes after `until` or a stop condition is met
+   * first.
+   */
   #stepInput(until: Micros, options: AdvanceOptions = {}): boolean {
     const input = this.#inputs[this.#next];
     if (!input || input.at > until) return false;
@@ -211,7 +216,7 @@ export class Replayer {
 
   #put(input: RecordedInput): void {
     const { world } = this;
-    // Inputs came where the world stood still: between two events, or at a time all of whose events had run.
+    // Inputs were applied between two events, or after all events of their time had run.
     if (world.now < input.at) world.advance(input.at);
     applyInput(world, input);
     this.#next++;

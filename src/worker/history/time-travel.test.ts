@@ -21,7 +21,7 @@ const start: Start = {
 const SECOND = 1_000_000;
 const restore = (checkpoint: unknown): World => Cluster.restore(checkpoint as Checkpoint);
 
-/** All that is to be seen and all that has happened, short enough to read when two differ. */
+/** Summarises the snapshot and the history, briefly enough for a readable diff. */
 function picture(world: World): string {
   const text = JSON.stringify(world.snapshot());
   let sum = 0;
@@ -29,7 +29,7 @@ function picture(world: World): string {
   return `${world.eventHash} ${world.lastEventId} ${text.length} ${sum}`;
 }
 
-/** A world with a history: each second noted as it was. */
+/** A simulation whose state is noted every second. */
 class Course {
   readonly world: World = Cluster.create(start);
   readonly travel = new TimeTravel(start, this.world, restore);
@@ -54,7 +54,7 @@ class Course {
   }
 }
 
-/** A minute in which a manager loses its power and gets it back. */
+/** Runs a minute in which a manager is powered off and on again. */
 function eventful(): Course {
   const course = new Course().pass(11);
   course.fault({ kind: 'power-off', machine: 'node2' });
@@ -63,8 +63,8 @@ function eventful(): Course {
   return course.pass(20);
 }
 
-describe('looking back', () => {
-  test('shows every moment as it was, in any order', () => {
+describe('rewinding', () => {
+  test('shows every earlier state exactly, in any order', () => {
     const { travel, pictures } = eventful();
     const moments = [...pictures.keys()];
     for (const at of [...moments, ...moments.reverse(), ...moments.filter((_, index) => index % 7 === 3)]) {
@@ -73,7 +73,7 @@ describe('looking back', () => {
     }
   });
 
-  test('leaves the newest moment as it is', () => {
+  test('leaves the live simulation unchanged', () => {
     const course = eventful();
     const { travel, world } = course;
     const hash = world.eventHash;
@@ -84,7 +84,7 @@ describe('looking back', () => {
     expect(world.eventHash).toBe(hash);
   });
 
-  test('goes to right after an event, and to right before it', () => {
+  test('seeks to just after an event and to just before it', () => {
     const { travel, world } = eventful();
     const events = [...world.events()];
     const off = events.find(({ kind, data }) => kind === 'input.fault' && data?.kind === 'power-off')!;
@@ -96,7 +96,7 @@ describe('looking back', () => {
     expect(travel.shown.now).toBe(off.at);
   });
 
-  test('goes back event by event down to the beginning, never staying where it is', () => {
+  test('steps back event by event to the start, and always moves', () => {
     const { travel, world } = eventful();
     let steps = 0;
     for (let last = world.lastEventId; steps < 60; steps++) {
@@ -106,7 +106,7 @@ describe('looking back', () => {
     }
   });
 
-  test('before the first moment is the first moment; after the newest the newest', () => {
+  test('clamps times before the start and after the end', () => {
     const { travel, world } = new Course().pass(3);
     travel.look({ at: 0 });
     const first = travel.shown.now;
@@ -116,7 +116,7 @@ describe('looking back', () => {
     expect(travel.isPast).toBe(false);
   });
 
-  test('what was can be played again, and comes out at the newest moment', () => {
+  test('replays the past and arrives at the live state', () => {
     const { travel, world, pictures } = eventful();
     travel.look({ at: world.now - 40 * SECOND });
     for (let at = travel.shown.now + SECOND; at < world.now; at += SECOND) {
@@ -129,7 +129,7 @@ describe('looking back', () => {
 });
 
 describe('branches', () => {
-  test('acting at an earlier moment begins one, and the other stays', () => {
+  test('an input in the past starts a branch and keeps the original', () => {
     const course = eventful();
     const { travel, world, pictures } = course;
     const end = world.now;
@@ -151,7 +151,7 @@ describe('branches', () => {
     expect(travel.shown.snapshot().machines[2]!.power).toBe(true);
   });
 
-  test('know what they have in common', () => {
+  test('know their last common event', () => {
     const course = new Course().pass(20);
     const { travel } = course;
     const first = travel.branch;
@@ -168,8 +168,8 @@ describe('branches', () => {
   });
 });
 
-describe('a history', () => {
-  test('keeps a day within its bound, the last minutes densely', () => {
+describe('checkpoints', () => {
+  test('cover a day within the memory budget, and the last minutes densely', () => {
     const world = { now: 0, executed: 0, lastEventId: 0, checkpoint: () => ({ weight: 3000 }) };
     const history = new Checkpoints();
     for (let second = 0; second < 86_400; second += 5) {
@@ -188,7 +188,7 @@ describe('a history', () => {
     }
   });
 
-  test('takes a small share of the wall time', () => {
+  test('take a small share of wall time', () => {
     const world = { now: 0, executed: 0, lastEventId: 0, checkpoint: () => ({ weight: 1 }) };
     const history = new Checkpoints();
     let wall = 0;

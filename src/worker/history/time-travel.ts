@@ -1,7 +1,7 @@
 /**
- * Moving freely in time. A world's course is kept as moments and inputs, so any earlier moment can be shown; whoever acts there begins a
- * branch, and the course that was remains. What is shown is either the newest moment of a branch, where time goes on, or an earlier one,
- * where what was is played again.
+ * Rewinding and branching. A run is stored as checkpoints and inputs, so any earlier time can be shown. An input in the
+ * past starts a new branch and keeps the original. The page shows either the live end of a branch, where the simulation
+ * advances, or a replay of its past.
  */
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { Start } from '../../protocol/start.ts';
@@ -10,27 +10,27 @@ import type { AdvanceOptions, World, WorldCheckpoint } from '../simulation/world
 import { Checkpoints, type StoredCheckpoint } from './checkpoints.ts';
 import { type Position, type RecordedInput, Replayer, SessionRecording } from './recording.ts';
 
-/** One course of the world. */
+/** One line of history. */
 export interface Branch {
   readonly id: number;
-  /** The branch it began from, and where. Null: from the start. */
+  /** The parent branch and the fork position. Null for the first branch. */
   readonly from: (Position & { readonly branch: number; readonly lastEvent: EventId }) | null;
-  /** At its newest moment. */
+  /** The simulation at the branch's live end. */
   readonly world: World;
   readonly recording: SessionRecording;
   readonly checkpoints: Checkpoints;
 }
 
-/** Which moment. `before`: the last one at which this event had not happened yet. */
+/** Where to seek. `before` is the last position at which that event had not happened yet. */
 export type Target = { at: Micros } | { event: EventId } | { before: EventId };
 
-/** How far what was is played. */
+/** Stop conditions for replaying the past. */
 export interface PlayOptions extends Pick<AdvanceOptions, 'stopOnHop' | 'stopOn'> {
-  /** To right after the next event of note. */
+  /** Stops just after the next trace event. */
   toNextEvent?: boolean;
 }
 
-/** A world at an earlier moment of a branch. */
+/** A replay of a branch's past. */
 interface Past {
   readonly replayer: Replayer;
 }
@@ -41,7 +41,10 @@ export class TimeTravel {
   #current: Branch;
   #past: Past | null = null;
 
-  /** `inputs`: what is put into the world right after this, by a `Replayer`. `shared`: the branches of another one (`beside`). */
+  /**
+   * `inputs` are the ones that a `Replayer` applies next. `shared` holds the branches of another instance (see
+   * `forComparison`).
+   */
   constructor(
     start: Start | null,
     world: World,
@@ -63,7 +66,7 @@ export class TimeTravel {
     this.#branches = [this.#current];
   }
 
-  /** The same branches, seen from another one of them; null if there is none with this number. */
+  /** Returns a second view of the same branches that shows branch `id`, or null if there is no such branch. */
   forComparison(id: number): TimeTravel | null {
     const branch = this.#branches.find((one) => one.id === id);
     if (!branch) return null;
@@ -80,17 +83,17 @@ export class TimeTravel {
     return this.#branches;
   }
 
-  /** The world that is shown. */
+  /** The simulation that is shown: the live one or a replay. */
   get shown(): World {
     return this.#past?.replayer.world ?? this.#current.world;
   }
 
-  /** An earlier moment is shown, not the newest. */
+  /** True while an earlier time is shown. */
   get isPast(): boolean {
     return this.#past !== null;
   }
 
-  /** The moment that is shown. */
+  /** The position that is shown. */
   get position(): Position {
     const { world, recording } = this.#current;
     return (
@@ -106,13 +109,13 @@ export class TimeTravel {
     }));
   }
 
-  /** Keeps the newest moment, if it is time to. */
+  /** Takes a checkpoint of the live end if one is due. */
   saveCheckpoint(wallNow: () => number): void {
     const { checkpoints: history, recording, world } = this.#current;
     if (recording.complete) history.saveCheckpoint(world, recording.inputs.length, wallNow);
   }
 
-  /** Shows a moment. What is not earlier than the newest is the newest. */
+  /** Seeks to a target. A target at or after the live end shows the live end. */
   look(target: Target): void {
     const { world, checkpoints: history } = this.#current;
     if ('at' in target) {
@@ -127,12 +130,15 @@ export class TimeTravel {
     this.#from(history.beforeEvent(target.before), null).playToPosition(position);
   }
 
-  /** Shows the newest moment. */
+  /** Returns to the live end. */
   lookNow(): void {
     this.#past = null;
   }
 
-  /** Lets what was go on to `until`, or to right after its next event of note; ends at the newest moment, where time itself goes on. */
+  /**
+   * Replays the past up to `until`, or to just after its next trace event. The replay ends when it reaches the live
+   * end.
+   */
   playPast(until: Micros, { toNextEvent = false, ...stops }: PlayOptions = {}): void {
     const { world } = this.#current;
     const replayer = this.#past?.replayer;
@@ -142,7 +148,7 @@ export class TimeTravel {
     if (replayer.world.executed >= world.executed && replayer.world.now >= world.now) this.lookNow();
   }
 
-  /** What is shown becomes the newest moment of a branch of its own. */
+  /** Starts a new branch at the position that is shown. */
   fork(): Branch {
     const past = this.#past;
     if (!past) return this.#current;
@@ -159,8 +165,8 @@ export class TimeTravel {
   }
 
   /**
-   * Begins a saved branch again, and shows it. Without `executed`, the place is found by time. `inputs`: what a `Replayer` puts into
-   * the branch next.
+   * Recreates a saved branch and shows it. Without `executed`, the fork is found by time. `inputs` are the ones that a
+   * `Replayer` applies to the branch next.
    */
   restoreBranch(
     parentId: number,
@@ -170,7 +176,7 @@ export class TimeTravel {
     const parent = this.#branches.find(({ id }) => id === parentId);
     if (!parent) throw new Error(`there is no branch ${parentId}`);
     const recorded = parent.recording.inputs;
-    // By time, the last input may have come later than saved.
+    // In a replay by time, the last input may have come later than saved.
     const time = Math.max(at, recorded[count - 1]?.at ?? 0);
     const kept = parent.checkpoints
       .upTo({ at, inputs: count, executed: executed ?? Number.POSITIVE_INFINITY })
@@ -194,7 +200,7 @@ export class TimeTravel {
     return branch;
   }
 
-  /** Shows the newest moment of another branch; null if there is none with this number. */
+  /** Shows the live end of another branch. Returns null if there is no such branch. */
   switchTo(id: number): Branch | null {
     const branch = this.#branches.find((one) => one.id === id);
     if (!branch) return null;
@@ -214,7 +220,7 @@ export class TimeTravel {
     return 0;
   }
 
-  /** The branches that one comes from, itself first, each with its last event that belongs to it. */
+  /** Maps a branch and its ancestors, in that order, to the last event that the branch inherits from each. */
   #line(branch: Branch): Map<number, EventId> {
     const line = new Map<number, EventId>();
     let last = Number.POSITIVE_INFINITY;
@@ -229,7 +235,10 @@ export class TimeTravel {
     return line;
   }
 
-  /** A world to play on from: the one that is shown, if it is on the way to `at`, else a kept one. */
+  /**
+   * Returns the replay to continue: the shown one if it is on the way to `at`, otherwise one restored from the
+   * checkpoint.
+   */
   #from(kept: StoredCheckpoint, at: Micros | null): Replayer {
     const shown = this.#past?.replayer;
     if (shown && at !== null && shown.world.now <= at && shown.world.now >= kept.at) return shown;
@@ -238,7 +247,7 @@ export class TimeTravel {
     return replayer;
   }
 
-  /** Where the world stood right before an event: several events may come of one thing. */
+  /** Returns the position just before a trace event. One step may emit several events. */
   #lastBefore(event: EventId): Position {
     const { world, checkpoints: history, recording } = this.#current;
     const kept = history.beforeEvent(event);

@@ -1,4 +1,4 @@
-/** What format 2 records about the end of a run, and how two such records differ. */
+/** Builds the record that format 2 keeps of a run's end, and compares two such records. */
 import {
   type Decisions,
   ENGINE_VERSION,
@@ -18,7 +18,7 @@ const LINK_DECISIONS = 200;
 
 type Row = [name: string, value: string];
 
-/** `inputs`: those that the world has had. */
+/** `inputs` are the ones that the simulation has received. */
 export function outcomeOf(world: World, inputs: readonly RecordedInput[]): Outcome {
   const failed = new Set(world.rejectedRequests);
   const rejected = inputs.flatMap((input) => (isWrite(input) && failed.has(input.id) ? [input.id] : []));

@@ -5,7 +5,7 @@ import type { TimeTravel } from '../history/time-travel.ts';
 import { outcomeOf } from './outcome.ts';
 import type { SavedBranch, SavedSession } from './saved-session.ts';
 
-/** The moment that is shown. The caller adds what does not depend on the replay: lens, bookmarks and files. */
+/** Saves the position that is shown. The caller adds what does not depend on the replay: view, bookmarks and files. */
 export function saveSession(start: Start, travel: TimeTravel): SavedSession {
   const { shown, position, branch } = travel;
   const { at, executed } = position;

@@ -9,7 +9,7 @@ import type { Start } from '../../protocol/start.ts';
 import type { MemoryFilesData } from '../../shell/os/memory-files.ts';
 import type { Position, RecordedInput } from '../history/recording.ts';
 
-/** Inputs and the moment that they led to. */
+/** Inputs and the position that they led to. */
 export interface SavedRun {
   inputs: RecordedInput[];
   at: Micros;
@@ -22,7 +22,7 @@ export interface SavedRun {
   marks?: readonly SavedBookmark[];
 }
 
-/** A branch up to its newest moment. Its inputs are the first `shared` inputs of the session, followed by its own. */
+/** A branch up to its live end. Its inputs are the first `shared` inputs of the session, followed by its own. */
 export interface SavedBranch extends SavedRun {
   id: number;
   /** The branch and position at which it forked. Null for the first one. */
@@ -30,12 +30,12 @@ export interface SavedBranch extends SavedRun {
   shared: number;
 }
 
-/** A session up to the moment that was shown. */
+/** A session up to the position that was shown. */
 export interface SavedSession extends SavedRun {
   /** The format. */
   swarmscope: 1 | 2;
   start: Start;
-  /** How the page looked at it. */
+  /** The view that the page showed. */
   lens?: string;
   /** Format 2: the shells' files by host. They never depend on the replay. */
   files?: Record<string, MemoryFilesData>;
@@ -45,7 +45,7 @@ export interface SavedSession extends SavedRun {
   branch?: number;
 }
 
-/** A text that holds no session, in words for whoever opened it. */
+/** A link, file or autosave cannot be opened. The message is for the user. */
 export class InvalidSessionError extends Error {
   /** The `files` of a damaged session, unchecked. */
   files: unknown;

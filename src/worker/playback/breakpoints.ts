@@ -1,4 +1,4 @@
-/** Where time stops: conditions in words (`stop-conditions.ts`), and the one that has been met just now. */
+/** Holds the active breakpoints (see `stop-conditions.ts`) and the one that has just been hit. */
 import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../protocol/events.ts';
 import { CallError } from '../platform.ts';
@@ -14,7 +14,7 @@ export class Breakpoints {
   #conditions: { condition: string; fits: StopCondition }[] = [];
   #stopped: BreakpointHit | null = null;
 
-  /** Time stops at these from now on, and at no others; throws `Refusal` for words that are no condition. */
+  /** Replaces all breakpoints. Throws `CallError` if a text is not a condition. */
   set(texts: readonly string[]): void {
     this.#conditions = texts.map((condition) => {
       const fits = parseStopCondition(condition);
@@ -26,7 +26,7 @@ export class Breakpoints {
     });
   }
 
-  /** Asked of every event while the world moves; undefined while there is no condition. */
+  /** The predicate to call for every event. Undefined while there are no breakpoints. */
   get stopOn(): AdvanceOptions['stopOn'] {
     if (this.#conditions.length === 0) return undefined;
     return (event) => {
@@ -40,7 +40,7 @@ export class Breakpoints {
     return this.#stopped !== null;
   }
 
-  /** The condition that has been met since the last look; null: none. */
+  /** Returns and clears the breakpoint hit since the last call, if any. */
   take(): BreakpointHit | null {
     const stopped = this.#stopped;
     this.#stopped = null;

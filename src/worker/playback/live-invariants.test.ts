@@ -1,4 +1,4 @@
-/** Each check against pictures in which it holds and in which it does not; and all of them against a swarm that suffers. */
+/** Tests each invariant on snapshots that satisfy and violate it, and all of them on a swarm under faults. */
 import { describe, expect, it } from 'vitest';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
@@ -53,22 +53,22 @@ function picture(change: Partial<Snapshot> = {}): Snapshot {
   } as unknown as Snapshot;
 }
 
-/** What the checks say of one picture after the other: those that do not hold. */
+/** Feeds the snapshots to the checks in order, and returns those that do not hold. */
 function said(...pictures: Snapshot[]): string[] {
   const checks = new LiveInvariants();
   const last = pictures.map((one) => checks.look(one)).at(-1)!;
   return last.filter(({ state }) => state !== 'holds').map(({ id, state, told }) => `${id} ${state}: ${told}`);
 }
 
-describe('live checks', () => {
-  it('hold of a swarm in which all is well, and stay the same object', () => {
+describe('live invariants', () => {
+  it('hold in a healthy swarm, and the result keeps its identity', () => {
     expect(said(picture())).toEqual([]);
     const checks = new LiveInvariants();
     checks.look(picture());
     expect(checks.look(picture())).toBe(checks.look(picture()));
   });
 
-  it('have nothing to look at where there is no swarm', () => {
+  it('do not apply without a swarm', () => {
     const empty = picture({ machines: [], services: [], tasks: [], quorum: null, network: undefined as never });
     expect(new Set(new LiveInvariants().look(empty).map(({ state }) => state))).toEqual(new Set(['idle']));
   });
@@ -176,7 +176,7 @@ describe('live checks', () => {
     expect(said(...pictures)).toEqual(expected);
   });
 
-  it('never break in a swarm that suffers', () => {
+  it('are never violated in a swarm under faults', () => {
     const cluster = Cluster.create({ ...scenarioNamed('10x40')!, seed: 7 });
     const checks = new LiveInvariants();
     let dice = 12345;

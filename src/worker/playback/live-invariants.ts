@@ -9,7 +9,7 @@ import { plural, t } from '@lingui/core/macro';
 import type { Micros } from '../../protocol/events.ts';
 import type { CheckView, MachineView, RaftView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 
-/** What a check finds in a picture; no `told`: there is nothing to look at. */
+/** The result of a check. `told` is its explanation. */
 interface Finding {
   state: CheckView['state'];
   told: string;
@@ -21,11 +21,11 @@ interface Check {
   look(input: CheckInput): Finding | null;
 }
 
-/** A picture with what several checks need of it. */
+/** A snapshot, with values that several checks derive from it. */
 interface CheckInput {
   snapshot: Snapshot;
   managers: readonly Manager[];
-  /** Do the tables of nodes and tasks come from a leader, the same as in the picture before? */
+  /** True if the node and task tables come from the same leader as in the previous snapshot. */
   isLed: boolean;
 }
 
@@ -34,9 +34,9 @@ interface Manager {
   raft: RaftView;
 }
 
-/** A load balancer that has not heard of a change for so long has forgotten it: gossip exchanges everything every 30 s. */
+/** A load balancer that is out of date for this long has missed the change: gossip does a full sync every 30 s. */
 const LATEST_NEWS: Micros = 120_000_000;
-/** Leaders of so many terms are remembered. */
+/** The number of terms whose leaders are remembered. */
 const TERMS_KEPT = 200;
 
 const holds = (told: string): Finding => ({ state: 'holds', told });
@@ -64,7 +64,7 @@ export class LiveInvariants {
     backendsRun(),
   ];
 
-  /** All checks, the same list as before while none says anything else. */
+  /** Runs all checks. Returns the same array as before if no result has changed. */
   look(snapshot: Snapshot): readonly CheckView[] {
     const leading = snapshot.machines.find(({ name }) => name === snapshot.quorum?.leader)?.raft;
     const leader = leading ? `${leading.raftId} ${leading.term}` : null;
@@ -123,7 +123,7 @@ function oneLeaderPerTerm(): Check {
   };
 }
 
-/** Raft 5.3, log matching, as far as the newest entries of both are in the picture. */
+/** Raft 5.3, log matching, for the newest entries that the snapshot has of both logs. */
 function logsMatch({ managers }: CheckInput): Finding | null {
   if (managers.length === 0) return null;
   let compared = 0;
@@ -149,7 +149,7 @@ function logsMatch({ managers }: CheckInput): Finding | null {
 
 /** Raft 5.4, leader completeness and state machine safety. */
 function committedStays(): Check {
-  /** Terms of committed entries by manager (its raft id), the newest ones. */
+  /** The terms of the newest committed entries, by the manager's Raft id. */
   const kept = new Map<string, Map<number, number>>();
   return {
     id: 'committed-stays',
@@ -203,7 +203,7 @@ const stateOrder: readonly TaskView['state'][] = [
 ];
 const rankOf = new Map(stateOrder.map((state, rank) => [state, rank]));
 
-/** swarmkit: design/task_model.md. As one leader tells it: another one may have to catch up first. */
+/** swarmkit: design/task_model.md. Checked under one leader only, because a new one may have to catch up first. */
 function taskStatesGoForward(): Check {
   let before: readonly TaskView[] = [];
   return {
@@ -215,7 +215,7 @@ function taskStatesGoForward(): Check {
       if (tasks.length === 0) return null;
       const told = holds(plural(tasks.length, { one: '# task', other: '# tasks' }));
       if (!isLed || was === tasks) return told;
-      // Rows keep their order: most are the same object at the same place.
+      // Rows keep their order, so most are the same object at the same index.
       let old: Map<string, TaskView> | null = null;
       for (const [index, task] of tasks.entries()) {
         if (was[index] === task) continue;
@@ -255,7 +255,7 @@ function oneTaskPerSlot({ snapshot, isLed }: CheckInput): Finding | null {
   return holds(twice > 0 ? t`${slots}; a start-first update runs two tasks in ${twice}` : slots);
 }
 
-/** swarmkit: manager/allocator. A task that is wanted has its addresses to itself. */
+/** swarmkit: manager/allocator. A task that should be running shares its addresses with no other. */
 function addressesDiffer({ snapshot }: CheckInput): Finding | null {
   const endpoints = snapshot.network?.endpoints ?? [];
   if (endpoints.length === 0) return null;
@@ -274,9 +274,12 @@ function addressesDiffer({ snapshot }: CheckInput): Finding | null {
   return owners.size > 0 ? holds(plural(owners.size, { one: '# address', other: '# addresses' })) : null;
 }
 
-/** moby: libnetwork/service_linux.go. A backend is a container that is there; news of its end takes its time (gossip). */
+/**
+ * moby: libnetwork/service_linux.go. Every backend is a running container, allowing for the time that gossip takes to
+ * report an exit.
+ */
 function backendsRun(): Check {
-  /** Since when a balancer that could hear of it has not. */
+  /** Since when each reachable load balancer has been out of date. */
   const since = new Map<string, Micros>();
   return {
     id: 'backends',
@@ -325,7 +328,7 @@ function poweredOf(machines: readonly MachineView[]): Set<string> {
   return names;
 }
 
-/** Nothing is wrong with the machine that would keep news from it. */
+/** Returns true if no fault keeps gossip from reaching the node. */
 function canHear({ power, cable, daemon, closedPorts, troubles }: MachineView): boolean {
   return power && cable && daemon === 'running' && closedPorts.length === 0 && !troubles?.paused;
 }

@@ -1,6 +1,7 @@
 /**
- * Everything that belongs to one world and goes with it: its moments, its shells, what is open in editors. What runs commands is fetched
- * when the first terminal opens, which is after the first picture; what is meant for terminals until then waits here.
+ * Owns everything that lives and dies with one simulation: its history, shells and open editors. The code that runs
+ * commands is loaded when the first terminal opens, after the first snapshot. Terminal messages are queued here until
+ * then.
  */
 import { t } from '@lingui/core/macro';
 import type { Snapshot } from '../../protocol/snapshot.ts';
@@ -19,56 +20,56 @@ import type { TerminalSessions } from '../terminals/terminal-sessions.ts';
 import { LiveInvariants } from './live-invariants.ts';
 import type { Inputs } from './page-network.ts';
 
-/** By the wall: after so long people want to know how far it is. */
+/** Progress is reported once forming a cluster has taken this much wall time. */
 const FORMING_MS = 400;
 
 type TerminalMessage = Extract<PageMessage, { type: `terminal-${string}` }>;
 
-/** What the world's shells tell whoever shows it. */
+/** Callbacks from a loaded simulation to its session. */
 export interface WorldListener {
-  /** Somebody acts: the world may be another one afterwards (`WorldDriver.rebind`). */
+  /** Called before an input. It may start a branch, which replaces the simulation (`WorldDriver.rebind`). */
   beforeInput(world: LoadedWorld): void;
-  /** For all pages. */
+  /** Sends a message to all pages. */
   post(message: WorkerMessage): void;
-  /** There is something to do, or to send. */
+  /** Schedules a tick, because there is work to do or output to send. */
   wake(): void;
   /** A command line is run. */
   onCommand(host: string, command: string): void;
-  /** Somebody wants to know what a line would do. */
+  /** The user has asked for a preview of a command line. */
   onPreview(world: LoadedWorld, typed: TypedCommand): void;
-  /** Commands have come, and what waited for them has been done. */
+  /** The command code has loaded, and the queued terminal messages have been handled. */
   onCommands(world: LoadedWorld): void;
   crash(error: unknown): void;
 }
 
 export class LoadedWorld {
   readonly start: Start;
-  /** The world at all its moments. */
+  /** The simulation's history and branches. */
   readonly travel: TimeTravel;
-  /** Programs, in the world of the newest moment. */
+  /** Runs programs against the live end of the current branch. */
   readonly driver: WorldDriver;
   readonly inputs: Inputs;
   /** Texts that programs have open in the pages' editors. */
   readonly editors: OpenEditors;
-  /** Null until `commands` have come. */
+  /** Null until the command code has loaded. */
   terminals: TerminalSessions | null = null;
   buttons: Buttons | null = null;
-  /** Files and screens of a world that has come back, until there are shells to take them. */
+  /** Restored files and screens, held until there are shells to take them over. */
   restoredShells: SavedShells | null;
-  /** Was time running when an earlier moment was asked for? */
+  /** True if time was running when the user rewound. */
   wasPlaying = true;
-  /** What must hold; begins anew where time has been moved. */
+  /** Reset whenever time jumps. */
   checks = new LiveInvariants();
   readonly #platform: SessionPlatform;
   readonly #listener: WorldListener;
   #loading: Promise<CommandRunner> | null = null;
   readonly #early: TerminalMessage[] = [];
-  /** Called when another world takes the place of this one. */
+  /** Called when this simulation is replaced. */
   readonly #onGone = new Set<() => void>();
-  /** Another world has taken the place of this one. */
+  /** True once this simulation has been replaced. */
   isGone = false;
 
-  /** `travel`: a world that has been played to a moment already. */
+  /** `travel` is given for a session that has already been replayed. */
   constructor(
     platform: SessionPlatform,
     listener: WorldListener,
@@ -96,7 +97,7 @@ export class LoadedWorld {
     });
   }
 
-  /** Pages hear how far a large world is; of a small one they would see a bar that is gone at once. */
+  /** Reports progress for large clusters only. For a small one the progress bar would just flash. */
   #form(start: Start): World {
     const platform = this.#platform;
     const since = platform.wallNow();
@@ -110,7 +111,7 @@ export class LoadedWorld {
     return world;
   }
 
-  /** The newest moment, whatever is shown. */
+  /** The snapshot of the live end, even while the past is shown. */
   get #snapshot(): Snapshot {
     return this.driver.world.snapshot();
   }
@@ -131,7 +132,7 @@ export class LoadedWorld {
     return this.#snapshot.machines.some(({ name }) => name === host);
   }
 
-  /** What runs command lines; fetched once. */
+  /** Loads the command code on first use, and returns the runner. */
   commands(): Promise<CommandRunner> {
     if (!this.#loading) {
       this.#loading = this.#load();
@@ -170,12 +171,12 @@ export class LoadedWorld {
     return runner;
   }
 
-  /** Resolves when what was typed before there were shells is with them. */
+  /** Resolves when the queued terminal messages have reached the shells. */
   async typed(): Promise<void> {
     if (this.#early.length > 0) await this.commands();
   }
 
-  /** Something that is typed, dropped or asked of a terminal. */
+  /** Handles a terminal message, or queues it until the command code has loaded. */
   handleTerminal(message: TerminalMessage): void {
     if (!this.terminals) {
       this.#early.push(message);
@@ -187,7 +188,7 @@ export class LoadedWorld {
     actOn(this.terminals.open(message.host, isSized ? message : undefined), message);
   }
 
-  /** What a world that is gone can no longer answer is refused. */
+  /** Rejects with `CallError` if this simulation is replaced before `answer` settles. */
   whileHere<T>(answer: Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
       const gone = (): void => reject(new CallError(t`another cluster has been loaded`));
@@ -197,14 +198,14 @@ export class LoadedWorld {
     });
   }
 
-  /** Another world takes the place of this one. */
+  /** Shuts this simulation down, because another one replaces it. */
   leave(): void {
     this.isGone = true;
     for (const gone of this.#onGone) gone();
   }
 }
 
-/** What is done with a terminal, beside opening it. */
+/** Handles the terminal messages other than opening. */
 function actOn(terminal: HostTerminal | null, message: TerminalMessage): void {
   if (message.type === 'terminal-input') terminal?.input(message.data);
   else if (message.type === 'terminal-type') terminal?.type(message.command);

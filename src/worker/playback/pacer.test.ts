@@ -35,7 +35,7 @@ const message = (kind: string, dropped = false): MessageView => ({
   ...(dropped && { dropped: { at: 100, reason: 'cable' } }),
 });
 
-describe('the mood', () => {
+describe('the pace reason', () => {
   test.each<[string, QuorumView | null, MessageView[], PaceReason]>([
     ['without a swarm', null, [], 'calm'],
     ['with a leader', quorum, [message('raft.append')], 'calm'],
@@ -57,7 +57,7 @@ describe('the mood', () => {
   });
 });
 
-describe('the mood with a watched packet', () => {
+describe('the pace reason with a watched packet', () => {
   const hop = (room: Hop['room'], at: number, result: Hop['result'] = 'passed'): Hop => ({
     flow: 1,
     step: 1,
@@ -187,7 +187,7 @@ describe('waiting', () => {
     expect(waiting(quietMs, speed).rate).toBe(rate);
   });
 
-  test('says what for, ends with an event, and can be turned off', () => {
+  test('names its reason, ends with an event, and can be turned off', () => {
     const pacer = waiting(1300);
     expect(pacer.state(0)).toMatchObject({ rate: 10, slowed: null, skipping: 'The leader waits.' });
     pacer.noteEvent(2300);
@@ -197,7 +197,7 @@ describe('waiting', () => {
     expect(other.rate).toBe(1);
   });
 
-  test('is nothing while there is something to be watched', () => {
+  test('is not skipped while there is something to watch', () => {
     const pacer = waiting(1300);
     pacer.notice(limitOf('leaderless'));
     expect(pacer.state(0)).toMatchObject({ rate: 1, slowed: null, skipping: null });
@@ -205,12 +205,12 @@ describe('waiting', () => {
 });
 
 describe('a tick', () => {
-  test('is as long as the wall says, but a platform that slept makes no leap', () => {
+  test('follows the wall clock, but does not leap after a suspension', () => {
     const pacer = new Pacer();
     expect([0, 16, 32, 90_000].map((wall) => pacer.tick(wall))).toEqual([0, 16, 16, 100]);
   });
 
-  test('is nothing while time stands still, and that time is not made up for', () => {
+  test('is empty while paused, and the paused time is not caught up', () => {
     const pacer = new Pacer();
     pacer.tick(0);
     pacer.playing = false;
@@ -227,7 +227,7 @@ describe('a tick', () => {
     expect(pacer.slice(16, 1000, 99_000_000)).toBe(16_000);
   });
 
-  test('that falls behind for long says so', () => {
+  test('reports when it falls behind for long', () => {
     const pacer = new Pacer();
     pacer.speed = 1000;
     for (let i = 0; i < 50; i++) pacer.finish(16, 8);

@@ -25,8 +25,8 @@ export const MIN_SPEED = 0.001;
 export const MAX_SPEED = 1000;
 
 /**
- * The highest rate for each mood. A packet takes 10 us between two stages of a node and about 300 us on a wire, which become a fifth and
- * half of a second. The rate for votes follows from how long they travel; this is its upper bound.
+ * The highest rate for each reason. A packet takes 10 us between two stages of a node and about 300 us on a wire, which
+ * become a fifth and half of a second. The rate for votes follows from how long they travel; this is its upper bound.
  */
 const slowRates: Readonly<Record<PaceReason, number>> = {
   calm: MAX_SPEED,
@@ -49,7 +49,7 @@ const reasons: Readonly<Record<PaceReason, string | null>> = {
   'packet on a long wire': t`packet`,
 };
 
-/** The switch that governs each mood. */
+/** The switch that governs each reason. */
 const changeOf: Readonly<Record<Exclude<PaceReason, 'calm'>, PaceChange>> = {
   leaderless: 'elections',
   voting: 'elections',
@@ -74,13 +74,13 @@ const MAX_SKIP_RATE = 100;
 /** Time does not leap after the platform was suspended (a hidden tab, a sleeping laptop). */
 const LONGEST_TICK_MS = 100;
 
-/** While the mood is calm, it is checked this often in virtual time. */
+/** While nothing limits the rate, the limit is rechecked this often in virtual time. */
 const CALM_SLICE: Micros = 200_000;
 
 /** The page is told when less than this share of the wanted rate is reached. */
 const NOTABLE_LAG = 0.8;
 
-/** A mood and the highest rate that it allows. */
+/** A reason and the highest rate that it allows. */
 export interface Limit {
   mood: PaceReason;
   rate: number;
@@ -290,7 +290,7 @@ export class Pacer {
     if (wantedMs > 0 && this.playing) this.#retained = this.#retained * 0.9 + (doneMs / wantedMs) * 0.1;
   }
 
-  /** `newest` is the newest moment of the branch while an earlier one is shown. */
+  /** `newest` is the time of the branch's live end while the past is shown. */
   state(now: Micros, newest: Micros | null = null): TimeState {
     const { playing, speed, autoSlow, pace } = this;
     const state = { now, newest, playing, speed, autoSlow, pace, ...this.#decide() };

@@ -71,7 +71,7 @@ describe('a request from the browser window', () => {
     expect(await answer).toMatchObject({ ok: false, reason });
   });
 
-  test('that the page gives up has no answer, and its channel can be used again at once', async () => {
+  test('that the page cancels has no answer, and its channel can be reused at once', async () => {
     const { network, pass, told } = open();
     const first = network.browse(1, get('node1', 80));
     const second = network.browse(1, get('node2', 80));
@@ -81,9 +81,9 @@ describe('a request from the browser window', () => {
     expect(told).toEqual([]);
   });
 
-  test('may hold its connection; the page hears when it ends', async () => {
+  test('may hold its connection open, and the page is notified when it closes', async () => {
     const { network, pass, told, world } = open();
-    // So that every machine has heard of the service.
+    // Lets gossip spread the service to every node.
     await pass(5);
     const answer = network.browse(3, get('node1', 5001, '/socket.io/', true));
     await pass(30);
@@ -120,7 +120,7 @@ describe('a load generator', () => {
   });
 });
 
-test('what the page does in the network is recorded: played again it gives the same events', async () => {
+test("the page's traffic is recorded, and a replay gives the same events", async () => {
   const { world, network, recording, pass } = open();
   await pass(5);
   void network.browse(1, get('node2', 80));

@@ -1,20 +1,21 @@
 /**
- * What a page does in the simulated network: requests of its browser window, by a client outside the cluster, and load generators.
- * A channel is a number that the page gives a request, to hear what is pushed on a connection that stays, and to end it.
+ * A page's traffic in the simulated network: load generators, and the requests of its browser window, which is a client
+ * outside the cluster. The page gives each request a channel number, by which it receives pushed data and closes the
+ * connection.
  */
 import type { CallResult, ConnectCall, LoadOrder } from '../../protocol/network-call.ts';
 import type { WorkerMessage } from '../../protocol/worker-messages.ts';
 import type { SessionInput } from '../history/recording.ts';
 import type { WorldDriver } from '../simulation/world-driver.ts';
 
-/** A generator that sends more would keep the worker from everything else. */
+/** A higher rate would starve the rest of the worker. */
 const MAX_PER_SECOND = 1000;
 
 type ChannelMessage = Extract<WorkerMessage, { type: `channel-${string}` }>;
 
-/** How the page itself puts something into the world. */
+/** Hooks around an input that comes from the page itself. */
 export interface Inputs {
-  /** Called before: the world may be another one afterwards (`WorldDriver.rebind`). */
+  /** Called before the input. It may start a branch, which replaces the simulation (`WorldDriver.rebind`). */
   before(): void;
   note(input: SessionInput): void;
 }
@@ -23,7 +24,7 @@ export class PageNetwork {
   readonly #driver: WorldDriver;
   readonly #inputs: Inputs;
   readonly #post: (message: ChannelMessage) => void;
-  /** How to end what is open. */
+  /** The function that closes each open channel. */
   readonly #channels = new Map<number, () => void>();
 
   constructor(driver: WorldDriver, inputs: Inputs, post: (message: ChannelMessage) => void) {
@@ -32,7 +33,7 @@ export class PageNetwork {
     this.#post = post;
   }
 
-  /** Asks from outside the cluster. Null: the page gave it up before there was an answer. */
+  /** Sends a request from outside the cluster. Resolves to null if the page cancels it first. */
   browse(channel: number, connect: ConnectCall): Promise<CallResult | null> {
     this.closeChannel(channel);
     const { result, closed, close } = this.#driver
@@ -46,7 +47,7 @@ export class PageNetwork {
       };
       this.#channels.set(channel, closeChannel);
       void closed.then(() => {
-        // What the page itself has given up is no longer listed.
+        // A channel that the page has closed is no longer listed.
         if (this.#channels.get(channel) !== closeChannel) return;
         this.#channels.delete(channel);
         if (connect.hold) this.#post({ type: 'channel-closed', channel });
@@ -55,17 +56,17 @@ export class PageNetwork {
     return Promise.race([result, givenUp]);
   }
 
-  /** The page gives up waiting, or has no use for a connection any more. */
+  /** Cancels a request or closes its connection. */
   closeChannel(channel: number): void {
     this.#channels.get(channel)?.();
   }
 
-  /** The page is gone. */
+  /** Called when the page disconnects. */
   closeAllChannels(): void {
     for (const closeChannel of [...this.#channels.values()]) closeChannel();
   }
 
-  /** Begins to send requests; returns the generator's number. Null: it cannot be done as asked. */
+  /** Starts a load generator and returns its id, or null if the order is invalid. */
   startLoad(order: LoadOrder): number | null {
     const { targets, perSecond, timeoutMs, ambient } = order;
     if ((targets.length === 0 && !ambient) || !(perSecond >= 1 && perSecond <= MAX_PER_SECOND) || !(timeoutMs > 0))

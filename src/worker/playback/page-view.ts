@@ -1,6 +1,6 @@
 /**
- * What one page has been shown of the world, and what it is still to be told: pictures go out as changes against the last one, and only
- * when that has been drawn. A slow page gets fewer pictures; it never keeps another page waiting.
+ * Tracks what one page has received. Snapshots are sent as deltas, and only after the page has drawn the previous one.
+ * A slow page gets fewer snapshots and never holds up another page.
  */
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
@@ -10,26 +10,26 @@ import type { WorldDriver } from '../simulation/world-driver.ts';
 import { type Inputs, PageNetwork } from './page-network.ts';
 import { diffSnapshots, isOnlyLater } from './snapshot-delta.ts';
 
-/** More events than this since the last picture are not sent; the page can ask for them. */
+/** The most events sent with one snapshot. The page can request the rest. */
 const MAX_EVENTS = 2_000;
 
-/** Of messages that have arrived only the newest are shown. */
+/** The most delivered messages sent with one snapshot. The newest are kept. */
 const MAX_PASSED = 4_000;
 
-/** A picture that only says what time it is comes no oftener: the page's clock runs on by itself in between. */
+/** A snapshot in which only the time changed is sent at most this often. The page's clock runs by itself in between. */
 const CLOCK_MS = 100;
 
 export class PageView {
   readonly post: (message: WorkerMessage) => void;
-  /** Requests of the page's browser window, and its load generators. Null before the first world. */
+  /** The page's browser requests and load generators. Null until a cluster is loaded. */
   network: PageNetwork | null = null;
-  /** The last picture that the page says it has drawn. */
+  /** The sequence number of the last snapshot that the page has drawn. */
   drawn = 0;
-  /** The page has not been told yet how time runs now. */
+  /** True if the page has not received the latest playback state. */
   timeChanged = false;
   #sequence = 0;
   #published: Snapshot | null = null;
-  /** How much of the world that picture shows, and when (by the wall) it was looked for. */
+  /** The number of executed events and the wall time at the last publish. */
   #publishedAt = { executed: 0, wall: 0 };
   /** Not sent yet. */
   #events: TraceEvent[] = [];
@@ -39,7 +39,7 @@ export class PageView {
     this.post = post;
   }
 
-  /** From now on the page looks at this world, and has this picture of it. */
+  /** Attaches the page to a simulation, starting from this snapshot. */
   begin(driver: WorldDriver, inputs: Inputs, snapshot: Snapshot, executed: number, wall: number): void {
     const network = new PageNetwork(driver, inputs, (message) => {
       if (this.network === network) this.post(message);
@@ -52,27 +52,27 @@ export class PageView {
     this.#passed = [];
   }
 
-  /** Events to go with the next picture. */
+  /** Queues events for the next snapshot. */
   note(events: readonly TraceEvent[]): void {
     this.#events.push(...events);
     if (this.#events.length > MAX_EVENTS) this.#events.splice(0, this.#events.length - MAX_EVENTS);
   }
 
-  /** Messages that have arrived, for the next picture. */
+  /** Queues delivered messages for the next snapshot. */
   notePassed(messages: readonly MessageView[]): void {
     this.#passed.push(...messages);
     if (this.#passed.length > MAX_PASSED) this.#passed.splice(0, this.#passed.length - MAX_PASSED);
   }
 
-  /** Can the page use another picture now, and may there be something new in it? */
-  wantsPicture(world: World, wall: number, isPlaying: boolean): boolean {
+  /** Returns true if the page is ready for another snapshot and something may have changed. */
+  wantsSnapshot(world: World, wall: number, isPlaying: boolean): boolean {
     if (this.drawn < this.#sequence || !this.#published) return false;
     if (this.#isNews) return true;
     const isSame = world.executed === this.#publishedAt.executed;
     return !(isSame && (this.#canWait(wall, isPlaying) || world.now === this.#published.now));
   }
 
-  /** Sends what changed, unless it is only the time and the last picture is not old. */
+  /** Sends a delta, unless only the time has changed and the last one is recent. */
   publish(snapshot: Snapshot, executed: number, wall: number, time: TimeState): void {
     const next = { ...snapshot, messages: [...snapshot.messages, ...this.#passed] };
     const delta = diffSnapshots(this.#published!, next);

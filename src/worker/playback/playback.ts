@@ -1,6 +1,6 @@
 /**
- * One world as time passes in it: plays it at the pacer's rate, forwards by a given time or by one event, shows its earlier moments, stops
- * where one wants to stop, and sends each page pictures - never more than it has drawn.
+ * Drives time in one simulation: plays at the pacer's rate, advances by a duration or one event, rewinds, and stops at
+ * breakpoints. It sends each page snapshots no faster than the page draws them.
  */
 import { t } from '@lingui/core/macro';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
@@ -18,23 +18,23 @@ import type { LoadedWorld } from './loaded-world.ts';
 import { limitIn, type Pacer } from './pacer.ts';
 import type { PageView } from './page-view.ts';
 
-/** What a playback has of the session around it, which stays when another world is loaded. */
+/** The parts of the session that a playback uses. They outlive it when another cluster is loaded. */
 export interface PlaybackHost {
   readonly platform: SessionPlatform;
   readonly pacer: Pacer;
   readonly breakpoints: Breakpoints;
   readonly pages: ReadonlySet<PageView>;
-  /** This world has the time of the one that it stands beside. */
+  /** True for the follower of a comparison, whose time comes from the leader. */
   readonly isLed: boolean;
-  /** For all pages. */
+  /** Sends a message to all pages. */
   post(message: WorkerMessage): void;
-  /** There is something to do, or to send. */
+  /** Schedules a tick, because there is work to do or output to send. */
   wake(): void;
-  /** Pages are to be told how time runs now. */
+  /** Marks the playback state as changed for all pages. */
   timeChanged(): void;
-  /** What stands beside this world comes to the moment that is shown here. */
+  /** Moves the other side of a comparison to the time that is shown here. */
   syncFollower(): Promise<void>;
-  /** What has been put in is kept before anybody hears that it was done. Null: nothing is to be kept. */
+  /** Saves new inputs, which must happen before they are acknowledged. Returns null if there are none. */
   saveInputs(): Promise<void> | null;
 }
 
@@ -42,20 +42,20 @@ export interface PlaybackHost {
 const UNWATCHED_CHECK_MS = 1000;
 const PLAY_SLICE = 250_000;
 
-/** What is waited for is looked for this often. */
+/** How often to check whether the swarm is only waiting for a timer. */
 const LOOK_AHEAD_MS = 300;
 
-/** Advancing by hand lets the page see something this often. */
+/** During a manual advance, pages are updated this often. */
 const ADVANCE_BUDGET_MS = 100;
 const ADVANCE_SLICE = 1_000_000;
 
-/** A quiet swarm does nothing of note for hours; a step looks no further ahead than this. */
+/** A quiet swarm emits no event for hours, so a step looks no further ahead than this. */
 const STEP_LIMIT = 10_000_000;
 
-/** Hosts' clocks that are this far off the wall's are set. */
+/** The hosts' clocks are corrected when they differ from the wall clock by this much. */
 const CLOCK_TOLERANCE_MS = 500;
 
-/** Of a branch's events no more are sent. */
+/** The most events sent for a branch. */
 const MAX_BRANCH_EVENTS = 20_000;
 
 export class Playback {
@@ -68,11 +68,11 @@ export class Playback {
   readonly #brokenChecks = new Set<string>();
   /** Wall time of the last check of the invariants. */
   #checkedAt = 0;
-  /** By the wall: what is waited for is not looked for again before this. */
+  /** The wall time of the next check for an idle wait. */
   #nextLookAhead = 0;
   /** Part of a microsecond that is still to pass. */
   #fraction = 0;
-  /** Resolves when the newest output of shells that had to wait is sent; null: none waits. */
+  /** Resolves when the terminal output that waits for autosave has been sent. Null if none is waiting. */
   #heldOutput: Promise<void> | null = null;
 
   constructor(host: PlaybackHost, loaded: LoadedWorld) {
@@ -81,7 +81,7 @@ export class Playback {
     this.#stories = new StoryTracker(loaded.travel);
   }
 
-  /** Shows pages the world for the first time. */
+  /** Sends the first snapshot to all pages. */
   begin(): void {
     this.alignClock();
     // The first events go out with the first change.
@@ -95,7 +95,7 @@ export class Playback {
 
   // --- playing --------------------------------------------------------------------------------------------------------------
 
-  /** Plays what the wall's clock asks for, but works at most `budget` milliseconds; pages see where it has come to. */
+  /** Plays the wall time that has passed since the last tick, working for at most `budget` milliseconds. */
   async tick(budget: number): Promise<void> {
     const { platform, pacer, isLed } = this.#host;
     const startedAt = platform.wallNow();
@@ -108,7 +108,7 @@ export class Playback {
     this.flushTerminals();
   }
 
-  /** Now and then: what is waited for. */
+  /** Periodically tells the pacer which timer the swarm is waiting for. */
   #lookAhead(): void {
     const { platform, pacer } = this.#host;
     const wall = platform.wallNow();
@@ -120,7 +120,7 @@ export class Playback {
     if (pacer.isSkipping !== wasSkipping) this.#host.timeChanged();
   }
 
-  /** Plays `wallMs` of wall time, unless that takes longer than until `deadline`; what is missing then is let go. */
+  /** Plays `wallMs` of wall time. Whatever is left at `deadline` is dropped. */
   async #play(wallMs: number, deadline: number): Promise<void> {
     const { travel, driver } = this.loaded;
     const { platform, pacer, breakpoints: stops, isLed } = this.#host;
@@ -153,11 +153,11 @@ export class Playback {
     if (!isLed) pacer.finish(wallMs, wallMs - Math.max(0, left));
   }
 
-  /** Lets so much virtual time pass, as fast as it can; a condition to stop at ends it. */
+  /** Advances virtual time as fast as possible. A breakpoint ends it early. */
   async advance(seconds: number): Promise<AdvanceResult> {
     const { platform, pacer, breakpoints: stops } = this.#host;
     const { travel, driver } = this.loaded;
-    // What was typed comes first, even where the shells are still being fetched.
+    // Typed input comes first, even if the command code is still loading.
     await this.loaded.typed();
     const startedAt = platform.wallNow();
     const from = travel.shown.now;
@@ -195,7 +195,7 @@ export class Playback {
     };
   }
 
-  /** Plays on to the next event, which it returns; null: there is none for a long while. */
+  /** Advances to the next event and returns it, or null if there is none within `STEP_LIMIT`. */
   async step(): Promise<TraceEvent | null> {
     const { travel, driver } = this.loaded;
     const limit = travel.shown.now + STEP_LIMIT;
@@ -214,7 +214,7 @@ export class Playback {
     }
   }
 
-  /** Shows the world at this moment: plays on to it, or looks back. */
+  /** Shows this time, by advancing or rewinding. */
   async seekTo(at: Micros): Promise<void> {
     const { travel, driver } = this.loaded;
     if (at < travel.shown.now) {
@@ -232,7 +232,10 @@ export class Playback {
     this.publish();
   }
 
-  /** Stops where one wants to stop, and where the pace changes: at a decision, and where waiting is over. */
+  /**
+   * Returns a predicate that stops at breakpoints and wherever the pace changes: at a decision, or at the end of a
+   * wait.
+   */
   #attending(note: () => void): AdvanceOptions['stopOn'] {
     const { pacer, breakpoints: stops } = this.#host;
     const { stopOn } = stops;
@@ -250,7 +253,7 @@ export class Playback {
     };
   }
 
-  /** Time stands still if a condition has been met; says whether it was. */
+  /** Pauses and returns true if a breakpoint has been hit. */
   #stopIfMet(): boolean {
     const stopped = this.#host.breakpoints.take();
     if (!stopped) return false;
@@ -268,7 +271,7 @@ export class Playback {
     return whole;
   }
 
-  /** Sets the hosts' clocks by the wall's after a pause, or where time runs faster or slower. */
+  /** Resets the hosts' clocks to the wall clock, from which they drift during a pause or at another speed. */
   alignClock(): void {
     const unixNow = this.#host.platform.unixNow?.();
     if (unixNow === undefined) return;
@@ -279,7 +282,7 @@ export class Playback {
 
   // --- moments --------------------------------------------------------------------------------------------------------------
 
-  /** Shows another moment, where time stands still; returns which. */
+  /** Seeks to a target and pauses there. Returns the time that is shown. */
   look(target: LookTarget): Micros {
     const { travel } = this.loaded;
     const { pacer } = this.#host;
@@ -298,7 +301,7 @@ export class Playback {
     return travel.shown.now;
   }
 
-  /** Shows the newest moment again; time goes on there if it did before. */
+  /** Returns to the live end, and resumes if time was running before. */
   lookNow(): void {
     const { travel, wasPlaying } = this.loaded;
     if (!travel.isPast) return;
@@ -307,7 +310,7 @@ export class Playback {
     this.#movedInTime();
   }
 
-  /** Somebody acts. At an earlier moment that begins a branch; programs are there then, and what they waited for is not. */
+  /** Called before an input. In the past it starts a branch: programs move to it, and their pending requests fail. */
   branchFromHere(): void {
     const { travel, driver, terminals } = this.loaded;
     if (!travel.isPast) return;
@@ -323,7 +326,7 @@ export class Playback {
     this.#host.post(branches(travel, lastEventId));
   }
 
-  /** Shows the newest moment of another branch; throws `Refusal` where there is none of this number. */
+  /** Shows the live end of another branch. Throws `CallError` if there is no such branch. */
   switchTo(id: number): void {
     const { travel, driver, terminals } = this.loaded;
     const before = travel.branch;
@@ -346,7 +349,7 @@ export class Playback {
     this.#host.wake();
   }
 
-  /** The pace follows what the moment shows; the time that was spent to get there is not made up for. */
+  /** Updates the pace for the time that is shown. The wall time spent on getting there is not caught up. */
   #noticePace(): void {
     const { pacer, isLed, platform } = this.#host;
     if (!isLed) pacer.followStory(null);
@@ -354,7 +357,7 @@ export class Playback {
     if (!isLed) pacer.tick(platform.wallNow());
   }
 
-  /** Tells the pacer what the shown moment holds. In step-by-step mode, a new caption pauses time if `mayPause` is set. */
+  /** Tells the pacer about the shown state. In step-by-step mode, a new caption pauses time if `mayPause` is set. */
   #notice(mayPause: boolean): void {
     const { pacer, isLed } = this.#host;
     const snapshot = this.loaded.travel.shown.snapshot();
@@ -368,7 +371,7 @@ export class Playback {
 
   // --- pictures -------------------------------------------------------------------------------------------------------------
 
-  /** Shows a page a world that it does not know yet. */
+  /** Sends a page its first snapshot of this simulation. */
   show(page: PageView): void {
     const { travel, driver, inputs, start, terminals, editors } = this.loaded;
     const snapshot = this.#withStory(travel.shown.snapshot());
@@ -379,7 +382,7 @@ export class Playback {
     for (const document of editors.documents()) page.post({ type: 'editor-open', document });
   }
 
-  /** Looks at the mood again if something happened that can have changed it. */
+  /** Updates the pace if an event may have changed it. */
   lookAround(): void {
     const { pacer, platform } = this.#host;
     const { travel } = this.loaded;
@@ -422,12 +425,12 @@ export class Playback {
     if (event) this.#host.post({ type: 'stopped', condition, event });
   }
 
-  /** Sends each page what changed, if it has drawn the last picture. */
+  /** Sends a delta to each page that has drawn the previous one. */
   publish(): void {
     const { platform, pacer, pages } = this.#host;
     const world = this.loaded.travel.shown;
     const wall = platform.wallNow();
-    const waiting = [...pages].filter((page) => page.wantsPicture(world, wall, pacer.playing));
+    const waiting = [...pages].filter((page) => page.wantsSnapshot(world, wall, pacer.playing));
     if (waiting.length === 0) {
       if (platform.logViolation && wall - this.#checkedAt >= UNWATCHED_CHECK_MS) this.#checked(world.snapshot());
       return;
@@ -443,7 +446,7 @@ export class Playback {
     return this.#host.pacer.state(shown.now, isPast ? branch.world.now : null);
   }
 
-  /** Sends pages what shells have written, in its order, when what led to it is kept. */
+  /** Sends terminal output to the pages, in order, once the inputs that caused it are saved. */
   flushTerminals(): void {
     const output = this.loaded.terminals?.take() ?? [];
     if (output.length === 0) return;
@@ -461,19 +464,19 @@ export class Playback {
   }
 }
 
-/** The courses of a world, for a page that knows the events up to `keep`. */
+/** Describes the branches for a page that already has the events up to `keep`. */
 function branches(travel: TimeTravel, keep: EventId): WorkerMessage {
   const events = [...travel.branch.world.events()].filter(({ id }) => id > keep).slice(-MAX_BRANCH_EVENTS);
   return { type: 'branches', branches: travel.views(), current: travel.branch.id, keep, events };
 }
 
-/** The last command, click or failure up to an event. */
+/** Finds the last command, click or fault up to an event. */
 function lastCommand(world: World, upTo: EventId): EventId {
   let last = 0;
   for (const { id, kind } of world.events()) if (id <= upTo && kind.startsWith('input.')) last = id;
   return last;
 }
 
-/** Leaders come and go, and watched packets move, with these only. */
+/** Only these kinds of event change the leader or move a watched packet. */
 const moodKinds = ['raft.', 'manager.', 'machine.', 'daemon.', 'swarm.', 'input.fault', 'packet.'];
 const canChangeMood = ({ kind }: TraceEvent): boolean => moodKinds.some((start) => kind.startsWith(start));

@@ -3,7 +3,7 @@ import type { NetworkView } from '../../protocol/network-view.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { diffSnapshots } from './snapshot-delta.ts';
 
-describe('what is sent of the network', () => {
+describe('the network delta', () => {
   const pointer = (balancer: string, connections = 0) => ({ balancer, last: null, connections });
   const network: NetworkView = {
     gossip: [],
@@ -31,7 +31,7 @@ describe('what is sent of the network', () => {
     network: view,
   });
 
-  it('is the rows that changed and the keys of those that are gone', () => {
+  it('holds the changed rows and the keys of removed rows', () => {
     const advanced = pointer('node2/256', 1);
     const next = { ...network, pointers: [advanced, pointer('node3/256')] };
     expect(diffSnapshots(picture(network), picture(next)).network).toEqual({
@@ -39,12 +39,12 @@ describe('what is sent of the network', () => {
     });
   });
 
-  it('is nothing when lists were made anew with the same rows', () => {
+  it('is empty when lists are rebuilt from the same rows', () => {
     const next = { ...network, pointers: [...network.pointers] };
     expect(diffSnapshots(picture(network), picture(next))).not.toHaveProperty('network');
   });
 
-  it('is the flows in their order, whole', () => {
+  it('holds the whole list of flows, in order', () => {
     const next = { ...network, flows: [] };
     expect(diffSnapshots(picture(network), picture(next)).network).toEqual({ flows: [] });
   });

@@ -1,6 +1,6 @@
 /**
- * What changed between two pictures. The engine replaces rows and never edits them, so a row is compared by identity alone, and a
- * list in which nothing changed is not even walked through when it is the same list.
+ * Computes the delta between two snapshots. The engine replaces rows and never edits them, so rows are compared by
+ * identity, and an identical list is not traversed.
  */
 import type { NetworkView } from '../../protocol/network-view.ts';
 import {
@@ -64,12 +64,12 @@ export function diffSnapshots(before: Snapshot, after: Snapshot): SnapshotDelta 
   };
 }
 
-/** What is written in a message does not change on its way; only its end may become known. */
+/** A message's content never changes in flight. Only its fate may become known. */
 function isSameMessage(a: MessageView, b: MessageView): boolean {
   return a.arrives === b.arrives && a.dropped?.at === b.dropped?.at;
 }
 
-/** Does the picture say no more than what time it is? */
+/** Returns true if only the time has changed. */
 export function isOnlyLater(delta: SnapshotDelta): boolean {
   return Object.keys(delta).every((key) => key === 'now' || key === 'eventCount');
 }

@@ -13,7 +13,7 @@ const event = (kind: string, data: TraceEvent['data'] = {}): TraceEvent => ({
 const failed = event('task.state', { service: 'web', slot: 2, hostname: 'node1', state: 'failed' });
 const down = event('node.state', { hostname: 'node3', state: 'down' });
 
-describe('a condition to stop at', () => {
+describe('a stop condition', () => {
   it.each([
     ['leader changes', event('manager.leader.started'), true],
     ['  leader   changes ', event('manager.leader.started'), true],
@@ -36,7 +36,7 @@ describe('a condition to stop at', () => {
   });
 
   it.each(['', 'leader', 'task web.1', 'task web.1 broken', 'node down', 'when it rains', '__proto__'])(
-    '%s is none',
+    '%s is rejected',
     (text) => {
       expect(parseStopCondition(text)).toBeNull();
     },

@@ -1,14 +1,14 @@
 /**
- * Breakpoints in the words of the field: conditions on events at which the world stops, such as `leader changes`, `node node3 down`,
- * `task web.* failed`, `no backend`. A name may have `*` in it.
+ * Parses breakpoints: conditions on events, such as `leader changes`, `node node3 down`, `task web.* failed` or `no
+ * backend`. A name may contain the wildcard `*`.
  */
 import type { TraceEvent } from '../../protocol/events.ts';
 
-/** Is this the event to stop at? */
+/** Returns true for an event to stop at. */
 export type StopCondition = (event: TraceEvent) => boolean;
 
 interface Form {
-  /** As it is explained to whoever got it wrong. */
+  /** The syntax, as shown in error messages. */
   words: string;
   pattern: RegExp;
   make(...names: string[]): StopCondition;
@@ -19,7 +19,7 @@ const ofKind =
   ({ kind }) =>
     kinds.includes(kind);
 
-/** An event that tells of a change to a state, of a thing whose name fits. */
+/** Matches an event in which an object with a matching name enters a state. */
 function changeOf(
   kind: string,
   state: string,
@@ -34,7 +34,7 @@ function changeOf(
 const taskStates =
   'new|pending|assigned|accepted|preparing|ready|starting|running|complete|shutdown|failed|rejected|orphaned';
 
-/** The forms of conditions, as they are offered. */
+/** The supported conditions, in the order in which they are offered. */
 const forms: readonly Form[] = [
   { words: 'leader changes', pattern: /^leader (?:changes|elected)$/, make: () => ofKind('manager.leader.started') },
   { words: 'election starts', pattern: /^election starts?$/, make: () => ofKind('raft.election.started') },
@@ -75,10 +75,10 @@ const forms: readonly Form[] = [
   },
 ];
 
-/** The words of all forms, for whoever chooses one. */
+/** The syntax of every supported condition. */
 export const stopConditionForms: readonly string[] = forms.map(({ words }) => words);
 
-/** A condition from its words; null if they are none. */
+/** Returns null if the text is not a condition. */
 export function parseStopCondition(text: string): StopCondition | null {
   const words = text.trim().replace(/\s+/g, ' ');
   for (const { pattern, make } of forms) {
@@ -88,7 +88,7 @@ export function parseStopCondition(text: string): StopCondition | null {
   return null;
 }
 
-/** Does a name fit a pattern in which `*` stands for anything? */
+/** Returns a predicate for names that match a pattern with `*` wildcards. */
 function like(pattern: string): (name: string) => boolean {
   const parts = pattern.split('*').map((part) => part.replace(/[.+?^${}()|[\]\\]/g, '\\$&'));
   const expression = new RegExp(`^${parts.join('.*')}$`);

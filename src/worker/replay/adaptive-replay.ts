@@ -1,6 +1,7 @@
 /**
- * Plays saved inputs on an engine that no longer runs them event for event. Inputs go in by time, with their references resolved anew.
- * What really went in is recorded, so that the result can be rewound and saved like any other run.
+ * Plays saved inputs on an engine that no longer runs them event for event. Inputs are applied by time, with their
+ * references resolved again. The inputs as applied are recorded, so that the result can be rewound and saved like any
+ * other run.
  */
 import type { ApiRequest } from '../../protocol/api.ts';
 import type { Micros } from '../../protocol/events.ts';

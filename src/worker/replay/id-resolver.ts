@@ -148,7 +148,7 @@ export class IdResolver {
     if (candidates.some((entry) => entry.name === recorded)) return recorded;
     const isValid = candidates.some(({ id }) => id.startsWith(recorded));
     if (isValid && !this.hasShifted && name === undefined) return this.#bind(recorded, recorded, kind);
-    // What no run with this seed could have made was mistyped, and stays so.
+    // An id that no run with this seed could produce was mistyped, and is left unchanged.
     const position = this.#positionOf(recorded);
     if (position === null) return recorded;
     const named = candidates.find((entry) => entry.name === name);

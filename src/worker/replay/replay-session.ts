@@ -1,6 +1,7 @@
 /**
- * Plays a saved session into a world of its own. It first tries to repeat the session event for event. If this engine takes another
- * course, the session is replayed by time instead. Both work in slices, so that pages hear how far it is and nothing else has to wait.
+ * Replays a saved session in a new simulation. It first tries to repeat the session event for event. If this engine
+ * diverges, the session is replayed by time instead. Both work in slices, so that pages receive progress and the worker
+ * stays responsive.
  */
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../protocol/events.ts';
@@ -13,26 +14,28 @@ import { InvalidSessionError, positionOf, type SavedSession } from '../persisten
 import type { SessionPlatform } from '../platform.ts';
 import type { World, WorldCheckpoint } from '../simulation/world.ts';
 
-/** A world at the newest moment of the branch that was shown. */
+/** A simulation at the live end of the branch that was shown. */
 export interface OpenedSession {
   world: World;
   travel: TimeTravel;
-  /** What `travel` begins with. After a replay by time, this and the recordings differ from the saved ones. */
+  /** The scenario of `travel`. After a replay by time, it and the recordings differ from the saved ones. */
   start: Start;
   report: ReplayReport;
   /** How much later than saved everything happens. It is 0 unless the report has a `time` difference. */
   delay: Micros;
 }
 
-/** By the wall, for each of the two attempts. */
+/** The wall-time limit for each of the two attempts. */
 const MAX_MS = 60_000;
 const SLICE_MS = 40;
-/** Virtual time between two looks at the clock. */
+/** Virtual time between two checks of the wall clock. */
 const SLICE = 250_000;
 
 type Platform = Pick<SessionPlatform, 'wallNow' | 'turn' | 'createWorld' | 'restoreWorld'>;
 
-/** Throws `BadSession` if it takes too long or the engine fails. Another outcome is no reason to. */
+/**
+ * Throws `InvalidSessionError` if the replay takes too long or the engine fails. A different outcome is only reported.
+ */
 export async function replaySavedSession(
   session: SavedSession,
   platform: Platform,
@@ -52,14 +55,14 @@ export async function replaySavedSession(
     return await replayByTime(session, slices());
   } catch (error) {
     if (error instanceof InvalidSessionError) throw error;
-    // What a healthy session never does: an input that the engine refuses to take.
+    // The engine threw on an input, which a valid session never causes.
     throw new InvalidSessionError(
       t`This session cannot be played: ${error instanceof Error ? error.message : String(error)}`,
     );
   }
 }
 
-/** Null: this engine takes another course. */
+/** Returns null if this engine diverges from the saved run. */
 async function replayExactly(session: SavedSession, slices: Slices): Promise<OpenedSession | null> {
   const { start } = session;
   const saved = branchesOf(session);

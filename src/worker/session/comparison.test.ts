@@ -1,4 +1,4 @@
-/** Two worlds beside one another: one transport drives both, each goes its own course, and what is done to one is done to both. */
+/** Two simulations side by side: one clock drives both, each evolves by itself, and inputs are mirrored. */
 import { describe, expect, test } from 'vitest';
 import { hostsNamed } from '../../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
@@ -104,10 +104,10 @@ class Pages {
 const advance = (seconds: number) => ({ call: 'advance', seconds }) as const;
 const powerOff = (machine: string) => ({ call: 'fault', fault: { kind: 'power-off', machine } }) as const;
 
-describe('two starts beside one another', () => {
+describe('comparing two scenarios', () => {
   const threeAndFour = { left: { start: start(3) }, right: { start: start(4) }, settleSeconds: 10 };
 
-  test('have one clock, whichever side is asked to let time pass', async () => {
+  test('the sides share one clock, whichever is advanced', async () => {
     const pages = await Pages.of(start(3));
     await pages.compare(threeAndFour);
     for (const side of ['left', 'right', 'left'] as const) {
@@ -120,7 +120,7 @@ describe('two starts beside one another', () => {
     expect([left.quorum!.members.length, right.quorum!.members.length]).toEqual([3, 4]);
   });
 
-  test('play together, and each event takes its course', async () => {
+  test('the sides play together, each with its own events', async () => {
     const pages = await Pages.of(start(3));
     await pages.compare(threeAndFour);
     const [{ now: from }] = await pages.both();
@@ -133,7 +133,7 @@ describe('two starts beside one another', () => {
     expect(right.now).toBe(left.now);
   });
 
-  test('bear a fault each in its way: two of three managers are lost, two of four are not enough either', async () => {
+  test('a fault hits both sides: losing two managers breaks quorum with three and with four', async () => {
     const pages = await Pages.of(start(3));
     await pages.compare(threeAndFour);
     await pages.call(powerOff('node1'));
@@ -148,7 +148,7 @@ describe('two starts beside one another', () => {
     expect(later.map((side) => side.quorum!.needed)).toEqual([2, 3]);
   });
 
-  test('are commanded together, or one alone', async () => {
+  test('commands go to both sides, or to one alone', async () => {
     const pages = await Pages.of(start(3));
     await pages.compare(threeAndFour);
     await pages.call({ call: 'run', host: 'node1', command: 'docker service scale -d web=7' });
@@ -165,7 +165,7 @@ describe('two starts beside one another', () => {
     expect(pages.received.find(({ type }) => type === 'ran-beside')).toMatchObject({ exit: 0, host: 'node1' });
   });
 
-  test('look back together', async () => {
+  test('the sides rewind together', async () => {
     const pages = await Pages.of(start(3));
     await pages.compare(threeAndFour);
     await pages.call(advance(20));
@@ -178,7 +178,7 @@ describe('two starts beside one another', () => {
     expect(left.now).toBeGreaterThan(28e6);
   });
 
-  test('are the same each time, and the left one is what it is alone', async () => {
+  test('runs are deterministic, and the left side is the same as when it runs alone', async () => {
     const course = async (): Promise<string[]> => {
       const pages = await Pages.of(start(3));
       await pages.compare(threeAndFour);
@@ -197,8 +197,8 @@ describe('two starts beside one another', () => {
   });
 });
 
-describe('two branches beside one another', () => {
-  test('are shown at one moment, go on together, and change places', async () => {
+describe('comparing two branches', () => {
+  test('the sides show the same time, advance together, and can be swapped', async () => {
     const pages = await Pages.of(start(3));
     await pages.call(advance(10));
     await pages.call(powerOff('node5'));

@@ -17,10 +17,12 @@ import type { World } from '../simulation/world.ts';
 import { WorldDriver } from '../simulation/world-driver.ts';
 import type { SessionContext } from './session-context.ts';
 
-/** A script's command gets Ctrl-C after so much virtual time. */
+/** A script's command gets Ctrl-C after this much virtual time. */
 const RUN_SECONDS = 600;
 
-/** While time stands still, a request may take this much of it: a look is over at once, a change may need the leader. */
+/**
+ * The virtual time that a request may take while paused. A read is answered at once, but a write may need the leader.
+ */
 const READ_LIMIT = 20_000;
 const WRITE_LIMIT = 30_000_000;
 
@@ -65,7 +67,10 @@ export class SessionInputs {
     return { exit, screen: screen.join('\n') };
   }
 
-  /** Runs a command line on the other side, too, from this very moment. `isScript`: time passes there until it has ended. */
+  /**
+   * Runs a command line on the other side at the same virtual time. With `isScript`, time advances there until it has
+   * ended.
+   */
   async mirrorCommand(host: string, command: string, isScript = false): Promise<void> {
     const other = this.#mirror();
     if (!other) return;
@@ -81,7 +86,7 @@ export class SessionInputs {
     this.#context.post({ type: 'ran-beside', host, command, exit, screen: screen.join('\n') });
   }
 
-  /** What is done before anybody looks. */
+  /** Runs the setup commands of one side of a comparison. */
   async prepare({ commands = [] }: ComparedStart): Promise<void> {
     const loaded = this.#loaded;
     const runner = await loaded.commands();
@@ -123,12 +128,12 @@ export class SessionInputs {
           screen: output,
         });
     } catch (error) {
-      // A refusal means that the comparison ended in the meantime.
+      // A `CallError` means that the comparison ended in the meantime.
       if (!(error instanceof CallError)) this.#context.crash(error);
     }
   }
 
-  /** While time stands still, only as much of it passes as the answer needs. */
+  /** While paused, time advances only as far as the response needs. */
   async request(host: string, request: ApiRequest): Promise<ApiResponse> {
     const loaded = this.#loaded;
     const { driver, travel, inputs } = loaded;
@@ -149,7 +154,7 @@ export class SessionInputs {
     return loaded.whileHere(answer);
   }
 
-  /** An answer of an earlier moment, from a copy of it: looking must not change what was. */
+  /** Answers a read in the past from a copy, so that the read does not change history. */
   async #askPast(past: World, host: string, request: ApiRequest): Promise<ApiResponse> {
     const copy = this.#context.platform.restoreWorld(past.checkpoint());
     const driver = new WorldDriver(copy, { turn: () => this.#context.platform.turn() });
@@ -160,7 +165,7 @@ export class SessionInputs {
     });
   }
 
-  /** A request from outside to the daemon of a host; time passes for it as for a page's. */
+  /** Sends a real client's request to a host's daemon. */
   openStream(host: string, request: ApiRequest, onChunk: (chunk: ApiChunk) => void): ReturnType<ApiClient['stream']> {
     const playback = this.#context.current();
     playback.lookNow();
@@ -185,7 +190,7 @@ export class SessionInputs {
     return { ...stream, cancel: touched(stream.cancel), send: touched(stream.send) };
   }
 
-  /** Time that stands still stands still for the browser window, too: its request goes on with the clock. */
+  /** A browser request does not advance paused time. It continues when playback does. */
   browse({ network }: PageView, channel: number, connect: ConnectCall): Promise<CallResult | null> {
     const loaded = this.#loaded;
     if (!network) throw new CallError(t`no cluster has been loaded yet`);
@@ -225,7 +230,7 @@ export class SessionInputs {
     if (twin !== null) other.#ownNetwork.stopLoad(twin);
   }
 
-  /** The network as nobody's page uses it. */
+  /** Network access that belongs to no page, for mirrored load generators. */
   get #ownNetwork(): PageNetwork {
     const { driver, inputs } = this.#loaded;
     return new PageNetwork(driver, inputs, () => {});
@@ -239,12 +244,11 @@ function startLoad({ network }: PageView, order: LoadOrder): number {
   return id;
 }
 
-/** Does a request change nothing? */
 function isRead({ method }: ApiRequest): boolean {
   return method === 'GET' || method === 'HEAD';
 }
 
-/** How much time may pass for a request while time stands still. */
+/** Returns how much virtual time a request may take while paused. */
 function limitOf(request: ApiRequest): number {
   return isRead(request) ? READ_LIMIT : WRITE_LIMIT;
 }

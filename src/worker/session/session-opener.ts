@@ -1,4 +1,4 @@
-/** A moment of the world as a link or a file for somebody else, and the way back: what was shared, or kept in this browser, goes on here. */
+/** Opens saved work in a session: a share link, a session file or an autosave. */
 import { t } from '@lingui/core/macro';
 import { retrying } from '../../lib/retry.ts';
 import type { Start } from '../../protocol/start.ts';
@@ -17,36 +17,36 @@ import { type OpenedSession, replaySavedSession } from '../replay/replay-session
 type OpenCall = Extract<PageCall, { call: 'open' }>;
 type Opened = Extract<PageCallResult, { call: 'open' }>;
 
-/** What an opening needs of the session that it happens in. */
+/** The parts of the session that the opener uses. */
 export interface OpenerHost {
   readonly platform: SessionPlatform;
   readonly pacer: Pacer;
   readonly autosave: LazyAutosave;
   hasWorld(): boolean;
-  /** For all pages. */
+  /** Sends a message to all pages. */
   post(message: WorkerMessage): void;
   /** Begins a new cluster; `clients` starts client traffic to its published ports. */
   loadNew(start: Start, clients: boolean): void;
-  /** A world takes the place of the one that is there. */
+  /** Replaces the current simulation with a replayed one. */
   load(start: Start, opened: OpenedSession, shells?: SavedShells | null): Playback;
 }
 
-/** Opens one moment after the other; the world that is there stays until the other one is at its moment. */
+/** The current simulation stays until the replay of the new one has finished. */
 export class SessionOpener {
   readonly #host: OpenerHost;
-  /** Nobody waits for what is being played again. */
+  /** True if the user has cancelled the replay. */
   #isStopped = false;
 
   constructor(host: OpenerHost) {
     this.#host = host;
   }
 
-  /** Whoever waits for a kept world does not want to any more. */
+  /** Cancels the replay of an autosave. */
   stop(): void {
     this.#isStopped = true;
   }
 
-  /** `otherwise` is loaded when the moment cannot be shown and there is no world yet. */
+  /** Loads `otherwise` if the saved work cannot be opened and no cluster is loaded yet. */
   async open({ moment, otherwise, clients = false }: OpenCall): Promise<Opened> {
     const opened = await ('kept' in moment ? this.#openAutosave(moment.kept) : this.#openShared(moment));
     const isOpened = opened.failure === null && (!opened.kept || opened.kept.is === 'here');
@@ -88,7 +88,7 @@ export class SessionOpener {
     }
   }
 
-  /** A world of the store goes on here. */
+  /** Continues the first available of these autosave entries. */
   async #openAutosave(ids: readonly string[]): Promise<Opened> {
     const { platform, pacer, autosave, post } = this.#host;
     const entries = await autosave.open();
@@ -126,21 +126,24 @@ export class SessionOpener {
     }
   }
 
-  /** The world goes on here; whoever waited for an answer in it then does not wait here. */
+  /**
+   * Makes the replayed simulation the current one. Its pending requests are abandoned, because their clients no longer
+   * exist.
+   */
   #enter({ at, branches }: SavedSession, opened: OpenedSession, shells: SavedShells | null = null) {
     const { world, travel, start, delay } = opened;
     const hash = world.eventHash;
     world.abandonClients();
     travel.branch.recording.note(world, { kind: 'abandon' });
     const playback = this.#host.load(start, opened, shells);
-    // With branches, a session also holds what came after the moment that was shown.
+    // With branches, a session also holds what came after the time that was shown.
     if (!branches || at + delay >= world.now) return { playback, hash };
     playback.look({ at: at + delay });
     return { playback, hash: travel.shown.eventHash };
   }
 }
 
-/** A world that was kept may take so long until it is there again; whoever does not want to wait says so. */
+/** The wall-time limit for replaying an autosave. It is generous, because the user can cancel. */
 const AUTOSAVE_REPLAY_MS = 600_000;
 
 function outcome(autosave: AutosaveOutcome, hash = ''): Opened {
@@ -148,7 +151,7 @@ function outcome(autosave: AutosaveOutcome, hash = ''): Opened {
   return { call: 'open', failure: null, lens, hash, kept: autosave };
 }
 
-/** A session that was being played again is not wanted any more. */
+/** The user has cancelled a replay. */
 class OpeningCancelled extends InvalidSessionError {
   constructor() {
     super(t`opening was cancelled`);

@@ -14,7 +14,7 @@ import { diffSnapshots } from '../playback/snapshot-delta.ts';
 import { createMessageTurn } from '../simulation/message-turn.ts';
 import { type PageLink, Session } from './session.ts';
 
-// The clock of these tests waits for no file.
+// Loads the tools up front, because the fake clock does not wait for imports.
 await commands.fetchTools();
 
 const start: Start = {
@@ -28,7 +28,7 @@ const start: Start = {
   services: [{ name: 'web', image: 'nginx:1.26', replicas: 3 }],
 };
 
-/** Rows of the network by their keys: new ones are sent without their place. */
+/** Sorts the network's rows by key, because deltas do not carry the position of new rows. */
 function inOrder(snapshot: Snapshot): Snapshot {
   const network: Record<string, unknown> = { ...snapshot.network };
   for (const [table, keyOf] of Object.entries(networkKeys) as [NetworkTable, (row: unknown) => string][])
@@ -115,7 +115,7 @@ class Page {
     this.session.receive({ type: 'time', ...change });
   }
 
-  /** What host's terminal shows. */
+  /** Returns the lines on a host's terminal. */
   terminal(host: string): string[] {
     const screen = new Screen(100, 30);
     for (const message of this.of('terminal-output')) if (message.host === host) screen.write(message.data);
@@ -124,7 +124,7 @@ class Page {
 }
 
 describe('time', () => {
-  test('passes as the wall says, times the speed', async () => {
+  test('follows the wall clock, multiplied by the speed', async () => {
     const page = await Page.open();
     const from = page.world!.now;
     await page.wall(1000);
@@ -135,7 +135,7 @@ describe('time', () => {
     expect((page.world!.now - later) / 1e6).toBeCloseTo(10, 0);
   });
 
-  test('stands still when told to, and pictures stop', async () => {
+  test('can be paused, which also stops snapshots', async () => {
     const page = await Page.open();
     page.time({ playing: false });
     await page.wall(100);
@@ -185,7 +185,7 @@ describe('time', () => {
     expect(page.snapshot!.now).toBe(from + 30e6);
   });
 
-  test('goes on to the next event of note, and stops there', async () => {
+  test('steps to the next event and stops there', async () => {
     const page = await Page.open();
     page.time({ playing: false });
     await page.wall(50);
@@ -204,7 +204,7 @@ describe('time', () => {
     expect(page.world!.now).toBeGreaterThan(from);
   });
 
-  test('goes on a little if there is no event of note in sight', async () => {
+  test('advances a little if no event is coming', async () => {
     const page = await Page.open();
     page.time({ playing: false });
     await page.call({ call: 'advance', seconds: 60 });
@@ -213,7 +213,7 @@ describe('time', () => {
     expect(page.world!.now - from).toBe(10e6);
   });
 
-  test('slows down while the leader is missing, and nearly stops while ballots fly', async () => {
+  test('slows down while there is no leader, and nearly stops while votes are in flight', async () => {
     const page = await Page.open();
     page.time({ speed: 50 });
     const { leader } = page.snapshot!.quorum!;
@@ -234,7 +234,7 @@ describe('time', () => {
   test.each([
     [true, [1, 5e-5]],
     [false, [1]],
-  ])('goes from room to room with a packet, if somebody looks (%s)', async (watchPackets, rates) => {
+  ])('follows a packet stage by stage if it is watched (%s)', async (watchPackets, rates) => {
     const page = await Page.open();
     page.time({ watchPackets });
     const before = page.of('delta').length;
@@ -245,7 +245,7 @@ describe('time', () => {
     expect(seen.at(-1)!.time).toMatchObject({ rate: 1, slowed: null });
     const lengths = new Set(seen.map(({ delta }) => delta.network?.flows?.at(-1)?.hops.length ?? 0));
     expect(page.snapshot!.network!.flows.at(-1)).toMatchObject({ state: 'failed', outcome: 'connection refused' });
-    // Slowed, no room is missed: each has been in a picture as the last one.
+    // In slow motion no stage is missed: each is the last one in some snapshot.
     if (watchPackets) expect([...lengths].sort()).toEqual([0, 1, 2, 3]);
   });
 });
@@ -299,21 +299,21 @@ describe('a violated invariant', () => {
   });
 });
 
-describe('pictures', () => {
+describe('deltas', () => {
   test('add up to the snapshot', async () => {
     const page = await Page.open();
     await page.call({ call: 'run', host: 'node1', command: 'docker service scale -d web=5' });
     page.time({ playing: false });
     await page.call({ call: 'advance', seconds: 20 });
     await page.wall(50);
-    // Messages that came and went between two pictures are shown, too.
+    // Messages that were sent and delivered between two snapshots are shown too.
     const { messages, checks, story } = page.snapshot!;
     expect(inOrder(page.snapshot!)).toEqual({ ...inOrder(page.world!.snapshot()), messages, checks, story });
     expect(checks!.map(({ state }) => state)).not.toContain('broken');
     expect(page.snapshot!.services[0]).toMatchObject({ desired: 5, running: 5 });
   });
 
-  test('say of messages only which are new and which are gone, and show once what came and went in between', () => {
+  test('list only new and removed messages, and show short-lived ones once', () => {
     const message = (id: number, change = {}) => ({
       id,
       from: 'a',
@@ -356,7 +356,7 @@ describe('pictures', () => {
     expect(page.snapshot!.now).toBeGreaterThan(page.world!.now - 100_000);
   });
 
-  test('of rows that did not change say nothing', async () => {
+  test('omit unchanged rows', async () => {
     const page = await Page.open();
     const before = page.world!.snapshot();
     expect(diffSnapshots(before, page.world!.snapshot())).toEqual({ now: before.now, eventCount: before.eventCount });
@@ -372,7 +372,7 @@ describe('commands', () => {
     expect(await run('nosuch')).toEqual({ exit: 127, screen: 'bash: nosuch: command not found' });
   });
 
-  test('of a script take the time they need while time stands still', async () => {
+  test('of a script take the time they need while paused', async () => {
     const page = await Page.open();
     page.time({ playing: false });
     await page.wall(50);
@@ -497,13 +497,13 @@ describe('a terminal without power', () => {
   });
 });
 
-describe('worlds', () => {
+describe('clusters', () => {
   test('that do not exist are refused', async () => {
     const page = await Page.open();
     await expect(page.call({ call: 'load', start: 'nowhere' })).rejects.toThrow('there is no start named "nowhere"');
   });
 
-  test('that begin paused go the same way, however late their shells come', async () => {
+  test('that start paused are deterministic, however late the shells load', async () => {
     const hashes: string[] = [];
     for (const turns of [0, 100]) {
       const nextTurn = createMessageTurn();
@@ -523,7 +523,7 @@ describe('worlds', () => {
     expect(hashes[1]).toBe(hashes[0]);
   });
 
-  test('take the place of one another; what the old one owed is refused', async () => {
+  test('replace one another, and pending calls to the old one are rejected', async () => {
     const page = await Page.open();
     const owed = page.call({ call: 'run', host: 'node1', command: 'sleep 1000' });
     const refused = expect(owed).rejects.toThrow('another cluster has been loaded');
@@ -532,7 +532,7 @@ describe('worlds', () => {
     expect(page.snapshot!.seed).toBe(8);
   });
 
-  test('that break stop, and hand out the session', async () => {
+  test('stop on an internal error and offer the session for download', async () => {
     const page = await Page.open();
     page.world!.advance = () => {
       throw new Error('assertion failed');
@@ -544,7 +544,7 @@ describe('worlds', () => {
     await expect(page.call({ call: 'snapshot' })).rejects.toThrow('the simulation has stopped');
   });
 
-  test('played again from their session have the same events', async () => {
+  test('have the same events when replayed from their session', async () => {
     const page = await Page.open();
     page.time({ speed: 5 });
     await page.call({ call: 'run', host: 'node1', command: 'docker service create -q --name db redis:7' });
@@ -563,7 +563,7 @@ describe('worlds', () => {
   });
 });
 
-describe('moments', () => {
+describe('rewinding', () => {
   async function atThirty(): Promise<{ page: Page; from: number }> {
     const page = await Page.open();
     page.time({ playing: false });
@@ -577,7 +577,7 @@ describe('moments', () => {
   const power = (page: Page) => page.snapshot!.machines[2]!.power;
   const time = (page: Page) => page.of('delta').at(-1)!.time;
 
-  test('an earlier one is shown when asked for, and the newest again', async () => {
+  test('shows an earlier time, and returns to the live end', async () => {
     const { page, from } = await atThirty();
     expect(power(page)).toBe(false);
     await page.call({ call: 'look', target: { at: from + 5e6 } });
@@ -591,7 +591,7 @@ describe('moments', () => {
     expect(power(page)).toBe(false);
   });
 
-  test('time can play what was, up to the newest and on', async () => {
+  test('replays the past up to the live end, and continues', async () => {
     const { page, from } = await atThirty();
     await page.call({ call: 'look', target: { at: from + 28e6 } });
     page.time({ playing: true });
@@ -603,7 +603,7 @@ describe('moments', () => {
     expect(page.snapshot!.now).toBeGreaterThan(from + 31e6);
   });
 
-  test('one goes back by commands and by events', async () => {
+  test('steps back by commands and by events', async () => {
     const { page, from } = await atThirty();
     const { at } = await page.call({ call: 'look', target: 'command' });
     await page.wall(50);
@@ -620,7 +620,7 @@ describe('moments', () => {
     expect(page.snapshot!.eventCount).toBe(eventCount);
   });
 
-  test('looking something up at an earlier one asks that one, and begins nothing', async () => {
+  test('a read in the past is answered from the past and starts no branch', async () => {
     const { page, from } = await atThirty();
     await page.call({ call: 'look', target: { at: from + 5e6 } });
     const { response } = await page.call({
@@ -632,7 +632,7 @@ describe('moments', () => {
     expect(page.of('branches')).toEqual([]);
   });
 
-  test('acting at an earlier one begins a branch; the other can be gone back to', async () => {
+  test('an input in the past starts a branch, and the original stays available', async () => {
     const { page, from } = await atThirty();
     await page.call({ call: 'look', target: { at: from + 5e6 } });
     await page.call({ call: 'fault', fault: { kind: 'power-off', machine: 'node2' } });
@@ -655,7 +655,7 @@ describe('moments', () => {
     expect(onProgress.events[0]!.id).toBe(onProgress.keep + 1);
   });
 
-  test('what is typed at an earlier one happens there; what ran at the newest is over', async () => {
+  test('a command typed in the past runs there, and ends the command that ran at the live end', async () => {
     const { page, from } = await atThirty();
     page.time({ playing: true });
     page.session.receive({ type: 'terminal-type', host: 'node1', command: 'docker events' });
@@ -671,7 +671,7 @@ describe('moments', () => {
     expect(page.terminal('node1').at(-1)).toBe('docker@node1:~$');
   });
 
-  test('a command of a script does, too', async () => {
+  test("a script's command in the past runs there too", async () => {
     const { page, from } = await atThirty();
     await page.call({ call: 'look', target: { at: from + 5e6 } });
     const { result } = await page.call({ call: 'run', host: 'node1', command: 'docker service scale -d web=5' });
@@ -683,8 +683,8 @@ describe('moments', () => {
   });
 });
 
-describe('stops', () => {
-  test('time stops at the event that fits, whatever its pace, now and in the past', async () => {
+describe('breakpoints', () => {
+  test('time stops at the matching event at any speed, live and in the past', async () => {
     const page = await Page.open();
     await page.call({ call: 'stop-at', conditions: ['node node3 down'] });
     page.time({ speed: 100 });
@@ -704,7 +704,7 @@ describe('stops', () => {
     expect(page.snapshot!.now).toBe(stopped!.event.at);
   });
 
-  test('what is no condition is refused with all that are', async () => {
+  test('an invalid condition is rejected with the list of valid ones', async () => {
     const page = await Page.open();
     await expect(page.call({ call: 'stop-at', conditions: ['when it rains'] })).rejects.toThrow(
       'leader changes, election starts',
@@ -712,9 +712,9 @@ describe('stops', () => {
   });
 });
 
-describe('a world that takes long to be formed', () => {
-  test('tells how far it is, and then is there', async () => {
-    // Each look at the clock finds it much later.
+describe('forming a cluster', () => {
+  test('reports progress if it is slow, and then loads', async () => {
+    // Each reading of the clock is much later than the last.
     let wall = 0;
     const page = new Page({
       wallNow: () => (wall += 300),
@@ -729,7 +729,7 @@ describe('a world that takes long to be formed', () => {
     expect(worlds.at(-1)).toBeNull();
   });
 
-  test('says nothing when it is there at once', async () => {
+  test('reports no progress if it is fast', async () => {
     expect((await Page.open()).of('opening')).toEqual([]);
   });
 });

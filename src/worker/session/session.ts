@@ -1,7 +1,8 @@
 /**
- * A world and the pages that look at it: takes their messages, does what they ask one after the other, and has two worlds side by side where
- * that is wanted; how time passes in a world is `Playback`'s. In the browser there is one page; `npm run serve` has as many as come, and real
- * docker clients beside them. Knows the platform only through `SessionPlatform`, so that tests play it without a worker or a clock.
+ * Connects a simulation to the pages that show it. It dispatches their messages, serialises their calls, schedules
+ * ticks and sets up comparisons. `Playback` drives time, and `SessionInputs` applies inputs.
+ * A browser has one page; `npm run serve` has any number, and real docker clients too. The environment is reached only
+ * through `SessionPlatform`, so tests need no worker or clock.
  */
 import { t } from '@lingui/core/macro';
 import type { ApiChunk, ApiClient, ApiRequest } from '../../protocol/api.ts';
@@ -33,25 +34,25 @@ import type { SessionContext } from './session-context.ts';
 import { DEFAULT_COLUMNS, SessionInputs } from './session-inputs.ts';
 import { SessionOpener } from './session-opener.ts';
 
-/** A page's end of the line. */
+/** A page's connection to a session. */
 export interface PageLink {
   receive(message: PageMessage): void;
-  /** The page has gone away. */
+  /** Called when the page disconnects. */
   close(): void;
 }
 
 const FRAME_MS = 1000 / 60;
 
-/** A tick works at most so long, so that messages of the page are heard in between. */
+/** A tick works for at most this long, so that the page's messages are handled in between. */
 const TICK_BUDGET_MS = 12;
 
 export class Session {
   readonly #platform: SessionPlatform;
-  /** The session whose time this one has: the other side of a comparison. */
+  /** Set in the follower of a comparison: the session that owns the clock. */
   readonly #leader: Session | null;
-  /** What stands beside this world and has its time. */
+  /** Set in the leader of a comparison: the other side. */
   #follower: Session | null = null;
-  /** What is done here is done there, too, and the other way round. */
+  /** True if inputs on either side of a comparison also go to the other. */
   #mirrorsInputs = true;
   readonly #pacer: Pacer;
   readonly #pages = new Set<PageView>();
@@ -59,13 +60,13 @@ export class Session {
   readonly #context: SessionContext;
   readonly #inputs: SessionInputs;
   readonly #breakpoints = new Breakpoints();
-  /** For the playbacks of this session's worlds. */
+  /** Shared by every playback that this session creates. */
   readonly #host: PlaybackHost;
   #tickIsSet = false;
   #crashed: Extract<WorkerMessage, { type: 'crashed' }> | null = null;
   readonly #autosave: LazyAutosave;
   readonly #opener: SessionOpener;
-  /** What is done with the world is done one after the other. */
+  /** Serialises operations on the simulation. */
   #work: Promise<unknown> = Promise.resolve();
 
   constructor(platform: SessionPlatform, leader: Session | null = null) {
@@ -113,12 +114,12 @@ export class Session {
     });
   }
 
-  /** The virtual time of the moment that is shown. */
+  /** The virtual time that is shown. */
   get now(): Micros {
     return this.#loaded.travel.shown.now;
   }
 
-  /** A page comes; it is shown the world, if there is one. */
+  /** Connects a page, and sends it the current snapshot if a cluster is loaded. */
   attach(post: (message: WorkerMessage) => void): PageLink {
     const page = new PageView(post);
     this.#pages.add(page);
@@ -133,12 +134,12 @@ export class Session {
     };
   }
 
-  /** A page comes that looks at what stands beside this world; null when nothing does. */
+  /** Connects a page to the other side of a comparison. Returns null if there is no comparison. */
   attachToFollower(post: (message: WorkerMessage) => void): PageLink | null {
     return this.#follower?.attach(post) ?? null;
   }
 
-  /** Begins a world; its time runs, unless it is `paused`. Null: there is no start with this name. */
+  /** Loads a scenario and starts time, unless `paused` is set. Resolves to null if no scenario has this name. */
   load(startOrName: Start | string, paused = false, clients = false): Promise<Snapshot | null> {
     const start = typeof startOrName === 'string' ? this.#platform.startNamed(startOrName) : startOrName;
     return this.#exclusive(async () => {
@@ -164,13 +165,13 @@ export class Session {
     else this.#guard(() => this.#handle(page, message));
   }
 
-  /** An internal error: the world stops, and the pages get the session to report it. */
+  /** Stops the simulation after an internal error, and sends the pages the recording for a bug report. */
   crash(error: unknown): void {
     if (this.#crashed) return;
     const message = error instanceof Error ? (error.stack ?? error.message) : String(error);
     this.#crashed = { type: 'crashed', message, session: this.#playback?.loaded.travel.branch.recording.text ?? '' };
     this.#postAll(this.#crashed);
-    // Two sides have one time: it ends for both.
+    // The sides of a comparison share a clock, so both stop.
     if (!this.#leader || this.#leader.#crashed) return;
     this.#leader.#crashed = this.#crashed;
     this.#leader.#postAll(this.#crashed);
@@ -211,7 +212,7 @@ export class Session {
       return;
     }
     const { playing, speed, autoSlow, pace, watchPackets, stepByStep } = request;
-    // Who touches the clock looks at it.
+    // A user who changes the playback settings is watching, so waits are not skipped for a moment.
     this.#pacer.noteEvent(this.#platform.wallNow());
     if (playing !== undefined) this.#pacer.playing = playing;
     if (speed !== undefined) this.#pacer.speed = speed;
@@ -222,7 +223,7 @@ export class Session {
     this.#timeChanged();
   }
 
-  /** All pages are told how time runs now. */
+  /** Marks the playback state as changed for all pages. */
   #timeChanged(): void {
     for (const page of this.#pages) page.timeChanged = true;
     if (!this.#follower) return;
@@ -330,7 +331,7 @@ export class Session {
     return result;
   }
 
-  /** `opened`: a world that has been played to a moment already; time stands still there. */
+  /** `opened` is a session that has already been replayed. It starts paused. */
   #load(
     start: Start,
     opened?: Pick<OpenedSession, 'world' | 'travel'>,
@@ -349,7 +350,7 @@ export class Session {
     return playback;
   }
 
-  /** A start that cannot be formed must not stop the cluster that it was to replace or to be compared with. */
+  /** A scenario that cannot be formed must not stop the cluster that it was to replace or to be compared with. */
   #orRefuse(form: () => LoadedWorld): LoadedWorld {
     try {
       return form();
@@ -360,7 +361,6 @@ export class Session {
     }
   }
 
-  /** What this session does when the world's shells have something to say. */
   get #listener(): WorldListener {
     return {
       beforeInput: (loaded) => {
@@ -384,7 +384,7 @@ export class Session {
     return { playing, speed };
   }
 
-  /** What has been put in is kept before anybody hears that it was done. Null: nothing is to be kept. */
+  /** Saves new inputs, which must happen before they are acknowledged. Returns null if there are none. */
   #saveInputs(): Promise<void> | null {
     return this.#autosave.saveInputs(this.#playback?.loaded ?? null, this.#pace, this.#platform.wallNow());
   }
@@ -396,14 +396,14 @@ export class Session {
     return this.#exclusive(() => makeFit(loaded.travel.shown, runner, task, machine, this.#platform));
   }
 
-  /** What a line would do, tried on a copy of the moment that is shown. */
+  /** Previews a command line on a copy of the shown simulation. */
   async #preview(loaded: LoadedWorld, typed: TypedCommand): Promise<void> {
     const { previewCommand } = await this.#platform.loadCommands();
     const runner = await loaded.commands();
     await this.#exclusive(async () => {
       if (loaded.isGone) return;
       const preview = await previewCommand(loaded.travel.shown, runner, typed, this.#platform);
-      // What was spent on it is not made up for.
+      // The wall time spent on the preview is not caught up.
       if (!this.#leader) this.#pacer.tick(this.#platform.wallNow());
       this.#postAll({ type: 'preview', preview });
     }).catch((error: unknown) => this.crash(error));
@@ -413,7 +413,7 @@ export class Session {
     const playback = this.#current;
     const before = playback.loaded.travel.branch;
     playback.switchTo(id);
-    // No branch is on both sides: they change places.
+    // A branch is never on both sides of a comparison, so the sides swap.
     const { branch } = playback.loaded.travel;
     const other = this.#follower;
     if (branch !== before && other && other.#loaded.travel.branch === branch) other.#current.switchTo(before.id);
@@ -454,7 +454,7 @@ export class Session {
     this.#autosave.saveProgress(playback.loaded, this.#pace, startedAt);
     playback.publish();
     const spent = this.#platform.wallNow() - startedAt;
-    // While time stands still there is a tick only when something comes from outside: a message, or `drawn`.
+    // While paused, only a message from a page (`drawn` included) causes a tick.
     if (this.#pacer.playing && !this.#leader && !this.#tickIsSet) this.#setTick(Math.max(0, FRAME_MS - spent));
   }
 
@@ -493,7 +493,7 @@ export class Session {
     this.#postAll({ type: 'compare-over' });
   }
 
-  /** The other side, if what is done on this one is done there, too. */
+  /** The other side of a comparison, or null if inputs are not mirrored. */
   get #other(): Session | null {
     const other = this.#leader ?? this.#follower;
     return other && (this.#leader ?? this).#mirrorsInputs ? other : null;
@@ -504,7 +504,7 @@ function fail(page: PageView, id: number, message: string): void {
   page.post({ type: 'failed', id, message });
 }
 
-/** Does a call concern time, which two sides have in common? */
+/** Returns true if the call controls time, which the sides of a comparison share. */
 function isTimeCall({ call }: PageCall): boolean {
   return call === 'advance' || call === 'step' || call === 'look' || call === 'stop-at';
 }

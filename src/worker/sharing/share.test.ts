@@ -1,4 +1,4 @@
-/** A moment handed on as a link or a file is that moment on another machine, and what is no session is refused in words. */
+/** A link or file restores the same state on another machine, and invalid ones are rejected with a clear message. */
 import { describe, expect, test } from 'vitest';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { Cluster } from '../../engine/cluster.ts';
@@ -66,7 +66,7 @@ class Page {
   }
 }
 
-/** Forty seconds in which something was typed and the leader was lost. */
+/** Runs forty seconds with a typed command and a leader failure. */
 async function eventful(): Promise<Page> {
   const page = new Page();
   await page.call({ call: 'load', start: 'test' });
@@ -79,23 +79,26 @@ async function eventful(): Promise<Page> {
 
 const share = (page: Page) => page.call({ call: 'share', lens: 'raft' });
 
-describe('a moment handed on', () => {
-  test.each(['link', 'file'] as const)('by %s is the same moment elsewhere, and goes on the same way', async (way) => {
-    const here = await eventful();
-    const shared = await share(here);
-    const there = new Page();
-    const moment = way === 'link' ? { link: shared.link } : { file: shared.file };
-    const opened = await there.call({ call: 'open', moment });
-    expect(opened).toMatchObject({ failure: null, lens: 'raft', hash: shared.hash });
-    const { snapshot } = await there.call({ call: 'snapshot' });
-    expect(snapshot).toEqual((await here.call({ call: 'snapshot' })).snapshot);
-    for (const page of [here, there]) await page.call({ call: 'advance', seconds: 20 });
-    expect((await share(there)).hash).toBe((await share(here)).hash);
-    const result = await there.call({ call: 'run', host: 'node2', command: 'docker node ls' });
-    expect(result.result.screen).toMatch(/node1 +Down/);
-  });
+describe('a shared session', () => {
+  test.each(['link', 'file'] as const)(
+    'by %s restores the same state elsewhere, and continues the same way',
+    async (way) => {
+      const here = await eventful();
+      const shared = await share(here);
+      const there = new Page();
+      const moment = way === 'link' ? { link: shared.link } : { file: shared.file };
+      const opened = await there.call({ call: 'open', moment });
+      expect(opened).toMatchObject({ failure: null, lens: 'raft', hash: shared.hash });
+      const { snapshot } = await there.call({ call: 'snapshot' });
+      expect(snapshot).toEqual((await here.call({ call: 'snapshot' })).snapshot);
+      for (const page of [here, there]) await page.call({ call: 'advance', seconds: 20 });
+      expect((await share(there)).hash).toBe((await share(here)).hash);
+      const result = await there.call({ call: 'run', host: 'node2', command: 'docker node ls' });
+      expect(result.result.screen).toMatch(/node1 +Down/);
+    },
+  );
 
-  test('can be one of the past, and can be looked back from', async () => {
+  test('can be shared from the past, and can be rewound', async () => {
     const here = await eventful();
     await here.call({ call: 'look', target: { at: 20_000_000 } });
     const { snapshot } = await here.call({ call: 'snapshot' });
@@ -108,7 +111,7 @@ describe('a moment handed on', () => {
     expect((await there.call({ call: 'snapshot' })).snapshot).toEqual((await here.call({ call: 'snapshot' })).snapshot);
   });
 
-  test('brings the moments with names that lie before it', async () => {
+  test('includes the bookmarks before its time', async () => {
     const here = await eventful();
     const before = { at: 12_000_000, name: 'before the storm' };
     const marks = [before, { at: 900_000_000, name: 'never seen' }];
@@ -130,7 +133,7 @@ describe('a moment handed on', () => {
     expect(opened).toMatchObject({ failure: null, replay: { match: 'same', differences: [] } });
   });
 
-  test('that is broken leaves a world to begin with', async () => {
+  test('that is broken falls back to a new cluster', async () => {
     const page = new Page();
     const { failure } = await page.call({ call: 'open', moment: { link: '1.!!' }, otherwise: start });
     expect(failure).toContain('broken');
@@ -156,7 +159,7 @@ const whole: SavedSession = { swarmscope: 1, start, inputs: [], at: 5_000_000, e
 const firstBranch = { id: 1, from: null, shared: 0, inputs: [], at: 5_000_000, executed: 10, hash: 'x' };
 const fork = { branch: 1, at: 1, executed: 1, inputs: 0 };
 
-describe('what is no session', () => {
+describe('invalid sessions', () => {
   test.each<[string, unknown, string]>([
     ['no JSON', 'hello', 'cannot be read'],
     ['something else', { a: 1 }, 'not a Swarmscope session'],
@@ -207,7 +210,7 @@ describe('what is no session', () => {
     await expect(decodeLink(link)).rejects.toThrow(words);
   });
 
-  /** A link whose inputs are in such columns. */
+  /** Builds a link with these input columns. */
   const withColumns = async (form: string, inputs: unknown): Promise<string> => {
     const text = new Blob([JSON.stringify({ ...whole, inputs })]).stream();
     const packed = await new Response(text.pipeThrough(new CompressionStream('deflate-raw'))).arrayBuffer();
@@ -235,7 +238,7 @@ describe('what is no session', () => {
     await expect(decodeLink(await withColumns('2', inputs))).rejects.toThrow(InvalidSessionError);
   });
 
-  test('a link of the first form, without columns, is one', async () => {
+  test('a format 1 link, without columns, still opens', async () => {
     const inputs: SavedSession['inputs'] = [{ at: 5, after: 2, kind: 'abandon' } as SavedSession['inputs'][number]];
     expect(await decodeLink(await withColumns('1', inputs))).toEqual({ ...whole, inputs });
   });
@@ -255,13 +258,13 @@ describe('what is no session', () => {
     expect(await decodeLink(link)).toEqual({ ...whole, inputs });
   });
 
-  test('a link cut short', async () => {
+  test('a truncated link', async () => {
     const link = await encodeLink(whole);
     await expect(decodeLink(link.slice(0, -20))).rejects.toThrow('broken');
     expect(await decodeLink(link)).toEqual(whole);
   });
 
-  test('a link that would unpack to more than there is room for', async () => {
+  test('a link that decompresses beyond the size limit', async () => {
     const link = await encodeLink({ ...whole, hash: 'a'.repeat(45_000_000) }).catch((error: Error) => error.message);
     expect(link.length).toBeLessThan(200_000);
     await expect(decodeLink(link)).rejects.toThrow(InvalidSessionError);

@@ -1,6 +1,6 @@
-/** One turn of the worker's event loop: when it is over, every promise that could go on has gone on. */
+/** Waits for one turn of the event loop, after which every promise that can make progress has done so. */
 
-/** A function that resolves after a turn. A message comes at once, where `setTimeout` would wait milliseconds. */
+/** Uses a message channel, because a message arrives at once where `setTimeout` would wait milliseconds. */
 export function createMessageTurn(): () => Promise<void> {
   const channel = new MessageChannel();
   const waiting: (() => void)[] = [];

@@ -34,7 +34,7 @@ test('no time passes while a program fetches code, however long that takes', asy
 });
 
 describe('requests', () => {
-  test('are answered when the world gets there, not before', async () => {
+  test('are answered when virtual time reaches the response, not before', async () => {
     const { driver, client } = setUp({ '/look': [{ after: 300, reply: responseOf('seen') }] });
     let body: unknown = null;
     void client.request(look).then((response) => {
@@ -46,7 +46,7 @@ describe('requests', () => {
     expect(body).toBe('seen');
   });
 
-  test('that follow an answer are sent at its time, in a leap over hours, too', async () => {
+  test('that follow a response are sent at its time, even in a leap of hours', async () => {
     const { world, driver, client } = setUp({ '/look': [{ after: 300, reply: responseOf('seen') }] });
     const twice = client.request(look).then(() => client.request(look));
     await driver.advance(3600 * SECOND);
@@ -100,12 +100,12 @@ describe('streams', () => {
     await failed;
   });
 
-  test('that the daemon answers plainly are over with the answer', async () => {
+  test('end with the response if the daemon does not stream', async () => {
     const { driver, stream } = open('/plain');
     expect(await driver.settle(stream.done, SECOND)).toBe(true);
   });
 
-  test('that are closed say so to the world and give nothing more', async () => {
+  test('that are closed cancel their request and deliver nothing more', async () => {
     const { driver, stream, chunks, world, inputs } = open('/logs');
     await driver.advance(15);
     stream.cancel();
@@ -138,7 +138,7 @@ describe('the clock', () => {
     ]);
   });
 
-  test('shows the world’s time', async () => {
+  test("shows the simulation's time", async () => {
     const { world, driver } = setUp();
     await driver.advance(1_500_000);
     expect(driver.clock.now()).toBe(world.epochMs + 1500);

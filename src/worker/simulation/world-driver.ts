@@ -1,7 +1,7 @@
 /**
- * Makes programs and the world share one virtual time. Programs wait for answers of daemons and for their clock; the driver
- * advances the world to whichever comes first, delivers it, lets the programs act on it, and only then goes on. So a command
- * sends its next request at the very moment the last answer came, however fast the world is being played.
+ * Runs programs in the simulation's virtual time. Programs wait for daemon responses and for timers. The driver
+ * advances to whichever comes first, delivers it, lets the programs react, and only then continues. So a command sends
+ * its next request at the exact time of the last response, at any playback speed.
  */
 import { t } from '@lingui/core/macro';
 import type { ApiChunk, ApiClient, ApiReply, ApiRequest, ApiResponse, CancelSignal } from '../../protocol/api.ts';
@@ -20,7 +20,7 @@ import type {
 import { Polling } from './polling.ts';
 import type { AdvanceOptions, World } from './world.ts';
 
-/** What programs put into the world. `id` is the request's. */
+/** An input from a program. `id` identifies the request. */
 export type DriverInput =
   | { kind: 'request'; id: number; host: string; request: ApiRequest }
   | { kind: 'cancel'; id: number }
@@ -30,11 +30,11 @@ export type DriverInput =
   | { kind: 'fault'; fault: Fault };
 
 export interface WorldDriverOptions {
-  /** A turn of the platform's event loop, after which every promise that could go on has gone on. */
+  /** Waits for one turn of the event loop, after which every promise that can make progress has done so. */
   turn(): Promise<void>;
-  /** A program is about to put something into the world, which may not be the one it is in (`rebind`). */
+  /** Called before a program's input. It may replace the simulation (see `rebind`). */
   beforeInput?(): void;
-  /** Told of everything that programs put into the world. */
+  /** Receives every input from a program. */
   onInput?(input: DriverInput): void;
 }
 
@@ -44,13 +44,13 @@ interface Waiting {
   stream: { onChunk(chunk: ApiChunk): void; resolve(): void; reject(error: Error): void } | null;
 }
 
-/** Who waits for what comes of a connection or a look-up. */
+/** The callbacks of a pending connection or DNS lookup. */
 interface Listening {
   answered(result: CallResult): void;
   lookedUp(result: LookUpResult): void;
   pushed(body: string): void;
   closed(): void;
-  /** More may come after the answer. */
+  /** The connection stays open after the response. */
   hold: boolean;
 }
 
@@ -60,11 +60,11 @@ interface Timer {
 }
 
 export class WorldDriver {
-  /** The world stops right after an event of which this says yes; `stop` is then asked whether to go on. */
+  /** The simulation halts after a matching event, and `stop` then decides whether to continue. */
   stopOn: AdvanceOptions['stopOn'] | undefined;
   #world: World;
   readonly clock: Required<VirtualClock>;
-  /** The question whether to stop is asked after every move of a watched packet, too. */
+  /** If true, `stop` is also called after every hop of a watched packet. */
   stopOnHop = false;
   #options: WorldDriverOptions;
   #waiting = new Map<number, Waiting>();
@@ -75,7 +75,7 @@ export class WorldDriver {
   #delivered = false;
   #advancing = false;
   readonly #polling = new Polling();
-  /** Work of the wall that the world waits for. */
+  /** Real asynchronous work, such as loading code, for which virtual time waits. */
   readonly #held = new Set<Promise<unknown>>();
 
   constructor(world: World, options: WorldDriverOptions) {
@@ -88,14 +88,14 @@ export class WorldDriver {
     };
   }
 
-  /** The world that programs are in. */
+  /** The simulation that the programs run in. */
   get world(): World {
     return this.#world;
   }
 
   /**
-   * Puts programs into another world: the same one at another moment. What they waited for there is refused; sleepers sleep on for
-   * as long as they still had to.
+   * Moves the programs to another simulation, such as a new branch. Their pending requests fail, and their timers keep
+   * their remaining time.
    */
   rebind(world: World): void {
     const later = world.now - this.#world.now;
@@ -114,7 +114,7 @@ export class WorldDriver {
     this.#delivered = true;
   }
 
-  /** The clock that a host's programs read: it may have been set wrong. They sleep by true time. */
+  /** Returns a host's clock, which may be skewed. Sleeping always uses true virtual time. */
   clockOf(host: string): VirtualClock {
     return { ...this.clock, now: () => this.clock.now() + this.#world.clockAhead(host) / 1000 };
   }
@@ -129,7 +129,7 @@ export class WorldDriver {
     };
   }
 
-  /** A program acts on a machine itself (`docker-machine stop`). */
+  /** Injects a fault for a program, such as `docker-machine stop`. */
   fault(fault: Fault): FaultResult {
     this.#options.beforeInput?.();
     const result = this.world.fault(fault);
@@ -153,7 +153,7 @@ export class WorldDriver {
     };
   }
 
-  /** Says that programs got something from outside (a key, a command), so that they act before time passes. */
+  /** Notes that a program has received outside input (a key, a command), so that it reacts before time advances. */
   touch(): void {
     this.#delivered = true;
   }
@@ -164,8 +164,8 @@ export class WorldDriver {
   }
 
   /**
-   * Lets time pass to `until`, or until `stop` says so (asked after each delivery and each slice). Returns the number of events.
-   * `sliceMicros` bounds what happens between two questions.
+   * Advances to `until`, or until `stop` returns true, and returns the number of events. `stop` is called after each
+   * delivery and each slice of at most `sliceMicros`.
    */
   async advance(until: Micros, stop?: () => boolean, sliceMicros = Number.POSITIVE_INFINITY): Promise<number> {
     if (this.#advancing) throw new Error('the world is already being advanced');
@@ -229,7 +229,7 @@ export class WorldDriver {
     const id = this.world.request(host, request);
     this.#options.onInput?.({ kind: 'request', id, host, request });
     this.#waiting.set(id, waiting);
-    // A refusal is there at once.
+    // A refused connection is reported at once.
     this.#delivered = true;
     return id;
   }
@@ -239,7 +239,7 @@ export class WorldDriver {
     const id = this.world.openConnection(origin, call);
     this.#options.onInput?.({ kind: 'connect', id, origin, call });
     this.#listening.set(id, listening);
-    // A machine without power is refused at once.
+    // A request from a powered-off node fails at once.
     this.#delivered = true;
     return id;
   }
@@ -319,7 +319,7 @@ export class WorldDriver {
     return { response, done, cancel, send };
   }
 
-  /** Hands out what has come: answers, and timers whose time it is. */
+  /** Delivers the responses that have arrived and the timers that are due. */
   #deliver(): void {
     for (const reply of this.world.takeReplies()) {
       if (isOfNetwork(reply)) {
@@ -328,7 +328,7 @@ export class WorldDriver {
         continue;
       }
       const waiting = this.#waiting.get(reply.id);
-      // Whoever gave up waiting is no longer listed.
+      // A cancelled request is no longer listed.
       if (waiting) this.#deliverReply(reply, waiting);
     }
     while (this.#timers.length > 0 && this.#timers[0]!.at <= this.world.now) {

@@ -1,6 +1,4 @@
-/**
- * What the worker needs of the engine, as an interface: the world that `engine/cluster.ts` is, and that a test can play.
- */
+/** The worker's interface to a simulation. `engine/cluster.ts` implements it, and tests can fake it. */
 import type { ApiRequest, Peeked } from '../../protocol/api.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { Fault, FaultResult } from '../../protocol/faults.ts';
@@ -11,9 +9,9 @@ import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
 export interface World {
   readonly now: Micros;
   readonly nextEventAt: Micros | null;
-  /** Unix time in milliseconds at virtual time 0. May be set: the hosts' clocks are put right, and nothing else changes. */
+  /** Unix time in milliseconds at virtual time 0. Setting it shifts the hosts' clocks and changes nothing else. */
   epochMs: number;
-  /** Runs events up to `until`, or until one of these. Returns how many ran. */
+  /** Runs events up to `until`, or until an option stops it. Returns how many ran. */
   advance(until: Micros, options?: AdvanceOptions): number;
   /** Grows whenever a watched packet moves. */
   readonly watchedMoves: number;
@@ -21,15 +19,15 @@ export interface World {
   /** Answers a read without changing anything; null if it has to be sent with `request`. Only a simulated cluster can. */
   peek?(host: string, request: ApiRequest): Peeked | null;
   cancelRequest(id: number): void;
-  /** All clients go away at once. */
+  /** Disconnects all clients at once. */
   abandonClients(): void;
-  /** The client of a streamed request writes to it; null: it will write nothing more. */
+  /** Writes to a streamed request's input. Null closes the input. */
   requestInput(id: number, text: string | null): void;
   fault(fault: Fault): FaultResult;
-  /** Opens a connection into the simulated network; replies come with the others. */
+  /** Opens a connection into the simulated network. Its replies come through `takeReplies`. */
   openConnection(origin: CallOrigin, call: NetworkCall): number;
   closeConnection(id: number): void;
-  /** Begins a load generator outside the cluster; returns its number. */
+  /** Starts a load generator outside the cluster and returns its id. */
   startLoad(order: LoadOrder): number;
   stopLoad(id: number): void;
   hostNetwork(host: string): HostNetworkInfo;
@@ -57,30 +55,30 @@ export interface World {
   readonly isSteered: boolean;
   /** Ids of the newest requests that were answered with an error. */
   readonly rejectedRequests: readonly number[];
-  /** What a request to this host can refer to by id. */
+  /** Lists the objects that a request to this host can refer to by id. */
   directory(host: string): DirectoryEntry[];
   /** Finds the position of an id in its random stream; null if no run with this seed makes it. */
   idLocator(): (id: string) => number | null;
-  /** All that it is, to be restored later (`SessionPlatform.restoreWorld`). */
+  /** Captures the whole state for `SessionPlatform.restoreWorld`. */
   checkpoint(): WorldCheckpoint;
 }
 
-/** Where `advance` stops before its time is over. */
+/** Conditions that stop `advance` early. */
 export interface AdvanceOptions {
-  /** Right after an event that gave an answer. */
+  /** Stops after an event that produced a reply. */
   stopOnReply?: boolean;
-  /** When a watched packet has moved. */
+  /** Stops when a watched packet has moved. */
   stopOnHop?: boolean;
-  /** Right after the trace has this event. */
+  /** Stops after this trace event. */
   untilEvent?: EventId;
-  /** After so many queue events. */
+  /** Stops after this many queue events. */
   limit?: number;
-  /** Right after an event of the trace of which this says yes. */
+  /** Stops after a matching trace event. */
   stopOn?: (event: TraceEvent) => boolean;
 }
 
-/** A kept world; what is in it is its engine's own affair. */
+/** A saved simulation state. Its content is private to the engine. */
 export interface WorldCheckpoint {
-  /** How many objects it holds for itself: what it takes of memory. */
+  /** The number of objects that only this checkpoint holds, as a measure of memory. */
   readonly weight: number;
 }

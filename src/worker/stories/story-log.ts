@@ -30,7 +30,7 @@ import { noteUpdateEvent, readUpdateStory, type UpdateStory } from './update-sto
 
 type Story = NodeStory | ContainerStory | ServiceStory | UpdateStory;
 
-/** What holds from an event and a time onwards: a story in progress, the recap of one, or neither. */
+/** The state from an event and a time onwards: a story in progress, the recap of one, or neither. */
 interface Entry {
   event: EventId;
   at: Micros;
@@ -55,7 +55,7 @@ const openers =
   /^(input\.(fault|request)|service\.(created|updated|update\.started)|container\.exited|manager\.|daemon\.)/;
 const movers = /^(raft\.(election|vote|leader|stepped)|store\.commit|node\.state|task\.state|service\.update)/;
 
-/** Returns true if the event may start a story, or, with `isTelling`, change the phase of one. */
+/** Returns true if the event may start a story, or, with `hasStory`, change the phase of one. */
 export function concernsStories({ kind }: TraceEvent, hasStory: boolean): boolean {
   return openers.test(kind) || (hasStory && movers.test(kind));
 }

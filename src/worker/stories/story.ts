@@ -1,4 +1,7 @@
-/** What the worker remembers of a story, and what it reads from that record and a snapshot. Records are immutable. */
+/**
+ * The record that the worker keeps of a story, and the phases that it derives from that record and a snapshot. Records
+ * are immutable.
+ */
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { StoryOutcome, StoryPhase, StoryStep } from '../../protocol/story.ts';

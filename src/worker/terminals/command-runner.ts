@@ -1,6 +1,6 @@
 /**
- * Hosts as their shells see them, on top of the driver: files, programs, one terminal or script at a time. `run` plays a single
- * command the way a person would: in a terminal of so many columns, looking at the screen when it has ended.
+ * Provides each host's files, programs and shells on top of the driver. `run` runs one command as a user would: in a
+ * terminal of a given width, reading the screen when the command has ended.
  */
 
 import { completeDocker, completeDockerCompose, docker, dockerCompose } from '../../cli/docker/docker.ts';
@@ -41,14 +41,14 @@ export const programs: ReadonlyMap<string, Program> = new Map([
   ...hostTools,
 ]);
 
-/** What completes their arguments. */
+/** Tab completion for their arguments. */
 export const completers: ReadonlyMap<string, Completer> = new Map([
   ['docker', completeDocker],
   ['docker-compose', completeDockerCompose],
   ['docker-machine', completeDockerMachine],
 ]);
 
-/** A command line as it stands at a prompt. */
+/** A command line that is typed but not yet run. */
 export interface TypedCommand {
   host: string;
   command: string;
@@ -56,7 +56,7 @@ export interface TypedCommand {
   shell: Shell;
 }
 
-/** What a command left on the screen. */
+/** A command's exit status and the screen that it left. */
 export interface CommandResult {
   exit: number;
   screen: string[];
@@ -70,12 +70,12 @@ export class CommandRunner {
   readonly #homeFiles: Readonly<Record<string, string>>;
   /** The saved disks of hosts that this cluster does not have. They are saved again, so that no file is lost. */
   readonly #spareDisks: Record<string, MemoryFilesData>;
-  /** One list for all hosts: those that are made later are added to it. */
+  /** One list shared by all hosts. Hosts that are created later are appended. */
   readonly #machines: Machine[] = [];
-  /** Told when a program has acted on a machine's power or daemon. */
+  /** Called when a program has changed a node's power or daemon. */
   onFault: () => void = () => {};
 
-  /** `homeFiles`: what each host's home has in it from the beginning; `kept`: all files of hosts that had some before. */
+  /** `homeFiles` are put in every host's home directory. `kept` holds the saved disks of hosts. */
   constructor(
     driver: WorldDriver,
     hosts: readonly { name: string; address: string }[],
@@ -115,7 +115,9 @@ export class CommandRunner {
     for (const [file, text] of Object.entries(this.#homeFiles)) files.write(`${HOME}/${file}`, text);
   }
 
-  /** The next free address of the machines' network is its own. One that was removed and is made again has its old address and a new disk. */
+  /**
+   * Gives the node the next free address. A node that is removed and created again gets its old address and a new disk.
+   */
   createMachine({ name, cpus, memoryBytes, engine }: Partial<MachineRequest> & { name: string }): string | null {
     const known = this.#hosts.get(name)?.address;
     const address = known ?? nextAddress([...this.#hosts.values()].map((host) => host.address));
@@ -139,7 +141,7 @@ export class CommandRunner {
     const files = this.#hosts.get(name)!.files as MemoryFiles;
     files.changeDisk(createHostFiles(name, address, this.driver.clockOf(name).now()));
     this.#fillHome(files);
-    // What was set in its shell is gone, too.
+    // Its shell's variables are gone too.
     this.#shells.delete(name);
   }
 
@@ -167,18 +169,21 @@ export class CommandRunner {
     );
   }
 
-  /** A shell of its own on a host: what one terminal sets, another does not see. `like`: it begins as a copy of that one. */
+  /**
+   * Creates a separate shell on a host, so that terminals do not share variables. It starts as a copy of `like`, if
+   * given.
+   */
   createShell(host: string, like?: Shell): Shell | null {
     const context = this.#hosts.get(host);
     return context ? new Shell(context, programs, like) : null;
   }
 
-  /** The same hosts in another world, with copies of their files. */
+  /** Returns the same hosts in another simulation, with copies of their files. */
   fork(driver: WorldDriver): CommandRunner {
     return new CommandRunner(driver, [...this.#hosts.values()], {}, structuredClone(this.files()));
   }
 
-  /** A machine as `docker-machine` has it. */
+  /** Describes a node for `docker-machine`. */
   #machine(name: string, address: string): Machine {
     const { driver } = this;
     const act = (fault: Fault): string | null => {
@@ -244,7 +249,7 @@ export class CommandRunner {
     };
   }
 
-  /** Runs a command to its end, advancing the world by itself; after `limitSeconds` of virtual time it gets Ctrl-C. */
+  /** Runs a command to its end, advancing time as needed. After `limitSeconds` of virtual time it gets Ctrl-C. */
   async run(host: string, command: string, columns: number, limitSeconds: number): Promise<CommandResult> {
     const running = this.start(host, command, columns);
     if (!running) throw new Error(`no host named ${host}`);
@@ -274,7 +279,7 @@ function networkOf({ machines, links = [] }: Snapshot, name: string): MachineNet
   };
 }
 
-/** Behind the highest one that there is. */
+/** Returns the address after the highest one in use. */
 function nextAddress(addresses: readonly string[]): string {
   const numbers = addresses.map((address) => address.split('.').map(Number));
   const [a = 192, b = 168, c = 99] = numbers[0] ?? [];

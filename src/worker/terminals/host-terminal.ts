@@ -71,7 +71,6 @@ export class HostTerminal {
     else this.#reportPowerOff();
   }
 
-  /** The machine's power now. */
   setPower(on: boolean): void {
     if (on === (this.#session !== null)) return;
     if (on) {
@@ -122,7 +121,7 @@ export class HostTerminal {
     else this.#history.push(line);
   }
 
-  /** Prints a line that is no command. */
+  /** Prints a note that is not a command. */
   note(text: string): void {
     if (this.#session) this.#session.note(text);
     else this.#write(noteLine(text));
@@ -140,7 +139,7 @@ export class HostTerminal {
     else this.#write(terminalLines(text));
   }
 
-  /** A file that was dropped here is written where the shell is; a line says so. */
+  /** Writes a dropped file to the shell's working directory, and prints a note. */
   drop(name: string, text: string): void {
     const shell = this.#session?.shell;
     const { host } = this;

@@ -1,13 +1,13 @@
 /**
- * Texts that are open in editors of pages: the programs that opened them wait here, and answer what the pages ask about them. A world's
- * terminals are shared by all pages that look at it, and so are its editors: each page shows them, and whoever closes one closes it.
+ * Tracks the files that are open in the pages' editors. The program that opened one waits here and answers the pages'
+ * questions about it. All pages of a simulation share its editors: each shows them, and any page can close them.
  */
 
 import type { CancelSignal } from '../../protocol/api.ts';
 import type { EditorAnswer, EditorDocument, EditorQuestion } from '../../protocol/editor.ts';
 import type { EditedText } from '../../shell/process.ts';
 
-/** What a program ends with that was interrupted. */
+/** The exit status of an interrupted program. */
 const INTERRUPTED = 130;
 
 interface Open {
@@ -19,14 +19,16 @@ interface Open {
 export class OpenEditors {
   readonly #open = new Map<number, Open>();
   #last = 0;
-  /** Told of each text that is opened, and of each that is no longer open. */
+  /** Notified when a document is opened or closed. */
   readonly #on: { opened(document: EditorDocument): void; gone(editor: number): void };
 
   constructor(on: { opened(document: EditorDocument): void; gone(editor: number): void }) {
     this.#on = on;
   }
 
-  /** Opens a text; resolves to its program's exit status when it has been closed, or the program interrupted. */
+  /**
+   * Opens a document. Resolves to the program's exit status when the editor is closed or the program is interrupted.
+   */
   open(host: string, text: EditedText, signal: CancelSignal): Promise<number> {
     const { answer: _, ...facts } = text;
     const document: EditorDocument = { id: ++this.#last, host, ...facts };
@@ -44,7 +46,7 @@ export class OpenEditors {
     });
   }
 
-  /** Null: it is not open any more. */
+  /** Returns null if the editor has been closed. */
   answer(editor: number, question: EditorQuestion): EditorAnswer | null {
     return this.#open.get(editor)?.text.answer(question) ?? null;
   }
@@ -53,7 +55,7 @@ export class OpenEditors {
     this.#open.get(editor)?.close(exit);
   }
 
-  /** For a page that comes later. */
+  /** Lists the open documents for a page that connects later. */
   documents(): EditorDocument[] {
     return [...this.#open.values()].map(({ document }) => document);
   }

@@ -1,6 +1,6 @@
 /**
- * The terminals of a world, one per host. What they write is gathered and sent in pieces, so that a command that prints a
- * thousand lines is a few messages; while the page is behind with drawing, only the end of a flood is kept.
+ * The terminals of a simulation, one per host. Their output is batched, so a command that prints a thousand lines takes
+ * a few messages. While the page is behind, only the tail of the output is kept.
  */
 import { t } from '@lingui/core/macro';
 import type { CancelSignal } from '../../protocol/api.ts';
@@ -9,7 +9,7 @@ import { noteLine } from '../../shell/terminal-session.ts';
 import type { CommandRunner, TypedCommand } from './command-runner.ts';
 import { HostTerminal, type TerminalSize } from './host-terminal.ts';
 
-/** More than this many characters wait for the page only by losing their beginning. */
+/** Pending output beyond this many characters loses its beginning. */
 const MAX_WAITING = 200_000;
 
 /** As bash's HISTSIZE. */
@@ -18,17 +18,16 @@ const MAX_LINES = 500;
 /** Size of a terminal that the page has not opened yet. */
 const USUAL_SIZE = { columns: 100, rows: 30 };
 
-/** What terminals need to know of their world. */
+/** The terminals' callbacks into their simulation. */
 export interface TerminalContext {
-  /** Has this machine power? */
   hasPower(host: string): boolean;
-  /** There is something to `take`. */
+  /** There is output for `take`. */
   onOutput(): void;
   /** A command line is run. */
   onCommand?(host: string, command: string): void;
-  /** A line that takes something away stands at a host's prompt, or no longer does. */
+  /** The line at a host's prompt became destructive, or stopped being so. */
   onDestructive?(host: string, isDestructive: boolean): void;
-  /** Somebody wants to know what a line would do. */
+  /** The user has asked for a preview of a command line. */
   onPreview?(typed: TypedCommand): void;
   /** A program opens a text in an editor; resolves when that is closed. */
   edit?(host: string, text: EditedText, signal: CancelSignal): Promise<number>;
@@ -41,7 +40,7 @@ export class TerminalSessions {
   /** Lines run in any of them, for those that are opened later. */
   readonly #lines: string[] = [];
   readonly #output = new Map<string, string>();
-  /** All that was written, for a page that comes later. */
+  /** Past output, for a page that connects later. */
   readonly #screens = new Map<string, string>();
 
   constructor(runner: CommandRunner, context: TerminalContext) {
@@ -82,8 +81,8 @@ export class TerminalSessions {
   }
 
   /**
-   * Lines run on one host are found by the arrow keys on all others.
-   * Simplified: each machine's bash would have a history of its own; one person sits before all of these terminals.
+   * Adds a line to the history of all other terminals.
+   * Simplified: each node's bash would have its own history; here one user sits at all terminals.
    */
   #share(from: string, line: string): void {
     if (!line.startsWith(' ')) this.#lines.push(line);
@@ -99,17 +98,17 @@ export class TerminalSessions {
     this.#terminals.get(from)?.handOverTo(target);
   }
 
-  /** Machines may have lost their power or got it back. */
+  /** Rereads the power state of every node. */
   powerMayHaveChanged(): void {
     for (const [host, terminal] of this.#terminals) terminal.setPower(this.#context.hasPower(host));
   }
 
-  /** Prints a line that is no command in every terminal that is open. */
+  /** Prints a note in every open terminal. */
   noteAll(text: string): void {
     for (const terminal of this.#terminals.values()) terminal.note(text);
   }
 
-  /** What was written since the last time, by host. */
+  /** Returns the output since the last call, by host. */
   take(): [host: string, data: string][] {
     const taken = [...this.#output];
     for (const [host, bytes] of taken) append(this.#screens, host, bytes);
@@ -117,7 +116,7 @@ export class TerminalSessions {
     return taken;
   }
 
-  /** What terminals showed before this world came back. */
+  /** Restores the screens of saved work. */
   restore(screens: Readonly<Record<string, string>>): void {
     for (const [host, text] of Object.entries(screens))
       if (this.#runner.host(host)) this.#write(host, `${text}\r\n${noteLine(t`Session restored.`)}`);
@@ -128,7 +127,7 @@ export class TerminalSessions {
     return this.#runner.changedFiles();
   }
 
-  /** What has been taken so far, by host. */
+  /** The output that has been taken so far, by host. */
   screens(): ReadonlyMap<string, string> {
     return this.#screens;
   }
@@ -144,7 +143,7 @@ function append(texts: Map<string, string>, host: string, bytes: string): void {
   texts.set(host, text.length > MAX_WAITING ? endOf(text) : text);
 }
 
-/** The end of a flood, from the beginning of a line. */
+/** Returns the tail of a long output, starting at a line break. */
 function endOf(text: string): string {
   const kept = text.slice(-MAX_WAITING / 2);
   return `\r\n[...]\r\n${kept.slice(kept.indexOf('\n') + 1)}`;

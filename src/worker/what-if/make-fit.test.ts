@@ -1,4 +1,4 @@
-/** What would bring a task to a machine: each answer has been tried, and the true world does the same when it is done there. */
+/** Each proposed change has been tested on a copy, and has the same effect in the real simulation. */
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
@@ -64,9 +64,9 @@ describe('a task that fits nowhere', () => {
     const works = fit.changes.find(({ result }) => result !== 'not')!;
     expect(works.words).toContain(words);
     expect(works.commands.join()).toContain(step);
-    // Trying has changed nothing.
+    // Testing the changes has not touched the simulation.
     expect(ground.world.eventHash).toBe(hash);
-    // What was said comes true.
+    // The proposed change works.
     await ground.type(...works.commands);
     await ground.pass(5);
     const { machine } = ground.task('big');
@@ -97,7 +97,7 @@ describe('a task that fits nowhere', () => {
     ]);
   });
 
-  test('needs two changes where two filters are in the way', async () => {
+  test('needs two changes when two filters reject the node', async () => {
     const ground = new Ground();
     await ground.type(
       'docker node update --availability drain node4',
@@ -112,7 +112,7 @@ describe('a task that fits nowhere', () => {
     });
   });
 
-  test('is let in by one more replica per node, or by a port that is given up', async () => {
+  test('is placed after raising the replicas per node, or after freeing a port', async () => {
     const ground = new Ground();
     await ground.type(
       'docker service create -d --name most --replicas 6 --replicas-max-per-node 1 nginx:1.26',

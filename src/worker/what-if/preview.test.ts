@@ -1,4 +1,4 @@
-/** What a command would do is found out on a copy; the world does not notice. */
+/** A preview runs on a copy and leaves the simulation untouched. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { Cluster } from '../../engine/cluster.ts';
@@ -43,7 +43,7 @@ async function preview(command: string, host = 'node1', before = ''): Promise<Pr
 
 const words = (found: Preview) => found.verdicts.map(({ text, grave }) => `${grave ? '! ' : ''}${text}`);
 
-describe('what would be', () => {
+describe('a preview', () => {
   test.each<[command: string, ...verdicts: string[]]>([
     ['docker service rm web', '! The service web would be removed, with its 6 tasks.'],
     ['docker service scale web=2', 'web would have 2/2 replicas.'],
@@ -60,7 +60,7 @@ describe('what would be', () => {
     expect(words(await preview(command))).toEqual(expect.arrayContaining([expect.stringContaining(verdicts[0]!)]));
   });
 
-  test('drained, a node gives its tasks to the others', async () => {
+  test("a drained node's tasks move to the others", async () => {
     const found = await preview('docker node update --availability drain node5');
     const there = cluster
       .snapshot()
@@ -92,7 +92,7 @@ describe('what would be', () => {
     expect((await runner.run('node1', 'cat name', 100, 10)).screen).toEqual(['web']);
   });
 
-  test('what asks is answered with yes', async () => {
+  test('prompts are answered with yes', async () => {
     await runner.run('node1', 'docker volume create store', 100, 10);
     expect(words(await preview('docker volume prune -a'))).toEqual(['The volume store on node1 would be removed.']);
   });
@@ -103,7 +103,7 @@ test.each([
   'docker node update --availability drain node5',
   'docker-machine kill node1',
   'docker swarm leave --force',
-])('the world does not notice: %s', async (command) => {
+])('leaves the simulation untouched: %s', async (command) => {
   const twin = Cluster.restore(cluster.checkpoint());
   const { eventHash, now, executed, lastEventId } = cluster;
   await preview(command);

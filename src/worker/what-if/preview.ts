@@ -1,6 +1,7 @@
 /**
- * Tries a command out: on a copy of the world, with a copy of the shell it was typed in, for some virtual seconds; what is different then
- * is said in words and as tasks that would go and come. The world itself, its dice and its recording are not touched.
+ * Previews a command by running it for some virtual seconds on a copy of the simulation and of the shell. The result
+ * describes what changed and lists the tasks that would stop and start. The real simulation, its random streams and its
+ * recording are untouched.
  */
 
 import type { Preview } from '../../protocol/preview.ts';
@@ -13,15 +14,14 @@ import { WorldDriver } from '../simulation/world-driver.ts';
 import type { CommandRunner, TypedCommand } from '../terminals/command-runner.ts';
 import { failureVerdict, verdictsOf } from './preview-verdicts.ts';
 
-/** An election takes up to twenty seconds, a dead node is missed after fifteen. */
+/** An election takes up to twenty seconds, and a dead node is detected after fifteen. */
 const HORIZON_SECONDS = 30;
-/** How often it is looked at what runs. */
+/** The interval at which running tasks are counted. */
 const SAMPLE = 250_000;
-/** A large world is not looked at to the end: whoever asks waits. */
+/** The wall-time limit. A large cluster's preview is cut short, because the user is waiting. */
 const MOST_WALL_MS = 2500;
 const COLUMNS = 400;
 
-/** Where worlds and time of the wall come from. */
 export interface PreviewPlatform {
   restoreWorld(checkpoint: WorldCheckpoint): World;
   wallNow(): number;
@@ -43,7 +43,7 @@ export async function previewCommand(
   const output = { closed: false, terminal: null, write: (text: string) => screen.write(text) };
   const cancel = new CancelSource();
   let exit: number | null = null;
-  // Whoever would be asked says yes.
+  // Every prompt is answered with yes.
   const io = { stdin: alwaysYes(), stdout: output, stderr: output, signal: cancel.signal };
   const ended = trial.execute(command, io).then((status) => {
     exit = status;
@@ -74,13 +74,13 @@ export async function previewCommand(
   };
 }
 
-/** Line by line, and not for ever: some programs read to the end. */
+/** Yields a finite number of lines, because some programs read to the end. */
 function alwaysYes(): InputStream {
   let left = 8;
   return { isTerminal: false, read: async () => (left-- > 0 ? 'y\n' : null) };
 }
 
-/** Our own Ctrl-C at the end. */
+/** Returns true if the exit status comes from the preview's own Ctrl-C. */
 const cancelled = (exit: number): boolean => exit === 130;
 
 /** The fewest tasks of each service that ran at once, and for how long none did. */
@@ -95,7 +95,7 @@ class LeastRunning {
     const now = new Map(services.map(({ id, running }) => [id, running]));
     for (const [id, one] of this.byService) {
       const running = now.get(id);
-      // A service that is gone is spoken of as such.
+      // A removed service gets a verdict of its own.
       if (running === undefined) continue;
       one.running = Math.min(one.running, running);
       if (running === 0) one.noneFor += SAMPLE / 1e6;
@@ -117,7 +117,7 @@ function goingTasks(before: Snapshot, after: Snapshot): string[] {
   return [...upOn(before).keys()].filter((id) => !left.has(id));
 }
 
-/** Those that wait for a place are among them. */
+/** Includes tasks that are still pending. */
 function comingTasks(before: Snapshot, after: Snapshot): TaskView[] {
   const known = new Set(before.tasks.map(({ id }) => id));
   const ends = new Set(['complete', 'shutdown', 'failed', 'rejected', 'remove', 'orphaned']);

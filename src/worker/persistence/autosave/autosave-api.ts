@@ -1,4 +1,6 @@
-/** What a session needs of whoever keeps its world; says nothing of browsers, so that a served session can do without. */
+/**
+ * The interface between a session and autosave. It uses no browser API, so a served session can run without autosave.
+ */
 import type { AutosaveSummary, SavedView } from '../../../protocol/autosave.ts';
 import type { ReplayReport } from '../../../protocol/replay.ts';
 import type { Start } from '../../../protocol/start.ts';
@@ -6,30 +8,30 @@ import type { TimeTravel } from '../../history/time-travel.ts';
 import type { SavedSession } from '../saved-session.ts';
 import type { AutosaveHead, SavedShells } from './autosave-entry.ts';
 
-/** A world as its session has it. */
+/** The parts of a loaded simulation that autosave reads. */
 export interface AutosaveSource {
   readonly start: Start;
   readonly travel: TimeTravel;
-  /** What came back and no shell has taken yet. */
+  /** Restored files and screens that no shell has taken over yet. */
   restoredShells: SavedShells | null;
   readonly terminals: { screens(): ReadonlyMap<string, string> } | null;
   readonly files: SavedShells['files'];
 }
 
-/** How time runs. */
+/** The playback settings. */
 export interface SavedPace {
   playing: boolean;
   speed: number;
 }
 
-/** A world that has come back. */
+/** An entry that was read from the store and validated. */
 export interface RestoredEntry {
   id: string;
   session: SavedSession;
   head: AutosaveHead;
 }
 
-/** A kept world cannot be shown any more. */
+/** A stored entry cannot be opened. */
 export class UnreadableEntryError extends Error {
   readonly id: string;
 
@@ -39,38 +41,41 @@ export class UnreadableEntryError extends Error {
   }
 }
 
-/** Keeps the worlds of one tab. */
+/** Autosave for one tab. */
 export interface Autosave {
-  /** The name of this tab's world in the store; null before anything of it has been kept. */
+  /** The id of this tab's entry. Null before the first save. */
   readonly id: string | null;
-  /** The usual store belongs to a newer version. */
+  /** True if the default database belongs to a newer version, so a fallback is used. */
   readonly usesFallbackStore: boolean;
-  /** Takes the first of these worlds that is there and that no other tab has; `missed`: one that another tab has. Throws `SetAside`. */
+  /**
+   * Locks the first of these entries that exists and is not open in another tab. `missed` is one that another tab has.
+   * Throws `UnreadableEntryError`.
+   */
   take(ids: readonly string[]): Promise<{ restored: RestoredEntry | null; missed: string | null }>;
-  /** A copy of a world that another tab may have open. */
+  /** Reads an entry without locking it, so another tab may have it open. */
   copy(id: string): Promise<RestoredEntry | null>;
-  /** The world that was taken is this one now. `match` says how its replay went. */
+  /** Continues the entry locked by `take` with this simulation. `match` says how its replay went. */
   own(owner: AutosaveSource, restored: RestoredEntry, match: ReplayReport['match']): void;
-  /** Gives back a world that was taken and is not owned. */
+  /** Unlocks an entry that was taken but not owned. */
   release(): void;
-  /** Notes why it could not be opened, and returns its files. It stays in the store. */
+  /** Records why an entry could not be opened, and returns its files. The entry stays in the store. */
   markUnreadable(id: string, why: string): Promise<SavedShells['files']>;
   list(): Promise<AutosaveSummary[]>;
-  /** Everything that is kept of a world, as text. */
+  /** Exports an entry as text. */
   text(id: string): Promise<string | null>;
   drop(id: string): Promise<void>;
-  /** How the page looks at the world from now on. */
+  /** Sets the page's view state for later saves. */
   setView(view: SavedView): void;
-  /** Keeps what has been done; null: there is nothing that is not kept. `wall`: milliseconds. */
+  /** Saves new inputs and files. Returns null if there are none. `wall` is in milliseconds. */
   saveInputs(world: AutosaveSource, pace: SavedPace, wall: number): Promise<void> | null;
-  /** Keeps how far it has come, if that is worth it. */
+  /** Saves the progress of time if a save is due. */
   saveProgress(world: AutosaveSource, pace: SavedPace, wall: number): Promise<void> | null;
 }
 
-/** Hears why autosave failed, and whether the reason is a full storage. */
+/** Receives why autosave failed, and whether the storage is full. */
 export type OnFailed = (why: string, isFull: boolean) => void;
 
-/** The module `keeping.ts`. Rejects where there is no store. */
+/** The module `autosave.ts`. Opening rejects where there is no store. */
 export interface AutosaveModule {
   openAutosave(unixNow: () => number, onId: (id: string) => void, onFailed: OnFailed): Promise<Autosave>;
 }

@@ -1,4 +1,4 @@
-/** What is kept adds up to the inputs that were put in, branches included; what was changed in the store is refused. */
+/** Stored batches add up to the original inputs, branches included, and damaged entries are rejected. */
 import { describe, expect, test } from 'vitest';
 import type { Start } from '../../../protocol/start.ts';
 import type { RecordedInput } from '../../history/recording.ts';
@@ -48,12 +48,12 @@ const head = (inputs: number, more: Partial<AutosaveHead> = {}): AutosaveHead =>
 });
 
 describe('batches', () => {
-  test('go one after the other, and a branch cuts off what came after it began', () => {
+  test('are appended in order, and a branch truncates the inputs after its fork', () => {
     const [a, b, c, d] = [input(1), input(2), input(3), input(2)];
     expect(joinBatches([batch(0, 0, a, b), batch(1, 2, c), batch(2, 1, d)])).toEqual([a, d]);
   });
 
-  test('have in common what is the same input, not one that merely looks like it', () => {
+  test('compare inputs by identity, not by content', () => {
     const [a, b, c] = [input(1), input(2), input(2)];
     expect(commonInputs([a, b], [a, b, input(3)])).toBe(2);
     expect(commonInputs([a, b], [a, c])).toBe(1);
@@ -62,8 +62,8 @@ describe('batches', () => {
   });
 });
 
-describe('a kept world', () => {
-  test('is the moment that it was', () => {
+describe('an autosave entry', () => {
+  test('restores the saved session', () => {
     expect(sessionOf(head(1), [batch(0, 0, input(5))])).toEqual({
       swarmscope: 1,
       start,
@@ -80,11 +80,11 @@ describe('a kept world', () => {
     ['the start is missing', head(0), [], /incomplete/],
     ['an input makes no sense', head(1), [batch(0, 0, { kind: 'nonsense' } as never)], /is invalid/],
     ['it is of a newer form', head(0, { form: 3 as never }), [batch(0, 0)], /newer version/],
-  ])('is refused when %s', (_, broken, batches, words) => {
+  ])('is rejected when %s', (_, broken, batches, words) => {
     expect(() => sessionOf(broken, batches)).toThrow(words);
   });
 
-  test('has files and screens only where they are whole', () => {
+  test('keeps only valid files and screens', () => {
     const whole = { files: { '/a': { text: 'x', modifiedMs: 1 } }, directories: { '/': 1 } };
     const shells = {
       files: { node1: whole, node2: { files: { '/a': 5 }, directories: {} } },

@@ -1,7 +1,7 @@
 /**
- * What is kept of a tab's world so that a reload, a crash or a closed tab loses nothing: the start and every input as they came (batches,
- * one after the other), and a head that says how far the world had come and how the page looked at it. Played again it is the same world.
- * What is read back is trusted no more than a file from outside.
+ * The format of an autosave entry, which survives a reload, a crash or a closed tab. Batches hold the scenario and the
+ * inputs in order, and a head holds the position and the page's view. Replaying them restores the simulation. Stored
+ * data is validated like a file from outside.
  */
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
@@ -15,20 +15,20 @@ import type { SavedFiles } from '../saved-files.ts';
 import { InvalidSessionError, type SavedSession } from '../saved-session.ts';
 import { readSessionFile } from '../session-file.ts';
 
-/** How far a kept world had come, and all that is not in its inputs. */
+/** The position of a saved run, and everything else that is not an input. */
 export interface AutosaveHead extends Pick<SavedSession, 'outcome' | 'branches' | 'branch'> {
   id: string;
   /** The saved format. Only format 2 has an outcome and branches. */
   form: 1 | 2;
   title: string;
-  /** Its newest moment. */
+  /** The time of the live end. */
   at: Micros;
   executed: number;
   inputs: number;
   /** How many of the inputs are the user's work. Older versions did not store it. */
   userInputs?: number;
   hash: string;
-  /** An earlier moment that was shown; null: the newest. */
+  /** The earlier time that was shown, or null for the live end. */
   shown: Micros | null;
   playing: boolean;
   speed: number;
@@ -40,14 +40,17 @@ export interface AutosaveHead extends Pick<SavedSession, 'outcome' | 'branches' 
   aside?: string;
 }
 
-/** What the hosts' shells leave behind. */
+/** The saved state of the hosts' shells. */
 export interface SavedShells {
   files: SavedFiles;
-  /** The end of what their terminals showed. */
+  /** The tail of each terminal's output. */
   screens: Record<string, string>;
 }
 
-/** Number 0 has the start, and so does a batch that replaces it. Each has inputs, which go where `from` says: whoever acts at an earlier moment cuts off the rest. */
+/**
+ * A batch's inputs replace everything from index `from` on, so an input in the past truncates the rest. Batch 0 holds
+ * the scenario, and a later batch may replace it.
+ */
 export interface AutosaveBatch {
   id: string;
   number: number;
@@ -68,7 +71,7 @@ export function joinBatches(batches: readonly AutosaveBatch[]): RecordedInput[] 
   return inputs;
 }
 
-/** The moment to be played again. Throws `BadSession` in words when it is not whole. */
+/** Builds the session to replay. Throws `InvalidSessionError` if the entry is damaged. */
 export function sessionOf(head: AutosaveHead, batches: readonly AutosaveBatch[]): SavedSession {
   const inputs = joinBatches(batches);
   if (head.form !== 1 && head.form !== 2)
@@ -91,9 +94,11 @@ export function sessionOf(head: AutosaveHead, batches: readonly AutosaveBatch[])
   );
 }
 
-/** How many inputs two courses have in common: a branch begins with the very inputs of the one that it comes from. */
+/**
+ * Returns the length of the common prefix. It compares by identity, because a branch shares its parent's input objects.
+ */
 export function commonInputs(before: readonly RecordedInput[], now: readonly RecordedInput[]): number {
-  // Inputs are only ever added, unless another course is shown.
+  // Inputs are only appended, unless the user has switched branches.
   const shorter = Math.min(before.length, now.length);
   if (shorter === 0 || before[shorter - 1] === now[shorter - 1]) return shorter;
   let common = 0;

@@ -1,6 +1,6 @@
 /**
- * The browser's store of kept worlds: IndexedDB, used directly. What a newer version has left there is not touched: this one then keeps
- * its worlds in a store of its own.
+ * Stores autosave entries in IndexedDB. A database that a newer version has upgraded is left alone, and a fallback
+ * database is used instead.
  */
 import type { AutosaveBatch, AutosaveHead } from './autosave-entry.ts';
 
@@ -8,16 +8,16 @@ const NAME = 'swarmscope';
 const VERSION = 1;
 
 export interface AutosaveStore {
-  /** The usual store belongs to a newer version. */
+  /** True if the default database belongs to a newer version, so a fallback is used. */
   readonly usesFallbackStore: boolean;
-  /** Both are there afterwards, or neither; resolves when they are. */
+  /** Writes both in one transaction, and resolves when it has committed. */
   put(head: AutosaveHead, batch: AutosaveBatch | null): Promise<void>;
   heads(): Promise<AutosaveHead[]>;
   read(id: string): Promise<{ head: AutosaveHead; batches: AutosaveBatch[] } | null>;
   drop(id: string): Promise<void>;
 }
 
-/** Rejects where there is no store (private windows, pages from files). */
+/** Rejects where IndexedDB is unavailable (private windows, pages opened from a file). */
 export async function openAutosaveStore(): Promise<AutosaveStore> {
   try {
     return storeOn(await open(NAME), false);
@@ -35,7 +35,7 @@ function open(name: string): Promise<IDBDatabase> {
       request.result.createObjectStore('batches', { keyPath: ['id', 'number'] });
     };
     request.onsuccess = () => {
-      // A newer version in another tab may change the store; this tab then goes on without.
+      // A newer version in another tab may upgrade the database. This tab then continues without autosave.
       request.result.onversionchange = () => request.result.close();
       resolve(request.result);
     };

@@ -1,6 +1,6 @@
 /**
- * Keeps the world of this tab as it goes. One world of the store belongs to one tab at a time: whoever has its lock writes it; the lock
- * goes when the tab goes, however that ends. Another world in the same tab is another one in the store.
+ * Writes this tab's autosave entry. Only the tab that holds an entry's Web Lock writes it, and the browser releases the
+ * lock however the tab ends. Each cluster that is loaded in the tab gets an entry of its own.
  */
 import { type AutosaveSummary, hasWork } from '../../../protocol/autosave.ts';
 import type { ReplayReport } from '../../../protocol/replay.ts';
@@ -20,35 +20,34 @@ import {
 } from './autosave-entry.ts';
 import type { AutosaveStore } from './autosave-store.ts';
 
-/** What is to be kept now. */
+/** The state to save. */
 export type AutosaveState = Omit<AutosaveHead, 'id' | 'form' | 'savedAt' | 'aside' | 'inputs'> & {
   start: NonNullable<AutosaveBatch['start']>;
   inputs: readonly RecordedInput[];
 };
 
-/** A tab that is reloaded may hold its lock a little longer than it is there. */
+/** A reloaded tab may hold its lock for a moment after it has gone. */
 const LOCK_MS = 600;
 
 const lockName = (id: string): string => `swarmscope.world.${id}`;
 
-/** Locks are for pages from secure places only; without them a world is nobody else's business. */
+/** Web Locks need a secure context. Without them, entries are not locked. */
 const locks = (): LockManager | undefined => navigator.locks;
 
 export class AutosaveWriter {
   readonly store: AutosaveStore;
   readonly #unixNow: () => number;
   #id: string | null = null;
-  /** Lets the lock of this tab's world go. */
+  /** Releases the lock of this tab's entry. */
   #release: () => void = () => {};
   #owner: object | null = null;
-  /** What the store has of it. */
   #savedInputs: readonly RecordedInput[] = [];
   #batches = 0;
   #head: AutosaveHead | null = null;
   #hasStart = false;
-  /** A world that is being replayed. Until it is owned, this tab still writes to the entry that it had. */
+  /** An entry that is being replayed. Until it is owned, this tab still writes to its previous entry. */
   #taken: { release: () => void; batches: number } | null = null;
-  /** Writing goes one after the other. */
+  /** Serialises writes. */
   #writing: Promise<void> = Promise.resolve();
 
   constructor(store: AutosaveStore, unixNow: () => number) {
@@ -56,19 +55,21 @@ export class AutosaveWriter {
     this.#unixNow = unixNow;
   }
 
-  /** The world of this tab in the store; null before anything of it has been kept. */
+  /** The id of this tab's entry. Null before the first save. */
   get id(): string | null {
     return this.#id;
   }
 
-  /** Has the store all of these inputs, of this very world? */
+  /** Returns true if exactly these inputs of this simulation are stored. */
   hasAll(owner: object, inputs: readonly RecordedInput[]): boolean {
     return (
       owner === this.#owner && inputs.length === this.#savedInputs.length && inputs.at(-1) === this.#savedInputs.at(-1)
     );
   }
 
-  /** Takes the first of these worlds that is there and that no other tab has; `missed`: one that another tab has. */
+  /**
+   * Locks the first of these entries that exists and is not open in another tab. `missed` is one that another tab has.
+   */
   async take(ids: readonly string[]): Promise<{ restored: RestoredEntry | null; missed: string | null }> {
     let missed: string | null = null;
     for (const id of ids) {
@@ -92,15 +93,15 @@ export class AutosaveWriter {
     return { restored: null, missed };
   }
 
-  /** A copy of a world that another tab may have open. */
+  /** Reads an entry without locking it, so another tab may have it open. */
   async copy(id: string): Promise<RestoredEntry | null> {
     const found = await this.store.read(id);
     return found && restoreEntry(found.head, found.batches);
   }
 
   /**
-   * The world that was taken is the one that this tab has now. If its outcome may differ from the saved one, the tab continues in a new entry and the
-   * original stays as it is.
+   * Continues the entry locked by `take`. If the replay's outcome may differ from the saved one, the tab continues in a
+   * new entry and the original stays as it is.
    */
   own(owner: object, { id, session, head }: RestoredEntry, match: ReplayReport['match']): Promise<void> {
     const taken = this.#taken;
@@ -128,9 +129,9 @@ export class AutosaveWriter {
     this.#taken = null;
   }
 
-  /** Keeps the world as it is now. Resolves when the store has it. */
+  /** Saves the state, and resolves when the write has committed. */
   save(owner: object, state: AutosaveState): Promise<void> {
-    // What is there now is what is kept, however long the writing takes.
+    // Copies the inputs now, because more may be added before the write runs.
     const { inputs, start, ...rest } = state;
     const now = [...inputs];
     return this.#write(async () => {
@@ -158,7 +159,7 @@ export class AutosaveWriter {
     });
   }
 
-  /** Keeps only the files and screens, beside the moment that was saved last. */
+  /** Saves only the files and screens. The saved position stays as it is. */
   saveShells(owner: object, shells: SavedShells): Promise<void> {
     return this.#write(async () => {
       if (owner !== this.#owner || !this.#head) return;
@@ -169,12 +170,12 @@ export class AutosaveWriter {
 
   #write(work: () => Promise<void>): Promise<void> {
     const done = this.#writing.then(work);
-    // The caller hears of a failure; the next write is tried all the same.
+    // The caller receives the failure, and the next write is still attempted.
     this.#writing = done.catch(() => {});
     return done;
   }
 
-  /** Notes why a world could not be opened, and returns its files. */
+  /** Records why an entry could not be opened, and returns its files. */
   async markUnreadable(id: string, why: string): Promise<SavedShells['files']> {
     const found = await this.store.read(id);
     if (!found) return {};
@@ -191,7 +192,7 @@ export class AutosaveWriter {
       .sort((a, b) => b.savedAt - a.savedAt);
   }
 
-  /** A world as a session file. One that makes no sense comes as the store has it. */
+  /** Exports an entry as a session file. An invalid entry is exported raw. */
   async text(id: string): Promise<string | null> {
     const found = await this.store.read(id);
     if (!found) return null;
@@ -222,15 +223,15 @@ export class AutosaveWriter {
     this.#batches = 0;
   }
 
-  /** Drops the worlds in which nothing was done: their scenario makes them again. Only the user deletes any other. */
+  /** Drops entries without user work, which their scenario can recreate. Only the user deletes other entries. */
   async #dropUnusedEntries(): Promise<void> {
-    // Without locks nobody knows what other tabs have open.
+    // Without locks there is no way to tell which entries other tabs have open.
     if (!locks()) return;
     for (const world of await this.list()) if (!world.elsewhere && !hasWork(world)) await this.store.drop(world.id);
   }
 }
 
-/** Throws `BadSession`. */
+/** Throws `InvalidSessionError`. */
 function restoreEntry(stored: AutosaveHead, batches: readonly AutosaveBatch[]): RestoredEntry {
   const head = { ...stored, shells: readSavedShells(stored.shells) };
   const marks = head.view?.marks;
@@ -253,7 +254,7 @@ function summaryOf(head: AutosaveHead, elsewhere: boolean): AutosaveSummary {
   };
 }
 
-/** Null: another tab has it. */
+/** Resolves to a function that releases the lock, or to null if another tab holds it. */
 function lock(id: string, withinMs: number): Promise<(() => void) | null> {
   const manager = locks();
   if (!manager) return Promise.resolve(() => {});

@@ -1,6 +1,6 @@
 /**
- * Between a session and the store of kept worlds: says what there is to keep of a world, and when. What was put in is kept before anybody
- * is told that it was done; how far time has come, now and then.
+ * Autosave: decides what to save and when. An input is saved before it is acknowledged to the page, and the progress of
+ * time is saved periodically. `autosave-writer.ts` does the writing.
  */
 import { t } from '@lingui/core/macro';
 import type { SavedView } from '../../../protocol/autosave.ts';
@@ -12,17 +12,17 @@ import type { SavedShells } from './autosave-entry.ts';
 import { type AutosaveStore, openAutosaveStore } from './autosave-store.ts';
 import { type AutosaveState, AutosaveWriter } from './autosave-writer.ts';
 
-/** While time passes it is kept so often, in milliseconds of the wall. */
+/** The wall-clock interval between saves while time runs. */
 const EVERY_MS = 500;
 /** Describing a large cluster takes a while, so it is saved less often: this is the share of time that it may take. */
 const TIME_SHARE = 1 / 50;
 const MAX_EVERY_MS = 10_000;
 /** After a failed write, the next attempt waits this long. */
 const RETRY_MS = 10_000;
-/** Of what a terminal shows so many characters. */
+/** The number of characters saved per terminal. */
 const MAX_SCREEN = 20_000;
 
-/** Rejects where there is no store (private windows, pages from files). */
+/** Rejects where IndexedDB is unavailable (private windows, pages opened from a file). */
 export async function openAutosave(
   unixNow: () => number,
   onId: (id: string) => void,
@@ -31,7 +31,7 @@ export async function openAutosave(
   return createAutosave(await openAutosaveStore(), unixNow, onId, onFailed);
 }
 
-/** The same on a store that is open. */
+/** Creates autosave on a store that is already open. */
 export function createAutosave(
   store: AutosaveStore,
   unixNow: () => number,
@@ -50,10 +50,10 @@ class Autosaver implements Autosave {
   #hasFailed = false;
   #retryAt = 0;
   #everyMs = EVERY_MS;
-  /** The world whose recording is full. */
+  /** The simulation whose recording is full. */
   #overflowed: AutosaveSource | null = null;
   #announcedId: string | null = null;
-  /** What was there when it was kept last. */
+  /** The state at the last save. */
   #last = { wall: 0, executed: -1, playing: false, speed: 0, files: '', shown: -1, view: this.#view };
 
   constructor(writer: AutosaveWriter, unixNow: () => number, onId: (id: string) => void, onFailed: OnFailed) {
@@ -96,12 +96,11 @@ class Autosaver implements Autosave {
     this.#retryAt = 0;
   }
 
-  /** How the page looks at the world from now on. */
+  /** Sets the page's view state for later saves. */
   setView(view: SavedView): void {
     this.#view = view;
   }
 
-  /** The world of the store that is here again is this one. */
   own(owner: AutosaveSource, restored: RestoredEntry, match: ReplayReport['match']): void {
     this.#view = restored.head.view;
     this.#writer.own(owner, restored, match).catch((error: unknown) => this.#fail(error, this.#last.wall));
@@ -111,7 +110,6 @@ class Autosaver implements Autosave {
     this.#writer.release();
   }
 
-  /** Keeps what has been done; null: there is nothing that is not kept. */
   saveInputs(world: AutosaveSource, pace: SavedPace, wall: number): Promise<void> | null {
     const { inputs, complete } = world.travel.branch.recording;
     if (wall < this.#retryAt) return null;
@@ -120,7 +118,7 @@ class Autosaver implements Autosave {
     return this.#save(world, pace, wall);
   }
 
-  /** Keeps how far it has come, if that is worth it. */
+  /** Saves the progress of time if a save is due. */
   saveProgress(world: AutosaveSource, pace: SavedPace, wall: number): Promise<void> | null {
     if (wall < this.#retryAt) return null;
     if (wall < this.#last.wall + this.#everyMs) return this.#savePace(world, pace, wall);
@@ -131,7 +129,7 @@ class Autosaver implements Autosave {
     return this.#save(world, pace, wall);
   }
 
-  /** Pausing, looking back and turning to another lens are kept at once. */
+  /** A change of play state, speed or view is saved at once. */
   #savePace(world: AutosaveSource, pace: SavedPace, wall: number): Promise<void> | null {
     const { playing, speed, view } = this.#last;
     if (playing === pace.playing && speed === pace.speed && view === this.#view) return null;
@@ -197,7 +195,10 @@ class Autosaver implements Autosave {
     this.#onId(id);
   }
 
-  /** The store takes no more (it is full, or gone). The page is told once, and again when a later attempt succeeds. */
+  /**
+   * Handles a failed write (the store is full or gone). The page is notified once, and again when a later attempt
+   * succeeds.
+   */
   #fail(error: unknown, wall: number): void {
     this.#retryAt = wall + RETRY_MS;
     this.#last.executed = -1;
@@ -222,7 +223,7 @@ function endOf(text: string): string {
   return end.slice(end.indexOf('\n') + 1);
 }
 
-/** Changes when a file does. */
+/** Returns a fingerprint that changes when a file does. */
 function stampOf(world: AutosaveSource): string {
   let count = 0;
   let times = 0;

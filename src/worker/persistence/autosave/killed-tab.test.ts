@@ -1,13 +1,13 @@
 /**
- * A tab is killed at fifty random moments of one session: in the middle of a command, of a write, of a reopening. Whatever was acknowledged is
- * there afterwards. `e2e/autosave.spec.ts` does the same to real tabs, a few times.
+ * Kills a tab at fifty random points of one session: during a command, a write or a reopening. Everything that was
+ * acknowledged must survive. `e2e/autosave.spec.ts` does the same to real tabs, a few times.
  */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { Disk, random, start, Tab } from '../../../testing/fixtures/worker/fake-tab.ts';
 
 const KILLS = 50;
 
-// Without locks each world is its tab's.
+// Without Web Locks, every entry is available to the next tab.
 beforeAll(() => void vi.stubGlobal('navigator', {}));
 afterAll(() => vi.unstubAllGlobals());
 
@@ -26,7 +26,7 @@ test('nothing that was acknowledged is lost', { timeout: 120_000 }, async () => 
         acknowledged.add(name);
         answer = null;
       }
-      // The first world must have a name before anything can be found again.
+      // The first entry needs an id before it can be reopened.
       if (steps <= 0 && (id ??= tab.id) !== null) {
         if (answer) unheard++;
         break;
@@ -57,7 +57,7 @@ test('nothing that was acknowledged is lost', { timeout: 120_000 }, async () => 
   expect(unheard).toBeGreaterThan(KILLS / 4);
 });
 
-test('what a terminal writes does not overtake what waits to be kept', async () => {
+test('terminal output waits until its input is saved', async () => {
   const disk = new Disk();
   const tab = new Tab(disk);
   await tab.call({ call: 'load', start });

@@ -1,4 +1,4 @@
-/** The worlds that are kept in this browser, as the pages ask for them. The store is opened when the first of them does. */
+/** Answers the pages' autosave calls. The autosave code is loaded, and its store opened, on the first call. */
 import { t } from '@lingui/core/macro';
 import type { SavedView } from '../../../protocol/autosave.ts';
 import type { PageCall, PageCallResult, WorkerMessage } from '../../../protocol/worker-messages.ts';
@@ -8,7 +8,7 @@ import type { Autosave, AutosavePlatform, AutosaveSource, SavedPace } from './au
 export class LazyAutosave {
   readonly #platform: AutosavePlatform;
   readonly #postAll: (message: WorkerMessage) => void;
-  /** Null until a page asks for it, and where there is no store. */
+  /** Null until a page asks for autosave, and where there is no store. */
   #autosave: Autosave | null = null;
 
   constructor(platform: AutosavePlatform, postAll: (message: WorkerMessage) => void) {
@@ -16,7 +16,7 @@ export class LazyAutosave {
     this.#postAll = postAll;
   }
 
-  /** Opens the store; null: there is none. */
+  /** Opens the store. Returns null if there is none. */
   async open(): Promise<Autosave | null> {
     const { loadAutosave, unixTime } = this.#platform;
     if (this.#autosave || !loadAutosave || !unixTime) return this.#autosave;
@@ -28,13 +28,13 @@ export class LazyAutosave {
         (why, isFull) => this.#postAll({ type: 'kept-failed', why, isFull }),
       );
     } catch (error) {
-      // Private windows, pages from files, a store that is broken: the world is there all the same.
+      // The simulation still runs without a store (private windows, pages opened from a file, a damaged database).
       this.#postAll({ type: 'kept-failed', why: error instanceof Error ? error.message : String(error) });
     }
     return this.#autosave;
   }
 
-  /** From now on this tab's world is kept, with how the page looks at it. */
+  /** Turns autosave on for this tab, with the page's view state. */
   async enable(view: SavedView): Promise<Extract<PageCallResult, { call: 'keep' }>> {
     const autosave = await this.open();
     autosave?.setView(view);
@@ -54,24 +54,27 @@ export class LazyAutosave {
     return { call: 'kept', list: await autosave.list(), text };
   }
 
-  /** A copy of what another tab may have open; throws `BadSession` when it is gone. */
+  /** Reads an entry that another tab may have open. Throws `InvalidSessionError` if it is gone. */
   async copyOf(id: string): Promise<SavedSession> {
     const restored = await (await this.open())?.copy(id);
     if (!restored) throw new InvalidSessionError(t`That cluster is no longer saved in this browser.`);
     return restored.session;
   }
 
-  /** How the page looks at the world from now on. */
+  /** Sets the page's view state for later saves. */
   setView(view: SavedView): void {
     this.#autosave?.setView(view);
   }
 
-  /** What has been put in is kept before anybody hears that it was done. Null: nothing is to be kept. `wall`: milliseconds. */
+  /**
+   * Saves new inputs, which must happen before they are acknowledged. Returns null if there are none. `wall` is in
+   * milliseconds.
+   */
   saveInputs(world: AutosaveSource | null, pace: SavedPace, wall: number): Promise<void> | null {
     return (world && this.#autosave?.saveInputs(world, pace, wall)) ?? null;
   }
 
-  /** How far the world has come is kept now and then. */
+  /** Saves the progress of time if a save is due. */
   saveProgress(world: AutosaveSource, pace: SavedPace, wall: number): void {
     void this.#autosave?.saveProgress(world, pace, wall);
   }

@@ -1,4 +1,6 @@
-/** What links, files and autosaves hold, and that nothing of it is lost when a cluster cannot be opened or saved. */
+/**
+ * Checks the contents of links, files and autosaves, and that nothing is lost when a cluster cannot be opened or saved.
+ */
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import type { SessionSource } from '../../../protocol/worker-messages.ts';
 import { Disk, start, Tab } from '../../../testing/fixtures/worker/fake-tab.ts';
