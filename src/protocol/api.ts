@@ -1,7 +1,6 @@
 /**
- * The one door for commands: Docker Engine API requests and their answers, as data.
- * The command line, the panels' buttons and scripts send `ApiRequest`s; a simulated daemon answers.
- * JSON spelling of bodies: `engine-api.ts`.
+ * Docker Engine API requests and responses as data. Commands enter the simulation only this way: the command line,
+ * buttons and scripts send `ApiRequest`s, and a simulated daemon answers. `engine-api.ts` has the JSON bodies.
  */
 
 /** HTTP methods the Engine API uses. */
@@ -40,7 +39,7 @@ export interface Peeked {
 /** A piece of a streamed answer: log output with its stream, or one JSON message. */
 export type ApiChunk = { stream: 'stdout' | 'stderr'; text: string } | { json: unknown };
 
-/** What comes back from a daemon, in order: `response` first; then `chunk`s and one `end` if it streams. */
+/** A daemon's reply. `response` comes first, then `chunk`s and one `end` if it streams. */
 export type ApiReply =
   | { type: 'response'; id: number; response: ApiResponse }
   | { type: 'chunk'; id: number; chunk: ApiChunk }
@@ -48,7 +47,7 @@ export type ApiReply =
   /** No daemon answers on that host; nothing else comes. */
   | { type: 'refused'; id: number };
 
-/** What a client (the command line) holds: a connection to one host's daemon, in virtual time. */
+/** A client's connection to one host's daemon, in virtual time. */
 export interface ApiClient {
   /** Resolves with the answer; rejects with `ConnectionError` when the host has no power or the daemon is stopped. */
   request(request: ApiRequest): Promise<ApiResponse>;
@@ -75,25 +74,28 @@ export class ConnectionError extends Error {
   }
 }
 
-/** The daemon ended a stream and said why: what `done` of a stream rejects with when its `end` has an `error`. */
+/** The daemon ended a stream with an error. The stream's `done` rejects with this. */
 export class StreamError extends Error {
   override name = 'StreamError';
 }
 
-/** The clock that commands see: virtual time, never the wall's. */
+/** The clock that commands see. It shows virtual time, never wall time. */
 export interface VirtualClock {
   /** Milliseconds since the Unix epoch, in the simulated world. */
   now(): number;
   /** Resolves after `ms` of virtual time, or at once when `signal` is (or gets) aborted: look at `signal.aborted` after it. */
   sleep(ms: number, signal?: CancelSignal): Promise<void>;
-  /** Lets no virtual time pass until `work` of the wall (code that is fetched) is done. Absent where none passes by itself. */
+  /**
+   * Holds virtual time until real asynchronous `work`, such as loading code, is done. Absent where time does not run by
+   * itself.
+   */
   standStillFor?<T>(work: Promise<T>): Promise<T>;
 }
 
 /** The part of the platform's `AbortSignal` that commands use: Ctrl-C has been pressed. */
 export interface CancelSignal {
   readonly aborted: boolean;
-  /** It was no Ctrl-C but a SIGTERM (`kill`, `timeout`): programs that say something to the one are silent at the other. */
+  /** True for SIGTERM (`kill`, `timeout`) instead of Ctrl-C. Some programs print a message only on Ctrl-C. */
   readonly isTermination?: boolean;
   addEventListener(type: 'abort', listener: () => void): void;
   removeEventListener(type: 'abort', listener: () => void): void;

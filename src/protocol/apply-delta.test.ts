@@ -59,12 +59,12 @@ describe('applyDelta', () => {
     expect(after.quorum).toBe(before.quorum);
   });
 
-  it('can take the quorum away, but only when told so', () => {
+  it('removes the quorum only if the delta says so', () => {
     expect(applyDelta(before, { now: 2, eventCount: 1, quorum: null }).quorum).toBeNull();
     expect(applyDelta(before, { now: 2, eventCount: 1, quorum: undefined }).quorum).toBe(before.quorum);
   });
 
-  it('takes rows of the network one by one, and begins with none', () => {
+  it('merges network rows one by one, starting from none', () => {
     const gossip = (machine: string, name = 'a') => ({ machine, name, doubts: [] });
     const first = applyDelta(before, {
       now: 2,
@@ -81,7 +81,7 @@ describe('applyDelta', () => {
     expect(first.network?.gossip).toHaveLength(2);
   });
 
-  it('never changes the picture before', () => {
+  it('never changes the previous snapshot', () => {
     applyDelta(before, { now: 9, eventCount: 9, tasks: [task('t2')], removedTasks: ['t1'] });
     expect(before.tasks.map((row) => row.id)).toEqual(['t1']);
   });

@@ -13,7 +13,6 @@ import {
   type SnapshotDelta,
 } from './snapshot.ts';
 
-/** The next whole picture. */
 export function applyDelta(before: Snapshot, delta: SnapshotDelta): Snapshot {
   return {
     ...before,
@@ -92,7 +91,7 @@ export function mergeRows<Row extends object, Key extends string | number>(
   for (const row of changed) {
     const key = keyOf(row);
     const index = place.get(key);
-    // An index knows rows that have come since, too.
+    // The index may also contain rows that were added to a later table.
     const known = index === undefined ? undefined : merged[index];
     if (index !== undefined && known !== undefined && keyOf(known) === key) merged[index] = row;
     else {

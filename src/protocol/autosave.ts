@@ -1,7 +1,7 @@
-/** Worlds that the browser keeps for the page: what is said of them, and how the page looked at one. */
+/** Autosave as the page sees it: summaries of the entries, and the view state that is saved with them. */
 import type { Micros } from './events.ts';
 
-/** A moment of a world with a name. */
+/** A named point in time. */
 export interface SavedBookmark {
   at: Micros;
   name: string;
@@ -16,7 +16,7 @@ export interface SavedFile {
   text: string;
 }
 
-/** How the page looked at a world; only the page reads it. */
+/** The page's view state. The worker stores it, and only the page interprets it. */
 export interface SavedView {
   lens?: string;
   marks?: readonly SavedBookmark[];
@@ -25,7 +25,7 @@ export interface SavedView {
   [more: string]: unknown;
 }
 
-/** A world in the browser's store. */
+/** An entry of the autosave store. */
 export interface AutosaveSummary {
   id: string;
   title: string;

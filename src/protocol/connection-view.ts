@@ -1,4 +1,4 @@
-/** Who talks to whom: the connections that containers and clients opened, and the path of single requests through the services. */
+/** The connections that containers and clients have opened, and the paths of single requests through the services. */
 import type { Micros } from './events.ts';
 import type { CallFailure } from './network-call.ts';
 import type { DropReason, FlowGoal } from './network-view.ts';

@@ -27,7 +27,7 @@ export interface Version {
   Index: number;
 }
 
-/** What every swarm object carries. */
+/** The fields of every swarm object. */
 export interface Meta {
   Version: Version;
   CreatedAt: Time;
@@ -149,7 +149,7 @@ export interface ServiceMode {
 export type FailureAction = 'pause' | 'continue' | 'rollback';
 export type UpdateOrder = 'stop-first' | 'start-first';
 
-/** How an update or a rollback goes on. */
+/** The settings of an update or a rollback. */
 export interface UpdateConfig {
   /** Tasks at once; 0 = all. */
   Parallelism: number;

@@ -188,7 +188,7 @@ export type RejectedNode = [
   codes: NodeRejection[],
 ];
 
-/** What the scheduler compares nodes by; fewer is better, from left to right. */
+/** The scheduler's ranking keys, in order of precedence. Lower is better. */
 export type RankedNode = [hostname: string, recentFailures: number, serviceTasks: number, allTasks: number];
 
 /** The scheduler's working. It is left out once a batch has used up its tracing budget. */

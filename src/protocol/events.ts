@@ -1,13 +1,13 @@
 /**
- * The trace: everything that happens in the simulated world, each event with its cause.
- * Walking `cause` back from any event ends in an input (a command, a button, a failure) or in the start of the world.
+ * The trace: every event of the simulation, each with its cause. Following `cause` back from any event ends at an input
+ * (a command, a button, a fault) or at the start of the simulation.
  */
 import type { EventPayloads } from './event-payloads.ts';
 
-/** Virtual time in microseconds since the world began. */
+/** Virtual time in microseconds since the start of the simulation. */
 export type Micros = number;
 
-/** Trace ids count up from 1; 0 stands for the beginning of the world. */
+/** Trace ids count up from 1. 0 stands for the start of the simulation. */
 export type EventId = number;
 
 /** A thing an event is about: `kind:id`, for example `node:ykvop4...`, `task:...`, `machine:node3`, `service:...`. */
@@ -30,7 +30,7 @@ export type EventOf<Kind extends EventKind> = {
   };
 }[Kind];
 
-/** One thing that happened. */
+/** Any event of the trace. */
 export type TraceEvent = EventOf<EventKind>;
 
 /** Returns a type guard for events of these kinds, for `filter` and `find`. */

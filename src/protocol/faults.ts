@@ -1,13 +1,13 @@
 /**
- * The small door: what can be made to go wrong (and right again), apart from Engine API requests.
- * A machine is named by its host name (`node1`).
+ * Faults and their repairs, which enter the simulation beside Engine API requests. A machine is named by its host name
+ * (`node1`).
  */
 
-/** What `/etc/docker/daemon.json` tells a daemon of the machine it is on. */
+/** The settings in a host's `/etc/docker/daemon.json`. */
 export interface EngineSettings {
-  /** Found by constraints as `engine.labels.KEY`. */
+  /** Matched by constraints as `engine.labels.KEY`. */
   labels: Readonly<Record<string, string>>;
-  /** Generic resources: so many of a kind, or one item by its name. */
+  /** Generic resources: a count of one kind, or one named item. */
   resources: readonly { readonly kind: string; readonly value: number | string }[];
 }
 
@@ -92,12 +92,12 @@ export type Fault =
   /** The main process of a container ends with this exit code (137 = SIGKILL by hand). */
   | { kind: 'container-crash'; machine: string; container: string; exitCode: number };
 
-/** What a new machine is to have. */
+/** The specification of a new machine. */
 export type NewMachine = Omit<Extract<Fault, { kind: 'machine-create' }>, 'kind'>;
 
 export type FaultKind = Fault['kind'];
 
-/** Answer to a fault: it took, or why it could not (unknown machine, already off ...). */
+/** Whether a fault was applied, or why not (unknown machine, already off, ...). */
 export type FaultResult = { ok: true } | { ok: false; error: { kind: 'not-found' | 'invalid'; message: string } };
 
 /** Fills in `reachable` where a `machine-create` lacks it. Other faults are returned as they are. */

@@ -1,22 +1,22 @@
-/** The world that the page usually begins with, as the engine shows it at its first moment: worked out when the page is built. */
+/** The default scenario's initial state, which is computed when the page is built. */
 import type { TraceEvent } from './events.ts';
 import type { WorkerMessage } from './worker-messages.ts';
 
 export interface FirstWorld {
-  /** What the worker says first of this world. */
+  /** The worker's first message for this scenario. */
   world: Extract<WorkerMessage, { type: 'world' }>;
-  /** What has happened until then. */
+  /** The events up to that point. */
   events: readonly PackedEvent[];
 }
 
 /**
- * An event on its way to the page. Its id is its place in the list, from 1; `at` counts from the event before, `cause` back from itself: small
- * numbers that are alike take few bytes.
+ * An event in compact form. Its id is its position in the list, from 1. `at` is relative to the previous event and
+ * `cause` to the event itself, because small, similar numbers compress well.
  */
 export type PackedEvent = WithoutId<TraceEvent>;
 type WithoutId<Event> = Event extends unknown ? Omit<Event, 'id'> : never;
 
-/** `events`: all of a world, from its first one on. */
+/** `events` must be the whole trace, from the first event on. */
 export function packEvents(events: readonly TraceEvent[]): PackedEvent[] {
   return events.map(({ id, ...event }, index) => {
     if (id !== index + 1) throw new Error(`event ${id} is not the ${index + 1}th`);

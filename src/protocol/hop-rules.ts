@@ -1,4 +1,7 @@
-/** What happened to a packet at one hop, as a code with parameters. `container`, `node`, `network` and `service` are names. */
+/**
+ * The rule applied to a packet at one hop, as a code with parameters. `container`, `node`, `network` and `service` are
+ * names.
+ */
 import type { FlowFailureReason } from './network-view.ts';
 import type { LinkFailure } from './reasons.ts';
 

@@ -1,11 +1,11 @@
 /**
- * The door from outside the engine into the simulated network: what a process in a host's shell (`curl`, `ping`) or a browser
- * window asks, and what comes back. A call is one connection with its question and answer, one ping, or one look-up of a name;
- * recorded as a timed input like a request to a daemon. Times in milliseconds of virtual time, with fractions.
+ * Calls into the simulated network from outside the engine, by a process in a host's shell (`curl`, `ping`) or by the
+ * browser window. A call is one connection with its request and response, one ping, or one DNS lookup. It is recorded
+ * as a timed input, like a request to a daemon. Times are fractional milliseconds of virtual time.
  */
 import type { ApiReply } from './api.ts';
 
-/** What is said first. `text`: what is said in `body`, for protocols other than HTTP. */
+/** The first message on a connection. With `text`, `body` holds the message of a protocol other than HTTP. */
 export interface CallRequest {
   protocol: 'http' | 'text';
   method: string;
@@ -25,31 +25,31 @@ export interface CallTarget {
   protocol: 'tcp' | 'udp' | 'icmp';
 }
 
-/** A process opens a connection and asks, or looks a name up. */
+/** A process opens a connection and sends a request, or looks up a name. */
 export type NetworkCall =
   | {
       kind: 'connect';
       target: CallTarget;
       request: CallRequest;
-      /** The whole exchange ends after so long. */
+      /** The timeout of the whole exchange. */
       timeoutMs: number;
-      /** Keep the connection after the answer: what the server then sends comes as `pushed`. */
+      /** Keeps the connection open after the response. Later data from the server arrives as `pushed`. */
       hold?: boolean;
-      /** Of a name with several addresses only the first is tried; else the next, if one cannot be reached. */
+      /** Tries only the first address of a name. By default, the next is tried if one is unreachable. */
       firstAddressOnly?: boolean;
     }
   | { kind: 'look-up'; name: string };
 
-/** A connection with its question. */
+/** A connection with its request. */
 export type ConnectCall = Extract<NetworkCall, { kind: 'connect' }>;
 
-/** A load generator outside the cluster: so many GET requests per second, to the targets in turn. */
+/** A load generator outside the cluster. It sends GET requests at a fixed rate, to the targets in turn. */
 export interface LoadOrder {
   targets: readonly { host: string; port: number }[];
   path: string;
   /** 1 to 1000. */
   perSecond: number;
-  /** After so long a request counts as failed. */
+  /** A request counts as failed after this long. */
   timeoutMs: number;
   /**
    * Marks the cluster's background clients. They ignore `targets` and follow the nodes and published ports. There is at most one
@@ -98,26 +98,26 @@ export type CallResult =
       response: CallAnswer;
       remote: CallEnd;
       local: CallEnd;
-      /** Container that answered, for whoever draws it: the client cannot know. */
+      /** The container that answered. It is for display: a real client could not know it. */
       servedBy: { machine: string; container: string } | null;
-      /** Number of the flow, to look its way up. */
+      /** The id of the flow, for looking up its path. */
       flow: number;
       tookMs: number;
-      /** Addresses of the name that were tried before, in vain. */
+      /** Addresses of the name that were tried first and failed. */
       tried?: CallTries;
     }
   | {
       ok: false;
       reason: CallFailure;
       remote: CallEnd | null;
-      /** The connection was there, the answer was not. */
+      /** True if the connection was established but no response came. */
       connected: boolean;
       flow: number;
       tookMs: number;
       tried?: CallTries;
     };
 
-/** What a resolver answers. */
+/** A resolver's answer. */
 export type LookUpResult =
   | {
       ok: true;
@@ -128,7 +128,7 @@ export type LookUpResult =
     }
   | { ok: false; name: string; reason: 'name not found' | 'no answer' };
 
-/** What comes back for the call with this id. */
+/** A reply to the call with this id. */
 export type NetworkReply =
   | { type: 'answered'; id: number; result: CallResult }
   | { type: 'looked-up'; id: number; result: LookUpResult }
@@ -137,21 +137,21 @@ export type NetworkReply =
   /** A held connection has ended. */
   | { type: 'closed'; id: number };
 
-/** All that comes back to programs outside the engine. */
+/** Any reply to a program outside the engine. */
 export type WorldReply = ApiReply | NetworkReply;
 
-/** What a program in a shell holds: the network of its host. */
+/** A shell program's access to its host's network. */
 export interface NetworkClient {
   /**
-   * Opens a connection. `onPushed` is told what comes after the answer, if the connection is held; `closed` resolves when it ends.
-   * `close` gives it up (Ctrl-C).
+   * Opens a connection. If it is held, `onPushed` receives the data after the response, and `closed` resolves when it
+   * ends. `close` aborts it (Ctrl-C).
    */
   connect(
     call: Extract<NetworkCall, { kind: 'connect' }>,
     onPushed?: (body: string) => void,
   ): { result: Promise<CallResult>; closed: Promise<void>; close(): void };
   lookUp(name: string): Promise<LookUpResult>;
-  /** What the host itself knows of its network, without asking anybody. */
+  /** Returns the host's own network configuration, without sending a packet. */
   facts(): HostNetworkInfo;
 }
 
@@ -162,11 +162,11 @@ export interface InterfaceInfo {
   address: string;
   mac: string;
   mtu: number;
-  /** The default route goes over it, by this gateway. */
+  /** The gateway, if the default route uses this interface. */
   gateway: string | null;
 }
 
-/** What a host (or a container) knows of its own network. */
+/** The network configuration of a host or container. */
 export interface HostNetworkInfo {
   interfaces: readonly InterfaceInfo[];
   nameserver: string;

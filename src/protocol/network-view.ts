@@ -1,6 +1,7 @@
 /**
- * What the page sees of the network: packets room by room, and what each node knows - members, networks, endpoints, balancers -
- * as gossip has told it. Rows are immutable and replaced when they change; what changes at every request (`pointers`) is apart.
+ * The network's part of a snapshot: packets stage by stage, and what each node has learned by gossip (members,
+ * networks, endpoints, load balancers). Rows are immutable and replaced when they change. `pointers` are kept apart
+ * because they change with every request.
  */
 import type { ConnectionView, RequestTraceView } from './connection-view.ts';
 import type { EventId, Micros } from './events.ts';
@@ -15,14 +16,14 @@ export type FlowOrigin =
   /** A client outside the cluster (a browser): it reaches the machines by their addresses. */
   | { readonly kind: 'outside' };
 
-/** Where a client wants to go: a name or an address, and a port (0 with icmp). */
+/** A client's destination: a name or an address, and a port (0 with icmp). */
 export interface FlowGoal {
   readonly host: string;
   readonly port: number;
   readonly protocol: 'tcp' | 'udp' | 'icmp';
 }
 
-/** The rooms of a host that a packet passes through. */
+/** The stages of a host that a packet passes through. */
 export type PacketStage =
   | 'client'
   | 'resolver'
@@ -40,7 +41,7 @@ export type PacketStage =
   | 'task'
   | 'app';
 
-/** Why an exchange came to nothing. */
+/** Why an exchange failed. */
 export type FlowFailureReason =
   | 'name not found'
   | 'connection refused'
@@ -49,7 +50,7 @@ export type FlowFailureReason =
   | 'network unreachable'
   | 'connection reset';
 
-/** Why a packet went no further. */
+/** Why a packet was dropped. */
 export type DropReason =
   | 'name not found'
   | 'port not published'
@@ -80,7 +81,7 @@ export interface Encapsulation {
   readonly outerSrc: string;
   readonly outerDst: string;
   readonly port: number;
-  /** What is left for the inner packet: 1450, or 1424 when encrypted. */
+  /** The MTU of the inner packet: 1450, or 1424 when encrypted. */
   readonly mtu: number;
   /** ESP (IP protocol 50) between the two machines: the SPI, and the tag of the key, its Lamport time. */
   readonly encrypted: { readonly spi: string; readonly key?: number } | null;
@@ -94,7 +95,7 @@ export interface Candidate {
   readonly weight: number;
 }
 
-/** One hop: the facts of a `packet.hop` event, and a row of a flow's ledger. */
+/** One hop: the payload of a `packet.hop` event, and a row of a flow's hop list. */
 export interface Hop {
   readonly flow: number;
   readonly step: number;
@@ -102,13 +103,13 @@ export interface Hop {
   readonly way: 'out' | 'back';
   readonly machine: string;
   readonly room: PacketStage;
-  /** What was done, in one line. */
+  /** The rule that was applied, in one line. */
   readonly rule: string;
   readonly ruleCode: HopRule;
   readonly before: PacketHeader;
   readonly after: PacketHeader;
   readonly network?: string;
-  /** Resolver: what it answered. Balancer: whom it could choose and whom it chose (endpoint). */
+  /** A resolver gives its answer. A load balancer gives its candidates and the endpoint that it chose. */
   readonly answer?: readonly string[];
   readonly candidates?: readonly Candidate[];
   readonly choice?: string;
@@ -124,12 +125,12 @@ export interface Hop {
   readonly event: EventId;
 }
 
-/** One flow as it is remembered, in flight or lately ended. */
+/** A flow that is in flight or has recently ended. */
 export interface FlowView {
   readonly id: number;
   readonly origin: FlowOrigin;
   readonly target: FlowGoal;
-  /** The flow that was being handled when this one was opened: what a program asks in order to answer. */
+  /** The flow that the program was handling when it opened this one. */
   readonly within: number | null;
   readonly openedAt: Micros;
   readonly state: 'resolving' | 'out' | 'serving' | 'back' | 'held' | 'done' | 'failed';
@@ -177,14 +178,16 @@ export interface LoadView {
   /** Answers by container. */
   readonly byContainer: Readonly<Record<string, number>>;
   readonly byFailure: Readonly<Record<string, number>>;
-  /** The same failures by the place where the packet went no further. */
+  /** The same failures, by where the packet was dropped. */
   readonly failures: readonly LoadFailure[];
   readonly lastSecond: { readonly sent: number; readonly answered: number; readonly failed: number };
   /** Of the last answers, in microseconds. */
   readonly latency: { readonly median: Micros; readonly p95: Micros; readonly most: Micros };
 }
 
-/** So many requests of a load that ended at one place; machine and room are empty where no packet was dropped. */
+/**
+ * The number of a load's requests that failed at one place. `machine` and `room` are empty if no packet was dropped.
+ */
 export interface LoadFailure {
   readonly machine: string;
   readonly room: PacketStage | '';
@@ -195,12 +198,15 @@ export interface LoadFailure {
   readonly lastAt: Micros;
 }
 
-/** Who is there, as one machine sees it (SWIM). */
+/** One machine's view of the gossip membership (SWIM). */
 export interface GossipView {
   readonly machine: string;
   /** Its own name among the members: 12 hex digits. */
   readonly name: string;
-  /** Machines that it does not hold for alive. Not all that it knows: of a thousand machines that would be a million rows. */
+  /**
+   * The members that it does not consider alive. Live ones are left out, because a thousand machines would need a
+   * million rows.
+   */
   readonly doubts: readonly { readonly machine: string; readonly state: 'suspect' | 'failed' | 'left' }[];
 }
 
@@ -261,7 +267,7 @@ export interface BalancerView {
     readonly published: number;
     readonly target: number;
   }[];
-  /** In the order in which the pointer goes. */
+  /** In round-robin order. */
   readonly destinations: readonly {
     readonly endpoint: string;
     readonly name: string;
@@ -271,7 +277,7 @@ export interface BalancerView {
   }[];
 }
 
-/** Where the round robin of a balancer stands. */
+/** The position of a load balancer's round robin. */
 export interface PointerView {
   readonly balancer: string;
   /** Endpoint chosen last. */
@@ -279,7 +285,7 @@ export interface PointerView {
   readonly connections: number;
 }
 
-/** The network's part of a picture. */
+/** The network's part of a snapshot. */
 export interface NetworkView {
   readonly gossip: readonly GossipView[];
   readonly overlays: readonly OverlayView[];

@@ -1,10 +1,8 @@
-/**
- * What a command would do: found out on a copy of the world, which is then thrown away. The world itself does not notice.
- */
+/** The predicted effect of a command, found on a copy of the simulation that is then discarded. */
 import type { Micros } from './events.ts';
 import type { TaskView } from './snapshot.ts';
 
-/** One sentence about what would be; grave: something would be lost, or no longer possible. */
+/** One sentence about the effect. It is grave if something would be lost or become impossible. */
 export interface PreviewVerdict {
   text: string;
   grave: boolean;
@@ -13,14 +11,14 @@ export interface PreviewVerdict {
 export interface Preview {
   host: string;
   command: string;
-  /** From which moment on it was tried, and for how long. */
+  /** When the trial run started, and how long it lasted. */
   at: Micros;
   seconds: number;
   verdicts: PreviewVerdict[];
-  /** Tasks that run now and would not run then: their ids. */
+  /** The ids of running tasks that would stop. */
   goes: string[];
-  /** Tasks that would run then and are not there now. */
+  /** Tasks that would be created. */
   comes: TaskView[];
-  /** Machines of which the swarm would hear no more, or that would leave it. */
+  /** Machines that would become unreachable or leave the swarm. */
   lost: string[];
 }

@@ -79,7 +79,7 @@ export type NodeRejection =
   | { code: 'max-replicas'; count: number; limit: number }
   | { code: 'generic-resources' | 'constraints' | 'plugin' | 'csi' };
 
-/** What a task requires of a node. */
+/** A task's requirement of a node. */
 export type TaskRequirement =
   | { code: 'memory'; bytes: number }
   | { code: 'cpus'; nanoCpus: number }

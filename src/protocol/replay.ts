@@ -1,4 +1,4 @@
-/** What saved work records about its outcome, and what a replay reports when it ends somewhere else. */
+/** The outcome that saved work records, and the report of a replay that ends differently. */
 import type { Micros } from './events.ts';
 
 /** Raise this with every change that alters the event hash of existing inputs. Format 1 was written by version 1. */
@@ -10,7 +10,7 @@ export const ENGINE_VERSION = 1;
  */
 export type Decisions = Record<string, Record<string, (number | string)[]>>;
 
-/** What a user sees of a cluster. Values are in Docker's own words, such as `ready active manager`. */
+/** The state of a cluster that a user sees. Values are in Docker's own words, such as `ready active manager`. */
 export interface Summary {
   leader: string | null;
   /** By host name. */

@@ -10,7 +10,7 @@ const idOf = ({ id }: Row): string => id;
 const row = (id: string, value = 0): Row => ({ id, value });
 const valueIn = (rows: readonly Row[], id: string) => rowWith(rows, idOf, id)?.value;
 
-it('finds rows in a table and in all that come after it, each as it was', () => {
+it("finds each table's own rows, in a table and in all its successors", () => {
   const first = [row('a'), row('b'), row('c')];
   const second = mergeRows(first, idOf, [row('b', 2), row('d', 4)], undefined);
   const third = mergeRows(second, idOf, [row('d', 5)], ['a']);
@@ -19,14 +19,14 @@ it('finds rows in a table and in all that come after it, each as it was', () => 
   expect(['a', 'b', 'd'].map((id) => valueIn(third, id))).toEqual([undefined, 2, 5]);
 });
 
-it('changes a table again that has been changed before', () => {
+it('derives a second successor from the same table', () => {
   const first = [row('a')];
   mergeRows(first, idOf, [row('b', 2)], undefined);
   const other = mergeRows(first, idOf, [row('c', 3), row('b', 7)], undefined);
   expect(other.map(({ id, value }) => `${id}${value}`)).toEqual(['a0', 'c3', 'b7']);
 });
 
-it('agrees with a table that is searched from its beginning', () => {
+it('agrees with a linear search', () => {
   let dice = 7;
   const roll = (sides: number): number => {
     dice = (Math.imul(dice, 1103515245) + 12345) >>> 0;

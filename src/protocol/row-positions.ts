@@ -1,13 +1,13 @@
 /**
- * Where each row of a table is, by its key. Tables are replaced, never edited, and mostly keep their order: the index of the table before
- * is handed on to the next, instead of being made anew from tens of thousands of rows for every picture.
+ * Indexes the rows of a table by key. Tables are replaced, never edited, and mostly keep their order. A table therefore
+ * inherits its predecessor's index, instead of rebuilding it from tens of thousands of rows for every snapshot.
  */
 
 type Rows = readonly object[];
 
 const known = new WeakMap<Rows, Map<string | number, number>>();
 
-/** The index of a table. It is good until it is handed on. */
+/** Returns the index of a table. It is valid until a successor inherits it. */
 export function positionsOf<Row extends object, Key extends string | number>(
   rows: readonly Row[],
   keyOf: (row: Row) => Key,
@@ -20,12 +20,15 @@ export function positionsOf<Row extends object, Key extends string | number>(
   return positions;
 }
 
-/** The table that takes the place of another has every row where it was, and new ones at its end, which are in the index already. */
+/**
+ * Gives an index to a table's successor. Every row must have kept its position, and new rows must be at the end and
+ * already indexed.
+ */
 export function reusePositions<Key extends string | number>(positions: Map<Key, number>, to: Rows): void {
   known.set(to, positions);
 }
 
-/** The row with this key. An index that has been handed on may know rows that came later: those are not in this table. */
+/** Returns the row with this key. An inherited index may contain later rows, which are not in this table. */
 export function rowWith<Row extends object, Key extends string | number>(
   rows: readonly Row[],
   keyOf: (row: Row) => Key,

@@ -1,7 +1,7 @@
 /**
- * What the page sees of the world. The worker sends one full `Snapshot`, then `SnapshotDelta`s.
- * Rows are immutable: a row that did not change is the same object in the worker and is not sent again.
- * Facts only: everything the page shows is stated here, nothing is worked out in the page.
+ * The state that the page draws. The worker sends one full `Snapshot`, then `SnapshotDelta`s. Rows are immutable: an
+ * unchanged row is the same object in the worker and is not sent again. Every fact that the page shows is stated here;
+ * the page derives none.
  */
 
 import type { EventId, Micros } from './events.ts';
@@ -44,7 +44,7 @@ export interface RaftView {
   lastApplied: number;
   lastIndex: number;
   firstIndex: number;
-  /** The newest entries of its log, oldest first, with what each says. */
+  /** The newest entries of its log, oldest first, each with a description. */
   entries: { index: number; term: number; note: string }[];
   /** Follower or candidate: when the running election timer began, and how long it runs in all (fixed part + random part). */
   electionTimerStarted: Micros;
@@ -56,13 +56,16 @@ export interface RaftView {
   votesRejected: string[];
   /** Why, in words, by host name: `log behind: (6,41) < (6,44)`. */
   refusals: { machine: string; reason: string; reasonCode?: VoteRefusal }[];
-  /** It was away for so long that it got a snapshot up to this entry in place of the entries, and when. Absent: never, since it was started. */
+  /**
+   * The index and time of the last Raft snapshot that it received in place of entries. Absent if there was none since
+   * it started.
+   */
   restored?: { index: number; at: Micros };
   /** Members of the configuration in force (host names). */
   members: string[];
   /** The same members by Raft id. A host gets a new id whenever it joins or initialises a swarm. */
   memberIds: string[];
-  /** Leader: per member host name, when it was last heard of and how far its log matches. */
+  /** Leader only: each member's last contact and match index, by host name. */
   peers: { machine: string; lastHeard: Micros; matchIndex: number; nextIndex: number; active: boolean }[];
 }
 
@@ -71,17 +74,20 @@ export interface MachineView {
   /** Host name: key of the machine everywhere. */
   name: string;
   /**
-   * `node`: a machine of a real swarm, of which only that is known what a manager says of its node. Its power, daemon, cable and containers
-   * are not; they have the values of a machine in order. Absent: everything is known.
+   * `node` marks a machine of a real swarm, of which only its node object is known. Its power, daemon, connection and
+   * containers are unknown and have the values of a healthy machine. Absent if everything is known.
    */
   known?: 'node';
   address: string;
   power: boolean;
   daemon: 'running' | 'starting' | 'stopped';
-  /** Cable plugged in. */
+  /** True if the machine is connected to the network. */
   cable: boolean;
   closedPorts: { port: number; protocol: 'tcp' | 'udp' }[];
-  /** What else is wrong with it; absent while nothing is. `clockOffset`: seconds that its clock is ahead; while it runs at a wrong rate only that is told. `diskSync`: milliseconds that a write takes. */
+  /**
+   * Other active faults; absent if there are none. `clockOffset` is the seconds that its clock is ahead, and is left
+   * out while the clock runs at a wrong rate. `diskSync` is the milliseconds that a write takes.
+   */
   troubles?: { paused?: boolean; diskFull?: boolean; diskSync?: number; clockRate?: number; clockOffset?: number };
   cpus: number;
   memoryBytes: number;
@@ -90,18 +96,18 @@ export interface MachineView {
   nodeId: string | null;
   /** Role by certificate; null outside a swarm. */
   role: 'manager' | 'worker' | null;
-  /** Is this machine the Raft leader with its subsystems running. */
+  /** True if this machine is the Raft leader and its subsystems are running. */
   isLeader: boolean;
   raft: RaftView | null;
   /** The agent's session with a manager (host name), or null. */
   sessionWith: string | null;
   containers: ContainerView[];
-  /** Volumes on this machine's disk. One of the same name elsewhere is another one, with other contents. */
+  /** The volumes on this machine's disk. A volume of the same name on another machine is separate. */
   volumes?: readonly VolumeView[];
   /** Secrets and configs that the node holds, because a task here needs them: names. */
   secrets?: readonly string[];
   configs?: readonly string[];
-  /** Since when the machine is without power (for its trace on the stage). */
+  /** When the machine was powered off, for display. */
   downSince: Micros | null;
 }
 
@@ -115,16 +121,16 @@ export interface ContainerView {
   taskId: string | null;
   startedAt: Micros | null;
   finishedAt: Micros | null;
-  /** What its health check has found; absent: it has none. */
+  /** The result of its health check. Absent if it has none. */
   health?: 'starting' | 'healthy' | 'unhealthy';
-  /** Docker Compose has made it for this service of a project, as the so manieth; absent: it has not. */
+  /** The Compose service that it belongs to, and its number there. Absent if Compose did not create it. */
   compose?: { readonly service: string; readonly number: number };
 }
 
-/** A volume: what is in it outlives containers, and stays on its machine. */
+/** A volume. Its contents outlive containers and stay on its machine. */
 export interface VolumeView {
   name: string;
-  /** Nobody has named it: it goes with its container. */
+  /** An anonymous volume is removed with its container. */
   anonymous: boolean;
   createdAt: Micros;
   /** Nothing has been written to it. */
@@ -143,22 +149,26 @@ export interface NodeView {
   message: string;
   address: string;
   labels: Readonly<Record<string, string>>;
-  /** What its daemon was told of the machine; absent: nothing. */
+  /** The daemon's own labels. Absent if it has none. */
   engineLabels?: Readonly<Record<string, string>>;
   genericResources?: readonly { readonly kind: string; readonly value: number | string }[];
-  /** What the managers know of its certificate; `renewing`: it has been asked to get a new one. Absent: a real swarm is watched. */
+  /**
+   * Its certificate as the managers know it. `renewing` means that it has been asked to renew. Absent for a watched
+   * swarm.
+   */
   certificate?: { issuedAt: Micros; expiresAt: Micros; renewing: boolean };
   /**
-   * Its agent's heartbeat is overdue: when the leader last heard it (or, after a change of leaders, began to wait), and when it counts as Down
-   * unless it is heard, so many heartbeat periods later. Absent while beats come, and when it is Down.
+   * Present while its heartbeat is overdue: when the leader last received one (or, after an election, began to wait),
+   * and when the node will be marked Down, that many heartbeat periods later. Absent while heartbeats arrive, and once
+   * it is Down.
    */
   silence?: { heardAt: Micros; downAt: Micros; periods: number };
-  /** Role that it is to have, while it still has the other one. */
+  /** Its desired role, while that differs from its current one. */
   becomes?: 'manager' | 'worker';
   manager: { leader: boolean; reachability: 'unknown' | 'unreachable' | 'reachable'; address: string } | null;
 }
 
-/** A service: what is wanted, what runs. */
+/** A service, with its desired and actual state. */
 export interface ServiceView {
   id: string;
   name: string;
@@ -175,7 +185,7 @@ export interface ServiceView {
   completed?: number;
   /** Slots whose task has ended and is not started again, because the restart policy allows no more. Absent: none. */
   left?: number;
-  /** Tasks that are wanted, and for which the scheduler has found no node. Absent: none. */
+  /** The number of tasks for which the scheduler has found no node. Absent: none. */
   unfit?: number;
   ports: { published: number; target: number; protocol: 'tcp' | 'udp' | 'sctp'; mode: 'ingress' | 'host' }[];
   /** The networks of its spec, by id; never the ingress network. Absent: none. */
@@ -250,22 +260,25 @@ export interface MessageView {
   note?: string;
   /** Replies: yes or no. */
   ok?: boolean;
-  /** It will never arrive: where and why it is dropped is known when it meets the cut. */
+  /** Set once the message is known to be lost, with when and why it is dropped. */
   dropped?: { at: Micros; reason: string; reasonCode?: LinkFailure };
 }
 
-/** Something that must hold of the swarm, and what is seen of it. */
+/** An invariant of the swarm, and its current result. */
 export interface CheckView {
   id: string;
-  /** What must hold, as a sentence. */
+  /** The invariant, as a sentence. */
   words: string;
-  /** `lags`: true again when news has got around; `idle`: there is nothing to look at. */
+  /** `lags`: it will hold again once gossip has spread. `idle`: there is nothing to check. */
   state: 'holds' | 'lags' | 'broken' | 'idle';
-  /** What was looked at, or what is wrong. */
+  /** A description of what was checked, or of the violation. */
   told: string;
 }
 
-/** One direction of a pair of machines whose link is cut, clogged or of another quality than usual. Milliseconds; 0..1. */
+/**
+ * One direction of a link that is cut, clogged or of non-default quality. Times are milliseconds, and probabilities are
+ * 0 to 1.
+ */
 export interface LinkView {
   from: string;
   to: string;
@@ -276,7 +289,7 @@ export interface LinkView {
   loss: number;
 }
 
-/** Quality of a link that nobody has touched: a switched local network. */
+/** The quality of a link without faults: a switched local network. */
 export const defaultLink = { cut: false, clogged: false, delayMs: 0.2, jitterMs: 0.2, loss: 0 } as const;
 
 /** Quorum, in words and numbers. */
@@ -290,10 +303,10 @@ export interface QuorumView {
   leaderlessSince: Micros | null;
 }
 
-/** What `docker swarm update` sets. */
+/** The settings of `docker swarm update`. */
 export interface ClusterSettings {
   autoLock: boolean;
-  /** How long a new certificate is good. */
+  /** The validity period of a new certificate. */
   certExpiry: Micros;
   dispatcherHeartbeat: Micros;
   /** Ended tasks kept per slot, the running one included; negative: all. */
@@ -305,20 +318,20 @@ export interface ClusterSettings {
   electionTick: number;
 }
 
-/** The swarm's own object: its settings, and what its certificates hang on. */
+/** The swarm's cluster object: its settings and its root CA. */
 export interface ClusterView {
   id: string;
   settings: ClusterSettings;
   /** Digest of the root certificate, as join tokens have it. */
   rootDigest: string;
-  /** A new root certificate is on its way: how many of the nodes do not have a certificate by it yet. Null: none is. */
+  /** During a root rotation, how many of the nodes still lack a certificate from the new root. Null otherwise. */
   rootRotation: { left: number; nodes: number } | null;
   /** Address pools that networks are cut from, and the length of their masks. */
   addressPools: readonly string[];
   subnetSize: number;
 }
 
-/** One whole picture. Keys of the maps are the rows' own ids (machines: host name). */
+/** The whole state at one time. Rows are keyed by their own ids (machines by host name). */
 export interface Snapshot {
   now: Micros;
   /** Unix time in milliseconds at virtual time 0. */
@@ -336,24 +349,24 @@ export interface Snapshot {
   cluster?: ClusterView | null;
   /** In order of creation; the same object while none has changed. Absent: none. */
   networks?: readonly SwarmNetworkView[];
-  /** Links that are not as they were made, one row per direction; the same object while none has changed. Absent: none. */
+  /** Links with a fault, one row per direction; the same object while none has changed. Absent: none. */
   links?: readonly LinkView[];
-  /** What must hold, looked at in this very picture; the same object while nothing else is said. Added by the worker. */
+  /** The invariants, checked on this snapshot; the same object while no result has changed. Added by the worker. */
   checks?: readonly CheckView[];
-  /** The story of this moment, if there is one. Added by the worker. */
+  /** The story at this time, if there is one. Added by the worker. */
   story?: StoryView | null;
-  /** What nodes know of their networks, and packets; the same object while nothing of it has changed. */
+  /** The nodes' network state, and packets; the same object while nothing in it has changed. */
   network?: NetworkView;
-  /** A real swarm is watched and its daemon does not answer: this is the last that was heard. Absent or null: it does. */
+  /** Set while a watched swarm's daemon does not answer, so that this snapshot is the last known state. */
   stale?: { since: Micros; reason: string } | null;
-  /** A broken engine: the world has stopped. */
+  /** An internal error of the engine, which has stopped the simulation. */
   error: { message: string; at: Micros; event: EventId } | null;
 }
 
 /** Lists of the network whose rows are sent one by one, by their row's own id (`networkKeys`). */
 export type NetworkTable = 'gossip' | 'overlays' | 'endpoints' | 'balancers' | 'pointers' | 'connections';
 
-/** What identifies a row of each of these lists. */
+/** The key of a row in each of these lists. */
 export const networkKeys: { [Table in NetworkTable]: (row: NetworkView[Table][number]) => string } = {
   gossip: ({ machine }) => machine,
   overlays: ({ key }) => key,
@@ -369,14 +382,17 @@ export interface RowChanges<Row, Key> {
   removed: Key[];
 }
 
-/** Changes of the network's part: rows of the long lists; flows, loads and traces, whose order means something, each whole. */
+/**
+ * Changes to the network. Long lists are sent row by row. Flows, loads and traces are sent whole, because their order
+ * matters.
+ */
 export type NetworkDelta = { [Table in NetworkTable]?: RowChanges<NetworkView[Table][number], string> } & Partial<
   Pick<NetworkView, 'flows' | 'loads' | 'sample' | 'traces' | 'requests'>
 >;
 
 /**
- * Changed and removed rows since the last picture. A message that came and went between two pictures is in one of them, so that it can
- * be shown.
+ * The rows that were changed or removed since the last snapshot. A message that was sent and delivered between two
+ * snapshots is included once, so that it can be shown.
  */
 export interface SnapshotDelta {
   now: Micros;

@@ -1,4 +1,4 @@
-/** How a world begins: data, so that a link or a test can carry it. */
+/** A scenario: the initial state of a simulation. It is plain data, so that a link or a test can carry it. */
 
 import type { Decisions } from './replay.ts';
 
@@ -14,25 +14,25 @@ export interface StartService {
   publish?: { published: number; target: number }[];
 }
 
-/** A host to begin with. What is absent is as on every host: 2 CPUs, 23.5 GiB, active, without labels. */
+/** A host of a scenario. The defaults are 2 CPUs, 23.5 GiB, active, and no labels. */
 export interface StartHost {
   name: string;
   address: string;
   cpus?: number;
   memoryBytes?: number;
-  /** Of its node, where it is in the swarm. */
+  /** The availability of its node, if it is in the swarm. */
   availability?: 'active' | 'pause' | 'drain';
   labels?: Readonly<Record<string, string>>;
 }
 
-/** An Engine API request that makes something of the start. */
+/** An Engine API request that creates an object of the scenario. */
 export interface StartRequest {
   method: 'POST';
   path: string;
   body: unknown;
 }
 
-/** A world to begin with: hosts, which of them form a swarm, and what runs on it. */
+/** A scenario: its hosts, which of them form a swarm, and what runs on it. */
 export interface Start {
   name: string;
   title: string;
@@ -44,15 +44,15 @@ export interface Start {
   workers: number;
   services: StartService[];
   /**
-   * Sent to the first host when the swarm is formed, one after the other; what is refused is left out and told in the trace. Secrets and configs in
-   * specs are meant by their names.
+   * Sent in order to the first host once the swarm has formed. A rejected request is skipped and reported in the trace.
+   * Specs refer to secrets and configs by name.
    */
   requests?: readonly StartRequest[];
   /** Managers ask before an election whether it can be won (pre-vote, Raft thesis 9.6). Absent: off, as in Swarm. */
   preVote?: boolean;
   /**
-   * No world to begin with, but a real swarm that is watched (`npm run watch`): the other fields are empty. `terminal`: the host that commands
-   * are typed on. `allowWrite`: they may change the swarm.
+   * Marks a real swarm under `npm run watch`; the other fields are then empty. `terminal` is the host on which commands
+   * run, and `allowWrite` lets them change the swarm.
    */
   watched?: { terminal: string; allowWrite: boolean };
   /** Random decisions to repeat. A replay on a changed engine sets this. */

@@ -1,4 +1,4 @@
-/** What goes between the page and the worker that runs the world. */
+/** The messages between the page and the worker that runs the simulation. */
 import type { ApiRequest, ApiResponse } from './api.ts';
 import type { AutosaveSummary, SavedBookmark, SavedFile, SavedView } from './autosave.ts';
 import type { ButtonRequest, ButtonResult } from './buttons.ts';
@@ -13,8 +13,8 @@ import type { Snapshot, SnapshotDelta } from './snapshot.ts';
 import type { Start } from './start.ts';
 
 /**
- * What changes the pace of time by itself: it slows around elections, for what the scheduler decides, and while a watched packet travels;
- * it skips stretches in which nothing happens although something is waited for.
+ * The switches of auto speed. It slows down for elections, scheduling decisions and watched packets, and skips idle
+ * waits.
  */
 export type PaceChange = 'elections' | 'scheduling' | 'packets' | 'waiting';
 
@@ -31,33 +31,35 @@ export interface TimeState {
   rate: number;
   /** Why the rate is below `speed`; null when it is not. */
   slowed: string | null;
-  /** Why the rate is above `speed`: what is waited for; null when it is not. */
+  /** The wait that is being skipped, which puts the rate above `speed`. Null if there is none. */
   skipping: string | null;
-  /** The pace changes by itself at all. */
+  /** True if auto speed is on. */
   autoSlow: boolean;
   pace: Pace;
-  /** An earlier moment is shown: the newest one of its branch. Null at the newest. */
+  /** The time of the branch's live end while the past is shown. Null otherwise. */
   newest: Micros | null;
 }
 
-/** A moment to look at. `before`: the last one at which this event had not happened yet; `command`: before the last command. */
+/**
+ * Where to seek. `before` is the last position before that event, and `command` the position before the last command.
+ */
 export type LookTarget = { at: Micros } | { event: EventId } | { before: EventId } | 'back' | 'command' | 'now';
 
-/** One course of the world: whoever acts at an earlier moment begins another. */
+/** One line of history. An input in the past starts another branch. */
 export interface BranchView {
   id: number;
-  /** The branch it began from, and when. Null: the first one. */
+  /** The parent branch and the fork time. Null for the first branch. */
   from: { branch: number; at: Micros } | null;
   end: Micros;
 }
 
-/** One side of a comparison that begins anew: its world, and what is typed there before anybody looks. */
+/** One side of a new comparison: its scenario and its setup commands. */
 export interface ComparedStart {
   start: Start;
   commands?: readonly { host: string; command: string }[];
 }
 
-/** What is put beside the world: another of its branches; or both sides begin anew, each from its own start. */
+/** The other side of a comparison: another branch, or a new scenario for each side. */
 export type CompareWith =
   | { branch: number }
   /** `settleSeconds`: so long both are left alone after their commands. */
@@ -78,7 +80,7 @@ export interface RunResult {
 
 /** Requests that get an answer with the same `id`. */
 export type PageCall =
-  /** `paused`: time stands still at the world's first moment, until it is let go on. `clients`: published ports get client traffic. */
+  /** `paused` starts the simulation with time paused. `clients` sends client traffic to published ports. */
   | { call: 'load'; start: Start | string; paused?: boolean; clients?: boolean }
   | { call: 'button'; request: ButtonRequest }
   | { call: 'run'; host: string; command: string; columns?: number }
@@ -115,12 +117,15 @@ export type PageCall =
   /** Worlds in the browser's store; the text of one, to be downloaded; lets one go. */
   | { call: 'kept'; ask: 'list' | { text: string } | { drop: string } };
 
-/** Where a session comes from. `kept`: the first of these worlds of the browser's store that no other tab has; `copy`: one that another has. */
+/**
+ * The source of a session. `kept` opens the first of these autosave entries that no other tab has, and `copy` opens a
+ * copy of one that another tab has.
+ */
 export type SessionSource = { link: string } | { file: string } | { kept: readonly string[] } | { copy: string };
 
-/** What became of worlds that the browser had kept. */
+/** The result of opening an autosave. */
 export type AutosaveOutcome =
-  /** It goes on here. */
+  /** The entry continues in this tab. */
   | { is: 'here'; title: string; at: Micros; view: SavedView }
   /** None of them is there; `elsewhere`: another tab has this one. */
   | { is: 'none'; elsewhere: string | null }
@@ -209,7 +214,7 @@ export type PageMessage =
   /** The page has drawn everything up to this message number; the worker sends the next picture after it. */
   | { type: 'drawn'; sequence: number };
 
-/** Page to worker, with a port: whoever is at its other end is shown what stands beside the world. */
+/** Page to worker, with a port that then receives the other side of the comparison. */
 export interface ComparisonMessage {
   type: 'beside';
 }
@@ -219,9 +224,9 @@ export interface PingMessage {
   type: 'ping';
 }
 
-/** How far a world is that is being made. */
+/** The progress of a cluster that is being opened. */
 export interface OpeningWorld {
-  /** From a start, which has to be formed; from a session that was shared, or from this browser's own, which are played again. */
+  /** A scenario is formed. A shared session or an autosave is replayed. */
   from: 'start' | 'session' | 'kept';
   /** From 0 to 1. */
   share: number;

@@ -1,6 +1,6 @@
 /**
- * What the arguments of each call to a session must look like. A session trusts its callers and stops the simulation on an internal
- * error, so calls from a socket or from another program are checked first. The page does not load this file.
+ * Schemas for the arguments of each call to a session. A session trusts its callers and stops the simulation on an
+ * internal error, so calls from a socket or from another program are checked first. The page does not load this file.
  */
 import * as v from 'valibot';
 import type { Fault, FaultKind } from '../protocol/faults.ts';

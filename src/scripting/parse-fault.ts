@@ -1,7 +1,7 @@
 /** Turns the arguments of a script's `fault(...)` into a fault. */
 import type { Fault, FaultKind } from '../protocol/faults.ts';
 
-/** A fault from a script's words. Throws on a kind that does not exist or lacks something. */
+/** Throws if the kind is unknown or an argument is missing. */
 export function parseFault(kind: FaultKind, host: string, rest: readonly unknown[]): Fault {
   switch (kind) {
     case 'power-off':

@@ -22,11 +22,11 @@ export interface Scripting {
     play(): Promise<void>;
     /** Virtual seconds per wall second, 0.001 to 1000. */
     speed(rate: number): Promise<void>;
-    /** Lets so many virtual seconds pass as fast as they can be computed. */
+    /** Advances by this many virtual seconds, as fast as they can be computed. */
     advance(seconds: number): Promise<AdvanceResult>;
     /** Shows another moment: virtual seconds, `'back'` by an event, `'command'` by a command or fault, or `'now'`. Returns its seconds. */
     look(moment: number | 'back' | 'command' | 'now'): Promise<number>;
-    /** Time stops at these from now on: `'leader changes'`, `'node node3 down'`, `'task web.* failed'`, ... */
+    /** Replaces the breakpoints: `'leader changes'`, `'node node3 down'`, `'task web.* failed'`, ... */
     stopAt(...conditions: string[]): Promise<void>;
   };
   /**
@@ -95,7 +95,7 @@ function parseTarget(text: string): { host: string; port: number } {
   return { host, port: Number(port) };
 }
 
-/** Path and query apart: `/tasks?filters=...`. */
+/** Splits the query from a path such as `/tasks?filters=...`. */
 export function splitPath(path: string): { path: string; query?: Record<string, string> } {
   const mark = path.indexOf('?');
   if (mark < 0) return { path };

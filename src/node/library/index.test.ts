@@ -57,7 +57,7 @@ test('a command ends while time plays', async () => {
   await time.pause();
 });
 
-test('mistakes are refused with a reason, and the swarm goes on', async () => {
+test('invalid calls are rejected with a reason, and the swarm keeps running', async () => {
   await expect(createSwarm({ start: 'atlantis' })).rejects.toThrow('There is no start named "atlantis".');
   await expect(createSwarm({ seed: 1.5 })).rejects.toThrow('whole number');
   await expect(createSwarm({ files: { a: Buffer.from('') as never } })).rejects.toThrow('"a" must be a string');

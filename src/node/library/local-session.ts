@@ -32,7 +32,7 @@ export async function openLocalSession(start: Start): Promise<ScriptingPort> {
   const pending = new Map<number, Pending>();
   let lastId = 0;
 
-  // Pictures are never confirmed as drawn, so the session stops computing them.
+  // Snapshots are never confirmed as drawn, so the session stops computing them.
   const link = session.attach((message: WorkerMessage) => {
     if (message.type === 'result') pending.get(message.id)?.resolve(structuredClone(message.result));
     else if (message.type === 'failed') pending.get(message.id)?.reject(new Error(message.message));

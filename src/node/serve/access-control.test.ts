@@ -8,7 +8,7 @@ describe('on loopback', () => {
     ['docker', { host: '127.0.0.1:23751' }],
     ['the page', { host: 'localhost:23750', origin: 'http://localhost:23750' }],
     ['IPv6', { host: '[::1]:23750' }],
-  ])('%s comes in', (_, headers) => expect(access.denial(headers, '/')).toBeNull());
+  ])('%s is allowed', (_, headers) => expect(access.denial(headers, '/')).toBeNull());
 
   test.each([
     ['a page of somebody else', { host: '127.0.0.1:23751', origin: 'http://elsewhere.example' }],
@@ -16,7 +16,7 @@ describe('on loopback', () => {
     ['a sandboxed page', { host: '127.0.0.1:23751', origin: 'null' }],
     ['a name that leads here', { host: 'rebound.example:23751' }],
     ['nobody in particular', {}],
-  ])('%s does not', (_, headers) => expect(access.denial(headers, '/')?.status).toBe(403));
+  ])('%s is denied', (_, headers) => expect(access.denial(headers, '/')?.status).toBe(403));
 });
 
 describe('beyond loopback', () => {
@@ -27,15 +27,15 @@ describe('beyond loopback', () => {
     ['link', { host }, '/?token=secret'],
     ['cookie', { host, cookie: 'a=b; swarmscope-token=secret' }, '/session'],
     ["docker's header", { host, 'x-swarmscope-token': 'secret' }, '/v1.50/info'],
-  ])('the token comes by %s', (_, headers, url) => expect(access.denial(headers, url)).toBeNull());
+  ])('the token is accepted by %s', (_, headers, url) => expect(access.denial(headers, url)).toBeNull());
 
   test.each([
     ['no token', { host }, '/'],
     ['another token', { host }, '/?token=secrets'],
     ['another cookie', { host, cookie: 'swarmscope-token=' }, '/'],
-  ])('%s is turned away', (_, headers, url) => expect(access.denial(headers, url)?.status).toBe(401));
+  ])('%s is rejected', (_, headers, url) => expect(access.denial(headers, url)?.status).toBe(401));
 
-  test('a page of somebody else is turned away even with it', () =>
+  test('a foreign origin is denied even with the token', () =>
     expect(access.denial({ host, origin: 'http://elsewhere.example' }, '/?token=secret')?.status).toBe(403));
 });
 

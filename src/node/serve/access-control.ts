@@ -1,22 +1,22 @@
 /**
- * Who may talk to the server. It listens on loopback unless told otherwise; a web page of somebody else's must not reach it through
- * the user's browser (its origin is not ours), nor by a name that leads here (the host it asks for is not ours). Beyond loopback a token is asked.
+ * Access control for the servers. They listen on loopback by default. The Origin check keeps foreign pages out, and the
+ * Host check prevents DNS rebinding. Beyond loopback a token is required.
  */
 import { timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import { parseTarget, percentDecoded } from './request-target.ts';
 
 export interface AccessControl {
-  /** Why the request is turned away; null: it may come in. `url` is the request's path and query. */
+  /** Returns why the request is denied, or null if it is allowed. `url` is the request's path and query. */
   denial(headers: IncomingHttpHeaders, url: string): { status: number; message: string } | null;
 }
 
-/** By this header a docker client gives the token (`HttpHeaders` in its `config.json`). */
+/** The header in which a docker client sends the token (`HttpHeaders` in its `config.json`). */
 export const TOKEN_HEADER = 'X-Swarmscope-Token';
-/** By this cookie the page does, after it was opened with the printed link. */
+/** The cookie in which the page sends the token, once it has been opened with the printed link. */
 export const TOKEN_COOKIE = 'swarmscope-token';
 
-/** `token` null: only loopback is listened on. */
+/** `token` is null if the server listens on loopback only. */
 export function createAccessControl(token: string | null): AccessControl {
   return {
     denial(headers, url) {
@@ -42,7 +42,7 @@ function hostNameOf(host: string | undefined): string {
   return URL.canParse(`http://${host}`) ? new URL(`http://${host}`).hostname : '';
 }
 
-/** An address of the loopback, or the name that always means it. */
+/** Returns true for a loopback address or `localhost`. */
 export function isLoopbackName(name: string): boolean {
   return name === 'localhost' || name === '[::1]' || name === '::1' || /^127(\.\d{1,3}){3}$/.test(name);
 }

@@ -3,8 +3,8 @@ import { readArguments } from './arguments.ts';
 
 const read = (line: string) => readArguments(line.split(' ').filter(Boolean), () => 'made-up');
 
-describe('what is asked for', () => {
-  test('nothing: the first swarm, on loopback', () =>
+describe('the arguments of serve', () => {
+  test('default to the first scenario, on loopback', () =>
     expect(read('')).toMatchObject({
       ok: true,
       options: { start: { name: 'first-swarm' }, basePort: 23750, speed: 1, host: '127.0.0.1', token: null },
@@ -19,7 +19,7 @@ describe('what is asked for', () => {
     if (result.ok) expect(result.options.start.hosts.map(({ name }) => name)).toEqual(['node1', 'node2', 'node3']);
   });
 
-  test('beyond loopback there is a token, given or made up', () => {
+  test('require a token beyond loopback, given or generated', () => {
     expect(read('--host 0.0.0.0')).toMatchObject({ options: { token: 'made-up' } });
     expect(read('--host 0.0.0.0 --token t')).toMatchObject({ options: { token: 't' } });
     expect(read('--host 127.0.0.1')).toMatchObject({ options: { token: null } });

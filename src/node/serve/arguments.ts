@@ -1,4 +1,4 @@
-/** What `npm run serve -- ...` was asked for. */
+/** Parses the arguments of `npm run serve`. */
 import { isIP } from 'node:net';
 import { defaultScenario, hostsNamed, maxMachines, scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Start } from '../../protocol/start.ts';
@@ -7,13 +7,13 @@ import { isLoopbackName } from './access-control.ts';
 
 export interface ServeOptions {
   start: Start;
-  /** The page is here, host i at `basePort + i`. */
+  /** The page's port. Host i listens on `basePort + i`. */
   basePort: number;
   /** Virtual seconds per second. */
   speed: number;
   /** Address to listen on. */
   host: string;
-  /** Asked of everybody, unless only loopback is listened on. */
+  /** Required from every client. Null if the server listens on loopback only. */
   token: string | null;
 }
 
@@ -34,7 +34,7 @@ In a checkout: npm run serve -- [OPTION...]`;
 
 const KNOWN = ['nodes', 'start', 'base-port', 'seed', 'speed', 'host', 'token'];
 
-/** `randomToken` is asked when a token is needed and none was given. */
+/** `randomToken` is called if a token is needed and none was given. */
 export function readArguments(argv: readonly string[], randomToken: () => string): ReadOptions {
   const given = new Map<string, string>();
   for (let i = 0; i < argv.length; i++) {
@@ -66,7 +66,7 @@ function invalid(message: string): ReadOptions {
   return { ok: false, message: `${message}\n\n${USAGE}` };
 }
 
-/** The start, or what is wrong with what was asked for. */
+/** Returns the scenario, or an error message. */
 function startOf(given: ReadonlyMap<string, string>): Start | string {
   const [nodes, name, seed] = [given.get('nodes'), given.get('start'), given.get('seed')];
   if (nodes !== undefined && name !== undefined) return 'either --nodes or --start, not both';

@@ -1,9 +1,12 @@
-/** The built page: where it is, and that it is not older than its source. */
+/** Finds the built page, and rebuilds it if it is older than its source. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Builds the page of the project in `root` if it has not been, or its source is newer; gives its folder. Throws when it cannot be built. */
+/**
+ * Returns the folder of the page of the project in `root`, building it first if it is missing or outdated. Throws if
+ * the build fails.
+ */
 export function builtPage(root: string): string {
   const dist = join(root, 'dist');
   // An installed package has no source.
@@ -12,13 +15,13 @@ export function builtPage(root: string): string {
   return dist;
 }
 
-/** When the page was built, by its file's time; 0: never. */
+/** Returns the modification time of the built page, or 0 if there is none. */
 function builtAt(dist: string): number {
   const page = join(dist, 'index.html');
   return existsSync(page) ? statSync(page).mtimeMs : 0;
 }
 
-/** When the newest file below a folder was written. */
+/** Returns the newest modification time below a folder. */
 function newestIn(folder: string): number {
   const times = readdirSync(folder, { recursive: true })
     .map((name) => statSync(join(folder, String(name))))

@@ -1,4 +1,4 @@
-/** What all commands have in common: `--help`, `--version`, and one line when they cannot listen. */
+/** Behaviour that all commands share: `--help`, `--version`, and a one-line error if a port cannot be opened. */
 import manifest from '../../../package.json' with { type: 'json' };
 
 export interface Command {

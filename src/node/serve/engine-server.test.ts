@@ -1,4 +1,4 @@
-/** An Engine API over real sockets, in front of a daemon that the test plays. */
+/** Tests the Engine API over real sockets, in front of a fake daemon. */
 import { once } from 'node:events';
 import type { Server } from 'node:http';
 import { type AddressInfo, connect, type Socket } from 'node:net';
@@ -11,7 +11,7 @@ import { createEngineServer } from './engine-server.ts';
 const HEADERS = { 'Content-Type': 'application/json', 'Api-Version': '1.50' };
 const STREAMS = { 'Content-Type': 'application/vnd.docker.multiplexed-stream' };
 
-/** What a client has asked, and how to answer it. */
+/** A client's request, and the functions that answer it. */
 interface Asked {
   request: ApiRequest;
   answer(response: ApiResponse): void;
@@ -108,7 +108,7 @@ describe('a plain request', () => {
     ]);
   });
 
-  test('an id alone is JSON, too; a ping is text', async () => {
+  test('a bare id is sent as JSON, and a ping as text', async () => {
     const id = fetch(url('/swarm/init'), { method: 'POST' });
     (await asked()).answer({ status: 200, headers: HEADERS, body: 'abc' });
     expect(await (await id).json()).toBe('abc');
@@ -125,7 +125,7 @@ describe('a plain request', () => {
     ],
     ['/v1.51/info', 400, 'client version 1.51 is too new. Maximum supported API version is 1.50'],
     ['/v2.0/info', 400, 'client version 2.0 is too new. Maximum supported API version is 1.50'],
-  ])('%s is turned away', async (path, status, message) => {
+  ])('%s is rejected', async (path, status, message) => {
     const response = await fetch(url(path));
     expect([response.status, await response.json()]).toEqual([status, { message }]);
   });
@@ -134,7 +134,7 @@ describe('a plain request', () => {
     ['{', 'invalid JSON: unexpected EOF'],
     [' ', 'invalid JSON: got EOF while reading request body'],
     ['{} x', 'unexpected content after JSON'],
-  ])('a body that is no JSON is refused: %j', async (body, message) => {
+  ])('a body that is not JSON is rejected: %j', async (body, message) => {
     const response = await fetch(url('/secrets/create'), {
       method: 'POST',
       headers: { 'Content-Type': 'application/json' },
@@ -143,13 +143,13 @@ describe('a plain request', () => {
     expect([response.status, await response.json()]).toEqual([400, { message }]);
   });
 
-  test('of a daemon that dies breaks off', async () => {
+  test('is cut off when the daemon dies', async () => {
     const answer = fetch(url('/info'));
     (await asked()).refuse();
     await expect(answer).rejects.toThrow();
   });
 
-  test('that the client gives up is cancelled', async () => {
+  test('that the client aborts is cancelled', async () => {
     const control = new AbortController();
     const answer = fetch(url('/containers/x/stop'), { method: 'POST', signal: control.signal });
     const one = await asked();
@@ -160,7 +160,7 @@ describe('a plain request', () => {
 });
 
 describe('a stream', () => {
-  test('is flushed as it comes, its head first', async () => {
+  test('is flushed chunk by chunk, headers first', async () => {
     const answer = fetch(url('/events'));
     const one = await asked();
     one.answer({ status: 200, headers: HEADERS, body: null, streaming: true });
@@ -174,7 +174,7 @@ describe('a stream', () => {
     expect((await reader.read()).done).toBe(true);
   });
 
-  test('keeps what came before its head, and says how it failed', async () => {
+  test('keeps chunks that came before its headers, and reports its error', async () => {
     const answer = fetch(url('/services/web/logs'));
     const one = await asked();
     one.chunk({ stream: 'stdout', text: 'a' });
@@ -184,7 +184,7 @@ describe('a stream', () => {
     expect(bytes.toString('latin1')).toBe('\x01\0\0\0\0\0\0\x01a\x03\0\0\0\0\0\0\x07trouble');
   });
 
-  test('ends for the daemon when its client goes', async () => {
+  test('is cancelled when its client disconnects', async () => {
     const control = new AbortController();
     const answer = fetch(url('/events'), { signal: control.signal });
     const one = await asked();
@@ -195,8 +195,8 @@ describe('a stream', () => {
   });
 });
 
-describe('a connection that is taken over', () => {
-  /** A client as docker is one: a body, then bytes both ways. */
+describe('a hijacked connection', () => {
+  /** Acts like the docker client: sends a body, then exchanges raw bytes. */
   async function upgrade(
     path: string,
     body: string,
@@ -217,7 +217,7 @@ describe('a connection that is taken over', () => {
     return { socket, text: () => text, until };
   }
 
-  test('goes both ways, to the end of either', async () => {
+  test('carries data both ways until either side ends', async () => {
     const client = await upgrade('/v1.50/exec/e1/start', '{"Tty":true}');
     const one = await asked();
     expect(one.request).toMatchObject({ method: 'POST', path: '/exec/e1/start', body: { Tty: true } });
@@ -231,14 +231,14 @@ describe('a connection that is taken over', () => {
     client.socket.end();
     while (!one.input.includes(null)) await new Promise((resolve) => void setImmediate(resolve));
     expect(one.input.filter((text) => text !== null).join('')).toBe('ls\r');
-    // The client has said all it has to say, and still reads.
+    // The client has half-closed the connection and still reads.
     one.chunk({ stream: 'stdout', text: 'bye' });
     one.end();
     await once(client.socket, 'end');
     expect(client.text()).toMatch(/bye$/);
   });
 
-  test('is refused with an answer like any other', async () => {
+  test('is rejected with an ordinary response', async () => {
     const client = await upgrade('/v1.50/exec/nosuch/start', '{}');
     (await asked()).answer({ status: 404, headers: HEADERS, body: { message: 'No such exec instance: nosuch' } });
     await once(client.socket, 'end');

@@ -1,7 +1,8 @@
 /**
- * One host's Engine API over HTTP, for the real docker client. Answers are the simulated daemon's, word for word; here they get their wire form:
- * streams are flushed chunk by chunk, `attach` and `exec` take over the connection (`101 UPGRADED`, then raw bytes both ways), and a client
- * that goes away cancels what it asked for. Source: `moby: daemon/server/router/container`, `docker: api/types/container`.
+ * Serves one host's Engine API over HTTP, for the real docker client. It gives the simulated daemon's responses their
+ * wire form: streams are flushed chunk by chunk, and `attach` and `exec` hijack the connection (`101 UPGRADED`, then
+ * raw bytes both ways). A client that disconnects cancels its request.
+ * Source: `moby: daemon/server/router/container`, `docker: api/types/container`.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
@@ -13,7 +14,7 @@ import { type ApiVersions, type RawRequest, readRequest } from './read-request.t
 import { encodeChunk, encodeFailure, type Framing, framingOf } from './stream-frames.ts';
 import { encodeTar } from './tar.ts';
 
-/** A request's body may be so long: secrets and configs are at most 1 MB, build contexts are read and forgotten. */
+/** The limit for a request body. Secrets and configs are at most 1 MB, and build contexts are read and discarded. */
 const MAX_BODY_BYTES = 64 * 1024 * 1024;
 
 export interface EngineServerOptions {
@@ -23,7 +24,7 @@ export interface EngineServerOptions {
   access: AccessControl;
 }
 
-/** The server of one host; not listening yet. */
+/** Creates the server of one host. It is not listening yet. */
 export function createEngineServer(options: EngineServerOptions): Server {
   const server = createServer({ requestTimeout: 0, keepAliveTimeout: 3_600_000 }, (request, response) => {
     serve(options, request, response).catch((error: unknown) => {
@@ -50,7 +51,7 @@ async function serve(options: EngineServerOptions, request: IncomingMessage, res
   if (!reading.ok) return answer(response, errorResponse(reading.status, reading.message));
   const sink = new ChunkSink((bytes) => void response.write(bytes));
   const stream = options.client.stream(reading.request, (chunk) => sink.take(chunk));
-  // A failure is told at the end of the stream, below.
+  // A failure is reported at the end of the stream, below.
   stream.done.catch(() => undefined);
   response.on('close', stream.cancel);
   try {
@@ -62,13 +63,13 @@ async function serve(options: EngineServerOptions, request: IncomingMessage, res
     sink.fail(await endOf(stream.done));
     response.end();
   } catch (error) {
-    // Nobody answers there: as when the daemon dies with the connection open.
+    // No daemon answers, which looks to the client like a daemon that died with the connection open.
     if (!(error instanceof ConnectionError)) throw error;
     response.destroy();
   }
 }
 
-/** Reads the body; null: it is too long. */
+/** Reads the body. Returns null if it is too long. */
 async function wholeBody(request: IncomingMessage): Promise<Buffer | null> {
   const pieces: Buffer[] = [];
   let length = 0;
@@ -79,7 +80,7 @@ async function wholeBody(request: IncomingMessage): Promise<Buffer | null> {
   return length > MAX_BODY_BYTES ? null : Buffer.concat(pieces);
 }
 
-/** Words of the daemon for the end of a stream; null: it ended well. */
+/** Resolves to the daemon's error at the end of a stream, or null if there is none. */
 async function endOf(done: Promise<void>): Promise<string | null> {
   try {
     await done;
@@ -110,7 +111,7 @@ function bodyBytes(body: unknown, status: number, headers: Readonly<Record<strin
   return Buffer.from(isText ? body : `${JSON.stringify(body)}\n`);
 }
 
-/** Holds back what comes before the head of the answer has been written. */
+/** Buffers chunks until the response headers have been written. */
 class ChunkSink {
   readonly #write: (bytes: Buffer) => void;
   readonly #early: ApiChunk[] = [];
@@ -148,7 +149,7 @@ async function hijack(
   const denial = options.access.denial(request.headers, request.url ?? '/');
   if (denial) return endWith(socket, errorResponse(denial.status, denial.message));
   const input = new SocketInput(socket, head);
-  // The parser stops at the head: the body comes on the socket, before what the client writes.
+  // The HTTP parser stops after the headers, so the body arrives on the socket, before the client's input.
   const length = Number(request.headers['content-length'] ?? 0);
   const body = length <= MAX_BODY_BYTES ? await input.take(length) : null;
   if (!body) return endWith(socket, errorResponse(413, 'request body is too large'));
@@ -197,7 +198,7 @@ function endWith(socket: Duplex, { status, headers, body }: ApiResponse): void {
   socket.end(bytes, () => socket.destroy());
 }
 
-/** What comes on a socket: so many bytes first, then text as it comes. */
+/** Reads a socket: first a fixed number of bytes, then text as it arrives. */
 class SocketInput {
   readonly #decoder = new TextDecoder();
   #bytes: Buffer;
@@ -211,7 +212,7 @@ class SocketInput {
       this.#bytes = Buffer.concat([this.#bytes, piece]);
       note();
     });
-    // The client will write nothing more; it still reads.
+    // The client has half-closed the connection and still reads.
     socket.on('end', () => {
       this.#ended = true;
       note();
@@ -219,7 +220,7 @@ class SocketInput {
     socket.resume();
   }
 
-  /** The next bytes; null: there will be no so many. */
+  /** Reads `length` bytes. Resolves to null if the input ends first. */
   async take(length: number): Promise<Buffer | null> {
     while (this.#bytes.length < length && !this.#ended)
       await new Promise<void>((resolve) => {
@@ -231,7 +232,7 @@ class SocketInput {
     return taken;
   }
 
-  /** From now on everything goes there; null at the end. */
+  /** Passes all further input to `send`, and null at the end. */
   follow(send: (text: string | null) => void): void {
     let toldEnd = false;
     this.#changed = () => {

@@ -1,6 +1,6 @@
 /**
- * Keeps an Engine API open for each host whose daemon answers: a host without power refuses connections, as a real one does. Learns
- * it as the page does, from pictures of the world; another world may have other hosts.
+ * Keeps an Engine API port open for each host whose daemon is running. A powered-off host refuses connections, as a
+ * real one does. The state comes from snapshots, as it does for the page, and another cluster may have other hosts.
  */
 import type { Server } from 'node:http';
 import type { ApiClient } from '../../protocol/api.ts';
@@ -59,7 +59,7 @@ export class HostListeners {
 
   #follow(machines: readonly MachineView[]): void {
     for (const { name, daemon } of machines) {
-      // A machine that was made later gets the next port.
+      // A host that is created later gets the next port.
       if (!this.#hosts.includes(name)) this.#hosts = [...this.#hosts, name];
       const isOpen = this.#open.has(name);
       if (daemon === 'running' && !isOpen) this.#listen(name);

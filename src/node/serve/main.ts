@@ -18,7 +18,7 @@ async function main(): Promise<void> {
     process.exitCode = 2;
     return;
   }
-  // `run.mjs` is told the file as it stands in the project.
+  // `run.mjs` receives the path of this file within the project.
   const dist = builtPage(join(process.argv[1] ?? '', '../../..'));
   const running = await serveCluster(read.options, dist);
   // A host's port that is taken is reported a moment later; no address is printed before that.

@@ -130,7 +130,7 @@ const mutations = messages.flatMap((message) =>
   pathsIn(message).flatMap((path) => WRONG.map((invalid) => JSON.stringify(replaced(message, path, invalid)))),
 );
 
-/** Sends a message to a new cluster, lets time pass, and returns the crashes that another page heard of. */
+/** Sends a message to a new cluster, lets time pass, and returns the crashes that another page received. */
 async function crashesAfter(message: PageMessage): Promise<string[]> {
   const session = createSession();
   await session.load({ ...scenarioNamed('1+2')!, services: start.services }, true);

@@ -1,6 +1,6 @@
 /**
- * The page over HTTP, and its line to the cluster: the files of `dist`, and a WebSocket that carries the messages which otherwise go between page
- * and worker (`src/protocol/worker-messages.ts`), so that everything in the page works with the served cluster.
+ * Serves the page over HTTP: the files of `dist`, and a WebSocket for the messages that otherwise pass between page and
+ * worker (`src/protocol/worker-messages.ts`). Every feature of the page therefore works with a served cluster.
  */
 
 import { readFile } from 'node:fs/promises';
@@ -16,10 +16,10 @@ import { type AccessControl, TOKEN_COOKIE } from './access-control.ts';
 import { readMessage } from './read-message.ts';
 import { parseTarget, percentDecoded } from './request-target.ts';
 
-/** Where the page's WebSocket is, below the page. */
+/** The path of the WebSocket, relative to the page. */
 export const SESSION_PATH = '/session';
 
-/** More than this waits for a page only by ending its line: it has not read for a long time. */
+/** A page with more unsent data than this has stopped reading, and is disconnected. */
 const MAX_BEHIND_BYTES = 64 * 1024 * 1024;
 
 const TYPES: Readonly<Record<string, string>> = {
@@ -36,7 +36,7 @@ const TYPES: Readonly<Record<string, string>> = {
 /** The English page is at `/`, and every other language in a folder named by its code. */
 const PAGE_PATHS = ['/', '/:language{[a-z][a-z]}/'];
 
-/** What pages are connected to: a simulated cluster, or a watched one. */
+/** The cluster that pages connect to: simulated or watched. */
 export interface PageSource {
   attach(post: (message: WorkerMessage) => void): PageLink;
 }
@@ -48,7 +48,7 @@ export interface PageServerOptions {
   dist: string;
 }
 
-/** The page's server; not listening yet. */
+/** Creates the page's server. It is not listening yet. */
 export function createPageServer({ session, access, dist }: PageServerOptions): Server {
   const app = new Hono<{ Bindings: HttpBindings }>();
   app.use(async (context, next) => {
@@ -70,7 +70,7 @@ export function createPageServer({ session, access, dist }: PageServerOptions): 
     if (token !== undefined)
       context.header('Set-Cookie', `${TOKEN_COOKIE}=${encodeURIComponent(token)}; Path=/; HttpOnly; SameSite=Strict`);
     context.header('Cache-Control', 'no-store');
-    // The page may also run a world of its own.
+    // The page may also run a simulation of its own.
     const text = html.toString('utf8');
     return context.html(context.req.query('simulate') === undefined ? served(text, language ? '..' : '.') : text);
   });
@@ -96,14 +96,14 @@ export function createPageServer({ session, access, dist }: PageServerOptions): 
   return server;
 }
 
-/** The status that refuses an upgrade to this target; null: it is the page's WebSocket. */
+/** Returns the status that rejects an upgrade to this target, or null for the page's WebSocket. */
 function upgradeError(target: string | undefined): number | null {
   const url = parseTarget(target);
   if (!url) return 400;
   return url.pathname === SESSION_PATH ? null : 404;
 }
 
-/** Asks for the token; it goes where the printed link carries it. */
+/** A form that asks for the token and submits it in the same way as the printed link. */
 const LOGIN = `<!doctype html>
 <html lang="en">
   <meta charset="utf-8" />
@@ -124,7 +124,7 @@ function served(html: string, root: string): string {
   return html.replace('<head>', `<head>\n    <meta name="swarmscope-session" content="${root}${SESSION_PATH}" />`);
 }
 
-/** A file below the folder; null: there is none. */
+/** Reads a file below the folder. Returns null if there is none. */
 async function fileIn(folder: string, path: string): Promise<Buffer | null> {
   const inside = normalize(path);
   if (inside.startsWith('..') || inside.includes('\0')) return null;

@@ -1,6 +1,7 @@
 /**
- * From an HTTP request to a request of the Engine API: version prefix, query, JSON body. The daemon itself has one version and answers as it;
- * here clients that are too old or too new are turned away in docker's words. Source: `moby: daemon/server/middleware/version.go`.
+ * Converts an HTTP request to an Engine API request: version prefix, query and JSON body. The daemon speaks one
+ * version. Clients that are too old or too new are rejected here with Docker's message.
+ * Source: `moby: daemon/server/middleware/version.go`.
  */
 import type { IncomingHttpHeaders } from 'node:http';
 import { syntaxError } from '../../lib/go-types/json-syntax.ts';
@@ -27,7 +28,7 @@ export interface RawRequest {
   readonly headers: IncomingHttpHeaders;
 }
 
-/** Reads a request whose body has come whole. */
+/** Converts a request whose body has been read in full. */
 export function readRequest({ method, url, headers }: RawRequest, body: Buffer, versions: ApiVersions): Reading {
   const known = METHODS.find((one) => one === method);
   if (!known) return { ok: false, status: 405, message: `method ${method} is not allowed` };

@@ -1,4 +1,4 @@
-/** A whole served cluster: the page's line, and Engine APIs that come and go with their hosts' daemons. */
+/** Tests a whole served cluster: the page's WebSocket, and Engine API ports that open and close with their daemons. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -9,10 +9,10 @@ import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { PageCall, PageMessage, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { type ServedCluster, serveCluster } from './serve-cluster.ts';
 
-/** So many ports in a row that nobody has now. */
+/** Finds `count` consecutive free ports. */
 async function freePorts(count: number): Promise<number> {
   for (;;) {
-    // Below those that the system gives to outgoing connections: one could take the port of a daemon that is away.
+    // Stays below the ephemeral range, where an outgoing connection could take the port of a stopped daemon.
     const base = 10_000 + Math.floor(Math.random() * 20_000);
     const isFree = (port: number) =>
       new Promise<boolean>((resolve) => {
@@ -53,7 +53,7 @@ class TestPage {
     this.#socket.send(JSON.stringify(message));
   }
 
-  /** The first message of which this is true. */
+  /** Waits for the first matching message. */
   async until<Found extends WorkerMessage>(found: (message: WorkerMessage) => message is Found): Promise<Found> {
     for (;;) {
       const message = this.received.find(found);
@@ -97,7 +97,7 @@ afterAll(() => {
 
 const engine = (host: number, path: string): Promise<Response> => fetch(`http://127.0.0.1:${base + host}${path}`);
 
-/** Asks until the host's daemon answers, or does not. */
+/** Polls until the host's daemon starts or stops answering. */
 async function untilAnswers(host: number, answers: boolean): Promise<void> {
   for (;;) {
     const isUp = await engine(host, '/_ping').then(
@@ -110,7 +110,7 @@ async function untilAnswers(host: number, answers: boolean): Promise<void> {
 }
 
 describe('the page', () => {
-  test('is marked as served; other files are found below it alone', async () => {
+  test('is marked as served, and no file outside its folder is reachable', async () => {
     const html = await (await fetch(`http://127.0.0.1:${base}/`)).text();
     expect(html).toContain('<meta name="swarmscope-session" content="./session" />');
     expect((await fetch(`http://127.0.0.1:${base}/%2e%2e/package.json`)).status).toBe(404);
@@ -138,7 +138,7 @@ describe('the page', () => {
     page.close();
   });
 
-  test('shows a terminal to whoever comes later', async () => {
+  test('shows a terminal to a page that connects later', async () => {
     const first = new TestPage(base);
     await first.opened;
     first.send({ type: 'terminal-open', host: 'node2', columns: 80, rows: 24 });
@@ -153,7 +153,7 @@ describe('the page', () => {
     second.close();
   });
 
-  test('of somebody else is not let in', async () => {
+  test('of a foreign origin is denied', async () => {
     const page = new TestPage(base, { Origin: 'http://elsewhere.example' });
     await expect(page.opened).rejects.toThrow('403');
   });
@@ -170,7 +170,7 @@ test("a host's Engine API comes and goes with its daemon", async () => {
   page.close();
 });
 
-test("hosts' clocks are the wall's", async () => {
+test("the hosts' clocks follow the wall clock", async () => {
   const before = Date.now();
   const info = (await (await engine(1, '/v1.50/info')).json()) as { SystemTime: string };
   const shown = Date.parse(info.SystemTime);

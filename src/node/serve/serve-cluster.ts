@@ -1,4 +1,4 @@
-/** A served cluster: one session with the wall's clock, the page's server, and an Engine API per host. */
+/** A served cluster: one session on the wall clock, the page's server, and an Engine API per host. */
 import { performance } from 'node:perf_hooks';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';

@@ -13,7 +13,7 @@ describe('output of two streams', () => {
   });
 });
 
-test("a terminal's bytes go as they are, and its failures unsaid", () => {
+test("a terminal's bytes are unframed, and its errors are not sent", () => {
   expect(encodeChunk({ stream: 'stdout', text: 'a\r\n' }, 'raw').toString()).toBe('a\r\n');
   expect(encodeFailure('no', 'raw')).toBeNull();
 });
@@ -24,7 +24,7 @@ describe('messages', () => {
     expect(encodeFailure('no', 'json')?.toString()).toBe('{"errorDetail":{"message":"no"},"error":"no"}\r\n');
   });
 
-  test('have whole microseconds, where a double has not', () => {
+  test('have timestamps in whole microseconds, despite floating point', () => {
     const json = { timeNano: 1_795_242_212_842_509_000 };
     expect(encodeChunk({ json }, 'json').toString()).toBe('{"timeNano":1795242212842509000}\r\n');
   });

@@ -1,6 +1,7 @@
 /**
- * A daemon's chunks as bytes on the wire. Source: `moby: api/types/container (attach)`, `pkg/stdcopy`: output of two streams is sent in frames
- * with a header of eight bytes (stream, three zeros, length), that of a terminal as it is, messages as lines of JSON.
+ * Encodes a daemon's chunks for the wire. Multiplexed output is sent in frames with an eight-byte header (stream, three
+ * zeros, length), terminal output unframed, and messages as lines of JSON.
+ * Source: `moby: api/types/container (attach)`, `pkg/stdcopy`.
  */
 import type { ApiChunk } from '../../protocol/api.ts';
 
@@ -18,7 +19,7 @@ export function framingOf(contentType: string | undefined): Framing {
 
 const STREAM_NUMBERS = { stdout: 1, stderr: 2 } as const;
 
-/** Number of the stream by which a daemon tells that a stream has failed. */
+/** The stream number on which a daemon reports an error. */
 const SYSTEM_ERROR = 3;
 
 export function encodeChunk(chunk: ApiChunk, framing: Framing): Buffer {
@@ -27,12 +28,15 @@ export function encodeChunk(chunk: ApiChunk, framing: Framing): Buffer {
   return framing === 'multiplexed' ? frame(STREAM_NUMBERS[chunk.stream], text) : text;
 }
 
-/** The world's clock counts microseconds; a double holds the nanoseconds of our century only roughly. */
+/**
+ * Corrects nanosecond timestamps. The simulation counts microseconds, and a double cannot hold today's nanoseconds
+ * exactly.
+ */
 function exactNanos(json: string): string {
   return json.replace(/"timeNano":(\d+)/, (_, nanos: string) => `"timeNano":${(BigInt(nanos) + 500n) / 1000n}000`);
 }
 
-/** What a client is sent when a stream ends because something went wrong; null: nothing, it just ends. */
+/** Encodes the error that ends a stream. Returns null if this framing just closes the connection. */
 export function encodeFailure(message: string, framing: Framing): Buffer | null {
   if (framing === 'multiplexed') return frame(SYSTEM_ERROR, Buffer.from(message));
   return framing === 'json' ? Buffer.from(`${JSON.stringify({ errorDetail: { message }, error: message })}\r\n`) : null;

@@ -15,7 +15,7 @@ const archive = {
 };
 
 describe('archives', () => {
-  test('come back as they were', () => expect(decodeTar(encodeTar(archive))).toEqual(archive));
+  test('survive a round trip', () => expect(decodeTar(encodeTar(archive))).toEqual(archive));
 
   test("are read by the system's tar, and read what it has written", () => {
     const folder = mkdtempSync(join(tmpdir(), 'tar-'));
@@ -37,7 +37,7 @@ describe('archives', () => {
     ['a negative size', encodeTar(archive).fill('-0000001000\0', 124, 136)],
   ])('%s is refused', (_, bytes) => expect(decodeTar(bytes)).toBeNull());
 
-  test('never lead out of their folder', () => {
+  test('cannot escape their folder', () => {
     const entries = [{ path: '../../etc/passwd', text: 'x', mode: 0o644 }];
     expect(decodeTar(encodeTar({ entries }))?.entries[0]?.path).toBe('etc/passwd');
   });

@@ -1,6 +1,7 @@
 /**
- * Archives as bytes and back. Source: POSIX `pax` (ustar headers of 512 bytes, contents padded to 512, two empty blocks at the end); GNU and pax
- * headers for long names are understood. Simplified: files are texts, and links are left out.
+ * Encodes and decodes tar archives. GNU and pax headers for long names are understood.
+ * Source: POSIX `pax` (ustar headers of 512 bytes, contents padded to 512, two empty blocks at the end).
+ * Simplified: files are texts, and links are left out.
  */
 import type { Archive, ArchiveEntry } from '../../lib/archive.ts';
 
@@ -15,7 +16,7 @@ export function encodeTar({ entries }: Archive): Buffer {
   return Buffer.concat([...blocks, Buffer.alloc(2 * BLOCK)]);
 }
 
-/** Names of more than 100 bytes come in an entry of their own before. */
+/** A name of more than 100 bytes goes in an extra entry before its file. */
 function longName(name: string): Buffer[] {
   const bytes = Buffer.from(`${name}\0`);
   return bytes.length > 101 ? [header('././@LongLink', 0o644, bytes.length, 'L'), padded(bytes)] : [];
@@ -44,7 +45,7 @@ function padded(content: Buffer): Buffer {
   return Buffer.concat([content, Buffer.alloc((BLOCK - (content.length % BLOCK)) % BLOCK)]);
 }
 
-/** Null: these bytes are no archive. */
+/** Returns null if the bytes are not a tar archive. */
 export function decodeTar(bytes: Buffer): Archive | null {
   const entries: ArchiveEntry[] = [];
   let name: string | null = null;
@@ -86,7 +87,7 @@ function paxPath(records: string): string | null {
   return /(?:^|\n)\d+ path=([^\n]*)\n/.exec(records)?.[1] ?? null;
 }
 
-/** Relative, and never above its root. */
+/** Makes a path relative and keeps it below the root. */
 function cleanPath(path: string): string {
   return path
     .split('/')

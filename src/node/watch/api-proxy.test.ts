@@ -6,7 +6,7 @@ import { MASK } from './mask-credentials.ts';
 
 const asked = (method: ApiRequest['method'], path: string, body?: unknown): ApiRequest => ({ method, path, body });
 
-describe('what may be asked', () => {
+describe('classifying requests', () => {
   it.each([
     ['GET', '/nodes', 'read'],
     ['GET', '/services/web', 'read'],
@@ -55,7 +55,7 @@ function testDaemon(pieces: readonly Buffer[] = []): DaemonClient & { reached: A
   };
 }
 
-describe('the door', () => {
+describe('the API proxy', () => {
   it('hides credentials', async () => {
     const { body } = await createApiProxy({ daemon: testDaemon(), confirm: null }).request(
       asked('GET', '/services/web'),
@@ -73,7 +73,7 @@ describe('the door', () => {
     expect([answer.status, daemon.reached.length]).toEqual([status, reached]);
   });
 
-  it('lets nothing else through, whoever agrees', async () => {
+  it('blocks all other requests, even if confirmed', async () => {
     const daemon = testDaemon();
     const answer = await createApiProxy({ daemon, confirm: async () => true }).request(
       asked('POST', '/containers/create', {}),
@@ -81,7 +81,7 @@ describe('the door', () => {
     expect([answer.status, daemon.reached]).toEqual([403, []]);
   });
 
-  it('gives an update the values that were hidden from who made it', async () => {
+  it('restores masked values in an update', async () => {
     const daemon = testDaemon();
     const proxy = createApiProxy({ daemon, confirm: async () => true });
     const spec = { Name: 'web', Env: [`DB_PASSWORD=${MASK}`, 'A=2'] };
@@ -89,14 +89,14 @@ describe('the door', () => {
     expect(daemon.reached[0]?.body).toEqual({ Name: 'web', Env: ['DB_PASSWORD=hunter2', 'A=2'] });
   });
 
-  it('refuses hidden values that were never there', async () => {
+  it('rejects masked values that have no original', async () => {
     const daemon = testDaemon();
     const proxy = createApiProxy({ daemon, confirm: async () => true });
     const answer = await proxy.request(asked('POST', '/services/create', { Env: [`X_TOKEN=${MASK}`] }));
     expect([answer.status, daemon.reached]).toEqual([400, []]);
   });
 
-  it('sends no headers on: they may carry a registry’s password', async () => {
+  it('forwards no headers, because they may carry a registry password', async () => {
     const daemon = testDaemon();
     const headers = { 'X-Registry-Auth': 'aHVudGVyMg==' };
     await createApiProxy({ daemon, confirm: null }).request({ ...asked('GET', '/nodes'), headers });
@@ -114,7 +114,7 @@ describe('the door', () => {
     expect(chunks).toEqual([{ stream: 'stdout', text: `at postgres://me:${MASK}@db\n` }]);
   });
 
-  it('hides in logs what is hidden in the service that has written them', async () => {
+  it("masks a service's credentials in its logs", async () => {
     const text = 'connecting as me with hunter2\n';
     const daemon = testDaemon([Buffer.from([1, 0, 0, 0, 0, 0, 0, text.length]), Buffer.from(text)]);
     const chunks: ApiChunk[] = [];
@@ -123,7 +123,7 @@ describe('the door', () => {
     expect(chunks).toEqual([{ stream: 'stdout', text: `connecting as me with ${MASK}\n` }]);
   });
 
-  it('opens no stream but those', async () => {
+  it('opens no other streams', async () => {
     const daemon = testDaemon();
     const stream = createApiProxy({ daemon, confirm: async () => true }).stream(
       asked('GET', '/containers/c/logs'),

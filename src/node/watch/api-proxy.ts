@@ -1,6 +1,7 @@
 /**
- * What the page may ask of the watched daemon: reading the swarm's objects, with credentials hidden; and, where writing was allowed, the few changes that
- * a person at the page makes, each asked for first. Every other path is refused here and never reaches the daemon.
+ * Filters the page's requests to the watched daemon. It allows reading the swarm's objects, with credentials masked. If
+ * writing is enabled, it also allows a few changes, each after the user has confirmed it. Every other path is rejected
+ * here and never reaches the daemon.
  */
 import type { ApiChunk, ApiClient, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import { ConnectionError } from '../../protocol/api.ts';
@@ -21,7 +22,6 @@ const writes: readonly [ApiRequest['method'], RegExp][] = [
   ['DELETE', new RegExp(`^/(services|nodes)/${ID}$`)],
 ];
 
-/** What becomes of a request. */
 export type RequestClass = 'read' | 'write' | 'refused';
 
 export function classifyRequest({ method, path }: ApiRequest): RequestClass {
@@ -32,11 +32,11 @@ export function classifyRequest({ method, path }: ApiRequest): RequestClass {
 
 export interface ApiProxyOptions {
   daemon: DaemonClient;
-  /** Asks a person; null: nothing may be changed. */
+  /** Asks the user to confirm a change. Null if writing is disabled. */
   confirm: ((change: ApiRequest) => Promise<boolean>) | null;
 }
 
-/** The door for a shell's commands or a panel's request. */
+/** Creates the API client for a shell's commands or a panel's request. */
 export function createApiProxy({ daemon, confirm }: ApiProxyOptions): ApiClient {
   const request = async (asked: ApiRequest): Promise<ApiResponse> => {
     const verdict = classifyRequest(asked);
@@ -89,24 +89,24 @@ export function createApiProxy({ daemon, confirm }: ApiProxyOptions): ApiClient 
 
 const nothing = (): void => undefined;
 
-/** What the command line knows as a daemon that cannot be reached. */
+/** Rethrows an error in the form that the command line knows as an unreachable daemon. */
 function disconnected(error: unknown): never {
   throw error instanceof DaemonError ? new ConnectionError(error.message) : error;
 }
 
-/** Lines of a container's output, each looked at by itself. */
+/** Masks a container's output line by line. */
 function maskOutput(chunk: ApiChunk, known: readonly string[]): ApiChunk {
   return 'json' in chunk ? chunk : { ...chunk, text: chunk.text.replace(/[^\r\n]+/g, (line) => maskLine(line, known)) };
 }
 
-/** What is hidden of the service or task whose logs are asked for. */
+/** Returns the masked values of the service or task whose logs are requested. */
 async function credentialsOf(daemon: DaemonClient, path: string): Promise<readonly string[]> {
   const object = /^(.*)\/logs$/.exec(path)?.[1];
   if (object === undefined) return [];
   try {
     return hiddenValues(await daemon.get(object));
   } catch (error) {
-    // Asked for its logs the daemon says itself that there is no such thing.
+    // The logs request itself will report that the object does not exist.
     if (error instanceof DaemonError && error.status !== null) return [];
     throw error;
   }
@@ -118,10 +118,10 @@ const errorResponse = (status: number, message: string): ApiResponse => ({
   body: { message },
 });
 
-/** Registry credentials and the like stay here. */
+/** Drops the headers, which may carry registry credentials. */
 const withoutHeaders = ({ headers: _, ...request }: ApiRequest): ApiRequest => request;
 
-/** An update as it was meant: with the values that were hidden from the page. */
+/** Restores the masked values in an update. */
 async function restored(daemon: DaemonClient, asked: ApiRequest): Promise<ApiRequest | null> {
   const { headers: _, ...request } = asked;
   const path = /^(\/(?:services|nodes)\/[^/]+)\/update$/.exec(asked.path)?.[1];

@@ -3,7 +3,7 @@ import { readArguments } from './arguments.ts';
 
 const read = (line: string) => readArguments(line.split(' ').filter(Boolean), () => 'made-up');
 
-describe('what the watcher is asked for', () => {
+describe('the arguments of watch', () => {
   it.each([
     [
       '',

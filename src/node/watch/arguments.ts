@@ -1,15 +1,15 @@
-/** What `npm run watch -- ...` was asked for. */
+/** Parses the arguments of `npm run watch`. */
 import { isIP } from 'node:net';
 import { isLoopbackName } from '../serve/access-control.ts';
 import { type Endpoint, parseEndpoint } from './daemon-client.ts';
 
 export interface WatchArguments {
   endpoint: Endpoint;
-  /** As it was given, for people. */
+  /** The address as the user typed it, for messages. */
   address: string;
   port: number;
   host: string;
-  /** Asked of everybody, unless only loopback is listened on. */
+  /** Required from every client. Null if the server listens on loopback only. */
   token: string | null;
   allowWrite: boolean;
 }
@@ -30,7 +30,7 @@ In a checkout: npm run watch -- [OPTION...]`;
 
 const VALUED = ['docker', 'tls', 'port', 'host', 'token'];
 
-/** `randomToken` is asked when a token is needed and none was given. */
+/** `randomToken` is called if a token is needed and none was given. */
 export function readArguments(argv: readonly string[], randomToken: () => string): ReadArguments {
   const given = new Map<string, string>();
   let allowWrite = false;

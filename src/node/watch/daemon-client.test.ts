@@ -5,7 +5,7 @@ import { connectDaemon, type DaemonClient, DaemonError } from './daemon-client.t
 
 let server: http.Server;
 
-/** A daemon that answers every request so. */
+/** Starts a daemon that answers every request with `answer`. */
 async function answering(answer: (response: http.ServerResponse) => void): Promise<DaemonClient> {
   server = http.createServer((_, response) => answer(response));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -34,7 +34,7 @@ describe('a daemon’s answers', () => {
     expect(await daemon.events({}, () => {}).ended).toBe('a message without an end');
   });
 
-  it('a refused stream is answered whole', async () => {
+  it('a rejected stream returns its whole response', async () => {
     const daemon = await answering((response) => {
       response.statusCode = 404;
       response.setHeader('Content-Type', 'application/json').end('{"message":"no such service"}');
@@ -44,7 +44,7 @@ describe('a daemon’s answers', () => {
     await stream.done;
   });
 
-  it('a stream that is closed is over; one that breaks off is an error', async () => {
+  it('closing a stream ends it, and a broken one is an error', async () => {
     const daemon = await answering((response) => void response.write('a'));
     const closed = daemon.stream({ method: 'GET', path: '/events' }, () => closed.close());
     await closed.done;
@@ -52,7 +52,7 @@ describe('a daemon’s answers', () => {
     await expect(broken.done).rejects.toThrow('aborted');
   });
 
-  it('nobody there is a failure of its own kind', async () => {
+  it('an unreachable daemon is a distinct error', async () => {
     const daemon = await answering(() => {});
     await new Promise((resolve) => server.close(resolve));
     const stream = daemon.stream({ method: 'GET', path: '/events' }, () => {});

@@ -1,6 +1,7 @@
 /**
- * A manager's Engine API as the watcher uses it: requests with answers of bounded size and time, and the stream of events. Over a Unix socket, TCP, or
- * TCP with TLS files as `docker --tlsverify` has them. Nothing the daemon sends can hold the watcher up: what is too long or too slow is an error.
+ * The watcher's client for a manager's Engine API: bounded requests, and the event stream. It connects over a Unix
+ * socket, TCP, or TLS with the files of `docker --tlsverify`. A response that is too long or too slow is an error, so
+ * the daemon cannot stall the watcher.
  */
 import { readFileSync } from 'node:fs';
 import http from 'node:http';
@@ -15,24 +16,24 @@ export type Endpoint =
   | { kind: 'tcp'; host: string; port: number; tls: { folder: string } | null };
 
 export interface DaemonClient {
-  /** The parsed body of a GET. Rejects with `DaemonFailure`. */
+  /** Returns the parsed body of a GET. Rejects with `DaemonError`. */
   get(path: string, query?: Readonly<Record<string, string>>): Promise<unknown>;
-  /** Any request, for commands. Rejects with `DaemonFailure` when no answer comes. */
+  /** Sends any request, for commands. Rejects with `DaemonError` if there is no response. */
   request(request: ApiRequest): Promise<ApiResponse>;
-  /** A request whose answer goes on for as long as it likes; `read` gets its bytes. */
+  /** Sends a request whose response has no time limit. `read` receives its bytes. */
   stream(request: ApiRequest, read: BytesReader): DaemonStream;
-  /** Calls for each line of `/events`, already parsed. `ended` resolves with the reason. */
+  /** Calls back with each parsed line of `/events`. `ended` resolves to the reason why the stream ended. */
   events(
     query: Readonly<Record<string, string>>,
     onEvent: (event: unknown) => void,
   ): { ended: Promise<string>; close(): void };
 }
 
-/** An answer in pieces. */
+/** A streamed response. */
 export interface DaemonStream {
-  /** Its head; of a refusal the whole of it. Rejects with `DaemonFailure` when no answer comes. */
+  /** The status and headers, with the body if it is an error. Rejects with `DaemonError` if there is no response. */
   response: Promise<ApiResponse>;
-  /** Resolves when everything has come, or after `close`. Rejects when the connection breaks, or with what the reader has thrown. */
+  /** Resolves at the end of the stream or after `close`. Rejects if the connection breaks or the reader throws. */
   done: Promise<void>;
   close(): void;
 }
@@ -53,7 +54,10 @@ const MAX_ANSWER_BYTES = 256 * 1024 * 1024;
 const ANSWER_MS = 30_000;
 const CONNECTIONS = 8;
 
-/** Reads `unix:///var/run/docker.sock`, `tcp://host:2376`; a text is what is wrong with it. `tlsFolder`: ca.pem, cert.pem and key.pem are there. */
+/**
+ * Parses `unix:///var/run/docker.sock` or `tcp://host:2376`. A string result is an error message. `tlsFolder` holds
+ * ca.pem, cert.pem and key.pem.
+ */
 export function parseEndpoint(address: string, tlsFolder: string | null): Endpoint | string {
   const unix = /^unix:\/\/(\/.+)$/.exec(address);
   if (unix) return { kind: 'unix', path: unix[1]! };
@@ -69,7 +73,7 @@ export function connectDaemon(endpoint: Endpoint): DaemonClient {
   const { request: open, Agent } = tls ? https : http;
   const agent = new Agent({ keepAlive: true, maxSockets: CONNECTIONS });
   const where = endpoint.kind === 'unix' ? { socketPath: endpoint.path } : { host: endpoint.host, port: endpoint.port };
-  // Behind a socket's path there is no name to ask for.
+  // A Unix socket has no host name of its own.
   const host: Record<string, string> = endpoint.kind === 'unix' ? { Host: 'docker' } : {};
   const files = tls && {
     ca: readFileSync(join(tls.folder, 'ca.pem')),
@@ -106,7 +110,7 @@ export function connectDaemon(endpoint: Endpoint): DaemonClient {
     });
 
   const stream = ({ method, path, query = {} }: ApiRequest, read: BytesReader): DaemonStream => {
-    // A connection of its own, without a limit of time: pieces may be hours apart.
+    // A stream gets its own connection without a timeout, because chunks may be hours apart.
     const sent = send(method, path, query, { agent: false, headers: host });
     let isClosed = false;
     const answered = new Promise<http.IncomingMessage>((resolve, reject) => {
@@ -124,7 +128,7 @@ export function connectDaemon(endpoint: Endpoint): DaemonClient {
       .catch((error: unknown) => {
         if (!isClosed) throw error;
       });
-    // Whoever only looks at the head hears of a failure there, and the other way round.
+    // A caller may await only one of the two promises, and sees the failure there.
     response.catch(() => undefined);
     done.catch(() => undefined);
     const close = () => {
@@ -156,12 +160,12 @@ export function connectDaemon(endpoint: Endpoint): DaemonClient {
   };
 }
 
-/** Gives the reader an answer's bytes as they come. */
+/** Passes a response's bytes to the reader as they arrive. */
 async function readOn(answer: http.IncomingMessage, read: BytesReader): Promise<void> {
   for await (const part of answer as AsyncIterable<Buffer>) read(part);
 }
 
-/** The whole answer; bytes that are no text come as `latin1`, one character each. */
+/** Reads the whole response. Binary content is decoded as `latin1`, one character per byte. */
 async function readAll(answer: http.IncomingMessage, encoding: 'utf8' | 'latin1'): Promise<string> {
   const parts: Buffer[] = [];
   let bytes = 0;

@@ -9,7 +9,7 @@ const NODE1 = 'n1aaaaaaaaaaaaaaaaaaaaaaa';
 const NODE2 = 'n2bbbbbbbbbbbbbbbbbbbbbbb';
 const WEB = 'swebaaaaaaaaaaaaaaaaaaaaa';
 
-/** Time of the test: timers run when it is moved. */
+/** A fake clock whose timers run when the test advances it. */
 class TestWall implements WallClock {
   #now = 1_000_000;
   #timers: { at: number; callback: () => void }[] = [];
@@ -36,7 +36,7 @@ class TestWall implements WallClock {
   }
 }
 
-/** Lets all promises that can go on do so. */
+/** Lets pending promises settle. */
 async function settled(): Promise<void> {
   for (let turn = 0; turn < 20; turn++) await Promise.resolve();
 }
@@ -149,7 +149,7 @@ describe('following a swarm', () => {
   const tasks = () => swarm.snapshot().tasks.map(({ id, state, machine }) => `${id} ${state} on ${machine}`);
   const told = () => swarm.takeEvents().map(({ kind, objects }) => `${kind} ${objects[0] ?? ''}`);
 
-  it('reads everything once, and tells nothing of what was there', () => {
+  it('reads everything once, and emits no events for existing objects', () => {
     expect(swarm.snapshot().nodes.map(({ machine }) => machine)).toEqual(['m1', 'm2']);
     expect(swarm.snapshot().quorum).toMatchObject({ leader: 'm1', needed: 2 });
     expect(swarm.here).toBe('m2');
@@ -176,7 +176,7 @@ describe('following a swarm', () => {
     });
   });
 
-  it('asks nothing for long while nothing happens', async () => {
+  it('polls rarely while nothing happens', async () => {
     daemon.asked.length = 0;
     await wall.pass(60_000);
     // Every ten seconds the tasks of the service, and the managers.
@@ -250,7 +250,7 @@ describe('following a swarm', () => {
     expect([created?.cause, failed?.objects[0]]).toEqual([failed?.id, 'task:t1']);
   });
 
-  it('keeps since when a task is in its state, though its agent reports it anew', async () => {
+  it('keeps the time at which a task entered its state when the agent reports it again', async () => {
     const dated = (Timestamp: string) => ({ ...task('t1', 1, 'running'), Status: { State: 'running', Timestamp } });
     const since: (number | undefined)[] = [];
     for (const at of ['2026-01-01T00:00:00Z', '2026-01-01T00:00:09Z']) {
@@ -262,7 +262,7 @@ describe('following a swarm', () => {
     expect(since[1]).toBe(since[0]);
   });
 
-  it('tells why a task waits: of one that is found so, and of one whose reason comes later', async () => {
+  it('reports why a task is pending, whether the reason is known at first or later', async () => {
     const waiting = (id: string, Err?: string) => ({ ...task(id, 1, 'pending'), Status: { State: 'pending', Err } });
     daemon.tasks.set('t1', waiting('t1', 'no suitable node'));
     const other = new SwarmState(wall.now());
@@ -278,7 +278,7 @@ describe('following a swarm', () => {
     expect(reasons(swarm.takeEvents())).toEqual(['task.state ', 'task.state no suitable node']);
   });
 
-  it('tells a task that is not started again from one that is on its way', async () => {
+  it('distinguishes a task that is not restarted from one whose replacement is coming', async () => {
     const counts = async (...those: ReturnType<typeof task>[]) => {
       daemon.tasks = new Map(those.map((one) => [one.ID, one]));
       daemon.tell(serviceEvent);
@@ -290,7 +290,7 @@ describe('following a swarm', () => {
     expect(await counts(failed)).toBe(1);
   });
 
-  it('reads a task anew only when its version says that it has changed', async () => {
+  it('parses a task again only if its version has changed', async () => {
     const versioned = (state: string, index: number) => ({ ...task('t1', 1, state), Version: { Index: index } });
     const seen: string[] = [];
     for (const [state, index] of [
@@ -306,7 +306,7 @@ describe('following a swarm', () => {
     expect(seen).toEqual(['t1 running on m1', 't1 running on m1', 't1 failed on m1']);
   });
 
-  it('hears that a node is down; its tasks count as they do for docker', async () => {
+  it('notices a node that is down, and counts its tasks as docker does', async () => {
     daemon.nodes.set(NODE1, node(NODE1, 'm1', 'down'));
     daemon.tell({ Type: 'node', Action: 'update', Actor: { ID: NODE1 } });
     await wall.pass(100);
@@ -314,7 +314,7 @@ describe('following a swarm', () => {
     expect(told()).toContain(`node.state node:${NODE1}`);
   });
 
-  it('notices what managers say of each other, though no event tells it', async () => {
+  it('notices changes in manager reachability, which have no event', async () => {
     const unreachable = (one: ReturnType<typeof node>) => ({
       ...one,
       ManagerStatus: { Leader: false, Reachability: 'unreachable' },
@@ -330,7 +330,7 @@ describe('following a swarm', () => {
     expect(swarm.snapshot().quorum?.members.map(({ reachable }) => reachable)).toEqual([true, true]);
   });
 
-  it('keeps the last picture while the daemon is away, and is right again when it is back', async () => {
+  it('keeps the last snapshot while the daemon is unreachable, and catches up afterwards', async () => {
     swarm.takeEvents();
     daemon.die();
     await wall.pass(100);
@@ -354,7 +354,7 @@ describe('following a swarm', () => {
     ]);
   });
 
-  it('listens anew although work was waiting when the stream ended', async () => {
+  it('reconnects although work was pending when the stream ended', async () => {
     daemon.tell(serviceEvent);
     daemon.die();
     daemon.isUp = true;
@@ -366,7 +366,7 @@ describe('following a swarm', () => {
     expect(swarm.snapshot().nodes.map(({ state }) => state)).toEqual(['ready', 'ready']);
   });
 
-  it('does not believe at once that all tasks are gone: a leader that stops says so', async () => {
+  it('doubts an empty task list at first, because a stopping leader returns one', async () => {
     swarm.takeEvents();
     const tasksThen = daemon.tasks;
     daemon.tasks = new Map();
@@ -390,7 +390,7 @@ describe('following a swarm', () => {
     expect(told()).not.toContain('watch.lost ');
   });
 
-  it('takes a removed service for no failure of the daemon, though its tasks are asked for first', async () => {
+  it('does not take a removed service for a daemon failure when its tasks are read first', async () => {
     swarm.takeEvents();
     daemon.services.clear();
     daemon.tasks.clear();
@@ -405,13 +405,13 @@ describe('following a swarm', () => {
     ['an id that is markup', { Type: 'node', Actor: { ID: '<img src=x>' } }],
     ['a prototype', JSON.parse('{"Type":"service","Actor":{"ID":"__proto__"}}')],
     ['another type', { Type: 'volume', Actor: { ID: 'x' } }],
-  ])('hears %s without harm', async (_, event) => {
+  ])('tolerates %s', async (_, event) => {
     daemon.tell(event);
     await wall.pass(1000);
     expect(services()).toEqual(['web 1/1']);
   });
 
-  it('takes objects of any shape', async () => {
+  it('tolerates objects of any shape', async () => {
     daemon.nodes.set('x', { ID: 'x', Spec: 7, Description: { Hostname: 'a\u0000b\u202e'.repeat(500) }, Status: [] });
     daemon.nodes.set('y', { ID: 12 });
     daemon.services.set('z', { ID: 'z', Spec: { Name: null, Mode: 'x' }, Endpoint: { Ports: [null, 3] } });

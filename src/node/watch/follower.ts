@@ -1,6 +1,7 @@
 /**
- * Keeps a picture of a real swarm: one full reading, then what events name, and what no event tells: the tasks of services in which something still
- * moves, and whom the managers reach and follow. When the daemon goes away the last picture stays, marked stale, and after a growing pause it is read anew.
+ * Mirrors a real swarm. After one full read, it rereads the objects that events name, and polls what has no event: the
+ * tasks of changing services, and the managers' reachability and leader. If the daemon is lost, the last state is kept
+ * and marked stale, and the follower reconnects with backoff.
  * Source: Engine API 1.41, `/events` (scope swarm: node, service) and the list endpoints.
  */
 
@@ -9,28 +10,27 @@ import { type DaemonClient, DaemonError } from './daemon-client.ts';
 import { readNetworks, readNode, readService, readTask, versionOf } from './swarm-rows.ts';
 import type { SwarmState } from './swarm-state.ts';
 
-/** The wall. */
 export interface WallClock {
   /** Unix milliseconds. */
   now(): number;
-  /** Calls back after so many milliseconds; returns the way to forget it. */
+  /** Calls back after `ms` milliseconds. Returns a function that cancels the timer. */
   later(callback: () => void, ms: number): () => void;
 }
 
-/** Tasks of a service in which something moves are read again after this, others after that. */
+/** The polling intervals for the tasks of a changing service and of a steady one. */
 const RESTLESS_MS = 400;
 const QUIET_MS = 10_000;
-/** Managers are read again after this while what they say of each other does not fit the states of their nodes. */
+/** The polling interval for managers while their reachability disagrees with their nodes' states. */
 const RESTLESS_MANAGERS_MS = 1000;
-/** After an event something may begin to move that does not yet. */
+/** A service counts as changing for this long after an event, because its tasks may not have reacted yet. */
 const WATCHFUL_MS = 4_000;
-/** Where much moves at once, each service is read so much less often that all of them together are read this often (per second). */
+/** The total polling rate. When many services are changing, each is polled less often. */
 const READS_PER_SECOND = 100;
-/** What is hard to believe is asked again after this. */
+/** An implausible response is checked again after this long. */
 const DOUBT_MS = 1000;
-/** Requests at once. */
+/** The most concurrent requests. */
 const AT_ONCE = 6;
-/** Events and answers of so long are one reason to look for work. */
+/** Events and responses within this time are handled in one pass. */
 const WAKE_MS = 5;
 const FIRST_PAUSE_MS = 500;
 const LONGEST_PAUSE_MS = 30_000;
@@ -39,22 +39,22 @@ export class Follower {
   readonly #daemon: DaemonClient;
   readonly #swarm: SwarmState;
   readonly #wall: WallClock;
-  /** Told whenever the picture may have changed. */
+  /** Called whenever the state may have changed. */
   onChange: () => void = () => {};
   /** When the tasks of each service are to be read again (Unix ms); 0: now. */
   readonly #due = new Map<string, number>();
-  /** When the managers are (Unix ms). */
+  /** When the managers are to be read again (Unix ms). */
   #managersDue = 0;
-  /** Until when a service is read as if something moved (Unix ms): an event has just told of it. */
+  /** Until when each service is polled as changing because of a recent event (Unix ms). */
   readonly #watchful = new Map<string, number>();
-  /** Services of which it was said that they have no tasks any more. */
+  /** Services whose task list has come back empty once. */
   readonly #doubted = new Set<string>();
-  /** What events have named and nobody has read yet. */
+  /** Objects that events have named and that have not been read yet. */
   readonly #nodes = new Set<string>();
   readonly #services = new Set<string>();
   readonly #working = new Set<string>();
   #pause = FIRST_PAUSE_MS;
-  /** Counts connections: what an earlier one answers is not heard any more. */
+  /** Numbers the connections, so that responses on an earlier one are ignored. */
   #connection = 0;
   #stream: { close(): void } | null = null;
   #forgetTimer: () => void = () => {};
@@ -62,7 +62,7 @@ export class Follower {
   readonly #changing = new Set<string>();
   #networksDue = false;
   #wakes = false;
-  /** Everything has been read on this connection; before that and after its end there is no work but the next one. */
+  /** True from the end of this connection's full read until it is lost. Nothing is polled outside that time. */
   #isConnected = false;
   #isOver = false;
 
@@ -90,7 +90,7 @@ export class Follower {
     this.#services.clear();
     this.#working.clear();
     try {
-      // Events first: what changes while everything is read is read once more.
+      // Subscribes to events first, so that changes during the full read are not missed.
       const stream = this.#daemon.events(
         { filters: JSON.stringify({ type: ['node', 'service', 'container', 'network'] }) },
         (event) => {
@@ -148,7 +148,7 @@ export class Follower {
       this.#pollSoon(id, 0);
     } else if (kind === 'node' && id !== null) {
       this.#nodes.add(id);
-      // Its tasks may be given up, or moved, at once.
+      // Its tasks may be orphaned or rescheduled at once.
       for (const service of this.#swarm.serviceIds()) this.#pollSoon(service, 200);
     } else if (kind === 'network') {
       // Every container that starts or stops connects or disconnects; only the swarm's own events change the list.
@@ -162,14 +162,14 @@ export class Follower {
     this.#wake();
   }
 
-  /** The tasks of a service are read in `ms` at the latest. */
+  /** Schedules a read of the service's tasks within `ms`. */
   #pollSoon(service: string, ms: number): void {
     const soon = this.#wall.now() + ms;
     this.#watchful.set(service, soon + WATCHFUL_MS);
     if ((this.#due.get(service) ?? Number.POSITIVE_INFINITY) > soon) this.#due.set(service, soon);
   }
 
-  /** Looks for work soon: what comes in a moment is looked for once. */
+  /** Schedules a pass, so that a burst of events causes only one. */
   #wake(): void {
     if (this.#wakes) return;
     this.#wakes = true;
@@ -179,7 +179,7 @@ export class Follower {
     }, WAKE_MS);
   }
 
-  /** Begins as many requests as may run at once, the most urgent first, and comes back when the next is due. */
+  /** Starts as many requests as are allowed, most urgent first, and sets a timer for the next one that is due. */
   #work(): void {
     if (this.#isOver || !this.#isConnected) return;
     this.#forgetTimer();
@@ -207,7 +207,7 @@ export class Follower {
     for (const [id, due] of this.#due) {
       if (due > now) next = Math.min(next, due);
       else if (!this.#working.has(`tasks ${id}`)) {
-        // Behind all others from now on, so that none of them waits for ever.
+        // Moves the service to the back of the queue, so that none starves.
         this.#due.delete(id);
         this.#due.set(id, now + QUIET_MS);
         if (!this.#begin(connection, `tasks ${id}`, () => this.#readTasks(connection, id))) {
@@ -219,7 +219,7 @@ export class Follower {
     this.#forgetTimer = this.#wall.later(() => this.#work(), Math.max(10, next - now));
   }
 
-  /** False: enough is being asked already; whoever is done comes back here. */
+  /** Returns false if too many requests are running. Each finished request starts another pass. */
   #begin(connection: number, name: string, ask: () => Promise<void>): boolean {
     if (this.#working.size >= AT_ONCE) return false;
     this.#working.add(name);
@@ -286,16 +286,16 @@ export class Follower {
     const tasks = await this.#getOrGone('/tasks', { filters: JSON.stringify({ service: [id] }) });
     if (connection !== this.#connection) return;
     this.#swarm.setTime(this.#wall.now());
-    // The service has just been removed: reading it says so, and takes its tasks along.
+    // The service has just been removed. Reading it confirms that and removes its tasks.
     if (tasks === null) return void this.#services.add(id);
     const those = Array.isArray(tasks) ? tasks : [];
     if (this.#isDoubtful(id, those)) return void this.#due.set(id, this.#wall.now() + DOUBT_MS);
     this.#take(id, those);
-    // Whether an update goes on is the service's to say, and no event tells how it ends.
+    // Only the service shows whether an update is still running, and its end has no event.
     if (this.#swarm.isChanging(id)) this.#services.add(id);
   }
 
-  /** A leader that is being stopped says for a moment that there are no tasks at all: that is believed when it is said again. */
+  /** A stopping leader briefly returns no tasks at all, so an empty list is only believed the second time. */
   #isDoubtful(id: string, tasks: readonly unknown[]): boolean {
     const wasDoubted = this.#doubted.delete(id);
     if (tasks.length > 0 || wasDoubted || !this.#swarm.hasTasks(id)) return false;
@@ -303,12 +303,12 @@ export class Follower {
     return true;
   }
 
-  /** The tasks of a service are as these say; when they are to be read again depends on whether anything moves. */
+  /** Stores a service's tasks, and schedules the next read by whether they are changing. */
   #take(id: string, values: readonly unknown[]): void {
     const { epochMs } = this.#swarm;
     const read = (value: unknown) => {
       const known = this.#swarm.taskRow(id, idOf(fieldsOf(value)) ?? '');
-      // Of the tasks of a service few have changed.
+      // Reuses unchanged rows, because few of a service's tasks change at a time.
       return known && known.version !== '' && known.version === versionOf(value) ? known : readTask(value, epochMs);
     };
     this.#swarm.setTasks(id, rowsOf(values, read));
@@ -321,7 +321,7 @@ export class Follower {
     this.#due.set(id, now + (moves ? Math.min(pause, QUIET_MS) : QUIET_MS));
   }
 
-  /** Null: there is no such thing any more. */
+  /** Resolves to null if the object no longer exists. */
   async #getOrGone(path: string, query?: Readonly<Record<string, string>>): Promise<unknown> {
     try {
       return await this.#daemon.get(path, query);

@@ -1,5 +1,6 @@
 /**
- * `npm run watch`: the page on a real swarm. It reads a manager's Engine API and shows what that tells; it changes nothing unless it was told to.
+ * `npm run watch`: shows a real swarm in the page, by reading a manager's Engine API. It is read-only unless writing is
+ * enabled.
  */
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
@@ -15,7 +16,7 @@ async function main(): Promise<void> {
     process.exitCode = 2;
     return;
   }
-  // `run.mjs` is told the file as it stands in the project.
+  // `run.mjs` receives the path of this file within the project.
   const dist = builtPage(join(process.argv[1] ?? '', '../../..'));
   const running = await watchSwarm(read.options, dist);
   const { nodes, services, tasks, stale } = running.swarm.snapshot();

@@ -23,7 +23,7 @@ const service = {
 };
 
 describe('credentials', () => {
-  it('are hidden where they look like ones', () => {
+  it('are masked where they look like credentials', () => {
     const shown = mask(service) as typeof service;
     expect(JSON.stringify(shown)).not.toContain('hunter2');
     expect(shown.Spec.TaskTemplate.ContainerSpec.Env).toEqual([
@@ -53,7 +53,7 @@ describe('credentials', () => {
     expect(mask(value)).toEqual(shown);
   });
 
-  it('are known by their values, too', () => {
+  it('are also recognised by their values', () => {
     expect(hiddenValues(service)).toEqual(['hunter2']);
     expect(
       hiddenValues(['A_TOKEN=longer than', 'A_KEY=abcd', 'PIN_TOKEN=123', 'postgres://a:first@b,c://d:second@e']),
@@ -72,11 +72,11 @@ describe('credentials', () => {
     expect(maskLine(line)).toBe(shown);
   });
 
-  it('come back when what was shown is sent back', () => {
+  it('are restored when the masked object is sent back', () => {
     expect(unmask(mask(service), service)).toEqual({ value: service });
   });
 
-  it('come back although others were added or taken away', () => {
+  it('are restored although other values were added or removed', () => {
     const shown = mask(service) as typeof service;
     const { Env } = shown.Spec.TaskTemplate.ContainerSpec;
     shown.Spec.TaskTemplate.ContainerSpec.Env = ['NEW=1', ...Env.slice(1), Env[0]!];
@@ -91,7 +91,7 @@ describe('credentials', () => {
     ]);
   });
 
-  it('are refused where nothing says what they were', () => {
+  it('are rejected if they have no original', () => {
     expect(unmask({ Env: [`PASSWORD=${MASK}`] }, { Env: [] })).toBeNull();
   });
 });

@@ -1,6 +1,7 @@
 /**
- * Values that look like credentials never leave the server: in environments, arguments and labels of services and containers, in join tokens, the
- * contents of configs, and lines of logs. What goes back to the daemon (an update sends the whole service) gets its values again, from a fresh reading.
+ * Masks values that look like credentials, so that they never leave the server: in the environments, arguments and
+ * labels of services and containers, in join tokens, config contents and log lines. An update sends the whole service
+ * back, so its masked values are restored from a fresh read.
  */
 
 /** Stands for a hidden value. */
@@ -10,16 +11,16 @@ const SECRET_NAME =
   /pass(w(or)?d|phrase)?\b|pass_|passw|secret|token|credential|(api|private|access)[-_]?key|auth\b|_pwd\b|^pwd_|[-_]key$|dsn$/i;
 /** `postgres://user:word@host`. */
 const SECRET_IN_ADDRESS = /(:\/\/[^\s:/@]*:)[^\s@]+(@)/g;
-/** `password=word`, `"password": "word"`: the name, what is between, a quotation mark, the word. */
+/** Matches `password=word` and `"password": "word"`. Groups: name, separator, quotation mark, value. */
 const NAMED_IN_TEXT = /([\w.-]+)(["']?\s*[=:]\s*)(["']?)([^\s"',;&)\]}]+)/g;
-/** What is a credential by its own form: in a request's head, of a swarm. */
+/** Credentials that are recognised by their form: Authorization values and swarm tokens. */
 const TOKEN_IN_TEXT = /\b(Bearer |Basic |SWMTKN-|SWMKEY-)[\w.~+/=-]{8,}/g;
-/** A shorter value is hidden where its name says what it is; a text is full of such words. */
+/** A shorter value is masked only next to its name, because such strings occur all over ordinary text. */
 const LEAST_KNOWN = 4;
 /** `--password=word`. */
 const OPTION = /^(--?[\w-]+=)(.*)$/s;
 
-/** The same JSON with hidden values. */
+/** Returns a copy of the JSON with credentials masked. */
 export function mask(value: unknown, key = ''): unknown {
   if (typeof value === 'string') return maskText(value, key);
   if (Array.isArray(value)) return maskList(value, key);
@@ -27,7 +28,7 @@ export function mask(value: unknown, key = ''): unknown {
   return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, mask(part, name)]));
 }
 
-/** A line that a container has written, without what looks like a credential and without the values that `known` has. */
+/** Masks a log line: anything that looks like a credential, and the values in `known`. */
 export function maskLine(line: string, known: readonly string[] = []): string {
   const text = known.reduce((rest, value) => rest.replaceAll(value, MASK), line);
   return text
@@ -38,7 +39,7 @@ export function maskLine(line: string, known: readonly string[] = []): string {
     );
 }
 
-/** The values that `mask` hides in this, the longest first: programs write them into their logs, too. */
+/** Returns the values that `mask` would hide, longest first. Programs also write them to their logs. */
 export function hiddenValues(value: unknown): string[] {
   const found = new Set<string>();
   collect(value, mask(value), found);
@@ -49,7 +50,7 @@ function collect(original: unknown, shown: unknown, found: Set<string>): void {
   if (typeof original === 'string' && typeof shown === 'string') {
     const [before = '', ...after] = shown.split(MASK);
     if (after.length === 0) return;
-    // Of several hidden ones (addresses in a row) each ends where the text goes on.
+    // With several masked values (a list of URLs), each ends where the unmasked text resumes.
     let from = before.length;
     for (const part of after) {
       const to = part === '' ? original.length : original.indexOf(part, from);
@@ -60,9 +61,7 @@ function collect(original: unknown, shown: unknown, found: Set<string>): void {
     for (const [key, part] of Object.entries(original)) collect(part, (shown as Record<string, unknown>)[key], found);
 }
 
-/**
- * The same JSON with the values that `original` has where this one has hidden ones. Null: something hidden has no counterpart any more.
- */
+/** Replaces masked values with those of `original`. Returns null if one has no counterpart any more. */
 export function unmask(value: unknown, original: unknown, key = ''): { value: unknown } | null {
   if (typeof value === 'string') {
     if (!value.includes(MASK)) return { value };
@@ -89,7 +88,7 @@ export function unmask(value: unknown, original: unknown, key = ''): { value: un
   return { value: Object.fromEntries(entries) };
 }
 
-/** Of a list of arguments an option's value may stand behind its name. */
+/** In an argument list, an option's value may be the item after its name. */
 function maskList(values: readonly unknown[], key: string): unknown[] {
   return values.map((value, index) => {
     const before = values[index - 1];
@@ -105,7 +104,7 @@ function maskText(value: string, key: string): string {
   if (variable && SECRET_NAME.test(variable[1]!)) return variable[2] === '' ? value : `${variable[1]}=${MASK}`;
   const option = OPTION.exec(value);
   if (option && SECRET_NAME.test(option[1]!.replace(/=$/, ''))) return `${option[1]}${MASK}`;
-  // A label or a map whose name says it.
+  // A label or map entry whose name marks it as secret.
   if (SECRET_NAME.test(key) && !/^(SecretID|SecretName|Secrets|ConfigName)$/.test(key) && value !== '') return MASK;
   return value.replace(SECRET_IN_ADDRESS, `$1${MASK}$2`);
 }

@@ -1,6 +1,6 @@
 /**
- * What was seen since the connection, as pictures one can go back to: the oldest one whole, then the changes from one to the next. It has a limit in rows, so
- * that memory stays flat; what is older than that goes into the oldest picture.
+ * The history of a watched swarm since the connection, for rewinding: the oldest snapshot, and the deltas after it. The
+ * number of rows is limited, so memory stays flat. Older deltas are folded into the oldest snapshot.
  */
 import { applyDelta } from '../../protocol/apply-delta.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
@@ -16,7 +16,7 @@ interface Step {
 
 export class SnapshotHistory {
   #oldest: Snapshot;
-  /** When the newest picture is from. */
+  /** The time of the newest snapshot. */
   #now: Micros;
   #steps: Step[] = [];
   #rows = 0;
@@ -27,17 +27,16 @@ export class SnapshotHistory {
     this.#now = first.now;
   }
 
-  /** The last moment. */
   get now(): Micros {
     return this.#now;
   }
 
-  /** The first moment that can still be shown. */
+  /** The earliest time that can still be shown. */
   get from(): Micros {
     return this.#oldest.now;
   }
 
-  /** This has changed since the picture before, with these events. */
+  /** Appends a delta and its events. */
   add(delta: SnapshotDelta, events: readonly TraceEvent[]): void {
     const rows = 1 + Object.values(delta).reduce((sum, part) => sum + (Array.isArray(part) ? part.length : 0), 0);
     this.#steps.push({ delta, rows });
@@ -48,7 +47,7 @@ export class SnapshotHistory {
     if (this.#rows > MAX_ROWS) this.#forget(this.#rows / 2);
   }
 
-  /** The picture of a moment; the oldest or newest one when it is not between them. */
+  /** Returns the snapshot at a time, clamped to the recorded range. */
   at(moment: Micros): Snapshot {
     const upTo = this.#steps.findIndex(({ delta }) => delta.now > moment);
     const steps = upTo < 0 ? this.#steps : this.#steps.slice(0, upTo);
@@ -56,7 +55,7 @@ export class SnapshotHistory {
     return { ...swarm, now: Math.min(Math.max(moment, this.#oldest.now), this.#now) };
   }
 
-  /** Events as a page asks for them: from an id on, or the newest; of all, or of one object. */
+  /** Returns the events from an id on, or else the newest, optionally for one object only. */
   events({ from, limit = 1000, object }: { from?: EventId; limit?: number; object?: string }): TraceEvent[] {
     const those =
       object === undefined ? this.#events : this.#events.filter(({ objects }) => objects.some((one) => one === object));
@@ -68,7 +67,7 @@ export class SnapshotHistory {
     return this.#events.find((event) => event.id === id);
   }
 
-  /** The oldest changes become part of the oldest picture. */
+  /** Folds the oldest deltas into the oldest snapshot. */
   #forget(rows: number): void {
     let count = 0;
     for (let freed = 0; freed < rows && count < this.#steps.length - 1; count++) freed += this.#steps[count]!.rows;
@@ -82,7 +81,7 @@ function fold(from: Snapshot, steps: readonly Step[]): Snapshot {
   return steps.length === 0 ? from : applyDelta(from, mergeDeltas(steps.map(({ delta }) => delta)));
 }
 
-/** One change that does what these do one after the other. */
+/** Merges consecutive deltas into one. */
 export function mergeDeltas(deltas: readonly SnapshotDelta[]): SnapshotDelta {
   const last = deltas.at(-1)!;
   const machines = mergeTable(

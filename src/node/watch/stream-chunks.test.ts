@@ -7,7 +7,7 @@ const frame = (stream: number, text: string) => {
   return Buffer.concat([Buffer.from([stream, 0, 0, 0, 0, 0, bytes.length >> 8, bytes.length & 255]), bytes]);
 };
 
-/** What is read when the bytes come in pieces of this length. */
+/** Decodes the bytes in pieces of this length. */
 function output(bytes: Buffer, length: number): ApiChunk[] {
   const chunks: ApiChunk[] = [];
   const read = outputPieces((chunk) => chunks.push(chunk));
@@ -28,7 +28,7 @@ describe('a stream in pieces', () => {
     expect(text.join('')).toBe('$ größer\r\n');
   });
 
-  it.each([1, 4, 1000])('of %i bytes gives the same messages, without what is none', (length) => {
+  it.each([1, 4, 1000])('of %i bytes gives the same messages, and skips invalid lines', (length) => {
     const bytes = Buffer.from('{"a":"ä"}\r\n{broken\n\n[1]\n{"unfinished"');
     const values: unknown[] = [];
     const read = jsonLines((value) => values.push(value));
@@ -36,7 +36,7 @@ describe('a stream in pieces', () => {
     expect(values).toEqual([{ a: 'ä' }, [1]]);
   });
 
-  it('says why it failed, when the daemon does', () => {
+  it("reports the daemon's error", () => {
     expect(() => output(frame(3, 'node gone'), 1000)).toThrow('node gone');
   });
 

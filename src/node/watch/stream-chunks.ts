@@ -1,6 +1,7 @@
 /**
- * The bytes of a daemon's streams as what they mean, however the connection cuts them: lines of JSON, and output of containers in frames (one byte
- * names the stream, four say how long the piece is) or, from a terminal, as it is. Source: `moby: pkg/stdcopy`, Engine API 1.41, `/events`, `/services/{id}/logs`.
+ * Decodes a daemon's streams, however the connection splits them: lines of JSON, multiplexed container output (one byte
+ * for the stream, four for the length), and unframed terminal output.
+ * Source: `moby: pkg/stdcopy`, Engine API 1.41, `/events`, `/services/{id}/logs`.
  */
 import { StringDecoder } from 'node:string_decoder';
 import { type ApiChunk, StreamError } from '../../protocol/api.ts';
@@ -12,10 +13,10 @@ export type BytesReader = (bytes: Buffer) => void;
 const MAX_PIECE_BYTES = 1024 * 1024;
 const HEADER_BYTES = 8;
 const STDERR = 2;
-/** The daemon's own word on why a stream has failed comes under this number. */
+/** The stream number on which a daemon reports an error. */
 const SYSTEM_ERROR = 3;
 
-/** Reads JSON line by line; a line that is none is passed over. */
+/** Reads JSON line by line, and skips invalid lines. */
 export function jsonLines(onValue: (value: unknown) => void): BytesReader {
   const decoder = new StringDecoder('utf8');
   let rest = '';
@@ -30,7 +31,7 @@ export function jsonLines(onValue: (value: unknown) => void): BytesReader {
   };
 }
 
-/** Undefined: no JSON. */
+/** Returns undefined if the text is not JSON. */
 export function parseJson(text: string): unknown {
   if (text.trim() === '') return undefined;
   try {
@@ -46,11 +47,11 @@ export function outputPieces(onChunk: (chunk: ApiChunk) => void): BytesReader {
   const decoder = new StringDecoder('utf8');
   let rest: Buffer = Buffer.alloc(0);
   let isTerminal: boolean | null = null;
-  /** The line that a terminal has begun: lines come whole, so that one can tell what is in them. */
+  /** A terminal's unfinished line. Only whole lines are passed on, so that they can be masked. */
   let line = '';
   return (bytes) => {
     rest = rest.length === 0 ? bytes : Buffer.concat([rest, bytes]);
-    // Daemons before API 1.42 do not name the framing in the head; no text begins like a header.
+    // Daemons before API 1.42 do not name the framing in their headers, but no text begins like a frame header.
     if (rest.length >= 4) isTerminal ??= rest[0]! > SYSTEM_ERROR || rest.readUIntBE(1, 3) !== 0;
     if (isTerminal) {
       line += decoder.write(rest);

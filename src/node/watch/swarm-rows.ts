@@ -1,6 +1,6 @@
 /**
- * Objects of the Engine API as rows of the page's picture: what a manager says of its nodes, services and tasks, and nothing else. A node becomes
- * a machine, too, whose power, cable and containers nobody can tell from here (`known: 'node'`).
+ * Converts Engine API objects to snapshot rows, using only what a manager reports about nodes, services and tasks. Each
+ * node also becomes a machine, whose power, connection and containers are unknown (`known: 'node'`).
  * Source: Engine API 1.41, `GET /nodes`, `/services`, `/tasks`.
  */
 
@@ -33,7 +33,7 @@ import {
 export interface NodeRow {
   id: string;
   hostname: string;
-  /** The node's row; `machine` is filled in by the picture, where names are made unique. */
+  /** The node's row. `SwarmState` fills in `machine`, because it makes the names unique. */
   node: NodeView;
   /** Without its name, for the same reason. */
   machine: Omit<MachineView, 'name'>;
@@ -44,22 +44,22 @@ export interface ServiceRow {
   id: string;
   createdAt: number;
   view: Omit<ServiceView, 'desired' | 'running' | 'completed' | 'hueIndex'>;
-  /** Tasks wanted by its mode; null: one on each node that fits (global). */
+  /** The desired number of tasks. Null for a global service. */
   replicas: number | null;
   job: boolean;
-  /** All that its user has asked for, as JSON, for comparison only. */
+  /** The service's spec as JSON, for comparison only. */
   spec: string;
-  /** Of a job: which run of it counts. */
+  /** A job's current iteration. */
   iteration: number;
 }
 
-/** A task; names and successors are filled in by the picture. */
+/** A task. `SwarmState` fills in names and successors. */
 export interface TaskRow {
   id: string;
   serviceId: string | null;
   nodeId: string | null;
   iteration: number;
-  /** Another one after each change; empty: not told. */
+  /** Changes with every update of the task. Empty if the daemon reports none. */
   version: string;
   view: Omit<TaskView, 'serviceName' | 'machine' | 'lastEvent' | 'successor'>;
 }
@@ -216,14 +216,17 @@ function readMode(mode: Fields): { mode: ServiceView['mode']; replicas: number |
   return { mode: 'replicated', replicas: number(inner(mode, 'Replicated'), 'Replicas', 1) };
 }
 
-/** The version of an object in the store of the managers, with the time of its last change: a swarm that was made anew counts from the beginning. */
+/**
+ * Returns an object's store version together with its update time, because a new swarm counts versions from the start
+ * again.
+ */
 export function versionOf(value: unknown): string {
   const fields = fieldsOf(value);
   const index = number(inner(fields, 'Version'), 'Index');
   return index > 0 ? `${index} ${text(fields, 'UpdatedAt')}` : '';
 }
 
-/** Reads a task; null: it has no id. `epochMs`: the wall's time at the picture's 0. */
+/** Reads a task, or returns null if it has no id. `epochMs` is the Unix time at snapshot time 0. */
 export function readTask(value: unknown, epochMs: number): TaskRow | null {
   const fields = fieldsOf(value);
   const id = idOf(fields);

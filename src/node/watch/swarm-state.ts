@@ -1,7 +1,8 @@
 /**
- * What is known of a watched swarm, as the page's picture, and what changed in it, as events of the trace. Rows are replaced when what they say has
- * changed and stay the same objects otherwise, so that differences are found by identity. A cause is named where swarm's rules leave no
- * other: a task's next state follows from its last, a new task from the end of the one before it in its slot or from its service's change.
+ * The known state of a watched swarm as a snapshot, and its changes as trace events. Rows are replaced only when their
+ * content changes, so deltas are found by identity. An event gets a cause only where Swarm's rules allow no other: a
+ * task's state follows from its previous one, and a new task from the end of its predecessor or from a change of its
+ * service.
  */
 
 import type { EventPayloads, SpecChanges, UpdateStateName } from '../../protocol/event-payloads.ts';
@@ -36,7 +37,7 @@ interface KnownService {
   row: ServiceRow;
   view: ServiceView;
   hueIndex: number;
-  /** What last happened to it: causes its tasks' changes. */
+  /** The service's last event, which is the cause of its tasks' changes. */
   lastEvent: EventId;
 }
 
@@ -46,7 +47,7 @@ interface KnownTask {
   lastEvent: EventId;
 }
 
-/** Rows of a table that are new or replaced, and keys of those that are gone, since somebody last asked. */
+/** Collects a table's new or replaced rows, and the keys of removed ones, until they are taken. */
 class TableChanges<Row> {
   #changed = new Map<string, Row>();
   #removed = new Set<string>();
@@ -73,7 +74,7 @@ class TableChanges<Row> {
 export class SwarmState {
   readonly epochMs: number;
   readonly #nodes = new Map<string, KnownNode>();
-  /** Which node has a host name for its own. */
+  /** The node that owns each host name. */
   readonly #names = new Map<string, string>();
   readonly #services = new Map<string, KnownService>();
   /** By service, then by id. */
@@ -91,24 +92,24 @@ export class SwarmState {
   #events: TraceEvent[] = [];
   #lastId: EventId = 0;
   #hues = 0;
-  /** Events are told from the second reading on: the first finds everything already there. */
+  /** The first read emits no events, because it only finds what already exists. */
   #isFirst = true;
   #now: Micros = 0;
   #stale: Snapshot['stale'] = null;
-  /** Node of the daemon that tells all this. */
+  /** The node of the watched daemon. */
   #here: string | null = null;
 
-  /** `epochMs`: the wall's time (Unix milliseconds) that is 0 in the picture. */
+  /** `epochMs` is the Unix time in milliseconds at snapshot time 0. */
   constructor(epochMs: number) {
     this.epochMs = epochMs;
   }
 
-  /** From now on this is the time of what is told. */
+  /** Sets the time of later snapshots and events. */
   setTime(wallMs: number): void {
     this.#now = Math.max(this.#now, Math.round((wallMs - this.epochMs) * 1000));
   }
 
-  /** The daemon answers no more, for this reason; or answers again (null). */
+  /** Marks the state as stale with a reason, or as current again with null. */
   setStale(reason: string | null): void {
     if (this.#stale?.reason === reason || (this.#stale === null && reason === null)) return;
     this.#staleChanged = true;
@@ -121,12 +122,12 @@ export class SwarmState {
     else this.#emit('watch.lost', [], 0, { reason });
   }
 
-  /** Everything has been read once; from now on changes are told as events. */
+  /** Ends the first read. Later changes emit events. */
   firstReadingDone(): void {
     if (!this.#isFirst) return;
     this.#isFirst = false;
     this.#emit('watch.began', [], 0, { nodes: this.#nodes.size, services: this.#services.size });
-    // What is in trouble already says why: nothing else would until it changes.
+    // Tasks that already have an error report it now, because nothing else would until they change.
     for (const tasks of this.#tasks.values())
       for (const known of tasks.values())
         if (known.view.err !== '' && !ended.has(known.view.desiredState)) {
@@ -136,17 +137,17 @@ export class SwarmState {
         }
   }
 
-  /** Commands reach the swarm by this node. */
+  /** Sets the node through which commands reach the swarm. */
   setHere(nodeId: string | null): void {
     this.#here = nodeId;
   }
 
-  /** Name of the machine whose daemon is asked; null: it has not answered yet. */
+  /** The host name of the watched daemon. Null until it has answered. */
   get here(): string | null {
     return this.#nodes.get(this.#here ?? '')?.machine.name ?? null;
   }
 
-  /** All nodes there are. */
+  /** Replaces all nodes. */
   setNodes(rows: readonly NodeRow[]): void {
     const seen = new Set(rows.map(({ id }) => id));
     for (const id of this.#nodes.keys()) if (!seen.has(id)) this.removeNode(id);
@@ -184,7 +185,7 @@ export class SwarmState {
     return this.#managers().map(({ row }) => row.id);
   }
 
-  /** Do the managers not say of each other yet what the states of their nodes let expect? */
+  /** Returns true while the managers' reachability disagrees with their nodes' states. */
   areManagersChanging(): boolean {
     const managers = this.#managers().map(({ node }) => node);
     return (
@@ -203,7 +204,7 @@ export class SwarmState {
     this.#networksChanged = true;
   }
 
-  /** All services there are. */
+  /** Replaces all services. */
   setServices(rows: readonly ServiceRow[]): void {
     const seen = new Set(rows.map(({ id }) => id));
     for (const id of this.#services.keys()) if (!seen.has(id)) this.removeService(id);
@@ -244,7 +245,7 @@ export class SwarmState {
     return this.#tasks.get(serviceId)?.get(id)?.row;
   }
 
-  /** All tasks of a service (`''`: those of none). */
+  /** Replaces all tasks of a service. `''` stands for tasks without one. */
   setTasks(serviceId: string | null, rows: readonly TaskRow[]): void {
     const key = serviceId ?? NO_SERVICE;
     const tasks = this.#tasksOf(key);
@@ -265,7 +266,7 @@ export class SwarmState {
     this.#recountService(key);
   }
 
-  /** Does something of the service still move: a task is not yet what it is wanted to be, or an update goes on? */
+  /** Returns true if a task has not reached its desired state, or an update is running. */
   isChanging(serviceId: string): boolean {
     const known = this.#services.get(serviceId);
     const state = known?.view.updateStatus?.state;
@@ -284,7 +285,7 @@ export class SwarmState {
     return events;
   }
 
-  /** What has changed since this was last asked for. */
+  /** Returns the changes since the last call. */
   takeDelta(): SnapshotDelta {
     const { machines, nodes, services, tasks } = this.#changes;
     const [machineRows, nodeRows, serviceRows, taskRows] = [
@@ -314,7 +315,7 @@ export class SwarmState {
     return delta;
   }
 
-  /** Everything. It takes as long as there are rows: ask for changes where they will do. */
+  /** Builds a full snapshot, in time proportional to the rows. Prefer `takeDelta` where it is enough. */
   snapshot(): Snapshot {
     return {
       now: this.#now,
@@ -335,7 +336,7 @@ export class SwarmState {
 
   // --- rows -----------------------------------------------------------------------------------------------------------------
 
-  /** The node's host name; one that another node has, too, with the beginning of the id. */
+  /** Returns the node's host name, with a prefix of its id if another node has the same name. */
   #nameOf(row: NodeRow): string {
     const holder = this.#names.get(row.hostname) ?? row.id;
     if (holder === row.id) this.#names.set(row.hostname, row.id);
@@ -355,7 +356,7 @@ export class SwarmState {
     const tasks = this.#tasksOf(key);
     const successors = successorsOf(rows);
     const service = this.#services.get(key);
-    // The older first: the end of one is told before its successor begins.
+    // Oldest first, so that a task's end is emitted before its successor's start.
     for (const row of rows.toSorted((a, b) => a.view.createdAt - b.view.createdAt)) {
       const known = tasks.get(row.id);
       const serviceName = service?.view.name ?? '';
@@ -368,7 +369,7 @@ export class SwarmState {
         known.view.successor === successor
       )
         continue;
-      // Agents date a state anew when they report it once more.
+      // Agents update a state's timestamp when they report it again.
       const since = known?.view.state === row.view.state ? known.view.since : row.view.since;
       const view: TaskView = { ...row.view, since, serviceName, machine, successor, lastEvent: known?.lastEvent ?? 0 };
       if (known && isSame(known.view, view)) continue;
@@ -380,7 +381,7 @@ export class SwarmState {
     }
   }
 
-  /** A node has another name (or none): its tasks say where they are. */
+  /** Updates the host name in a node's tasks after the node was renamed or removed. */
   #renameTasks(nodeId: string, machine: string | null): void {
     for (const tasks of this.#tasks.values()) {
       for (const known of tasks.values()) {
@@ -412,7 +413,7 @@ export class SwarmState {
       ...row.view,
       ...(left > 0 && { left }),
       desired: row.replicas ?? wanted,
-      // As docker counts them: those of nodes that are down, too, and those that are to end.
+      // Counted as docker does, including tasks on nodes that are down and tasks that are being stopped.
       running: tasks.filter(({ view }) => view.state === 'running').length,
       ...(row.job && { completed: tasks.filter(({ view }) => view.state === 'complete').length }),
       hueIndex,
@@ -508,12 +509,12 @@ export class SwarmState {
       });
     }
     const from = old?.view.state ?? 'new';
-    // Why a task waits is found out after it has begun to.
+    // The reason why a task is pending arrives after it has become pending.
     const isExplained = view.err !== '' && view.err !== old?.view.err;
     if (view.state !== from || isExplained) this.#emitState(next, from, old?.view.since);
   }
 
-  /** `since`: when it had come to the state before. */
+  /** `since` is when the task entered the previous state. */
   #emitState(known: KnownTask, from: TaskStateName, since?: Micros): void {
     const { serviceName: service, slot, machine: hostname, state, message, err, exitCode } = known.view;
     const data = {
@@ -540,7 +541,7 @@ function specChanges(old: ServiceView, next: ServiceView): SpecChanges {
   };
 }
 
-/** As people count: node2 before node10. */
+/** Natural order: node2 before node10. */
 const names = new Intl.Collator('en', { numeric: true });
 const byName = (a: NodeRow, b: NodeRow): number => names.compare(a.hostname, b.hostname);
 
@@ -568,10 +569,10 @@ function taskRefs({ id, serviceId, nodeId, machine }: TaskView): ObjectRef[] {
   return refs;
 }
 
-/** The place of a task in its service: where there are no slots, its node. */
+/** Returns a task's slot, or its node if the service has no slots. */
 const slotOf = ({ view, nodeId }: TaskRow): string => (view.slot > 0 ? `slot ${view.slot}` : `node ${nodeId}`);
 
-/** Which task took another one's place: the newest of the same slot, or of the same node where there are no slots. */
+/** Maps each task to its replacement: the newest task of the same slot, or of the same node if there are no slots. */
 function successorsOf(rows: readonly TaskRow[]): Map<string, string> {
   const newest = new Map<string, TaskRow>();
   for (const row of rows) {

@@ -68,7 +68,7 @@ function watched(allowWrite = false) {
 }
 
 describe('a page that watches', () => {
-  it('is shown the swarm, and what it may do there', () => {
+  it('receives the swarm and its permissions', () => {
     const { said } = watched(true);
     expect(said[0]).toMatchObject({
       type: 'world',
@@ -86,7 +86,7 @@ describe('a page that watches', () => {
     expect(kinds).toEqual(['watch.began ', 'task.created ', 'task.state preparing', 'task.state running']);
   });
 
-  it('that draws nothing is told now and then all the same: what waits for it stays little', () => {
+  it('that never draws is still updated now and then, so its backlog stays small', () => {
     const { session, swarm } = watched();
     const told: string[] = [];
     session.attach((message) => {
@@ -101,7 +101,7 @@ describe('a page that watches', () => {
     expect(told.length).toBeLessThan(10);
   });
 
-  it('looks back, and comes back', async () => {
+  it('rewinds and returns to the present', async () => {
     const { change, page, lastTime, lastDelta, said } = watched();
     change(1000, 'preparing');
     const then = lastTime()!.now;

@@ -1,6 +1,7 @@
 /**
- * The pages that look at a watched swarm: the same messages as with a simulated one, as far as a real swarm can answer them. Each page has its own
- * moment: at the newest one it is shown what changes, or it looks back at what was recorded. What only a simulation can do is refused in words.
+ * Serves the pages that show a watched swarm, with the same messages as for a simulation. Each page has its own
+ * position: it follows the present or rewinds through the recorded history. Calls that only a simulation can answer are
+ * rejected with a message.
  */
 
 import type { ApiRequest } from '../../protocol/api.ts';
@@ -24,26 +25,29 @@ import { mergeDeltas, SnapshotHistory } from './snapshot-history.ts';
 import type { SwarmState } from './swarm-state.ts';
 import { completers, watchShell } from './watch-shell.ts';
 
-/** A page gets a picture at most so often. */
+/** The minimum interval between a page's snapshots. */
 const SNAPSHOT_MS = 30;
-/** A page that comes is told of so many events before. */
+/** The number of past events that a new page receives. */
 const MAX_EVENTS = 2000;
-/** So much may wait for a page to have drawn; a browser hardly lets one work that nobody looks at. Then it is told all the same. */
+/**
+ * The most deltas that wait for a page to draw. Browsers throttle hidden tabs, so beyond this the page is updated
+ * anyway.
+ */
 const MOST_WAITING = 300;
-/** And at least so often, for its clock. */
+/** The maximum interval between snapshots, which keeps the page's clock running. */
 const CLOCK_MS = 1000;
 
 export interface WatchOptions {
   swarm: SwarmState;
   daemon: DaemonClient;
   wall: WallClock;
-  /** The page may change the swarm, each time after a question. */
+  /** The page may change the swarm, after confirming each change. */
   allowWrite: boolean;
-  /** What is watched, in words: the address of its daemon. */
+  /** The address of the watched daemon, for display. */
   title: string;
 }
 
-/** A page's end of the line. */
+/** A page's connection to the session. */
 export interface WatchLink {
   receive(message: PageMessage): void;
   close(): void;
@@ -60,7 +64,7 @@ export class WatchSession {
     this.#options = options;
   }
 
-  /** The picture may have changed. */
+  /** Called when the swarm's state may have changed. */
   changed(): void {
     if (this.#timerIsSet) return;
     this.#timerIsSet = true;
@@ -71,7 +75,7 @@ export class WatchSession {
     }, wait);
   }
 
-  /** Lets the pages' clocks go on; returns the way to stop. */
+  /** Starts the timer for the pages' clocks. Returns a function that stops it. */
   run(): () => void {
     let stop = () => {};
     const again = () => {
@@ -84,7 +88,7 @@ export class WatchSession {
   }
 
   attach(post: (message: WorkerMessage) => void): WatchLink {
-    // What the others have not been told yet is in the picture that this one begins with.
+    // Publishes first, because the new page's snapshot already contains the pending changes.
     this.#publish();
     const page = new WatchPage(this.#options, () => this.record, post);
     this.#pages.add(page);
@@ -98,7 +102,6 @@ export class WatchSession {
     };
   }
 
-  /** Everything that was seen. */
   get record(): SnapshotHistory {
     if (!this.#record) {
       this.#options.swarm.takeDelta();
@@ -144,17 +147,17 @@ class WatchPage {
   #terminal: TerminalSession | null = null;
   #terminalName = '';
   #size = { columns: 120, rows: 30 };
-  /** Not sent yet; while an earlier moment is looked at, nothing is kept here. */
+  /** Deltas that have not been sent yet. Empty while the past is shown. */
   #waiting: SnapshotDelta[] = [];
-  /** The earlier picture that is shown. */
+  /** The earlier snapshot that is shown. */
   #past: Snapshot | null = null;
   #lastSent: Micros = 0;
-  /** The moment that is looked at; null: the newest. */
+  /** The time that is shown, or null for the present. */
   #shownAt: Micros | null = null;
   #sequence = 0;
   #drawn = 0;
   #events: TraceEvent[] = [];
-  /** Somebody is asked whether the swarm may be changed; the next key says so. */
+  /** A pending confirmation of a change. The next key answers it. */
   #question: ((answer: boolean) => void) | null = null;
 
   constructor(options: WatchOptions, recordOf: () => SnapshotHistory, post: (message: WorkerMessage) => void) {
@@ -171,7 +174,7 @@ class WatchPage {
     this.note({ now, eventCount: this.#events.at(-1)?.id ?? 0 }, []);
   }
 
-  /** Something happened. */
+  /** Queues a delta and its events. */
   note(delta: SnapshotDelta, events: readonly TraceEvent[]): void {
     this.#events.push(...events);
     if (this.#past) return;
@@ -181,7 +184,7 @@ class WatchPage {
 
   close(): void {
     this.#question?.(false);
-    // A log that is followed would be read for nobody.
+    // Ends any followed log, which nobody would read any more.
     this.#terminal?.close();
   }
 
@@ -224,7 +227,7 @@ class WatchPage {
     }
   }
 
-  /** Null: a real swarm cannot do this. */
+  /** Resolves to null for a call that a real swarm cannot answer. */
   async #call(call: PageCall): Promise<PageCallResult | null> {
     switch (call.call) {
       case 'snapshot':
@@ -236,7 +239,7 @@ class WatchPage {
       case 'stop-at':
         return call.conditions.length === 0 ? { call: 'stop-at' } : null;
       case 'request': {
-        // A panel that shows an object as JSON: reading only, whatever was allowed.
+        // The inspector's requests are read-only, even if writing is enabled.
         const proxy = createApiProxy({ daemon: this.#options.daemon, confirm: null });
         return { call: 'request', response: await proxy.request(call.request) };
       }
@@ -269,12 +272,12 @@ class WatchPage {
     this.#notify(diffSnapshots(before, this.#snapshot()));
   }
 
-  /** What the page is to show. */
+  /** Returns the snapshot that the page should show. */
   #snapshot(): Snapshot {
     return this.#past ?? this.#options.swarm.snapshot();
   }
 
-  /** Sends what has changed for this page, if it has drawn what it has. */
+  /** Sends the pending changes if the page has drawn the previous ones. */
   #send(): void {
     const mayWait = this.#waiting.length < MOST_WAITING;
     if ((this.#drawn < this.#sequence && mayWait) || this.#waiting.length === 0) return;
@@ -328,7 +331,7 @@ class WatchPage {
     return this.#terminal;
   }
 
-  /** `update service web`. */
+  /** Describes a request, such as `update service web`. */
   #wordsFor({ method, path, body }: ApiRequest): string {
     const [, kind = '', ref = ''] = path.split('/');
     const { services, nodes } = this.#options.swarm.snapshot();

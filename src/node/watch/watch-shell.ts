@@ -11,7 +11,7 @@ import type { WallClock } from './follower.ts';
 
 const programs: ReadonlyMap<string, Program> = new Map([['docker', docker], ...editors]);
 
-/** What completes their arguments. */
+/** Tab completion for their arguments. */
 export const completers: ReadonlyMap<string, Completer> = new Map([['docker', completeDocker]]);
 
 /** `name`: the host whose prompt it shows. */
@@ -34,7 +34,7 @@ export function watchShell(name: string, api: ApiClient, wall: WallClock): Shell
   return new Shell({ name, address: '127.0.0.1', api, clock, files, network: noNetwork }, programs);
 }
 
-/** Docker alone is here; nothing that runs beside it uses the network. */
+/** This shell has no program that uses the network directly. */
 const noNetwork: NetworkClient = {
   connect: () => refuse(),
   lookUp: () => refuse(),

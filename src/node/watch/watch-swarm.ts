@@ -1,4 +1,4 @@
-/** A watched swarm as one piece: the daemon, the picture that is kept of it, and the server of the page. */
+/** Assembles a watched swarm: the daemon client, the mirrored state and the page's server. */
 import type { Server } from 'node:http';
 import { createAccessControl } from '../serve/access-control.ts';
 import { createPageServer } from '../serve/page-server.ts';
@@ -15,7 +15,6 @@ export interface WatchedSwarm {
   close(): void;
 }
 
-/** The wall's clock and its timers. */
 export const wall: WallClock = {
   now: () => Date.now(),
   later(callback, ms) {
