@@ -1,4 +1,4 @@
-/** What a button of the page asks the worker to do. `terminal` names the host whose terminal prints the commands. */
+/** A button's request to the worker. `terminal` names the host whose terminal prints the commands. */
 
 export type ButtonRequest =
   /** Runs a command on `host`. Commands with the same `queue` run one after the other. */

@@ -18,25 +18,25 @@ export type Fault =
   | { kind: 'power-on'; machine: string }
   /** Clean stop of the daemon: containers get their signals, sessions end. */
   | { kind: 'daemon-stop'; machine: string }
-  /** `engine`: it has new settings; absent: those that it had. */
+  /** `engine` replaces the daemon's settings. Without it, they stay as they were. */
   | { kind: 'daemon-start'; machine: string; engine?: EngineSettings }
   /** Clean stop and start in one. */
   | { kind: 'daemon-restart'; machine: string; engine?: EngineSettings }
-  /** The daemon is held still (SIGSTOP): containers run on, others hear nothing and are not told why. */
+  /** The daemon is frozen (SIGSTOP). Containers keep running, and its peers get neither replies nor errors. */
   | { kind: 'daemon-pause'; machine: string }
-  /** It goes on (SIGCONT): what has come meanwhile is dealt with now. */
+  /** The daemon resumes (SIGCONT) and handles whatever arrived in the meantime. */
   | { kind: 'daemon-resume'; machine: string }
-  /** The clock, and with it the daemon's timers, runs this much faster (above 1) or slower; what is due is moved too. */
+  /** The clock and the daemon's timers run at this rate (faster above 1). Pending timers are moved too. */
   | { kind: 'clock-rate'; machine: string; rate: number }
-  /** The clock is set wrong by so many seconds: timestamps of the machine change, timers do not. */
+  /** The clock jumps by this many seconds. The machine's timestamps change, and its timers do not. */
   | { kind: 'clock-jump'; machine: string; seconds: number }
-  /** The clock is set right and runs true again. */
+  /** The clock returns to the true time and rate. */
   | { kind: 'clock-mend'; machine: string }
-  /** Whatever is written takes so long until it is safe. */
+  /** Every disk sync takes this long. */
   | { kind: 'disk-slow'; machine: string; syncMs: number }
-  /** No space is left: a manager there stops, images and containers cannot be made; what runs goes on. */
+  /** The disk is full. A manager stops, images and containers cannot be created, and running containers continue. */
   | { kind: 'disk-full'; machine: string }
-  /** Space and speed are back. */
+  /** Restores the disk's space and speed. */
   | { kind: 'disk-mend'; machine: string }
   /**
    * The machine goes off and comes back, when it has power, with another disk: an empty one, or the old one without what Raft
@@ -51,7 +51,7 @@ export type Fault =
   | { kind: 'link-mend'; from: string; to: string }
   /** All links between these machines and all others, in both directions. */
   | { kind: 'partition'; machines: string[] }
-  /** All links of these machines are as they were made: not cut, not clogged, of usual quality. */
+  /** Restores all links of these machines: not cut, not clogged, of default quality. */
   | { kind: 'links-mend'; machines: string[] }
   /**
    * Changes quality of the link in both directions; absent fields stay. Milliseconds; loss, duplication and reordering are 0..1.
@@ -73,7 +73,7 @@ export type Fault =
   /** Firewall: packets to this port of the machine vanish. */
   | { kind: 'port-close'; machine: string; port: number; protocol: 'tcp' | 'udp' }
   | { kind: 'port-open'; machine: string; port: number; protocol: 'tcp' | 'udp' }
-  /** No fault but the same door: a new machine is made, with an empty disk, in no swarm, and gets power. */
+  /** Not a fault, but the same kind of input: creates and powers on a machine with an empty disk, in no swarm. */
   | {
       kind: 'machine-create';
       machine: string;
@@ -87,7 +87,7 @@ export type Fault =
        */
       reachable?: boolean;
     }
-  /** And one is taken away for good, with its disk. What a swarm knows of it stays there. */
+  /** Removes a machine and its disk for good. The swarm's record of it stays. */
   | { kind: 'machine-remove'; machine: string }
   /** The main process of a container ends with this exit code (137 = SIGKILL by hand). */
   | { kind: 'container-crash'; machine: string; container: string; exitCode: number };

@@ -132,7 +132,7 @@ export type LookUpResult =
 export type NetworkReply =
   | { type: 'answered'; id: number; result: CallResult }
   | { type: 'looked-up'; id: number; result: LookUpResult }
-  /** Something came on a held connection. */
+  /** Data has arrived on a held connection. */
   | { type: 'pushed'; id: number; body: string }
   /** A held connection has ended. */
   | { type: 'closed'; id: number };

@@ -62,7 +62,7 @@ export interface ComparedStart {
 /** The other side of a comparison: another branch, or a new scenario for each side. */
 export type CompareWith =
   | { branch: number }
-  /** `settleSeconds`: so long both are left alone after their commands. */
+  /** `settleSeconds` is how long both sides run after their setup commands. */
   | { left: ComparedStart; right: ComparedStart; settleSeconds: number };
 
 /** Result of advancing by hand. */
@@ -86,35 +86,35 @@ export type PageCall =
   | { call: 'run'; host: string; command: string; columns?: number }
   | { call: 'request'; host: string; request: ApiRequest }
   | { call: 'fault'; fault: Fault }
-  /** A request of the page's browser window. `channel`: a number by which the page knows the connection later. */
+  /** A request of the page's browser window. `channel` identifies the connection in later messages. */
   | { call: 'browse'; channel: number; connect: ConnectCall }
   | { call: 'load-start'; order: LoadOrder }
   | { call: 'load-stop'; id: number }
-  /** About a text that is open in an editor. */
+  /** A question about a file that is open in an editor. */
   | { call: 'editor'; editor: number; question: EditorQuestion }
   | { call: 'snapshot' }
   | { call: 'advance'; seconds: number }
   | { call: 'step' }
-  /** Shows another moment; time stands still there. */
+  /** Seeks to a target and pauses there. */
   | { call: 'look'; target: LookTarget }
   | { call: 'branch'; id: number }
-  /** Puts another world beside this one, with the same clock. The page that shows it comes on a line of its own (`beside`). */
+  /** Starts a comparison with a shared clock. The other side is shown through a port of its own (`beside`). */
   | { call: 'compare'; with: CompareWith }
   | { call: 'compare-end' }
   /** Commands, faults and load are sent to both sides from now on, or to one only. */
   | { call: 'compare-both'; on: boolean }
-  /** From now on time stops at events that fit one of these conditions, in words (`worker/stop-conditions.ts`). */
+  /** Replaces the breakpoints (`worker/playback/stop-conditions.ts`). */
   | { call: 'stop-at'; conditions: string[] }
   | { call: 'events'; from?: EventId; limit?: number; object?: string }
-  /** Why a task is not on a machine, and what would bring it there: tried on copies of the moment that is shown. */
+  /** Finds why a task is not on a node and what would bring it there, using copies of the shown simulation. */
   | { call: 'make-fit'; task: string; machine: string }
-  /** The moment that is shown, as text to be handed on. `lens` goes with it, and the `marks` up to then. */
+  /** Encodes the shown time as a link and a file, with the view (`lens`) and the bookmarks up to then. */
   | { call: 'share'; lens: string; marks?: readonly SavedBookmark[] }
-  /** Plays such a text to its moment. `otherwise`: the world to begin with if that fails and there is none yet. */
+  /** Opens saved work. `otherwise` is loaded if that fails and no cluster is loaded yet. */
   | { call: 'open'; moment: SessionSource; otherwise?: Start; clients?: boolean }
-  /** From now on the browser keeps this world; `view`: how the page looks at it. */
+  /** Turns autosave on, with the page's view state. */
   | { call: 'keep'; view: SavedView }
-  /** Worlds in the browser's store; the text of one, to be downloaded; lets one go. */
+  /** Lists the autosave entries, exports one as text, or deletes one. */
   | { call: 'kept'; ask: 'list' | { text: string } | { drop: string } };
 
 /**
@@ -127,11 +127,11 @@ export type SessionSource = { link: string } | { file: string } | { kept: readon
 export type AutosaveOutcome =
   /** The entry continues in this tab. */
   | { is: 'here'; title: string; at: Micros; view: SavedView }
-  /** None of them is there; `elsewhere`: another tab has this one. */
+  /** None of the entries is available. `elsewhere` is one that another tab has open. */
   | { is: 'none'; elsewhere: string | null }
-  /** It cannot be shown; it is kept to be downloaded. */
+  /** The entry cannot be opened. It stays in the store for download. */
   | { is: 'aside'; id: string; why: string }
-  /** Whoever waited for it wanted another world. */
+  /** The user cancelled the replay. */
   | { is: 'stopped' };
 
 export type PageCallResult =
@@ -141,7 +141,7 @@ export type PageCallResult =
   | { call: 'button'; result: ButtonResult; eventCount: number }
   | { call: 'request'; response: ApiResponse }
   | { call: 'fault'; result: FaultResult }
-  /** Null: the page hung up before there was an answer. */
+  /** The result is null if the page cancelled the request first. */
   | { call: 'browse'; result: CallResult | null }
   | { call: 'load-start'; id: number }
   | { call: 'load-stop' }
@@ -158,9 +158,9 @@ export type PageCallResult =
   | { call: 'stop-at' }
   | { call: 'events'; events: TraceEvent[] }
   | { call: 'make-fit'; fit: Fit | null }
-  /** `link`: what goes behind `#s=`; `file`: the same as JSON. */
+  /** `link` is the part of the URL that follows `#s=`, and `file` is the same session as JSON. */
   | { call: 'share'; link: string; file: string; at: Micros; inputs: number; hash: string }
-  /** `failure`: why it could not be opened, in words; null when it could. */
+  /** `failure` is why it could not be opened, or null on success. */
   | {
       call: 'open';
       failure: string | null;
@@ -173,7 +173,10 @@ export type PageCallResult =
       /** How the replay compares with what was saved. Absent if nothing was opened. */
       replay?: ReplayReport;
     }
-  /** `kept` false: this browser has no store for it; `id`: its name there, if it has one already; `besideNewer`: the usual one belongs to a newer version of the page. */
+  /**
+   * `kept` is false if this browser has no store. `id` is the tab's entry, if it has one yet. `besideNewer` is true
+   * if the default database belongs to a newer version.
+   */
   | { call: 'keep'; kept: boolean; id: string | null; besideNewer: boolean }
   | { call: 'kept'; list: AutosaveSummary[]; text: string | null };
 
@@ -194,9 +197,9 @@ export type PageMessage =
   | { type: 'terminal-move'; host: string; from: string; note: string }
   /** An editor has been closed; its program ends with this status. */
   | { type: 'editor-close'; editor: number; exit: number }
-  /** Gives up a request of the browser window, or a connection that it held. */
+  /** Cancels a request of the browser window, or closes its connection. */
   | { type: 'channel-close'; channel: number }
-  /** `watchPackets`: whoever looks wants to see packets go from room to room, so that time slows while one travels. */
+  /** With `watchPackets`, the page shows packets stage by stage, so time slows while one travels. */
   | {
       type: 'time';
       playing?: boolean;
@@ -207,11 +210,11 @@ export type PageMessage =
       /** Pauses time whenever a story has a new caption. */
       stepByStep?: boolean;
     }
-  /** How the page looks at the world now: kept with it. */
+  /** The page's view state, for autosave. */
   | { type: 'view'; view: SavedView }
-  /** Whoever waits for a session to be played again waits no longer. */
+  /** Cancels the replay of an autosave. */
   | { type: 'open-stop' }
-  /** The page has drawn everything up to this message number; the worker sends the next picture after it. */
+  /** The page has drawn everything up to this sequence number, so the worker may send the next delta. */
   | { type: 'drawn'; sequence: number };
 
 /** Page to worker, with a port that then receives the other side of the comparison. */
@@ -243,29 +246,29 @@ export type WorkerMessage =
    * `events` are this one's (the newest, if there are very many).
    */
   | { type: 'branches'; branches: BranchView[]; current: number; keep: EventId; events: TraceEvent[] }
-  /** Time has been stopped at an event, by one of the conditions asked for. */
+  /** A breakpoint has paused time at this event. */
   | { type: 'stopped'; condition: string; event: TraceEvent }
-  /** What stood beside the world is gone. */
+  /** The comparison has ended. */
   | { type: 'compare-over' }
-  /** A command line was run on the other side, too: how that ended. */
+  /** The result of a command line that was mirrored to the other side. */
   | { type: 'ran-beside'; host: string; command: string; exit: number; screen: string }
   /** A command line is run in a host's shell. */
   | { type: 'ran'; host: string; command: string }
   | { type: 'terminal-output'; host: string; data: string }
-  /** The line at a host's prompt takes something away if it is run (or no longer does): its effect can be previewed. */
+  /** The line at a host's prompt became destructive, so that a preview is offered, or stopped being so. */
   | { type: 'terminal-line'; host: string; isDestructive: boolean }
-  /** What was asked for with Alt-P. */
+  /** The preview that was requested with Alt-P. */
   | { type: 'preview'; preview: Preview }
   /** A program has opened a text in an editor; it waits until that is closed. */
   | { type: 'editor-open'; document: EditorDocument }
   /** The program that opened it is no longer there, or another page has closed it. */
   | { type: 'editor-gone'; editor: number }
-  /** Something came on a held connection of the browser window; it has ended. */
+  /** Data has arrived on a held connection of the browser window, or the connection has ended. */
   | { type: 'channel-pushed'; channel: number; body: string }
   | { type: 'channel-closed'; channel: number }
-  /** A world is being made, and takes so long that one should know; so much of it has been done. Null: it is over. */
+  /** The progress of a cluster that is slow to open. Null when it has finished. */
   | { type: 'opening'; world: OpeningWorld | null }
-  /** The world of this tab has this name in the browser's store. */
+  /** The id of this tab's autosave entry. */
   | { type: 'kept'; id: string }
   /** Autosave has failed. `isFull`: the browser's storage has no room. A later `kept` means that it works again. */
   | { type: 'kept-failed'; why: string; isFull?: boolean }

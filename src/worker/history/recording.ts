@@ -17,7 +17,7 @@ export type SessionInput =
   | DriverInput
   | { kind: 'load-start'; order: LoadOrder }
   | { kind: 'load-stop'; id: number }
-  /** Somebody acts at an earlier moment: whoever waited for an answer then is no longer there. */
+  /** An input in the past starts a branch, in which the clients of pending requests no longer exist. */
   | { kind: 'abandon' }
   /** A replay on a changed engine begins to repeat these decisions, or ends that. */
   | { kind: 'steer'; decisions: Decisions | null };

@@ -156,7 +156,7 @@ export class TimeTravel {
     const { world, recording } = branch;
     world.abandonClients();
     recording.note(world, { kind: 'abandon' });
-    // What the user does from here on is not bound by the decisions of a saved run.
+    // A new branch no longer repeats the decisions of a saved run.
     if (world.isSteered) {
       world.steer(null);
       recording.note(world, { kind: 'steer', decisions: null });
