@@ -442,7 +442,7 @@ export class Cluster {
     const fabric = new Fabric(this.kernel, this.hardware, this.state.fabric, {
       node: (name) => at(name).network,
       machines: () => Object.values(this.hardware.state.machines),
-      tell: (name, container, message) => this.acting(name).runtime.tell(container, message),
+      notify: (name, container, message) => this.acting(name).runtime.deliver(container, message),
       container: (name, id) => at(name).runtime.state.containers.get(id),
       hostProcess: (name, port, protocol) => hostProcess(at(name), port, protocol),
       clientTargets: (current) => {
@@ -451,7 +451,7 @@ export class Cluster {
       },
     });
     registerContainerReplies(this.kernel, fabric, (name, container, message) =>
-      this.acting(name).runtime.tell(container, message),
+      this.acting(name).runtime.deliver(container, message),
     );
     return fabric;
   }

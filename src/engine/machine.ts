@@ -163,7 +163,7 @@ export class Machine {
       ask: (token, call) => this.swarm.agent?.resources.ask(token, call),
       forget: (token) => this.swarm.agent?.resources.forget(token),
       attached: (token, result) => this.dockerd.attached(token, result),
-      detached: (taskId, error) => this.executor.placeGivenBack(taskId, error),
+      detached: (taskId, error) => this.executor.attachmentReleased(taskId, error),
       networkName: (id) => this.network.state.present.get(id)?.name ?? id,
     });
     this.executor = new TaskExecutor(
@@ -291,7 +291,7 @@ export class Machine {
     this.state.daemon = 'stopped';
     this.swarm.halt();
     this.network.halt();
-    this.runtime.forgetWork();
+    this.runtime.dropPendingWork();
     for (const id of this.state.dockerd.calls.keys()) this.outlet.end(id, 'connection closed');
     for (const id of [
       ...this.state.dockerd.eventStreams.keys(),
@@ -520,7 +520,7 @@ export class Machine {
         return swarm.manager?.remotes() ?? swarm.state.agent?.managers ?? asked ?? [];
       },
       get networks() {
-        return [...network.state.present.values()].map(({ told }) => told);
+        return [...network.state.present.values()].map(({ swarmNetwork: told }) => told);
       },
       gateways: () => network.bridges.gateways(),
       peers: (networkId) => peersOf(network, networkId),

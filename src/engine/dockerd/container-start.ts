@@ -5,16 +5,16 @@
 import type { AttachResult } from '../network/attachments.ts';
 import type { Container } from '../runtime/container.ts';
 import type { Daemon } from './daemon.ts';
-import type { Starting } from './state.ts';
+import type { PendingStart } from './state.ts';
 
 /** Starts a container. The result is reported under `token`, as for `RuntimeHost.start`. */
 export function startContainer(daemon: Daemon, container: Container, token: string): void {
   container.swarmEndpoints = {};
-  goOn(daemon, { container: container.id, left: swarmNetworksOf(daemon, container), token });
+  attachNext(daemon, { container: container.id, left: swarmNetworksOf(daemon, container), token });
 }
 
 /** Continues a start with the result of an attachment. Returns false if the token does not belong to a start. */
-export function placeGot(daemon: Daemon, token: string, result: AttachResult): boolean {
+export function handleAttachResult(daemon: Daemon, token: string, result: AttachResult): boolean {
   const starting = daemon.state.starts.get(token);
   if (!starting) return false;
   daemon.state.starts.delete(token);
@@ -23,7 +23,7 @@ export function placeGot(daemon: Daemon, token: string, result: AttachResult): b
   if (!result.ok) failed(daemon, container, starting, result.message);
   else {
     container.swarmEndpoints = { ...container.swarmEndpoints, [starting.left[0]!]: result.value };
-    goOn(daemon, { ...starting, left: starting.left.slice(1) });
+    attachNext(daemon, { ...starting, left: starting.left.slice(1) });
   }
   return true;
 }
@@ -40,7 +40,7 @@ export function isLocal(daemon: Daemon, ref: string): boolean {
   return daemon.state.disk.networks.some(({ id, name }) => name === ref || id === ref || id.startsWith(ref));
 }
 
-function goOn(daemon: Daemon, starting: Starting): void {
+function attachNext(daemon: Daemon, starting: PendingStart): void {
   const [network] = starting.left;
   const container = daemon.host.runtime.state.containers.get(starting.container);
   if (network === undefined || !container) return daemon.host.runtime.start(starting.container, starting.token);
@@ -53,7 +53,7 @@ function goOn(daemon: Daemon, starting: Starting): void {
 }
 
 /** Releases the attachments made so far and reports the failure. */
-function failed(daemon: Daemon, container: Container, { token }: Starting, message: string): void {
+function failed(daemon: Daemon, container: Container, { token }: PendingStart, message: string): void {
   daemon.host.attachments.leave(container.id);
   container.swarmEndpoints = {};
   container.error = message;

@@ -14,12 +14,12 @@ import type { HostOverlay } from '../network/node-state.ts';
 import type { LogLine } from '../runtime/container.ts';
 import type { RuntimeEvent, RuntimeResult } from '../runtime/runtime-host.ts';
 import type { StoreEvent } from '../store/store.ts';
-import { placeGot, startContainer } from './container-start.ts';
+import { handleAttachResult, startContainer } from './container-start.ts';
 import { attachmentsOf } from './convert/endpoint.ts';
 import { rfc3339 } from './convert/time.ts';
 import type { Daemon, StreamForm } from './daemon.ts';
 import { controlFailure, type Failure, noManager, runtimeFailure } from './errors.ts';
-import { eventMatches, eventMessage, KEPT_EVENTS, type NewEvent } from './event-log.ts';
+import { eventMatches, eventMessage, MAX_EVENTS, type NewEvent } from './event-log.ts';
 import type { DockerdHost, LogContext, Outcome } from './host.ts';
 import { bodyOf } from './request.ts';
 import { restartDelay, startsWithDaemon } from './restart-policy.ts';
@@ -83,8 +83,8 @@ export class Dockerd implements Daemon {
     if (!body.ok) return this.answer(id, 400, { message: `invalid JSON: ${body.message}` });
     const call: Call = { id, route: name, request: { ...request, body: body.value }, params, partial: null };
     this.state.calls.set(id, call);
-    const refusal = route.needsManager ? noManager(this.host.swarm) : null;
-    if (refusal) this.refuse(call, refusal);
+    const rejection = route.needsManager ? noManager(this.host.swarm) : null;
+    if (rejection) this.refuse(call, rejection);
     else route.start(this, call);
   }
 
@@ -129,7 +129,7 @@ export class Dockerd implements Daemon {
 
   /** Handles the result of attaching a container to a swarm network. */
   attached(token: string, result: AttachResult): void {
-    if (placeGot(this, token, result)) return;
+    if (handleAttachResult(this, token, result)) return;
     this.resume(token, result.ok ? result : { ok: false, status: 500, message: result.message });
   }
 
@@ -199,7 +199,7 @@ export class Dockerd implements Daemon {
     const { events, eventStreams } = this.state;
     const logged = { event, micros: this.host.epochMs * 1000 + this.host.now };
     events.push(logged);
-    if (events.length > KEPT_EVENTS) events.shift();
+    if (events.length > MAX_EVENTS) events.shift();
     for (const [id, stream] of eventStreams) {
       const message = eventMessage(logged);
       if (eventMatches(message, stream.filters)) this.host.chunk(id, { json: message });
@@ -358,7 +358,7 @@ export class Dockerd implements Daemon {
 
   private resume(token: string, outcome: Outcome): void {
     const waiting = this.state.waiting.get(token);
-    if (!waiting) return; // The client went away meanwhile.
+    if (!waiting) return; // The client has disconnected.
     this.state.waiting.delete(token);
     const call = this.state.calls.get(waiting.call);
     if (!call) return;

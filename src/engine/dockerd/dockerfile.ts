@@ -78,7 +78,7 @@ function listOf(rest: string): string[] | null {
     const value: unknown = JSON.parse(rest);
     return Array.isArray(value) && value.every((item) => typeof item === 'string') ? value : null;
   } catch {
-    return null; // Then it is a line for the shell.
+    return null; // It is the shell form.
   }
 }
 

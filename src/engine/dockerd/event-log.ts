@@ -6,7 +6,7 @@ import type { Container } from '../runtime/container.ts';
 import { sortedMap } from './go-json.ts';
 
 /** Docker retains this many events for clients that pass `since`. */
-export const KEPT_EVENTS = 256;
+export const MAX_EVENTS = 256;
 
 export interface NewEvent {
   readonly type: 'container' | 'network' | 'volume' | 'image' | 'node' | 'service' | 'secret' | 'config' | 'daemon';

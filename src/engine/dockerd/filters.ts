@@ -32,7 +32,7 @@ function read(text: string | undefined): Record<string, string[]> | null {
   try {
     json = JSON.parse(text);
   } catch {
-    return null; // The client's mistake, told to it by the caller.
+    return null; // The caller reports the invalid JSON.
   }
   if (typeof json !== 'object' || json === null || Array.isArray(json)) return null;
   const filters: Record<string, string[]> = {};
@@ -59,7 +59,7 @@ function matchesExpression(pattern: string, value: string): boolean {
   try {
     return new RegExp(pattern).test(value);
   } catch {
-    return value.includes(pattern); // No expression: taken literally.
+    return value.includes(pattern); // An invalid pattern is matched literally.
   }
 }
 
@@ -70,7 +70,7 @@ export function exactly(filters: Filters, key: string, value: string): boolean {
 }
 
 /** Parses a boolean filter (`true` and `1` are true). Gives null if it is unset. `filters.GetBoolOrDefault` */
-export function truthOf(
+export function boolFilter(
   filters: Filters,
   key: string,
 ): { readonly ok: true; readonly value: boolean | null } | { readonly ok: false; readonly failure: Failure } {

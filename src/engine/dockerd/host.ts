@@ -128,7 +128,7 @@ export type RuntimeHost = Pick<
   | 'exec'
   | 'execInput'
   | 'filesOf'
-  | 'layFiles'
+  | 'writeHostFiles'
   | 'update'
   | 'containerInput'
   | 'endExec'

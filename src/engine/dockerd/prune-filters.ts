@@ -6,7 +6,7 @@ import type { Micros } from '../kernel/time.ts';
 import type { Filters } from '../manager/controlapi/control-request.ts';
 import { hasLabels } from '../manager/controlapi/list-filters.ts';
 import type { Labels } from '../store/objects.ts';
-import { parseMoment } from './convert/time.ts';
+import { parseTimestamp } from './convert/time.ts';
 import type { Daemon } from './daemon.ts';
 import type { Failure } from './errors.ts';
 import { parseFilters } from './filters.ts';
@@ -30,15 +30,15 @@ export function pruneFilter(
   if ((filters.until?.length ?? 0) > 1)
     return { ok: false, failure: { status: 400, message: 'more than one until filter specified' } };
   const until = filters.until?.[0];
-  const latest = until === undefined ? Number.POSITIVE_INFINITY : momentOf(until, daemon);
+  const latest = until === undefined ? Number.POSITIVE_INFINITY : parseUntil(until, daemon);
   if (latest === null)
     return {
       ok: false,
       failure: { status: 400, message: `failed to parse value as time or duration: ${JSON.stringify(until)}` },
     };
   const passes = (labels: Labels, createdAt: Micros): boolean => {
-    const isKept = Boolean(filters['label!']?.length) && hasLabels(filters, 'label!', labels);
-    return createdAt <= latest && !isKept && hasLabels(filters, 'label', labels);
+    const isExcluded = Boolean(filters['label!']?.length) && hasLabels(filters, 'label!', labels);
+    return createdAt <= latest && !isExcluded && hasLabels(filters, 'label', labels);
   };
   return { ok: true, filters, passes };
 }
@@ -46,8 +46,8 @@ export function pruneFilter(
 const UNITS: Readonly<Record<string, number>> = { h: 3.6e9, m: 6e7, s: 1e6, ms: 1e3, us: 1, ns: 1e-3 };
 
 /** Parses a duration ago (`10m`, `1h30m`), Unix seconds or a date. Returns null for anything else. */
-function momentOf(text: string, { host }: Daemon): Micros | null {
-  if (!/^(\d+(\.\d+)?(ms|us|ns|[hms]))+$/.test(text)) return parseMoment(host.epochMs, text);
+function parseUntil(text: string, { host }: Daemon): Micros | null {
+  if (!/^(\d+(\.\d+)?(ms|us|ns|[hms]))+$/.test(text)) return parseTimestamp(host.epochMs, text);
   let ago = 0;
   for (const [, value, unit] of text.matchAll(/([\d.]+)(ms|us|ns|[hms])/g)) ago += Number(value) * UNITS[unit!]!;
   return host.now - ago;

@@ -20,7 +20,7 @@ export function badVersion(kind: string, text: string | undefined): string {
 }
 
 /** Returns the error of `strconv.ParseBool` if the parameter is set and invalid, or null. */
-export function boolTrouble(text: string | undefined): string | null {
+export function validateBool(text: string | undefined): string | null {
   const read = text ? parseBool(text) : null;
   return read && !read.ok ? read.message : null;
 }

@@ -83,7 +83,7 @@ export interface Exec {
 }
 
 /** A container that is being attached to its swarm networks before it starts. */
-export interface Starting {
+export interface PendingStart {
   readonly container: string;
   /** The networks still to attach, by their configured names. The first is in progress. */
   readonly left: readonly string[];
@@ -114,7 +114,7 @@ export interface DockerdState {
   waits: Map<number, { readonly container: string; readonly condition: string; exitCode: number }>;
   execs: Map<string, Exec>;
   /** Containers that wait for a network attachment before they start, by token. */
-  starts: Map<string, Starting>;
+  starts: Map<string, PendingStart>;
 }
 
 /** Returns the state of a daemon that has just started from `disk`. */

@@ -15,13 +15,13 @@ export function swarmEvents(events: readonly StoreEvent[], host: Pick<DockerdHos
   const messages: NewEvent[] = [];
   for (const event of events) {
     const { kind, action, id } = event;
-    if (kind === 'task' || kind === 'cluster' || isOfTheBeginning(event, host.swarm.nodeId)) continue;
+    if (kind === 'task' || kind === 'cluster' || isInitialObject(event, host.swarm.nodeId)) continue;
     messages.push({ type: kind, action, id, attributes: attributes(event), scope: 'swarm' });
   }
   return messages;
 }
 
-function isOfTheBeginning({ kind, object, action }: StoreEvent, ownId: string): boolean {
+function isInitialObject({ kind, object, action }: StoreEvent, ownId: string): boolean {
   if (kind === 'network')
     return action !== 'remove' && ((object as Network).predefined || (object as Network).spec.ingress);
   return kind === 'node' && object.id === ownId && (object as Node).description === null;

@@ -55,7 +55,7 @@ export interface AttachmentsHost {
   /** Reports that an attachment succeeded or failed. */
   attached(token: string, result: AttachResult): void;
   /** Reports that an attachment task was released, or why it was not. */
-  detached(taskId: string, trouble: string | null): void;
+  detached(taskId: string, error: string | null): void;
   /** Returns the name of a network used by tasks on this node. */
   networkName(id: string): string;
 }
@@ -99,7 +99,7 @@ export class Attachments {
       if (endpoint === null) this.giveUp(key, attachment);
       else delete this.state.attachments[key];
       if (endpoint === null) this.host.attached(token, { ok: false, message: 'context canceled' });
-      else if (task !== null && this.state.held[task] !== undefined) this.giveBack(task);
+      else if (task !== null && this.state.held[task] !== undefined) this.release(task);
     }
   }
 
@@ -119,11 +119,11 @@ export class Attachments {
   private giveUp(key: string, { task, timer, call }: Attachment): void {
     delete this.state.attachments[key];
     this.kernel.cancel(timer);
-    if (task !== null) this.giveBack(task);
+    if (task !== null) this.release(task);
     else this.host.forget(call);
   }
 
-  // ---- for the tasks that hold the places
+  // ---- for attachment tasks
 
   /** Gives the task's address to the waiting container. Returns false if none is waiting. */
   update(task: Task): boolean {
@@ -146,12 +146,12 @@ export class Attachments {
   hold(task: Task): void {
     this.state.held[task.id] = task.spec.attachment?.containerId ?? '';
     const isUsed = Object.values(this.state.attachments).some((attachment) => attachment.task === task.id);
-    if (!isUsed) this.giveBack(task.id);
+    if (!isUsed) this.release(task.id);
   }
 
   // ---- the leader
 
-  private giveBack(task: string): void {
+  private release(task: string): void {
     this.host.ask(this.nextCall({ detach: task }), { kind: 'resource.detach', attachmentId: task });
   }
 
@@ -165,16 +165,16 @@ export class Attachments {
     const about = this.state.calls[token];
     delete this.state.calls[token];
     if (!about) return;
-    if ('attach' in about) return this.placed(about.attach, result);
+    if ('attach' in about) return this.handleAttached(about.attach, result);
     delete this.state.held[about.detach];
     this.host.detached(about.detach, result.ok ? null : textOf(result.error));
   }
 
-  private placed(key: string, result: ResourceReply['result']): void {
+  private handleAttached(key: string, result: ResourceReply['result']): void {
     const attachment = this.state.attachments[key];
     if (!attachment) {
       // The container is no longer waiting.
-      if (result.ok) this.giveBack(result.attachmentId);
+      if (result.ok) this.release(result.attachmentId);
       return;
     }
     if (result.ok) {

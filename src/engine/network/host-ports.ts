@@ -28,15 +28,15 @@ export class HostPorts {
   /**
    * Returns an error if a requested host port is unavailable. Containers without an external interface bind no ports.
    */
-  portTrouble(container: Container, networks: Container['config']['networks']): string | null {
-    if (!this.leadsOut(networks)) return null;
+  validatePorts(container: Container, networks: Container['config']['networks']): string | null {
+    if (!this.hasExternalInterface(networks)) return null;
     const { config } = container;
     for (const port of config.ports) {
       if (port.published === 0) continue;
       const numbers = portNumbers(port);
-      const refusals = numbers.map((number) => this.refusalOf(number, port.protocol, port.ip));
-      if (refusals.includes(null)) continue;
-      const why = numbers.length > 1 ? 'all ports are allocated' : refusals[0]!;
+      const errors = numbers.map((number) => this.bindError(number, port.protocol, port.ip));
+      if (errors.includes(null)) continue;
+      const why = numbers.length > 1 ? 'all ports are allocated' : errors[0]!;
       const endpoint = endpointId(GATEWAY_BRIDGE, config.name);
       return `driver failed programming external connectivity on endpoint ${config.name} (${endpoint}): ${why}`;
     }
@@ -48,7 +48,7 @@ export class HostPorts {
     if (!sandbox.interfaces.some(({ kind }) => kind !== 'overlay')) return;
     for (const port of config.ports) {
       const { protocol, target, published, ip } = port;
-      const free = portNumbers(port).find((number) => this.refusalOf(number, protocol, ip) === null);
+      const free = portNumbers(port).find((number) => this.bindError(number, protocol, ip) === null);
       const number = published === 0 ? this.ephemeralHostPort(protocol) : (free ?? published);
       sandbox.hostPorts.push({ protocol, target, published: number, ...(ip !== '' && { ip }) });
     }
@@ -57,24 +57,24 @@ export class HostPorts {
   /** Returns the container that has bound a port on `address`, or on any address if that is null. */
   holderOf(port: number, protocol: string, address: string | null): Sandbox | undefined {
     for (const sandbox of this.state.sandboxes.values())
-      if (sandbox.hostPorts.some((one) => isHeld(one, port, protocol, address))) return sandbox;
+      if (sandbox.hostPorts.some((one) => isBound(one, port, protocol, address))) return sandbox;
     return undefined;
   }
 
   /** Returns Docker's error if the port cannot be bound on this address, or null. */
-  private refusalOf(port: number, protocol: PortMapping['protocol'], ip: string): string | null {
+  private bindError(port: number, protocol: PortMapping['protocol'], ip: string): string | null {
     const wanted = ip || ANY_ADDRESS;
     const holders: PortMapping[] = [];
     for (const { hostPorts } of this.state.sandboxes.values())
       holders.push(...hostPorts.filter((one) => one.published === port && one.protocol === protocol));
     if (holders.some((one) => addressOf(one) === wanted))
       return `Bind for ${wanted}:${port} failed: port is already allocated`;
-    const isHeard =
+    const isListening =
       holders.some((one) => addressOf(one) === ANY_ADDRESS || wanted === ANY_ADDRESS) ||
       this.isPublished(port, protocol) ||
       this.host.listensOn(port, protocol);
     const family = `${protocol}4`;
-    return isHeard
+    return isListening
       ? `Error starting userland proxy: listen ${family} ${wanted}:${port}: bind: address already in use`
       : null;
   }
@@ -85,7 +85,7 @@ export class HostPorts {
     return ingress !== null && byPublishedPort(this.state, ingress, port, protocol) !== null;
   }
 
-  private leadsOut(networks: Container['config']['networks']): boolean {
+  private hasExternalInterface(networks: Container['config']['networks']): boolean {
     return networks.some(({ id, name }) => !['host', 'none'].includes(this.bridges.localNetwork(id, name)?.name ?? ''));
   }
 
@@ -98,10 +98,11 @@ export function addressOf({ ip }: PortMapping): string {
   return ip || ANY_ADDRESS;
 }
 
-export function isHeld(mapping: PortMapping, port: number, protocol: string, address: string | null): boolean {
+export function isBound(mapping: PortMapping, port: number, protocol: string, address: string | null): boolean {
   const at = addressOf(mapping);
-  const isHeard = address === null || at === ANY_ADDRESS || at === address || (at === '127.0.0.1' && address === at);
-  return mapping.published === port && mapping.protocol === protocol && isHeard;
+  const isListening =
+    address === null || at === ANY_ADDRESS || at === address || (at === '127.0.0.1' && address === at);
+  return mapping.published === port && mapping.protocol === protocol && isListening;
 }
 
 /** Expands a port range. A single port gives a list of one. */

@@ -2,7 +2,7 @@
 import { formatAddress, parseAddress, parseSubnet } from '../manager/allocator/ipam.ts';
 
 /** Strips the prefix length from `10.0.1.5/24`. */
-export function bare(address: string): string {
+export function withoutPrefix(address: string): string {
   const slash = address.indexOf('/');
   return slash < 0 ? address : address.slice(0, slash);
 }
@@ -21,7 +21,7 @@ export function isWithin(address: string, block: string): boolean {
 
 /** `moby: daemon/libnetwork/netutils/utils.go GenerateMACFromIP` */
 export function macOf(address: string): string {
-  return `02:42:${bare(address)
+  return `02:42:${withoutPrefix(address)
     .split('.')
     .map((part) => Number(part).toString(16).padStart(2, '0'))
     .join(':')}`;

@@ -1,7 +1,7 @@
 import type { Container } from '../runtime/container.ts';
 import type { EndpointRecord } from './gossip/messages.ts';
 import { addInterface } from './interfaces.ts';
-import { bare, isWithin, lowestFree } from './ipv4.ts';
+import { isWithin, lowestFree, withoutPrefix } from './ipv4.ts';
 import type { NodeNetworkState, Sandbox } from './node-state.ts';
 import { type ServiceRecords, serviceRecords } from './service-records.ts';
 
@@ -40,7 +40,7 @@ export class LocalBridges {
   }
 
   /** Returns an error if an address or alias that the user requested on a bridge is not allowed. */
-  addressTrouble(wanted: Container['config']['networks']): string | null {
+  validateAddresses(wanted: Container['config']['networks']): string | null {
     for (const { id, name, address, aliases } of wanted) {
       const local = this.localNetwork(id, name);
       if (local?.driver !== 'bridge') continue;
@@ -52,7 +52,7 @@ export class LocalBridges {
         return 'user specified IP address is supported only when connecting to networks with user configured subnets';
       if (!isWithin(address, local.subnet))
         return `Invalid address ${address}: It does not belong to any of this network's subnets`;
-      if (this.takenOn(local.name).has(bare(address))) return 'Address already in use';
+      if (this.takenOn(local.name).has(withoutPrefix(address))) return 'Address already in use';
     }
     return null;
   }
@@ -76,7 +76,7 @@ export class LocalBridges {
    * Adds or removes the docker_gwbridge interface. A container needs it if it is on a non-internal overlay and on no
    * bridge.
    */
-  settleGateway(sandbox: Sandbox): void {
+  reconcileGateway(sandbox: Sandbox): void {
     const overlays = sandbox.interfaces.filter(({ kind }) => kind === 'overlay');
     const isInternal = overlays.every(({ network }) => this.state.present.get(network)?.internal);
     const isNeeded = overlays.length > 0 && !isInternal && !sandbox.interfaces.some(({ kind }) => kind === 'bridge');

@@ -19,7 +19,7 @@ import type { EndpointRecord, TableEntry } from './gossip/messages.ts';
 import { NetworkDb } from './gossip/network-db.ts';
 import { addressOf, HostPorts } from './host-ports.ts';
 import { addInterface } from './interfaces.ts';
-import { bare } from './ipv4.ts';
+import { withoutPrefix } from './ipv4.ts';
 import { GATEWAY_BRIDGE, LocalBridges, type LocalNetworkInfo } from './local-bridges.ts';
 import {
   DEFAULT_DATA_PATH_PORT,
@@ -49,7 +49,7 @@ export interface NodeNetworkHost {
 export interface Revisions {
   gossip: number;
   /** Networks and containers' interfaces. */
-  places: number;
+  sandboxes: number;
   balancers: number;
   pointers: number;
 }
@@ -67,7 +67,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
   private readonly kernel: Kernel;
   private readonly hardware: Hardware;
   private readonly host: NodeNetworkHost;
-  readonly revisions: Revisions = { gossip: 0, places: 0, balancers: 0, pointers: 0 };
+  readonly revisions: Revisions = { gossip: 0, sandboxes: 0, balancers: 0, pointers: 0 };
   /** Built from the tables on demand, and dropped when they change. */
   private readonly records = new Map<string, ServiceRecords>();
   private readonly tunnels = new Map<string, Map<string, string>>();
@@ -99,18 +99,19 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
   /** Applies the node object and its networks, as received in the dispatcher session. */
   sessionChanged(networks: readonly Network[], node: Node): void {
     this.db.start();
-    this.revisions.places++;
+    this.revisions.sandboxes++;
     const { offered, present } = this.state;
     offered.clear();
     for (const network of networks) {
       const balancer = node.attachments[network.id];
-      if (balancer !== undefined && network.allocated) offered.set(network.id, overlayOf(network, bare(balancer)));
+      if (balancer !== undefined && network.allocated)
+        offered.set(network.id, overlayOf(network, withoutPrefix(balancer)));
     }
     for (const overlay of offered.values()) {
       const here = present.get(overlay.id);
       if (here) {
         here.balancer = overlay.balancer;
-        here.told = overlay.told;
+        here.swarmNetwork = overlay.swarmNetwork;
       } else if (overlay.ingress || this.isNeeded(overlay.id)) this.create(overlay);
     }
     for (const id of [...present.keys()]) if (!offered.has(id) && !this.isNeeded(id)) this.destroy(id);
@@ -127,7 +128,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
       gossip.map(({ lamportTime }) => lamportTime),
       primaryOf(keys, 'networking:gossip')?.lamportTime ?? 0,
     );
-    if (same(keys, before)) return;
+    if (isSameKeys(keys, before)) return;
     this.kernel.emit('network.keys', this.machine, [`machine:${this.machine}`], {
       gossip: primaryOf(keys, 'networking:gossip')?.lamportTime ?? 0,
       ipsec: primaryOf(keys, 'networking:ipsec')?.lamportTime ?? 0,
@@ -171,7 +172,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     const { sandboxes } = this.state;
     const db = this.state.db;
     Object.assign(this.state, initialNodeNetwork(), { db, sandboxes });
-    for (const part of ['gossip', 'places', 'balancers'] as const) this.revisions[part]++;
+    for (const part of ['gossip', 'sandboxes', 'balancers'] as const) this.revisions[part]++;
     this.records.clear();
     this.tunnels.clear();
   }
@@ -191,7 +192,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
 
   private create(overlay: HostOverlay): void {
     this.state.present.set(overlay.id, { ...overlay });
-    this.revisions.places++;
+    this.revisions.sandboxes++;
     if (overlay.ingress && this.state.ingressGateway === '')
       this.state.ingressGateway = this.bridges.lease(GATEWAY_BRIDGE) ?? '';
     this.kernel.emit('network.present', this.machine, this.refs(overlay.id), {
@@ -206,10 +207,10 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
   private destroy(id: string): void {
     const overlay = this.state.present.get(id);
     if (!overlay) return;
-    this.db.quit(id);
+    this.db.leaveNetwork(id);
     this.state.present.delete(id);
     this.state.balancers.delete(id);
-    this.revisions.places++;
+    this.revisions.sandboxes++;
     this.revisions.balancers++;
     if (overlay.ingress) this.state.ingressGateway = '';
     this.forgetDerived(id);
@@ -256,18 +257,18 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     const sandbox = this.ofTask(taskId);
     if (!sandbox || sandbox.binding === 'enabled') return;
     sandbox.binding = 'enabled';
-    this.revisions.places++;
+    this.revisions.sandboxes++;
     if (!sandbox.interfaces.some(({ kind }) => kind === 'overlay')) return;
-    this.kernel.because(this.told('endpoint.enabled', sandbox), () => this.register(sandbox, false));
+    this.kernel.because(this.emitEndpointEvent('endpoint.enabled', sandbox), () => this.register(sandbox, false));
   }
 
   disable(taskId: string): boolean {
     const sandbox = this.ofTask(taskId);
     if (sandbox?.binding !== 'enabled') return false;
     sandbox.binding = 'disabled';
-    this.revisions.places++;
+    this.revisions.sandboxes++;
     if (!sandbox.interfaces.some(({ kind }) => kind === 'overlay')) return false;
-    this.kernel.because(this.told('endpoint.disabled', sandbox), () => this.register(sandbox, true));
+    this.kernel.because(this.emitEndpointEvent('endpoint.disabled', sandbox), () => this.register(sandbox, true));
     return true;
   }
 
@@ -327,7 +328,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     }
   }
 
-  private told(kind: 'endpoint.enabled' | 'endpoint.disabled', sandbox: Sandbox): EventId {
+  private emitEndpointEvent(kind: 'endpoint.enabled' | 'endpoint.disabled', sandbox: Sandbox): EventId {
     const refs: `${string}:${string}`[] = [`container:${sandbox.container}`, `machine:${this.machine}`];
     if (sandbox.task) refs.push(`task:${sandbox.task}`);
     if (sandbox.service) refs.push(`service:${sandbox.service.id}`);
@@ -343,8 +344,8 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
   attach(container: Container): string | null {
     const { config } = container;
     const networks = wantedNetworks(container);
-    const trouble = this.bridges.addressTrouble(networks) ?? this.hostPorts.portTrouble(container, networks);
-    if (trouble !== null) return trouble;
+    const error = this.bridges.validateAddresses(networks) ?? this.hostPorts.validatePorts(container, networks);
+    if (error !== null) return error;
     const task = container.taskId ? this.host.task(container.taskId) : null;
     const sandbox: Sandbox = {
       container: container.id,
@@ -363,9 +364,9 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
       binding: 'none',
     };
     for (const { networkId, address } of task?.endpoint?.virtualIps ?? [])
-      sandbox.virtualIps[networkId] = bare(address);
+      sandbox.virtualIps[networkId] = withoutPrefix(address);
     this.state.sandboxes.set(container.id, sandbox);
-    this.revisions.places++;
+    this.revisions.sandboxes++;
     if (!sandbox.host) this.makeInterfaces(sandbox, networks);
     this.hostPorts.bindPorts(sandbox, container);
     if (!container.taskId) this.register(sandbox, false);
@@ -379,7 +380,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
       const overlay = this.overlayOf(id, name);
       if (overlay && address !== '') {
         sandbox.aliases[overlay.id] = aliases;
-        const made = addInterface(sandbox, 'overlay', overlay.id, overlay.name, bare(address), overlay.subnet);
+        const made = addInterface(sandbox, 'overlay', overlay.id, overlay.name, withoutPrefix(address), overlay.subnet);
         this.db.putPeer(overlay.id, made.endpoint, {
           endpointIp: `${made.address}/${overlay.subnet.split('/')[1] ?? '24'}`,
           endpointMac: made.mac,
@@ -390,10 +391,10 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
       const local = this.bridges.localNetwork(id, name);
       if (local?.driver !== 'bridge') continue;
       sandbox.aliases[local.id] = aliases;
-      const given = address !== '' ? bare(address) : this.bridges.lease(local.name);
+      const given = address !== '' ? withoutPrefix(address) : this.bridges.lease(local.name);
       if (given) addInterface(sandbox, 'bridge', local.id, local.name, given, local.subnet);
     }
-    this.bridges.settleGateway(sandbox);
+    this.bridges.reconcileGateway(sandbox);
   }
 
   private overlayOf(id: string, name: string): HostOverlay | null {
@@ -414,8 +415,8 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     const has = (one: Interface, { id, name }: { id: string; name: string }): boolean =>
       one.network === id || one.networkName === (name || id);
     const added = networks.filter((wanted) => !sandbox.interfaces.some((one) => has(one, wanted)));
-    const trouble = this.bridges.addressTrouble(added);
-    if (trouble !== null) return trouble;
+    const error = this.bridges.validateAddresses(added);
+    if (error !== null) return error;
     const gone = sandbox.interfaces.filter(
       (one) => one.kind !== 'gateway' && !networks.some((wanted) => has(one, wanted)),
     );
@@ -430,7 +431,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     const isOut = sandbox.interfaces.some(({ kind }) => kind !== 'overlay');
     if (wasOut !== isOut) this.hostPorts.bindPorts(sandbox, container);
     this.dropUnneeded(gone.map(({ network }) => network));
-    this.revisions.places++;
+    this.revisions.sandboxes++;
     if (!container.taskId) this.register(sandbox, false);
     return null;
   }
@@ -439,7 +440,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     const sandbox = this.state.sandboxes.get(container.id);
     if (!sandbox) return;
     this.state.sandboxes.delete(container.id);
-    this.revisions.places++;
+    this.revisions.sandboxes++;
     const overlays = sandbox.interfaces.filter(({ kind }) => kind === 'overlay');
     for (const { network, endpoint } of overlays) {
       this.db.remove(network, 'endpoint_table', endpoint);
@@ -478,7 +479,8 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     if (!tunnels) {
       tunnels = new Map();
       for (const row of this.db.rows(network))
-        if (row.table === 'overlay_peer_table') tunnels.set(bare(row.value.endpointIp), row.value.tunnelEndpointIp);
+        if (row.table === 'overlay_peer_table')
+          tunnels.set(withoutPrefix(row.value.endpointIp), row.value.tunnelEndpointIp);
       this.tunnels.set(network, tunnels);
     }
     return tunnels.get(address) ?? null;
@@ -509,12 +511,12 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     this.revisions.balancers++;
     const before = old?.table === 'endpoint_table' ? old.value : null;
     const record = visible ? row.value : null;
-    this.kernel.because(this.heard(network, row.node, row.value, before, record), () =>
+    this.kernel.because(this.emitGossipEvent(network, row.node, row.value, before, record), () =>
       balance(this.state, network, row.key, record, before),
     );
   }
 
-  private heard(
+  private emitGossipEvent(
     network: string,
     node: string,
     record: EndpointRecord,
@@ -548,7 +550,7 @@ function hasKey(keys: readonly NetworkKey[], { lamportTime }: NetworkKey): boole
   return keys.some((key) => key.lamportTime === lamportTime);
 }
 
-function same(keys: readonly NetworkKey[], others: readonly NetworkKey[]): boolean {
+function isSameKeys(keys: readonly NetworkKey[], others: readonly NetworkKey[]): boolean {
   return keys.length === others.length && keys.every((key) => hasKey(others, key));
 }
 
@@ -575,12 +577,12 @@ function overlayOf(network: Network, balancer: string): HostOverlay {
     name: spec.annotations.name,
     vni: allocated?.vni ?? 0,
     subnet: allocated?.configs[0]?.subnet ?? '',
-    gateway: bare(allocated?.configs[0]?.gateway ?? ''),
+    gateway: withoutPrefix(allocated?.configs[0]?.gateway ?? ''),
     ingress: spec.ingress,
     internal: spec.internal,
     encrypted,
     mtu: mtu > 0 ? mtu - 50 : encrypted ? ENCRYPTED_MTU : OVERLAY_MTU,
     balancer,
-    told: network,
+    swarmNetwork: network,
   };
 }

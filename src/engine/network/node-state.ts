@@ -16,7 +16,7 @@ export interface HostOverlay {
   /** This node's load-balancer address. */
   balancer: string;
   /** The network as last received from the managers. The swarm may remove it while its last local containers stop. */
-  told: Network;
+  swarmNetwork: Network;
 }
 
 /** The container's end of a veth pair. */

@@ -17,13 +17,13 @@ const KIND = 'container';
 const RESOLVE_TIME: Micros = 150;
 const OUTSIDE_RESOLVE_TIME: Micros = 8_000;
 
-type Tell = (machine: string, container: string, message: ProcessMessage) => void;
+type Notify = (machine: string, container: string, message: ProcessMessage) => void;
 
 /** Routes flow results to the containers that opened the flows, on all machines. */
-export function registerContainerReplies(kernel: Kernel, fabric: Fabric, tell: Tell): void {
+export function registerContainerReplies(kernel: Kernel, fabric: Fabric, notify: Notify): void {
   const send = (machine: string, token: string, message: (token: string) => ProcessMessage): void => {
-    const { container, own } = apart(token);
-    tell(machine, container, message(own));
+    const { container, own } = splitToken(token);
+    notify(machine, container, message(own));
   };
   const handler: ReplyHandler = {
     done: (machine, token, result: FlowResult) =>
@@ -34,9 +34,9 @@ export function registerContainerReplies(kernel: Kernel, fabric: Fabric, tell: T
   fabric.onReply(KIND, handler);
   kernel.on('flow.resolved', (data) => {
     const { machine, token, name } = data as { machine: string; token: string; name: string };
-    const { container, own } = apart(token);
+    const { container, own } = splitToken(token);
     const answer = fabric.resolve(machine, container, name, { hosts: true });
-    tell(machine, container, { kind: 'resolved', token: own, answer });
+    notify(machine, container, { kind: 'resolved', token: own, answer });
   });
 }
 
@@ -118,7 +118,7 @@ function firstOf(subnet: string): string {
   return subnet.replace(/\.\d+(\/\d+)?$/, '.1');
 }
 
-function apart(token: string): { container: string; own: string } {
+function splitToken(token: string): { container: string; own: string } {
   const bar = token.indexOf('|');
   return { container: token.slice(0, bar), own: token.slice(bar + 1) };
 }

@@ -15,7 +15,7 @@ import type { Fabric } from './flows/fabric.ts';
 import type { NodeNetwork, Revisions } from './node-network.ts';
 
 /** One node's cached rows and their revisions. */
-interface Known {
+interface CachedRows {
   revisions: Revisions;
   gossip: readonly GossipView[];
   overlays: readonly OverlayView[];
@@ -25,7 +25,7 @@ interface Known {
 }
 
 export class NetworkViewBuilder {
-  private readonly known = new Map<string, Known>();
+  private readonly known = new Map<string, CachedRows>();
   private view: NetworkView = {
     gossip: [],
     overlays: [],
@@ -42,7 +42,7 @@ export class NetworkViewBuilder {
   private tracesAt = -1;
 
   build(nodes: readonly NodeNetwork[], fabric: Fabric): NetworkView {
-    const changed = new Set<keyof Known & keyof NetworkView>();
+    const changed = new Set<keyof CachedRows & keyof NetworkView>();
     for (const node of nodes) this.refresh(node, changed);
     const all = [...this.known.values()];
     const next: { -readonly [K in keyof NetworkView]: NetworkView[K] } = { ...this.view };
@@ -70,29 +70,29 @@ export class NetworkViewBuilder {
     return this.view;
   }
 
-  private refresh(node: NodeNetwork, changed: Set<keyof Known & keyof NetworkView>): void {
+  private refresh(node: NodeNetwork, changed: Set<keyof CachedRows & keyof NetworkView>): void {
     const { revisions } = node;
     let known = this.known.get(node.machine);
     if (!known) {
-      const none: Revisions = { gossip: -1, places: -1, balancers: -1, pointers: -1 };
+      const none: Revisions = { gossip: -1, sandboxes: -1, balancers: -1, pointers: -1 };
       known = { revisions: none, gossip: [], overlays: [], endpoints: [], balancers: [], pointers: [] };
       this.known.set(node.machine, known);
     }
     if (known.revisions.gossip !== revisions.gossip) {
-      known.gossip = keep(known.gossip, gossipOf(node), networkKeys.gossip);
+      known.gossip = reuseRows(known.gossip, gossipOf(node), networkKeys.gossip);
       changed.add('gossip');
     }
-    if (known.revisions.places !== revisions.places) {
-      known.overlays = keep(known.overlays, overlaysOf(node), networkKeys.overlays);
-      known.endpoints = keep(known.endpoints, endpointsOf(node), networkKeys.endpoints);
+    if (known.revisions.sandboxes !== revisions.sandboxes) {
+      known.overlays = reuseRows(known.overlays, overlaysOf(node), networkKeys.overlays);
+      known.endpoints = reuseRows(known.endpoints, endpointsOf(node), networkKeys.endpoints);
       changed.add('overlays').add('endpoints');
     }
     if (known.revisions.balancers !== revisions.balancers) {
-      known.balancers = keep(known.balancers, balancersOf(node), networkKeys.balancers);
+      known.balancers = reuseRows(known.balancers, balancersOf(node), networkKeys.balancers);
       changed.add('balancers');
     }
     if (known.revisions.pointers !== revisions.pointers || known.revisions.balancers !== revisions.balancers) {
-      known.pointers = keep(known.pointers, pointersOf(node), networkKeys.pointers);
+      known.pointers = reuseRows(known.pointers, pointersOf(node), networkKeys.pointers);
       changed.add('pointers');
     }
     known.revisions = { ...revisions };
@@ -100,7 +100,7 @@ export class NetworkViewBuilder {
 }
 
 /** Reuses the objects of unchanged rows. A change usually affects only one row. */
-function keep<Row>(before: readonly Row[], after: readonly Row[], keyOf: (row: Row) => string): readonly Row[] {
+function reuseRows<Row>(before: readonly Row[], after: readonly Row[], keyOf: (row: Row) => string): readonly Row[] {
   const old = new Map(before.map((row) => [keyOf(row), row]));
   return after.map((row) => {
     const known = old.get(keyOf(row));

@@ -63,7 +63,7 @@ interface FileOwner extends Pick<Container, 'files' | 'createdAt'> {
 }
 
 /** A path resolved to the tree that holds it. */
-interface Place {
+interface TreePath {
   readonly tree: FileTree;
   readonly path: string;
   readonly readOnly: boolean;
@@ -77,7 +77,7 @@ export interface MountedTrees {
 }
 
 /** Returns the image's file contents by path. */
-export type BroughtFiles = () => Readonly<Record<string, string>>;
+export type ImageFiles = () => Readonly<Record<string, string>>;
 
 export type WriteResult = { readonly ok: true } | { readonly ok: false; readonly message: string };
 
@@ -88,15 +88,15 @@ export class ContainerFiles {
   private readonly container: FileOwner;
   private readonly mounted: MountedTrees;
   private readonly now: Micros;
-  private readonly brought: BroughtFiles;
+  private readonly imageFiles: ImageFiles;
 
-  constructor(container: FileOwner, mounted: MountedTrees, now: Micros, brought: BroughtFiles) {
+  constructor(container: FileOwner, mounted: MountedTrees, now: Micros, imageFiles: ImageFiles) {
     this.container = container;
     this.mounted = mounted;
     this.now = now;
-    let texts: ReturnType<BroughtFiles> | null = null;
-    this.brought = () => {
-      texts ??= brought();
+    let texts: ReturnType<ImageFiles> | null = null;
+    this.imageFiles = () => {
+      texts ??= imageFiles();
       return texts;
     };
   }
@@ -133,22 +133,22 @@ export class ContainerFiles {
     const full = this.resolve(path);
     const given = this.givenFile(full);
     if (given) return { ...given, writtenAt: this.container.createdAt };
-    const { tree, path: inside } = this.place(full);
+    const { tree, path: inside } = this.locate(full);
     const node = Object.hasOwn(tree, inside) ? tree[inside]! : null;
     if (node) return node.gone ? null : node;
-    const text = tree === this.container.files ? this.broughtText(full) : null;
+    const text = tree === this.container.files ? this.imageText(full) : null;
     if (text !== null) return { text, mode: FILE_MODE, uid: '0', gid: '0', writtenAt: this.container.createdAt };
     return this.hasFolder(full) ? folder(this.container.createdAt) : null;
   }
 
   /** Returns true if the image contains this file. */
-  brings(path: string): boolean {
-    return this.broughtText(this.resolve(path)) !== null;
+  imageHas(path: string): boolean {
+    return this.imageText(this.resolve(path)) !== null;
   }
 
-  private broughtText(full: string): string | null {
-    const brought = this.brought();
-    return Object.hasOwn(brought, full) ? brought[full]! : null;
+  private imageText(full: string): string | null {
+    const imageFiles = this.imageFiles();
+    return Object.hasOwn(imageFiles, full) ? imageFiles[full]! : null;
   }
 
   isFolder(path: string): boolean {
@@ -168,8 +168,8 @@ export class ContainerFiles {
     if (full === '/') for (const name of ROOT_FOLDERS) names.add(name);
     for (const mount of this.container.config.mounts) take(mount.target);
     for (const { path: given } of this.given()) take(given);
-    const { tree, path: inside } = this.place(full);
-    if (tree === this.container.files) for (const name in this.brought()) if (!tree[name]) take(name);
+    const { tree, path: inside } = this.locate(full);
+    if (tree === this.container.files) for (const name in this.imageFiles()) if (!tree[name]) take(name);
     for (const name in tree) {
       const rest = below(inside, name);
       if (rest && !tree[name]!.gone) names.add(rest.split('/')[0]!);
@@ -182,11 +182,11 @@ export class ContainerFiles {
     const full = this.resolve(path);
     if (this.isFolder(full)) return refused('Is a directory');
     if (!this.isFolder(parentOf(full))) return refused('nonexistent directory');
-    const place = this.writable(full);
-    if (!place) return refused(READ_ONLY);
+    const location = this.writable(full);
+    if (!location) return refused(READ_ONLY);
     const { gone: _, ...node } = this.stat(full) ?? { mode: FILE_MODE, uid: '0', gid: '0', text: '' };
     const before = append ? (node.text ?? '') : '';
-    place.tree[place.path] = { ...node, text: before + text, writtenAt: this.now };
+    location.tree[location.path] = { ...node, text: before + text, writtenAt: this.now };
     return WRITTEN;
   }
 
@@ -199,9 +199,9 @@ export class ContainerFiles {
       const above = this.makeFolder(parentOf(full), true);
       if (!above.ok) return above;
     }
-    const place = this.writable(full);
-    if (!place) return refused(READ_ONLY);
-    place.tree[place.path] = folder(this.now);
+    const location = this.writable(full);
+    if (!location) return refused(READ_ONLY);
+    location.tree[location.path] = folder(this.now);
     return WRITTEN;
   }
 
@@ -210,18 +210,18 @@ export class ContainerFiles {
     const full = this.resolve(path);
     if (!this.stat(full)) return refused('No such file or directory');
     if (this.isFolder(full) && !recursive) return refused('is a directory');
-    const place = this.writable(full);
-    if (!place) return refused(READ_ONLY);
+    const location = this.writable(full);
+    if (!location) return refused(READ_ONLY);
     if (this.container.config.mounts.some(({ target }) => target === full)) return refused('Resource busy');
-    for (const name of Object.keys(place.tree))
-      if (name === place.path || below(place.path, name)) delete place.tree[name];
-    if (place.tree !== this.container.files) return WRITTEN;
-    for (const name in this.brought())
-      if (name === full || below(full, name)) place.tree[name] = { ...folder(this.now), gone: true };
+    for (const name of Object.keys(location.tree))
+      if (name === location.path || below(location.path, name)) delete location.tree[name];
+    if (location.tree !== this.container.files) return WRITTEN;
+    for (const name in this.imageFiles())
+      if (name === full || below(full, name)) location.tree[name] = { ...folder(this.now), gone: true };
     return WRITTEN;
   }
 
-  // ---- where things are
+  // ---- path resolution
 
   private given(): readonly MountedFile[] {
     return this.container.config.files ?? [];
@@ -232,7 +232,7 @@ export class ContainerFiles {
   }
 
   /** Resolves a path to the mount with the longest matching prefix, or else to the container's layer. */
-  private place(full: string): Place {
+  private locate(full: string): TreePath {
     let found: ContainerMount | undefined;
     for (const mount of this.container.config.mounts) {
       const isAbove = full === mount.target || below(mount.target, full) !== null;
@@ -246,10 +246,10 @@ export class ContainerFiles {
     return { tree, path: `/${rest}`, readOnly: found.readOnly };
   }
 
-  private writable(full: string): Place | null {
-    const place = this.place(full);
+  private writable(full: string): TreePath | null {
+    const location = this.locate(full);
     const isGivenFolder = full === '/run/secrets' && this.given().length > 0;
-    return this.givenFile(full) || isGivenFolder || place.readOnly ? null : place;
+    return this.givenFile(full) || isGivenFolder || location.readOnly ? null : location;
   }
 
   /** Returns true for the image's directories, mount points and the parents of files. */
@@ -259,13 +259,13 @@ export class ContainerFiles {
     const { mounts } = this.container.config;
     const isAbove = (path: string): boolean => path === full || below(full, path) !== null;
     if (mounts.some(({ target }) => isAbove(target)) || this.given().some(({ path }) => isAbove(path))) return true;
-    const { tree, path } = this.place(full);
+    const { tree, path } = this.locate(full);
     if (path === '/' || Object.keys(tree).some((name) => below(path, name) !== null)) return true;
     if (tree !== this.container.files) return false;
-    const brought = Object.keys(this.brought());
-    if (brought.some((name) => below(full, name) !== null)) return true;
+    const imageFiles = Object.keys(this.imageFiles());
+    if (imageFiles.some((name) => below(full, name) !== null)) return true;
     // The image's deeper directories are assumed to exist, except where some of its files are modelled.
-    const isKnown = parentOf(full) !== '/etc' && brought.some((name) => parentOf(name) === parentOf(full));
+    const isKnown = parentOf(full) !== '/etc' && imageFiles.some((name) => parentOf(name) === parentOf(full));
     return !isKnown && ROOT_FOLDERS.includes(first) && IMAGE_FOLDERS.test(full);
   }
 }

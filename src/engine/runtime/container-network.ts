@@ -22,7 +22,7 @@ export interface ContainerNetwork {
  * Used by attachment tasks, which reserve a network address for a standalone container.
  * `moby: daemon/cluster/executor/container/attachment.go`
  */
-export interface PlaceHolders {
+export interface AttachmentController {
   /** Gives the task's address to the waiting container. Returns false if none is waiting. */
   update(task: Task): boolean;
   /** Holds the attachment until the container leaves. `TaskExecutor.attachmentReleased` reports the end. */

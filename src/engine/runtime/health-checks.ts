@@ -13,7 +13,7 @@ import { commandFor } from './programs/catalogue.ts';
 /** The prefix of health check tokens and timers. */
 export const PROBE = 'probe/';
 /** Limits on the stored results and on the output of each. */
-const PROBES_KEPT = 5;
+const MAX_PROBES = 5;
 const PROBE_OUTPUT = 4096;
 
 /** The runtime operations that health checks need. */
@@ -96,7 +96,7 @@ export class HealthChecks {
     this.owner.event(container, 'exec_die', { execID, exitCode: String(exitCode < 0 ? 137 : exitCode) });
     const { retries, startPeriod } = withDefaults(container.config.health);
     const was = container.health.status;
-    const log = [...(container.health.log ?? []), this.probeResult(container, exitCode)].slice(-PROBES_KEPT);
+    const log = [...(container.health.log ?? []), this.probeResult(container, exitCode)].slice(-MAX_PROBES);
     container.health = { ...container.health, log };
     if (exitCode === 0) container.health = { status: 'healthy', failingStreak: 0, log };
     else if (was !== 'starting' || this.kernel.now - (container.startedAt ?? 0) >= startPeriod) {

@@ -18,7 +18,7 @@ export interface ImageMetadata {
 const MB = 1_000_000;
 
 /** Images with a simulated program of their own, and shell images. */
-const PLAYED: Readonly<Record<string, ImageMetadata>> = {
+const SIMULATED_IMAGES: Readonly<Record<string, ImageMetadata>> = {
   nginx: {
     exposed: ['80/tcp'],
     entrypoint: ['/docker-entrypoint.sh'],
@@ -209,7 +209,7 @@ const SERVERS: Readonly<Record<string, readonly [string, string, number, string?
 };
 
 const KNOWN: ReadonlyMap<string, ImageMetadata> = new Map([
-  ...Object.entries(PLAYED),
+  ...Object.entries(SIMULATED_IMAGES),
   ...Object.entries(SERVERS).map(([name, info]) => [name, serverMetadata(info)] as const),
 ]);
 

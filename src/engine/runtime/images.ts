@@ -113,7 +113,7 @@ export class ImageStore {
   }
 
   /** Stores a locally built image under its names, or untagged if it has none. */
-  keepBuilt(image: Image, names: readonly string[]): void {
+  storeBuilt(image: Image, names: readonly string[]): void {
     const nameless = `<none>@${image.id}`;
     if (names.length === 0)
       this.state.images.set(nameless, { ...image, tags: [nameless], isTagged: false, isLocal: true });

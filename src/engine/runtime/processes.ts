@@ -9,7 +9,7 @@ import type { Container, Image, ProcessState } from './container.ts';
 import type { ContainerFiles } from './container-files.ts';
 import { programNamed } from './programs/catalogue.ts';
 import type { ProcessMessage, ProcessNetwork, Program, ProgramContext } from './programs/program.ts';
-import { deadlyNumber } from './programs/signals.ts';
+import { fatalSignalNumber } from './programs/signals.ts';
 import type { IncomingRequest, Sockets } from './programs/sockets.ts';
 import type { ExecOptions } from './runtime.ts';
 
@@ -71,7 +71,7 @@ export class Processes {
   }
 
   /** Delivers a network message to a process, which may have exited meanwhile. */
-  tell(id: string, message: ProcessMessage): void {
+  deliver(id: string, message: ProcessMessage): void {
     const container = this.host.find(id);
     if (!container) return;
     if (message.kind === 'request') return this.request(container, message.incoming);
@@ -126,7 +126,7 @@ export class Processes {
   /** Sends a signal other than KILL to the main process. Under an init process, an unhandled signal terminates it. */
   signal(container: Container, signal: string): void {
     this.run(container, container.processes[0], (program, context, state) => {
-      const number = deadlyNumber(signal);
+      const number = fatalSignalNumber(signal);
       const isTaken = program.signal(context, state, signal);
       if (!isTaken && container.config.init && number !== undefined) context.exit(128 + number);
     });
@@ -160,7 +160,7 @@ export class Processes {
     const later = (delay: number, kind: string): void => {
       kernel.schedule(delay, 'runtime.timer', machine, { machine, id, run, kind: `${process.number}/${kind}` });
     };
-    return Object.assign(new Surroundings(container, process, network, host), {
+    return Object.assign(new LazyContext(container, process, network, host), {
       containerId: id,
       hostname: container.config.hostname,
       image: host.image(container),
@@ -187,7 +187,7 @@ export class Processes {
       storage: (path) => host.storage(container, path),
       writeAsMain: (stream, text) => host.written(container, container.processes[0] ?? process, stream, text),
       signalMain: (signal) => this.signal(container, signal),
-    } satisfies Omit<ProgramContext, keyof Surroundings>);
+    } satisfies Omit<ProgramContext, keyof LazyContext>);
   }
 
   /** Tokens carry the run and the process number, so that a response reaches the process that made the request. */
@@ -222,7 +222,7 @@ export class Processes {
  * The lazily computed parts of a `ProgramContext`. It is a class because every step creates a context, and getters in
  * an object literal are slow.
  */
-class Surroundings {
+class LazyContext {
   private readonly container: Container;
   private readonly process: ProcessState;
   private readonly wires: ProcessNetwork;

@@ -32,11 +32,11 @@ import { Processes } from './processes.ts';
 import { commandFor, programFor } from './programs/catalogue.ts';
 import { filesOfImage } from './programs/image-files.ts';
 import type { ProcessMessage } from './programs/program.ts';
-import { deadlyNumber, signalName } from './programs/signals.ts';
+import { fatalSignalNumber, signalName } from './programs/signals.ts';
 import { initialRegistry } from './registry.ts';
 import { done, failed, type RuntimeHost, type RuntimeResult } from './runtime-host.ts';
-import { userTrouble } from './users.ts';
-import { creationTrouble, startTrouble } from './validate-config.ts';
+import { validateUser } from './users.ts';
+import { validateCreate, validateStart } from './validate-config.ts';
 import { ANONYMOUS_VOLUME, VolumeStore } from './volumes.ts';
 
 const ANONYMOUS_NAME = /^[0-9a-f]{64}$/;
@@ -130,7 +130,7 @@ export class Runtime {
     });
   }
 
-  // ---- looking things up
+  // ---- lookups
 
   /** By full id, name, or unique id prefix. */
   find(ref: string): Container | undefined {
@@ -162,8 +162,8 @@ export class Runtime {
   create(config: ContainerConfig, taskId: string | null): RuntimeResult<Container> {
     const image = this.images.find(config.image);
     if (!image) return failed('not-found', `No such image: ${config.image}`);
-    const trouble = creationTrouble(config, this.host.cpus());
-    if (trouble !== null) return failed('invalid', trouble);
+    const problem = validateCreate(config, this.host.cpus());
+    if (problem !== null) return failed('invalid', problem);
     if (this.host.isDiskFull?.()) {
       const layer = hexId(this.kernel.random('container-ids'));
       return failed('no-space', `mkdir /var/lib/docker/overlay2/${layer}-init: no space left on device`);
@@ -238,14 +238,14 @@ export class Runtime {
   private wire(id: string, run: number, token: string): void {
     const container = this.state.containers.get(id);
     if (container?.run !== run) return this.host.operationDone(token, failed('conflict', STOPPED));
-    const trouble = this.host.interfaces?.attach(container) ?? null;
-    if (trouble === null) {
+    const problem = this.host.interfaces?.attach(container) ?? null;
+    if (problem === null) {
       const left = this.between('runtime', START_TIME) - WIRE_TIME;
       return this.schedule(left, 'runtime.started', { id, run, token });
     }
-    container.error = trouble;
+    container.error = problem;
     container.exitCode = 128;
-    this.host.operationDone(token, failed('conflict', trouble));
+    this.host.operationDone(token, failed('conflict', problem));
   }
 
   started(id: string, run: number, token: string): void {
@@ -254,8 +254,8 @@ export class Runtime {
       return this.host.operationDone(token, failed('conflict', STOPPED));
     const image = this.images.find(container.config.image);
     if (!image) return this.host.operationDone(token, failed('not-found', `No such image: ${container.config.image}`));
-    const trouble = startTrouble(container.config, image);
-    if (trouble !== null) return this.failToRun(container, trouble, 128, token);
+    const problem = validateStart(container.config, image);
+    if (problem !== null) return this.failToRun(container, problem, 128, token);
     const { program, argv, missing } = programFor(image, container.config.entrypoint, container.config.command);
     if (missing !== null) return this.failToRun(container, missing, 127, token);
     container.state = 'running';
@@ -430,9 +430,9 @@ export class Runtime {
     if (container?.state !== 'running' || container.run !== starting.run)
       return this.host.operationDone(token, failed('conflict', `container ${starting.container} is not running`));
     const image = this.images.find(container.config.image);
-    const trouble = image && userTrouble(image, starting.options.user ?? '');
-    if (trouble) {
-      this.host.output(token, 'stdout', `${trouble}\r\n`);
+    const problem = image && validateUser(image, starting.options.user ?? '');
+    if (problem) {
+      this.host.output(token, 'stdout', `${problem}\r\n`);
       return this.host.operationDone(token, { ok: true, value: 126 });
     }
     const { program, argv } = commandFor(starting.argv);
@@ -441,8 +441,8 @@ export class Runtime {
   }
 
   /** Delivers a network message to a process of this container. */
-  tell(id: string, message: ProcessMessage): void {
-    this.processes.tell(id, message);
+  deliver(id: string, message: ProcessMessage): void {
+    this.processes.deliver(id, message);
   }
 
   /** Stops all containers for a graceful daemon shutdown, and removes all task containers, including exited ones. */
@@ -454,7 +454,7 @@ export class Runtime {
   }
 
   /** Drops pending operations and their waiters after the daemon has stopped. */
-  forgetWork(): void {
+  dropPendingWork(): void {
     this.state.pulls = {};
     this.state.stopWaiters = [];
     this.state.starting = {};
@@ -511,10 +511,10 @@ export class Runtime {
     if (!container) return failed('not-found', `No such container: ${id}`);
     const { config } = container;
     container.config = { ...config, networks, offline: networks.length === 0 };
-    const trouble = isUp(container) ? (this.host.interfaces?.rewire(container) ?? null) : null;
-    if (trouble === null) return done();
+    const problem = isUp(container) ? (this.host.interfaces?.rewire(container) ?? null) : null;
+    if (problem === null) return done();
     container.config = config;
-    return failed('conflict', trouble);
+    return failed('conflict', problem);
   }
 
   /** Pauses or unpauses a running container. Simplified: its timers keep running. */
@@ -556,8 +556,8 @@ export class Runtime {
         this.objectsOf(container),
       );
       if (noCopy || Object.keys(volume.files).length > 0) continue;
-      const brought = Object.entries(filesOfImage(config, this.images.find(config.image) ?? null));
-      for (const [path, text] of brought)
+      const imageFiles = Object.entries(filesOfImage(config, this.images.find(config.image) ?? null));
+      for (const [path, text] of imageFiles)
         if (path.startsWith(`${target}/`))
           volume.files[path.slice(target.length)] = { text, mode: 0o644, uid: '0', gid: '0', writtenAt: now };
       for (const path in files)
@@ -575,7 +575,7 @@ export class Runtime {
     }
   }
 
-  // ---- inside
+  // ---- internals
 
   private healthChanged(container: Container): void {
     this.kernel.begin('container.health', this.machine, this.objectsOf(container), {
@@ -595,7 +595,7 @@ export class Runtime {
       this.schedule(KILL_TIME, 'runtime.exited', { id: container.id, run: container.run, code: 137 });
       return;
     }
-    this.event(container, 'kill', { signal: String(deadlyNumber(signal) ?? signal) });
+    this.event(container, 'kill', { signal: String(fatalSignalNumber(signal) ?? signal) });
     this.processes.signal(container, signal);
   }
 
@@ -653,7 +653,7 @@ export class Runtime {
   }
 
   /** Stores the files at a bind-mounted host path. A file that is itself the mount source has no relative path. */
-  layFiles(source: string, entries: readonly ArchiveEntry[]): void {
+  writeHostFiles(source: string, entries: readonly ArchiveEntry[]): void {
     const tree = (this.state.bound[source] ??= {});
     for (const { path, text, mode } of entries)
       tree[`/${path}`] = { text, mode, uid: '0', gid: '0', writtenAt: this.kernel.now };

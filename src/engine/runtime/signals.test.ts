@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { stopSignalTrouble } from './signals.ts';
+import { validateStopSignal } from './signals.ts';
 
 test.each(['', 'SIGTERM', 'quit', 'SigUsr1', '15', '64', '65', 'SIGRTMIN+3'])('%j is a valid stop signal', (text) => {
-  expect(stopSignalTrouble(text)).toBeNull();
+  expect(validateStopSignal(text)).toBeNull();
 });
 
 test.each(['SIGFOO', '0', 'SIGRTMIN+16', 'TERM 1'])("%j is rejected with Docker's error", (text) => {
-  expect(stopSignalTrouble(text)).toBe(`Invalid signal: ${text}`);
+  expect(validateStopSignal(text)).toBe(`Invalid signal: ${text}`);
 });

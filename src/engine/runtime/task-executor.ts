@@ -17,10 +17,10 @@ import { expandContainerSpec, expandPayload } from '../manager/template/expand.t
 import type { Mount, Task, TaskStatus } from '../store/objects.ts';
 import { type Container, type ContainerConfig, type ContainerMount, isUp, volumeOptionsOf } from './container.ts';
 import type { MountedFile } from './container-files.ts';
-import type { PlaceHolders, TaskNetwork } from './container-network.ts';
+import type { AttachmentController, TaskNetwork } from './container-network.ts';
 import { DEFAULT_STOP_GRACE, type Runtime } from './runtime.ts';
 import type { RuntimeResult } from './runtime-host.ts';
-import { taskMountTrouble } from './validate-mounts.ts';
+import { validateTaskMounts } from './validate-mounts.ts';
 
 /** `controller.go Shutdown`: after the service binding is deactivated. */
 const DRAIN_TIME: Micros = seconds(2);
@@ -62,7 +62,7 @@ export class TaskExecutor implements Executor {
   private readonly runtime: Runtime;
   private readonly agent: () => Agent | null;
   private readonly network: TaskNetwork | null;
-  private readonly places: PlaceHolders | null;
+  private readonly attachments: AttachmentController | null;
 
   constructor(
     kernel: Kernel,
@@ -71,7 +71,7 @@ export class TaskExecutor implements Executor {
     runtime: Runtime,
     agent: () => Agent | null,
     network: TaskNetwork | null = null,
-    places: PlaceHolders | null = null,
+    attachments: AttachmentController | null = null,
   ) {
     this.kernel = kernel;
     this.machine = machine;
@@ -79,7 +79,7 @@ export class TaskExecutor implements Executor {
     this.runtime = runtime;
     this.agent = agent;
     this.network = network;
-    this.places = places;
+    this.attachments = attachments;
   }
 
   prepare(task: Task): void {
@@ -92,7 +92,7 @@ export class TaskExecutor implements Executor {
 
   start(task: Task): void {
     const token = this.begin(task, 'start');
-    if (task.spec.attachment) return this.updatePlace(task);
+    if (task.spec.attachment) return this.updateAttachment(task);
     const container = this.runtime.ofTask(task.id);
     if (!container) return this.end(task.id, noContainer(task));
     if (isUp(container)) return this.startedOrWaiting(task.id, container);
@@ -126,7 +126,7 @@ export class TaskExecutor implements Executor {
 
   wait(task: Task): void {
     const token = this.begin(task, 'wait');
-    if (task.spec.attachment) return this.places?.hold(task);
+    if (task.spec.attachment) return this.attachments?.hold(task);
     const container = this.runtime.ofTask(task.id);
     if (!container) {
       this.kernel.schedule(LOOK_TIME, 'executor.missed', this.machine, {
@@ -169,18 +169,18 @@ export class TaskExecutor implements Executor {
     } else this.runtime.remove(container.id, true, token, true);
   }
 
-  // ---- places on networks
+  // ---- network attachments
 
-  private updatePlace(task: Task): void {
-    if (this.places?.update(task)) return this.end(task.id, this.success(task.id));
+  private updateAttachment(task: Task): void {
+    if (this.attachments?.update(task)) return this.end(task.id, this.success(task.id));
     const message = `could not find attacher for container ${task.spec.attachment?.containerId} to network ${task.networks[0]?.networkId}`;
     this.end(task.id, failure(message, null));
   }
 
   /** Handles the leader's response to releasing an attachment. The second argument is its error, if any. */
-  placeGivenBack(taskId: string, trouble: string | null): void {
+  attachmentReleased(taskId: string, problem: string | null): void {
     if (this.state.operations[taskId]?.operation !== 'wait') return;
-    this.end(taskId, trouble === null ? this.success(taskId) : failure(trouble, null));
+    this.end(taskId, problem === null ? this.success(taskId) : failure(problem, null));
   }
 
   // ---- stopping
@@ -240,8 +240,8 @@ export class TaskExecutor implements Executor {
     if (conflict !== null) return this.end(taskId, failure(conflict, null));
     const config = this.configOf(current.task);
     if (!config.ok) return this.end(taskId, failure(config.message, null));
-    const trouble = taskMountTrouble(config.value.mounts) ?? credentialTrouble(current.task);
-    if (trouble !== null) return this.end(taskId, failure(trouble, null));
+    const problem = validateTaskMounts(config.value.mounts) ?? validateCredentialSpec(current.task);
+    if (problem !== null) return this.end(taskId, failure(problem, null));
     const made = this.runtime.create(config.value, taskId);
     this.end(taskId, made.ok ? this.success(taskId) : failure(made.error.message, null));
   }
@@ -471,7 +471,7 @@ function hostNetworkConflict({ networks, endpoint }: Task): string | null {
 }
 
 /** A Linux daemon rejects Windows credential specs. `moby: daemon/daemon_unix.go parseSecurityOpt` */
-function credentialTrouble({ spec }: Task): string | null {
+function validateCredentialSpec({ spec }: Task): string | null {
   const account = (spec.container.carried.Privileges as api.Privileges | undefined)?.CredentialSpec;
   const kind = (['File', 'Registry', 'Config'] as const).find((key) => account?.[key]);
   return kind ? `invalid --security-opt 2: "credentialspec=${kind.toLowerCase()}://${account![kind]}"` : null;

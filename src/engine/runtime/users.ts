@@ -52,7 +52,7 @@ export function homeOf(text: string): string {
 }
 
 /** Returns an error if the image lacks `USER[:GROUP]` or one of the additional groups, or null. */
-export function userTrouble(image: Image, text: string, groups: readonly string[] = []): string | null {
+export function validateUser(image: Image, text: string, groups: readonly string[] = []): string | null {
   if (text.split(':').some((id) => isNumber(id) && Number(id) > LARGEST_ID))
     return `uids and gids must be in range 0-${LARGEST_ID}`;
   const repository = repositoryOf(image);

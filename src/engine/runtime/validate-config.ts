@@ -4,10 +4,10 @@
  * `daemon_unix.go verifyPlatformContainerResources`; `runc: libcontainer/configs/validate`; messages as recorded.
  */
 import { type ContainerConfig, carriedList, type Image } from './container.ts';
-import { stopSignalTrouble } from './signals.ts';
-import { userTrouble } from './users.ts';
-import { loggerTrouble, logOptionTrouble } from './validate-logging.ts';
-import { mountTrouble } from './validate-mounts.ts';
+import { validateStopSignal } from './signals.ts';
+import { validateUser } from './users.ts';
+import { validateLogger, validateLogOptions } from './validate-logging.ts';
+import { validateMounts } from './validate-mounts.ts';
 
 const LEAST_MEMORY_BYTES = 6 * 2 ** 20;
 /** `HOST_NAME_MAX` */
@@ -27,45 +27,45 @@ const CAPABILITIES = new Set(
 const NAMESPACED_SYSCTL = /^(net\.|fs\.mqueue\.|kernel\.(msg|sem$|shm|domainname$))/;
 
 /** Returns an error if the container cannot be created on a machine with this many CPUs, or null. */
-export function creationTrouble(config: ContainerConfig, cpus: number): string | null {
+export function validateCreate(config: ContainerConfig, cpus: number): string | null {
   const { workingDir, stopSignal, mounts, carried } = config;
   if (workingDir !== '' && !workingDir.startsWith('/'))
     return `the working directory '${workingDir}' is invalid, it needs to be an absolute path`;
   if (carried?.Isolation && carried.Isolation !== 'default') return `invalid isolation '${carried.Isolation}' on linux`;
   return (
-    stopSignalTrouble(stopSignal) ??
-    capabilityTrouble(config, 'CapAdd') ??
-    capabilityTrouble(config, 'CapDrop') ??
-    limitTrouble(config, cpus) ??
-    logOptionTrouble(config) ??
-    mountTrouble(mounts)
+    validateStopSignal(stopSignal) ??
+    validateCapabilities(config, 'CapAdd') ??
+    validateCapabilities(config, 'CapDrop') ??
+    validateLimits(config, cpus) ??
+    validateLogOptions(config) ??
+    validateMounts(mounts)
   );
 }
 
 /** Returns an error if the container's process cannot be set up, or null. */
-export function startTrouble(config: ContainerConfig, image: Image): string | null {
+export function validateStart(config: ContainerConfig, image: Image): string | null {
   return (
-    userTrouble(image, config.user, carriedList(config, 'GroupAdd')) ??
-    loggerTrouble(config) ??
-    sysctlTrouble(config) ??
-    hostnameTrouble(config)
+    validateUser(image, config.user, carriedList(config, 'GroupAdd')) ??
+    validateLogger(config) ??
+    validateSysctls(config) ??
+    validateHostname(config)
   );
 }
 
-function capabilityTrouble(config: ContainerConfig, field: 'CapAdd' | 'CapDrop'): string | null {
+function validateCapabilities(config: ContainerConfig, field: 'CapAdd' | 'CapDrop'): string | null {
   const unknown = carriedList(config, field)
     .map((name) => name.toUpperCase().replace(/^CAP_/, ''))
     .find((name) => !CAPABILITIES.has(name));
   return unknown === undefined ? null : `invalid ${field}: unknown capability: "CAP_${unknown}"`;
 }
 
-function limitTrouble({ memoryBytes, nanoCpus }: ContainerConfig, cpus: number): string | null {
+function validateLimits({ memoryBytes, nanoCpus }: ContainerConfig, cpus: number): string | null {
   if (memoryBytes !== 0 && memoryBytes < LEAST_MEMORY_BYTES) return 'Minimum memory limit allowed is 6MB';
   if (nanoCpus >= 0 && nanoCpus <= cpus * 1e9) return null;
   return `Range of CPUs is from 0.01 to ${cpus}.00, as there are only ${cpus} CPUs available`;
 }
 
-function sysctlTrouble({ carried, mode }: ContainerConfig): string | null {
+function validateSysctls({ carried, mode }: ContainerConfig): string | null {
   const names = Object.keys(carried?.Sysctls ?? {});
   const shared = names.find((name) => !NAMESPACED_SYSCTL.test(name));
   if (shared !== undefined) return runcFailed(`sysctl "${shared}" is not in a separate kernel namespace`);
@@ -73,7 +73,7 @@ function sysctlTrouble({ carried, mode }: ContainerConfig): string | null {
   return ofHost === undefined ? null : runcFailed(`sysctl "${ofHost}" not allowed in host network namespace`);
 }
 
-function hostnameTrouble({ hostname }: ContainerConfig): string | null {
+function validateHostname({ hostname }: ContainerConfig): string | null {
   if (hostname.length <= LONGEST_HOSTNAME) return null;
   return runcFailed('unable to start container process: error during container init: sethostname: invalid argument');
 }

@@ -11,7 +11,7 @@ const FILE_OPTION = /^(max-(file|size|buffer-size)|compress|(labels|env)(-regex)
 const SIZE = /^\d+(\.\d+)? ?([kmgtp]i?)?b?$/i;
 
 /** Returns an error if the log driver or its options are invalid, or null. */
-export function logOptionTrouble(config: ContainerConfig): string | null {
+export function validateLogOptions(config: ContainerConfig): string | null {
   const { driver, options } = logConfigOf(config);
   const { mode } = options;
   if (driver === 'none') return null;
@@ -25,7 +25,7 @@ export function logOptionTrouble(config: ContainerConfig): string | null {
 }
 
 /** Returns an error if the log driver cannot start, or null. */
-export function loggerTrouble(config: ContainerConfig): string | null {
+export function validateLogger(config: ContainerConfig): string | null {
   const { driver, options } = logConfigOf(config);
   const failed = (why: string): string => `failed to initialize logging driver: ${why}`;
   const size = options['max-size'];

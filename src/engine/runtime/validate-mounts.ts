@@ -18,8 +18,8 @@ const OPTIONS: ReadonlyMap<string, readonly string[]> = new Map([
 ]);
 
 /** Returns an error if a local volume's name or options are invalid, or null. An empty name is valid. */
-export function volumeTrouble(name: string, options: Readonly<Record<string, string>> = {}): string | null {
-  const wrongName = name === '' ? null : volumeNameTrouble(name);
+export function validateVolume(name: string, options: Readonly<Record<string, string>> = {}): string | null {
+  const wrongName = name === '' ? null : validateVolumeName(name);
   if (wrongName !== null) return wrongName;
   const given = Object.keys(options);
   const unknown = given.find((option) => !OPTIONS.has(option));
@@ -28,7 +28,7 @@ export function volumeTrouble(name: string, options: Readonly<Record<string, str
   return missing === undefined ? null : `create ${name}: missing required option: "${missing}"`;
 }
 
-function volumeNameTrouble(name: string): string | null {
+function validateVolumeName(name: string): string | null {
   if (NAME.test(name)) return null;
   if (name.length === 1)
     return `create ${name}: volume name is too short, names should be at least two alphanumeric characters`;
@@ -36,7 +36,7 @@ function volumeNameTrouble(name: string): string | null {
 }
 
 /** Returns an error for the first invalid mount, or null. */
-export function mountTrouble(mounts: readonly ContainerMount[]): string | null {
+export function validateMounts(mounts: readonly ContainerMount[]): string | null {
   const targets = new Set<string>();
   for (const { type, source, target, readOnly, options, makesSource } of mounts) {
     const invalid = (why: string): string => `invalid mount config for type "${type}": ${why}`;
@@ -50,8 +50,8 @@ export function mountTrouble(mounts: readonly ContainerMount[]): string | null {
     const place = target.replace(/\/+$/, '');
     if (targets.has(place)) return `Duplicate mount point: ${target}`;
     targets.add(place);
-    const trouble = type === 'volume' ? volumeTrouble(source, options) : null;
-    if (trouble !== null) return trouble;
+    const problem = type === 'volume' ? validateVolume(source, options) : null;
+    if (problem !== null) return problem;
   }
   return null;
 }
@@ -60,7 +60,7 @@ export function mountTrouble(mounts: readonly ContainerMount[]): string | null {
  * The executor's checks of a task's mounts, made before the daemon's. `moby:
  * daemon/cluster/executor/container/validate.go`
  */
-export function taskMountTrouble(mounts: readonly ContainerMount[]): string | null {
+export function validateTaskMounts(mounts: readonly ContainerMount[]): string | null {
   for (const { type, source, target } of mounts) {
     const isPath = source.startsWith('/');
     if (!target.startsWith('/')) return `invalid mount target, must be an absolute path: ${target}`;

@@ -260,7 +260,7 @@ function base64(text: string): string {
   return out;
 }
 
-// ---- one address after the other
+// ---- requests
 
 function next(io: ClientIo, state: CurlState): void {
   const { settings } = state;
@@ -310,7 +310,7 @@ function ask(io: ClientIo, state: CurlState): void {
   io.connect(`request-${state.requests}`, call);
 }
 
-// ---- what came of it
+// ---- results
 
 type Answer = Extract<CallResult, { ok: true }>;
 type Failure = Extract<CallResult, { ok: false }>;

@@ -90,11 +90,11 @@ function answered(io: ClientIo, state: NcState, result: CallResult): void {
           : `Connection to ${place} ${port} port [${protocol}/*] succeeded!\n`,
       );
     if (!state.scan && result.ok) io.write('stdout', result.response.body.replace(/\n?$/, '\n'));
-  } else if (!result.ok) complain(io, state, result.reason, place, port);
+  } else if (!result.ok) printError(io, state, result.reason, place, port);
   next(io, state);
 }
 
-function complain(io: ClientIo, state: NcState, reason: string, place: string, port: number): void {
+function printError(io: ClientIo, state: NcState, reason: string, place: string, port: number): void {
   const { host, verbose, scan } = state;
   const busybox = io.flavour === 'busybox';
   if (reason === 'name not found') {

@@ -14,21 +14,21 @@ export function decode(type: GoType, json: unknown): Decoded {
   try {
     return { ok: true, value: read(type, json, { struct: '', path: [] }) };
   } catch (error) {
-    if (error instanceof Unfit) return { ok: false, message: error.message };
+    if (error instanceof TypeMismatch) return { ok: false, message: error.message };
     throw error;
   }
 }
 
 /** Aborts decoding from any depth. `decode` always catches it. */
-class Unfit extends Error {}
+class TypeMismatch extends Error {}
 
 /** The position in the value: the innermost struct and the field path. */
-interface Place {
+interface FieldPath {
   readonly struct: string;
   readonly path: readonly string[];
 }
 
-function read(type: GoType, json: unknown, at: Place): unknown {
+function read(type: GoType, json: unknown, at: FieldPath): unknown {
   if (json === null || json === undefined) return undefined;
   switch (type.kind) {
     case 'pointer':
@@ -36,31 +36,31 @@ function read(type: GoType, json: unknown, at: Place): unknown {
     case 'interface':
       return type.read ? readByItself(type.read, json) : json;
     case 'struct':
-      return isObject(json) ? readStruct(type, json, at) : unfit(json, type, at);
+      return isObject(json) ? readStruct(type, json, at) : mismatch(json, type, at);
     case 'map':
-      return isObject(json) ? readMap(type.element, json, at) : unfit(json, type, at);
+      return isObject(json) ? readMap(type.element, json, at) : mismatch(json, type, at);
     case 'slice':
       return Array.isArray(json)
         ? json.map((element) => readElement(type.element, element, at))
-        : unfit(json, type, at);
+        : mismatch(json, type, at);
     case 'string':
-      return typeof json === 'string' ? readText(type.name, json) : unfit(json, type, at);
+      return typeof json === 'string' ? readText(type.name, json) : mismatch(json, type, at);
     case 'bool':
-      return typeof json === 'boolean' ? json : unfit(json, type, at);
+      return typeof json === 'boolean' ? json : mismatch(json, type, at);
     case 'int':
     case 'uint':
     case 'float':
-      return typeof json === 'number' ? readNumber(type, type.kind, json, at) : unfit(json, type, at);
+      return typeof json === 'number' ? readNumber(type, type.kind, json, at) : mismatch(json, type, at);
   }
 }
 
 function readByItself(reader: (json: unknown) => Decoded, json: unknown): unknown {
   const result = reader(json);
-  if (!result.ok) throw new Unfit(result.message);
+  if (!result.ok) throw new TypeMismatch(result.message);
   return result.value;
 }
 
-function readStruct(type: GoStruct, json: Record<string, unknown>, at: Place): unknown {
+function readStruct(type: GoStruct, json: Record<string, unknown>, at: FieldPath): unknown {
   const struct = type.name.replace(/^.*\./, '');
   const fields = knownFieldsOf(type);
   const given: Record<string, unknown> = {};
@@ -87,13 +87,13 @@ function sameFold(a: string, b: string): boolean {
   return a.toLowerCase() === b.toLowerCase();
 }
 
-function readMap(element: GoType, json: Record<string, unknown>, at: Place): unknown {
+function readMap(element: GoType, json: Record<string, unknown>, at: FieldPath): unknown {
   // Keys such as `__proto__` are keys like any other.
   return Object.fromEntries(Object.entries(json).map(([key, value]) => [key, readElement(element, value, at)]));
 }
 
 /** In lists and maps `null` is the zero value. Simplified: also where Go has a nil pointer. */
-function readElement(type: GoType, json: unknown, at: Place): unknown {
+function readElement(type: GoType, json: unknown, at: FieldPath): unknown {
   return read(type, json, at) ?? zero(type);
 }
 
@@ -122,7 +122,7 @@ function zero(type: GoType): unknown {
 function readText(name: string, text: string): string {
   if (name !== '[]uint8') return text;
   const wrong = firstWrongByte(text);
-  if (wrong !== null) throw new Unfit(`illegal base64 data at input byte ${wrong}`);
+  if (wrong !== null) throw new TypeMismatch(`illegal base64 data at input byte ${wrong}`);
   return text;
 }
 
@@ -148,9 +148,9 @@ function wrongPadding(text: string, at: number, digits: number): number | null {
   return rest.length > wanted ? at + wanted : null;
 }
 
-function readNumber(type: GoType, kind: 'int' | 'uint' | 'float', value: number, at: Place): number {
+function readNumber(type: GoType, kind: 'int' | 'uint' | 'float', value: number, at: FieldPath): number {
   if (kind === 'float' || (Number.isInteger(value) && fits(kind, typeName(type), value))) return value;
-  return unfit(value, type, at, `number ${value}`);
+  return mismatch(value, type, at, `number ${value}`);
 }
 
 function fits(kind: 'int' | 'uint', name: string, value: number): boolean {
@@ -160,9 +160,9 @@ function fits(kind: 'int' | 'uint', name: string, value: number): boolean {
   return value >= -(2 ** (bits - 1)) && value <= (bits === 64 ? 2 ** 63 : 2 ** (bits - 1) - 1);
 }
 
-function unfit(json: unknown, type: GoType, { struct, path }: Place, what = kindOf(json)): never {
+function mismatch(json: unknown, type: GoType, { struct, path }: FieldPath, what = kindOf(json)): never {
   const where = path.length > 0 ? `Go struct field ${struct}.${path.join('.')} of type ` : 'Go value of type ';
-  throw new Unfit(`json: cannot unmarshal ${what} into ${where}${typeName(type)}`);
+  throw new TypeMismatch(`json: cannot unmarshal ${what} into ${where}${typeName(type)}`);
 }
 
 function kindOf(json: unknown): string {

@@ -22,7 +22,7 @@ const monthType: GoType = { kind: 'int', name: 'time.Month', print: (value) => M
 const weekdayType: GoType = { kind: 'int', name: 'time.Weekday', print: (value) => DAYS[Number(value)]! };
 
 /** The calendar fields of a time. */
-interface Moment {
+interface TimeParts {
   year: number;
   month: number;
   day: number;
@@ -36,7 +36,7 @@ interface Moment {
   unixMs: number;
 }
 
-function momentOf(value: unknown): Moment {
+function timePartsOf(value: unknown): TimeParts {
   const text = timeText(value);
   const date = new Date(text.replace(/\.\d+/, ''));
   const year = date.getUTCFullYear();
@@ -57,8 +57,8 @@ function momentOf(value: unknown): Moment {
 }
 
 /** A method without arguments that gives a number. */
-function number(read: (moment: Moment) => number, type = goInt): GoMethod {
-  return { parameters: 0, call: (value) => ({ type, value: read(momentOf(value)) }) };
+function number(read: (parts: TimeParts) => number, type = goInt): GoMethod {
+  return { parameters: 0, call: (value) => ({ type, value: read(timePartsOf(value)) }) };
 }
 
 const itself: GoMethod = { parameters: 0, call: (value) => ({ type: goTime, value }) };
@@ -105,7 +105,7 @@ function timeText(value: unknown): string {
 const two = (value: number, pad = '0'): string => String(value).padStart(2, pad);
 
 /** The elements of a layout, each written as it appears in the reference time `Mon Jan 2 15:04:05 MST 2006`. */
-const PIECES: Readonly<Record<string, (moment: Moment) => string>> = {
+const PIECES: Readonly<Record<string, (parts: TimeParts) => string>> = {
   January: ({ month }) => MONTHS[month - 1]!,
   Jan: ({ month }) => MONTHS[month - 1]!.slice(0, 3),
   Monday: ({ weekday }) => DAYS[weekday]!,
@@ -153,10 +153,10 @@ const LAYOUT = new RegExp(
 
 /** Implements `time.Format`. */
 function formatTime(value: unknown, layout: string): string {
-  const moment = momentOf(value);
+  const parts = timePartsOf(value);
   return layout.replace(LAYOUT, (piece) => {
-    if (!/^[.,]/.test(piece)) return PIECES[piece]?.(moment) ?? piece;
-    const digits = String(moment.nanosecond)
+    if (!/^[.,]/.test(piece)) return PIECES[piece]?.(parts) ?? piece;
+    const digits = String(parts.nanosecond)
       .padStart(9, '0')
       .slice(0, piece.length - 1);
     const shown = piece[1] === '9' ? digits.replace(/0+$/, '') : digits;

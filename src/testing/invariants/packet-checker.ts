@@ -103,7 +103,7 @@ export class PacketChecker {
 
   private chosen(hop: Hop, choice: string): Violation | null {
     const { machine, flow, candidates = [] } = hop;
-    const path = [...this.cluster.fabric.state.walks.values()].find((walk) => walk.flow === flow && walk.path)?.path;
+    const path = [...this.cluster.fabric.state.transits.values()].find((walk) => walk.flow === flow && walk.path)?.path;
     const network = path?.network ?? '';
     const service = path?.service ?? '';
     for (const { endpoint, name, weight } of candidates) {

@@ -2,7 +2,7 @@
 import type { EpochMs } from './time.ts';
 
 /** Wraps `write` so that it caches its last result for each object. */
-export function keptJson<Source extends object, Json>(
+export function cachedJson<Source extends object, Json>(
   write: (source: Source, epochMs: EpochMs) => Json,
 ): (source: Source, epochMs: EpochMs) => Json {
   const written = new WeakMap<Source, { epochMs: EpochMs; json: Json }>();

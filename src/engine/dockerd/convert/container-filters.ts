@@ -45,22 +45,21 @@ export function containerFilter(
   const parsed = parseFilters(text, KEYS);
   if (!parsed.ok) return parsed;
   const { filters } = parsed;
-  const [published, exposed] = [portsAskedFor(filters, 'publish'), portsAskedFor(filters, 'expose')];
-  const complaint =
-    complaintAbout(filters, daemon) ?? [published, exposed].find((wanted) => typeof wanted === 'string');
-  if (typeof complaint === 'string') return { ok: false, failure: { status: 400, message: complaint } };
+  const [published, exposed] = [parsePortFilter(filters, 'publish'), parsePortFilter(filters, 'expose')];
+  const problem = invalidValue(filters, daemon) ?? [published, exposed].find((wanted) => typeof wanted === 'string');
+  if (typeof problem === 'string') return { ok: false, failure: { status: 400, message: problem } };
   const passes = (container: Container): boolean =>
     isOfState(container, filters) &&
     isNamed(container, filters, daemon) &&
     isOnNetwork(container, filters) &&
     hasVolume(container, filters) &&
     isBetween(container.createdAt, filters, daemon) &&
-    hasPort(container, published as PortsWanted, ({ PublicPort }) => PublicPort, daemon) &&
-    hasPort(container, exposed as PortsWanted, ({ PrivatePort }) => PrivatePort, daemon);
+    hasPort(container, published as PortRanges, ({ PublicPort }) => PublicPort, daemon) &&
+    hasPort(container, exposed as PortRanges, ({ PrivatePort }) => PrivatePort, daemon);
   return { ok: true, asksState: Boolean(filters.status?.length), passes };
 }
 
-function complaintAbout(filters: Filters, daemon: Daemon): string | null {
+function invalidValue(filters: Filters, daemon: Daemon): string | null {
   const code = filters.exited?.find((text) => !/^[-+]?\d+$/.test(text));
   if (code !== undefined) return `strconv.Atoi: parsing ${JSON.stringify(code)}: invalid syntax`;
   const state = filters.status?.find((status) => !STATES.includes(status));
@@ -112,10 +111,10 @@ function isBetween(createdAt: Micros, { since, before }: Filters, { host }: Daem
 }
 
 /** Port ranges with their protocol. Null matches any port. */
-type PortsWanted = readonly { first: number; last: number; protocol: string }[] | null;
+type PortRanges = readonly { first: number; last: number; protocol: string }[] | null;
 
 /** Parses `80`, `53/udp` or `8000-8010/tcp`, or returns an error. `go-connections: nat/parse.go` */
-function portsAskedFor(filters: Filters, key: 'publish' | 'expose'): PortsWanted | string {
+function parsePortFilter(filters: Filters, key: 'publish' | 'expose'): PortRanges | string {
   const wanted: { first: number; last: number; protocol: string }[] = [];
   for (const text of filters[key] ?? []) {
     if (text.includes(':')) return `filter for '${key}' should not contain ':': ${text}`;
@@ -133,7 +132,7 @@ function portsAskedFor(filters: Filters, key: 'publish' | 'expose'): PortsWanted
 
 function hasPort(
   container: Container,
-  wanted: PortsWanted,
+  wanted: PortRanges,
   portOf: (port: api.ContainerPort) => number | undefined,
   daemon: Daemon,
 ): boolean {

@@ -7,7 +7,7 @@ import type * as api from '../../../protocol/engine-api.ts';
 import { seconds } from '../../kernel/time.ts';
 import { parseImageReference } from '../../manager/controlapi/image-reference.ts';
 import { type ContainerConfig, type ContainerMount, volumeOptionsOf } from '../../runtime/container.ts';
-import { type Conversion, converted, unfit } from './conversion.ts';
+import { type Conversion, converted, invalid } from './conversion.ts';
 import { fromNanos } from './time.ts';
 
 type Words = string | readonly string[] | null;
@@ -76,17 +76,17 @@ export const RESTARTS = ['no', 'always', 'on-failure', 'unless-stopped'] as cons
 
 export function containerConfigFrom(given: Partial<GivenContainer>, name: string): Conversion<ContainerConfig> {
   const image = given.Image ?? '';
-  if (image === '') return unfit('no command specified');
+  if (image === '') return invalid('no command specified');
   if (!parseImageReference(image) && !/^(sha256:)?[0-9a-f]{12,64}$/.test(image))
-    return unfit('invalid reference format');
+    return invalid('invalid reference format');
   const host = given.HostConfig ?? {};
   const restart = RESTARTS.find((policy) => policy === (host.RestartPolicy?.Name || 'no'));
   if (!restart)
-    return unfit(
+    return invalid(
       `invalid restart policy: unknown policy '${host.RestartPolicy?.Name}'; use one of 'no', 'always', 'on-failure', or 'unless-stopped'`,
     );
   const tooShort = HEALTH_DURATIONS.find((field) => isBelowMinimum(given.Healthcheck?.[field] ?? 0));
-  if (tooShort) return unfit(`${tooShort} in Healthcheck cannot be less than 1ms`);
+  if (tooShort) return invalid(`${tooShort} in Healthcheck cannot be less than 1ms`);
   const network = host.NetworkMode ?? 'default';
   const exposed = Object.keys(given.ExposedPorts ?? {});
   return converted({

@@ -5,7 +5,7 @@
 import type * as api from '../../../protocol/engine-api.ts';
 import type { ContainerSpec, FileReference, HealthConfig, Mount } from '../../store/objects.ts';
 import { filled, list, sortedMap, struct } from '../go-json.ts';
-import { type Conversion, converted, unfit } from './conversion.ts';
+import { type Conversion, converted, invalid } from './conversion.ts';
 import { fromNanos, nanos } from './time.ts';
 
 /** Fields that the engine stores in Docker's spelling without interpreting them. */
@@ -26,17 +26,17 @@ const PROPAGATIONS: readonly string[] = ['rprivate', 'private', 'rshared', 'shar
 
 export function containerSpecFrom(given: api.ContainerSpec): Conversion<ContainerSpec> {
   for (const { Type: type, BindOptions } of given.Mounts ?? []) {
-    if (type && !MOUNT_TYPES.includes(type.toLowerCase())) return unfit(`invalid MountType: ${JSON.stringify(type)}`);
+    if (type && !MOUNT_TYPES.includes(type.toLowerCase())) return invalid(`invalid MountType: ${JSON.stringify(type)}`);
     const propagation = BindOptions?.Propagation;
     if (propagation && !PROPAGATIONS.includes(propagation.toLowerCase()))
-      return unfit(`invalid MountPropagation: ${JSON.stringify(propagation)}`);
+      return invalid(`invalid MountPropagation: ${JSON.stringify(propagation)}`);
   }
   const account = given.Privileges?.CredentialSpec;
-  const trouble = account && credentialTrouble(account);
-  if (trouble) return unfit(`invalid CredentialSpec: ${trouble}`);
+  const problem = account && validateCredentialSpec(account);
+  if (problem) return invalid(`invalid CredentialSpec: ${problem}`);
   for (const { File, Runtime } of given.Configs ?? []) {
-    if (!File && !Runtime) return unfit('invalid Config: either File or Runtime should be set');
-    if (File && Runtime) return unfit('invalid Config: cannot specify both File and Runtime');
+    if (!File && !Runtime) return invalid('invalid Config: either File or Runtime should be set');
+    if (File && Runtime) return invalid('invalid Config: cannot specify both File and Runtime');
   }
   return converted({
     image: given.Image ?? '',
@@ -65,7 +65,7 @@ export function containerSpecFrom(given: api.ContainerSpec): Conversion<Containe
 }
 
 /** A credential spec must name exactly one source. */
-function credentialTrouble(spec: api.CredentialSpec): string | null {
+function validateCredentialSpec(spec: api.CredentialSpec): string | null {
   const places = (['Config', 'File', 'Registry'] as const).flatMap((key) =>
     spec[key] ? `"${key.toLowerCase()}"` : [],
   );

@@ -6,6 +6,6 @@ export function converted<T>(value: T): Conversion<T> {
 }
 
 /** Returns a failed conversion. */
-export function unfit(message: string): { readonly ok: false; readonly message: string } {
+export function invalid(message: string): { readonly ok: false; readonly message: string } {
   return { ok: false, message };
 }

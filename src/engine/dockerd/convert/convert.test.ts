@@ -6,7 +6,7 @@ import { filled, sortedMap, struct } from '../go-json.ts';
 import { humanDuration } from '../human-duration.ts';
 import { macAddress } from './endpoint.ts';
 import { mergeSwarmSpec, swarmSpecJson } from './swarm.ts';
-import { parseMoment, rfc3339, unixSeconds } from './time.ts';
+import { parseTimestamp, rfc3339, unixSeconds } from './time.ts';
 
 const minutes = (n: number) => seconds(60 * n);
 const hours = (n: number) => minutes(60 * n);
@@ -25,7 +25,7 @@ describe('times', () => {
     [EPOCH, 41 * 86_400_000_000, '2027-01-01T00:00:00Z'],
   ])('epoch %i and %i microseconds are %s', (epoch, at, expected) => {
     expect(rfc3339(epoch, at)).toBe(expected);
-    expect(parseMoment(epoch, expected)).toBe(at);
+    expect(parseTimestamp(epoch, expected)).toBe(at);
   });
 
   it.each([
@@ -35,7 +35,7 @@ describe('times', () => {
     ['2026-11-21', 0],
     ['yesterday', null],
   ])('%s is %i', (text, expected) => {
-    expect(parseMoment(EPOCH, text)).toBe(expected);
+    expect(parseTimestamp(EPOCH, text)).toBe(expected);
   });
 
   it('are truncated to whole seconds', () => {

@@ -12,7 +12,7 @@ import { attachmentsOf, derivedHex, macAddress } from './endpoint.ts';
 import { networkJson } from './network.ts';
 
 /** Converts a swarm network that is present on this host. */
-export function hereNetworkJson(network: Network, daemon: Daemon, verbose = false): api.Network {
+export function presentNetworkJson(network: Network, daemon: Daemon, verbose = false): api.Network {
   const { name } = network.spec.annotations;
   const peers = daemon.host.swarm.peers?.(network.id) ?? [];
   const address = daemon.host.swarm.attachment(network.id);

@@ -5,7 +5,7 @@ import type * as api from '../../../protocol/engine-api.ts';
 import type { NodeWithStatus } from '../../manager/controlapi/control-request.ts';
 import type { Availability, GenericResource, NodeDescription, NodeRole, NodeSpec } from '../../store/objects.ts';
 import { filled, sortedMap, struct } from '../go-json.ts';
-import { type Conversion, converted, unfit } from './conversion.ts';
+import { type Conversion, converted, invalid } from './conversion.ts';
 import { head } from './meta.ts';
 import { tlsInfoJson } from './swarm.ts';
 import type { EpochMs } from './time.ts';
@@ -81,9 +81,9 @@ const AVAILABILITIES: readonly string[] = ['active', 'pause', 'drain'] satisfies
 export function nodeSpecFrom(spec: Partial<api.NodeSpec>): Conversion<NodeSpec> {
   const role: string = spec.Role ?? '';
   const availability: string = spec.Availability ?? '';
-  if (!ROLES.includes(role.toLowerCase())) return unfit(`invalid Role: ${JSON.stringify(role)}`);
+  if (!ROLES.includes(role.toLowerCase())) return invalid(`invalid Role: ${JSON.stringify(role)}`);
   if (!AVAILABILITIES.includes(availability.toLowerCase()))
-    return unfit(`invalid Availability: ${JSON.stringify(availability)}`);
+    return invalid(`invalid Availability: ${JSON.stringify(availability)}`);
   return converted({
     annotations: { name: spec.Name ?? '', labels: { ...spec.Labels } },
     desiredRole: role.toLowerCase() as NodeRole,

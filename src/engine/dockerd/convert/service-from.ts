@@ -17,7 +17,7 @@ import type {
   UpdateConfig,
 } from '../../store/objects.ts';
 import { containerSpecFrom } from './container-spec.ts';
-import { type Conversion, converted, unfit } from './conversion.ts';
+import { type Conversion, converted, invalid } from './conversion.ts';
 import { genericFrom } from './node.ts';
 import { fromNanos } from './time.ts';
 
@@ -49,9 +49,9 @@ export function serviceSpecFrom(given: GivenServiceSpec, name: string): Conversi
 const MISMATCH = 'mismatched Runtime and *Spec fields';
 
 function taskSpecFrom(given: api.TaskSpec): Conversion<TaskSpec> {
-  if (given.Runtime === 'plugin') return unfit(MISMATCH);
-  if (given.Runtime && given.Runtime !== 'container') return unfit('unsupported runtime');
-  if (!given.ContainerSpec) return unfit(MISMATCH);
+  if (given.Runtime === 'plugin') return invalid(MISMATCH);
+  if (given.Runtime && given.Runtime !== 'container') return invalid('unsupported runtime');
+  if (!given.ContainerSpec) return invalid(MISMATCH);
   const container = containerSpecFrom(given.ContainerSpec);
   if (!container.ok) return container;
   const restart = restartFrom(given.RestartPolicy);
@@ -107,7 +107,7 @@ function restartFrom(given: api.RestartPolicy | undefined | null): Conversion<Re
   if (!given) return converted(DEFAULT_RESTART);
   const condition: string = given.Condition || 'any';
   if (condition !== 'none' && condition !== 'on-failure' && condition !== 'any')
-    return unfit(`invalid RestartCondition: ${JSON.stringify(condition)}`);
+    return invalid(`invalid RestartCondition: ${JSON.stringify(condition)}`);
   return converted({
     condition,
     delay: given.Delay === undefined || given.Delay === null ? DEFAULT_RESTART.delay : fromNanos(given.Delay),
@@ -131,9 +131,9 @@ function updateConfigFrom(given: Partial<api.UpdateConfig> | undefined | null): 
   if (!given) return converted(null);
   const failureAction: string = given.FailureAction || 'pause';
   if (failureAction !== 'pause' && failureAction !== 'continue' && failureAction !== 'rollback')
-    return unfit(`unrecognized update failure action ${failureAction}`);
+    return invalid(`unrecognized update failure action ${failureAction}`);
   const order: string = given.Order || 'stop-first';
-  if (order !== 'stop-first' && order !== 'start-first') return unfit(`unrecognized update order ${order}`);
+  if (order !== 'stop-first' && order !== 'start-first') return invalid(`unrecognized update order ${order}`);
   return converted({
     parallelism: given.Parallelism ?? 0,
     delay: fromNanos(given.Delay ?? 0),
@@ -147,7 +147,7 @@ function updateConfigFrom(given: Partial<api.UpdateConfig> | undefined | null): 
 function endpointFrom(given: api.EndpointSpec | undefined | null): Conversion<EndpointSpec | null> {
   if (!given) return converted(null);
   const mode: string = given.Mode || 'vip';
-  if (mode !== 'vip' && mode !== 'dnsrr') return unfit(`invalid resolution mode: ${JSON.stringify(mode)}`);
+  if (mode !== 'vip' && mode !== 'dnsrr') return invalid(`invalid resolution mode: ${JSON.stringify(mode)}`);
   return converted({ mode, ports: (given.Ports ?? []).map(portFrom) });
 }
 
@@ -166,7 +166,7 @@ function portFrom(given: api.PortConfig): PortConfig {
 function modeFrom(given: api.ServiceMode): Conversion<ServiceMode> {
   const { Global, Replicated, ReplicatedJob, GlobalJob } = given;
   if ([Global, Replicated, ReplicatedJob, GlobalJob].filter(Boolean).length > 1)
-    return unfit('must specify only one service mode');
+    return invalid('must specify only one service mode');
   if (Global) return converted({ kind: 'global' });
   if (GlobalJob) return converted({ kind: 'global-job' });
   if (ReplicatedJob) {

@@ -9,7 +9,7 @@ import {
   taskStateName,
 } from '../../store/objects.ts';
 import { filled, list, struct } from '../go-json.ts';
-import { keptJson } from './cached-json.ts';
+import { cachedJson } from './cached-json.ts';
 import { annotationsJson, head } from './meta.ts';
 import { swarmNetworkJson } from './network.ts';
 import { genericJson } from './node.ts';
@@ -26,18 +26,18 @@ export function tasksJson(tasks: readonly Task[], networks: readonly Network[], 
 }
 
 /** A task's cached JSON and the other inputs it was made from. */
-interface WrittenTask {
+interface CachedTask {
   epochMs: EpochMs;
   networks: readonly (Network | undefined)[];
   json: api.Task;
 }
 
-const writtenTasks = new WeakMap<Task, WrittenTask>();
-const specJson = keptJson((spec: TaskSpec) => taskSpecJson(spec));
-const networkJson = keptJson(swarmNetworkJson);
+const cachedTasks = new WeakMap<Task, CachedTask>();
+const specJson = cachedJson((spec: TaskSpec) => taskSpecJson(spec));
+const networkJson = cachedJson(swarmNetworkJson);
 
 function taskJson(task: Task, byId: ReadonlyMap<string, Network>, epochMs: EpochMs): api.Task {
-  const known = writtenTasks.get(task);
+  const known = cachedTasks.get(task);
   if (
     known?.epochMs === epochMs &&
     task.networks.every(({ networkId }, i) => known.networks[i] === byId.get(networkId))
@@ -45,7 +45,7 @@ function taskJson(task: Task, byId: ReadonlyMap<string, Network>, epochMs: Epoch
     return known.json;
   const networks = task.networks.map(({ networkId }) => byId.get(networkId));
   const json = writeTask(task, networks, epochMs);
-  writtenTasks.set(task, { epochMs, networks, json });
+  cachedTasks.set(task, { epochMs, networks, json });
   return json;
 }
 
@@ -74,13 +74,13 @@ function writeTask(task: Task, networks: readonly (Network | undefined)[], epoch
  * From Starting on, agents always report a container status, which is empty if there is no container. `swarmkit:
  * agent/exec/controller.go Do`
  */
-function containerTold({ state, container, appliedAt }: TaskStatus): TaskStatus['container'] {
+function containerStatusOf({ state, container, appliedAt }: TaskStatus): TaskStatus['container'] {
   if (state < TaskState.starting) return null;
   return container ?? (appliedAt === null ? null : { id: '', pid: 0, exitCode: 0 });
 }
 
 function statusJson(status: TaskStatus, epochMs: EpochMs): api.TaskStatus {
-  const container = containerTold(status);
+  const container = containerStatusOf(status);
   return struct({
     Timestamp: rfc3339(epochMs, status.timestamp),
     State: taskStateName(status.state),

@@ -44,7 +44,7 @@ export function unixSeconds(epochMs: EpochMs, at: Micros): number {
 }
 
 /** Parses fractional Unix seconds or RFC 3339 into virtual time. Returns null for anything else. */
-export function parseMoment(epochMs: EpochMs, text: string): Micros | null {
+export function parseTimestamp(epochMs: EpochMs, text: string): Micros | null {
   if (/^-?\d+(\.\d+)?$/.test(text)) return Math.round((Number(text) * 1000 - epochMs) * 1000);
   const match = /^(\d{4})-(\d\d)-(\d\d)(?:T(\d\d):(\d\d)(?::(\d\d(?:\.\d+)?))?)?(Z|[+-]\d\d:\d\d)?$/.exec(text);
   if (!match) return null;

@@ -101,11 +101,11 @@ function argumentsOf(json: string | undefined): Record<string, string> {
   try {
     return json ? (JSON.parse(json) as Record<string, string>) : {};
   } catch {
-    return {}; // No JSON: as if there were none.
+    return {}; // Invalid JSON counts as no arguments.
   }
 }
 
-function say(daemon: Daemon, call: Call, text: string): void {
+function writeOutput(daemon: Daemon, call: Call, text: string): void {
   if (!(call.partial as Build).isQuiet) daemon.host.chunk(call.id, { json: { stream: text } });
 }
 
@@ -113,7 +113,7 @@ function nextStep(daemon: Daemon, call: Call): void {
   const build = call.partial as Build;
   const instruction = build.instructions[build.next];
   if (!instruction) return finish(daemon, call, build);
-  say(daemon, call, `Step ${build.next + 1}/${build.instructions.length} : ${instruction.original}\n`);
+  writeOutput(daemon, call, `Step ${build.next + 1}/${build.instructions.length} : ${instruction.original}\n`);
   if (instruction.name === 'FROM') return from(daemon, call, build);
   if (!build.image) {
     if (instruction.name !== 'ARG') return daemon.endStream(call, 'no build stage in current context');
@@ -131,12 +131,12 @@ function nextStep(daemon: Daemon, call: Call): void {
   // Without the cache, a command may give a different result each time.
   build.image = changed(daemon, build, instruction, build.usesCache ? daemon.state.disk.id : container);
   const isKnown = build.usesCache && isStepKnown(daemon, build.image.id);
-  if (isKnown) say(daemon, call, ' ---> Using cache\n');
+  if (isKnown) writeOutput(daemon, call, ' ---> Using cache\n');
   else if (!isCopy) {
-    say(daemon, call, ` ---> Running in ${container}\n`);
-    say(daemon, call, ` ---> Removed intermediate container ${container}\n`);
+    writeOutput(daemon, call, ` ---> Running in ${container}\n`);
+    writeOutput(daemon, call, ` ---> Removed intermediate container ${container}\n`);
   }
-  say(daemon, call, ` ---> ${build.image.id.slice(7, 19)}\n`);
+  writeOutput(daemon, call, ` ---> ${build.image.id.slice(7, 19)}\n`);
   proceed(daemon, call, build, isKnown ? CACHED_TIME : instruction.name === 'RUN' ? RUN_TIME : STEP_TIME);
 }
 
@@ -215,7 +215,7 @@ function beginStage(daemon: Daemon, call: Call, build: Build, base: Image): void
     { createdBy: 'ADD rootfs.tar.gz / # buildkit', sizeBytes: base.sizeBytes, createdAt: base.createdAt },
   ];
   build.image = { ...base, history: base === SCRATCH ? [] : inherited };
-  say(daemon, call, base === SCRATCH ? ' ---> \n' : ` ---> ${base.id.slice(7, 19)}\n`);
+  writeOutput(daemon, call, base === SCRATCH ? ' ---> \n' : ` ---> ${base.id.slice(7, 19)}\n`);
   proceed(daemon, call, build, STEP_TIME);
 }
 
@@ -347,12 +347,12 @@ function finish(daemon: Daemon, call: Call, build: Build): void {
   const { image, tags } = build;
   if (!image) return daemon.endStream(call, 'No image was generated. Is your Dockerfile empty?');
   const { runtime } = daemon.host;
-  runtime.images.keepBuilt({ ...image, digest: `sha256:${hash64(`manifest of ${image.id}`)}` }, tags);
+  runtime.images.storeBuilt({ ...image, digest: `sha256:${hash64(`manifest of ${image.id}`)}` }, tags);
   daemon.host.chunk(call.id, { json: { aux: { ID: image.id } } });
   if (build.isQuiet) daemon.host.chunk(call.id, { json: { stream: `${image.id}\n` } });
-  say(daemon, call, `Successfully built ${image.id.slice(7, 19)}\n`);
+  writeOutput(daemon, call, `Successfully built ${image.id.slice(7, 19)}\n`);
   for (const name of tags) {
-    say(daemon, call, `Successfully tagged ${name}\n`);
+    writeOutput(daemon, call, `Successfully tagged ${name}\n`);
     daemon.event({ type: 'image', action: 'tag', id: image.id, attributes: { name } });
   }
   daemon.endStream(call);

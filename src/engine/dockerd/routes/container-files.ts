@@ -32,7 +32,7 @@ function changesOf({ files, createdAt }: Container, seen: ContainerFiles): { Pat
     const { gone, writtenAt } = files[path]!;
     // Older files came from a locally built image.
     if (writtenAt < createdAt) continue;
-    kinds.set(path, gone ? DELETED : seen.brings(path) ? MODIFIED : ADDED);
+    kinds.set(path, gone ? DELETED : seen.imageHas(path) ? MODIFIED : ADDED);
     for (let above = parentOf(path); above !== '/'; above = parentOf(above))
       if (!kinds.has(above)) kinds.set(above, above in files ? ADDED : MODIFIED);
   }

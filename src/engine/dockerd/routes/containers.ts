@@ -73,7 +73,7 @@ export const createContainer: Route = {
       const created = daemon.host.runtime.create(call.partial as ContainerConfig, null);
       if (!created.ok) return daemon.refuse(call, runtimeFailure(created.error));
       for (const [source, entries] of Object.entries(daemon.body<GivenContainer>(call).HostFiles ?? {}))
-        if (source.startsWith('/') && isArchive({ entries })) daemon.host.runtime.layFiles(source, entries);
+        if (source.startsWith('/') && isArchive({ entries })) daemon.host.runtime.writeHostFiles(source, entries);
       daemon.reply(call, { Id: created.value.id, Warnings: warningsOf(daemon.body<GivenContainer>(call)) }, 201);
     },
   },
@@ -304,8 +304,8 @@ export const renameContainer: Route = {
             ? 'Neither old nor new names may be empty'
             : `Error when allocating new name: Invalid container name (${name}), only [a-zA-Z0-9][a-zA-Z0-9_.-] are allowed`,
       });
-    const refusal = nameTaken(daemon, name, container);
-    if (refusal) return daemon.refuse(call, { status: 409, message: refusal });
+    const rejection = nameTaken(daemon, name, container);
+    if (rejection) return daemon.refuse(call, { status: 409, message: rejection });
     const renamed = daemon.host.runtime.rename(container.id, name);
     if (renamed.ok) daemon.reply(call, null, 204);
     else daemon.refuse(call, runtimeFailure(renamed.error));

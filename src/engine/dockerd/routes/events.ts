@@ -2,7 +2,7 @@
  * `/events`: sends past events from `since`, then streams new ones up to `until`. `moby:
  * daemon/server/router/system/system_routes.go`
  */
-import { parseMoment } from '../convert/time.ts';
+import { parseTimestamp } from '../convert/time.ts';
 import type { Daemon } from '../daemon.ts';
 import { eventMatches, eventMessage } from '../event-log.ts';
 import { parseFilters } from '../filters.ts';
@@ -14,8 +14,8 @@ export const events: Route = {
     const { filters: text, since, until } = call.request.query ?? {};
     const parsed = parseFilters(text, 'any');
     if (!parsed.ok) return daemon.refuse(call, parsed.failure);
-    const from = moment(daemon, since);
-    const to = moment(daemon, until);
+    const from = timestampParam(daemon, since);
+    const to = timestampParam(daemon, until);
     if (from === 'wrong' || to === 'wrong')
       return daemon.refuse(call, { status: 400, message: `invalid time: ${from === 'wrong' ? since : until}` });
     daemon.stream(call);
@@ -27,9 +27,9 @@ export const events: Route = {
   stages: { over: (daemon, call) => daemon.endStream(call) },
 };
 
-function moment(daemon: Daemon, text: string | undefined): number | null | 'wrong' {
+function timestampParam(daemon: Daemon, text: string | undefined): number | null | 'wrong' {
   if (!text) return null;
-  return parseMoment(daemon.host.epochMs, text) ?? 'wrong';
+  return parseTimestamp(daemon.host.epochMs, text) ?? 'wrong';
 }
 
 function sendPast(

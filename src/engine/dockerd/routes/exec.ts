@@ -35,7 +35,7 @@ export const createExec: Route = {
       stdin: body.AttachStdin ?? false,
       exitCode: null,
     });
-    tell(daemon, id, execAction('exec_create', body.Cmd));
+    emitExecEvent(daemon, id, execAction('exec_create', body.Cmd));
     daemon.reply(call, { Id: id }, 201);
   },
 };
@@ -49,7 +49,7 @@ export const startExec: Route = {
       return daemon.refuse(call, { status: 409, message: `exec command ${exec.id} has already run` });
     const isDetached = daemon.body<{ Detach: boolean }>(call).Detach ?? false;
     call.partial = { exec: exec.id, isDetached };
-    tell(daemon, exec.id, execAction('exec_start', exec.argv));
+    emitExecEvent(daemon, exec.id, execAction('exec_start', exec.argv));
     daemon.host.runtime.exec(exec.container, exec.argv, daemon.token(call, 'ended'), exec);
     if (!isDetached) daemon.stream(call, exec.tty ? 'terminal' : 'streams');
   },
@@ -58,7 +58,7 @@ export const startExec: Route = {
       const { exec: id, isDetached } = call.partial as { exec: string; isDetached: boolean };
       const exec = daemon.state.execs.get(id);
       if (exec) exec.exitCode = exitCode;
-      tell(daemon, id, 'exec_die', { exitCode: String(exitCode) });
+      emitExecEvent(daemon, id, 'exec_die', { exitCode: String(exitCode) });
       if (isDetached) daemon.reply(call, null);
       else daemon.endStream(call);
     },
@@ -74,7 +74,7 @@ export const startExec: Route = {
 };
 
 /** Logs an event for the exec's container, if that still exists. */
-function tell(daemon: Daemon, execID: string, action: string, more: Record<string, string> = {}): void {
+function emitExecEvent(daemon: Daemon, execID: string, action: string, more: Record<string, string> = {}): void {
   const id = daemon.state.execs.get(execID)?.container ?? '';
   const container = daemon.host.runtime.state.containers.get(id);
   if (container)

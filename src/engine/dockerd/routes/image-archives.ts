@@ -82,7 +82,7 @@ export const loadImages: Route = {
       if (!info || typeof info.id !== 'string' || !Array.isArray(info.command))
         return daemon.endStream(call, `invalid archive: ${Config}`);
       const names = RepoTags ?? [];
-      daemon.host.runtime.images.keepBuilt({ ...info, tags: [], isTagged: names.length > 0 }, names);
+      daemon.host.runtime.images.storeBuilt({ ...info, tags: [], isTagged: names.length > 0 }, names);
       daemon.event({ type: 'image', action: 'load', id: info.id, attributes: { name: info.id } });
       for (const name of names) say(`Loaded image: ${name}\n`);
       if (names.length === 0) say(`Loaded image ID: ${info.id}\n`);
@@ -95,7 +95,7 @@ function parsed<T>(json: string | undefined): T | null {
   try {
     return json === undefined ? null : (JSON.parse(json) as T);
   } catch {
-    return null; // An archive of something else.
+    return null; // It is not an image archive.
   }
 }
 
@@ -118,7 +118,7 @@ export const commitContainer: Route = {
       files: { ...base?.files, ...container.files },
       ...changesIn(changes),
     };
-    const id = keep(
+    const id = storeImage(
       daemon,
       image,
       named,
@@ -145,7 +145,7 @@ export function importImage(daemon: Daemon, call: Call): void {
   for (const { path, text, mode } of isArchive(body) ? body.entries : [])
     files[`/${path}`] = { text, mode, uid: '0', gid: '0', writtenAt: daemon.host.now };
   daemon.stream(call);
-  const id = keep(
+  const id = storeImage(
     daemon,
     { ...emptyImage(), files, ...changesIn(changes) },
     named,
@@ -179,14 +179,14 @@ function nameOf(repo: string, tag: string): string | null | false {
   return reference ? familiarString({ ...reference, tag: reference.tag || 'latest' }) : false;
 }
 
-function keep(daemon: Daemon, image: Image, name: string | null, what: string, createdBy: string): string {
+function storeImage(daemon: Daemon, image: Image, name: string | null, what: string, createdBy: string): string {
   const { runtime, now } = daemon.host;
   const id = `sha256:${hash64(`${image.id} ${what}`)}`;
   const sizeBytes =
     image.sizeBytes + Object.values(image.files ?? {}).reduce((sum, { text }) => sum + (text?.length ?? 0), 0);
   const history = [{ createdBy, sizeBytes: sizeBytes - image.sizeBytes, createdAt: now }, ...(image.history ?? [])];
   const made = { ...image, id, digest: `sha256:${hash64(`manifest of ${id}`)}`, createdAt: now, sizeBytes, history };
-  runtime.images.keepBuilt(made, name === null ? [] : [name]);
+  runtime.images.storeBuilt(made, name === null ? [] : [name]);
   if (name !== null) daemon.event({ type: 'image', action: 'tag', id, attributes: { name } });
   return id;
 }

@@ -12,7 +12,7 @@ import { imageInspect, imageSummary, type NamedImage, namedImages } from '../con
 import { unixSeconds } from '../convert/time.ts';
 import type { Daemon } from '../daemon.ts';
 import { pruneEvent } from '../event-log.ts';
-import { isTrue, parseFilters, truthOf } from '../filters.ts';
+import { boolFilter, isTrue, parseFilters } from '../filters.ts';
 import { pruneFilter } from '../prune-filters.ts';
 import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
@@ -26,7 +26,7 @@ export const listImages: Route = {
     if (!parsed.ok) return daemon.refuse(call, parsed.failure);
     const { filters } = parsed;
     const { runtime, epochMs } = daemon.host;
-    const dangling = truthOf(filters, 'dangling');
+    const dangling = boolFilter(filters, 'dangling');
     if (!dangling.ok) return daemon.refuse(call, dangling.failure);
     const unknown = [...(filters.before ?? []), ...(filters.since ?? [])].find((ref) => !runtime.images.find(ref));
     if (unknown !== undefined)
@@ -110,7 +110,7 @@ export const pullImage: Route = {
       const id = named.includes('@') ? named.slice(named.indexOf('@') + 1) : named.slice(named.lastIndexOf(':') + 1);
       daemon.stream(call);
       daemon.host.chunk(call.id, { json: { status: `Pulling from ${reference.path}`, id } });
-      tellLayers(daemon, call, 'Pulling fs layer');
+      reportLayers(daemon, call, 'Pulling fs layer');
     }
     runtime.images.pull(named, daemon.token(call, 'pulled'));
   },
@@ -118,8 +118,8 @@ export const pullImage: Route = {
     pulled(daemon, call) {
       const { named, isPresent } = call.partial as Pulling;
       const image = daemon.host.runtime.images.find(named);
-      tellLayers(daemon, call, 'Download complete');
-      tellLayers(daemon, call, 'Pull complete');
+      reportLayers(daemon, call, 'Download complete');
+      reportLayers(daemon, call, 'Pull complete');
       const say = (status: string) => daemon.host.chunk(call.id, { json: { status } });
       say(`Digest: ${image?.digest ?? ''}`);
       say(`Status: ${isPresent ? 'Image is up to date' : 'Downloaded newer image'} for ${named}`);
@@ -143,7 +143,7 @@ interface Pulling {
   readonly layers: readonly string[];
 }
 
-function tellLayers(daemon: Daemon, call: Call, status: string): void {
+function reportLayers(daemon: Daemon, call: Call, status: string): void {
   for (const id of (call.partial as Pulling).layers)
     daemon.host.chunk(call.id, { json: { status, progressDetail: {}, id } });
 }
@@ -252,7 +252,7 @@ export const pruneImages: Route = {
   start(daemon, call) {
     const filter = pruneFilter(call.request.query?.filters, daemon, ['dangling', 'until']);
     if (!filter.ok) return daemon.refuse(call, filter.failure);
-    const dangling = truthOf(filter.filters, 'dangling');
+    const dangling = boolFilter(filter.filters, 'dangling');
     if (!dangling.ok) return daemon.refuse(call, dangling.failure);
     const { runtime } = daemon.host;
     const used = new Set([...runtime.state.containers.values()].map(({ imageId }) => imageId));
@@ -287,7 +287,7 @@ export const pushImage: Route = {
         `An image does not exist locally with the tag: ${named.slice(0, named.lastIndexOf(':'))}`,
       );
     call.partial = { named, isPresent: false, layers: layersOf(image) };
-    tellLayers(daemon, call, 'Preparing');
+    reportLayers(daemon, call, 'Preparing');
     daemon.later(call, mayPush(call, reference) ? 'sent' : 'denied', PUSH_TIME);
   },
   stages: {
@@ -297,7 +297,7 @@ export const pushImage: Route = {
       const image = runtime.images.find(named);
       if (!image) return daemon.endStream(call, `tag does not exist: ${named}`);
       runtime.images.push(named);
-      tellLayers(daemon, call, 'Pushed');
+      reportLayers(daemon, call, 'Pushed');
       const tag = named.slice(named.lastIndexOf(':') + 1);
       const size = 500 + (call.partial as Pulling).layers.length * 222;
       daemon.host.chunk(call.id, { json: { status: `${tag}: digest: ${image.digest} size: ${size}` } });
@@ -321,7 +321,7 @@ function readAuth(header: string | undefined): { username?: string } | null {
   try {
     return header ? JSON.parse(decodeBase64Text(header.replaceAll('-', '+').replaceAll('_', '/'))) : null;
   } catch {
-    return null; // The client's mistake: it counts as nobody.
+    return null; // An invalid header counts as not logged in.
   }
 }
 

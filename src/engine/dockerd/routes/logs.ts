@@ -1,7 +1,7 @@
 /** Logs of a container on this host, and of a swarm's services and tasks. `moby: daemon/logs.go`, `daemon/cluster/services.go ServiceLogs` */
 import type { ServiceWithCounts, TasksWithNetworks } from '../../manager/controlapi/control-request.ts';
 import { keepsLogs } from '../../runtime/container-log.ts';
-import { parseMoment } from '../convert/time.ts';
+import { parseTimestamp } from '../convert/time.ts';
 import type { Daemon } from '../daemon.ts';
 import type { Failure } from '../errors.ts';
 import { isTrue } from '../filters.ts';
@@ -19,7 +19,7 @@ export const containerLogs: Route = {
     if (!keepsLogs(container))
       return daemon.refuse(call, { status: 501, message: 'configured logging driver does not support reading' });
     const { epochMs, now } = daemon.host;
-    const until = call.request.query?.until ? parseMoment(epochMs, call.request.query.until) : null;
+    const until = call.request.query?.until ? parseTimestamp(epochMs, call.request.query.until) : null;
     const lines = container.logs.filter(
       (line) => options[line.stream] && line.at >= (options.since ?? 0) && line.at <= (until ?? now),
     );
@@ -115,6 +115,6 @@ function logOptions(daemon: Daemon, call: Call): LogOptions | Failure {
     timestamps: isTrue(query.timestamps),
     details: isTrue(query.details),
     tail,
-    since: query.since && query.since !== '0' ? parseMoment(daemon.host.epochMs, query.since) : null,
+    since: query.since && query.since !== '0' ? parseTimestamp(daemon.host.epochMs, query.since) : null,
   };
 }

@@ -17,7 +17,7 @@ import { hasLabels } from '../../manager/controlapi/list-filters.ts';
 import type { Container, ContainerConfig, SwarmEndpoint } from '../../runtime/container.ts';
 import type { Network } from '../../store/objects.ts';
 import { attachmentsOf } from '../convert/endpoint.ts';
-import { hereNetworkJson, localNetworkJson } from '../convert/local-network.ts';
+import { localNetworkJson, presentNetworkJson } from '../convert/local-network.ts';
 import { networkJson, networkSpecFrom } from '../convert/network.ts';
 import type { Daemon } from '../daemon.ts';
 import { type Failure, noManager } from '../errors.ts';
@@ -68,7 +68,8 @@ function list(daemon: Daemon, call: Call, fromManager: readonly Network[]): void
   const networks = [
     ...fromManager
       .filter(
-        ({ id, predefined, spec }) => !predefined && !here.has(id) && isToldOf(filters, id, spec.annotations.name),
+        ({ id, predefined, spec }) =>
+          !predefined && !here.has(id) && matchesSwarmLookup(filters, id, spec.annotations.name),
       )
       .map((n) => networkJson(n, daemon.host.epochMs)),
     ...hostNetworks(daemon),
@@ -83,7 +84,7 @@ function list(daemon: Daemon, call: Call, fromManager: readonly Network[]): void
  * Managers match full names case-insensitively, or else ID prefixes. A partial name therefore finds a swarm network
  * only on hosts where it is present. `moby: daemon/cluster/networks.go GetNetworks`, `swarmkit: controlapi/network.go`
  */
-function isToldOf(filters: Filters, id: string, name: string): boolean {
+function matchesSwarmLookup(filters: Filters, id: string, name: string): boolean {
   if (filters.name?.length) return filters.name.some((wanted) => wanted.toLowerCase() === name.toLowerCase());
   return !filters.id?.length || filters.id.some((prefix) => id.startsWith(prefix));
 }
@@ -91,7 +92,7 @@ function isToldOf(filters: Filters, id: string, name: string): boolean {
 /** Lists this host's networks, including the swarm networks present on it. */
 function hostNetworks(daemon: Daemon, verbose = false): api.Network[] {
   return [
-    ...daemon.host.swarm.networks.map((network) => hereNetworkJson(network, daemon, verbose)),
+    ...daemon.host.swarm.networks.map((network) => presentNetworkJson(network, daemon, verbose)),
     ...daemon.state.disk.networks.map((network) => localNetworkJson(network, daemon)),
   ];
 }
@@ -195,8 +196,8 @@ function create(daemon: Daemon, call: Call): void {
     const { controlAvailable, isManager, localState } = daemon.host.swarm;
     if (!controlAvailable && !isManager && localState === 'active')
       return daemon.refuse(call, { status: 403, message: FROM_WORKER });
-    const refusal = controlAvailable ? null : noManager(daemon.host.swarm);
-    if (refusal) return daemon.refuse(call, refusal);
+    const rejection = controlAvailable ? null : noManager(daemon.host.swarm);
+    if (rejection) return daemon.refuse(call, rejection);
     if (body.Scope === 'local')
       return daemon.refuse(call, { status: 403, message: 'cannot downgrade network scope for overlay networks' });
     const ipam = body.IPAM?.Driver || 'default';
@@ -280,8 +281,8 @@ export const removeNetwork: Route = {
     if (local) return removeLocal(daemon, call, local);
     if (daemon.host.swarm.controlAvailable) return daemon.control(call, 'removed', { op: 'network.remove', ref });
     const isHere = daemon.host.swarm.networks.some((n) => n.id === ref || n.spec.annotations.name === ref);
-    const refusal = noManager(daemon.host.swarm);
-    daemon.refuse(call, isHere && refusal ? refusal : { status: 404, message: `network ${ref} not found` });
+    const rejection = noManager(daemon.host.swarm);
+    daemon.refuse(call, isHere && rejection ? rejection : { status: 404, message: `network ${ref} not found` });
   },
   stages: { removed: (daemon, call) => daemon.reply(call, null, 204) },
 };

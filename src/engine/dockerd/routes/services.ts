@@ -12,15 +12,15 @@ import type { Daemon } from '../daemon.ts';
 import type { Failure } from '../errors.ts';
 import { isTrue, parseFilters } from '../filters.ts';
 import { randomName } from '../random-name.ts';
-import { badVersion, boolTrouble, parseUint } from '../request.ts';
+import { badVersion, parseUint, validateBool } from '../request.ts';
 import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
 
 const FILTERS = ['id', 'label', 'mode', 'name', 'runtime'];
 
-function wrongSwitch({ request }: Call, name: string): Failure | null {
+function invalidBoolParam({ request }: Call, name: string): Failure | null {
   const text = request.query?.[name];
-  const why = boolTrouble(text);
+  const why = validateBool(text);
   return why === null ? null : { status: 400, message: `invalid value for ${name}: ${text}: ${why}` };
 }
 
@@ -29,7 +29,7 @@ export const listServices: Route = {
   start(daemon, call) {
     const parsed = parseFilters(call.request.query?.filters, FILTERS);
     if (!parsed.ok) return daemon.refuse(call, parsed.failure);
-    const wrong = wrongSwitch(call, 'status');
+    const wrong = invalidBoolParam(call, 'status');
     if (wrong) return daemon.refuse(call, wrong);
     daemon.control(call, 'services', { op: 'service.list', filters: parsed.filters });
   },
@@ -47,7 +47,7 @@ export const listServices: Route = {
 export const inspectService: Route = {
   needsManager: true,
   start(daemon, call) {
-    const wrong = wrongSwitch(call, 'insertDefaults');
+    const wrong = invalidBoolParam(call, 'insertDefaults');
     if (wrong) return daemon.refuse(call, wrong);
     daemon.control(call, 'service', { op: 'service.get', ref: call.params.id! });
   },

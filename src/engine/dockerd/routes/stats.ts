@@ -31,17 +31,17 @@ export const containerStats: Route = {
 };
 
 function next(daemon: Daemon, call: Call): void {
-  if (tell(daemon, call)) daemon.later(call, 'next', PERIOD);
+  if (sendStats(daemon, call)) daemon.later(call, 'next', PERIOD);
   else daemon.endStream(call);
 }
 
 function last(daemon: Daemon, call: Call): void {
-  tell(daemon, call);
+  sendStats(daemon, call);
   daemon.endStream(call);
 }
 
 /** Returns false if the container no longer exists. */
-function tell(daemon: Daemon, call: Call): boolean {
+function sendStats(daemon: Daemon, call: Call): boolean {
   const container = daemon.host.runtime.state.containers.get(call.partial as string);
   if (container) daemon.host.chunk(call.id, { json: reading(container, daemon) });
   return container !== undefined;

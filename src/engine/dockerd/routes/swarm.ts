@@ -11,7 +11,7 @@ import type { Daemon } from '../daemon.ts';
 import { LEAVE_LOCKED, NO_SWARM, NOT_LOCKED, noManager, SWARM_EXISTS } from '../errors.ts';
 import { isTrue } from '../filters.ts';
 import type { SwarmInit, SwarmJoin } from '../host.ts';
-import { badVersion, boolTrouble, parseUint } from '../request.ts';
+import { badVersion, parseUint, validateBool } from '../request.ts';
 import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
 import {
@@ -192,7 +192,7 @@ export const updateSwarm: Route = {
     const version = parseUint(query.version);
     if (version === null) return daemon.refuse(call, { status: 400, message: badVersion('swarm', query.version) });
     for (const name of ['rotateWorkerToken', 'rotateManagerToken', 'rotateManagerUnlockKey'])
-      if (boolTrouble(query[name]) !== null)
+      if (validateBool(query[name]) !== null)
         return daemon.refuse(call, { status: 400, message: `invalid value for ${name}: ${query[name]}` });
     const spec = daemon.body<api.SwarmSpec>(call);
     if (spec.Name && spec.Name !== 'default')

@@ -4,11 +4,11 @@ import { volumeCreateRequest } from '../../../lib/go-types/requests.ts';
 import { hexId } from '../../kernel/ids.ts';
 import { hasLabels } from '../../manager/controlapi/list-filters.ts';
 import type { Container } from '../../runtime/container.ts';
-import { volumeTrouble } from '../../runtime/validate-mounts.ts';
+import { validateVolume } from '../../runtime/validate-mounts.ts';
 import { ANONYMOUS_VOLUME } from '../../runtime/volumes.ts';
 import { volumeJson } from '../convert/volume.ts';
 import { pruneEvent } from '../event-log.ts';
-import { isTrue, matches, parseFilters, truthOf } from '../filters.ts';
+import { boolFilter, isTrue, matches, parseFilters } from '../filters.ts';
 import { sortedMap } from '../go-json.ts';
 import { pluginStages, seekPlugin } from '../plugin-search.ts';
 import { pruneFilter } from '../prune-filters.ts';
@@ -22,7 +22,7 @@ export const listVolumes: Route = {
     if (!parsed.ok) return daemon.refuse(call, parsed.failure);
     const { filters } = parsed;
     const { containers, volumes } = daemon.host.runtime.state;
-    const dangling = truthOf(filters, 'dangling');
+    const dangling = boolFilter(filters, 'dangling');
     if (!dangling.ok) return daemon.refuse(call, dangling.failure);
     const shown = [...volumes.values()].filter(
       (volume) =>
@@ -58,8 +58,8 @@ export const createVolume: Route = {
         status: 404,
         message: `create ${name}: error looking up volume plugin ${body.Driver}: plugin "${body.Driver}" not found`,
       });
-    const trouble = volumeTrouble(name, body.DriverOpts ?? {});
-    if (trouble !== null) return daemon.refuse(call, { status: 400, message: trouble });
+    const problem = validateVolume(name, body.DriverOpts ?? {});
+    if (problem !== null) return daemon.refuse(call, { status: 400, message: problem });
     const volume = daemon.host.runtime.volumes.ensure(name, {
       labels: sortedMap({ ...body.Labels, ...(!body.Name && { [ANONYMOUS_VOLUME]: '' }) }),
       options: sortedMap({ ...body.DriverOpts }),

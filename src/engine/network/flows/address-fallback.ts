@@ -1,9 +1,9 @@
 import type { HopRule } from '../../../protocol/hop-rules.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { FlowFailureReason } from '../../runtime/programs/sockets.ts';
-import type { FabricState, Flow, Walk } from './flow-state.ts';
+import type { FabricState, Flow, Transit } from './flow-state.ts';
 import type { HopRecorder } from './hop-recorder.ts';
-import { header, pathFrom, startWalk } from './packets.ts';
+import { headerOf, pathFrom, startTransit } from './packets.ts';
 
 /** Failures after which a client tries the next address. */
 const UNREACHED: ReadonlySet<FlowFailureReason> = new Set([
@@ -24,16 +24,16 @@ export class AddressFallback {
     this.hops = hops;
   }
 
-  resolved(flow: Flow, walk: Walk, addresses: readonly string[]): void {
+  resolved(flow: Flow, transit: Transit, addresses: readonly string[]): void {
     if (addresses.length < 2 || flow.target.protocol !== 'tcp' || flow.firstAddressOnly) return;
-    if (walk.cargo.kind !== 'question') return;
-    const question = walk.cargo.payload;
+    if (transit.content.kind !== 'question') return;
+    const question = transit.content.payload;
     flow.choice = { question, left: addresses.slice(1), since: this.kernel.now, tried: [] };
-    this.limitTry(flow);
+    this.limitAttempt(flow);
   }
 
   /** Gives an address half of the remaining time if more addresses follow. `curl: lib/connect.c timeleft_per_addr` */
-  private limitTry(flow: Flow): void {
+  private limitAttempt(flow: Flow): void {
     const { choice, id } = flow;
     if (!choice || choice.left.length === 0) return;
     const left = flow.openedAt + flow.timeout - this.kernel.now;
@@ -46,7 +46,7 @@ export class AddressFallback {
     const { choice, remote } = flow;
     const [address, ...left] = choice?.left ?? [];
     if (!choice || !remote || address === undefined || flow.server || !UNREACHED.has(reason)) return false;
-    for (const [id, walk] of this.state.walks) if (walk.flow === flow.id) this.state.walks.delete(id);
+    for (const [id, transit] of this.state.transits) if (transit.flow === flow.id) this.state.transits.delete(id);
     choice.tried.push({ address: remote.address, reason, took: this.kernel.now - choice.since });
     choice.left = left;
     choice.since = this.kernel.now;
@@ -55,7 +55,7 @@ export class AddressFallback {
     flow.state = 'out';
     flow.remote = { address, port: remote.port };
     const path = pathFrom(flow, 'leave', address);
-    const walk = startWalk(
+    const transit = startTransit(
       this.state,
       this.kernel.cause,
       flow,
@@ -64,12 +64,12 @@ export class AddressFallback {
       path,
     );
     if (flow.recorded) {
-      const packet = header(path.packet);
+      const packet = headerOf(path.packet);
       const rule: HopRule = { code: 'next-address', tried: remote.address, reason, name: flow.target.host, address };
-      this.hops.record(flow, walk, path.machine, packet, packet, { room: 'client', rule });
+      this.hops.record(flow, transit, path.machine, packet, packet, { room: 'client', rule });
     }
-    this.kernel.schedule(0, 'flow.step', 'world', walk.id, walk.cause);
-    this.limitTry(flow);
+    this.kernel.schedule(0, 'flow.step', 'world', transit.id, transit.cause);
+    this.limitAttempt(flow);
     return true;
   }
 }

@@ -8,7 +8,7 @@ import type { FlowGoal } from '../../../protocol/network-view.ts';
 import type { Sandbox } from '../node-state.ts';
 
 /** Beyond this many rows, the one that has been idle longest is dropped. */
-export const CONNECTIONS_KEPT = 256;
+export const MAX_CONNECTIONS = 256;
 
 /** The two ends of a flow, as far as they are known. */
 export interface FlowEnds {
@@ -80,7 +80,7 @@ export class ConnectionLog {
 
   private create({ key, from }: FlowEnds, target: FlowGoal): ConnectionRecord {
     const { records } = this;
-    if (records.size >= CONNECTIONS_KEPT) {
+    if (records.size >= MAX_CONNECTIONS) {
       const idlest = [...records.values()].reduce((a, b) => (lastActive(b) < lastActive(a) ? b : a));
       records.delete(idlest.key);
     }

@@ -35,19 +35,27 @@ import { resolveName } from '../resolver.ts';
 import { AddressFallback } from './address-fallback.ts';
 import { ConnectionLog, hopEndOf } from './connection-log.ts';
 import { FlowLog } from './flow-log.ts';
-import { type Cargo, endText, type FabricState, type Flow, type Path, type Walk, type Wire } from './flow-state.ts';
+import {
+  endText,
+  type FabricState,
+  type Flow,
+  type PacketContent,
+  type Path,
+  type Transit,
+  type Wire,
+} from './flow-state.ts';
 import { flowRefs, HopRecorder, noteDrop } from './hop-recorder.ts';
-import { type ClientTargets, Loads } from './load-generators.ts';
-import { originMachine, pathFrom, startWalk } from './packets.ts';
+import { type ClientTargets, LoadGenerators } from './load-generators.ts';
+import { originMachine, pathFrom, startTransit } from './packets.ts';
 import { RequestTraces } from './request-traces.ts';
-import { explore, type Go, type HopInfo, type RoutingContext } from './routing.ts';
+import { type HopInfo, type RoutingContext, routeStep, type StepResult } from './routing.ts';
 import { Wires } from './wires.ts';
 
 /** Delay between two hops within one machine, for traced flows. */
 const HOP_TIME: Micros = 10;
 /** Limits on the flows in flight and on the ended flows that are remembered. */
-const FLOWS_KEPT = 20_000;
-const RECENT_KEPT = 64;
+const MAX_FLOWS = 20_000;
+const MAX_RECENT_FLOWS = 64;
 const MINUTE: Micros = 60_000_000;
 
 /** The parts of the cluster that the packet engine depends on. */
@@ -55,7 +63,7 @@ export interface FabricHost {
   node(machine: string): NodeNetwork;
   machines(): readonly { readonly name: string; readonly address: string }[];
   /** Delivers a message to a container's processes. */
-  tell(machine: string, container: string, message: ProcessMessage): void;
+  notify(machine: string, container: string, message: ProcessMessage): void;
   /** Returns the container's state and listening ports. */
   container(machine: string, id: string): Pick<Container, 'state' | 'listening'> | undefined;
   /** Returns the host process that listens on a port, such as `dockerd`, or null. */
@@ -75,7 +83,7 @@ export class Fabric implements FabricApi, RoutingContext {
   private readonly kernel: Kernel;
   private readonly host: FabricHost;
   private readonly handlers = new Map<string, ReplyHandler>();
-  private readonly loadBook: Loads;
+  private readonly loadGenerators: LoadGenerators;
   private readonly hops: HopRecorder;
   private readonly wires: Wires;
   private readonly fallback: AddressFallback;
@@ -92,13 +100,13 @@ export class Fabric implements FabricApi, RoutingContext {
     this.hops = new HopRecorder(kernel);
     this.wires = new Wires(kernel, hardware, state, this.hops, {
       node: (machine) => this.node(machine),
-      goOn: (walk) => this.goOn(walk),
+      advance: (transit) => this.advance(transit),
       failed: (flow, reason) => this.failed(flow, reason),
     });
     this.fallback = new AddressFallback(kernel, state, this.hops);
     this.log = new FlowLog(state, this.connections, this.traces, this);
-    this.loadBook = new Loads(kernel, state, (request) => this.open(request), host.clientTargets);
-    kernel.on<number>('flow.step', (id) => this.goOn(id));
+    this.loadGenerators = new LoadGenerators(kernel, state, (request) => this.open(request), host.clientTargets);
+    kernel.on<number>('flow.step', (id) => this.advance(id));
     kernel.on<number>('flow.timeout', (id) => this.timedOut(id));
     kernel.on('flow.fail', (data) => {
       const { flow, reason } = data as { flow: number; reason: FlowFailureReason };
@@ -112,7 +120,7 @@ export class Fabric implements FabricApi, RoutingContext {
       if (waiting?.choice?.tried.length === tried) this.fallback.tryNext(waiting, 'timed out');
     });
     kernel.on<number>('flow.outside', (id) => this.wires.crossedOutside(id));
-    kernel.on<number>('flow.load', (id) => this.loadBook.tick(id));
+    kernel.on<number>('flow.load', (id) => this.loadGenerators.tick(id));
     hardware.onDropped = (envelope) => this.wires.dropped(envelope);
   }
 
@@ -167,10 +175,10 @@ export class Fabric implements FabricApi, RoutingContext {
         what: payload.protocol === 'http' ? `${payload.method} ${payload.path}` : payload.body.slice(0, 80),
       });
     const path = pathFrom(flow, 'resolve', '');
-    const walk = startWalk(this.state, this.kernel.cause, flow, 'out', { kind: 'question', payload }, path);
+    const transit = startTransit(this.state, this.kernel.cause, flow, 'out', { kind: 'question', payload }, path);
     // The first step is deferred, so that the caller has the ID before any result arrives.
-    kernel.schedule(0, 'flow.step', 'world', walk.id, flow.event);
-    if (state.flows.size > FLOWS_KEPT) this.failed(state.flows.values().next().value!, 'timed out');
+    kernel.schedule(0, 'flow.step', 'world', transit.id, flow.event);
+    if (state.flows.size > MAX_FLOWS) this.failed(state.flows.values().next().value!, 'timed out');
     return id;
   }
 
@@ -187,7 +195,7 @@ export class Fabric implements FabricApi, RoutingContext {
       0,
       'flow.step',
       'world',
-      startWalk(this.state, this.kernel.cause, flow, 'out', { kind: 'question', payload }, null).id,
+      startTransit(this.state, this.kernel.cause, flow, 'out', { kind: 'question', payload }, null).id,
     );
   }
 
@@ -195,7 +203,7 @@ export class Fabric implements FabricApi, RoutingContext {
     const flow = this.state.flows.get(id);
     if (!flow) return;
     this.forget(flow, 'closed');
-    if (flow.server) this.tellServer(flow, { kind: 'hung-up', connection: id });
+    if (flow.server) this.notifyServer(flow, { kind: 'hung-up', connection: id });
   }
 
   resolve(machine: string, container: string | null, name: string, options: { hosts?: boolean } = {}): ResolveResult {
@@ -209,15 +217,15 @@ export class Fabric implements FabricApi, RoutingContext {
   }
 
   startLoad(request: LoadRequest): number {
-    return this.loadBook.start(request);
+    return this.loadGenerators.start(request);
   }
 
   stopLoad(load: number): void {
-    this.loadBook.stop(load);
+    this.loadGenerators.stop(load);
   }
 
   loads(): readonly LoadView[] {
-    return this.loadBook.views();
+    return this.loadGenerators.views();
   }
 
   flows(): readonly FlowView[] {
@@ -252,7 +260,7 @@ export class Fabric implements FabricApi, RoutingContext {
   /** Closes the connection from the server's side. */
   hangUp(id: number): void {
     const flow = this.state.flows.get(id);
-    if (flow?.server) this.breakOff(flow);
+    if (flow?.server) this.resetConnection(flow);
   }
 
   /** Handles a container's exit: resets the connections it served and closes those it opened. */
@@ -261,11 +269,11 @@ export class Fabric implements FabricApi, RoutingContext {
       const { origin, server } = flow;
       if (origin.kind === 'container' && origin.machine === machine && origin.container === container)
         this.close(flow.id);
-      else if (server?.machine === machine && server.container === container) this.breakOff(flow);
+      else if (server?.machine === machine && server.container === container) this.resetConnection(flow);
     }
   }
 
-  private breakOff(flow: Flow): void {
+  private resetConnection(flow: Flow): void {
     const { server } = flow;
     flow.server = null;
     const waiting = flow.state === 'serving' || flow.state === 'out';
@@ -296,51 +304,51 @@ export class Fabric implements FabricApi, RoutingContext {
     this.wires.refused(envelope);
   }
 
-  private sendBack(flow: Flow, cargo: Cargo): void {
+  private sendBack(flow: Flow, content: PacketContent): void {
     this.kernel.schedule(
       0,
       'flow.step',
       'world',
-      startWalk(this.state, this.kernel.cause, flow, 'back', cargo, null).id,
+      startTransit(this.state, this.kernel.cause, flow, 'back', content, null).id,
     );
   }
 
   /** Advances a packet until it has to wait or reaches its end. */
-  private goOn(id: number): void {
-    const { walks, flows } = this.state;
+  private advance(id: number): void {
+    const { transits, flows } = this.state;
     for (;;) {
-      const walk = walks.get(id);
-      const flow = walk && flows.get(walk.flow);
-      if (!walk || !flow) {
-        walks.delete(id);
+      const transit = transits.get(id);
+      const flow = transit && flows.get(transit.flow);
+      if (!transit || !flow) {
+        transits.delete(id);
         return;
       }
-      const go = walk.path ? explore(this, flow, walk, walk.path) : this.follow(flow, walk);
-      if (go === 'end') walks.delete(id);
+      const go = transit.path ? routeStep(this, flow, transit, transit.path) : this.follow(flow, transit);
+      if (go === 'end') transits.delete(id);
       if (go !== 'on') return;
       if (flow.traced) {
-        this.kernel.schedule(HOP_TIME, 'flow.step', 'world', id, walk.cause);
+        this.kernel.schedule(HOP_TIME, 'flow.step', 'world', id, transit.cause);
         return;
       }
     }
   }
 
   /** Advances a packet by one leg of the connection's established route. */
-  private follow(flow: Flow, walk: Walk): Go {
-    const leg = flow.legs[walk.at];
-    if (!leg) return walk.way === 'out' ? this.arrivedAgain(flow, walk) : this.arrivedBack(flow, walk);
-    const wire = leg.wire && this.wires.onWay(leg.wire, walk.way);
-    this.hops.passedBy(flow, walk, leg, wire);
-    if (wire) return this.transmit(flow, walk, wire);
-    walk.at += walk.way === 'out' ? 1 : -1;
+  private follow(flow: Flow, transit: Transit): StepResult {
+    const leg = flow.legs[transit.at];
+    if (!leg) return transit.way === 'out' ? this.arrivedAgain(flow, transit) : this.arrivedBack(flow, transit);
+    const wire = leg.wire && this.wires.directed(leg.wire, transit.way);
+    this.hops.passedBy(flow, transit, leg, wire);
+    if (wire) return this.transmit(flow, transit, wire);
+    transit.at += transit.way === 'out' ? 1 : -1;
     return 'on';
   }
 
   // ---- delivery and completion
 
-  deliver(flow: Flow, walk: Walk, path: Path, sandbox: Sandbox | null): Go {
+  deliver(flow: Flow, transit: Transit, path: Path, sandbox: Sandbox | null): StepResult {
     const isPing = flow.target.protocol === 'icmp';
-    this.hop(flow, walk, path, {
+    this.hop(flow, transit, path, {
       room: sandbox ? 'app' : path.service ? 'lb' : 'eth0',
       rule: isPing
         ? sandbox
@@ -354,7 +362,7 @@ export class Fabric implements FabricApi, RoutingContext {
       ...(sandbox && { container: sandbox.container }),
       ...(sandbox?.task && { task: sandbox.task }),
     });
-    walk.path = null;
+    transit.path = null;
     const { src, srcPort, dstPort } = path.packet;
     if (sandbox)
       flow.server = {
@@ -368,43 +376,44 @@ export class Fabric implements FabricApi, RoutingContext {
       flow.ends.to = hopEndOf(path.machine, sandbox);
       this.traces.delivered(flow);
     }
-    if (isPing || !sandbox) return this.answer(flow, walk, { status: 0, headers: {}, body: '' });
-    this.ask(flow, walk);
+    if (isPing || !sandbox) return this.answer(flow, transit, { status: 0, headers: {}, body: '' });
+    this.ask(flow, transit);
     return 'end';
   }
 
-  answer(flow: Flow, walk: Walk, response: AppResponse): Go {
-    walk.path = null;
+  answer(flow: Flow, transit: Transit, response: AppResponse): StepResult {
+    transit.path = null;
     flow.state = 'back';
-    this.kernel.because(walk.cause, () => this.sendBack(flow, { kind: 'answer', response }));
+    this.kernel.because(transit.cause, () => this.sendBack(flow, { kind: 'answer', response }));
     return 'end';
   }
 
-  private arrivedAgain(flow: Flow, walk: Walk): Go {
-    if (walk.cargo.kind === 'question') {
-      if (flow.server) this.ask(flow, walk);
-      else this.kernel.because(walk.cause, () => this.sendBack(flow, { kind: 'refusal', reason: 'connection reset' }));
+  private arrivedAgain(flow: Flow, transit: Transit): StepResult {
+    if (transit.content.kind === 'question') {
+      if (flow.server) this.ask(flow, transit);
+      else
+        this.kernel.because(transit.cause, () => this.sendBack(flow, { kind: 'refusal', reason: 'connection reset' }));
     }
     return 'end';
   }
 
-  private ask(flow: Flow, walk: Walk): void {
-    if (walk.cargo.kind !== 'question' || !flow.server) return;
+  private ask(flow: Flow, transit: Transit): void {
+    if (transit.content.kind !== 'question' || !flow.server) return;
     const { port, peer } = flow.server;
     const { protocol } = flow.target;
     flow.state = 'serving';
-    const incoming = { connection: flow.id, request: walk.cargo.payload, port, protocol, peer, hold: flow.hold };
-    this.kernel.because(walk.cause, () => this.tellServer(flow, { kind: 'request', incoming }));
+    const incoming = { connection: flow.id, request: transit.content.payload, port, protocol, peer, hold: flow.hold };
+    this.kernel.because(transit.cause, () => this.notifyServer(flow, { kind: 'request', incoming }));
   }
 
-  private tellServer(flow: Flow, message: ProcessMessage): void {
+  private notifyServer(flow: Flow, message: ProcessMessage): void {
     const { server } = flow;
     if (!server) return;
-    this.watched(flow, () => this.host.tell(server.machine, server.container, message));
+    this.withTracing(flow, () => this.host.notify(server.machine, server.container, message));
   }
 
   /** Runs `work`. Flows that it opens are traced if this one is. */
-  private watched(flow: Flow, work: () => void): void {
+  private withTracing(flow: Flow, work: () => void): void {
     const outer = [this.tracing, this.handling, this.traces.current] as const;
     this.traces.current = flow.tracing.hop?.trace ?? null;
     this.tracing = flow.traced;
@@ -416,27 +425,27 @@ export class Fabric implements FabricApi, RoutingContext {
     }
   }
 
-  private arrivedBack(flow: Flow, { cargo, cause }: Walk): Go {
+  private arrivedBack(flow: Flow, { content, cause }: Transit): StepResult {
     this.kernel.because(cause, () => {
-      if (cargo.kind === 'answer') this.answered(flow, cargo.response);
-      else if (cargo.kind === 'refusal') this.failed(flow, cargo.reason);
-      else if (cargo.kind === 'push')
-        this.tellClient(flow, (handler, { machine, token }) => handler.chunk?.(machine, token, cargo.body));
-      else if (cargo.kind === 'close') {
+      if (content.kind === 'answer') this.answered(flow, content.response);
+      else if (content.kind === 'refusal') this.failed(flow, content.reason);
+      else if (content.kind === 'push')
+        this.notifyClient(flow, (handler, { machine, token }) => handler.chunk?.(machine, token, content.body));
+      else if (content.kind === 'close') {
         const { reply } = flow;
         this.forget(flow, 'closed by the server');
-        if (reply) this.watched(flow, () => this.handlers.get(reply.kind)?.closed?.(reply.machine, reply.token));
+        if (reply) this.withTracing(flow, () => this.handlers.get(reply.kind)?.closed?.(reply.machine, reply.token));
       }
     });
     return 'end';
   }
 
-  private tellClient(flow: Flow, tell: (handler: ReplyHandler, reply: NonNullable<Flow['reply']>) => void): void {
+  private notifyClient(flow: Flow, notify: (handler: ReplyHandler, reply: NonNullable<Flow['reply']>) => void): void {
     const { reply } = flow;
     if (!reply) return;
     const handler = this.handlers.get(reply.kind);
     if (!handler) throw new Error(`network: no handler for replies of kind ${reply.kind}`);
-    this.watched(flow, () => tell(handler, reply));
+    this.withTracing(flow, () => notify(handler, reply));
   }
 
   private answered(flow: Flow, response: AppResponse): void {
@@ -497,22 +506,22 @@ export class Fabric implements FabricApi, RoutingContext {
   }
 
   private finish(flow: Flow, result: FlowResult): void {
-    if (flow.load !== null) this.loadBook.ended(flow.load, result);
+    if (flow.load !== null) this.loadGenerators.ended(flow.load, result);
     if (flow.ends) this.log.logOutcome(flow, flow.ends, result, this.kernel.now);
     this.kernel.because(flow.event, () =>
-      this.tellClient(flow, (handler, { machine, token }) => handler.done(machine, token, result)),
+      this.notifyClient(flow, (handler, { machine, token }) => handler.done(machine, token, result)),
     );
   }
 
   private timedOut(id: number): void {
     const flow = this.state.flows.get(id);
     if (!flow) return;
-    if (!flow.dropped) this.placeSilence(flow);
+    if (!flow.dropped) this.blameLastHop(flow);
     this.kernel.because(flow.event, () => this.failed(flow, 'timed out'));
   }
 
   /** Attributes a timeout without a known drop to the hop where the packet was last seen. */
-  private placeSilence(flow: Flow): void {
+  private blameLastHop(flow: Flow): void {
     const { server } = flow;
     const last = flow.legs.at(-1);
     if (server) noteDrop(flow, server.machine, 'app', 'does not answer', { code: 'server-silent' });
@@ -531,7 +540,7 @@ export class Fabric implements FabricApi, RoutingContext {
     }
     this.hops.moves++;
     recent.push(viewOf(flow, outcome));
-    if (recent.length > RECENT_KEPT) recent.shift();
+    if (recent.length > MAX_RECENT_FLOWS) recent.shift();
   }
 
   // ---- operations for routing
@@ -571,7 +580,7 @@ export class Fabric implements FabricApi, RoutingContext {
     return this.host.hostProcess(machine, port, protocol);
   }
 
-  isFrozen(machine: string, container: string): boolean {
+  isPaused(machine: string, container: string): boolean {
     return this.host.container(machine, container)?.state === 'paused';
   }
 
@@ -581,48 +590,48 @@ export class Fabric implements FabricApi, RoutingContext {
     return port;
   }
 
-  resolved(flow: Flow, walk: Walk, addresses: readonly string[]): void {
-    this.fallback.resolved(flow, walk, addresses);
+  resolved(flow: Flow, transit: Transit, addresses: readonly string[]): void {
+    this.fallback.resolved(flow, transit, addresses);
   }
 
-  hop(flow: Flow, walk: Walk, path: Path, facts: HopInfo): void {
-    this.hops.hop(flow, walk, path, facts);
+  hop(flow: Flow, transit: Transit, path: Path, facts: HopInfo): void {
+    this.hops.hop(flow, transit, path, facts);
   }
 
-  transmit(flow: Flow, walk: Walk, wire: Wire): Go {
-    return this.wires.transmit(flow, walk, wire);
+  transmit(flow: Flow, transit: Transit, wire: Wire): StepResult {
+    return this.wires.transmit(flow, transit, wire);
   }
 
-  vanish(
+  drop(
     flow: Flow,
-    walk: Walk,
+    transit: Transit,
     path: Path,
     room: PacketStage,
     rule: HopRule,
     reason: DropReason,
     detail?: DropDetail,
-  ): Go {
-    this.hop(flow, walk, path, { room, rule, result: 'dropped', reason, detail });
+  ): StepResult {
+    this.hop(flow, transit, path, { room, rule, result: 'dropped', reason, detail });
     return 'end';
   }
 
   refuse(
     flow: Flow,
-    walk: Walk,
+    transit: Transit,
     path: Path,
     room: PacketStage,
     rule: HopRule,
     reason: DropReason,
     refusal: FlowFailureReason,
-  ): Go {
-    this.hop(flow, walk, path, { room, rule, result: 'dropped', reason });
-    this.kernel.because(walk.cause, () => this.sendBack(flow, { kind: 'refusal', reason: refusal }));
+  ): StepResult {
+    this.hop(flow, transit, path, { room, rule, result: 'dropped', reason });
+    this.kernel.because(transit.cause, () => this.sendBack(flow, { kind: 'refusal', reason: refusal }));
     return 'end';
   }
 
-  fail(flow: Flow, walk: Walk, after: Micros, reason: FlowFailureReason): Go {
-    if (after === 0) this.kernel.because(walk.cause, () => this.failed(flow, reason));
-    else this.kernel.schedule(after, 'flow.fail', 'world', { flow: flow.id, reason }, walk.cause);
+  fail(flow: Flow, transit: Transit, after: Micros, reason: FlowFailureReason): StepResult {
+    if (after === 0) this.kernel.because(transit.cause, () => this.failed(flow, reason));
+    else this.kernel.schedule(after, 'flow.fail', 'world', { flow: flow.id, reason }, transit.cause);
     return 'end';
   }
 }

@@ -92,7 +92,7 @@ export type Stage =
   | 'app';
 
 /** The content of a packet. */
-export type Cargo =
+export type PacketContent =
   | { readonly kind: 'question'; readonly payload: AppRequest }
   | { readonly kind: 'answer'; readonly response: AppResponse }
   | { readonly kind: 'refusal'; readonly reason: FlowFailureReason }
@@ -100,14 +100,14 @@ export type Cargo =
   | { readonly kind: 'close' };
 
 /** A packet in flight. A flow's first packet has a `path` and records the legs, which later packets follow. */
-export interface Walk {
+export interface Transit {
   id: number;
   flow: number;
   way: 'out' | 'back';
   path: Path | null;
   /** Index of the current leg. */
   at: number;
-  cargo: Cargo;
+  content: PacketContent;
   cause: EventId;
   /** Number of failed transmissions on the current wire. */
   attempts: number;
@@ -191,9 +191,9 @@ export interface Load {
 
 export interface FabricState {
   flows: Map<number, Flow>;
-  walks: Map<number, Walk>;
+  transits: Map<number, Transit>;
   nextFlow: number;
-  nextWalk: number;
+  nextTransit: number;
   /** Traced flows that ended last, newest last. */
   recent: FlowView[];
   /** The sampled load generator request that ended last. */
@@ -210,9 +210,9 @@ export interface FabricState {
 export function initialFabric(): FabricState {
   return {
     flows: new Map(),
-    walks: new Map(),
+    transits: new Map(),
     nextFlow: 1,
-    nextWalk: 1,
+    nextTransit: 1,
     recent: [],
     sample: null,
     loads: new Map(),

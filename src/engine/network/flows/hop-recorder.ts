@@ -2,13 +2,13 @@ import type { DropDetail } from '../../../protocol/hop-rules.ts';
 import type { DropReason, Hop, PacketHeader, PacketStage } from '../../../protocol/network-view.ts';
 import { extended } from '../../kernel/extended.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
-import type { Flow, Leg, Path, Walk, Wire } from './flow-state.ts';
+import type { Flow, Leg, Path, Transit, Wire } from './flow-state.ts';
 import { detailFields, hopRuleText } from './hop-text.ts';
-import { header, originMachine, turned } from './packets.ts';
+import { headerOf, originMachine, replyPacket } from './packets.ts';
 import type { HopInfo } from './routing.ts';
 
 /** Maximum number of hops stored per flow. */
-const HOPS_KEPT = 200;
+const MAX_HOPS = 200;
 
 export class HopRecorder {
   /** Counts changes to traced flows, so that snapshots can be cached. It is not part of the state. */
@@ -19,7 +19,7 @@ export class HopRecorder {
     this.kernel = kernel;
   }
 
-  hop(flow: Flow, walk: Walk, path: Path, info: HopInfo): void {
+  hop(flow: Flow, transit: Transit, path: Path, info: HopInfo): void {
     const before = path.packet;
     const after = info.change ? { ...before, ...info.change } : before;
     path.packet = after;
@@ -35,16 +35,16 @@ export class HopRecorder {
         network: info.network ?? null,
         wire: info.wire ?? null,
       });
-    if (flow.recorded) this.record(flow, walk, path.machine, header(before), header(after), info);
+    if (flow.recorded) this.record(flow, transit, path.machine, headerOf(before), headerOf(after), info);
     if (info.result === 'dropped') noteDrop(flow, path.machine, info.room, info.reason ?? 'timed out', info.detail);
   }
 
   /** Records a later packet passing a leg. `wire` is the leg's wire in the packet's direction. */
-  passedBy(flow: Flow, walk: Walk, leg: Leg, wire: Wire | null): void {
+  passedBy(flow: Flow, transit: Transit, leg: Leg, wire: Wire | null): void {
     if (!flow.recorded) return;
-    const back = walk.way === 'back';
+    const back = transit.way === 'back';
     if (back && leg.back === null) return;
-    const [before, after] = back ? [turned(leg.after), turned(leg.before)] : [leg.before, leg.after];
+    const [before, after] = back ? [replyPacket(leg.after), replyPacket(leg.before)] : [leg.before, leg.after];
     const info: HopInfo = {
       room: leg.room,
       rule: back ? leg.back! : { code: 'conntrack', rule: leg.rule },
@@ -52,29 +52,36 @@ export class HopRecorder {
       ...(wire?.encapsulation && { encapsulation: wire.encapsulation }),
     };
     const machine = back && leg.wire ? leg.wire.to : leg.machine;
-    this.record(flow, walk, machine, header(before), header(after), info);
+    this.record(flow, transit, machine, headerOf(before), headerOf(after), info);
   }
 
-  record(flow: Flow, walk: Walk, machine: string, before: PacketHeader, after: PacketHeader, info: HopInfo): void {
-    const { change: _change, wire: _wire, back: _back, rule, detail, ...told } = info;
+  record(
+    flow: Flow,
+    transit: Transit,
+    machine: string,
+    before: PacketHeader,
+    after: PacketHeader,
+    info: HopInfo,
+  ): void {
+    const { change: _change, wire: _wire, back: _back, rule, detail, ...fields } = info;
     const step = ++flow.steps;
     const hop: Omit<Hop, 'event'> = {
       result: 'passed',
       flow: flow.id,
       step,
       at: this.kernel.now,
-      way: walk.way,
+      way: transit.way,
       machine,
       before,
       after,
       rule: hopRuleText(rule),
       ruleCode: rule,
-      ...told,
+      ...fields,
       ...detailFields(detail),
     };
     if (!flow.traced) {
       // A sampled request emits no events, so its hops point to the event that started its load generator.
-      if (flow.hops.length < HOPS_KEPT) flow.hops.push(extended(hop, { event: flow.event }));
+      if (flow.hops.length < MAX_HOPS) flow.hops.push(extended(hop, { event: flow.event }));
       return;
     }
     this.moves++;
@@ -83,11 +90,11 @@ export class HopRecorder {
       machine === '' ? undefined : machine,
       flowRefs(flow, hop),
       hop,
-      walk.cause,
+      transit.cause,
     );
-    walk.cause = event;
+    transit.cause = event;
     flow.event = event;
-    if (flow.hops.length < HOPS_KEPT) flow.hops.push(extended(hop, { event }));
+    if (flow.hops.length < MAX_HOPS) flow.hops.push(extended(hop, { event }));
   }
 }
 

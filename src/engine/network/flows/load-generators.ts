@@ -20,7 +20,7 @@ const SAMPLE_INTERVAL: Micros = 4 * SECOND;
 
 export type ClientTargets = (current: LoadRequest['targets']) => LoadRequest['targets'];
 
-export class Loads {
+export class LoadGenerators {
   private readonly kernel: Kernel;
   private readonly state: FabricState;
   private readonly open: (request: FlowRequest) => number;
@@ -96,7 +96,7 @@ export class Loads {
     const { perSecond, targets, origin, payload, timeout } = load.request;
     const pause = Math.max(SHORTEST_TICK, SECOND / perSecond);
     const batch = Math.max(1, Math.round((perSecond * pause) / SECOND));
-    this.turn(load);
+    this.rollSecond(load);
     // An idle ambient load keeps looking for targets.
     if (targets.length === 0) load.next = 0;
     for (let i = 0; i < batch && targets.length > 0; i++) {
@@ -123,7 +123,7 @@ export class Loads {
   ended(id: number, result: FlowResult): void {
     const load = this.state.loads.get(id);
     if (!load) return;
-    this.turn(load);
+    this.rollSecond(load);
     load.inFlight--;
     if (result.ok) {
       load.answered++;
@@ -137,11 +137,11 @@ export class Loads {
     load.second.failed++;
     const why = result.dropped ? `${result.reason} (${result.dropped.reason})` : result.reason;
     load.byFailure[why] = (load.byFailure[why] ?? 0) + 1;
-    this.place(load, result);
+    this.countFailure(load, result);
   }
 
   /** Counts a failure by its location. */
-  private place({ failures }: Load, { reason, dropped }: Extract<FlowResult, { ok: false }>): void {
+  private countFailure({ failures }: Load, { reason, dropped }: Extract<FlowResult, { ok: false }>): void {
     const { machine, room, detail } = dropped ?? { machine: '', room: '' as const, detail: '' };
     const why = dropped?.reason ?? reason;
     const key = [machine, room, why, detail].join(' ');
@@ -158,7 +158,7 @@ export class Loads {
   }
 
   /** Resets the per-second counts when a new second begins. */
-  private turn(load: Load): void {
+  private rollSecond(load: Load): void {
     const at = Math.floor(this.kernel.now / SECOND);
     if (at === load.second.at) return;
     const { sent, answered, failed } = load.second;
@@ -170,7 +170,7 @@ export class Loads {
     const isAmbient = (load: Load): number => Number(load.request.ambient ?? false);
     const loads = [...this.state.loads.values()].sort((a, b) => isAmbient(a) - isAmbient(b));
     return loads.map((load) => {
-      this.turn(load);
+      this.rollSecond(load);
       const sorted = load.latencies.filter((value) => value !== undefined).sort((a, b) => a - b);
       const at = (share: number): Micros => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;
       const { id, running, sent, answered, failed, inFlight, last } = load;

@@ -1,32 +1,40 @@
 /** Creates packets and reads their headers. */
 import type { EventId } from '../../../protocol/events.ts';
 import type { PacketHeader } from '../../../protocol/network-view.ts';
-import { type Cargo, endText, type FabricState, type Flow, type Packet, type Path, type Walk } from './flow-state.ts';
+import {
+  endText,
+  type FabricState,
+  type Flow,
+  type Packet,
+  type PacketContent,
+  type Path,
+  type Transit,
+} from './flow-state.ts';
 
 /** Puts a new packet in flight. With a `path` it is routed; without one it follows the legs of its flow. */
-export function startWalk(
+export function startTransit(
   state: FabricState,
   cause: EventId,
   flow: Flow,
-  way: Walk['way'],
-  cargo: Cargo,
+  way: Transit['way'],
+  content: PacketContent,
   path: Path | null,
-): Walk {
+): Transit {
   const at = way === 'out' ? 0 : flow.legs.length - 1;
-  const id = state.nextWalk++;
-  const walk: Walk = {
+  const id = state.nextTransit++;
+  const transit: Transit = {
     id,
     flow: flow.id,
     way,
     path,
     at,
-    cargo,
+    content,
     cause: path ? flow.event : cause,
     attempts: 0,
     message: null,
   };
-  state.walks.set(id, walk);
-  return walk;
+  state.transits.set(id, transit);
+  return transit;
 }
 
 /** Returns the initial path to `address`, which is empty until the name is resolved. */
@@ -47,13 +55,13 @@ export function originMachine(flow: Flow): string | undefined {
   return flow.origin.kind === 'outside' ? undefined : flow.origin.machine;
 }
 
-export function header({ protocol, src, srcPort, dst, dstPort }: Packet): PacketHeader {
+export function headerOf({ protocol, src, srcPort, dst, dstPort }: Packet): PacketHeader {
   return { protocol, src: endText(protocol, src, srcPort), dst: endText(protocol, dst, dstPort) };
 }
 
 /** Swaps source and destination, giving the header of the reply at the same hop. */
-export function turned({ protocol, src, srcPort, dst, dstPort }: Packet): Packet {
+export function replyPacket({ protocol, src, srcPort, dst, dstPort }: Packet): Packet {
   return { protocol, src: dst, srcPort: dstPort, dst: src, dstPort: srcPort };
 }
 
-export const EMPTY: PacketHeader = { protocol: 'tcp', src: '', dst: '' };
+export const EMPTY_HEADER: PacketHeader = { protocol: 'tcp', src: '', dst: '' };

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { RequestView } from '../../../protocol/network-view.ts';
 import { NetworkWorld, outside } from '../../../testing/fixtures/network-world.ts';
 import { httpGet } from '../../runtime/programs/sockets.ts';
-import { REQUESTS_KEPT } from './recent-requests.ts';
+import { MAX_RECENT_REQUESTS } from './recent-requests.ts';
 
 function clusterWithClients(host: string, port = 80): NetworkWorld {
   const world = new NetworkWorld(3);
@@ -19,7 +19,7 @@ describe('the recent requests', () => {
     const world = clusterWithClients('node2');
     world.run(3);
     const requests = requestsOf(world);
-    expect(requests).toHaveLength(REQUESTS_KEPT);
+    expect(requests).toHaveLength(MAX_RECENT_REQUESTS);
     for (const request of requests)
       expect(request).toMatchObject({ kind: 'load', title: 'GET /', entry: 'node2', entered: true, status: 200 });
     const answered = world.cluster.snapshot().network!.loads[0]!.byContainer;

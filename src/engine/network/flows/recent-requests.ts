@@ -7,7 +7,7 @@ import type { FlowResult } from '../../runtime/programs/sockets.ts';
 import type { Flow } from './flow-state.ts';
 
 /** The limit applies per kind, so that a busy load generator cannot push out a typed request. */
-export const REQUESTS_KEPT = 6;
+export const MAX_RECENT_REQUESTS = 6;
 
 export interface RecentRequests {
   count: number;
@@ -41,6 +41,6 @@ export function noteRequest(
     failure: result.ok ? null : result.reason,
   };
   const sameKind = recent.list.filter((other) => other.kind === kind);
-  const oldest = sameKind.length >= REQUESTS_KEPT ? sameKind[0] : undefined;
+  const oldest = sameKind.length >= MAX_RECENT_REQUESTS ? sameKind[0] : undefined;
   recent.list = [...recent.list.filter((other) => other !== oldest), request];
 }

@@ -9,12 +9,12 @@ import { seconds } from '../../kernel/time.ts';
 import type { AppRequest, AppResponse } from '../../runtime/programs/sockets.ts';
 import type { Flow } from './flow-state.ts';
 
-export const TRACES_KEPT = 4;
+export const MAX_TRACES = 4;
 export const HOPS_PER_TRACE = 24;
 /** A trace takes no new hops after this time. */
 const TRACE_TIME: Micros = seconds(15);
 /** Requests and answers are cut to this many characters. */
-const TEXT_KEPT = 240;
+const MAX_TEXT_LENGTH = 240;
 
 export interface RequestTrace {
   view: RequestTraceView;
@@ -50,7 +50,7 @@ export class RequestTraces {
   /** A client has opened `flow`. */
   begin(flow: Flow, request: AppRequest, now: Micros): void {
     const trace: RequestTrace = { view: { flow: flow.id, hops: [] }, endsAt: now + TRACE_TIME, joined: [] };
-    if (this.traces.push(trace) > TRACES_KEPT) this.traces.shift();
+    if (this.traces.push(trace) > MAX_TRACES) this.traces.shift();
     this.add(trace, flow, 'request', request, now);
   }
 
@@ -91,7 +91,9 @@ export class RequestTraces {
   }
 
   ended(flow: Flow, outcome: NonNullable<RequestHop['outcome']>): void {
-    this.update(flow, { outcome: outcome.ok ? { ...outcome, answer: outcome.answer.slice(0, TEXT_KEPT) } : outcome });
+    this.update(flow, {
+      outcome: outcome.ok ? { ...outcome, answer: outcome.answer.slice(0, MAX_TEXT_LENGTH) } : outcome,
+    });
   }
 
   private open(id: number | null, now: Micros): RequestTrace | undefined {
@@ -125,5 +127,5 @@ export class RequestTraces {
 }
 
 function textOf({ protocol, method, path, body }: AppRequest): string {
-  return (protocol === 'http' ? `${method} ${path} ${body}`.trim() : body).slice(0, TEXT_KEPT);
+  return (protocol === 'http' ? `${method} ${path} ${body}`.trim() : body).slice(0, MAX_TEXT_LENGTH);
 }

@@ -12,17 +12,17 @@ import type { DropReason, Encapsulation, Hop, PacketStage } from '../../../proto
 import type { Random } from '../../kernel/random.ts';
 import type { AppResponse, FlowFailureReason, ResolveResult, Transport } from '../../runtime/programs/sockets.ts';
 import { byAddress, byPublishedPort, choose } from '../balancer.ts';
-import { isHeld } from '../host-ports.ts';
+import { isBound } from '../host-ports.ts';
 import { answerFromOutside, isPublic, publicAddress } from '../internet.ts';
 import { isAddress, isWithin } from '../ipv4.ts';
 import type { NodeNetwork } from '../node-network.ts';
 import type { HostOverlay, Sandbox, VirtualService } from '../node-state.ts';
 import { resolveName } from '../resolver.ts';
 import { espSpi } from './esp.ts';
-import { endText, type Flow, type Packet, type Path, type Stage, type Walk, type Wire } from './flow-state.ts';
+import { endText, type Flow, type Packet, type Path, type Stage, type Transit, type Wire } from './flow-state.ts';
 
 /** The result of a stage: continue with the next one, wait while the packet crosses a wire, or end this packet. */
-export type Go = 'on' | 'wait' | 'end';
+export type StepResult = 'on' | 'wait' | 'end';
 
 /** The operations that the packet engine provides to the routing stages. */
 export interface RoutingContext {
@@ -33,41 +33,41 @@ export interface RoutingContext {
   machineNamed(nameOrAddress: string): { name: string; address: string } | null;
   /** Returns true if a process in the container listens on the port. */
   isListening(machine: string, container: string, port: number, protocol: Transport): boolean;
-  isFrozen(machine: string, container: string): boolean;
+  isPaused(machine: string, container: string): boolean;
   /** Returns the host process that listens on a port, such as `dockerd`, or null. */
   hostProcess(machine: string, port: number, protocol: Transport): string | null;
   outsidePort(): number;
   /** Reports the addresses of the target's name. The first one is tried now. */
-  resolved(flow: Flow, walk: Walk, addresses: readonly string[]): void;
+  resolved(flow: Flow, transit: Transit, addresses: readonly string[]): void;
   /** Records a hop and applies its address changes to the packet. */
-  hop(flow: Flow, walk: Walk, path: Path, info: HopInfo): void;
+  hop(flow: Flow, transit: Transit, path: Path, info: HopInfo): void;
   /** Drops the packet silently. The client waits until it times out. */
-  vanish(
+  drop(
     flow: Flow,
-    walk: Walk,
+    transit: Transit,
     path: Path,
     room: PacketStage,
     rule: HopRule,
     reason: DropReason,
     detail?: DropDetail,
-  ): Go;
+  ): StepResult;
   /** Rejects the packet. The refusal travels back along the same route. */
   refuse(
     flow: Flow,
-    walk: Walk,
+    transit: Transit,
     path: Path,
     room: PacketStage,
     rule: HopRule,
     reason: DropReason,
     refusal: FlowFailureReason,
-  ): Go;
+  ): StepResult;
   /** Fails the flow at its client after a delay. */
-  fail(flow: Flow, walk: Walk, after: Micros, refusal: FlowFailureReason): Go;
-  transmit(flow: Flow, walk: Walk, wire: Wire): Go;
+  fail(flow: Flow, transit: Transit, after: Micros, refusal: FlowFailureReason): StepResult;
+  transmit(flow: Flow, transit: Transit, wire: Wire): StepResult;
   /** Delivers the packet to its destination: an application, or whatever answers a ping. */
-  deliver(flow: Flow, walk: Walk, path: Path, sandbox: Sandbox | null): Go;
+  deliver(flow: Flow, transit: Transit, path: Path, sandbox: Sandbox | null): StepResult;
   /** Responds at once for anything but a container: a pinged machine or load balancer, or a server on the internet. */
-  answer(flow: Flow, walk: Walk, response: AppResponse): Go;
+  answer(flow: Flow, transit: Transit, response: AppResponse): StepResult;
 }
 
 export interface HopInfo
@@ -89,13 +89,13 @@ export interface HopInfo
 /** Linux gives up an ARP lookup after three tries. */
 const ARP_TIME: Micros = 3_000_000;
 
-export function explore(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
-  return STAGES[path.stage](context, flow, walk, path);
+export function routeStep(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
+  return STAGES[path.stage](context, flow, transit, path);
 }
 
-type StageOf = (context: RoutingContext, flow: Flow, walk: Walk, path: Path) => Go;
+type StageHandler = (context: RoutingContext, flow: Flow, transit: Transit, path: Path) => StepResult;
 
-const STAGES: Readonly<Record<Stage, StageOf>> = {
+const STAGES: Readonly<Record<Stage, StageHandler>> = {
   resolve,
   leave,
   gateway,
@@ -117,7 +117,7 @@ const STAGES: Readonly<Record<Stage, StageOf>> = {
   app,
 };
 
-function next(path: Path, stage: Stage): Go {
+function next(path: Path, stage: Stage): StepResult {
   path.stage = stage;
   return 'on';
 }
@@ -125,28 +125,28 @@ function next(path: Path, stage: Stage): Go {
 // ---- the client
 
 /** Finds the address of a name. */
-function resolve(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+function resolve(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   const { host } = flow.target;
   const answer = lookUp(context, flow, host);
   const failed = !answer.ok || answer.addresses.length === 0;
   if (flow.origin.kind === 'container' && !isAddress(host) && answer.ok && answer.source !== 'hosts')
-    context.hop(flow, walk, path, {
+    context.hop(flow, transit, path, {
       room: 'resolver',
       rule: resolverRule(host, answer),
       answer: answer.addresses,
       ...(answer.network !== null && { network: answer.network }),
     });
   if (failed) {
-    context.hop(flow, walk, path, {
+    context.hop(flow, transit, path, {
       room: 'resolver',
       rule: { code: 'dns-unknown', name: host },
       result: 'dropped',
       reason: 'name not found',
     });
-    return context.fail(flow, walk, 0, 'name not found');
+    return context.fail(flow, transit, 0, 'name not found');
   }
   flow.remote = { address: answer.addresses[0]!, port: flow.target.port };
-  context.resolved(flow, walk, answer.addresses);
+  context.resolved(flow, transit, answer.addresses);
   path.packet = { ...path.packet, dst: answer.addresses[0]! };
   return next(path, 'leave');
 }
@@ -172,13 +172,13 @@ function resolverRule(host: string, answer: ResolveResult & { ok: true }): HopRu
 }
 
 /** Routing in the client's own namespace. */
-function leave(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
-  if (flow.origin.kind === 'outside') return leaveOutside(context, flow, walk, path);
+function leave(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
+  if (flow.origin.kind === 'outside') return leaveOutside(context, flow, transit, path);
   const node = context.node(path.machine);
   const { dst } = path.packet;
   const sandbox = flow.origin.kind === 'container' ? node.state.sandboxes.get(flow.origin.container) : undefined;
-  if (flow.origin.kind === 'host' || sandbox?.host) return leaveHost(context, flow, walk, path, node);
-  if (!sandbox) return context.fail(flow, walk, 0, 'network unreachable');
+  if (flow.origin.kind === 'host' || sandbox?.host) return leaveHost(context, flow, transit, path, node);
+  if (!sandbox) return context.fail(flow, transit, 0, 'network unreachable');
   const start = (src: string): void => {
     path.packet = { ...path.packet, src, srcPort: node.nextPort() };
     flow.local = { address: src, port: path.packet.srcPort };
@@ -186,7 +186,7 @@ function leave(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go 
   if (dst.startsWith('127.') || sandbox.interfaces.some(({ address }) => address === dst)) {
     start(dst);
     path.container = sandbox.container;
-    context.hop(flow, walk, path, {
+    context.hop(flow, transit, path, {
       room: 'client',
       rule: { code: 'loopback', container: sandbox.name },
       back: { code: 'reply-arrives' },
@@ -197,7 +197,7 @@ function leave(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go 
   if (route && route.kind !== 'gateway' && !node.isOwnAddress(dst)) {
     start(route.address);
     path.network = route.network;
-    context.hop(flow, walk, path, {
+    context.hop(flow, transit, path, {
       room: 'client',
       rule: { code: 'route', container: sandbox.name, device: route.device, address: dst, network: route.networkName },
       back: { code: 'reply-at-container', container: sandbox.name },
@@ -210,16 +210,16 @@ function leave(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go 
   }
   const way = sandbox.interfaces.find(({ kind }) => kind !== 'overlay');
   if (!way) {
-    context.hop(flow, walk, path, {
+    context.hop(flow, transit, path, {
       room: 'client',
       rule: { code: 'no-route', container: sandbox.name, address: dst, networks: namesOf(sandbox) },
       result: 'dropped',
       reason: 'not on this network',
     });
-    return context.fail(flow, walk, 0, 'network unreachable');
+    return context.fail(flow, transit, 0, 'network unreachable');
   }
   start(way.address);
-  context.hop(flow, walk, path, {
+  context.hop(flow, transit, path, {
     room: 'client',
     rule: { code: 'default-route', address: dst, networks: namesOf(sandbox), device: way.device },
     back: { code: 'reply-at-container', container: sandbox.name },
@@ -235,22 +235,22 @@ function namesOf(sandbox: Sandbox): string {
     .join(', ');
 }
 
-function leaveHost(context: RoutingContext, flow: Flow, walk: Walk, path: Path, node: NodeNetwork): Go {
+function leaveHost(context: RoutingContext, flow: Flow, transit: Transit, path: Path, node: NodeNetwork): StepResult {
   const { dst } = path.packet;
   const isLocal = node.isOwnAddress(dst);
   const src = isLocal ? dst : node.address;
   path.packet = { ...path.packet, src, srcPort: node.nextPort() };
   flow.local = { address: src, port: path.packet.srcPort };
-  context.hop(flow, walk, path, {
+  context.hop(flow, transit, path, {
     room: 'client',
     rule: isLocal ? { code: 'host-local', node: path.machine } : { code: 'host-sends', node: path.machine },
     back: { code: 'reply-at-node', node: path.machine },
   });
-  return isLocal ? next(path, 'nat') : routeFromHost(context, flow, walk, path);
+  return isLocal ? next(path, 'nat') : routeFromHost(context, flow, transit, path);
 }
 
 /** Routes from a host to a local container, another machine or the internet, or drops the packet. */
-function routeFromHost(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+function routeFromHost(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   const { dst } = path.packet;
   const node = context.node(path.machine);
   for (const sandbox of node.state.sandboxes.values()) {
@@ -260,10 +260,10 @@ function routeFromHost(context: RoutingContext, flow: Flow, walk: Walk, path: Pa
   }
   if (node.isOwnAddress(dst)) return next(path, 'nat');
   if (context.machineNamed(dst)) return next(path, 'send-plain');
-  if (isPublic(dst)) return sendOutside(context, flow, walk, path);
-  return context.vanish(
+  if (isPublic(dst)) return sendOutside(context, flow, transit, path);
+  return context.drop(
     flow,
-    walk,
+    transit,
     path,
     'eth0',
     { code: 'unroutable', address: dst },
@@ -277,13 +277,13 @@ function isOverlayAddress(node: NodeNetwork, address: string): boolean {
   return address.startsWith('10.');
 }
 
-function leaveOutside(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+function leaveOutside(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   const machine = context.machineNamed(path.packet.dst);
-  if (!machine) return context.fail(flow, walk, ARP_TIME, 'host unreachable');
+  if (!machine) return context.fail(flow, transit, ARP_TIME, 'host unreachable');
   const src = outsideAddress(machine.address);
   path.packet = { ...path.packet, src, srcPort: context.outsidePort() };
   flow.local = { address: src, port: path.packet.srcPort };
-  context.hop(flow, walk, path, {
+  context.hop(flow, transit, path, {
     room: 'client',
     rule: { code: 'client-sends', node: machine.name },
     back: { code: 'reply-at-client' },
@@ -298,16 +298,16 @@ function outsideAddress(machine: string): string {
 }
 
 /** Leaves a container through docker_gwbridge or its own bridge. The source is masqueraded as the host's address. */
-function gateway(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+function gateway(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   const node = context.node(path.machine);
   const { src, dst } = path.packet;
   const own = bridgeNameOf(node, src);
   const isOwn = node.isOwnAddress(dst);
   const other = isOwn ? null : bridgeNameOf(node, dst);
   if (!isOwn && own !== null && node.bridges.bridgeOf(own)?.internal)
-    return context.vanish(
+    return context.drop(
       flow,
-      walk,
+      transit,
       path,
       'docker_gwbridge',
       { code: 'iptables', rule: `filter DOCKER-ISOLATION-STAGE-1: ${own} is internal: DROP` },
@@ -318,9 +318,9 @@ function gateway(context: RoutingContext, flow: Flow, walk: Walk, path: Path): G
       other === own
         ? { code: 'icc-disabled', bridge: other }
         : { code: 'iptables', rule: `filter DOCKER-ISOLATION-STAGE-2: from ${own} to ${other}: DROP` };
-    return context.vanish(flow, walk, path, 'docker_gwbridge', rule, 'not on this network');
+    return context.drop(flow, transit, path, 'docker_gwbridge', rule, 'not on this network');
   }
-  context.hop(flow, walk, path, {
+  context.hop(flow, transit, path, {
     room: 'docker_gwbridge',
     rule: isOwn
       ? { code: 'bridge-host', bridge: String(own), address: dst }
@@ -328,7 +328,7 @@ function gateway(context: RoutingContext, flow: Flow, walk: Walk, path: Path): G
     back: isOwn ? null : { code: 'nat-undone', target: 'MASQUERADE', from: node.address, to: src },
     change: isOwn ? {} : { src: node.address },
   });
-  return isOwn ? next(path, 'nat') : routeFromHost(context, flow, walk, path);
+  return isOwn ? next(path, 'nat') : routeFromHost(context, flow, transit, path);
 }
 
 /** Returns the name of the local bridge on which a container has this address. */
@@ -340,7 +340,7 @@ function bridgeNameOf(node: NodeNetwork, address: string): string | null {
 
 // ---- between machines, without a tunnel
 
-function sendPlain(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+function sendPlain(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   const { dst, dstPort, protocol } = path.packet;
   const to = context.machineNamed(dst)!;
   const from = flow.origin.kind === 'outside' ? '' : path.machine;
@@ -351,7 +351,7 @@ function sendPlain(context: RoutingContext, flow: Flow, walk: Walk, path: Path):
     protocol: protocol === 'udp' ? 'udp' : 'tcp',
     encapsulation: null,
   };
-  context.hop(flow, walk, path, {
+  context.hop(flow, transit, path, {
     room: 'wire',
     rule: { code: 'wire', from, to: to.name },
     back: { code: 'wire', from: to.name, to: from },
@@ -359,14 +359,14 @@ function sendPlain(context: RoutingContext, flow: Flow, walk: Walk, path: Path):
   });
   path.machine = to.name;
   path.stage = 'eth0';
-  return context.transmit(flow, walk, wire);
+  return context.transmit(flow, transit, wire);
 }
 
-function sendOutside(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+function sendOutside(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   const { dstPort, protocol } = path.packet;
   const from = path.machine;
   const wire: Wire = { from, to: '', port: dstPort, protocol: protocol === 'udp' ? 'udp' : 'tcp', encapsulation: null };
-  context.hop(flow, walk, path, {
+  context.hop(flow, transit, path, {
     room: 'wire',
     rule: { code: 'to-internet', node: from },
     back: { code: 'from-internet', node: from },
@@ -374,28 +374,29 @@ function sendOutside(context: RoutingContext, flow: Flow, walk: Walk, path: Path
   });
   path.machine = '';
   path.stage = 'internet';
-  return context.transmit(flow, walk, wire);
+  return context.transmit(flow, transit, wire);
 }
 
-function internet(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+function internet(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   const { protocol, dst, dstPort } = path.packet;
-  const answer = walk.cargo.kind === 'question' ? answerFromOutside(walk.cargo.payload, protocol, dstPort) : null;
+  const answer =
+    transit.content.kind === 'question' ? answerFromOutside(transit.content.payload, protocol, dstPort) : null;
   if (!answer)
-    return context.vanish(
+    return context.drop(
       flow,
-      walk,
+      transit,
       path,
       'app',
       { code: 'internet-closed', address: dst, port: dstPort },
       'port closed',
     );
   const rule: HopRule = { code: 'internet-replies', host: flow.target.host };
-  context.hop(flow, walk, path, { room: 'app', rule, result: 'delivered' });
-  return context.answer(flow, walk, answer);
+  context.hop(flow, transit, path, { room: 'app', rule, result: 'delivered' });
+  return context.answer(flow, transit, answer);
 }
 
-function eth0(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
-  context.hop(flow, walk, path, {
+function eth0(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
+  context.hop(flow, transit, path, {
     room: 'eth0',
     rule: { code: 'node-in', node: path.machine },
     back: { code: 'node-out', node: path.machine },
@@ -406,15 +407,15 @@ function eth0(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
 // ---- published ports
 
 /** Chains DOCKER-INGRESS and DOCKER of the host's nat table. */
-function nat(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+function nat(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   const node = context.node(path.machine);
   const { dst, dstPort, protocol } = path.packet;
-  if (protocol === 'icmp') return context.deliver(flow, walk, path, null);
+  if (protocol === 'icmp') return context.deliver(flow, transit, path, null);
   const { ingress } = node;
   const service = ingress ? byPublishedPort(node.state, ingress.id, dstPort, protocol) : null;
   if (ingress && service && node.state.ingressGateway) {
     const to = node.state.ingressGateway;
-    context.hop(flow, walk, path, {
+    context.hop(flow, transit, path, {
       room: 'nat',
       rule: {
         code: 'iptables',
@@ -428,7 +429,7 @@ function nat(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
     return next(path, 'published-bridge');
   }
   const holder = node.hostPorts.holderOf(dstPort, protocol, dst);
-  if (holder) return natToContainer(context, flow, walk, path, holder);
+  if (holder) return natToContainer(context, flow, transit, path, holder);
   for (const sandbox of node.state.sandboxes.values()) {
     if (!sandbox.host || !context.isListening(path.machine, sandbox.container, dstPort, protocol)) continue;
     path.container = sandbox.container;
@@ -437,16 +438,16 @@ function nat(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
   const process = context.hostProcess(path.machine, dstPort, protocol);
   if (process !== null) {
     // Simplified: the host process accepts the connection and sends an empty response.
-    context.hop(flow, walk, path, {
+    context.hop(flow, transit, path, {
       room: 'app',
       rule: { code: 'host-process', process, port: dstPort },
       result: 'delivered',
     });
-    return context.answer(flow, walk, { status: 0, headers: {}, body: '' });
+    return context.answer(flow, transit, { status: 0, headers: {}, body: '' });
   }
   return context.refuse(
     flow,
-    walk,
+    transit,
     path,
     'nat',
     { code: 'port-unpublished', protocol, port: dstPort },
@@ -456,21 +457,27 @@ function nat(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
 }
 
 /** A port published in host mode, or by `docker run -p`. */
-function natToContainer(context: RoutingContext, flow: Flow, walk: Walk, path: Path, holder: Sandbox): Go {
+function natToContainer(
+  context: RoutingContext,
+  flow: Flow,
+  transit: Transit,
+  path: Path,
+  holder: Sandbox,
+): StepResult {
   const { dst, dstPort, protocol } = path.packet;
-  const mapping = holder.hostPorts.find((one) => isHeld(one, dstPort, protocol, dst))!;
+  const mapping = holder.hostPorts.find((one) => isBound(one, dstPort, protocol, dst))!;
   const to = holder.interfaces.find(({ kind }) => kind !== 'overlay');
   if (!to)
     return context.refuse(
       flow,
-      walk,
+      transit,
       path,
       'nat',
       { code: 'no-interface' },
       'port not published',
       'connection refused',
     );
-  context.hop(flow, walk, path, {
+  context.hop(flow, transit, path, {
     room: 'nat',
     rule: {
       code: 'iptables',
@@ -483,10 +490,10 @@ function natToContainer(context: RoutingContext, flow: Flow, walk: Walk, path: P
   return next(path, 'published-bridge');
 }
 
-function publishedBridge(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+function publishedBridge(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   const sandbox = path.container ? context.node(path.machine).state.sandboxes.get(path.container) : undefined;
   const name = sandbox?.interfaces.find(({ kind }) => kind !== 'overlay')?.networkName ?? 'docker_gwbridge';
-  context.hop(flow, walk, path, {
+  context.hop(flow, transit, path, {
     room: 'docker_gwbridge',
     rule: { code: 'bridge-to', bridge: name, container: sandbox ? sandbox.name : 'ingress_sbox' },
     back: { code: 'bridge-from', bridge: name, container: sandbox ? sandbox.name : 'ingress_sbox' },
@@ -494,9 +501,9 @@ function publishedBridge(context: RoutingContext, flow: Flow, walk: Walk, path: 
   return next(path, path.container ? 'task' : 'ingress-sandbox');
 }
 
-function ingressSandbox(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+function ingressSandbox(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   path.mesh = true;
-  context.hop(flow, walk, path, {
+  context.hop(flow, transit, path, {
     room: 'ingress_sbox',
     rule: { code: 'ingress-in' },
     back: { code: 'ingress-out' },
@@ -507,27 +514,27 @@ function ingressSandbox(context: RoutingContext, flow: Flow, walk: Walk, path: P
 // ---- virtual IPs
 
 /** The virtual IP is in the load balancer's sandbox on the client's own node. */
-function balancer(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+function balancer(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   const node = context.node(path.machine);
   const overlay = node.state.present.get(path.network ?? '');
   const service = byAddress(node.state, path.network ?? '', path.packet.dst);
   if (!service || !overlay) return next(path, 'bridge');
   path.service = service.service;
-  context.hop(flow, walk, path, {
+  context.hop(flow, transit, path, {
     room: 'lb',
     rule: { code: 'vip', network: overlay.name, address: path.packet.dst, service: service.name },
     back: { code: 'lb-out', network: overlay.name },
     network: overlay.name,
   });
-  return path.packet.protocol === 'icmp' ? context.deliver(flow, walk, path, null) : next(path, 'mark');
+  return path.packet.protocol === 'icmp' ? context.deliver(flow, transit, path, null) : next(path, 'mark');
 }
 
-function mark(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+function mark(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   const service = serviceOf(context, path);
-  if (!service) return noBackend(context, flow, walk, path);
+  if (!service) return noBackend(context, flow, transit, path);
   const { dst, dstPort, protocol } = path.packet;
   const what = path.mesh ? `PREROUTING: ${protocol} dpt:${dstPort}` : `INPUT: destination ${dst}`;
-  context.hop(flow, walk, path, {
+  context.hop(flow, transit, path, {
     room: 'mark',
     rule: { code: 'iptables', rule: `mangle ${what} MARK set ${service.mark} (0x${service.mark.toString(16)})` },
     mark: service.mark,
@@ -535,16 +542,16 @@ function mark(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
   return next(path, 'ipvs');
 }
 
-function ipvs(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+function ipvs(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   const service = serviceOf(context, path);
   const candidates = flow.recorded
     ? service?.destinations.map(({ endpoint, name, address, weight }) => ({ endpoint, name, address, weight }))
     : undefined;
   const chosen = service ? choose(service) : null;
   if (chosen) context.node(path.machine).revisions.pointers++;
-  if (!service || !chosen) return noBackend(context, flow, walk, path);
+  if (!service || !chosen) return noBackend(context, flow, transit, path);
   const { dst } = path.packet;
-  context.hop(flow, walk, path, {
+  context.hop(flow, transit, path, {
     room: 'ipvs',
     rule: {
       code: 'ipvs',
@@ -560,8 +567,8 @@ function ipvs(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
   return next(path, 'snat');
 }
 
-function noBackend(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
-  return context.refuse(flow, walk, path, 'ipvs', { code: 'no-backend' }, 'no backend', 'connection refused');
+function noBackend(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
+  return context.refuse(flow, transit, path, 'ipvs', { code: 'no-backend' }, 'no backend', 'connection refused');
 }
 
 function serviceOf(context: RoutingContext, path: Path): VirtualService | null {
@@ -573,10 +580,10 @@ function serviceOf(context: RoutingContext, path: Path): VirtualService | null {
   );
 }
 
-function snat(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+function snat(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   const node = context.node(path.machine);
   const to = node.state.present.get(path.network ?? '')?.balancer || path.packet.src;
-  context.hop(flow, walk, path, {
+  context.hop(flow, transit, path, {
     room: 'snat',
     rule: { code: 'nat', target: 'SNAT', from: path.packet.src, to },
     back: { code: 'nat-undone', target: 'SNAT', from: to, to: path.packet.src },
@@ -588,7 +595,7 @@ function snat(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
 // ---- overlays
 
 /** The overlay's bridge on this machine delivers locally or forwards to the VXLAN device. */
-function bridge(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+function bridge(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   const node = context.node(path.machine);
   const { dst } = path.packet;
   const network = path.network ?? '';
@@ -596,7 +603,7 @@ function bridge(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go
   const sandbox = node.at(network, dst);
   if (sandbox) {
     path.container = sandbox.container;
-    context.hop(flow, walk, path, {
+    context.hop(flow, transit, path, {
       room: 'bridge',
       rule: { code: 'bridge-local', address: dst, container: sandbox.name },
       back: { code: 'bridge-back' },
@@ -605,27 +612,27 @@ function bridge(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go
     return next(path, 'task');
   }
   if (overlay && (dst === overlay.balancer || dst === overlay.gateway) && path.packet.protocol === 'icmp')
-    return context.deliver(flow, walk, path, null);
+    return context.deliver(flow, transit, path, null);
   if (!overlay || node.tunnelTo(network, dst) === null) {
-    context.hop(flow, walk, path, {
+    context.hop(flow, transit, path, {
       room: 'bridge',
       rule: { code: 'address-unknown', address: dst },
       result: 'dropped',
       reason: 'no such address',
     });
-    return context.fail(flow, walk, ARP_TIME, 'host unreachable');
+    return context.fail(flow, transit, ARP_TIME, 'host unreachable');
   }
   return next(path, 'encapsulate');
 }
 
-function encapsulate(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+function encapsulate(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   const node = context.node(path.machine);
   const overlay = node.state.present.get(path.network ?? '')!;
   const peer = node.tunnelTo(overlay.id, path.packet.dst);
   if (peer === null) return next(path, 'bridge');
   const encapsulation = encapsulationOf(node, overlay, peer);
   const { encrypted, port } = encapsulation;
-  context.hop(flow, walk, path, {
+  context.hop(flow, transit, path, {
     room: 'vxlan',
     rule: { code: 'encapsulate', address: path.packet.dst, peer, port, vni: overlay.vni, esp: encrypted },
     back: { code: 'decapsulate-reply' },
@@ -649,17 +656,17 @@ function encapsulationOf(node: NodeNetwork, overlay: HostOverlay, outerDst: stri
   };
 }
 
-function sendTunnel(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+function sendTunnel(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   const node = context.node(path.machine);
   const overlay = node.state.present.get(path.network ?? '');
   const peer = overlay ? node.tunnelTo(overlay.id, path.packet.dst) : null;
   const to = peer === null ? null : context.machineNamed(peer);
   if (!overlay || peer === null || !to)
-    return context.vanish(flow, walk, path, 'vxlan', { code: 'peer-gone' }, 'no such address');
+    return context.drop(flow, transit, path, 'vxlan', { code: 'peer-gone' }, 'no such address');
   const encapsulation = encapsulationOf(node, overlay, peer);
   const { port, encrypted } = encapsulation;
   const wire: Wire = { from: path.machine, to: to.name, port, protocol: 'udp', encapsulation };
-  context.hop(flow, walk, path, {
+  context.hop(flow, transit, path, {
     room: 'wire',
     rule: { code: 'tunnel', from: path.machine, to: to.name, port, vni: overlay.vni, encrypted: encrypted !== null },
     back: { code: 'tunnel', from: to.name, to: path.machine, port, vni: overlay.vni, encrypted: encrypted !== null },
@@ -669,14 +676,14 @@ function sendTunnel(context: RoutingContext, flow: Flow, walk: Walk, path: Path)
   });
   path.machine = to.name;
   path.stage = 'decapsulate';
-  return context.transmit(flow, walk, wire);
+  return context.transmit(flow, transit, wire);
 }
 
-function decapsulate(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+function decapsulate(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   const node = context.node(path.machine);
   const overlay = node.state.present.get(path.network ?? '');
-  if (!overlay) return context.vanish(flow, walk, path, 'vxlan', { code: 'network-absent' }, 'network not here');
-  context.hop(flow, walk, path, {
+  if (!overlay) return context.drop(flow, transit, path, 'vxlan', { code: 'network-absent' }, 'network not here');
+  context.hop(flow, transit, path, {
     room: 'vxlan',
     rule: { code: 'decapsulate', vni: overlay.vni, network: overlay.name },
     back: { code: 'encapsulate-reply', vni: overlay.vni },
@@ -684,19 +691,19 @@ function decapsulate(context: RoutingContext, flow: Flow, walk: Walk, path: Path
   });
   const { dst } = path.packet;
   if (node.at(overlay.id, dst) || path.packet.protocol === 'icmp') return next(path, 'bridge');
-  return context.vanish(flow, walk, path, 'bridge', { code: 'address-gone', address: dst }, 'no such address');
+  return context.drop(flow, transit, path, 'bridge', { code: 'address-gone', address: dst }, 'no such address');
 }
 
 // ---- the task
 
 /** In the task's namespace, routing mesh traffic is redirected to the target port. */
-function task(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+function task(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   const sandbox = context.node(path.machine).state.sandboxes.get(path.container ?? '');
-  if (!sandbox) return context.vanish(flow, walk, path, 'task', { code: 'container-gone' }, 'no such address');
+  if (!sandbox) return context.drop(flow, transit, path, 'task', { code: 'container-gone' }, 'no such address');
   const { dstPort, protocol } = path.packet;
   const info = { container: sandbox.container, ...(sandbox.task !== null && { task: sandbox.task }) };
   if (!path.mesh) {
-    context.hop(flow, walk, path, {
+    context.hop(flow, transit, path, {
       room: 'task',
       rule: { code: 'container-in', container: sandbox.name },
       back: { code: 'container-out', container: sandbox.name },
@@ -708,14 +715,14 @@ function task(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
   if (!port)
     return context.refuse(
       flow,
-      walk,
+      transit,
       path,
       'task',
       { code: 'no-ingress-port', container: sandbox.name, port: dstPort },
       'connection refused',
       'connection refused',
     );
-  context.hop(flow, walk, path, {
+  context.hop(flow, transit, path, {
     room: 'task',
     rule: { code: 'nat', target: 'REDIRECT', from: String(dstPort), to: String(port.target) },
     back: { code: 'nat-undone', target: 'REDIRECT', from: String(port.target), to: String(dstPort) },
@@ -725,22 +732,22 @@ function task(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
   return next(path, 'app');
 }
 
-function app(context: RoutingContext, flow: Flow, walk: Walk, path: Path): Go {
+function app(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   const sandbox = context.node(path.machine).state.sandboxes.get(path.container ?? '');
-  if (!sandbox) return context.vanish(flow, walk, path, 'app', { code: 'container-gone' }, 'no such address');
+  if (!sandbox) return context.drop(flow, transit, path, 'app', { code: 'container-gone' }, 'no such address');
   const { dstPort, protocol, dst } = path.packet;
-  if (protocol === 'icmp') return context.deliver(flow, walk, path, sandbox);
+  if (protocol === 'icmp') return context.deliver(flow, transit, path, sandbox);
   if (!context.isListening(path.machine, sandbox.container, dstPort, protocol))
     return context.refuse(
       flow,
-      walk,
+      transit,
       path,
       'app',
       { code: 'not-listening', address: endText(protocol, dst, dstPort) },
       'connection refused',
       'connection refused',
     );
-  if (context.isFrozen(path.machine, sandbox.container))
-    return context.vanish(flow, walk, path, 'app', { code: 'paused', container: sandbox.name }, 'does not answer');
-  return context.deliver(flow, walk, path, sandbox);
+  if (context.isPaused(path.machine, sandbox.container))
+    return context.drop(flow, transit, path, 'app', { code: 'paused', container: sandbox.name }, 'does not answer');
+  return context.deliver(flow, transit, path, sandbox);
 }

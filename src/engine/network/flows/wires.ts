@@ -11,10 +11,10 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import type { FlowFailureReason } from '../../runtime/programs/sockets.ts';
 import type { NodeNetwork } from '../node-network.ts';
 import { espSpi } from './esp.ts';
-import type { FabricState, Flow, Walk, Wire } from './flow-state.ts';
+import type { FabricState, Flow, Transit, Wire } from './flow-state.ts';
 import { type HopRecorder, noteDrop } from './hop-recorder.ts';
-import { EMPTY, header, turned } from './packets.ts';
-import type { Go } from './routing.ts';
+import { EMPTY_HEADER, headerOf, replyPacket } from './packets.ts';
+import type { StepResult } from './routing.ts';
 
 /** One-way delay between an external client and a machine. */
 const OUTSIDE_DELAY: Micros = 300;
@@ -29,7 +29,7 @@ const MAX_ATTEMPTS = 7;
 export interface WiresHost {
   node(machine: string): NodeNetwork;
   /** Continues a packet that has crossed its wire. */
-  goOn(walk: number): void;
+  advance(transit: number): void;
   failed(flow: Flow, reason: FlowFailureReason): void;
 }
 
@@ -48,25 +48,25 @@ export class Wires {
     this.host = host;
   }
 
-  transmit(flow: Flow, walk: Walk, wire: Wire): Go {
+  transmit(flow: Flow, transit: Transit, wire: Wire): StepResult {
     if (wire.from === '' || wire.to === '') {
       const delay =
         flow.origin.kind === 'outside'
           ? OUTSIDE_DELAY
           : INTERNET_DELAY + this.kernel.random('packets').int(INTERNET_JITTER);
-      this.kernel.schedule(delay, 'flow.outside', 'world', walk.id, walk.cause);
+      this.kernel.schedule(delay, 'flow.outside', 'world', transit.id, transit.cause);
       return 'wait';
     }
     // The ID must be stored first, because a broken link drops the message synchronously.
-    walk.message = this.hardware.state.nextMessage;
-    this.kernel.because(walk.cause, () =>
+    transit.message = this.hardware.state.nextMessage;
+    this.kernel.because(transit.cause, () =>
       this.hardware.send(channel({ protocol: wire.protocol, quiet: !flow.traced, randomStream: 'packet-wires' }), {
         from: wire.from,
         to: wire.to,
         port: wire.port,
         kind: wire.encapsulation ? 'packet.vxlan' : `packet.${wire.protocol}`,
-        payload: walk.id,
-        label: { note: noteOf(flow, walk) },
+        payload: transit.id,
+        label: { note: noteOf(flow, transit) },
       }),
     );
     return 'wait';
@@ -74,79 +74,81 @@ export class Wires {
 
   /** Handles a packet that has crossed a link between machines. */
   receive(envelope: Envelope): void {
-    const walk = this.walkOf(envelope);
-    if (walk) this.crossed(walk.id);
+    const transit = this.transitOf(envelope);
+    if (transit) this.crossed(transit.id);
   }
 
   /**
    * Returns the packet that a message carries. Ignores duplicates made by a link, because the packet may have moved on.
    * Simplified: a duplicate ends at the far end of its link and never replaces a lost packet.
    */
-  private walkOf({ id, payload }: Envelope): Walk | undefined {
-    const walk = this.state.walks.get(payload as number);
-    return walk?.message === id ? walk : undefined;
+  private transitOf({ id, payload }: Envelope): Transit | undefined {
+    const transit = this.state.transits.get(payload as number);
+    return transit?.message === id ? transit : undefined;
   }
 
   private crossed(id: number): void {
-    const walk = this.state.walks.get(id);
-    if (!walk || !this.isDecrypted(walk)) return;
-    walk.attempts = 0;
-    if (!walk.path) walk.at += walk.way === 'out' ? 1 : -1;
-    this.host.goOn(id);
+    const transit = this.state.transits.get(id);
+    if (!transit || !this.isDecrypted(transit)) return;
+    transit.attempts = 0;
+    if (!transit.path) transit.at += transit.way === 'out' ? 1 : -1;
+    this.host.advance(id);
   }
 
   /** Returns false and drops an encrypted packet if the receiver lacks its key, because it missed key rotations. */
-  private isDecrypted(walk: Walk): boolean {
-    const flow = this.state.flows.get(walk.flow);
-    const wire = flow && this.wireOf(flow, walk);
+  private isDecrypted(transit: Transit): boolean {
+    const flow = this.state.flows.get(transit.flow);
+    const wire = flow && this.wireOf(flow, transit);
     const key = wire?.encapsulation?.encrypted?.key;
     if (!flow || !wire || key === undefined || this.host.node(wire.to).canDecrypt(key)) return true;
     const keys = this.host.node(wire.to).state.keys.filter(({ subsystem }) => subsystem === 'networking:ipsec');
     const known = keys.map(({ lamportTime }) => lamportTime);
-    this.lost(flow, walk, wire, 'not decrypted', { code: 'key-mismatch', from: wire.from, to: wire.to, key, known });
+    this.lost(flow, transit, wire, 'not decrypted', { code: 'key-mismatch', from: wire.from, to: wire.to, key, known });
     return false;
   }
 
   /** No link to the outside is simulated, so only the machine's own state decides whether the packet gets through. */
   crossedOutside(id: number): void {
-    const walk = this.state.walks.get(id);
-    const flow = walk && this.state.flows.get(walk.flow);
-    if (!walk || !flow) return;
-    const wire = this.wireOf(flow, walk);
+    const transit = this.state.transits.get(id);
+    const flow = transit && this.state.flows.get(transit.flow);
+    if (!transit || !flow) return;
+    const wire = this.wireOf(flow, transit);
     const machine = this.hardware.machine(wire.from || wire.to);
     const closed =
       wire.from === '' &&
       machine.closedPorts.some(({ port, protocol }) => port === wire.port && protocol === wire.protocol);
-    if (!machine.power) this.lost(flow, walk, wire, 'node unreachable', { code: 'powered-off', node: machine.name });
+    if (!machine.power) this.lost(flow, transit, wire, 'node unreachable', { code: 'powered-off', node: machine.name });
     else if (!machine.cable)
-      this.lost(flow, walk, wire, 'node unreachable', { code: 'disconnected', node: machine.name });
+      this.lost(flow, transit, wire, 'node unreachable', { code: 'disconnected', node: machine.name });
     else if (closed)
-      this.lost(flow, walk, wire, 'port closed', {
+      this.lost(flow, transit, wire, 'port closed', {
         code: 'port-closed',
         node: machine.name,
         port: wire.port,
         protocol: wire.protocol,
       });
-    else if (wire.from === '' && walk.way === 'out' && !machine.listening) this.unheard(flow, walk, machine.name);
+    else if (wire.from === '' && transit.way === 'out' && !machine.listening)
+      this.refuseWithoutDaemon(flow, transit, machine.name);
     else this.crossed(id);
   }
 
   /** Handles a packet for a machine whose daemon is down and which therefore has no NAT or VXLAN rules. */
   refused(envelope: Envelope): void {
-    const walk = this.walkOf(envelope);
-    const flow = walk && this.state.flows.get(walk.flow);
-    if (!walk || !flow) return;
-    const wire = this.wireOf(flow, walk);
-    if (wire.encapsulation) this.lost(flow, walk, wire, 'network not here', { code: 'daemon-down', node: envelope.to });
-    else this.unheard(flow, walk, envelope.to);
+    const transit = this.transitOf(envelope);
+    const flow = transit && this.state.flows.get(transit.flow);
+    if (!transit || !flow) return;
+    const wire = this.wireOf(flow, transit);
+    if (wire.encapsulation)
+      this.lost(flow, transit, wire, 'network not here', { code: 'daemon-down', node: envelope.to });
+    else this.refuseWithoutDaemon(flow, transit, envelope.to);
   }
 
-  private unheard(flow: Flow, walk: Walk, machine: string): void {
+  private refuseWithoutDaemon(flow: Flow, transit: Transit, machine: string): void {
     const detail: DropDetail = { code: 'daemon-down', node: machine };
     noteDrop(flow, machine, 'eth0', 'connection refused', detail);
-    const arrived = walk.path ? header(walk.path.packet) : EMPTY;
-    if (flow.recorded && walk.way === 'out')
-      this.hops.record(flow, walk, machine, arrived, arrived, {
+    const arrived = transit.path ? headerOf(transit.path.packet) : EMPTY_HEADER;
+    if (flow.recorded && transit.way === 'out')
+      this.hops.record(flow, transit, machine, arrived, arrived, {
         room: 'eth0',
         rule: { code: 'node-not-listening' },
         result: 'dropped',
@@ -158,9 +160,9 @@ export class Wires {
 
   dropped(envelope: Envelope): void {
     if (!envelope.kind.startsWith('packet.')) return;
-    const walk = this.walkOf(envelope);
-    const flow = walk && this.state.flows.get(walk.flow);
-    if (!walk || !flow) return;
+    const transit = this.transitOf(envelope);
+    const flow = transit && this.state.flows.get(transit.flow);
+    if (!transit || !flow) return;
     const detail = envelope.dropped!.reasonCode;
     const reason: DropReason =
       detail.code === 'port-closed'
@@ -168,17 +170,17 @@ export class Wires {
         : detail.code === 'packet-loss'
           ? 'lost on the way'
           : 'node unreachable';
-    this.lost(flow, walk, this.wireOf(flow, walk), reason, detail);
+    this.lost(flow, transit, this.wireOf(flow, transit), reason, detail);
   }
 
   /** Records a lost packet and, for TCP, schedules its retransmission. */
-  private lost(flow: Flow, walk: Walk, wire: Wire, reason: DropReason, detail: DropDetail): void {
+  private lost(flow: Flow, transit: Transit, wire: Wire, reason: DropReason, detail: DropDetail): void {
     noteDrop(flow, wire.from || wire.to, 'wire', reason, detail);
-    const legAt = walk.path ? flow.legs.at(-1) : flow.legs[walk.at];
+    const legAt = transit.path ? flow.legs.at(-1) : flow.legs[transit.at];
     const outside = flow.origin.kind === 'outside' ? 'client' : 'internet';
     if (flow.recorded) {
-      const packet = legAt ? header(walk.way === 'out' ? legAt.after : turned(legAt.after)) : EMPTY;
-      this.hops.record(flow, walk, wire.from || wire.to, packet, packet, {
+      const packet = legAt ? headerOf(transit.way === 'out' ? legAt.after : replyPacket(legAt.after)) : EMPTY_HEADER;
+      this.hops.record(flow, transit, wire.from || wire.to, packet, packet, {
         room: 'wire',
         rule: { code: 'lost', from: wire.from, to: wire.to, outside, detail },
         result: 'dropped',
@@ -187,41 +189,41 @@ export class Wires {
         ...(wire.encapsulation && { encapsulation: wire.encapsulation }),
       });
     }
-    if (flow.target.protocol !== 'tcp' || ++walk.attempts >= MAX_ATTEMPTS) {
-      this.state.walks.delete(walk.id);
+    if (flow.target.protocol !== 'tcp' || ++transit.attempts >= MAX_ATTEMPTS) {
+      this.state.transits.delete(transit.id);
       return;
     }
-    const base = walk.path ? SYN_RETRANSMIT : RETRANSMIT;
-    this.kernel.schedule(base * 2 ** (walk.attempts - 1), 'flow.again', 'world', walk.id, walk.cause);
+    const base = transit.path ? SYN_RETRANSMIT : RETRANSMIT;
+    this.kernel.schedule(base * 2 ** (transit.attempts - 1), 'flow.again', 'world', transit.id, transit.cause);
   }
 
   sendAgain(id: number): void {
-    const walk = this.state.walks.get(id);
-    const flow = walk && this.state.flows.get(walk.flow);
-    if (!walk || !flow) {
-      this.state.walks.delete(id);
+    const transit = this.state.transits.get(id);
+    const flow = transit && this.state.flows.get(transit.flow);
+    if (!transit || !flow) {
+      this.state.transits.delete(id);
       return;
     }
-    const wire = this.wireOf(flow, walk);
-    const leg = walk.path ? flow.legs.at(-1) : flow.legs[walk.at];
+    const wire = this.wireOf(flow, transit);
+    const leg = transit.path ? flow.legs.at(-1) : flow.legs[transit.at];
     if (flow.recorded && leg) {
-      const packet = header(walk.way === 'out' ? leg.after : turned(leg.after));
-      this.hops.record(flow, walk, wire.from || wire.to, packet, packet, {
+      const packet = headerOf(transit.way === 'out' ? leg.after : replyPacket(leg.after));
+      this.hops.record(flow, transit, wire.from || wire.to, packet, packet, {
         room: 'wire',
-        rule: { code: 'retransmit', attempt: walk.attempts + 1 },
+        rule: { code: 'retransmit', attempt: transit.attempts + 1 },
       });
     }
-    this.transmit(flow, walk, wire);
+    this.transmit(flow, transit, wire);
   }
 
-  private wireOf(flow: Flow, walk: Walk): Wire {
-    const { wire } = (walk.path ? flow.legs.at(-1) : flow.legs[walk.at]) ?? {};
-    if (!wire) throw new Error(`network: packet ${walk.id} of flow ${flow.id} is on no wire`);
-    return this.onWay(wire, walk.way);
+  private wireOf(flow: Flow, transit: Transit): Wire {
+    const { wire } = (transit.path ? flow.legs.at(-1) : flow.legs[transit.at]) ?? {};
+    if (!wire) throw new Error(`network: packet ${transit.id} of flow ${flow.id} is on no wire`);
+    return this.directed(wire, transit.way);
   }
 
   /** Returns the wire in the packet's direction. Encrypted traffic uses the sender's current key. */
-  onWay(wire: Wire, way: Walk['way']): Wire {
+  directed(wire: Wire, way: Transit['way']): Wire {
     const there = way === 'out' ? wire : reversed(wire);
     const { encapsulation, from } = there;
     if (!encapsulation?.encrypted) return there;
@@ -241,8 +243,8 @@ function reversed({ from, to, encapsulation, protocol }: Wire): Wire {
   return { from: to, to: from, port: encapsulation?.port ?? 0, protocol, encapsulation: back };
 }
 
-function noteOf(flow: Flow, walk: Walk): string {
-  const { cargo, way } = walk;
-  if (cargo.kind === 'question') return `${cargo.payload.method} ${cargo.payload.path}`.trim() || 'request';
-  return way === 'back' && cargo.kind === 'answer' ? `answer to ${flow.target.host}` : cargo.kind;
+function noteOf(flow: Flow, transit: Transit): string {
+  const { content, way } = transit;
+  if (content.kind === 'question') return `${content.payload.method} ${content.payload.path}`.trim() || 'request';
+  return way === 'back' && content.kind === 'answer' ? `answer to ${flow.target.host}` : content.kind;
 }

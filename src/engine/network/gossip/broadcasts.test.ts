@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import { Random, seedStream } from '../../kernel/random.ts';
 import { emptyQueue, queueBroadcast, takeBroadcasts } from './broadcasts.ts';
-import { GOSSIP, type Told } from './messages.ts';
+import { GOSSIP, type GossipItem } from './messages.ts';
 
-const word = (what: string): Told<string> => ({ what, cause: 0 });
+const message = (what: string): GossipItem<string> => ({ what, cause: 0 });
 
 test('an item is sent four times per power of ten of nodes, the least sent first', () => {
   const queue = emptyQueue<string>();
-  queueBroadcast(queue, word('old'), 'a', 9);
-  queueBroadcast(queue, word('b'), 'b', 9);
-  expect(takeBroadcasts(queue, 1)).toEqual([word('old')]);
-  queueBroadcast(queue, word('new'), 'a', 9);
+  queueBroadcast(queue, message('old'), 'a', 9);
+  queueBroadcast(queue, message('b'), 'b', 9);
+  expect(takeBroadcasts(queue, 1)).toEqual([message('old')]);
+  queueBroadcast(queue, message('new'), 'a', 9);
   const told = Array.from({ length: 9 }, () => takeBroadcasts(queue, 1).map(({ what }) => what)).flat();
   expect(told).toEqual(['b', 'new', 'b', 'new', 'b', 'new', 'b', 'new']);
 });
@@ -23,7 +23,7 @@ test('the next items are those that a full scan would find', () => {
     const nodes = [5, 50, 500][rng.int(3)]!;
     if (rng.int(10) < 3) {
       const [key, what] = [`k${rng.int(60)}`, `w${turn}`];
-      queueBroadcast(queue, word(what), key, nodes);
+      queueBroadcast(queue, message(what), key, nodes);
       const left = GOSSIP.retransmitMultiplier * Math.ceil(Math.log10(nodes + 1));
       all = [...all.filter((each) => each.key !== key), { what, key, left }];
     }

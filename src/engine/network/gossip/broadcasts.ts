@@ -5,11 +5,11 @@
  * With a thousand nodes, every node queues thousands of items for a minute, so choosing the next ones must not scan the
  * queue.
  */
-import { GOSSIP, type Told } from './messages.ts';
+import { GOSSIP, type GossipItem } from './messages.ts';
 
 /** A queued item and its remaining transmissions. */
 interface Broadcast<T> {
-  told: Told<T>;
+  item: GossipItem<T>;
   /** A newer item with the same key replaces this one. */
   key: string;
   /** Remaining transmissions. 0 if it is finished or was replaced. */
@@ -35,7 +35,7 @@ export function emptyQueue<T>(): BroadcastQueue<T> {
 }
 
 /** Queues an item, replacing any item with the same key. */
-export function queueBroadcast<T>(queue: BroadcastQueue<T>, told: Told<T>, key: string, nodes: number): void {
+export function queueBroadcast<T>(queue: BroadcastQueue<T>, item: GossipItem<T>, key: string, nodes: number): void {
   const left = GOSSIP.retransmitMultiplier * Math.ceil(Math.log10(nodes + 1));
   const { byKey } = queue;
   const older = byKey.get(key);
@@ -44,19 +44,19 @@ export function queueBroadcast<T>(queue: BroadcastQueue<T>, told: Told<T>, key: 
     // Deleting first moves the key to the end of the map.
     byKey.delete(key);
   }
-  const broadcast = { told, key, left, order: ++queue.lastOrder };
+  const broadcast = { item, key, left, order: ++queue.lastOrder };
   byKey.set(key, broadcast);
   if (queue.byLeft) insert(queue.byLeft, broadcast);
 }
 
 /** Returns up to `most` of the least sent items, and drops those that have reached their limit. */
-export function takeBroadcasts<T>(queue: BroadcastQueue<T>, most: number): Told<T>[] {
+export function takeBroadcasts<T>(queue: BroadcastQueue<T>, most: number): GossipItem<T>[] {
   const { byKey } = queue;
-  const taken: Told<T>[] = [];
+  const taken: GossipItem<T>[] = [];
   if (byKey.size === 0) return taken;
   if (byKey.size > most) {
-    for (const broadcast of leastTold(queue, most)) {
-      taken.push(broadcast.told);
+    for (const broadcast of takeLeastSent(queue, most)) {
+      taken.push(broadcast.item);
       if (--broadcast.left > 0) insert(queue.byLeft!, broadcast);
       else byKey.delete(broadcast.key);
     }
@@ -64,14 +64,14 @@ export function takeBroadcasts<T>(queue: BroadcastQueue<T>, most: number): Told<
   }
   queue.byLeft = null;
   for (const broadcast of byKey.values()) {
-    taken.push(broadcast.told);
+    taken.push(broadcast.item);
     if (--broadcast.left <= 0) byKey.delete(broadcast.key);
   }
   return taken;
 }
 
 /** Removes and returns the oldest items among those with the most transmissions left. */
-function leastTold<T>(queue: BroadcastQueue<T>, most: number): Broadcast<T>[] {
+function takeLeastSent<T>(queue: BroadcastQueue<T>, most: number): Broadcast<T>[] {
   queue.byLeft ??= listed(queue.byKey.values());
   const chosen: Broadcast<T>[] = [];
   for (let left = queue.byLeft.length - 1; left > 0 && chosen.length < most; left--) {

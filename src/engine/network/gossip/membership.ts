@@ -8,26 +8,33 @@
  */
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import { type BroadcastQueue, emptyQueue, queueBroadcast, takeBroadcasts } from './broadcasts.ts';
-import { type AliveWord, type ClusterUpdate, GOSSIP, type Member, type NetworkWord, type Told } from './messages.ts';
+import {
+  type AliveMessage,
+  type ClusterUpdate,
+  GOSSIP,
+  type GossipItem,
+  type Member,
+  type NetworkMessage,
+} from './messages.ts';
 
 /** This node's private record of a member that is not alive. */
-interface Doubt {
+interface FailureRecord {
   since: Micros;
   /** While the member is suspect: the nodes that suspect it, the timeout and the timer's handle. */
   suspicion: { from: string[]; wanted: number; least: Micros; most: Micros; timer: number } | null;
 }
 
 /** Returns whether a member is in a network, or undefined if it has never announced that. */
-export function takesPart({ networks }: Pick<Member, 'networks'>, network: string): boolean | undefined {
-  for (const word of networks) if (word.network === network) return !word.left;
+export function isInNetwork({ networks }: Pick<Member, 'networks'>, network: string): boolean | undefined {
+  for (const message of networks) if (message.network === network) return !message.left;
   return undefined;
 }
 
 /** Caches member records by the message that produced them, so that all nodes that received it share one record. */
-const firstRecords = new WeakMap<AliveWord, Member>();
-const recordsAfter = new WeakMap<NetworkWord, { before: Member; after: Member }>();
+const firstRecords = new WeakMap<AliveMessage, Member>();
+const recordsAfter = new WeakMap<NetworkMessage, { before: Member; after: Member }>();
 
-function firstRecord(alive: AliveWord): Member {
+function firstRecord(alive: AliveMessage): Member {
   let record = firstRecords.get(alive);
   if (!record) {
     const { name, machine, address, incarnation } = alive;
@@ -37,12 +44,12 @@ function firstRecord(alive: AliveWord): Member {
   return record;
 }
 
-function recordAfter(before: Member, word: NetworkWord): Member {
-  const known = recordsAfter.get(word);
+function recordAfter(before: Member, message: NetworkMessage): Member {
+  const known = recordsAfter.get(message);
   if (known?.before === before) return known.after;
-  const at = before.networks.findIndex(({ network }) => network === word.network);
-  const after = { ...before, networks: at < 0 ? [...before.networks, word] : before.networks.with(at, word) };
-  recordsAfter.set(word, { before, after });
+  const at = before.networks.findIndex(({ network }) => network === message.network);
+  const after = { ...before, networks: at < 0 ? [...before.networks, message] : before.networks.with(at, message) };
+  recordsAfter.set(message, { before, after });
   return after;
 }
 
@@ -51,7 +58,7 @@ export interface MembershipState {
   name: string;
   members: Map<string, Member>;
   /** Records of the members that are not alive. */
-  doubts: Map<string, Doubt>;
+  doubts: Map<string, FailureRecord>;
   queue: BroadcastQueue<ClusterUpdate>;
   /** The probe order of the current round, and the position in it. */
   round: string[];
@@ -81,7 +88,7 @@ export class Membership {
   /** Cached peer lists, built on demand and invalidated when a member joins, leaves or changes networks. */
   private peerList: Member[] | null = null;
   private readonly peerLists = new Map<string, readonly Member[]>();
-  private there: number | null = null;
+  private presentCount: number | null = null;
   private failedList: readonly Member[] | null = null;
   private dumped: readonly Member[] | null = null;
   /** Member names by address. A restarted daemon has a new name. */
@@ -101,7 +108,7 @@ export class Membership {
     if (this.peerList) return this.peerList;
     const peers: Member[] = [];
     for (const member of this.state.members.values())
-      if (member.name !== this.state.name && isThere(member)) peers.push(member);
+      if (member.name !== this.state.name && isPresent(member)) peers.push(member);
     this.peerList = peers;
     return peers;
   }
@@ -111,7 +118,7 @@ export class Membership {
     let peers = this.peerLists.get(network);
     if (!peers) {
       const { members } = this.state;
-      peers = this.peers().filter(({ name }) => takesPart(members.get(name)!, network) === true);
+      peers = this.peers().filter(({ name }) => isInNetwork(members.get(name)!, network) === true);
       this.peerLists.set(network, peers);
     }
     return peers;
@@ -119,10 +126,10 @@ export class Membership {
 
   /** The number of members believed present, including this node. */
   size(): number {
-    if (this.there !== null) return this.there;
+    if (this.presentCount !== null) return this.presentCount;
     let size = 0;
-    for (const member of this.state.members.values()) if (isThere(member)) size++;
-    this.there = size;
+    for (const member of this.state.members.values()) if (isPresent(member)) size++;
+    this.presentCount = size;
     return size;
   }
 
@@ -135,19 +142,19 @@ export class Membership {
     return failed;
   }
 
-  private noteThere(member: Member, before: Member['state'] | 'unknown'): void {
+  private updatePeerLists(member: Member, before: Member['state'] | 'unknown'): void {
     this.dumped = null;
     if (before === 'failed' || member.state === 'failed') this.failedList = null;
     const was = before === 'alive' || before === 'suspect';
-    if (was === isThere(member)) return;
-    if (this.there !== null) this.there += was ? -1 : 1;
+    if (was === isPresent(member)) return;
+    if (this.presentCount !== null) this.presentCount += was ? -1 : 1;
     // A new member goes to the end of the list.
     if (before === 'unknown' && member.name !== this.state.name) this.peerList?.push(member);
     else this.peerList = null;
     this.peerLists.clear();
   }
 
-  private listsAreVoid(): void {
+  private invalidateLists(): void {
     this.peerList = null;
     this.peerLists.clear();
     this.failedList = null;
@@ -172,7 +179,7 @@ export class Membership {
         shuffle(state.round);
       }
       const member = state.members.get(state.round[state.roundAt++]!);
-      if (member && isThere(member)) return member;
+      if (member && isPresent(member)) return member;
     }
     return null;
   }
@@ -202,7 +209,7 @@ export class Membership {
   }
 
   /** Handles a suspicion that was not refuted in time. */
-  suspicionOver(name: string, incarnation: number): void {
+  suspicionExpired(name: string, incarnation: number): void {
     const member = this.state.members.get(name);
     if (member?.state === 'suspect' && member.incarnation === incarnation)
       this.dead(name, incarnation, this.state.name);
@@ -234,12 +241,12 @@ export class Membership {
       if (state === 'alive') this.alive(alive);
       else if (state === 'left') this.dead(name, incarnation, name);
       else this.suspect(name, incarnation, this.state.name);
-      if (known?.networks !== networks) for (const word of networks) this.network(word);
+      if (known?.networks !== networks) for (const message of networks) this.network(message);
     }
   }
 
   /** Returns the broadcasts for the next packet. */
-  takeBroadcasts(most: number): Told<ClusterUpdate>[] {
+  takeBroadcasts(most: number): GossipItem<ClusterUpdate>[] {
     return takeBroadcasts(this.state.queue, most);
   }
 
@@ -248,25 +255,25 @@ export class Membership {
     const { members, doubts } = this.state;
     const known = members.size;
     for (const [name, { since }] of doubts) {
-      if (since >= before || isThere(members.get(name)!)) continue;
+      if (since >= before || isPresent(members.get(name)!)) continue;
       members.delete(name);
       doubts.delete(name);
     }
     if (members.size === known) return;
-    this.listsAreVoid();
+    this.invalidateLists();
     this.byAddress = null;
   }
 
-  // ---- what is told
+  // ---- applying updates
 
-  private alive(word: AliveWord): void {
-    const { name, address, incarnation } = word;
+  private alive(message: AliveMessage): void {
+    const { name, address, incarnation } = message;
     const known = this.state.members.get(name);
     if (known && incarnation <= known.incarnation) return;
     if (known && name === this.state.name) return this.refute(incarnation);
     if (!known) this.namesAt(address).push(name);
-    const member: Member = known ? { ...known, incarnation, state: 'alive', alive: word } : firstRecord(word);
-    this.become(member, known ? known.state : 'unknown', word);
+    const member: Member = known ? { ...known, incarnation, state: 'alive', alive: message } : firstRecord(message);
+    this.become(member, known ? known.state : 'unknown', message);
     this.purgeReincarnation(member);
   }
 
@@ -325,7 +332,7 @@ export class Membership {
 
   private dead(name: string, incarnation: number, from: string): void {
     const member = this.state.members.get(name);
-    if (!member || incarnation < member.incarnation || !isThere(member)) return;
+    if (!member || incarnation < member.incarnation || !isPresent(member)) return;
     if (name === this.state.name) return this.refute(incarnation);
     const update: ClusterUpdate = { type: 'dead', name, incarnation, from };
     this.become({ ...member, incarnation, state: name === from ? 'left' : 'failed' }, member.state, update);
@@ -336,23 +343,23 @@ export class Membership {
     const { self } = this;
     const { name, machine, address } = self;
     const newer = Math.max(self.incarnation, incarnation) + 1;
-    const alive: AliveWord = { type: 'alive', name, machine, address, incarnation: newer };
+    const alive: AliveMessage = { type: 'alive', name, machine, address, incarnation: newer };
     this.state.members.set(name, { ...self, incarnation: newer, alive });
     this.dumped = null;
     this.queue(alive, this.host.cause);
   }
 
-  private network(word: NetworkWord): void {
-    const before = this.state.members.get(word.name);
+  private network(message: NetworkMessage): void {
+    const before = this.state.members.get(message.name);
     if (!before) return;
-    const known = before.networks.find(({ network }) => network === word.network);
-    if (known && known.ltime >= word.ltime) return;
-    const member = recordAfter(before, word);
-    this.state.members.set(word.name, member);
+    const known = before.networks.find(({ network }) => network === message.network);
+    if (known && known.ltime >= message.ltime) return;
+    const member = recordAfter(before, message);
+    this.state.members.set(message.name, member);
     this.dumped = null;
-    this.peerLists.delete(word.network);
-    this.queue(word, this.host.cause);
-    if (known?.left !== word.left) this.host.networkChanged(member, word.network, word.left);
+    this.peerLists.delete(message.network);
+    this.queue(message, this.host.cause);
+    if (known?.left !== message.left) this.host.networkChanged(member, message.network, message.left);
   }
 
   /** Stores the new record of a member whose previous state was `before`. */
@@ -364,7 +371,7 @@ export class Membership {
     if (suspicion) this.host.cancel(suspicion.timer);
     if (state === 'alive') doubts.delete(name);
     else if (before !== state) doubts.set(name, { since: this.host.now, suspicion: null });
-    this.noteThere(member, before);
+    this.updatePeerLists(member, before);
     const cause = before === state ? this.host.cause : this.host.stateChanged(member, before);
     if (update) this.queue(update, cause);
   }
@@ -377,6 +384,6 @@ export class Membership {
 }
 
 /** Returns true if the member is alive or only suspected. */
-export function isThere(member: Member): boolean {
+export function isPresent(member: Member): boolean {
   return member.state === 'alive' || member.state === 'suspect';
 }

@@ -57,7 +57,7 @@ export type PeerEntry = EntryOf<'overlay_peer_table', PeerRecord>;
 export type TableEntry = EndpointEntry | PeerEntry;
 
 /** A node's announcement that it is alive. The higher incarnation wins. */
-export interface AliveWord {
+export interface AliveMessage {
   readonly type: 'alive';
   readonly name: string;
   readonly machine: string;
@@ -66,7 +66,7 @@ export interface AliveWord {
 }
 
 /** A node has joined or left a network. */
-export interface NetworkWord {
+export interface NetworkMessage {
   readonly type: 'network';
   readonly name: string;
   readonly network: string;
@@ -76,12 +76,12 @@ export interface NetworkWord {
 
 /** A membership change, which is broadcast to all nodes. */
 export type ClusterUpdate =
-  | AliveWord
+  | AliveMessage
   | { readonly type: 'suspect' | 'dead'; readonly name: string; readonly incarnation: number; readonly from: string }
-  | NetworkWord;
+  | NetworkMessage;
 
 /** A piece of gossip, with the event through which the sender learned it. */
-export interface Told<T> {
+export interface GossipItem<T> {
   readonly what: T;
   readonly cause: EventId;
 }
@@ -97,9 +97,9 @@ export interface Member {
   readonly incarnation: number;
   readonly state: 'alive' | 'suspect' | 'failed' | 'left';
   /** Its latest alive message. */
-  readonly alive: AliveWord;
+  readonly alive: AliveMessage;
   /** Its latest join or leave message for each network, with the Lamport time. */
-  readonly networks: readonly NetworkWord[];
+  readonly networks: readonly NetworkMessage[];
 }
 
 /** Payloads by kind of message. */
@@ -107,13 +107,17 @@ export interface GossipMessages {
   'gossip.ping': {
     readonly seq: number;
     readonly target: string;
-    readonly updates: readonly Told<ClusterUpdate>[];
+    readonly updates: readonly GossipItem<ClusterUpdate>[];
   };
-  'gossip.ack': { readonly seq: number; readonly updates: readonly Told<ClusterUpdate>[] };
+  'gossip.ack': { readonly seq: number; readonly updates: readonly GossipItem<ClusterUpdate>[] };
   /** Asks another node to ping a third one. */
   'gossip.ping-req': { readonly seq: number; readonly target: string };
-  'gossip.updates': { readonly updates: readonly Told<ClusterUpdate>[] };
-  'gossip.table': { readonly network: string; readonly from: string; readonly entries: readonly Told<TableEntry>[] };
+  'gossip.updates': { readonly updates: readonly GossipItem<ClusterUpdate>[] };
+  'gossip.table': {
+    readonly network: string;
+    readonly from: string;
+    readonly entries: readonly GossipItem<TableEntry>[];
+  };
   'gossip.push-pull': {
     readonly from: string;
     readonly join: boolean;

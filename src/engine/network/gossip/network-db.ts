@@ -17,7 +17,7 @@ import type { Envelope, Hardware } from '../../hardware/hardware.ts';
 import { hexId } from '../../kernel/ids.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { emptyQueue } from './broadcasts.ts';
-import { initialMembership, isThere, Membership, type MembershipState, takesPart } from './membership.ts';
+import { initialMembership, isInNetwork, isPresent, Membership, type MembershipState } from './membership.ts';
 import {
   type EndpointRecord,
   type EntryOf,
@@ -32,13 +32,13 @@ import {
 import {
   dropEntry,
   emptyTable,
-  isNews,
+  isNewer,
   isQuiet,
   listOf,
   type NetworkTable,
   putEntry,
+  queueEntry,
   takeRows,
-  tell,
   withdrawEntry,
 } from './tables.ts';
 
@@ -171,7 +171,7 @@ export class NetworkDb {
     return this.state.membership.doubts.size > 0;
   }
 
-  // ---- beginning and end
+  // ---- life cycle
 
   /** Joins the gossip cluster through the managers' addresses. */
   start(): void {
@@ -224,7 +224,7 @@ export class NetworkDb {
   }
 
   /** Leaves a network. This removes the node's own rows and discards those of others. */
-  quit(network: string): void {
+  leaveNetwork(network: string): void {
     const table = this.state.tables.get(network);
     if (!table) return;
     this.state.tables.delete(network);
@@ -276,8 +276,8 @@ export class NetworkDb {
   private put(network: string, entry: TableEntry): void {
     const table = this.state.tables.get(network);
     if (!table) return;
-    this.take(table, entry);
-    tell(table, entry, this.kernel.cause, true, this.peersOf(network).length);
+    this.applyEntry(table, entry);
+    queueEntry(table, entry, this.kernel.cause, true, this.peersOf(network).length);
     this.wake();
   }
 
@@ -296,14 +296,14 @@ export class NetworkDb {
   private isVisible(network: string, entry: TableEntry): boolean {
     if (entry.deleted) return false;
     const owner = this.state.membership.members.get(entry.node);
-    return owner !== undefined && isThere(owner) && takesPart(owner, network) !== false;
+    return owner !== undefined && isPresent(owner) && isInNetwork(owner, network) !== false;
   }
 
   /** Stores a row if it is newer, and notifies the node of visible changes. Returns true if it was newer. */
-  private take(table: NetworkTable, entry: TableEntry): boolean {
-    if (!isNews(table, entry)) return false;
+  private applyEntry(table: NetworkTable, entry: TableEntry): boolean {
+    if (!isNewer(table, entry)) return false;
     const owner = this.state.membership.members.get(entry.node);
-    if (owner && (owner.state === 'left' || takesPart(owner, table.network) === false)) return false;
+    if (owner && (owner.state === 'left' || isInNetwork(owner, table.network) === false)) return false;
     const known = table.entries.get(entry.id);
     const seen = known && this.isVisible(table.network, known) ? known : null;
     putEntry(table, entry, this.kernel.now);
@@ -325,7 +325,7 @@ export class NetworkDb {
       { name: member.name, machine: member.machine, before },
     );
     const was = before === 'alive' || before === 'suspect';
-    if (member.name === this.name || (was && isThere(member))) return event;
+    if (member.name === this.name || (was && isPresent(member))) return event;
     this.kernel.because(event, () => {
       for (const table of this.state.tables.values()) this.ownerChanged(table, member, was);
     });
@@ -337,9 +337,9 @@ export class NetworkDb {
     for (const [key, entry] of [...table.entries]) {
       if (entry.node !== member.name || entry.deleted) continue;
       if (member.state === 'left') dropEntry(table, key);
-      if (takesPart(member, table.network) === false) continue;
+      if (isInNetwork(member, table.network) === false) continue;
       if (was) this.host.rowChanged(table.network, entry, false, entry);
-      else if (isThere(member)) this.host.rowChanged(table.network, entry, true, null);
+      else if (isPresent(member)) this.host.rowChanged(table.network, entry, true, null);
     }
   }
 
@@ -350,7 +350,7 @@ export class NetworkDb {
       if (entry.node !== member.name || entry.deleted) continue;
       withdrawEntry(table, entry, this.kernel.now);
       this.reapLater();
-      if (isThere(member)) this.host.rowChanged(network, entry, false, entry);
+      if (isPresent(member)) this.host.rowChanged(network, entry, false, entry);
     }
   }
 
@@ -374,7 +374,7 @@ export class NetworkDb {
       case 'gossip.probe-timeout':
         return this.probeTimedOut(data.seq!);
       case 'gossip.suspicion':
-        return this.membership.suspicionOver(data.name!, data.incarnation!);
+        return this.membership.suspicionExpired(data.name!, data.incarnation!);
       case 'gossip.sync':
         return this.sync();
       case 'gossip.rejoin':
@@ -478,7 +478,7 @@ export class NetworkDb {
       const [chosen] = this.pick(this.peersOf(network), 1);
       if (!chosen) continue;
       const current = this.state.membership.members.get(chosen.name)!;
-      const common = [...left].filter((id) => takesPart(current, id) === true);
+      const common = [...left].filter((id) => isInNetwork(current, id) === true);
       for (const id of common) left.delete(id);
       this.bulkSync([chosen], common);
     }
@@ -519,19 +519,19 @@ export class NetworkDb {
     if (!this.isRunning || !this.canRead(envelope)) return;
     switch (envelope.kind as GossipKind) {
       case 'gossip.ping':
-        return this.pinged(envelope);
+        return this.handlePing(envelope);
       case 'gossip.ack':
-        return this.acknowledged(envelope.payload as GossipMessages['gossip.ack']);
+        return this.handleAck(envelope.payload as GossipMessages['gossip.ack']);
       case 'gossip.ping-req':
-        return this.askedToPing(envelope);
+        return this.handlePingRequest(envelope);
       case 'gossip.updates':
-        return this.takeUpdates((envelope.payload as GossipMessages['gossip.updates']).updates);
+        return this.handleUpdates((envelope.payload as GossipMessages['gossip.updates']).updates);
       case 'gossip.table':
-        return this.takeTable(envelope.payload as GossipMessages['gossip.table']);
+        return this.handleTable(envelope.payload as GossipMessages['gossip.table']);
       case 'gossip.push-pull':
-        return this.takeMembers(envelope);
+        return this.mergeMembers(envelope);
       case 'gossip.bulk-sync':
-        return this.takeSync(envelope);
+        return this.handleBulkSync(envelope);
     }
   }
 
@@ -548,17 +548,17 @@ export class NetworkDb {
     return false;
   }
 
-  private pinged(envelope: Envelope): void {
+  private handlePing(envelope: Envelope): void {
     const { seq, target, updates } = envelope.payload as GossipMessages['gossip.ping'];
     // The ping was meant for an earlier incarnation of this daemon.
     if (target !== this.name) return;
-    this.takeUpdates(updates);
+    this.handleUpdates(updates);
     const reply = this.membership.takeBroadcasts(GOSSIP.updatesPerPacket);
     this.send(envelope.from, 'gossip.ack', { seq, updates: reply }, envelope.protocol);
   }
 
-  private acknowledged({ seq, updates }: GossipMessages['gossip.ack']): void {
-    this.takeUpdates(updates);
+  private handleAck({ seq, updates }: GossipMessages['gossip.ack']): void {
+    this.handleUpdates(updates);
     const { probe, forwarded } = this.state;
     const asked = forwarded.get(seq);
     if (asked) {
@@ -570,7 +570,7 @@ export class NetworkDb {
     this.state.probe = null;
   }
 
-  private askedToPing(envelope: Envelope): void {
+  private handlePingRequest(envelope: Envelope): void {
     const { seq, target } = envelope.payload as GossipMessages['gossip.ping-req'];
     const member = this.state.membership.members.get(target);
     if (!member) return;
@@ -581,22 +581,22 @@ export class NetworkDb {
     this.ping(member, own, 'udp');
   }
 
-  private takeUpdates(updates: GossipMessages['gossip.updates']['updates']): void {
+  private handleUpdates(updates: GossipMessages['gossip.updates']['updates']): void {
     for (const { what, cause } of updates)
       if (!this.membership.isOld(what)) this.kernel.because(cause, () => this.membership.apply(what));
   }
 
-  private takeTable({ network, entries }: GossipMessages['gossip.table']): void {
+  private handleTable({ network, entries }: GossipMessages['gossip.table']): void {
     const table = this.state.tables.get(network);
     if (!table) return;
     // Most rows are already known, because each is sent several times to many nodes.
     for (const { what, cause } of entries)
-      if (isNews(table, what)) this.kernel.because(cause, () => this.takeAndPassOn(table, what));
+      if (isNewer(table, what)) this.kernel.because(cause, () => this.applyAndRelay(table, what));
   }
 
-  private takeAndPassOn(table: NetworkTable, entry: TableEntry): void {
-    if (entry.node === this.name || !this.take(table, entry)) return;
-    tell(table, entry, this.kernel.cause, false, this.peersOf(table.network).length);
+  private applyAndRelay(table: NetworkTable, entry: TableEntry): void {
+    if (entry.node === this.name || !this.applyEntry(table, entry)) return;
+    queueEntry(table, entry, this.kernel.cause, false, this.peersOf(table.network).length);
     this.wake();
   }
 
@@ -609,7 +609,7 @@ export class NetworkDb {
     );
   }
 
-  private takeMembers(envelope: Envelope): void {
+  private mergeMembers(envelope: Envelope): void {
     const { from, join, answer, members } = envelope.payload as GossipMessages['gossip.push-pull'];
     this.membership.merge(members);
     if (!answer) {
@@ -652,7 +652,7 @@ export class NetworkDb {
       .map((table) => ({ network: table.network, digest: table.digest, entries: listOf(table) }));
   }
 
-  private takeSync(envelope: Envelope): void {
+  private handleBulkSync(envelope: Envelope): void {
     const { answer, networks } = envelope.payload as GossipMessages['gossip.bulk-sync'];
     if (!answer) {
       const contents = this.contents(networks.map(({ network }) => network));
@@ -662,11 +662,11 @@ export class NetworkDb {
       const table = this.state.tables.get(network);
       // Equal digests mean equal tables.
       if (!table || table.digest === digest) continue;
-      for (const entry of entries) this.takeAndPassOn(table, entry);
+      for (const entry of entries) this.applyAndRelay(table, entry);
     }
   }
 
-  // ---- inside
+  // ---- internals
 
   /**
    * Takes ownership of `payload` and writes the key tag into it, because a copy would cost more than the rest of the

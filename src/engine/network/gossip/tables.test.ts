@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { endpoint } from '../../../testing/fixtures/network/gossip-cluster.ts';
-import { emptyTable, isNews, putEntry, withdrawEntry } from './tables.ts';
+import { emptyTable, isNewer, putEntry, withdrawEntry } from './tables.ts';
 
 const row = (ltime: number) =>
   ({
@@ -17,8 +17,8 @@ it("a row is ignored when a node that missed its owner's leave relays it again",
   const table = emptyTable('net');
   putEntry(table, row(5), 0);
   withdrawEntry(table, row(5), 0);
-  expect(isNews(table, row(5))).toBe(false);
-  expect(isNews(table, row(6)), 'a newer one is').toBe(true);
+  expect(isNewer(table, row(5))).toBe(false);
+  expect(isNewer(table, row(6)), 'a newer one is').toBe(true);
   const same = emptyTable('net');
   putEntry(same, { ...row(5), deleted: true }, 0);
   expect(table.digest).toBe(same.digest);

@@ -6,7 +6,7 @@
  */
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import { type BroadcastQueue, emptyQueue, queueBroadcast, takeBroadcasts } from './broadcasts.ts';
-import { GOSSIP, type TableEntry, type Told } from './messages.ts';
+import { GOSSIP, type GossipItem, type TableEntry } from './messages.ts';
 
 export interface NetworkTable {
   network: string;
@@ -35,7 +35,7 @@ export function emptyTable(network: string): NetworkTable {
 }
 
 /** Whether a row is newer than what the table has. */
-export function isNews(table: NetworkTable, { id, ltime }: TableEntry): boolean {
+export function isNewer(table: NetworkTable, { id, ltime }: TableEntry): boolean {
   const known = table.entries.get(id);
   return known === undefined || known.ltime < ltime;
 }
@@ -81,12 +81,12 @@ export function listOf(table: NetworkTable): readonly TableEntry[] {
 }
 
 /** Queues a row for the peers of the network. */
-export function tell(table: NetworkTable, entry: TableEntry, cause: EventId, own: boolean, peers: number): void {
+export function queueEntry(table: NetworkTable, entry: TableEntry, cause: EventId, own: boolean, peers: number): void {
   queueBroadcast(own ? table.own : table.relayed, { what: entry, cause }, entry.id, peers + 1);
 }
 
 /** Returns the rows for the next packet: this node's own changes first, then relayed ones. */
-export function takeRows(table: NetworkTable): Told<TableEntry>[] {
+export function takeRows(table: NetworkTable): GossipItem<TableEntry>[] {
   const own = takeBroadcasts(table.own, GOSSIP.rowsPerPacket);
   if (own.length < GOSSIP.rowsPerPacket)
     for (const told of takeBroadcasts(table.relayed, GOSSIP.rowsPerPacket - own.length)) own.push(told);

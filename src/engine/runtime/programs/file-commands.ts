@@ -37,7 +37,7 @@ export function readFile(context: ProgramContext, name: string): string | null {
 }
 
 /** Returns the reason that `readFile` failed. `absent` is the message for a missing file. */
-export function whyUnread({ files }: ProgramContext, name: string, absent = 'No such file or directory'): string {
+export function readError({ files }: ProgramContext, name: string, absent = 'No such file or directory'): string {
   return files.isDenied(name) ? 'Permission denied' : absent;
 }
 
@@ -47,7 +47,7 @@ export function cat(context: ProgramContext, args: readonly string[]): Output {
     const text = readFile(context, name);
     if (text !== null) result.out += text;
     else if (context.files.isFolder(name)) result.fail('cat: read error: Is a directory');
-    else result.fail(`cat: can't open '${name}': ${whyUnread(context, name)}`);
+    else result.fail(`cat: can't open '${name}': ${readError(context, name)}`);
   }
   return result;
 }
@@ -160,7 +160,7 @@ function copy(command: 'cp' | 'mv', context: ProgramContext, args: readonly stri
     if (text === null) {
       const why = files.isFolder(name)
         ? `omitting directory '${name}'`
-        : `can't ${files.isDenied(name) ? 'open' : 'stat'} '${name}': ${whyUnread(context, name)}`;
+        : `can't ${files.isDenied(name) ? 'open' : 'stat'} '${name}': ${readError(context, name)}`;
       result.fail(`${command}: ${command === 'mv' ? why.replace(/^can't stat/, "can't rename") : why}`);
       continue;
     }
@@ -186,7 +186,7 @@ function sayFolder(message: string): string {
   return message === 'nonexistent directory' ? 'No such file or directory' : message;
 }
 
-// ---- files that docker and the image put there
+// ---- generated system files
 
 /** On networks with the embedded DNS server, that server is listed, and it forwards to any configured ones. */
 function resolvConf(nameserver: string, config: ContainerConfig): string {

@@ -1,6 +1,6 @@
 /** Tests the simulated programs by their output and responses. */
 import { describe, expect, it } from 'vitest';
-import { Bench } from '../../../testing/fixtures/runtime/program-harness.ts';
+import { ProgramHarness } from '../../../testing/fixtures/runtime/program-harness.ts';
 import { sqlRequest } from './database.ts';
 import { httpGet } from './sockets.ts';
 
@@ -9,22 +9,22 @@ describe('web servers', () => {
     ['nginx:1.26', 'Welcome to nginx!', 'nginx/1.26'],
     ['httpd', 'It works!', 'Apache/2.4.65 (Unix)'],
   ])('%s serves its page and names its container and image', (image, heading, server) => {
-    const bench = new Bench();
-    bench.run('web', image);
-    const { status, body, headers } = bench.get('web');
+    const harness = new ProgramHarness();
+    harness.run('web', image);
+    const { status, body, headers } = harness.get('web');
     expect([status, headers.Server]).toEqual([200, server]);
     expect(body).toContain(`<h1>${heading}</h1>`);
     expect(body).toContain('0123456789ab');
     expect(body).toContain(image);
-    expect(bench.get('web', '/nosuch').status).toBe(404);
+    expect(harness.get('web', '/nosuch').status).toBe(404);
   });
 
   it('distinguishes the tags of one image', () => {
-    const bench = new Bench();
-    bench.run('one', 'me/app:v1');
-    bench.run('two', 'me/app:v2');
-    expect(bench.get('one').body).toMatch(/^me\/app v1\n/);
-    expect(bench.get('two').body).toMatch(/^me\/app v2\n/);
+    const harness = new ProgramHarness();
+    harness.run('one', 'me/app:v1');
+    harness.run('two', 'me/app:v2');
+    expect(harness.get('one').body).toMatch(/^me\/app v1\n/);
+    expect(harness.get('two').body).toMatch(/^me\/app v2\n/);
   });
 
   it.each([
@@ -36,68 +36,68 @@ describe('web servers', () => {
     ['traefik', ['--entrypoints.web.address=:81', '--api.insecure=true'], [80, 81, 8080]],
     ['nobody/knows', [], [80]],
   ])('%s %j listens on %j', (image, command, ports) => {
-    const server = new Bench().run('web', image, { command });
+    const server = new ProgramHarness().run('web', image, { command });
     expect([...server.listening]).toEqual(ports);
   });
 
   it('an interpreter without stdin exits at once', () => {
-    expect(new Bench().run('it', 'python').exit).toBe(0);
-    expect(new Bench().run('it', 'alpine', { command: ['python3', 'app.py'] }).exit).not.toBe(0);
+    expect(new ProgramHarness().run('it', 'python').exit).toBe(0);
+    expect(new ProgramHarness().run('it', 'alpine', { command: ['python3', 'app.py'] }).exit).not.toBe(0);
   });
 
   it('a database closes HTTP connections, MongoDB with a message', () => {
-    const bench = new Bench();
-    bench.run('cache', 'memcached');
-    bench.run('mongo', 'mongo');
-    expect(bench.get('cache', '/', 11211)).toMatchObject({ status: 0, body: '' });
-    expect(bench.get('mongo', '/', 27017).body).toContain('trying to access MongoDB over HTTP');
+    const harness = new ProgramHarness();
+    harness.run('cache', 'memcached');
+    harness.run('mongo', 'mongo');
+    expect(harness.get('cache', '/', 11211)).toMatchObject({ status: 0, body: '' });
+    expect(harness.get('mongo', '/', 27017).body).toContain('trying to access MongoDB over HTTP');
   });
 
   it('wordpress needs its database and shares its data with other replicas', () => {
-    const bench = new Bench();
+    const harness = new ProgramHarness();
     const env = ['WORDPRESS_DB_HOST=db', 'WORDPRESS_DB_USER=blog', 'WORDPRESS_DB_PASSWORD=pw'];
-    bench.run('one', 'wordpress', { env });
-    bench.run('two', 'wordpress', { env });
-    expect(bench.get('one')).toMatchObject({ status: 500 });
-    bench.run('db', 'mysql:8', { env: ['MYSQL_ROOT_PASSWORD=r', 'MYSQL_USER=blog', 'MYSQL_PASSWORD=pw'] });
-    bench.pass(3);
-    expect(bench.get('one')).toMatchObject({ status: 302, headers: { Location: '/wp-admin/install.php' } });
+    harness.run('one', 'wordpress', { env });
+    harness.run('two', 'wordpress', { env });
+    expect(harness.get('one')).toMatchObject({ status: 500 });
+    harness.run('db', 'mysql:8', { env: ['MYSQL_ROOT_PASSWORD=r', 'MYSQL_USER=blog', 'MYSQL_PASSWORD=pw'] });
+    harness.pass(3);
+    expect(harness.get('one')).toMatchObject({ status: 302, headers: { Location: '/wp-admin/install.php' } });
     const form = { ...httpGet('one', '/wp-admin/install.php'), method: 'POST', body: 'weblog_title=Whales' };
-    expect(bench.ask('one', 80, form)).toMatchObject({ status: 302 });
-    expect(bench.get('two').body).toContain('<h1>Whales</h1>');
+    expect(harness.ask('one', 80, form)).toMatchObject({ status: 302 });
+    expect(harness.get('two').body).toContain('<h1>Whales</h1>');
   });
 
   it('a registry lists the images pushed to it', () => {
-    const bench = new Bench();
-    bench.run('hub', 'registry:2');
-    const ask = (path: string): unknown => JSON.parse(bench.get('hub', path, 5000).body);
+    const harness = new ProgramHarness();
+    harness.run('hub', 'registry:2');
+    const ask = (path: string): unknown => JSON.parse(harness.get('hub', path, 5000).body);
     expect(ask('/v2/')).toEqual({});
     expect(ask('/v2/_catalog')).toEqual({ repositories: ['shop'] });
     expect(ask('/v2/shop/tags/list')).toEqual({ name: 'shop', tags: ['v1', 'v2'] });
-    expect(bench.get('hub', '/v2/nosuch/tags/list', 5000).status).toBe(404);
+    expect(harness.get('hub', '/v2/nosuch/tags/list', 5000).status).toBe(404);
   });
 
   it('whoami responds with host, addresses and request, like the real one', () => {
-    const bench = new Bench();
-    bench.run('who', 'traefik/whoami');
+    const harness = new ProgramHarness();
+    harness.run('who', 'traefik/whoami');
     const request = httpGet('who', '/x', { 'User-Agent': 'curl/8.5.0', Accept: '*/*' });
-    expect(bench.ask('who', 80, request)).toMatchObject({
+    expect(harness.ask('who', 80, request)).toMatchObject({
       body: 'Hostname: 0123456789ab\nIP: 127.0.0.1\nIP: ::1\nIP: 10.0.1.3\nRemoteAddr: 10.0.1.9:40000\nGET /x HTTP/1.1\nHost: who\nAccept: */*\nUser-Agent: curl/8.5.0\n\n',
     });
   });
 
   it("elasticsearch 2 keeps one hero's name per container", () => {
-    const bench = new Bench();
-    bench.run('es', 'elasticsearch:2', { id: 'a1'.padEnd(64, '0') });
-    bench.run('other', 'elasticsearch:2', { id: 'b7'.padEnd(64, '3') });
-    const name = (host: string): string => (JSON.parse(bench.get(host, '/', 9200).body) as { name: string }).name;
+    const harness = new ProgramHarness();
+    harness.run('es', 'elasticsearch:2', { id: 'a1'.padEnd(64, '0') });
+    harness.run('other', 'elasticsearch:2', { id: 'b7'.padEnd(64, '3') });
+    const name = (host: string): string => (JSON.parse(harness.get(host, '/', 9200).body) as { name: string }).name;
     expect(name('es')).toBe(name('es'));
     expect(name('es')).not.toBe(name('other'));
-    expect(bench.get('es', '/', 9200).body).toContain('"tagline" : "You Know, for Search"');
+    expect(harness.get('es', '/', 9200).body).toContain('"tagline" : "You Know, for Search"');
   });
 
   it('shuts down gracefully on a stop signal', () => {
-    const web = new Bench().run('web', 'nginx');
+    const web = new ProgramHarness().run('web', 'nginx');
     web.signal('TERM');
     expect(web.exit).toBe(0);
   });
@@ -112,114 +112,118 @@ describe('redis', () => {
     ['LPUSH', "-ERR wrong number of arguments for 'lpush' command\r\n"],
     ['FLY away', "-ERR unknown command 'FLY', with args beginning with: 'away' \r\n"],
   ])('%s', (command, answer) => {
-    const bench = new Bench();
-    bench.run('redis', 'redis:7');
-    expect(bench.say('redis', 6379, command)).toBe(answer);
+    const harness = new ProgramHarness();
+    harness.run('redis', 'redis:7');
+    expect(harness.say('redis', 6379, command)).toBe(answer);
   });
 
   it('returns list elements in order and saves its data on shutdown', () => {
-    const bench = new Bench();
-    const first = bench.run('redis', 'redis:7');
-    bench.say('redis', 6379, 'RPUSH votes x y z');
-    expect(bench.say('redis', 6379, 'LPOP votes')).toBe('$1\r\nx\r\n');
+    const harness = new ProgramHarness();
+    const first = harness.run('redis', 'redis:7');
+    harness.say('redis', 6379, 'RPUSH votes x y z');
+    expect(harness.say('redis', 6379, 'LPOP votes')).toBe('$1\r\nx\r\n');
     first.signal('TERM');
-    bench.run('redis', 'redis:7', { disk: first.disk });
-    expect(bench.say('redis', 6379, 'LRANGE votes 0 -1')).toBe('*2\r\n$1\r\ny\r\n$1\r\nz\r\n');
+    harness.run('redis', 'redis:7', { disk: first.disk });
+    expect(harness.say('redis', 6379, 'LRANGE votes 0 -1')).toBe('*2\r\n$1\r\ny\r\n$1\r\nz\r\n');
   });
 
   it('blocks a client until an element arrives', () => {
-    const bench = new Bench();
-    bench.run('redis', 'redis:7');
-    expect(bench.say('redis', 6379, 'BLPOP votes 3')).toBe('*-1\r\n');
+    const harness = new ProgramHarness();
+    harness.run('redis', 'redis:7');
+    expect(harness.say('redis', 6379, 'BLPOP votes 3')).toBe('*-1\r\n');
   });
 });
 
 describe('databases', () => {
-  const ask = (bench: Bench, sql: string, password = 'secret'): unknown =>
-    JSON.parse(bench.say('db', 5432, sqlRequest('postgres', password, 'postgres', sql).body));
+  const ask = (harness: ProgramHarness, sql: string, password = 'secret'): unknown =>
+    JSON.parse(harness.say('db', 5432, sqlRequest('postgres', password, 'postgres', sql).body));
 
   it('postgres exits with an error without a password', () => {
-    const db = new Bench().run('db', 'postgres:16');
+    const db = new ProgramHarness().run('db', 'postgres:16');
     expect(db.exit).toBe(1);
     expect(db.err[0]).toBe('Error: Database is uninitialized and superuser password is not specified.\n');
   });
 
   it('refuses connections until it is initialized, then accepts queries', () => {
-    const bench = new Bench();
-    bench.run('db', 'postgres:16', { env: ['POSTGRES_PASSWORD=secret'] });
-    expect(bench.ask('db', 5432, sqlRequest('postgres', 'secret', 'postgres', 'SELECT 1'))).toBe('connection refused');
-    expect(ask(bench, 'SELECT 1')).toMatchObject({ ok: true, rows: [[1]] });
-    expect(ask(bench, 'SELECT 1', 'wrong')).toMatchObject({ ok: false, severity: 'FATAL' });
+    const harness = new ProgramHarness();
+    harness.run('db', 'postgres:16', { env: ['POSTGRES_PASSWORD=secret'] });
+    expect(harness.ask('db', 5432, sqlRequest('postgres', 'secret', 'postgres', 'SELECT 1'))).toBe(
+      'connection refused',
+    );
+    expect(ask(harness, 'SELECT 1')).toMatchObject({ ok: true, rows: [[1]] });
+    expect(ask(harness, 'SELECT 1', 'wrong')).toMatchObject({ ok: false, severity: 'FATAL' });
   });
 
   it('keeps tables on its volume, and has none on another', () => {
-    const bench = new Bench();
+    const harness = new ProgramHarness();
     const env = ['POSTGRES_PASSWORD=secret'];
-    const first = bench.run('db', 'postgres:16', { env });
-    bench.pass(3);
-    ask(bench, "CREATE TABLE t (id INT UNIQUE, name TEXT); INSERT INTO t VALUES (1, 'a')");
+    const first = harness.run('db', 'postgres:16', { env });
+    harness.pass(3);
+    ask(harness, "CREATE TABLE t (id INT UNIQUE, name TEXT); INSERT INTO t VALUES (1, 'a')");
     first.signal('TERM');
-    const again = bench.run('db', 'postgres:16', { env, disk: first.disk });
-    bench.pass(3);
-    expect(ask(bench, 'SELECT * FROM t')).toMatchObject({ rows: [[1, 'a']] });
+    const again = harness.run('db', 'postgres:16', { env, disk: first.disk });
+    harness.pass(3);
+    expect(ask(harness, 'SELECT * FROM t')).toMatchObject({ rows: [[1, 'a']] });
     again.signal('TERM');
-    bench.run('db', 'postgres:16', { env });
-    bench.pass(3);
-    expect(ask(bench, 'SELECT * FROM t')).toMatchObject({ ok: false, message: 'relation "t" does not exist' });
+    harness.run('db', 'postgres:16', { env });
+    harness.pass(3);
+    expect(ask(harness, 'SELECT * FROM t')).toMatchObject({ ok: false, message: 'relation "t" does not exist' });
   });
 
   it('mysql requires a root password', () => {
-    const bench = new Bench();
-    expect(bench.run('db', 'mysql').exit).toBe(1);
-    expect(bench.run('other', 'mysql', { env: ['MYSQL_ALLOW_EMPTY_PASSWORD=yes'] }).exit).toBeNull();
+    const harness = new ProgramHarness();
+    expect(harness.run('db', 'mysql').exit).toBe(1);
+    expect(harness.run('other', 'mysql', { env: ['MYSQL_ALLOW_EMPTY_PASSWORD=yes'] }).exit).toBeNull();
   });
 });
 
 describe('the voting app', () => {
   const TRUST = { env: ['POSTGRES_HOST_AUTH_METHOD=trust'] };
 
-  function whole(): Bench {
-    const bench = new Bench();
-    bench.run('redis', 'redis:3.2');
-    bench.run('db', 'postgres:9.4', TRUST);
-    bench.run('vote', 'bretfisher/examplevotingapp_vote');
-    bench.run('worker', 'bretfisher/examplevotingapp_worker:java');
-    bench.run('result', 'bretfisher/examplevotingapp_result');
-    bench.pass(5);
-    return bench;
+  function whole(): ProgramHarness {
+    const harness = new ProgramHarness();
+    harness.run('redis', 'redis:3.2');
+    harness.run('db', 'postgres:9.4', TRUST);
+    harness.run('vote', 'bretfisher/examplevotingapp_vote');
+    harness.run('worker', 'bretfisher/examplevotingapp_worker:java');
+    harness.run('result', 'bretfisher/examplevotingapp_result');
+    harness.pass(5);
+    return harness;
   }
 
   it('carries a vote from the form to the result', () => {
-    const bench = whole();
-    expect(bench.post('vote', '/', 'vote=a').body).toContain('aria-pressed="true" disabled>Cats');
-    bench.post('vote', '/', 'vote=b');
-    bench.pass(3);
-    expect(bench.get('result').body).toContain('2 votes');
+    const harness = whole();
+    expect(harness.post('vote', '/', 'vote=a').body).toContain('aria-pressed="true" disabled>Cats');
+    harness.post('vote', '/', 'vote=b');
+    harness.pass(3);
+    expect(harness.get('result').body).toContain('2 votes');
   });
 
   it('changes the vote of a returning voter', () => {
-    const bench = whole();
+    const harness = whole();
     const vote = (body: string): void => {
-      bench.ask('vote', 80, { ...httpGet('vote', '/', { Cookie: 'voter_id=me' }), method: 'POST', body });
+      harness.ask('vote', 80, { ...httpGet('vote', '/', { Cookie: 'voter_id=me' }), method: 'POST', body });
     };
     vote('vote=a');
     vote('vote=b');
-    bench.pass(3);
-    expect(bench.get('result').body).toContain('1 vote<');
+    harness.pass(3);
+    expect(harness.get('result').body).toContain('1 vote<');
   });
 
   it('pushes changes to held connections', () => {
-    const bench = whole();
-    bench.ask('result', 80, httpGet('result', '/socket.io/'), true);
-    bench.post('vote', '/', 'vote=a');
-    bench.pass(3);
-    expect(bench.pushed.map((text) => JSON.parse(text) as object)).toMatchObject([{ a: 1, b: 0, aPercent: '100.0%' }]);
+    const harness = whole();
+    harness.ask('result', 80, httpGet('result', '/socket.io/'), true);
+    harness.post('vote', '/', 'vote=a');
+    harness.pass(3);
+    expect(harness.pushed.map((text) => JSON.parse(text) as object)).toMatchObject([
+      { a: 1, b: 0, aPercent: '100.0%' },
+    ]);
   });
 
   it('cannot take a vote without redis', () => {
-    const bench = new Bench();
-    const vote = bench.run('vote', 'bretfisher/examplevotingapp_vote');
-    expect(bench.post('vote', '/', 'vote=a').status).toBe(500);
+    const harness = new ProgramHarness();
+    const vote = harness.run('vote', 'bretfisher/examplevotingapp_vote');
+    expect(harness.post('vote', '/', 'vote=a').status).toBe(500);
     expect(vote.err.join('')).toContain('Error -2 connecting to redis:6379. Name or service not known.');
   });
 
@@ -227,19 +231,19 @@ describe('the voting app', () => {
     ['bretfisher/examplevotingapp_worker', 0.1],
     ['bretfisher/examplevotingapp_worker:java', 16],
   ])('%s crashes when its dependencies are unreachable', (image, seconds) => {
-    const bench = new Bench();
-    const worker = bench.run('worker', image);
-    bench.pass(seconds - 0.05);
-    expect(seconds < 1 || worker.exit === null || bench.now > 15e6).toBe(true);
-    bench.pass(1);
+    const harness = new ProgramHarness();
+    const worker = harness.run('worker', image);
+    harness.pass(seconds - 0.05);
+    expect(seconds < 1 || worker.exit === null || harness.now > 15e6).toBe(true);
+    harness.pass(1);
     expect(worker.exit).toBe(1);
   });
 
   it('crashes when it loses redis', () => {
-    const bench = whole();
-    const worker = bench.run('worker2', 'bretfisher/examplevotingapp_worker:java');
-    bench.pass(3);
-    const redis = bench.run('redis', 'redis:3.2');
+    const harness = whole();
+    const worker = harness.run('worker2', 'bretfisher/examplevotingapp_worker:java');
+    harness.pass(3);
+    const redis = harness.run('redis', 'redis:3.2');
     redis.signal('TERM');
     expect(worker.exit).toBeNull();
   });
@@ -250,25 +254,25 @@ describe('drupal', () => {
     `driver=pgsql&database=postgres&username=postgres&password=${password}&host=${host}`;
 
   it('proceeds only after reaching its database', () => {
-    const bench = new Bench();
-    bench.run('drupal', 'drupal:8.8.10');
-    bench.run('psql', 'postgres', { env: ['POSTGRES_PASSWORD=mypass'] });
-    bench.pass(3);
-    expect(bench.get('drupal').headers.Location).toBe('/core/install.php');
+    const harness = new ProgramHarness();
+    harness.run('drupal', 'drupal:8.8.10');
+    harness.run('psql', 'postgres', { env: ['POSTGRES_PASSWORD=mypass'] });
+    harness.pass(3);
+    expect(harness.get('drupal').headers.Location).toBe('/core/install.php');
     const page = '/core/install.php';
-    expect(bench.post('drupal', page, form('mypass', 'nosuch')).body).toContain('Name or service not known');
-    expect(bench.post('drupal', page, form('wrong')).body).toContain('password authentication failed');
-    expect(bench.post('drupal', page, form('mypass')).status).toBe(302);
-    expect(bench.get('drupal').body).toContain('Welcome to Drupal');
+    expect(harness.post('drupal', page, form('mypass', 'nosuch')).body).toContain('Name or service not known');
+    expect(harness.post('drupal', page, form('wrong')).body).toContain('password authentication failed');
+    expect(harness.post('drupal', page, form('mypass')).status).toBe(302);
+    expect(harness.get('drupal').body).toContain('Welcome to Drupal');
   });
 });
 
 describe('the shop', () => {
-  function shop(...without: string[]): Bench {
-    const bench = new Bench();
+  function shop(...without: string[]): ProgramHarness {
+    const harness = new ProgramHarness();
     for (const name of ['customers', 'products', 'invoices', 'gateway'])
-      if (!without.includes(name)) bench.run(name, `shop/${name}`);
-    return bench;
+      if (!without.includes(name)) harness.run(name, `shop/${name}`);
+    return harness;
   }
 
   it.each([
@@ -298,11 +302,11 @@ describe('the shop', () => {
 
 describe('commands in containers', () => {
   const run = (text: string, seconds = 5): [number | null, string, string] => {
-    const bench = new Bench();
-    bench.run('web', 'nginx');
-    bench.run('redis', 'redis');
-    const process = bench.exec(['sh', '-c', text]);
-    bench.pass(seconds);
+    const harness = new ProgramHarness();
+    harness.run('web', 'nginx');
+    harness.run('redis', 'redis');
+    const process = harness.exec(['sh', '-c', text]);
+    harness.pass(seconds);
     return [process.exit, process.out.join(''), process.err.join('')];
   };
 
@@ -359,11 +363,11 @@ describe('commands in containers', () => {
 describe('signals', () => {
   /** Sends a script these signals after two seconds, and returns its exit code and output `seconds` later. */
   const signalled = (text: string, signals: readonly string[], seconds = 5): [number | null, string] => {
-    const bench = new Bench();
-    const process = bench.exec(['sh', '-c', text]);
-    bench.pass(2);
+    const harness = new ProgramHarness();
+    const process = harness.exec(['sh', '-c', text]);
+    harness.pass(2);
     for (const signal of signals) process.signal(signal);
-    bench.pass(seconds);
+    harness.pass(seconds);
     return [process.exit, process.out.join('')];
   };
   const LOOP = 'while true; do sleep 1; done';

@@ -13,7 +13,7 @@ import type { Client, ClientIo } from '../../../lib/clients/client.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
 import { evaluateArithmetic } from './arithmetic.ts';
 import { callRequestOf, callResultOf, lookUpResultOf } from './client-calls.ts';
-import { readFile, whyUnread } from './file-commands.ts';
+import { readError, readFile } from './file-commands.ts';
 import { formatDate, shellDate } from './http-server.ts';
 import { distributionOf } from './image-files.ts';
 import type { Program, ProgramContext } from './program.ts';
@@ -106,19 +106,19 @@ export const script: Program<ScriptState> = {
     if (kind === INPUT) return serve(context, state);
     if (kind === `${WAKE}${state.wakes}`) return run(context, state);
     if (!kind.startsWith(CLIENT)) return;
-    tell(context, state, (client, io, inner) => client.woke?.(io, inner, kind.slice(CLIENT.length)));
+    notifyClient(context, state, (client, io, inner) => client.woke?.(io, inner, kind.slice(CLIENT.length)));
   },
   answer(context, state, token, result) {
-    tell(context, state, (client, io, inner) => client.answered?.(io, inner, token, callResultOf(result)));
+    notifyClient(context, state, (client, io, inner) => client.answered?.(io, inner, token, callResultOf(result)));
   },
   resolved(context, state, token, answer) {
-    tell(context, state, (client, io, inner) => client.resolved?.(io, inner, token, lookUpResultOf(answer)));
+    notifyClient(context, state, (client, io, inner) => client.resolved?.(io, inner, token, lookUpResultOf(answer)));
   },
   chunk(context, state, token, body) {
-    tell(context, state, (client, io, inner) => client.pushed?.(io, inner, token, body));
+    notifyClient(context, state, (client, io, inner) => client.pushed?.(io, inner, token, body));
   },
   closed(context, state, token) {
-    tell(context, state, (client, io, inner) => client.closed?.(io, inner, token));
+    notifyClient(context, state, (client, io, inner) => client.closed?.(io, inner, token));
   },
   signal(context, state, signal) {
     const action = state.traps[signal];
@@ -242,7 +242,7 @@ function serve(context: ProgramContext, state: ScriptState): void {
     const { text } = input;
     input.text = '';
     if (text !== '') write(context, state, 'stdout', text);
-    if (input.ended) goOn(context, state);
+    if (input.ended) continueScript(context, state);
     return;
   }
   if (reading === 'all') {
@@ -250,7 +250,7 @@ function serve(context: ProgramContext, state: ScriptState): void {
     state.piped = input.text;
     input.text = '';
     state.at--;
-    return goOn(context, state);
+    return continueScript(context, state);
   }
   const line = takeLine(input);
   if (line === null && !input.ended) return;
@@ -262,10 +262,10 @@ function serve(context: ProgramContext, state: ScriptState): void {
     state.status = line === null ? 1 : 0;
     state.variables[reading.variable] = line ?? '';
   }
-  goOn(context, state);
+  continueScript(context, state);
 }
 
-function goOn(context: ProgramContext, state: ScriptState): void {
+function continueScript(context: ProgramContext, state: ScriptState): void {
   state.reading = null;
   // At a terminal Ctrl-D ends one reader; another may follow.
   if (context.tty && state.input) state.input.ended = false;
@@ -343,7 +343,7 @@ function execute(
   if (stdin === null) {
     state.status = 1;
     const file = fileName(context, state, instruction.stdin!);
-    write(context, state, 'stderr', `sh: can't open ${file}: ${whyUnread(context, file, 'no such file')}\n`);
+    write(context, state, 'stderr', `sh: can't open ${file}: ${readError(context, file, 'no such file')}\n`);
     return 0;
   }
   const wanted =
@@ -353,9 +353,9 @@ function execute(
     wakeInput(context);
     return 'wait';
   }
-  const trouble = openFiles(context, state, instruction);
-  if (trouble !== null) {
-    context.write('stderr', `sh: ${trouble}\n`);
+  const problem = openFiles(context, state, instruction);
+  if (problem !== null) {
+    context.write('stderr', `sh: ${problem}\n`);
     state.status = 1;
     return 0;
   }
@@ -621,7 +621,7 @@ function begin(
 }
 
 /** Calls the running client, and resumes the script if the client has exited. */
-function tell(
+function notifyClient(
   context: ProgramContext,
   state: ScriptState,
   act: (client: Client, io: ClientIo, inner: unknown) => void,

@@ -20,6 +20,6 @@ export function signalName(given: string): string {
 }
 
 /** Returns the signal's number if its default action terminates the process. */
-export function deadlyNumber(name: string): number | undefined {
+export function fatalSignalNumber(name: string): number | undefined {
   return NUMBERS[name];
 }

@@ -5,7 +5,7 @@
  */
 import { carriedList } from '../container.ts';
 import { type Account, accountOf, homeOf, identityOf } from '../users.ts';
-import { cat, cp, ls, mkdir, mv, readFile, rm, tee, testFile, touch, whyUnread } from './file-commands.ts';
+import { cat, cp, ls, mkdir, mv, readError, readFile, rm, tee, testFile, touch } from './file-commands.ts';
 import type { ProgramContext } from './program.ts';
 
 export interface Output {
@@ -138,7 +138,7 @@ function filter(
     let text = '';
     for (const i of files) {
       const read = readFile(context, args[i]!);
-      if (read === null) return bad(name === 'grep' ? 2 : 1, `${name}: ${args[i]}: ${whyUnread(context, args[i]!)}\n`);
+      if (read === null) return bad(name === 'grep' ? 2 : 1, `${name}: ${args[i]}: ${readError(context, args[i]!)}\n`);
       text += read;
     }
     const rest = args.filter((_, i) => !files.includes(i));
@@ -292,7 +292,7 @@ function wc(context: ProgramContext, args: readonly string[], stdin: string): Ou
   for (const name of names) {
     const text = readFile(context, name);
     if (text !== null) result.out += line(text, name);
-    else Object.assign(result, { code: 1, err: `${result.err}wc: ${name}: ${whyUnread(context, name)}\n` });
+    else Object.assign(result, { code: 1, err: `${result.err}wc: ${name}: ${readError(context, name)}\n` });
   }
   return result;
 }

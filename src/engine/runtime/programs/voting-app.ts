@@ -124,13 +124,13 @@ interface WorkerState {
   redis: number;
   database: number;
   /** When it gives up waiting and crashes. */
-  patience: Micros;
+  giveUpAt: Micros;
   /** The vote being written. */
   writing: { voter: string; vote: string } | null;
 }
 
 /** The Java worker retries every second until the driver's limit. The .NET worker gives up at once. */
-const PATIENCE: Micros = seconds(15);
+const RETRY_LIMIT: Micros = seconds(15);
 const RETRY: Micros = seconds(1);
 /** The timeout of each blocking pop. */
 const POP_SECONDS = 30;
@@ -143,7 +143,7 @@ export const worker: Program<WorkerState> = {
     const state: WorkerState = {
       redis: 0,
       database: 0,
-      patience: context.now + (isPatient ? PATIENCE : 0),
+      giveUpAt: context.now + (isPatient ? RETRY_LIMIT : 0),
       writing: null,
     };
     connectRedis(context, state);
@@ -201,7 +201,7 @@ function unreachable(
   result: FlowResult | null,
 ): void {
   context.log('stderr', `Waiting for ${host}`);
-  if (context.now < state.patience) return context.schedule(RETRY, host === 'redis' ? 'redis' : 'database');
+  if (context.now < state.giveUpAt) return context.schedule(RETRY, host === 'redis' ? 'redis' : 'database');
   const problem = result && !result.ok ? result.reason : 'authentication failed';
   crash(context, `Unhandled exception: could not connect to ${host}: ${problem}`);
 }

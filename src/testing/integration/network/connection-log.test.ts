@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import { seconds } from '../../../engine/kernel/time.ts';
-import { CONNECTIONS_KEPT } from '../../../engine/network/flows/connection-log.ts';
-import { TRACES_KEPT } from '../../../engine/network/flows/request-traces.ts';
+import { MAX_CONNECTIONS } from '../../../engine/network/flows/connection-log.ts';
+import { MAX_TRACES } from '../../../engine/network/flows/request-traces.ts';
 import { applyDelta } from '../../../protocol/apply-delta.ts';
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { Service } from '../../../protocol/engine-api.ts';
@@ -79,10 +79,10 @@ describe('the connection log', () => {
 
   test('is bounded, and drops idle rows first', () => {
     const cluster = Cluster.restore(formed);
-    const targets = Array.from({ length: 2 * CONNECTIONS_KEPT }, (_, index) => ({ host: 'node1', port: 9000 + index }));
+    const targets = Array.from({ length: 2 * MAX_CONNECTIONS }, (_, index) => ({ host: 'node1', port: 9000 + index }));
     cluster.startLoad({ targets, path: '/', perSecond: 100, timeoutMs: 1000 });
     pass(cluster, 6);
-    expect(rows(cluster)).toHaveLength(CONNECTIONS_KEPT);
+    expect(rows(cluster)).toHaveLength(MAX_CONNECTIONS);
     expect(rowOf(cluster, 'result', 'db')?.succeeded).toBeGreaterThan(6);
   });
 
@@ -113,14 +113,14 @@ describe('a request trace', () => {
 
   test('follows each vote through the queue and the database to result', () => {
     const cluster = Cluster.restore(formed);
-    for (let count = 0; count <= TRACES_KEPT; count++) {
+    for (let count = 0; count <= MAX_TRACES; count++) {
       post(cluster, 80, 'vote=a');
       pass(cluster, 2);
       expect(lastHops(cluster)).toEqual(wholeWay);
     }
     pass(cluster, 60);
     expect(lastHops(cluster)).toEqual(wholeWay);
-    expect(cluster.snapshot().network!.traces).toHaveLength(TRACES_KEPT);
+    expect(cluster.snapshot().network!.traces).toHaveLength(MAX_TRACES);
   });
 
   test('ends in the queue if no worker runs', () => {
