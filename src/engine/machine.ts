@@ -520,7 +520,7 @@ export class Machine {
         return swarm.manager?.remotes() ?? swarm.state.agent?.managers ?? asked ?? [];
       },
       get networks() {
-        return [...network.state.present.values()].map(({ swarmNetwork: told }) => told);
+        return [...network.state.present.values()].map(({ swarmNetwork }) => swarmNetwork);
       },
       gateways: () => network.bridges.gateways(),
       peers: (networkId) => peersOf(network, networkId),
