@@ -9,10 +9,10 @@ import { gzipSync } from 'node:zlib';
 import { type Browser, chromium, type Page, type Request } from '@playwright/test';
 import { build, preview } from 'vite';
 import { type Measurement, median, quantile, type Section } from './measurement.ts';
-import { aims, others } from './reference-figures.ts';
+import { references, targets } from './reference-figures.ts';
 
 /** The part of `window.swarmscope` that this benchmark uses. */
-interface Door {
+interface ScriptingApi {
   ready: Promise<void>;
   time: {
     pause(): Promise<void>;
@@ -35,9 +35,9 @@ interface Door {
 
 declare global {
   interface Window {
-    swarmscope: Door;
+    swarmscope: ScriptingApi;
     /** Milliseconds since navigation. */
-    benchMoments: { picture: number | null; prompt: number | null };
+    benchTimings: { firstPaint: number | null; prompt: number | null };
   }
 }
 
@@ -115,14 +115,14 @@ async function openings(chrome: Browser, address: string, outDir: string): Promi
   });
   const [opening] = counted as [Opening];
   const of = (measured: (opening: Opening) => number): number[] => counted.map(measured);
-  const { firstPictureMilliseconds, promptMilliseconds, firstPictureKilobytes, promptKilobytes } = aims;
+  const { firstPaintMilliseconds, promptMilliseconds, firstPaintKilobytes, promptKilobytes } = targets;
   return [
     measure(
       'first complete picture',
       'ms',
-      of(({ picture }) => picture),
-      firstPictureMilliseconds,
-      others.firstPicture,
+      of(({ firstPaint }) => firstPaint),
+      firstPaintMilliseconds,
+      references.firstPaint,
     ),
     measure(
       'prompt',
@@ -134,9 +134,9 @@ async function openings(chrome: Browser, address: string, outDir: string): Promi
     measure(
       'the picture waits for, compressed',
       'KB',
-      of(({ beforePicture }) => kilobytes(beforePicture)),
-      firstPictureKilobytes,
-      `${others.bytes}; here ${largest(opening.beforePicture)}`,
+      of(({ beforeFirstPaint }) => kilobytes(beforeFirstPaint)),
+      firstPaintKilobytes,
+      `${references.bytes}; here ${largest(opening.beforeFirstPaint)}`,
     ),
     measure(
       'fetched before the prompt, compressed',
@@ -149,9 +149,9 @@ async function openings(chrome: Browser, address: string, outDir: string): Promi
 }
 
 interface Opening {
-  picture: number;
+  firstPaint: number;
   prompt: number;
-  beforePicture: Fetched[];
+  beforeFirstPaint: Fetched[];
   beforePrompt: Fetched[];
 }
 
@@ -180,14 +180,14 @@ function largest(files: readonly Fetched[]): string {
 async function open(chrome: Browser, address: string, outDir: string): Promise<Opening> {
   const context = await chrome.newContext({ viewport: VIEWPORT });
   const page = await context.newPage();
-  await page.addInitScript(noteMoments);
+  await page.addInitScript(recordTimings);
   const finished: { request: Request; at: number }[] = [];
   page.on('requestfinished', (request) => finished.push({ request, at: Date.now() }));
   await page.goto(address, { waitUntil: 'commit' });
-  await page.waitForFunction(() => window.benchMoments.picture !== null && window.benchMoments.prompt !== null);
-  const { picture, prompt, origin } = await page.evaluate(() => ({
-    picture: window.benchMoments.picture!,
-    prompt: window.benchMoments.prompt!,
+  await page.waitForFunction(() => window.benchTimings.firstPaint !== null && window.benchTimings.prompt !== null);
+  const { firstPaint, prompt, origin } = await page.evaluate(() => ({
+    firstPaint: window.benchTimings.firstPaint!,
+    prompt: window.benchTimings.prompt!,
     origin: performance.timeOrigin,
   }));
   const fetched = (moment: number): Fetched[] =>
@@ -195,26 +195,26 @@ async function open(chrome: Browser, address: string, outDir: string): Promise<O
       .filter(({ request, at }) => endOf(request, at) <= origin + moment)
       .map(({ request }) => ({ name: nameOf(request.url()), bytes: compressedBytes(request.url(), address, outDir) }));
   // The engine is loading by then, but the first paint does not wait for it.
-  const beforePicture = fetched(picture).filter(({ name }) => !/^worker\.js$/.test(name));
-  const opening = { picture, prompt, beforePicture, beforePrompt: fetched(prompt) };
+  const beforeFirstPaint = fetched(firstPaint).filter(({ name }) => !/^worker\.js$/.test(name));
+  const opening = { firstPaint, prompt, beforeFirstPaint, beforePrompt: fetched(prompt) };
   await checkPrompt(page);
   await context.close();
   return opening;
 }
 
 /** Runs in the page before any of its scripts. */
-function noteMoments(): void {
-  window.benchMoments = { picture: null, prompt: null };
+function recordTimings(): void {
+  window.benchTimings = { firstPaint: null, prompt: null };
   let waiting = false;
   const look = (): void => {
     if (window.swarmscope && !waiting) {
       waiting = true;
       window.swarmscope.ready.then(() => {
-        window.benchMoments.picture = performance.now();
+        window.benchTimings.firstPaint = performance.now();
       });
     }
     const rows = document.querySelector('.xterm-rows');
-    if (rows?.textContent?.includes('~$')) window.benchMoments.prompt = performance.now();
+    if (rows?.textContent?.includes('~$')) window.benchTimings.prompt = performance.now();
     else requestAnimationFrame(look);
   };
   requestAnimationFrame(look);
@@ -279,8 +279,8 @@ async function frames(chrome: Browser, address: string, what: string, speed = 1)
 async function aimed(measuring: Promise<Measurement[]>): Promise<Measurement[]> {
   const measurements = await measuring;
   const [rate, work] = [measurements[0]!, measurements.at(-1)!];
-  Object.assign(rate, { aim: aims.framesPerSecond, beside: others.frames });
-  Object.assign(work, { aim: aims.mainThreadMillisecondsPerSecond, beside: others.mainThread });
+  Object.assign(rate, { aim: targets.framesPerSecond, beside: references.frames });
+  Object.assign(work, { aim: targets.mainThreadMillisecondsPerSecond, beside: references.mainThread });
   return measurements;
 }
 
@@ -294,7 +294,7 @@ async function crowd(chrome: Browser, address: string): Promise<Measurement[]> {
   });
   await page.close();
   const inTime = measurements.find(({ what }) => what.endsWith('in time'))!;
-  Object.assign(inTime, { aim: aims.framesInTimePercent, beside: others.framesOfMany });
+  Object.assign(inTime, { aim: targets.framesInTimePercent, beside: references.framesOfMany });
   const what = '50 machines, 1,000 tasks: messages in flight';
   return [{ what, unit: '', values: inFlight, better: 'none' }, ...measurements];
 }
@@ -330,9 +330,9 @@ async function traffic(chrome: Browser, address: string): Promise<Measurement[]>
     return (100 * load!.answered) / load!.sent;
   });
   await page.close();
-  Object.assign(measurements[0]!, { aim: aims.framesPerSecond });
+  Object.assign(measurements[0]!, { aim: targets.framesPerSecond });
   return [
-    { what: `${what}: virtual seconds`, unit: 'per s', values: rates, better: 'more', aim: aims.realTime * 0.98 },
+    { what: `${what}: virtual seconds`, unit: 'per s', values: rates, better: 'more', aim: targets.realTime * 0.98 },
     { what: `${what}: answered`, unit: '%', values: [answered], better: 'more' },
     ...measurements,
   ];

@@ -5,7 +5,7 @@
 import { loadavg } from 'node:os';
 import { type PendingEvent, popEvent, pushEvent } from '../../engine/kernel/event-queue.ts';
 import { milliseconds, repeat, type Section } from './measurement.ts';
-import { others } from './reference-figures.ts';
+import { references } from './reference-figures.ts';
 
 const RUNS = 9;
 const WAITING = 1000;
@@ -13,7 +13,7 @@ const OPERATIONS = 300_000;
 /** Millions per second on a quiet machine. */
 const QUIET_RATE = 5.3;
 
-export const yardstick: Section = {
+export const calibration: Section = {
   name: 'yardstick',
   title: 'How quiet the machine is',
   run: () => [
@@ -22,7 +22,7 @@ export const yardstick: Section = {
       unit: 'M per s',
       values: rates(RUNS),
       better: 'more',
-      beside: others.queue,
+      beside: references.queue,
     },
     {
       what: 'others that want a core (load average)',

@@ -11,7 +11,7 @@ import { Capture, TextInput } from '../../shell/os/streams.ts';
 import { WorldDriver } from '../../worker/simulation/world-driver.ts';
 import { CommandRunner } from '../../worker/terminals/command-runner.ts';
 import { type Measurement, median, type Section } from './measurement.ts';
-import { aims } from './reference-figures.ts';
+import { targets } from './reference-figures.ts';
 
 const RUNS = 5;
 const LIMIT_MICROS = 60_000_000;
@@ -125,10 +125,10 @@ export const commandsSection: Section = {
     await small.settle(60);
     const measurements: Measurement[] = [];
     for (const command of commands)
-      measurements.push(await measured(small, command, 'firstMs', aims.firstOutputMilliseconds));
+      measurements.push(await measured(small, command, 'firstMs', targets.firstOutputMilliseconds));
     const large = new Terminal(50, 10_000);
     await large.settle(120);
-    measurements.push(await measured(large, 'docker service ps web', 'wholeMs', aims.tenThousandTasksMilliseconds));
+    measurements.push(await measured(large, 'docker service ps web', 'wholeMs', targets.tenThousandTasksMilliseconds));
     return measurements;
   },
 };

@@ -10,7 +10,7 @@ import { TRACE_CAPACITY } from '../../engine/kernel/trace.ts';
 import type { Start } from '../../protocol/start.ts';
 import { applyInput, type TimedInput } from '../fixtures/timed-inputs.ts';
 import type { Measurement, Section } from './measurement.ts';
-import { others } from './reference-figures.ts';
+import { references } from './reference-figures.ts';
 
 const SECOND = 1_000_000;
 const HOUR = 3600 * SECOND;
@@ -49,7 +49,7 @@ function grow(what: string, start: Start, collect: () => void, busy: boolean): M
   });
   return [
     fact('at the start', fresh),
-    { ...fact('after a virtual hour', hours[0]!), beside: others.heap },
+    { ...fact('after a virtual hour', hours[0]!), beside: references.heap },
     fact(`highest at the end of an hour, of ${HOURS}`, Math.max(...hours)),
     fact(`after ${HOURS} virtual hours`, hours.at(-1)!),
     fact('events remembered of all there were', trace.ring.events.length, `of ${count(trace.lastId)}`),

@@ -4,7 +4,7 @@ import { scenarioOfSize } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { milliseconds, repeat, type Section } from './measurement.ts';
-import { others } from './reference-figures.ts';
+import { references } from './reference-figures.ts';
 
 const MACHINES = 1000;
 const TASKS = 30_000;
@@ -12,7 +12,7 @@ const FRAMES = 20;
 /** The virtual time between two snapshots: one display frame at speed 1. */
 const FRAME = 16_667;
 
-export const large: Section = {
+export const largeSwarm: Section = {
   name: 'large',
   title: `${MACHINES} machines and ${TASKS} tasks`,
   run: () => {
@@ -30,7 +30,14 @@ export const large: Section = {
     return [
       { what: 'to form the world', unit: 'ms', values: [form], better: 'less' },
       { what: 'events that takes', unit: '', values: [cluster.executed], better: 'none' },
-      { what: 'first whole picture', unit: 'ms', values: [first], better: 'less', aim: 1000, beside: others.snapshot },
+      {
+        what: 'first whole picture',
+        unit: 'ms',
+        values: [first],
+        better: 'less',
+        aim: 1000,
+        beside: references.snapshot,
+      },
       { what: 'to copy it to another thread', unit: 'ms', values: [passedOn], better: 'less' },
       { what: 'to run a frame of 16.7 ms', unit: 'ms', values: running, better: 'less' },
       { what: 'picture of a frame later', unit: 'ms', values: frames, better: 'less' },

@@ -4,32 +4,32 @@
  */
 import { cpus } from 'node:os';
 import { browser, firstScreen } from './browser.ts';
-import { yardstick } from './calibration.ts';
+import { calibration } from './calibration.ts';
 import { checkpoints } from './checkpoints.ts';
 import { commandsSection } from './commands.ts';
 import { drawing } from './drawing/drawing.ts';
 import { heap } from './heap.ts';
-import { large } from './large-swarm.ts';
+import { largeSwarm } from './large-swarm.ts';
 import { type Measurement, reaches, report, type Section } from './measurement.ts';
 import { placement } from './placement.ts';
 import { proposals } from './proposals.ts';
 import { requests } from './requests.ts';
-import { moments } from './seeking.ts';
-import { pictures } from './snapshots.ts';
+import { seeking } from './seeking.ts';
+import { snapshots } from './snapshots.ts';
 import { virtualTime } from './virtual-time.ts';
 import { watching } from './watching/watching.ts';
 
 // The heap section runs early, while the heap holds little else.
 const sections: readonly Section[] = [
-  yardstick,
+  calibration,
   heap,
   virtualTime,
   placement,
   proposals,
-  pictures,
-  large,
+  snapshots,
+  largeSwarm,
   checkpoints,
-  moments,
+  seeking,
   requests,
   commandsSection,
   firstScreen,

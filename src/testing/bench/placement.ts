@@ -4,7 +4,7 @@
  */
 import { benchPlacement } from '../../engine/manager/scheduler/scheduler.bench.ts';
 import { type Measurement, repeat, type Section } from './measurement.ts';
-import { aims, others } from './reference-figures.ts';
+import { references, targets } from './reference-figures.ts';
 
 const RUNS = 5;
 
@@ -12,11 +12,14 @@ export const placement: Section = {
   name: 'placement',
   title: 'Placing tasks, scheduler and store together',
   run: () => [
-    { ...place('10,000 tasks of one service on 1,000 machines', 1000, 10_000, false), aim: aims.placementMilliseconds },
+    {
+      ...place('10,000 tasks of one service on 1,000 machines', 1000, 10_000, false),
+      aim: targets.placementMilliseconds,
+    },
     {
       ...place('10,000 tasks on 1,000 machines, one by one', 1000, 10_000, true),
-      aim: aims.placementMilliseconds,
-      beside: others.placement,
+      aim: targets.placementMilliseconds,
+      beside: references.placement,
     },
     { ...place('1,000 tasks on 1,000 machines, one by one', 1000, 1000, true), beside: 'SwarmKit 95-131 ms' },
     { ...place('1,000 tasks of one service on 50 machines', 50, 1000, false) },

@@ -3,7 +3,7 @@
  */
 import { TestNetwork } from '../fixtures/raft/test-network.ts';
 import { milliseconds, repeat, type Section } from './measurement.ts';
-import { others } from './reference-figures.ts';
+import { references } from './reference-figures.ts';
 
 const RUNS = 5;
 const PROPOSALS = 20_000;
@@ -14,7 +14,13 @@ export const proposals: Section = {
   name: 'proposals',
   title: 'Raft proposals, replicated, committed and applied by three members',
   run: () => [
-    { what: `${PIPELINE} at a time`, unit: 'per s', values: rates(PIPELINE), better: 'more', beside: others.proposals },
+    {
+      what: `${PIPELINE} at a time`,
+      unit: 'per s',
+      values: rates(PIPELINE),
+      better: 'more',
+      beside: references.proposals,
+    },
     { what: 'one at a time', unit: 'per s', values: rates(1), better: 'more' },
   ],
 };

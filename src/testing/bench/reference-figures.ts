@@ -4,17 +4,17 @@
  */
 
 /** The project's targets. */
-export const aims = {
+export const targets = {
   /** Five machines, every invariant checked after every event. */
   virtualSecondsPerSecond: 1000,
   /** 10,000 tasks on 1,000 machines, scheduler and store together. */
   placementMilliseconds: 100,
   /** From navigation to the first complete paint. */
-  firstPictureMilliseconds: 1000,
+  firstPaintMilliseconds: 1000,
   /** From navigation to a prompt that accepts input. */
   promptMilliseconds: 1500,
   /** Compressed bytes before the first paint. */
-  firstPictureKilobytes: 200,
+  firstPaintKilobytes: 200,
   /** Compressed bytes before the prompt. */
   promptKilobytes: 345,
   /** For the first screen with traffic, and for five managers with messages in flight. */
@@ -32,14 +32,14 @@ export const aims = {
 } as const;
 
 /** The measured figures of other systems. */
-export const others = {
+export const references = {
   queue: 'plain JavaScript on a quiet machine: 5.3',
   simulation: 'RaftScope 6-12 for 5 servers; TigerBeetle states 1,000, FoundationDB about 10',
   placement: 'SwarmKit 1,070-1,250 ms (one by one, 1,000 nodes); a bare heap loop 1.2 ms',
   proposals: 'etcd/raft 80,000-116,000 per second (3 nodes in memory, pipelined, 8.6-12.5 us each)',
   snapshot: 'structured clone of 30,000 task objects 37 ms',
   heap: 'RaftScope grows 0.23-0.33 MB per second without end',
-  firstPicture: 'docker-swarm-visualizer 350-420 ms at 5/50, 700-900 ms at 50/1,000; RaftScope 200-500 ms',
+  firstPaint: 'docker-swarm-visualizer 350-420 ms at 5/50, 700-900 ms at 50/1,000; RaftScope 200-500 ms',
   bytes: 'RaftScope 101 KB, docker-swarm-visualizer 103 KB',
   frames: 'RaftScope 58-60 fps when undisturbed, 23-60 disturbed',
   mainThread: 'RaftScope 301-510 ms/s with 5 servers',

@@ -5,7 +5,7 @@
 import { scenarioOfSize } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import { milliseconds, repeat, type Section } from './measurement.ts';
-import { aims } from './reference-figures.ts';
+import { targets } from './reference-figures.ts';
 
 const RUNS = 7;
 const SECONDS = 5;
@@ -29,7 +29,7 @@ export const requests: Section = {
     });
     const [load] = cluster.snapshot().network!.loads;
     return [
-      { what: 'virtual seconds', unit: 'per s', values: rates, better: 'more', aim: aims.realTime },
+      { what: 'virtual seconds', unit: 'per s', values: rates, better: 'more', aim: targets.realTime },
       { what: 'answered', unit: '%', values: [(100 * load!.answered) / load!.sent], better: 'more' },
     ];
   },

@@ -11,17 +11,17 @@ const SECOND = 1_000_000;
 const HOUR = 3600 * SECOND;
 const LOOKS = 40;
 
-export const moments: Section = {
+export const seeking: Section = {
   name: 'moments',
   title: 'Moments of a world of 5 machines',
   run: () => [
-    ...looks('the last hour, with a failure every minute', HOUR, 1, 100),
-    ...looks('the last day, with one every half hour', 24 * HOUR, 30, 1000),
+    ...seeks('the last hour, with a failure every minute', HOUR, 1, 100),
+    ...seeks('the last day, with one every half hour', 24 * HOUR, 30, 1000),
   ],
 };
 
-function looks(what: string, length: number, everyMinutes: number, aim: number): Measurement[] {
-  const { travel, world } = lived(length, everyMinutes);
+function seeks(what: string, length: number, everyMinutes: number, aim: number): Measurement[] {
+  const { travel, world } = runFor(length, everyMinutes);
   const dice = new Random(seedStream(41, 'moments'));
   const found: number[] = [];
   for (let look = 0; look < LOOKS; look++) {
@@ -42,7 +42,7 @@ function looks(what: string, length: number, everyMinutes: number, aim: number):
 }
 
 /** Runs a cluster for `length`, with an occasional container crash or power cut. */
-function lived(length: number, everyMinutes: number): { travel: TimeTravel; world: Cluster } {
+function runFor(length: number, everyMinutes: number): { travel: TimeTravel; world: Cluster } {
   const start = scenarioNamed(defaultScenario)!;
   const world = Cluster.create(start);
   const travel = new TimeTravel(start, world, (checkpoint) => Cluster.restore(checkpoint as Checkpoint));

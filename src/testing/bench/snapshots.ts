@@ -4,13 +4,13 @@ import { scenarioOfSize } from '../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../engine/cluster.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { milliseconds, repeat, type Section } from './measurement.ts';
-import { others } from './reference-figures.ts';
+import { references } from './reference-figures.ts';
 
 const RUNS = 50;
 /** The virtual time between two snapshots: one display frame at speed 1. */
 const FRAME = 16_667;
 
-export const pictures: Section = {
+export const snapshots: Section = {
   name: 'pictures',
   title: 'snapshot() at 50 machines and 1,000 tasks',
   run: () => {
@@ -29,7 +29,7 @@ export const pictures: Section = {
       return wall;
     });
     return [
-      { what: 'nothing has happened', unit: 'ms', values: unchanged, better: 'less', beside: others.snapshot },
+      { what: 'nothing has happened', unit: 'ms', values: unchanged, better: 'less', beside: references.snapshot },
       { what: 'a frame of 16.7 ms later', unit: 'ms', values: moving, better: 'less' },
       { what: 'rows that are the same objects as a frame before', unit: '%', values: shares, better: 'more' },
     ];

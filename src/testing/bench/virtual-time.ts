@@ -8,7 +8,7 @@ import type { Start } from '../../protocol/start.ts';
 import { Invariants } from '../invariants/invariants.ts';
 import { optionsOfSeed, simulate } from '../simulation/simulation.ts';
 import { type Measurement, milliseconds, repeat, type Section } from './measurement.ts';
-import { aims, others } from './reference-figures.ts';
+import { references, targets } from './reference-figures.ts';
 
 const SECOND = 1_000_000;
 const RUNS = 5;
@@ -17,7 +17,7 @@ export const virtualTime: Section = {
   name: 'virtual-time',
   title: 'Virtual seconds per second of wall time',
   run: () => [
-    { ...underFaults(), beside: others.simulation },
+    { ...underFaults(), beside: references.simulation },
     steady('5 machines (3 managers, 6 tasks), checkers on', scenarioNamed(defaultScenario)!, 1200, true),
     steady('5 machines (3 managers, 6 tasks), checkers off', scenarioNamed(defaultScenario)!, 1200, false),
     steady('5 managers, 50 tasks, checkers on', scenarioOfSize(5, 50, 5), 600, true),
@@ -42,7 +42,7 @@ function steady(what: string, start: Start, virtualSeconds: number, checked: boo
     cluster.takeEvents();
     return (virtualSeconds * 1000) / wall;
   });
-  return { what, unit: 'x', values, better: 'more', aim: aims.virtualSecondsPerSecond };
+  return { what, unit: 'x', values, better: 'more', aim: targets.virtualSecondsPerSecond };
 }
 
 /** Measures seeds of `npm run simulate`, with faults, commands and checkers. */
@@ -57,5 +57,5 @@ function underFaults(): Measurement {
     return (virtual * 1000) / wall;
   });
   const what = '5 managers under faults, checkers on';
-  return { what, unit: 'x', values, better: 'more', aim: aims.virtualSecondsPerSecond };
+  return { what, unit: 'x', values, better: 'more', aim: targets.virtualSecondsPerSecond };
 }

@@ -4,7 +4,9 @@
  * share an address or a host port. `allocations` lists the result for comparison with the allocator's own state.
  * Source: `docker network create --help` (subnet, gateway), `docker service create --help` (publish).
  */
+
 import type { Cluster } from '../../engine/cluster.ts';
+import { Allocator } from '../../engine/manager/allocator/allocator.ts';
 import type { Manager } from '../../engine/manager/manager.ts';
 import type { Endpoint, Network, Node, PortConfig, Service, StoreObject, Task } from '../../engine/store/objects.ts';
 import type { Change, CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
@@ -16,7 +18,7 @@ const RUNNING = 512;
 /** `swarmkit: manager/allocator/portallocator.go` */
 const AUTOMATIC = { first: 30_000, last: 32_767 };
 
-type Holding = readonly [network: string, address: string];
+type HeldAddress = readonly [network: string, address: string];
 
 /**
  * Returns the networks on which a service needs a virtual IP: its own, plus ingress if it publishes ports there. Empty
@@ -35,7 +37,7 @@ export function hasEndpoint(history: Pick<CommittedHistory, 'tables'>, service: 
   const wanted = vipNetworks(history, service);
   const given = new Set((service.endpoint?.virtualIps ?? []).map(({ networkId }) => networkId));
   return (
-    areAsAsked(service.endpoint?.ports ?? [], service.spec.endpoint?.ports ?? []) &&
+    matchRequested(service.endpoint?.ports ?? [], service.spec.endpoint?.ports ?? []) &&
     wanted.size === given.size &&
     [...wanted].every((id) => given.has(id))
   );
@@ -71,7 +73,7 @@ export class AddressChecker implements HistoryListener {
     const moved = changes.filter((change) => !isUntouched(change));
     for (const { old } of moved) if (old) this.free(old);
     for (const { action, object } of moved) if (action !== 'remove') this.take(object);
-    for (const { object } of changes) if (object.kind === 'network') this.checkPlaces(object.id);
+    for (const { object } of changes) if (object.kind === 'network') this.checkAddressesInRange(object.id);
     if (writer !== 'allocator') return;
     if (changes.some(({ kind }) => kind === 'network')) this.checkNetworks();
     for (const { object, old } of changes) {
@@ -94,7 +96,7 @@ export class AddressChecker implements HistoryListener {
       if (wanted.has(networkId) && !service.endpoint!.virtualIps.some((vip) => vip.address === address))
         throw wrong(`loses its virtual IP ${address} on a network that it stays on`);
     const ports = service.spec.endpoint?.ports ?? [];
-    if (!areAsAsked(service.endpoint?.ports ?? [], ports)) throw wrong('has other ports than it asks for');
+    if (!matchRequested(service.endpoint?.ports ?? [], ports)) throw wrong('has other ports than it asks for');
     const known = new Set([...ports, ...(old?.endpoint?.ports ?? [])].map(({ publishedPort }) => publishedPort));
     for (const { publishedPort: port, publishMode } of (old && service.endpoint?.ports) ?? [])
       if (publishMode === 'ingress' && !known.has(port) && (port < AUTOMATIC.first || port > AUTOMATIC.last))
@@ -103,13 +105,14 @@ export class AddressChecker implements HistoryListener {
           `${service.spec.annotations.name} is given port ${port}, which is not for that`,
         );
     for (const kept of old?.endpoint?.ports ?? []) {
-      const asks = ports.filter((port) => isLike(port, kept) && port.publishedPort === 0);
+      const asks = ports.filter((port) => isSamePort(port, kept) && port.publishedPort === 0);
       const isSame = ports.length === old!.endpoint!.ports.length && kept.publishMode === 'ingress';
       // If several old ports match, the allocator may keep any of them.
-      const alike = old!.endpoint!.spec.ports.filter((port) => isLike(port, kept));
+      const alike = old!.endpoint!.spec.ports.filter((port) => isSamePort(port, kept));
       const before = alike.length === 1 && alike[0]!.publishedPort === 0;
-      if (!isSame || !before || asks.length !== 1 || ports.filter((port) => isLike(port, kept)).length !== 1) continue;
-      if (!service.endpoint!.ports.some((port) => isLike(port, kept) && port.publishedPort === kept.publishedPort))
+      if (!isSame || !before || asks.length !== 1 || ports.filter((port) => isSamePort(port, kept)).length !== 1)
+        continue;
+      if (!service.endpoint!.ports.some((port) => isSamePort(port, kept) && port.publishedPort === kept.publishedPort))
         throw new Violation(
           'N2 automatic ports stay',
           `port ${kept.publishedPort} of ${service.spec.annotations.name} changes`,
@@ -157,7 +160,7 @@ export class AddressChecker implements HistoryListener {
 
   private free(object: StoreObject): void {
     const owner = ownerName(object);
-    for (const [network, address] of holdings(object)) {
+    for (const [network, address] of addressesOf(object)) {
       const book = this.owners.get(network);
       if (book?.get(numberOf(address)) === owner) book.delete(numberOf(address));
     }
@@ -168,7 +171,7 @@ export class AddressChecker implements HistoryListener {
 
   private take(object: StoreObject): void {
     const owner = ownerName(object);
-    for (const [network, address] of holdings(object)) this.takeAddress(network, address, owner);
+    for (const [network, address] of addressesOf(object)) this.takeAddress(network, address, owner);
     if (object.kind !== 'service') return;
     for (const port of published(object.endpoint)) {
       const other = this.publishers.get(port);
@@ -186,15 +189,15 @@ export class AddressChecker implements HistoryListener {
     if (other !== undefined && other !== owner)
       throw new Violation('N1 addresses', `${address} on ${network} is held by ${other} and ${owner}`);
     book.set(value, owner);
-    this.checkPlace(network, value, owner);
+    this.checkAddressInRange(network, value, owner);
   }
 
   /** Checks that the addresses already allocated on a changed network still lie in its subnet. */
-  private checkPlaces(network: string): void {
-    for (const [value, owner] of this.owners.get(network) ?? []) this.checkPlace(network, value, owner);
+  private checkAddressesInRange(network: string): void {
+    for (const [value, owner] of this.owners.get(network) ?? []) this.checkAddressInRange(network, value, owner);
   }
 
-  private checkPlace(network: string, value: number, owner: string): void {
+  private checkAddressInRange(network: string, value: number, owner: string): void {
     const allocated = this.history.tables.network.get(network)?.allocated;
     if (!allocated) return;
     let isInside = false;
@@ -226,7 +229,7 @@ export class AddressChecker implements HistoryListener {
    * rarely. Tasks that the managers have given up are skipped: they may keep running on an unreachable node while their
    * addresses are reused.
    */
-  checkWire(): void {
+  checkContainers(): void {
     const holders = new Map<string, string>();
     for (const { name, network } of this.cluster.machines)
       for (const sandbox of network.state.sandboxes.values()) {
@@ -247,7 +250,7 @@ export class AddressChecker implements HistoryListener {
    * N3: lists the store's allocations as `network address owner` and `tcp/80 service`, for comparison with the
    * allocator's.
    */
-  books(): string[] {
+  allocations(): string[] {
     const lines: string[] = [];
     for (const [network, book] of this.owners)
       if (this.history.tables.network.has(network))
@@ -272,7 +275,7 @@ function isUntouched({ action, object, old }: Change): boolean {
  * Returns every address that an object holds: virtual IPs, a node's load balancer addresses, addresses of live tasks,
  * gateways.
  */
-export function holdings(object: StoreObject): Holding[] {
+export function addressesOf(object: StoreObject): HeldAddress[] {
   switch (object.kind) {
     case 'service':
       return (object.endpoint?.virtualIps ?? []).map(({ networkId, address }) => [networkId, address]);
@@ -280,13 +283,13 @@ export function holdings(object: StoreObject): Holding[] {
       return Object.entries(object.attachments);
     case 'task': {
       if (object.status.state > RUNNING) return [];
-      const held: Holding[] = [];
+      const held: HeldAddress[] = [];
       for (const { networkId, addresses } of object.networks)
         for (const address of addresses) held.push([networkId, address]);
       return held;
     }
     case 'network':
-      return (object.allocated?.configs ?? []).flatMap(({ gateway }): Holding[] =>
+      return (object.allocated?.configs ?? []).flatMap(({ gateway }): HeldAddress[] =>
         gateway ? [[object.id, gateway]] : [],
       );
     default:
@@ -295,13 +298,14 @@ export function holdings(object: StoreObject): Holding[] {
 }
 
 /** Returns true if every requested port was allocated as requested, and every automatic port has a number. */
-function areAsAsked(given: readonly PortConfig[], asked: readonly PortConfig[]): boolean {
+function matchRequested(given: readonly PortConfig[], asked: readonly PortConfig[]): boolean {
   const left = [...given];
   const isAutomatic = (port: PortConfig): boolean => port.publishedPort === 0 && port.publishMode === 'ingress';
   for (const port of asked.toSorted((a, b) => Number(isAutomatic(a)) - Number(isAutomatic(b)))) {
     const at = left.findIndex(
       (one) =>
-        isLike(one, port) && (isAutomatic(port) ? one.publishedPort !== 0 : one.publishedPort === port.publishedPort),
+        isSamePort(one, port) &&
+        (isAutomatic(port) ? one.publishedPort !== 0 : one.publishedPort === port.publishedPort),
     );
     if (at < 0) return false;
     left.splice(at, 1);
@@ -309,7 +313,7 @@ function areAsAsked(given: readonly PortConfig[], asked: readonly PortConfig[]):
   return left.length === 0;
 }
 
-function isLike(a: PortConfig, b: PortConfig): boolean {
+function isSamePort(a: PortConfig, b: PortConfig): boolean {
   return (
     a.name === b.name && a.protocol === b.protocol && a.targetPort === b.targetPort && a.publishMode === b.publishMode
   );
@@ -319,7 +323,7 @@ function isLike(a: PortConfig, b: PortConfig): boolean {
  * Returns the address ranges for containers and services: the network's IP range if it has one, never the subnet's
  * first or last address.
  */
-export function placesOf({ allocated }: Network): readonly (readonly [first: number, last: number])[] {
+export function addressRangesOf({ allocated }: Network): readonly (readonly [first: number, last: number])[] {
   return (allocated?.configs ?? []).map(({ subnet, range }) => {
     const [first, last] = boundsOf(subnet);
     const [from, to] = range ? boundsOf(range) : [first, last];
@@ -329,11 +333,11 @@ export function placesOf({ allocated }: Network): readonly (readonly [first: num
 
 /** Returns true if every address of the network is allocated. */
 export function isFull({ tables }: Pick<CommittedHistory, 'tables'>, network: Network): boolean {
-  const places = placesOf(network);
+  const places = addressRangesOf(network);
   const taken = new Set<number>();
   for (const objects of [tables.network, tables.node, tables.service, tables.task])
     for (const object of (objects as ReadonlyMap<string, StoreObject>).values())
-      for (const [id, address] of holdings(object)) if (id === network.id) taken.add(numberOf(address));
+      for (const [id, address] of addressesOf(object)) if (id === network.id) taken.add(numberOf(address));
   const size = places.reduce((sum, [first, last]) => sum + last - first + 1, 0);
   const used = [...taken].filter((address) => places.some(([first, last]) => address >= first && address <= last));
   return used.length >= size;
@@ -363,24 +367,18 @@ function nameOf({ spec }: Network): string {
   return `network ${spec.annotations.name}`;
 }
 
-/** The allocator's cached allocations. They are not part of its state because they follow from the store. */
-interface AllocatorMemory {
-  readonly builtBooks: {
-    readonly addresses: { readonly networks: ReadonlyMap<string, { readonly owners: ReadonlyMap<number, string> }> };
-    readonly ports: { readonly owners: ReadonlyMap<string, string> };
-  } | null;
-}
-
 /**
  * Returns the allocator's allocations in the format of `AddressChecker.allocations`, or null if it has not built them
  * yet.
  */
-export function booksOf(manager: Manager): string[] | null {
-  const memory = manager.subsystem('allocator') as unknown as AllocatorMemory | undefined;
-  if (!memory?.builtBooks) return null;
+export function allocationsOf(manager: Manager): string[] | null {
+  const allocator = manager.subsystem('allocator');
+  // Brackets reach private fields and, unlike a cast, are type-checked.
+  const allocations = allocator instanceof Allocator ? allocator['builtAllocations'] : null;
+  if (!allocations) return null;
   const lines: string[] = [];
-  for (const [network, { owners }] of memory.builtBooks.addresses.networks)
+  for (const [network, { owners }] of allocations.addresses['networks'])
     for (const [address, owner] of owners) lines.push(`${network} ${address} ${owner}`);
-  for (const [port, service] of memory.builtBooks.ports.owners) lines.push(`${port} ${service}`);
+  for (const [port, service] of allocations.ports['owners']) lines.push(`${port} ${service}`);
   return lines.sort();
 }

@@ -4,7 +4,7 @@
  * Source: `moby: daemon/libnetwork/ipam` (serial allocation).
  */
 import type { Network } from '../../engine/store/objects.ts';
-import { holdings, placesOf } from './address-checker.ts';
+import { addressesOf, addressRangesOf } from './address-checker.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
 import { numberOf } from './placement-rules.ts';
 import { Violation } from './violation.ts';
@@ -13,54 +13,54 @@ import { Violation } from './violation.ts';
  * An allocation that fails halfway skips an address, so small networks wrap around early. Larger ones must not wrap
  * within this many addresses.
  */
-const FEW = 100;
+const SMALL_NETWORK_SIZE = 100;
 const AT_ONCE = 5;
 
-export class ReuseChecker implements HistoryListener {
+export class AddressReuseChecker implements HistoryListener {
   private readonly history: CommittedHistory;
   private term = 0;
   /**
    * Addresses in use at some time in this term, by network. The next field has those that were allocated in this term.
    */
-  private had = new Map<string, Set<number>>();
-  private given = new Map<string, Set<number>>();
+  private used = new Map<string, Set<number>>();
+  private allocated = new Map<string, Set<number>>();
 
   constructor(history: CommittedHistory) {
     this.history = history;
   }
 
   before({ term, writer, changes }: CommittedEntry): void {
-    if (term !== this.term) this.begins(term);
+    if (term !== this.term) this.startTerm(term);
     for (const { action, object, old } of changes) {
       if (action === 'remove') continue;
-      const before = old ? holdings(old) : [];
-      for (const [network, address] of holdings(object)) {
+      const before = old ? addressesOf(old) : [];
+      for (const [network, address] of addressesOf(object)) {
         if (before.some((held) => held[0] === network && held[1] === address)) continue;
-        const place = numberOf(address);
-        if (writer === 'allocator') this.check(network, place, address);
-        into(this.had, network).add(place);
-        const given = into(this.given, network);
+        const numeric = numberOf(address);
+        if (writer === 'allocator') this.check(network, numeric, address);
+        into(this.used, network).add(numeric);
+        const given = into(this.allocated, network);
         // Keep the most recent allocation last.
-        given.delete(place);
-        given.add(place);
+        given.delete(numeric);
+        given.add(numeric);
       }
     }
   }
 
-  private begins(term: number): void {
+  private startTerm(term: number): void {
     this.term = term;
-    this.had = new Map();
-    this.given = new Map();
+    this.used = new Map();
+    this.allocated = new Map();
     const { network, node, service, task } = this.history.tables;
     for (const table of [network, node, service, task])
       for (const object of table.values())
-        for (const [id, address] of holdings(object)) into(this.had, id).add(numberOf(address));
+        for (const [id, address] of addressesOf(object)) into(this.used, id).add(numberOf(address));
   }
 
-  private check(id: string, place: number, address: string): void {
+  private check(id: string, numeric: number, address: string): void {
     const network = this.history.tables.network.get(id);
-    const latest = [...(this.given.get(id) ?? [])].slice(-AT_ONCE);
-    if (network && latest.includes(place) && this.isUntouched(network))
+    const latest = [...(this.allocated.get(id) ?? [])].slice(-AT_ONCE);
+    if (network && latest.includes(numeric) && this.hasUnusedAddresses(network))
       throw new Violation(
         'N1 addresses rest',
         `${address} on ${network.spec.annotations.name} was just given back, and is given again, though others are free`,
@@ -68,11 +68,11 @@ export class ReuseChecker implements HistoryListener {
   }
 
   /** Returns true if the network has addresses that were never used in this term. */
-  private isUntouched(network: Network): boolean {
-    const had = this.had.get(network.id);
-    return placesOf(network).some(([first, last]) => {
-      if (last - first < FEW) return false;
-      for (let place = first; place <= last; place++) if (!had?.has(place)) return true;
+  private hasUnusedAddresses(network: Network): boolean {
+    const had = this.used.get(network.id);
+    return addressRangesOf(network).some(([first, last]) => {
+      if (last - first < SMALL_NETWORK_SIZE) return false;
+      for (let address = first; address <= last; address++) if (!had?.has(address)) return true;
       return false;
     });
   }

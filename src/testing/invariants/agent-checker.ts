@@ -10,9 +10,9 @@ import type { Cluster } from '../../engine/cluster.ts';
 import type { Machine } from '../../engine/machine.ts';
 import type { EventOf, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
-import { notAsAsked } from './container-rules.ts';
+import { containerMismatch } from './container-rules.ts';
 import type { SlotLedger } from './slot-ledger.ts';
-import { broken } from './task-checker.ts';
+import { taskViolation } from './task-checker.ts';
 import { Violation } from './violation.ts';
 
 const SECOND = 1_000_000;
@@ -49,7 +49,7 @@ export class AgentChecker implements HistoryListener {
   /** When tasks were taken out of the load balancers. */
   private readonly withdrawn = new Map<string, Micros>();
   /** When tasks were first found unhealthy. */
-  private readonly fellIll = new Map<string, Micros>();
+  private readonly firstUnhealthyAt = new Map<string, Micros>();
   /** When each container was first seen unhealthy on a running daemon. */
   private unhealthy = new Map<string, Micros>();
   /** When the agent first knew that each running container must stop. */
@@ -63,8 +63,8 @@ export class AgentChecker implements HistoryListener {
   private crashed = Number.NEGATIVE_INFINITY;
   /** The daemon that was stopped last. */
   private stoppedDaemon = { machine: '', at: Number.NEGATIVE_INFINITY };
-  private nextLook: Micros = 0;
-  private trouble: Violation | null = null;
+  private nextCheck: Micros = 0;
+  private violation: Violation | null = null;
 
   constructor(cluster: Cluster, history: CommittedHistory, ledger: SlotLedger) {
     this.cluster = cluster;
@@ -82,8 +82,8 @@ export class AgentChecker implements HistoryListener {
       this.withdrawn.set(taskOf(event), cluster.now);
     });
     kernel.onEventOf('container.health', (event) => {
-      if (event.data.status === 'unhealthy' && !this.fellIll.has(taskOf(event)))
-        this.fellIll.set(taskOf(event), cluster.now);
+      if (event.data.status === 'unhealthy' && !this.firstUnhealthyAt.has(taskOf(event)))
+        this.firstUnhealthyAt.set(taskOf(event), cluster.now);
     });
     // If everything else was frozen too, no event ran and no check saw the freeze.
     kernel.onEventOf('daemon.resumed', () => {
@@ -94,11 +94,11 @@ export class AgentChecker implements HistoryListener {
       if (leaver) this.leaving.add(leaver);
     });
     // Record the violation now and throw it after the event, so that it does not unwind through the engine.
-    kernel.onEventOf('agent.task', (event) => (this.trouble ??= this.stepped(event)));
-    kernel.onEventOf('container.exited', (event) => (this.trouble ??= this.exited(event)));
-    kernel.onEventOf('container.started', (event) => (this.trouble ??= this.started(event)));
-    kernel.onEventOf('endpoint.enabled', (event) => (this.trouble ??= this.enabled(event)));
-    kernel.onEventOf('volume.removed', (event) => (this.trouble ??= lostVolume(event)));
+    kernel.onEventOf('agent.task', (event) => (this.violation ??= this.stepped(event)));
+    kernel.onEventOf('container.exited', (event) => (this.violation ??= this.exited(event)));
+    kernel.onEventOf('container.started', (event) => (this.violation ??= this.started(event)));
+    kernel.onEventOf('endpoint.enabled', (event) => (this.violation ??= this.enabled(event)));
+    kernel.onEventOf('volume.removed', (event) => (this.violation ??= lostVolume(event)));
   }
 
   after({ changes }: CommittedEntry): void {
@@ -109,11 +109,11 @@ export class AgentChecker implements HistoryListener {
 
   /** Call after every event. */
   observe(): void {
-    if (this.trouble) throw this.trouble;
-    if (this.cluster.now < this.nextLook) return;
-    this.nextLook = this.cluster.now + SECOND;
-    this.lookForUnhealthy();
-    this.lookForLate();
+    if (this.violation) throw this.violation;
+    if (this.cluster.now < this.nextCheck) return;
+    this.nextCheck = this.cluster.now + SECOND;
+    this.checkUnhealthy();
+    this.checkStopDeadlines();
   }
 
   private started(event: TraceEvent): Violation | null {
@@ -121,10 +121,10 @@ export class AgentChecker implements HistoryListener {
     const task = machine?.swarm.state.agent?.tasks.get(taskOf(event))?.task;
     const container = task && machine.runtime.ofTask(task.id);
     if (container && this.everStarted.has(container.id))
-      return broken('S1 task states', task, 'has ended, and its container is started again');
+      return taskViolation('S1 task states', task, 'has ended, and its container is started again');
     if (container) this.everStarted.add(container.id);
-    const what = container && notAsAsked(task, container.config, machine.name, this.fileData);
-    return what ? broken('S14 containers are as asked', task, what) : null;
+    const what = container && containerMismatch(task, container.config, machine.name, this.fileData);
+    return what ? taskViolation('S14 containers are as asked', task, what) : null;
   }
 
   /** DNS and load balancers may lead to a task only once it is healthy. */
@@ -148,17 +148,17 @@ export class AgentChecker implements HistoryListener {
   private exited(event: EventOf<'container.exited'>): Violation | null {
     const { now } = this.cluster;
     const run = this.cluster.machine(event.machine ?? '')?.swarm.state.agent?.tasks.get(taskOf(event));
-    if (!run || now - this.crashed < SECOND || !this.history.hasTrueClocks) return null;
+    if (!run || now - this.crashed < SECOND || !this.history.hasCorrectClocks) return null;
     if (this.stoppedDaemon.machine === event.machine && this.stoppedDaemon.at === now) return null;
     const { task } = run;
     // An unhealthy task's grace period begins before any manager knows about it.
     const stopped = Math.min(
-      this.ledger.record(task.id)?.stopped?.truly ?? Infinity,
-      this.fellIll.get(task.id) ?? Infinity,
+      this.ledger.record(task.id)?.stopped?.trueTime ?? Infinity,
+      this.firstUnhealthyAt.get(task.id) ?? Infinity,
     );
     const grace = task.spec.container.stopGracePeriod ?? DEFAULT_GRACE;
     if (event.data.exitCode === 137 && stopped <= now && now - stopped < grace)
-      return broken(
+      return taskViolation(
         'S14 tasks have time to stop',
         task,
         `is killed ${(now - stopped) / 1e6} s after it was told to stop`,
@@ -166,7 +166,7 @@ export class AgentChecker implements HistoryListener {
     const withdrawn = this.withdrawn.get(task.id);
     const endsByItself = task.spec.container.command.length > 0;
     if (withdrawn === undefined || endsByItself || now - withdrawn >= DRAIN) return null;
-    return broken(
+    return taskViolation(
       'N4 requests drain before a task stops',
       task,
       `ends ${(now - withdrawn) / 1e6} s after it was out of the load balancers`,
@@ -174,22 +174,26 @@ export class AgentChecker implements HistoryListener {
   }
 
   /** Checks that containers have exited or been killed by the end of their grace period. */
-  private lookForLate(): void {
+  private checkStopDeadlines(): void {
     const { now, machines, kernel } = this.cluster;
     const seen = new Map<string, Micros>();
     for (const { name, runtime, swarm } of machines) {
-      if (!swarm.state.agent || kernel.isFrozen(name) || !this.history.hasTrueClocks) continue;
+      if (!swarm.state.agent || kernel.isFrozen(name) || !this.history.hasCorrectClocks) continue;
       for (const container of runtime.state.containers.values()) {
         const held = container.state === 'running' && swarm.state.agent.tasks.get(container.taskId ?? '');
         if (!held || !(held.removing || held.task.desiredState >= SHUTDOWN)) continue;
         const { task } = held;
         if ((held.removing || held.operation === 'shutdown') && this.serving.has(task.id))
-          throw broken('N4 requests drain before a task stops', task, 'is being stopped, and still gets requests');
+          throw taskViolation(
+            'N4 requests drain before a task stops',
+            task,
+            'is being stopped, and still gets requests',
+          );
         const key = `${name} ${container.id}`;
         const since = this.ending.get(key) ?? now;
         seen.set(key, since);
         if (now - since > TO_BEGIN + DRAIN + container.config.stopGrace + 3 * SECOND)
-          throw broken(
+          throw taskViolation(
             'S14 tasks end in time',
             task,
             `runs on ${name}, and is to stop since ${(now - since) / SECOND} s`,
@@ -200,18 +204,18 @@ export class AgentChecker implements HistoryListener {
   }
 
   /** Checks that unhealthy containers are stopped, so that they can be replaced. */
-  private lookForUnhealthy(): void {
+  private checkUnhealthy(): void {
     const { now, machines, kernel } = this.cluster;
     const seen = new Map<string, Micros>();
     for (const { name, runtime, swarm } of machines) {
-      if (!swarm.state.agent || kernel.isFrozen(name) || !this.history.hasTrueClocks) continue;
+      if (!swarm.state.agent || kernel.isFrozen(name) || !this.history.hasCorrectClocks) continue;
       for (const { id, taskId, state, health, config } of runtime.state.containers.values()) {
         if (!taskId || state !== 'running' || health.status !== 'unhealthy') continue;
         const since = this.unhealthy.get(id) ?? now;
         seen.set(id, since);
         const task = this.history.tables.task.get(taskId);
         if (task && now - since > DRAIN + config.stopGrace + 5 * SECOND)
-          throw broken(
+          throw taskViolation(
             'N4 unhealthy tasks end',
             task,
             `runs on ${name}, and has been unhealthy for ${(now - since) / SECOND} s`,
@@ -223,14 +227,14 @@ export class AgentChecker implements HistoryListener {
 
   private stepped({ machine: name, objects }: TraceEvent): Violation | null {
     const machine = this.cluster.machine(name ?? '');
-    const life = machine?.swarm.state.agent;
+    const incarnation = machine?.swarm.state.agent;
     const id = taskOf({ objects });
-    const run = life?.tasks.get(id);
-    if (!machine || !life || !run) return null;
-    if (this.leaving.has(life) && run.status.state <= RUNNING)
-      return broken('S14 who leaves runs nothing', run.task, `is brought on by ${name}, which leaves`);
-    let states = this.last.get(life);
-    if (!states) this.last.set(life, (states = new Map()));
+    const run = incarnation?.tasks.get(id);
+    if (!machine || !incarnation || !run) return null;
+    if (this.leaving.has(incarnation) && run.status.state <= RUNNING)
+      return taskViolation('S14 who leaves runs nothing', run.task, `is brought on by ${name}, which leaves`);
+    let states = this.last.get(incarnation);
+    if (!states) this.last.set(incarnation, (states = new Map()));
     const before = states.get(id) ?? null;
     states.set(id, run.status.state);
     return wrongStep(run, before) ?? wrongContainer(machine, run);
@@ -248,12 +252,12 @@ function lostVolume({ machine, data }: EventOf<'volume.removed'>): Violation | n
 }
 
 function wrongStep({ task, status: { state } }: TaskRun, before: number | null): Violation | null {
-  const wrong = (what: string): Violation => broken('S1 task states', task, what);
+  const wrong = (what: string): Violation => taskViolation('S1 task states', task, what);
   if (before !== null && !NEXT[before]?.includes(state)) return wrong(`goes from state ${before} to ${state}`);
   if (state >= STARTING && state <= RUNNING && task.desiredState < RUNNING)
     return wrong(`starts, though no more than state ${task.desiredState} is wanted`);
   if (state === SHUTDOWN && task.desiredState < SHUTDOWN)
-    return broken('S9 healthy tasks go on', task, 'is stopped by its agent, which was not told to');
+    return taskViolation('S9 healthy tasks go on', task, 'is stopped by its agent, which was not told to');
   return null;
 }
 
@@ -263,11 +267,11 @@ function wrongContainer({ runtime, name }: Machine, { task, status }: TaskRun): 
   const container = runtime.ofTask(task.id);
   const runs = container?.state === 'running';
   if (state === RUNNING && (!container || container.startedAt === null))
-    return broken('S14 agents tell what is', task, `is said to run on ${name}, and does not`);
+    return taskViolation('S14 agents tell what is', task, `is said to run on ${name}, and does not`);
   if (state > RUNNING && runs)
-    return broken('S14 agents tell what is', task, `is said to have ended on ${name}, and runs`);
+    return taskViolation('S14 agents tell what is', task, `is said to have ended on ${name}, and runs`);
   if (state === COMPLETE && container && container.exitCode !== 0)
-    return broken(
+    return taskViolation(
       'S14 agents tell what is',
       task,
       `is said to have ended well on ${name}, with code ${container.exitCode}`,
@@ -278,14 +282,14 @@ function wrongContainer({ runtime, name }: Machine, { task, status }: TaskRun): 
     container.exitCode === 0 &&
     container.health.status !== 'unhealthy'
   )
-    return broken('S14 agents tell what is', task, `is said to have failed on ${name}, and has ended well`);
+    return taskViolation('S14 agents tell what is', task, `is said to have failed on ${name}, and has ended well`);
   if (state === FAILED && container?.state === 'exited' && status.container?.exitCode !== container.exitCode)
-    return broken('S14 agents tell what is', task, `has ended with ${container.exitCode}, which is not told`);
+    return taskViolation('S14 agents tell what is', task, `has ended with ${container.exitCode}, which is not told`);
   const test = task.spec.container.health?.test ?? [];
   const isChecked = test.length > 0 && test[0] !== 'NONE';
   // Docker reports a task that exits successfully during startup as briefly running.
   if (state === RUNNING && isChecked && runs && container?.health.status !== 'healthy')
-    return broken(
+    return taskViolation(
       'N4 only healthy tasks run',
       task,
       `is said to run on ${name}, its health is ${container?.health.status}`,

@@ -9,11 +9,11 @@ import type { Cluster } from '../../engine/cluster.ts';
 import type { Assignments } from '../../engine/manager/messages.ts';
 import type { Node, Task } from '../../engine/store/objects.ts';
 import type { CommittedHistory } from './committed-history.ts';
-import { broken } from './task-checker.ts';
+import { taskViolation } from './task-checker.ts';
 import { Violation } from './violation.ts';
 
 /** Returns a violation for the first agent that is out of date, or null. */
-export function agentsKnow({ machines }: Cluster, { tables }: CommittedHistory): Violation | null {
+export function checkAgentsInSync({ machines }: Cluster, { tables }: CommittedHistory): Violation | null {
   const leader = machines.find(({ swarm }) => swarm.manager?.isLeading)?.swarm.manager;
   const [swarm] = tables.cluster.values();
   if (!leader || !swarm) return null;
@@ -25,7 +25,7 @@ export function agentsKnow({ machines }: Cluster, { tables }: CommittedHistory):
     const isNews = (heard: unknown, decided: unknown): boolean =>
       heard !== decided && JSON.stringify(heard) !== JSON.stringify(decided);
     const missed =
-      newsOfNode(agent, node) ??
+      staleNodeInfo(agent, node) ??
       (isNews(agent.managers.map(addressOf).toSorted(), members) ? 'where the managers are' : null) ??
       (isNews(agent.networkKeys, swarm.networkBootstrapKeys) ? 'which keys its networks have' : null) ??
       (identity.rootCa.publicKey === swarm.rootCa.publicKey ? null : 'which root certificate is trusted');
@@ -34,7 +34,7 @@ export function agentsKnow({ machines }: Cluster, { tables }: CommittedHistory):
   return null;
 }
 
-function newsOfNode({ node: heard, networks }: AgentState, node: Node): string | null {
+function staleNodeInfo({ node: heard, networks }: AgentState, node: Node): string | null {
   if (JSON.stringify(heard?.spec) !== JSON.stringify(node.spec)) return 'what is wanted of its node';
   if (heard?.role !== node.role) return `that it is a ${node.role}`;
   const known = new Set(networks.map(({ id }) => id));
@@ -49,11 +49,11 @@ function addressOf(manager: unknown): string {
 }
 
 /** Tracks the tasks sent to each agent in its session. */
-export class ToldTasks {
+export class SentTasks {
   private readonly sessions = new Map<string, { id: string; tasks: Map<string, Task> }>();
 
   /** Call with every assignment message sent to an agent, in order. */
-  told(to: string, { sessionId: id, type, changes }: Assignments): void {
+  record(to: string, { sessionId: id, type, changes }: Assignments): void {
     let session = this.sessions.get(to);
     if (session?.id !== id || type === 'complete') this.sessions.set(to, (session = { id, tasks: new Map() }));
     else if (changes.length === 0) throw new Violation('S14 agents are told news', `${to} is told nothing`);
@@ -61,14 +61,14 @@ export class ToldTasks {
       if (change.action === 'remove' && 'taskId' in change) session.tasks.delete(change.taskId);
       if (change.action === 'remove' || !('task' in change)) continue;
       const before = session.tasks.get(change.task.id);
-      if (before && isNoNews(before, change.task))
-        throw broken('S14 agents are told news', change.task, `is told to ${to} again, as it was`);
+      if (before && isUnchangedForAgent(before, change.task))
+        throw taskViolation('S14 agents are told news', change.task, `is told to ${to} again, as it was`);
       session.tasks.set(change.task.id, change.task);
     }
   }
 }
 
-function isNoNews(before: Task, { desiredState, spec, networks, endpoint, assignedGeneric }: Task): boolean {
+function isUnchangedForAgent(before: Task, { desiredState, spec, networks, endpoint, assignedGeneric }: Task): boolean {
   return (
     before.desiredState === desiredState &&
     before.spec === spec &&

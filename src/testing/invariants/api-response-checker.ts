@@ -12,13 +12,13 @@ import type { Cluster } from '../../engine/cluster.ts';
 import type { Node, StoreObject } from '../../engine/store/objects.ts';
 import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
-import type { Roster } from './running-managers.ts';
+import type { RunningManagers } from './running-managers.ts';
 import { Violation } from './violation.ts';
 
 /** Two election timeouts of ten ticks, plus one tick for each. */
 const DEPOSED_TICKS = 22;
 
-interface Asked {
+interface PendingRequest {
   readonly request: ApiRequest;
   readonly host: string;
   /** The request's position in the sequence of API requests and responses. */
@@ -35,18 +35,18 @@ interface Version {
 }
 
 /** A version that clients have seen, and the point from which they knew it. */
-interface Known {
+interface KnownVersion {
   readonly order: number;
   readonly version: number;
 }
 
-export class ApiChecker implements HistoryListener {
+export class ApiResponseChecker implements HistoryListener {
   reads = 0;
   writes = 0;
   private readonly cluster: Cluster;
-  private readonly roster: Roster;
+  private readonly runningManagers: RunningManagers;
   private readonly history: CommittedHistory;
-  private readonly open = new Map<number, Asked>();
+  private readonly open = new Map<number, PendingRequest>();
   /** Nodes that were ready when they were removed. */
   private readonly removedReady = new Set<string>();
   /** The role that each joining host's token grants. */
@@ -55,7 +55,7 @@ export class ApiChecker implements HistoryListener {
   private readonly admitted = new Map<string, string>();
   private order = 0;
   private readonly versions = new Map<string, Version[]>();
-  private readonly known = new Map<string, Known[]>();
+  private readonly known = new Map<string, KnownVersion[]>();
   private readonly deleted = new Map<string, number>();
   /** Deposed leaders that still act as leader, and since when. */
   private readonly deposed = new Map<string, number>();
@@ -63,9 +63,9 @@ export class ApiChecker implements HistoryListener {
   /** The highest term that has ever had a leader. */
   private newest = 0;
 
-  constructor(cluster: Cluster, roster: Roster, history: CommittedHistory) {
+  constructor(cluster: Cluster, runningManagers: RunningManagers, history: CommittedHistory) {
     this.cluster = cluster;
-    this.roster = roster;
+    this.runningManagers = runningManagers;
     this.history = history;
     cluster.kernel.onEventOf('swarm.join', ({ machine = '' }) => this.noteJoin(machine));
   }
@@ -90,7 +90,7 @@ export class ApiChecker implements HistoryListener {
   observe(): void {
     let leaders = 0;
     let oldest = Number.POSITIVE_INFINITY;
-    for (const { manager } of this.roster.running) {
+    for (const { manager } of this.runningManagers.running) {
       const { leading } = manager.state;
       if (!leading) continue;
       leaders++;
@@ -163,7 +163,7 @@ export class ApiChecker implements HistoryListener {
     else if (path.endsWith('/create')) this.creationAnswered(response.body as { ID?: string; Id?: string });
   }
 
-  private updateAnswered({ request }: Asked): void {
+  private updateAnswered({ request }: PendingRequest): void {
     this.writes++;
     const id = request.path.split('/')[2]!;
     const given = Number(request.query?.version);
@@ -212,7 +212,7 @@ export class ApiChecker implements HistoryListener {
     else this.known.set(id, [{ order: this.order, version }]);
   }
 
-  private readAnswered(asked: Asked, { status, body }: ApiResponse): void {
+  private readAnswered(asked: PendingRequest, { status, body }: ApiResponse): void {
     const [, kind, ref] = asked.request.path.split('/');
     if (ref === undefined || !['services', 'nodes', 'secrets', 'configs'].includes(kind!)) return;
     if (status === 404) return this.notFound(asked, ref);
@@ -240,7 +240,7 @@ export class ApiChecker implements HistoryListener {
   }
 
   /** An object that clients know to exist must be found by its id. */
-  private notFound(asked: Asked, ref: string): void {
+  private notFound(asked: PendingRequest, ref: string): void {
     const wasKnown = this.known.get(ref)?.some(({ order }) => order < asked.order) ?? false;
     if (wasKnown && this.find(ref) && !this.mayBeStale(asked))
       throw new Violation(
@@ -250,7 +250,7 @@ export class ApiChecker implements HistoryListener {
   }
 
   /** Returns true if a deposed leader existed at any time while the request was pending. */
-  private mayBeStale({ at }: Asked): boolean {
+  private mayBeStale({ at }: PendingRequest): boolean {
     return this.deposed.size > 0 || this.lastDeposed >= at;
   }
 

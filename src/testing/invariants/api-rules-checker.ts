@@ -12,7 +12,7 @@ import { Violation } from './violation.ts';
 const RUNNING = 512;
 
 /** The fields of an existing object that each writer may change. `meta` changes with every write. */
-const OWN: Readonly<Record<'node' | 'service', Readonly<Record<string, readonly string[]>>>> = {
+const OWNED_FIELDS: Readonly<Record<'node' | 'service', Readonly<Record<string, readonly string[]>>>> = {
   node: {
     controlapi: ['spec'],
     dispatcher: ['status', 'description'],
@@ -36,7 +36,7 @@ const OWN: Readonly<Record<'node' | 'service', Readonly<Record<string, readonly 
   },
 };
 
-export class DoorChecker implements HistoryListener {
+export class ApiRulesChecker implements HistoryListener {
   private readonly cluster: Cluster;
   private readonly history: CommittedHistory;
   /** The term of the entry being checked. Its leader knows the Raft membership. */
@@ -55,7 +55,7 @@ export class DoorChecker implements HistoryListener {
   before(entry: CommittedEntry): void {
     this.term = entry.term;
     for (const change of entry.changes) {
-      this.checkOwn(entry.writer, change);
+      this.checkFieldOwnership(entry.writer, change);
       if (change.kind === 'node' && change.action === 'update')
         this.checkRole(change.object as Node, change.old as Node);
       if (change.action === 'create') this.checkName(change.object);
@@ -68,9 +68,9 @@ export class DoorChecker implements HistoryListener {
     this.members = this.membersNow();
   }
 
-  private checkOwn(writer: string, { kind, action, object, old }: Change): void {
+  private checkFieldOwnership(writer: string, { kind, action, object, old }: Change): void {
     if (action !== 'update' || (kind !== 'node' && kind !== 'service')) return;
-    const own = OWN[kind][writer] ?? [];
+    const own = OWNED_FIELDS[kind][writer] ?? [];
     for (const key of Object.keys(object) as (keyof StoreObject)[]) {
       if (key === 'meta' || (own as readonly string[]).includes(key) || same(object[key], old![key])) continue;
       throw new Violation(
@@ -173,10 +173,10 @@ export class DoorChecker implements HistoryListener {
   }
 
   private checkPorts({ id, spec }: Service): void {
-    const wanted = fixed(spec.endpoint?.ports ?? []);
+    const wanted = explicitPorts(spec.endpoint?.ports ?? []);
     for (const other of this.history.tables.service.values()) {
       if (other.id === id) continue;
-      for (const port of fixed([...(other.spec.endpoint?.ports ?? []), ...(other.endpoint?.ports ?? [])])) {
+      for (const port of explicitPorts([...(other.spec.endpoint?.ports ?? []), ...(other.endpoint?.ports ?? [])])) {
         const clash = wanted.find((one) => one.publishedPort === port.publishedPort && one.protocol === port.protocol);
         if (clash && (clash.publishMode === 'ingress' || port.publishMode === 'ingress'))
           throw new Violation(
@@ -202,7 +202,7 @@ function inUse(what: string, { spec }: Service): Violation {
 }
 
 /** Returns the ports that ask for a specific published number. */
-function fixed(ports: readonly PortConfig[]): PortConfig[] {
+function explicitPorts(ports: readonly PortConfig[]): PortConfig[] {
   return ports.filter(({ publishedPort }) => publishedPort !== 0);
 }
 

@@ -71,8 +71,11 @@ function checkCertificate({ id, role, certificate, description }: Node, old: Nod
   const name = description?.hostname ?? id;
   if (certificate.role !== role)
     throw new Violation('N8 certificates', `${name} is a ${role}, and gets a certificate as ${certificate.role}`);
-  const life = certificate.expiresAt - certificate.issuedAt;
+  const incarnation = certificate.expiresAt - certificate.issuedAt;
   const expiry = spec.certExpiry || USUAL_EXPIRY;
-  if (life !== expiry)
-    throw new Violation('N8 certificates', `${name} gets a certificate for ${life / 1e6} s, not ${expiry / 1e6} s`);
+  if (incarnation !== expiry)
+    throw new Violation(
+      'N8 certificates',
+      `${name} gets a certificate for ${incarnation / 1e6} s, not ${expiry / 1e6} s`,
+    );
 }

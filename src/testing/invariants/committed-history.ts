@@ -9,7 +9,7 @@ import type { RaftLog } from '../../engine/raft/log.ts';
 import type { Entry } from '../../engine/raft/types.ts';
 import type { Node, ObjectKind, Service, StoreObject, StoreObjects, Task } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
-import type { Roster } from './running-managers.ts';
+import type { RunningManagers } from './running-managers.ts';
 import { Violation } from './violation.ts';
 
 /** One change of one object. */
@@ -52,11 +52,11 @@ export class CommittedHistory {
   };
   /** The index of the last write. The next field is the index of the last examined entry of any kind. */
   written = 0;
-  private looked = 0;
+  private examined = 0;
   /** Machines whose clocks have been wrong at some time. */
-  readonly everWrong = new Set<string>();
+  readonly everWrongClock = new Set<string>();
   /** Machines whose disks have been full at some time. */
-  readonly everFull = new Set<string>();
+  readonly everFullDisk = new Set<string>();
   /** When any clock was last set or changed its rate. */
   clocksChangedAt: Micros = Number.NEGATIVE_INFINITY;
   /** When the limit of task histories was last changed, by the leader's clock. */
@@ -66,49 +66,53 @@ export class CommittedHistory {
   /** When tasks were deleted. */
   private readonly deleted = new Map<string, Micros>();
   /** `SERVICE/NODE` of tasks that were deleted while the history limit was 0. */
-  private readonly reapedBare = new Set<string>();
+  private readonly reapedWithoutHistory = new Set<string>();
   private readonly byService = new Map<string, Map<string, Task>>();
   private readonly byNode = new Map<string, Map<string, Task>>();
-  private readonly befores: ((entry: CommittedEntry) => void)[] = [];
-  private readonly afters: ((entry: CommittedEntry) => void)[] = [];
+  private readonly beforeListeners: ((entry: CommittedEntry) => void)[] = [];
+  private readonly afterListeners: ((entry: CommittedEntry) => void)[] = [];
   private readonly cluster: Cluster;
-  private readonly roster: Roster;
+  private readonly runningManagers: RunningManagers;
   private readonly committed: ReadonlyMap<number, { readonly entry: Entry }>;
 
   /**
    * `committed` has the entries that other checkers saw, by index. It covers entries that were compacted as soon as
    * they were committed.
    */
-  constructor(cluster: Cluster, roster: Roster, committed: ReadonlyMap<number, { readonly entry: Entry }>) {
+  constructor(
+    cluster: Cluster,
+    runningManagers: RunningManagers,
+    committed: ReadonlyMap<number, { readonly entry: Entry }>,
+  ) {
     this.cluster = cluster;
-    this.roster = roster;
+    this.runningManagers = runningManagers;
     this.committed = committed;
     cluster.kernel.onEventOf('input.fault', ({ data }) => {
-      if (data?.kind === 'disk-full') this.everFull.add(String(data.machine));
-      if (data?.kind === 'clock-rate' || data?.kind === 'clock-jump') this.everWrong.add(String(data.machine));
+      if (data?.kind === 'disk-full') this.everFullDisk.add(String(data.machine));
+      if (data?.kind === 'clock-rate' || data?.kind === 'clock-jump') this.everWrongClock.add(String(data.machine));
       if (String(data?.kind).startsWith('clock-')) this.clocksChangedAt = cluster.now;
     });
   }
 
   /** True if no clock has ever been wrong, so that timestamps from different machines are comparable. */
-  get hasTrueClocks(): boolean {
-    return this.everWrong.size === 0;
+  get hasCorrectClocks(): boolean {
+    return this.everWrongClock.size === 0;
   }
 
   /** Adds a listener. Call before `observe`, so that it receives the first write. */
   listen(listener: HistoryListener): void {
-    if (listener.before) this.befores.push(listener.before.bind(listener));
-    if (listener.after) this.afters.push(listener.after.bind(listener));
+    if (listener.before) this.beforeListeners.push(listener.before.bind(listener));
+    if (listener.after) this.afterListeners.push(listener.after.bind(listener));
   }
 
   /** Applies the entries committed since the last call. */
   observe(): void {
-    for (const { raft } of this.roster.running) if (raft.log.commit > this.looked) this.takeUp(raft.log);
+    for (const { raft } of this.runningManagers.running) if (raft.log.commit > this.examined) this.catchUp(raft.log);
   }
 
   /** Returns the machine that leads in a term, if it is still running. */
   leaderOf(term: number): string | undefined {
-    return this.roster.running.find(({ raft }) => raft.role === 'leader' && raft.term === term)?.name;
+    return this.runningManagers.running.find(({ raft }) => raft.role === 'leader' && raft.term === term)?.name;
   }
 
   /** Returns the time that a machine's timers measure, or simulation time if no machine is given. */
@@ -125,8 +129,8 @@ export class CommittedHistory {
    * With a history limit of 0, a failed task may be deleted before it is restarted. The global orchestrator ignores
    * deletions (`swarmkit: global/global.go Run`), so the node has no task until it or the service changes.
    */
-  wasReapedBare(service: Service, node: Node): boolean {
-    return this.reapedBare.has(`${service.id}/${node.id}`);
+  wasReapedWithoutHistory(service: Service, node: Node): boolean {
+    return this.reapedWithoutHistory.has(`${service.id}/${node.id}`);
   }
 
   /** Returns when an object was last written, in simulation time. */
@@ -152,9 +156,9 @@ export class CommittedHistory {
     return tasks;
   }
 
-  private takeUp(log: RaftLog): void {
-    if (this.looked === 0 && log.offset > 0) this.adopt();
-    for (let index = this.looked + 1; index <= log.commit; index++) {
+  private catchUp(log: RaftLog): void {
+    if (this.examined === 0 && log.offset > 0) this.adopt();
+    for (let index = this.examined + 1; index <= log.commit; index++) {
       const entry = log.entries[index - log.offset - 1] ?? this.committed.get(index)?.entry;
       if (!entry) throw new Error(`checkers: entry ${index} was cut off before anybody looked at it`);
       this.take(entry);
@@ -174,23 +178,23 @@ export class CommittedHistory {
     for (const kind of Object.keys(this.tables) as ObjectKind[])
       for (const object of best.tables[kind].values()) this.put(object);
     this.written = best.version;
-    this.looked = best.applied;
+    this.examined = best.applied;
   }
 
   private take(committed: Entry): void {
     const { index, term } = committed;
-    this.looked = index;
+    this.examined = index;
     if (committed.type !== 'normal' || committed.data === null) return;
     const { changes, writer } = committed.data as StoreEntry;
     const { now: at } = this.cluster;
     const entry = { index, term, writer, at, changes: changes.map((change) => this.read(change, index)) };
-    for (const before of this.befores) before(entry);
+    for (const before of this.beforeListeners) before(entry);
     for (const { action, object } of entry.changes) {
       if (action === 'remove') this.drop(object);
       else this.put(object);
     }
     this.written = index;
-    for (const after of this.afters) after(entry);
+    for (const after of this.afterListeners) after(entry);
   }
 
   private read(change: StoreEntry['changes'][number], index: number): Change {
@@ -229,7 +233,7 @@ export class CommittedHistory {
     this.changed.delete(object.id);
     if (object.kind !== 'task') return;
     const [swarm] = this.tables.cluster.values();
-    if (swarm?.spec.taskHistoryLimit === 0) this.reapedBare.add(`${object.serviceId}/${object.nodeId}`);
+    if (swarm?.spec.taskHistoryLimit === 0) this.reapedWithoutHistory.add(`${object.serviceId}/${object.nodeId}`);
     this.deleted.set(object.id, this.cluster.now);
     this.byService.get(object.serviceId)?.delete(object.id);
     this.byNode.get(object.nodeId)?.delete(object.id);

@@ -13,7 +13,7 @@ const DEFAULT_GRACE = 10_000_000;
 export type FileData = ReadonlyMap<string, string | null>;
 
 /** Describes how a container differs from its task's spec, or returns null. Call when the container starts. */
-export function notAsAsked(task: Task, config: ContainerConfig, machine: string, data: FileData): string | null {
+export function containerMismatch(task: Task, config: ContainerConfig, machine: string, data: FileData): string | null {
   // Expands only the templates that simulated users write.
   const filled = (text: string): string =>
     text

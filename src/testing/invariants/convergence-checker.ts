@@ -11,11 +11,11 @@ import type { Cluster } from '../../engine/cluster.ts';
 import type { Machine } from '../../engine/machine.ts';
 import type { Network, Node, Service, Task } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
-import { hasEndpoint, isFull, placesOf } from './address-checker.ts';
-import { agentsKnow } from './agent-sync-checker.ts';
+import { addressRangesOf, hasEndpoint, isFull } from './address-checker.ts';
+import { checkAgentsInSync } from './agent-sync-checker.ts';
 import type { CommittedHistory } from './committed-history.ts';
 import { filesNeeded } from './dispatcher-checker.ts';
-import { jsonOf, remembered } from './memoize.ts';
+import { jsonOf, memoize } from './memoize.ts';
 import { claimants, hostPortsOf, isIn, isPerNode, unsatisfied, whyUnfit } from './placement-rules.ts';
 import { historyLimitOf } from './task-history-checker.ts';
 import { Violation } from './violation.ts';
@@ -34,16 +34,16 @@ const REAPED = 1_000_000;
 const JUST_NOW = 5_000_000;
 
 /** Returns the first violated convergence rule, or null. */
-export function unrest(cluster: Cluster, history: CommittedHistory): Violation | null {
+export function checkConvergence(cluster: Cluster, history: CommittedHistory): Violation | null {
   return (
-    nodesAsWanted(cluster, history) ??
-    disksForget(cluster) ??
-    disksRemember(cluster, history) ??
+    nodesHaveDesiredRole(cluster, history) ??
+    workersHoldNoRaftLog(cluster) ??
+    identitiesArePersisted(cluster, history) ??
     servicesRun(history) ??
     nothingStuck(cluster, history) ??
     historyBounded(cluster, history) ??
     agentsAgree(cluster, history) ??
-    agentsKnow(cluster, history) ??
+    checkAgentsInSync(cluster, history) ??
     filesWhereNeeded(cluster, history) ??
     membersAreManagers(cluster, history) ??
     oneRoot(cluster, history) ??
@@ -54,7 +54,7 @@ export function unrest(cluster: Cluster, history: CommittedHistory): Violation |
 // ---- nodes
 
 /** Every machine in the swarm is ready and has its desired role, also in its certificate. */
-function nodesAsWanted(cluster: Cluster, { tables }: CommittedHistory): Violation | null {
+function nodesHaveDesiredRole(cluster: Cluster, { tables }: CommittedHistory): Violation | null {
   for (const { name, swarm } of cluster.machines) {
     const { identity, localState } = swarm.state;
     if (!identity) continue;
@@ -76,7 +76,7 @@ function nodesAsWanted(cluster: Cluster, { tables }: CommittedHistory): Violatio
 }
 
 /** A worker's disk holds no Raft log, because the log contains all secrets. */
-function disksForget({ machines }: Cluster): Violation | null {
+function workersHoldNoRaftLog({ machines }: Cluster): Violation | null {
   for (const { name, swarm, hardwareState } of machines) {
     if (swarm.state.identity?.role !== 'worker') continue;
     const key = Object.keys(hardwareState.disk.durable).find((one) => one.startsWith('raft.'));
@@ -89,7 +89,7 @@ function disksForget({ machines }: Cluster): Violation | null {
  * N8: a node's identity, trusted root and manager list would survive a power cut. Machines whose disk was ever full are
  * exempt, because a failed write is not retried. `swarmkit: node/node.go persistentRemotes.save`
  */
-function disksRemember({ machines }: Cluster, { everFull }: CommittedHistory): Violation | null {
+function identitiesArePersisted({ machines }: Cluster, { everFullDisk: everFull }: CommittedHistory): Violation | null {
   for (const { name, swarm, hardwareState } of machines) {
     const kept = hardwareState.disk.durable['swarm.identity'] ?? null;
     if (swarm.state.identity !== kept && !everFull.has(name))
@@ -104,7 +104,7 @@ function disksRemember({ machines }: Cluster, { everFull }: CommittedHistory): V
 function servicesRun(history: CommittedHistory): Violation | null {
   for (const service of history.tables.service.values()) {
     const { mode } = service.spec;
-    const trouble =
+    const violation =
       mode.kind === 'replicated'
         ? replicasRun(history, service, mode.replicas)
         : mode.kind === 'global'
@@ -112,7 +112,7 @@ function servicesRun(history: CommittedHistory): Violation | null {
           : mode.kind === 'replicated-job'
             ? jobCompletes(history, service, mode.totalCompletions)
             : null;
-    if (trouble) return trouble;
+    if (violation) return violation;
   }
   for (const task of history.tables.task.values()) {
     const node = history.tables.node.get(task.nodeId);
@@ -137,7 +137,7 @@ function replicasRun(history: CommittedHistory, service: Service, replicas: numb
   let filled = 0;
   for (const [slot, tasks] of slots) {
     const running = tasks.filter(isRunning);
-    if (running.length > mostInSlot(service)) return wrong(`${running.length} tasks run in slot ${slot}`);
+    if (running.length > maxTasksInSlot(service)) return wrong(`${running.length} tasks run in slot ${slot}`);
     const isEmpty = running.length === 0 && !mayBeEmpty(history, service, tasks);
     // The history of an unused slot stays until the service is next reconciled.
     if (isEmpty && tasks.some(({ desiredState }) => desiredState <= COMPLETE))
@@ -176,12 +176,12 @@ function globalRuns(history: CommittedHistory, service: Service): Violation | nu
     const host = node.description?.hostname;
     const fits = unsatisfied(service.spec.task.placement.constraints, node) === null;
     const takesPart = node.status.state === 'ready' && node.spec.availability === 'active' && fits;
-    if (running > mostInSlot(service))
+    if (running > maxTasksInSlot(service))
       return new Violation('S5 global services', `${running} tasks of ${name} run on ${host}`);
     if (
       running === 0 &&
       takesPart &&
-      !(tasks.length > 0 ? mayBeEmpty(history, service, tasks) : history.wasReapedBare(service, node))
+      !(tasks.length > 0 ? mayBeEmpty(history, service, tasks) : history.wasReapedWithoutHistory(service, node))
     )
       return new Violation('S5 global services', `${name} does not run on ${host}: ${describe(tasks)}`);
     const mayStay = node.spec.availability === 'pause' && fits && node.status.state === 'ready';
@@ -195,16 +195,16 @@ function globalRuns(history: CommittedHistory, service: Service): Violation | nu
  * Returns the most live tasks that a slot may have. A paused or blocked start-first update leaves two, and both may be
  * restarted.
  */
-function mostInSlot(service: Service): number {
+function maxTasksInSlot(service: Service): number {
   const { update, rollback } = service.spec;
-  return isHalfway(service) && [update?.order, rollback?.order].includes('start-first') ? 2 : 1;
+  return isMidUpdate(service) && [update?.order, rollback?.order].includes('start-first') ? 2 : 1;
 }
 
 /**
  * Returns true if an update is in progress or paused. Submitting the same spec again clears the status while the update
  * continues, and then it is impossible to tell whether it is paused.
  */
-export function isHalfway({ updateStatus, spec, previousSpec }: Service): boolean {
+export function isMidUpdate({ updateStatus, spec, previousSpec }: Service): boolean {
   if (updateStatus) return !updateStatus.state.endsWith('completed');
   return previousSpec !== null && jsonOf(spec) === jsonOf(previousSpec);
 }
@@ -212,8 +212,8 @@ export function isHalfway({ updateStatus, spec, previousSpec }: Service): boolea
 /** Returns true if the slot has a legitimate reason to have no running task. */
 function mayBeEmpty(history: CommittedHistory, service: Service, tasks: readonly Task[]): boolean {
   if (
-    isIll(history, service.spec.task) ||
-    tasks.some((task) => isIll(history, task.spec) && task.desiredState <= RUNNING)
+    isBoundToFail(history, service.spec.task) ||
+    tasks.some((task) => isBoundToFail(history, task.spec) && task.desiredState <= RUNNING)
   )
     return true;
   const live = tasks.filter(({ desiredState }) => desiredState <= COMPLETE);
@@ -223,7 +223,7 @@ function mayBeEmpty(history: CommittedHistory, service: Service, tasks: readonly
   // A node without enough resources rejects its tasks repeatedly, so the newest task may be new at any time.
   const node = isPerNode(service) ? history.tables.node.get(newest.nodeId) : undefined;
   if (node && whyUnfit(history, newest, node) !== null) return true;
-  if (newest.desiredState <= COMPLETE && newest.status.state <= PENDING) return waitsForRoom(history, newest);
+  if (newest.desiredState <= COMPLETE && newest.status.state <= PENDING) return isUnschedulable(history, newest);
   const { condition, maxAttempts } = newest.spec.restart;
   const ended = newest.status.state > RUNNING || (newest.desiredState > COMPLETE && newest.status.state <= PENDING);
   if (!ended) return false;
@@ -231,7 +231,7 @@ function mayBeEmpty(history: CommittedHistory, service: Service, tasks: readonly
 }
 
 /** Returns true if the placement rules exclude every node, or no address is left for the task. */
-export function waitsForRoom(history: CommittedHistory, task: Task): boolean {
+export function isUnschedulable(history: CommittedHistory, task: Task): boolean {
   const service = history.tables.service.get(task.serviceId);
   // A separate rule checks whether the service itself has a reason to wait.
   if (task.status.state === NEW)
@@ -290,7 +290,7 @@ function isHeldByMesh({ tables }: CommittedHistory, task: Task): boolean {
 }
 
 function isSmall(network: Network): boolean {
-  return placesOf(network).every(([first, last]) => last - first < 100);
+  return addressRangesOf(network).every(([first, last]) => last - first < 100);
 }
 
 /** Returns true if a task's network was removed while the service was being created, or its subnet is taken. */
@@ -336,7 +336,7 @@ export function portTaken({ tables }: CommittedHistory, serviceId: string): bool
  * Returns true if the task's program fails by design, or needs a secret or config that was deleted before a rollback
  * asked for it again.
  */
-function isIll({ tables }: CommittedHistory, { container }: Task['spec']): boolean {
+function isBoundToFail({ tables }: CommittedHistory, { container }: Task['spec']): boolean {
   if ([...container.secrets, ...container.configs].some(({ id }) => !tables.secret.has(id) && !tables.config.has(id)))
     return true;
   const fails = container.health?.test.join(' ').includes('exit 1') ?? false;
@@ -358,15 +358,15 @@ function nothingStuck({ now }: Cluster, history: CommittedHistory): Violation | 
     if (task.desiredState > COMPLETE) {
       if (state >= ASSIGNED || task.desiredState === REMOVE) return stuck(`is to stop, and has been in state ${state}`);
     } else if (state <= PENDING) {
-      if (!waitsForRoom(history, task)) return stuck(`has a node to go to, and has been in state ${state}`);
+      if (!isUnschedulable(history, task)) return stuck(`has a node to go to, and has been in state ${state}`);
     } else if (state < RUNNING && state !== task.desiredState) return stuck(`has been in state ${state}`);
-    else if (state < RUNNING && !isKept(history, task)) return stuck(`has been kept in state ${state}`);
+    else if (state < RUNNING && !waitsForPredecessor(history, task)) return stuck(`has been kept in state ${state}`);
   }
   return null;
 }
 
 /** Returns true if a ready task is waiting for another task of its slot to stop. */
-function isKept(history: CommittedHistory, task: Task): boolean {
+function waitsForPredecessor(history: CommittedHistory, task: Task): boolean {
   const service = history.tables.service.get(task.serviceId);
   return (
     service !== undefined &&
@@ -405,14 +405,14 @@ function agentsAgree(cluster: Cluster, history: CommittedHistory): Violation | n
   for (const machine of cluster.machines) {
     const { agent, identity } = machine.swarm.state;
     if (!agent || !identity || !history.tables.node.has(identity.nodeId)) continue;
-    const trouble = agentAgrees(
+    const violation = agentAgrees(
       history,
       machine,
       agent.tasks,
       [...history.tasksOfNode(identity.nodeId)],
       cluster.now - JUST_NOW,
     );
-    if (trouble) return new Violation('S14 agents run what they are told', `on ${machine.name} ${trouble}`);
+    if (violation) return new Violation('S14 agents run what they are told', `on ${machine.name} ${violation}`);
   }
   return null;
 }
@@ -524,17 +524,17 @@ function oneRoot({ machines }: Cluster, { tables }: CommittedHistory): Violation
 function updatesEnd(history: CommittedHistory): Violation | null {
   for (const service of history.tables.service.values()) {
     const { spec, specVersion, updateStatus } = service;
-    const isPaused = updateStatus?.state.endsWith('paused') ?? isHalfway(service);
+    const isPaused = updateStatus?.state.endsWith('paused') ?? isMidUpdate(service);
     const tasks = [...history.tasksOfService(service.id)];
     const waits = tasks.some((task) => task.desiredState <= RUNNING && task.status.state <= PENDING);
-    if (isPaused || waits || isIll(history, spec.task)) continue;
+    if (isPaused || waits || isBoundToFail(history, spec.task)) continue;
     for (const task of tasks) {
       if (!isRunning(task)) continue;
       const node = history.tables.node.get(task.nodeId);
       const wrong = (what: string): Violation => new Violation('S11 updates end', `${nameOf(task)} runs ${what}`);
       if (node && isActive(node) && unsatisfied(spec.task.placement.constraints, node))
         return wrong(`on ${node.description?.hostname}, to which its service does not go`);
-      if (task.specVersion !== specVersion && node && isActive(node) && isOtherThan(task, service))
+      if (task.specVersion !== specVersion && node && isActive(node) && differsFromSpec(task, service))
         return wrong(`by version ${task.specVersion}, its service is at ${specVersion}`);
     }
   }
@@ -545,8 +545,8 @@ function updatesEnd(history: CommittedHistory): Violation | null {
  * Returns true if a task differs from its service's spec. If only the placement in the task spec changed, tasks that
  * still fit stay, even if the service's ports changed too. Differences in the client's JSON spelling are ignored.
  */
-export function isOtherThan(task: Task, { spec }: Service): boolean {
-  if (bare(task.spec) !== bare(spec.task)) return true;
+export function differsFromSpec(task: Task, { spec }: Service): boolean {
+  if (specWithoutPlacement(task.spec) !== specWithoutPlacement(spec.task)) return true;
   const ports = (one: Service['spec']['endpoint'] | undefined): string =>
     JSON.stringify(one ?? { mode: 'vip', ports: [] });
   const isMoved = JSON.stringify(task.spec.placement) !== JSON.stringify(spec.task.placement);
@@ -598,4 +598,6 @@ export function eligible(history: CommittedHistory): Node[] {
 }
 
 /** Serialises a task spec without its placement and the client's JSON spelling. */
-const bare = remembered((spec: Task['spec']) => JSON.stringify({ ...spec, placement: null, present: null }));
+const specWithoutPlacement = memoize((spec: Task['spec']) =>
+  JSON.stringify({ ...spec, placement: null, present: null }),
+);

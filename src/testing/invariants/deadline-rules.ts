@@ -7,7 +7,7 @@
 import type { Service, Task, UpdateConfig } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { CommittedHistory } from './committed-history.ts';
-import { isOtherThan, slotsOf } from './convergence-checker.ts';
+import { differsFromSpec, slotsOf } from './convergence-checker.ts';
 import { jsonOf } from './memoize.ts';
 import type { SlotLedger } from './slot-ledger.ts';
 
@@ -43,7 +43,7 @@ export function waitToStart(history: CommittedHistory, ledger: SlotLedger, task:
     // DelayStart`
     const { nodeId } = stopped;
     const isThere = nodeId === '' || (history.tables.node.get(nodeId)?.status.state ?? 'down') !== 'down';
-    if (isThere) givenUp = Math.max(givenUp, stopped.truly + LONGEST_WAIT);
+    if (isThere) givenUp = Math.max(givenUp, stopped.trueTime + LONGEST_WAIT);
   }
   const what = 'is held back, though no other task of its slot is to be waited for';
   // A new leader counts the delay from the last status report and never skips it.
@@ -51,7 +51,7 @@ export function waitToStart(history: CommittedHistory, ledger: SlotLedger, task:
     return { what, until: Math.max(givenUp, history.changedAt(task) + task.spec.restart.delay) };
   const isAtOnce = record.how === 'update' || record.fromDrained;
   const { delay } = (record.replaces ?? task).spec.restart;
-  return { what, until: Math.max(givenUp, record.created.truly + (isAtOnce ? 0 : delay)) };
+  return { what, until: Math.max(givenUp, record.created.trueTime + (isAtOnce ? 0 : delay)) };
 }
 
 /**
@@ -78,7 +78,7 @@ export function waitOfUpdate(history: CommittedHistory, service: Service): Wait 
     outdated += live.filter(
       (task) =>
         task.specVersion !== specVersion &&
-        isOtherThan(task, service) &&
+        differsFromSpec(task, service) &&
         (spec.mode.kind !== 'global' || history.tables.node.get(task.nodeId)?.spec.availability === 'active'),
     ).length;
   }

@@ -15,21 +15,21 @@ import type {
   StatusRequest,
 } from '../../engine/manager/messages.ts';
 import { type Cluster as Swarm, type Task, TaskState } from '../../engine/store/objects.ts';
-import { ToldTasks } from './agent-sync-checker.ts';
+import { SentTasks } from './agent-sync-checker.ts';
 import type { CommittedHistory } from './committed-history.ts';
-import type { Roster } from './running-managers.ts';
-import { broken } from './task-checker.ts';
+import type { RunningManagers } from './running-managers.ts';
+import { taskViolation } from './task-checker.ts';
 import { Violation } from './violation.ts';
 
 const ASSIGNED = 192;
 const PREPARING = 320;
 const RUNNING = 512;
 
-export class WireChecker {
+export class DispatcherChecker {
   private readonly cluster: Cluster;
-  private readonly roster: Roster;
+  private readonly runningManagers: RunningManagers;
   private readonly history: CommittedHistory;
-  private readonly tasks = new ToldTasks();
+  private readonly tasks = new SentTasks();
   /**
    * The role of every current and former join token. The next field is the swarm object that they were last read from.
    */
@@ -47,9 +47,9 @@ export class WireChecker {
   /** Leader messages that were relayed through another manager. */
   private readonly relayed = new WeakSet<object>();
 
-  constructor(cluster: Cluster, roster: Roster, history: CommittedHistory) {
+  constructor(cluster: Cluster, runningManagers: RunningManagers, history: CommittedHistory) {
     this.cluster = cluster;
-    this.roster = roster;
+    this.runningManagers = runningManagers;
     this.history = history;
     cluster.kernel.onEventOf('daemon.started', ({ machine }) => {
       const saved = cluster.hardware.machine(machine!).disk.durable['agent.tasks'] as { task: Task }[] | undefined;
@@ -60,7 +60,7 @@ export class WireChecker {
   /** Call after every event. */
   observe(): void {
     if (this.written !== this.history.written) this.noteTokens();
-    for (const envelope of this.roster.sent) this.look(envelope);
+    for (const envelope of this.runningManagers.sent) this.checkMessage(envelope);
   }
 
   private noteTokens(): void {
@@ -71,20 +71,20 @@ export class WireChecker {
     for (const [role, token] of Object.entries(swarm?.joinTokens ?? {})) this.tokens.set(token, role);
   }
 
-  private look({ kind, from, to, payload }: Envelope): void {
+  private checkMessage({ kind, from, to, payload }: Envelope): void {
     if (kind.startsWith('relay.')) {
       const inner = payload as { to: string; payload: object };
-      this.told(kind.slice('relay.'.length), from, inner.to, inner.payload);
+      this.sentTasks(kind.slice('relay.'.length), from, inner.to, inner.payload);
       this.relayed.add(inner.payload);
     } else if (kind === 'ca.request') this.askedFor(payload as CertificateRequest);
     else if (kind === 'dispatcher.status') this.reported(from, payload as StatusRequest);
     else if (kind === 'dispatcher.assignments' || kind === 'dispatcher.session-message' || kind === 'ca.reply')
-      this.told(kind, from, to, payload);
+      this.sentTasks(kind, from, to, payload);
   }
 
   // ---- what managers tell
 
-  private told(kind: string, from: string, to: string, payload: unknown): void {
+  private sentTasks(kind: string, from: string, to: string, payload: unknown): void {
     const manager = this.cluster.machine(from);
     // A manager that only relays a message is not responsible for it, even if it believes that it leads.
     if (!manager?.swarm.state.manager?.leading || this.relayed.has(payload as object)) return;
@@ -102,15 +102,16 @@ export class WireChecker {
       change.action === 'remove' || ('task' in change && change.task!.desiredState >= TaskState.shutdown);
     if (!tables.node.has(nodeId) && !changes.every(isEnd))
       throw new Violation('N8 sessions', `${to} is given tasks, its node was removed`);
-    this.tasks.told(to, { sessionId, type, changes });
+    this.tasks.record(to, { sessionId, type, changes });
     let needed: Set<string> | null = null;
     if (type === 'complete') checkComplete(to, nodeId, changes, tables.task.values());
     for (const change of changes) {
       if (change.action === 'remove') continue;
       if ('task' in change) {
-        if (change.task.nodeId !== nodeId) throw broken('S14 tasks go to their node', change.task, `is sent to ${to}`);
+        if (change.task.nodeId !== nodeId)
+          throw taskViolation('S14 tasks go to their node', change.task, `is sent to ${to}`);
         if (change.task.status.state < ASSIGNED)
-          throw broken('S14 tasks go to their node', change.task, `is sent to ${to} before it is assigned`);
+          throw taskViolation('S14 tasks go to their node', change.task, `is sent to ${to} before it is assigned`);
         continue;
       }
       const file = 'secret' in change ? change.secret : change.config;
@@ -181,7 +182,7 @@ export class WireChecker {
         secrets.find(({ id }) => tables.secret.has(id) && !agent.secrets[id])?.name ??
         configs.find(({ id }) => tables.config.has(id) && !agent.configs[id])?.name;
       if (missing !== undefined && !this.resumed.has(taskId))
-        throw broken('N7 files before tasks', task, `is prepared on ${from}, where ${missing} is not`);
+        throw taskViolation('N7 files before tasks', task, `is prepared on ${from}, where ${missing} is not`);
       if (status.state === RUNNING && agent.tasks.get(taskId)!.status.state === RUNNING)
         this.checkInterfaces(machine, task);
     }
@@ -195,7 +196,7 @@ export class WireChecker {
         if (address === undefined) continue;
         const made = sandbox.interfaces.find((one) => one.network === networkId);
         if (made?.address !== address.split('/')[0])
-          throw broken('N7 networks before tasks', task, `runs on ${name} without its address ${address}`);
+          throw taskViolation('N7 networks before tasks', task, `runs on ${name} without its address ${address}`);
       }
     }
   }
@@ -206,7 +207,11 @@ function checkComplete(to: string, nodeId: string, changes: Assignments['changes
   const told = new Set(changes.map((change) => ('task' in change ? change.task.id : '')));
   for (const task of tasks)
     if (task.nodeId === nodeId && task.status.state >= ASSIGNED && !told.has(task.id))
-      throw broken('S14 agents are told all', task, `is missing in what ${to} is told at the start of its session`);
+      throw taskViolation(
+        'S14 agents are told all',
+        task,
+        `is missing in what ${to} is told at the start of its session`,
+      );
 }
 
 /** Returns the ids of the secrets and configs that a node's live tasks need. */

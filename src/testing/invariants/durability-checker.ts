@@ -9,7 +9,7 @@ import type { RaftNode } from '../../engine/manager/raft-node.ts';
 import type { RaftState } from '../../engine/raft/state.ts';
 import type { AppendReply, Message, RaftId } from '../../engine/raft/types.ts';
 import { type DurableRaft, durableRaft, isDurable, lastDurable, lastOf, termIn } from './raft/raft-record.ts';
-import type { Roster, RunningManager } from './running-managers.ts';
+import type { RunningManager, RunningManagers } from './running-managers.ts';
 import { Violation } from './violation.ts';
 
 interface Written {
@@ -22,28 +22,29 @@ const unwritten = ({ name, raft }: RunningManager): Written => ({ name, raft, st
 
 export class DurabilityChecker {
   private readonly cluster: Cluster;
-  private readonly roster: Roster;
+  private readonly runningManagers: RunningManagers;
   /** The list of running managers at the last check. */
-  private listed: Roster['running'];
+  private listed: RunningManagers['running'];
   /** The Raft state of each machine's member. Each incarnation has its own object. */
-  private readonly lives = new Map<string, { id: RaftId; state: RaftState }>();
+  private readonly incarnations = new Map<string, { id: RaftId; state: RaftState }>();
   /** The stable log index of each running member at the last check. */
   private written: Written[];
   /** The highest term in which each member has sent a message. */
-  private readonly spoken = new Map<RaftId, number>();
+  private readonly highestSentTerm = new Map<RaftId, number>();
 
-  constructor(cluster: Cluster, roster: Roster) {
+  constructor(cluster: Cluster, runningManagers: RunningManagers) {
     this.cluster = cluster;
-    this.roster = roster;
-    this.listed = roster.running;
+    this.runningManagers = runningManagers;
+    this.listed = runningManagers.running;
     this.written = this.listed.map(unwritten);
-    for (const { name, manager } of roster.running) this.lives.set(name, lifeOf(manager.raftNode));
+    for (const { name, manager } of runningManagers.running)
+      this.incarnations.set(name, incarnationOf(manager.raftNode));
   }
 
   /** Call after every event. Throws `Violation`. */
   observe(): void {
-    if (this.listed !== this.roster.running) this.checkReturns();
-    for (const envelope of this.roster.sentByRaft) this.check(envelope);
+    if (this.listed !== this.runningManagers.running) this.checkRestarts();
+    for (const envelope of this.runningManagers.sentByRaft) this.check(envelope);
     for (const known of this.written) {
       if (known.stable === known.raft.log.stable) continue;
       known.stable = known.raft.log.stable;
@@ -61,16 +62,16 @@ export class DurabilityChecker {
     throw new Violation('I12 durable', `${machine} takes (${entry.term},${stable}) for written, its disk has it not`);
   }
 
-  private checkReturns(): void {
-    this.listed = this.roster.running;
+  private checkRestarts(): void {
+    this.listed = this.runningManagers.running;
     this.written = this.listed.map(unwritten);
     for (const { name, manager } of this.listed) {
       const node = manager.raftNode;
-      const before = this.lives.get(name);
+      const before = this.incarnations.get(name);
       if (before?.state === node.raft.state) continue;
-      this.lives.set(name, lifeOf(node));
+      this.incarnations.set(name, incarnationOf(node));
       // With a new ID it is a different member, and the data on disk does not apply to it.
-      if (!before || before.id === node.state.raftId) this.checkReturn(name, node.raft.state);
+      if (!before || before.id === node.state.raftId) this.checkRestart(name, node.raft.state);
     }
   }
 
@@ -78,7 +79,7 @@ export class DurabilityChecker {
    * Checks that a restarted member's term, vote and log match its disk. If a torn write saved entries but not their
    * term, the member adopts that term.
    */
-  private checkReturn(machine: string, state: RaftState): void {
+  private checkRestart(machine: string, state: RaftState): void {
     const durable = durableRaft(this.cluster.hardware.machine(machine));
     const { hardState } = durable;
     const last = lastDurable(durable);
@@ -106,9 +107,9 @@ export class DurabilityChecker {
     const broken = (sent: string, held: string): Violation =>
       new Violation('I12 durable', `${from} sent ${sent} in term ${message.term}, its disk has ${held}`);
     this.checkLogAndSnapshot(from, durable);
-    const before = this.spoken.get(message.from) ?? 0;
+    const before = this.highestSentTerm.get(message.from) ?? 0;
     if (message.term < before) throw broken(`a ${message.type}`, `term ${hardState.term}: it has spoken in ${before}`);
-    this.spoken.set(message.from, message.term);
+    this.highestSentTerm.set(message.from, message.term);
     if (hardState.term < message.term && message.type !== 'member-removed')
       throw broken(`a ${message.type}`, `term ${hardState.term}`);
     const vote =
@@ -156,6 +157,6 @@ export class DurabilityChecker {
   }
 }
 
-function lifeOf({ state, raft }: RaftNode): { id: RaftId; state: RaftState } {
+function incarnationOf({ state, raft }: RaftNode): { id: RaftId; state: RaftState } {
   return { id: state.raftId, state: raft.state };
 }

@@ -11,12 +11,12 @@ import { Violation } from './violation.ts';
 const SECOND = 1_000_000;
 /** One round of probes plus the longest suspicion timeout. */
 const TO_NOTICE = 60 * SECOND;
-const LOOK = 2 * SECOND;
+const CHECK_INTERVAL = 2 * SECOND;
 
 export class GossipChecker {
   private readonly cluster: Cluster;
   private readonly history: CommittedHistory;
-  private nextLook: Micros = 0;
+  private nextCheck: Micros = 0;
   /** When each node was first seen to consider a stopped peer alive. */
   private since = new Map<string, Micros>();
 
@@ -28,13 +28,13 @@ export class GossipChecker {
   /** Call after every event. */
   observe(): void {
     const { now, machines, kernel } = this.cluster;
-    if (now < this.nextLook) return;
-    this.nextLook = now + LOOK;
+    if (now < this.nextCheck) return;
+    this.nextCheck = now + CHECK_INTERVAL;
     const names = new Set(machines.map(({ network }) => network.state.db.membership.name));
     const seen = new Map<string, Micros>();
     for (const { name, network } of machines) {
       const { membership } = network.state.db;
-      if (membership.name === '' || kernel.isFrozen(name) || !this.history.hasTrueClocks) continue;
+      if (membership.name === '' || kernel.isFrozen(name) || !this.history.hasCorrectClocks) continue;
       for (const member of membership.members.values()) {
         if ((member.state !== 'alive' && member.state !== 'suspect') || names.has(member.name)) continue;
         const key = `${name} ${membership.name} ${member.name}`;

@@ -23,32 +23,32 @@ export class HealthChecker {
   private readonly history: CommittedHistory;
   /** When each daemon last resumed after a freeze. Its probes were late until then. */
   private readonly resumed = new Map<string, Micros>();
-  private trouble: Violation | null = null;
+  private violation: Violation | null = null;
 
   constructor(cluster: Cluster, history: CommittedHistory) {
     this.cluster = cluster;
     this.history = history;
     cluster.kernel.onEventOf('daemon.resumed', ({ machine }) => this.resumed.set(machine!, cluster.now));
     // Record the violation now and throw it after the event, so that it does not unwind through the engine.
-    cluster.kernel.onEventOf('container.health', (event) => (this.trouble ??= this.changed(event)));
+    cluster.kernel.onEventOf('container.health', (event) => (this.violation ??= this.changed(event)));
   }
 
   /** Call after every event. */
   observe(): void {
-    if (this.trouble) throw this.trouble;
+    if (this.violation) throw this.violation;
   }
 
   private changed({ machine = '', data }: EventOf<'container.health'>): Violation | null {
     const { containers } = this.cluster.machine(machine)!.runtime.state;
     const container = [...containers.values()].find(({ config }) => config.name === data.name)!;
     const probes = (container.health.log ?? []).filter(({ startedAt }) => startedAt >= container.startedAt!);
-    const isPunctual = this.history.hasTrueClocks && (this.resumed.get(machine) ?? -1) < container.startedAt!;
-    const wrong = wrongVerdict(container, probes) ?? (isPunctual ? wrongPace(container, probes) : null);
+    const isPunctual = this.history.hasCorrectClocks && (this.resumed.get(machine) ?? -1) < container.startedAt!;
+    const wrong = checkStatus(container, probes) ?? (isPunctual ? checkInterval(container, probes) : null);
     return wrong ? new Violation('H1 health is what probes say', `${container.config.name} ${wrong}`) : null;
   }
 }
 
-function wrongVerdict({ config, health, startedAt }: Container, probes: readonly Probe[]): string | null {
+function checkStatus({ config, health, startedAt }: Container, probes: readonly Probe[]): string | null {
   const success = probes.findLastIndex(({ exitCode }) => exitCode === 0);
   const failed = probes.slice(success + 1);
   if (health.status === 'healthy') return failed.length === 0 ? null : 'is healthy, and its last probe has failed';
@@ -59,7 +59,7 @@ function wrongVerdict({ config, health, startedAt }: Container, probes: readonly
   return counted === Math.min(wanted, KEPT) ? null : `is unhealthy after ${counted} failures in a row, not ${wanted}`;
 }
 
-function wrongPace({ config, startedAt }: Container, probes: readonly Probe[]): string | null {
+function checkInterval({ config, startedAt }: Container, probes: readonly Probe[]): string | null {
   const { interval, startInterval, startPeriod } = config.health!;
   for (const [i, probe] of probes.entries()) {
     const before = probes[i - 1]?.endedAt ?? (probes.length < KEPT ? startedAt! : null);

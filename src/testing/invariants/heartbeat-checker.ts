@@ -10,7 +10,7 @@ import type { Machine } from '../../engine/machine.ts';
 import type { Node } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
-import { broken } from './task-checker.ts';
+import { taskViolation } from './task-checker.ts';
 import { Violation } from './violation.ts';
 
 const SECOND = 1_000_000;
@@ -20,7 +20,7 @@ const RUNNING = 512;
 const JITTER = SECOND / 2;
 /** Time allowed to write and commit a decision. */
 const TO_DECIDE = 3 * SECOND;
-const LOOK = SECOND;
+const CHECK_INTERVAL = SECOND;
 /** Matches messages between the dispatcher and agents, direct or relayed. */
 const OF_SESSIONS = /^(relay\.)?dispatcher\./;
 
@@ -56,7 +56,7 @@ interface Term {
   idleSince: Micros;
 }
 
-export class BeatChecker implements HistoryListener {
+export class HeartbeatChecker implements HistoryListener {
   /** When a removed node's session was first seen, by manager and node. */
   private readonly removedSince = new Map<string, Micros>();
   private readonly cluster: Cluster;
@@ -66,32 +66,32 @@ export class BeatChecker implements HistoryListener {
    * When each node's session last expired, and its last heartbeat before that. It may reconnect and expire again before
    * this is committed; `times` counts the expiries.
    */
-  private readonly gaveUp = new Map<string, { at: Micros; last: Grace | undefined; times: number }>();
+  private readonly expiries = new Map<string, { at: Micros; last: Grace | undefined; times: number }>();
   /** Machines whose agents have missed a message in their current session. */
-  private readonly torn = new Set<string>();
+  private readonly brokenStreams = new Set<string>();
   /** When each machine's next heartbeat is due. */
   private readonly due = new Map<string, { sessionId: string; at: Micros }>();
-  private nextLook: Micros = 0;
+  private nextCheck: Micros = 0;
 
   constructor(cluster: Cluster, history: CommittedHistory) {
     this.cluster = cluster;
     this.history = history;
     const { hardware, kernel } = cluster;
     kernel.onEventOf('net.dropped', ({ data }) => {
-      if (OF_SESSIONS.test(String(data?.message))) this.torn.add(String(data?.to));
+      if (OF_SESSIONS.test(String(data?.message))) this.brokenStreams.add(String(data?.to));
     });
-    kernel.onEventOf('manager.leader.started', ({ machine }) => this.begins(cluster.machine(machine!)!));
+    kernel.onEventOf('manager.leader.started', ({ machine }) => this.startTerm(cluster.machine(machine!)!));
     kernel.onEventOf('daemon.resumed', ({ machine = '' }) => this.resumes(machine));
-    kernel.onEventOf('node.silent', ({ machine = '', objects }) => this.givenUp(machine, objects));
+    kernel.onEventOf('node.silent', ({ machine = '', objects }) => this.sessionExpired(machine, objects));
     const refuse = hardware.onRefused;
     hardware.onRefused = (envelope) => {
-      if (OF_SESSIONS.test(envelope.kind)) this.torn.add(envelope.to);
+      if (OF_SESSIONS.test(envelope.kind)) this.brokenStreams.add(envelope.to);
       refuse(envelope);
     };
     const deliver = hardware.onMessage;
     hardware.onMessage = (envelope) => {
       if (!envelope.kind.startsWith('dispatcher.')) return deliver(envelope);
-      this.checkPace(envelope);
+      this.checkPeriod(envelope);
       const before = sessionsOf(cluster.machine(envelope.to));
       const id = nodeOf(envelope);
       const was = before?.[id]?.id;
@@ -109,11 +109,11 @@ export class BeatChecker implements HistoryListener {
   }
 
   /** An agent sends its next heartbeat after the period given in the last response. */
-  private checkPace({ kind, from, to, payload, departs }: Envelope): void {
+  private checkPeriod({ kind, from, to, payload, departs }: Envelope): void {
     const { sessionId, period, via } = payload as { sessionId: string; period: Micros; via?: string };
     if (kind === 'dispatcher.heartbeat-reply') this.due.set(to, { sessionId, at: this.cluster.now + period });
     const due = kind === 'dispatcher.heartbeat' && via === undefined && this.due.get(from);
-    if (!due || due.sessionId !== sessionId || departs === due.at || !this.history.hasTrueClocks) return;
+    if (!due || due.sessionId !== sessionId || departs === due.at || !this.history.hasCorrectClocks) return;
     throw new Violation('D4 beats keep their period', `${from} beats ${(departs - due.at) / SECOND} s late`);
   }
 
@@ -129,19 +129,19 @@ export class BeatChecker implements HistoryListener {
     const machine = this.cluster.machine(to);
     const now = sessionsOf(machine)?.[id]?.id;
     if (!machine || now === undefined) return;
-    const isBeat = kind === 'dispatcher.heartbeat' && (payload as { sessionId: string }).sessionId === now;
+    const isHeartbeat = kind === 'dispatcher.heartbeat' && (payload as { sessionId: string }).sessionId === now;
     // The dispatcher may refuse a heartbeat on a stream that lost a message, and let the session expire.
-    if (isBeat && !this.torn.has(from) && !machine.swarm.state.manager!.store.tables.node.has(id))
+    if (isHeartbeat && !this.brokenStreams.has(from) && !machine.swarm.state.manager!.store.tables.node.has(id))
       throw new Violation('N8 sessions', `${to} goes on with the session of node ${id}, which was removed`);
     const isOpened = kind === 'dispatcher.session' && now !== was;
-    if (isOpened) this.torn.delete(from);
-    if (!isBeat && !isOpened) return;
+    if (isOpened) this.brokenStreams.delete(from);
+    if (!isHeartbeat && !isOpened) return;
     const term = this.termOf(machine);
     if (!term) return;
     const grace = graceOf(machine, this.cluster.now, 3);
     const [heard, counted] = [term.heard.get(id), term.counted.get(id)];
     // A heartbeat that may have been refused only widens the allowed range.
-    const isSure = !this.torn.has(from);
+    const isSure = !this.brokenStreams.has(from);
     if (isSure || !heard || grace.from + grace.most > heard.from + heard.most) term.heard.set(id, grace);
     if (isSure || (counted && grace.from + grace.least < counted.from + counted.least)) term.counted.set(id, grace);
   }
@@ -150,10 +150,10 @@ export class BeatChecker implements HistoryListener {
     const leading = machine.swarm.state.manager?.leading;
     if (!leading?.started) return null;
     const known = this.terms.get(machine.name);
-    return known?.term === leading.term ? known : this.begins(machine);
+    return known?.term === leading.term ? known : this.startTerm(machine);
   }
 
-  private begins(machine: Machine): Term | null {
+  private startTerm(machine: Machine): Term | null {
     const leading = machine.swarm.state.manager?.leading;
     if (!leading) return null;
     const { now } = this.cluster;
@@ -182,14 +182,14 @@ export class BeatChecker implements HistoryListener {
 
   // ---- not too early
 
-  private givenUp(machine: string, objects: readonly string[]): void {
+  private sessionExpired(machine: string, objects: readonly string[]): void {
     const id = objects.find((object) => object.startsWith('node:'))?.slice('node:'.length) ?? '';
-    const times = (this.gaveUp.get(id)?.times ?? 0) + 1;
-    this.gaveUp.set(id, { at: this.cluster.now, last: this.terms.get(machine)?.counted.get(id), times });
+    const times = (this.expiries.get(id)?.times ?? 0) + 1;
+    this.expiries.set(id, { at: this.cluster.now, last: this.terms.get(machine)?.counted.get(id), times });
   }
 
   before({ writer, term, changes }: CommittedEntry): void {
-    if (writer !== 'dispatcher' || !this.history.hasTrueClocks) return;
+    if (writer !== 'dispatcher' || !this.history.hasCorrectClocks) return;
     for (const { kind, object, old } of changes) {
       const [node, was] = [object as Node, old as Node | undefined];
       if (kind !== 'node' || node.status.state !== 'down' || was?.status.state === 'down') continue;
@@ -199,9 +199,9 @@ export class BeatChecker implements HistoryListener {
   }
 
   private checkSilence(node: Node, { counted, unheard, unknown }: Term): void {
-    const known = this.gaveUp.get(node.id);
+    const known = this.expiries.get(node.id);
     const { at, last } = known ?? { at: this.cluster.now, last: counted.get(node.id) };
-    if (known && --known.times === 0) this.gaveUp.delete(node.id);
+    if (known && --known.times === 0) this.expiries.delete(node.id);
     if (last === undefined && unknown.has(node.id)) return;
     const { from, least } = last ?? unheard;
     const silent = at - from;
@@ -215,13 +215,13 @@ export class BeatChecker implements HistoryListener {
   /** Call after every event. */
   observe(): void {
     const { now, machines, kernel } = this.cluster;
-    if (now < this.nextLook) return;
-    this.nextLook = now + LOOK;
+    if (now < this.nextCheck) return;
+    this.nextCheck = now + CHECK_INTERVAL;
     for (const machine of machines) {
       const term = this.termOf(machine);
       if (!term) continue;
       if (!isIdle(machine) || kernel.isFrozen(machine.name)) term.idleSince = now;
-      else if (now - term.idleSince >= TO_DECIDE && this.history.hasTrueClocks) this.checkNodes(machine, term);
+      else if (now - term.idleSince >= TO_DECIDE && this.history.hasCorrectClocks) this.checkNodes(machine, term);
     }
   }
 
@@ -229,7 +229,7 @@ export class BeatChecker implements HistoryListener {
     const { now } = this.cluster;
     const { tables } = machine.swarm.state.manager!.store;
     for (const { id, status, description } of tables.node.values()) {
-      if (status.state === 'down') this.checkCountdown(machine, id);
+      if (status.state === 'down') this.checkOrphanTimer(machine, id);
       if (status.state === 'down' || description === null) continue;
       const { from, most } = heard.get(id) ?? unheard;
       const silent = now - from;
@@ -251,11 +251,11 @@ export class BeatChecker implements HistoryListener {
   }
 
   /** Checks that a down node has an orphan timer. Few runs last the day after which it fires. */
-  private checkCountdown(leader: Machine, nodeId: string): void {
+  private checkOrphanTimer(leader: Machine, nodeId: string): void {
     if (dispatcherOf(leader)?.orphanTimers[nodeId] !== undefined) return;
     for (const task of this.history.tasksOfNode(nodeId))
       if (task.status.state >= ASSIGNED && task.status.state <= RUNNING)
-        throw broken(
+        throw taskViolation(
           'S13 nothing is forgotten',
           task,
           `is on a node that is down, and ${leader.name} will never give it up`,

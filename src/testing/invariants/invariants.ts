@@ -4,53 +4,53 @@ import type { Cluster } from '../../engine/cluster.ts';
 import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { AddressChecker } from './address-checker.ts';
-import { ReuseChecker } from './address-reuse-checker.ts';
+import { AddressReuseChecker } from './address-reuse-checker.ts';
 import { AgentChecker } from './agent-checker.ts';
-import { ApiChecker } from './api-response-checker.ts';
-import { DoorChecker } from './api-rules-checker.ts';
+import { ApiResponseChecker } from './api-response-checker.ts';
+import { ApiRulesChecker } from './api-rules-checker.ts';
 import { CertificateChecker } from './certificate-checker.ts';
 import { CommittedHistory } from './committed-history.ts';
-import { WireChecker } from './dispatcher-checker.ts';
+import { DispatcherChecker } from './dispatcher-checker.ts';
 import { DurabilityChecker } from './durability-checker.ts';
 import { GossipChecker } from './gossip-checker.ts';
 import { HealthChecker } from './health-checker.ts';
-import { BeatChecker } from './heartbeat-checker.ts';
+import { HeartbeatChecker } from './heartbeat-checker.ts';
 import { JobChecker } from './job-checker.ts';
 import { KeyChecker } from './key-checker.ts';
 import { PacketChecker } from './packet-checker.ts';
 import { PlacementChecker } from './placement-checker.ts';
-import { IdleChecker } from './progress-checker.ts';
+import { ProgressChecker } from './progress-checker.ts';
 import { RaftChecker } from './raft-checker.ts';
-import { ChoiceChecker } from './ranking-checker.ts';
-import { VerdictChecker } from './rejection-checker.ts';
+import { RankingChecker } from './ranking-checker.ts';
+import { RejectionChecker } from './rejection-checker.ts';
 import { ReplicaChecker } from './replica-checker.ts';
-import { isGossip, Roster } from './running-managers.ts';
+import { isGossip, RunningManagers } from './running-managers.ts';
 import { SlotChecker } from './slot-checker.ts';
 import { SlotLedger } from './slot-ledger.ts';
 import { SnapshotChecker } from './snapshot-checker.ts';
-import { ReasonChecker } from './stop-reason-checker.ts';
+import { StopReasonChecker } from './stop-reason-checker.ts';
 import { TaskChecker } from './task-checker.ts';
-import { HistoryChecker } from './task-history-checker.ts';
+import { TaskHistoryChecker } from './task-history-checker.ts';
 import { UpdateChecker } from './update-checker.ts';
 
 export class Invariants {
   readonly history: CommittedHistory;
   readonly addresses: AddressChecker;
   readonly packets: PacketChecker;
-  private readonly api: ApiChecker;
+  private readonly api: ApiResponseChecker;
   private readonly keys: KeyChecker;
-  private readonly roster: Roster;
+  private readonly runningManagers: RunningManagers;
   private readonly replicas: ReplicaChecker;
   private readonly snapshots: SnapshotChecker;
-  private readonly wire: WireChecker;
+  private readonly dispatcher: DispatcherChecker;
   private readonly agents: AgentChecker;
   private readonly health: HealthChecker;
-  private readonly beats: BeatChecker;
-  private readonly idle: IdleChecker;
+  private readonly heartbeats: HeartbeatChecker;
+  private readonly progress: ProgressChecker;
   private readonly gossip: GossipChecker;
   private readonly cluster: Cluster;
   private readonly raft: RaftChecker;
-  private readonly disks: DurabilityChecker | null;
+  private readonly durability: DurabilityChecker | null;
   /** True in Raft stress tests. Other profiles check the machines' workloads, with correct clocks. */
   private readonly raftOnly: boolean;
 
@@ -58,27 +58,27 @@ export class Invariants {
     this.cluster = cluster;
     this.raftOnly = options.raftOnly ?? false;
     const unwatched = cluster.hardware.onMessage;
-    this.roster = new Roster(cluster);
-    this.raft = new RaftChecker(cluster, this.roster, options.ignoreSteps);
-    this.disks = options.ignoreDisks ? null : new DurabilityChecker(cluster, this.roster);
-    const history = new CommittedHistory(cluster, this.roster, this.raft.record.committed);
+    this.runningManagers = new RunningManagers(cluster);
+    this.raft = new RaftChecker(cluster, this.runningManagers, options.ignoreSteps);
+    this.durability = options.ignoreDisks ? null : new DurabilityChecker(cluster, this.runningManagers);
+    const history = new CommittedHistory(cluster, this.runningManagers, this.raft.record.committed);
     this.history = history;
     this.addresses = new AddressChecker(cluster, history);
-    this.replicas = new ReplicaChecker(cluster, this.roster, history);
-    this.snapshots = new SnapshotChecker(cluster, this.roster);
-    this.api = new ApiChecker(cluster, this.roster, history);
+    this.replicas = new ReplicaChecker(cluster, this.runningManagers, history);
+    this.snapshots = new SnapshotChecker(cluster, this.runningManagers);
+    this.api = new ApiResponseChecker(cluster, this.runningManagers, history);
     this.packets = new PacketChecker(cluster, history);
-    this.wire = new WireChecker(cluster, this.roster, history);
-    this.beats = new BeatChecker(cluster, history);
+    this.dispatcher = new DispatcherChecker(cluster, this.runningManagers, history);
+    this.heartbeats = new HeartbeatChecker(cluster, history);
     this.gossip = new GossipChecker(cluster, history);
     this.keys = new KeyChecker(cluster);
     const ledger = new SlotLedger(history);
-    const verdicts = new VerdictChecker(history);
-    this.idle = new IdleChecker(cluster, history, ledger, verdicts);
+    const verdicts = new RejectionChecker(history);
+    this.progress = new ProgressChecker(cluster, history, ledger, verdicts);
     this.agents = new AgentChecker(cluster, history, ledger);
     this.health = new HealthChecker(cluster, history);
     if (this.raftOnly) {
-      history.listen(new DoorChecker(cluster, history));
+      history.listen(new ApiRulesChecker(cluster, history));
       history.listen(this.replicas);
       history.listen(this.api);
       return;
@@ -89,18 +89,18 @@ export class Invariants {
       new TaskChecker(history),
       new PlacementChecker(history),
       new SlotChecker(history, ledger),
-      new ReasonChecker(history, ledger),
+      new StopReasonChecker(history, ledger),
       verdicts,
       new UpdateChecker(history, ledger),
       new JobChecker(history),
-      new ChoiceChecker(history, ledger),
-      new DoorChecker(cluster, history),
+      new RankingChecker(history, ledger),
+      new ApiRulesChecker(cluster, history),
       new CertificateChecker(cluster, history),
-      new ReuseChecker(history),
-      new HistoryChecker(history),
+      new AddressReuseChecker(history),
+      new TaskHistoryChecker(history),
       this.keys,
       this.agents,
-      this.beats,
+      this.heartbeats,
       this.addresses,
       this.api,
     ])
@@ -108,7 +108,7 @@ export class Invariants {
     const watched = cluster.hardware.onMessage;
     cluster.hardware.onMessage = (envelope) => {
       if (!isGossip(envelope)) return watched(envelope);
-      this.roster.gossipArrives();
+      this.runningManagers.gossipArrives();
       unwatched(envelope);
     };
   }
@@ -126,13 +126,13 @@ export class Invariants {
 
   /** Call after every event. Throws `Violation`. */
   observe(): void {
-    this.roster.observe();
-    if (this.roster.wasIdleGossip) {
+    this.runningManagers.observe();
+    if (this.runningManagers.wasIdleGossip) {
       if (!this.raftOnly && !this.raft.record.hasForked) this.gossip.observe();
       return;
     }
     const hasLogMoved = this.raft.observe();
-    this.disks?.observe();
+    this.durability?.observe();
     if (this.raft.record.hasForked) return;
     // These checkers depend only on committed and applied entries.
     if (hasLogMoved) {
@@ -142,12 +142,12 @@ export class Invariants {
     }
     this.api.observe();
     if (this.raftOnly) return;
-    this.wire.observe();
+    this.dispatcher.observe();
     this.agents.observe();
     this.health.observe();
-    this.beats.observe();
+    this.heartbeats.observe();
     this.keys.observe();
-    this.idle.observe();
+    this.progress.observe();
     this.gossip.observe();
     this.packets.observe();
   }

@@ -5,7 +5,7 @@
  */
 import type { Service, Task } from '../../engine/store/objects.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
-import { broken } from './task-checker.ts';
+import { taskViolation } from './task-checker.ts';
 
 const RUNNING = 512;
 const COMPLETE = 576;
@@ -43,12 +43,12 @@ export class JobChecker implements HistoryListener {
     );
     // A task whose node was lost at that time runs again, even if it had completed.
     if (inPlace.some(({ status, desiredState }) => status.state === COMPLETE && desiredState <= COMPLETE))
-      throw broken('S4 jobs', task, 'is made where a task has completed already');
+      throw taskViolation('S4 jobs', task, 'is made where a task has completed already');
     if (mode.kind !== 'replicated-job') return;
     if (task.slot >= mode.totalCompletions)
-      throw broken('S4 jobs', task, `is made for a job of ${mode.totalCompletions} completions`);
+      throw taskViolation('S4 jobs', task, `is made for a job of ${mode.totalCompletions} completions`);
     const busy = tasks.filter(({ desiredState, status }) => desiredState <= COMPLETE && status.state <= RUNNING).length;
     if (busy > mode.maxConcurrent && !this.undone.has(service.id))
-      throw broken('S4 jobs', task, `is one of ${busy} at a time, ${mode.maxConcurrent} are allowed`);
+      throw taskViolation('S4 jobs', task, `is one of ${busy} at a time, ${mode.maxConcurrent} are allowed`);
   }
 }

@@ -30,7 +30,7 @@ export class KeyChecker implements HistoryListener {
   private readonly updates: Readonly<Record<string, string>>[] = [];
   /** The last committed version of the cluster object. */
   private version = 0;
-  private nextLook: Micros = 0;
+  private nextCheck: Micros = 0;
 
   constructor(world: World) {
     this.world = world;
@@ -56,8 +56,8 @@ export class KeyChecker implements HistoryListener {
   /** Call after every event. */
   observe(): void {
     if (this.locked.size > 0) this.checkLocked();
-    if (this.world.now < this.nextLook) return;
-    this.nextLook = this.world.now + SECOND;
+    if (this.world.now < this.nextCheck) return;
+    this.nextCheck = this.world.now + SECOND;
     for (const machine of this.world.machines) checkDisk(machine);
   }
 

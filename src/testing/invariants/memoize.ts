@@ -1,7 +1,7 @@
 /** Caches string forms of immutable objects, such as store objects and gossip rows, for repeated comparison. */
 
 /** Wraps `describe` so that it runs once per object. */
-export function remembered<T extends object>(describe: (value: T) => string): (value: T) => string {
+export function memoize<T extends object>(describe: (value: T) => string): (value: T) => string {
   const known = new WeakMap<T, string>();
   return (value) => {
     let text = known.get(value);
@@ -11,4 +11,4 @@ export function remembered<T extends object>(describe: (value: T) => string): (v
 }
 
 /** An object as JSON. */
-export const jsonOf = remembered((value: object) => JSON.stringify(value));
+export const jsonOf = memoize((value: object) => JSON.stringify(value));

@@ -13,7 +13,7 @@ import type { NetworkDbState } from '../../engine/network/gossip/network-db.ts';
 import type { Service } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { CommittedHistory } from './committed-history.ts';
-import { remembered } from './memoize.ts';
+import { memoize } from './memoize.ts';
 import { Violation } from './violation.ts';
 
 const RUNNING = 512;
@@ -34,7 +34,7 @@ interface Difference {
   readonly what: string;
 }
 
-export class NetworkRest {
+export class NetworkConvergenceChecker {
   private readonly cluster: Cluster;
   private readonly history: CommittedHistory;
   /** Since when each difference has been seen continuously. */
@@ -46,7 +46,7 @@ export class NetworkRest {
   }
 
   /** Returns the first difference that has persisted, or null. Call about once a second. */
-  look(): Violation | null {
+  check(): Violation | null {
     const { now } = this.cluster;
     const seen = new Map<string, Micros>();
     const patience = this.cluster.machines.some(isFlooded) ? FLOOD.time : GOSSIP_TIME;
@@ -64,8 +64,8 @@ export class NetworkRest {
    * Returns true if a difference that existed at the given time was still there at the last check, and so may become a
    * violation.
    */
-  hasDoubtsFrom(moment: Micros): boolean {
-    return [...this.since.values()].some((since) => since <= moment);
+  hasOpenDifferenceFrom(time: Micros): boolean {
+    return [...this.since.values()].some((since) => since <= time);
   }
 
   private *differences(): Generator<Difference> {
@@ -81,16 +81,16 @@ export class NetworkRest {
     const known = this.cluster.machines.map((machine) => ({ machine, endpoints: endpointsOn(machine) }));
     for (const service of history.tables.service.values()) {
       const { id, endpoint } = service;
-      const wanted = new Map<string, Wanted>();
-      const on = (network: string): Wanted => {
+      const wanted = new Map<string, ExpectedEndpoints>();
+      const on = (network: string): ExpectedEndpoints => {
         let known = wanted.get(network);
-        if (!known) wanted.set(network, (known = { told: new Set(), balanced: new Set() }));
+        if (!known) wanted.set(network, (known = { resolved: new Set(), balanced: new Set() }));
         return known;
       };
       for (const { networkId } of endpoint?.virtualIps ?? []) on(networkId);
       for (const task of history.tasksOfService(id))
         for (const { networkId, addresses } of task.networks) {
-          const { told, balanced } = on(networkId);
+          const { resolved: told, balanced } = on(networkId);
           if (!addresses[0] || task.status.state !== RUNNING || task.desiredState > COMPLETE) continue;
           told.add(bare(addresses[0]));
           // A task created before the service had a virtual IP is not behind it.
@@ -107,8 +107,8 @@ export class NetworkRest {
 }
 
 /** The expected task addresses of a service on one network, in DNS and behind its virtual IP. */
-interface Wanted {
-  readonly told: Set<string>;
+interface ExpectedEndpoints {
+  readonly resolved: Set<string>;
   readonly balanced: Set<string>;
 }
 
@@ -156,7 +156,7 @@ function* tables(machines: readonly Machine[]): Generator<Difference> {
   const first = new Map<string, { machine: string; rows: Set<string> }>();
   for (const { name, network } of machines)
     for (const { id, name: label } of network.state.present.values()) {
-      const rows = new Set(visibleRows(network.state.db, id).map(rowInWords));
+      const rows = new Set(visibleRows(network.state.db, id).map(describeRow));
       const known = first.get(id);
       if (!known) {
         first.set(id, { machine: name, rows });
@@ -172,7 +172,7 @@ function* tables(machines: readonly Machine[]): Generator<Difference> {
 }
 
 /** Rows are immutable and shared between machines, so their text can be cached. */
-const rowInWords = remembered(({ table, key, ltime, node }: TableEntry) => `${table} ${key} ${ltime} of ${node}`);
+const describeRow = memoize(({ table, key, ltime, node }: TableEntry) => `${table} ${key} ${ltime} of ${node}`);
 
 const NOWHERE: ReadonlySet<string> = new Set();
 
@@ -194,7 +194,7 @@ function* namingOn(
   network: string,
   { id: service, spec }: Service,
   told: ReadonlySet<string>,
-  wanted: Wanted,
+  wanted: ExpectedEndpoints,
 ): Generator<Difference> {
   const given = new Set<string>();
   for (const { weight, address } of state.balancers.get(network)?.get(service)?.destinations ?? [])
@@ -204,8 +204,9 @@ function* namingOn(
     what: `on ${machine} and ${state.present.get(network)!.name} ${spec.annotations.name} ${what}`,
   });
   for (const address of told)
-    if (!wanted.told.has(address)) yield says(`is known at ${address}, where it does not run`);
-  for (const address of wanted.told) if (!told.has(address)) yield says(`is not known at ${address}, where it runs`);
+    if (!wanted.resolved.has(address)) yield says(`is known at ${address}, where it does not run`);
+  for (const address of wanted.resolved)
+    if (!told.has(address)) yield says(`is not known at ${address}, where it runs`);
   for (const address of given)
     if (!wanted.balanced.has(address)) yield says(`is balanced to ${address}, where it does not run`);
   for (const address of wanted.balanced)

@@ -47,26 +47,26 @@ export class PacketChecker {
   private readonly history: CommittedHistory;
   private readonly choices = new Map<number, Choice>();
   /** The published port through which each flow entered, such as `tcp/8080`. */
-  private readonly doors = new Map<number, string>();
+  private readonly entryPorts = new Map<number, string>();
   /** The backends chosen so far in each balancer's current round. A restarted daemon has new balancers. */
   private readonly rounds = new WeakMap<
     VirtualService,
     { readonly among: readonly Destination[]; readonly had: Set<string> }
   >();
-  private trouble: Violation | null = null;
+  private violation: Violation | null = null;
 
   constructor(cluster: Cluster, history: CommittedHistory) {
     this.cluster = cluster;
     this.history = history;
     cluster.kernel.onEvent((event) => {
       // Record the violation now and throw it after the event, so that it does not unwind through the engine.
-      if (event.kind.startsWith('packet.')) this.trouble ??= this.look(event);
+      if (event.kind.startsWith('packet.')) this.violation ??= this.checkEvent(event);
     });
   }
 
   /** Call after every event. */
   observe(): void {
-    if (this.trouble) throw this.trouble;
+    if (this.violation) throw this.violation;
   }
 
   /** Returns a violation if a request should have ended by now. */
@@ -77,12 +77,12 @@ export class PacketChecker {
     return null;
   }
 
-  private look({ kind, data }: TraceEvent): Violation | null {
+  private checkEvent({ kind, data }: TraceEvent): Violation | null {
     if (kind === 'packet.hop') return this.hop(data as unknown as Hop);
     const { flow } = data as { flow: number };
     if (kind === 'packet.answered' || kind === 'packet.failed') {
       this.choices.delete(flow);
-      this.doors.delete(flow);
+      this.entryPorts.delete(flow);
     }
     if (kind !== 'packet.failed') return null;
     const { reason, where } = data as { reason: string; where?: string };
@@ -93,8 +93,8 @@ export class PacketChecker {
 
   private hop(hop: Hop): Violation | null {
     if (hop.way !== 'out') return null;
-    if (hop.room === 'resolver') return this.named(hop);
-    if (hop.room === 'nat') this.doors.set(hop.flow, hop.before.dst.slice(hop.before.dst.lastIndexOf(':') + 1));
+    if (hop.room === 'resolver') return this.checkDnsAnswer(hop);
+    if (hop.room === 'nat') this.entryPorts.set(hop.flow, hop.before.dst.slice(hop.before.dst.lastIndexOf(':') + 1));
     if (hop.choice !== undefined) return this.chosen(hop, hop.choice);
     return hop.result === 'delivered' && hop.container ? this.arrived(hop, hop.container) : null;
   }
@@ -121,14 +121,14 @@ export class PacketChecker {
     const own = this.rowOf(machine, network, choice);
     this.choices.set(flow, { machine, network, service, task: own.task });
     const balancer = this.cluster.machine(machine)!.network.state.balancers.get(network)?.get(service);
-    return balancer ? this.takesTurns(machine, balancer, choice) : null;
+    return balancer ? this.checkRoundRobin(machine, balancer, choice) : null;
   }
 
   /**
    * Round robin: while the backends stay the same, none is chosen twice before all have been chosen. A backend that was
    * removed and added again counts as new.
    */
-  private takesTurns(machine: string, balancer: VirtualService, choice: string): Violation | null {
+  private checkRoundRobin(machine: string, balancer: VirtualService, choice: string): Violation | null {
     const among = balancer.destinations.filter(({ weight }) => weight > 0);
     let round = this.rounds.get(balancer);
     const isSame = round?.among.length === among.length && among.every((one, i) => one === round!.among[i]);
@@ -147,7 +147,7 @@ export class PacketChecker {
   // ---- names
 
   /** A DNS answer matches the node's tables for the first of the container's networks that has the name. */
-  private named({ flow: id, machine, answer = [] }: Hop): Violation | null {
+  private checkDnsAnswer({ flow: id, machine, answer = [] }: Hop): Violation | null {
     const flow = this.cluster.fabric.state.flows.get(id);
     if (flow?.origin.kind !== 'container') return null;
     const { state } = this.cluster.machine(machine)!.network;
@@ -208,7 +208,7 @@ export class PacketChecker {
         `a packet for ${address}:${port} is delivered to ${sandbox.name}, ${what}`,
       );
     if (!own) return wrong('which does not have that address');
-    const door = this.doors.get(flow);
+    const door = this.entryPorts.get(flow);
     if (door !== undefined) {
       const open = [...sandbox.ingressPorts, ...sandbox.hostPorts].some(({ published }) => String(published) === door);
       return open ? null : wrong(`which does not publish port ${door}`);

@@ -7,7 +7,7 @@ import type { Node, Task } from '../../engine/store/objects.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
 import { isInUnequalGroup } from './convergence-checker.ts';
 import { amount, explanationOf, hasItem, notReady, occupants, unsatisfied, whyUnfit } from './placement-rules.ts';
-import { broken } from './task-checker.ts';
+import { taskViolation } from './task-checker.ts';
 
 const PENDING = 64;
 const ASSIGNED = 192;
@@ -27,8 +27,9 @@ export class PlacementChecker implements HistoryListener {
     for (const task of assigned(entry)) {
       const node = this.nodeOf(task);
       const why = notReady(node);
-      if (why) throw broken('S6 S9 only ready nodes get tasks', task, `is assigned although ${why}`);
-      if (task.status.err !== '') throw broken(EXPLAINED, task, `is assigned, and still says: ${task.status.err}`);
+      if (why) throw taskViolation('S6 S9 only ready nodes get tasks', task, `is assigned although ${why}`);
+      if (task.status.err !== '')
+        throw taskViolation(EXPLAINED, task, `is assigned, and still says: ${task.status.err}`);
     }
     // In a batch with assignments, the scheduler counts only the nodes that it filtered since the last success.
     const isExact = entry.writer === 'scheduler' && assigned(entry).next().done;
@@ -43,7 +44,7 @@ export class PlacementChecker implements HistoryListener {
   private checkPreassigned(task: Task): void {
     if (task.nodeId === '' || task.desiredState < RUNNING) return;
     const why = unsatisfied(task.spec.placement.constraints, this.nodeOf(task));
-    if (why) throw broken('S5 global services', task, `is made although ${why}`);
+    if (why) throw taskViolation('S5 global services', task, `is made although ${why}`);
   }
 
   private checkExplanation(task: Task): void {
@@ -56,7 +57,8 @@ export class PlacementChecker implements HistoryListener {
       isPreassigned ? [this.nodeOf(task)] : [...history.tables.node.values()],
     );
     const wanted = isPreassigned ? reasons : `no suitable node${reasons && ` (${reasons})`}`;
-    if (task.status.err !== wanted) throw broken(EXPLAINED, task, `is told "${task.status.err}", not "${wanted}"`);
+    if (task.status.err !== wanted)
+      throw taskViolation(EXPLAINED, task, `is told "${task.status.err}", not "${wanted}"`);
   }
 
   /** Checks the limits that several tasks of one entry share, once the entry is applied. */
@@ -64,7 +66,7 @@ export class PlacementChecker implements HistoryListener {
     for (const task of assigned(entry)) {
       const node = this.nodeOf(task);
       const why = whyUnfit(this.history, task, node);
-      if (why) throw broken('S7 tasks fit their node', task, `is assigned although ${why}`);
+      if (why) throw taskViolation('S7 tasks fit their node', task, `is assigned although ${why}`);
       this.checkGeneric(task);
     }
   }
@@ -75,20 +77,28 @@ export class PlacementChecker implements HistoryListener {
   private checkGeneric(task: Task): void {
     for (const { kind, value } of task.spec.reservations.generic)
       if (amount(task.assignedGeneric, kind) !== value)
-        throw broken('S7 tasks fit their node', task, `asked for ${value} of ${kind}, and was given others`);
+        throw taskViolation('S7 tasks fit their node', task, `asked for ${value} of ${kind}, and was given others`);
     for (const item of task.assignedGeneric)
       if (typeof item.value === 'string' && !hasItem(this.nodeOf(task), item))
-        throw broken('S7 tasks fit their node', task, `is given ${item.kind} ${item.value}, which its node has not`);
+        throw taskViolation(
+          'S7 tasks fit their node',
+          task,
+          `is given ${item.kind} ${item.value}, which its node has not`,
+        );
     for (const other of occupants(this.history, task.nodeId, task.id))
       for (const { kind, value } of other.assignedGeneric)
         if (typeof value === 'string' && task.assignedGeneric.some((one) => one.kind === kind && one.value === value))
-          throw broken('S7 tasks fit their node', task, `is given ${kind} ${value}, which ${other.id} has`);
+          throw taskViolation('S7 tasks fit their node', task, `is given ${kind} ${value}, which ${other.id} has`);
   }
 
   private nodeOf(task: Task): Node {
     const node = this.history.tables.node.get(task.nodeId);
     if (!node)
-      throw broken('S6 S9 only ready nodes get tasks', task, `is assigned to ${task.nodeId}, which is not there`);
+      throw taskViolation(
+        'S6 S9 only ready nodes get tasks',
+        task,
+        `is assigned to ${task.nodeId}, which is not there`,
+      );
     return node;
   }
 }

@@ -24,43 +24,43 @@ export function whyUnfit(
   node: Node,
   taken: Occupants = occupants,
 ): string | null {
-  for (const { why } of DEMANDS) {
+  for (const { why } of FILTERS) {
     const reason = why(history, task, node, taken);
     if (reason !== null) return reason;
   }
   return null;
 }
 
-interface Demand {
+interface Filter {
   readonly why: (history: CommittedHistory, task: Task, node: Node, taken: Occupants) => string | null;
   /** Builds a pending task's message from the count of nodes that fail this filter first: `1 node`, `2 nodes`. */
-  readonly says: (nodes: string) => string;
+  readonly explain: (nodes: string) => string;
 }
 
 /** The filters, in the scheduler's order. */
-const DEMANDS: readonly Demand[] = [
-  { why: (_, __, node) => notReady(node), says: (nodes) => `${nodes} not available for new tasks` },
-  { why: noRoom, says: (nodes) => `insufficient resources on ${nodes}` },
-  { why: missingPlugin, says: (nodes) => `missing plugin on ${nodes}` },
+const FILTERS: readonly Filter[] = [
+  { why: (_, __, node) => notReady(node), explain: (nodes) => `${nodes} not available for new tasks` },
+  { why: insufficientResources, explain: (nodes) => `insufficient resources on ${nodes}` },
+  { why: missingPlugin, explain: (nodes) => `missing plugin on ${nodes}` },
   {
     why: (_, { spec }, node) => unsatisfied(spec.placement.constraints, node),
-    says: (nodes) => `scheduling constraints not satisfied on ${nodes}`,
+    explain: (nodes) => `scheduling constraints not satisfied on ${nodes}`,
   },
-  { why: (_, task, node) => wrongPlatform(task, node), says: (nodes) => `unsupported platform on ${nodes}` },
-  { why: hostPortTaken, says: (nodes) => `host-mode port already in use on ${nodes}` },
-  { why: tooMany, says: () => 'max replicas per node limit exceed' },
+  { why: (_, task, node) => wrongPlatform(task, node), explain: (nodes) => `unsupported platform on ${nodes}` },
+  { why: hostPortTaken, explain: (nodes) => `host-mode port already in use on ${nodes}` },
+  { why: tooMany, explain: () => 'max replicas per node limit exceed' },
 ];
 
 /**
  * Returns Docker's message for why none of the nodes fits the task, most frequent reason first, or null if one fits.
  */
 export function explanationOf(history: CommittedHistory, task: Task, nodes: readonly Node[]): string | null {
-  const firsts = nodes.map((node) => DEMANDS.find(({ why }) => why(history, task, node, occupants) !== null));
+  const firsts = nodes.map((node) => FILTERS.find(({ why }) => why(history, task, node, occupants) !== null));
   if (firsts.includes(undefined)) return null;
-  return DEMANDS.map((demand) => ({ demand, count: firsts.filter((first) => first === demand).length }))
+  return FILTERS.map((demand) => ({ demand, count: firsts.filter((first) => first === demand).length }))
     .filter(({ count }) => count > 0)
     .sort((a, b) => b.count - a.count)
-    .map(({ demand, count }) => demand.says(count === 1 ? '1 node' : `${count} nodes`))
+    .map(({ demand, count }) => demand.explain(count === 1 ? '1 node' : `${count} nodes`))
     .join('; ');
 }
 
@@ -183,7 +183,7 @@ function missingPlugin({ tables }: CommittedHistory, task: Task, { description }
 // ---- room
 
 /** Describes the node's reservations including this task if they exceed its resources, or returns null. */
-function noRoom(history: CommittedHistory, task: Task, node: Node, taken: Occupants): string | null {
+function insufficientResources(history: CommittedHistory, task: Task, node: Node, taken: Occupants): string | null {
   const reservations = [task.spec.reservations];
   for (const other of taken(history, node.id, task.id)) reservations.push(heldBy(other, node));
   return overbooked(reservations, node);

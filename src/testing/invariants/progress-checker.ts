@@ -14,18 +14,18 @@ import type { Micros } from '../../protocol/events.ts';
 import { hasEndpoint, isFull, networksOfNode, vipNetworks } from './address-checker.ts';
 import type { CommittedHistory } from './committed-history.ts';
 import {
-  isHalfway,
+  differsFromSpec,
   isInUnequalGroup,
-  isOtherThan,
+  isMidUpdate,
+  isUnschedulable,
   portTaken,
   slotsOf,
   subnetTaken,
-  waitsForRoom,
 } from './convergence-checker.ts';
 import { type Wait, waitOfUpdate, waitToStart } from './deadline-rules.ts';
 import { isIdle } from './heartbeat-checker.ts';
 import { occupants, unsatisfied, whyUnfit } from './placement-rules.ts';
-import type { VerdictChecker } from './rejection-checker.ts';
+import type { RejectionChecker } from './rejection-checker.ts';
 import type { SlotLedger } from './slot-ledger.ts';
 import { Violation } from './violation.ts';
 
@@ -38,7 +38,7 @@ const COMPLETE = 576;
 const REMOVE = 800;
 /** The scheduler batches for up to 1 s and the reaper for 250 ms. Role changes are retried every 5 s. */
 const SOON = 4 * SECOND;
-const LOOK = SECOND;
+const CHECK_INTERVAL = SECOND;
 
 /** Pending work that follows from the committed state. */
 interface Duty {
@@ -49,12 +49,12 @@ interface Duty {
   readonly longest?: Micros;
 }
 
-export class IdleChecker {
+export class ProgressChecker {
   private readonly cluster: Cluster;
   private readonly history: CommittedHistory;
   private readonly ledger: SlotLedger;
-  private readonly verdicts: VerdictChecker;
-  private nextLook: Micros = 0;
+  private readonly rejections: RejectionChecker;
+  private nextCheck: Micros = 0;
   /** The term of the leader that owes the work. */
   private term = 0;
   private since = new Map<string, Micros>();
@@ -62,15 +62,15 @@ export class IdleChecker {
    * The last term with a leadership transfer. Raft drops proposals during a transfer, and only the next leader repeats
    * them.
    */
-  private handedOn = 0;
+  private lastTransferTerm = 0;
   /** The pending work, cached until the next write. */
   private known: { written: number; duties: readonly Duty[] } | null = null;
 
-  constructor(cluster: Cluster, history: CommittedHistory, ledger: SlotLedger, verdicts: VerdictChecker) {
+  constructor(cluster: Cluster, history: CommittedHistory, ledger: SlotLedger, verdicts: RejectionChecker) {
     this.cluster = cluster;
     this.history = history;
     this.ledger = ledger;
-    this.verdicts = verdicts;
+    this.rejections = verdicts;
     // If everything else was frozen too, no event ran and no check saw the freeze.
     cluster.kernel.onEventOf('daemon.resumed', () => this.since.clear());
   }
@@ -78,8 +78,8 @@ export class IdleChecker {
   /** Call after every event. */
   observe(): void {
     const { now } = this.cluster;
-    if (now < this.nextLook) return;
-    this.nextLook = now + LOOK;
+    if (now < this.nextCheck) return;
+    this.nextCheck = now + CHECK_INTERVAL;
     const leader = this.idleLeader();
     const term = leader?.swarm.state.manager?.leading?.term ?? 0;
     if (term !== this.term || !leader) {
@@ -87,7 +87,7 @@ export class IdleChecker {
       this.known = null;
     }
     this.term = term;
-    if (leader) this.look(now, term);
+    if (leader) this.check(now, term);
   }
 
   /** Returns the only leader if it has applied all committed entries and is idle. */
@@ -97,17 +97,17 @@ export class IdleChecker {
     const [leader] = leaders;
     if (leaders.length !== 1 || !leader) return null;
     const { term, leadTransferee } = leader.swarm.state.manager!.raftNode.raft;
-    if (leadTransferee !== null) this.handedOn = term;
-    if (term === this.handedOn || kernel.isFrozen(leader.name) || !isIdle(leader)) return null;
+    if (leadTransferee !== null) this.lastTransferTerm = term;
+    if (term === this.lastTransferTerm || kernel.isFrozen(leader.name) || !isIdle(leader)) return null;
     return leader.swarm.state.manager!.store.version === this.history.written ? leader : null;
   }
 
-  private look(now: Micros, term: number): void {
+  private check(now: Micros, term: number): void {
     const { written } = this.history;
     if (this.known?.written !== written) this.known = { written, duties: [...this.duties(term)] };
     const seen = new Map<string, Micros>();
     for (const { key, what, until, longest } of this.known.duties) {
-      if ((until !== undefined || longest !== undefined) && !this.history.hasTrueClocks) continue;
+      if ((until !== undefined || longest !== undefined) && !this.history.hasCorrectClocks) continue;
       const since = this.since.get(key) ?? now;
       seen.set(key, since);
       if (now - Math.max(since + (longest ?? 0), until ?? 0) >= SOON)
@@ -134,7 +134,7 @@ export class IdleChecker {
       if (!network.allocated && !subnetTaken(this.history, network))
         yield { key: network.id, what: `network ${network.spec.annotations.name} has its addresses to get` };
     for (const node of tables.node.values()) {
-      const what = this.dutyToNode(node) ?? this.verdicts.owedOn(node);
+      const what = this.dutyToNode(node) ?? this.rejections.pendingRejectionOn(node);
       if (what) yield { key: `${node.id} ${what}`, what: `node ${node.description?.hostname} ${what}` };
     }
     for (const node of tables.node.values())
@@ -155,7 +155,7 @@ export class IdleChecker {
     if (task.desiredState === COMPLETE && isFailed) return 'has failed, and is wanted still';
     if (task.desiredState !== RUNNING || (kind !== 'replicated' && kind !== 'global')) return null;
     if (state > RUNNING) return 'has ended, and is wanted still';
-    if (this.isForgotten(task, service)) return `is of version ${task.specVersion}, and no update is at work`;
+    if (this.missedUpdate(task, service)) return `is of version ${task.specVersion}, and no update is at work`;
     const node = this.history.tables.node.get(task.nodeId);
     if (task.nodeId === '') return null;
     if (!node || isLost(node)) return 'is wanted on a node that is lost or drained';
@@ -163,7 +163,7 @@ export class IdleChecker {
     if (!isOpen(node)) return null;
     // Replicas are moved by the update that changed the constraints, which may be slow or paused. With start-first, the
     // old task stays if the new one fails.
-    const isMoved = kind === 'global' || !(isHalfway(service) || this.ledger.mayOverlap(service.id));
+    const isMoved = kind === 'global' || !(isMidUpdate(service) || this.ledger.mayOverlap(service.id));
     if (unsatisfied(service.spec.task.placement.constraints, node) && isMoved)
       return 'is wanted on a node that its service does not go to';
     return null;
@@ -197,21 +197,21 @@ export class IdleChecker {
   }
 
   /** Returns true if the task runs an outdated spec although no update is in progress. */
-  private isForgotten(task: Task, service: Service): boolean {
+  private missedUpdate(task: Task, service: Service): boolean {
     const node = this.history.tables.node.get(task.nodeId);
     if (task.specVersion === service.specVersion || task.status.state !== RUNNING || !node || !isOpen(node))
       return false;
     // With start-first, the old task stays if the new one fails.
-    return !isHalfway(service) && !this.ledger.mayOverlap(service.id) && isOtherThan(task, service);
+    return !isMidUpdate(service) && !this.ledger.mayOverlap(service.id) && differsFromSpec(task, service);
   }
 
   private dutyToWaiting(task: Task): string | null {
     const { history } = this;
-    if (task.status.state === NEW) return waitsForRoom(history, task) ? null : 'has its addresses to get';
+    if (task.status.state === NEW) return isUnschedulable(history, task) ? null : 'has its addresses to get';
     if (isInUnequalGroup(history, task)) return null;
     const nodes = task.nodeId ? [history.tables.node.get(task.nodeId)] : history.tables.node.values();
     for (const node of nodes)
-      if (node && whyUnfit(history, task, node) === null && this.hasPlace(task, node))
+      if (node && whyUnfit(history, task, node) === null && this.isBelowMaxReplicas(task, node))
         return `fits on ${node.description?.hostname}, and waits`;
     // A global job's task is restarted on its node even if that node was removed, and then there is no node to filter.
     const isAsked = task.nodeId === '' || history.tables.node.has(task.nodeId);
@@ -219,7 +219,7 @@ export class IdleChecker {
   }
 
   /** Stopping tasks count towards the maximum replicas per node until they have ended. */
-  private hasPlace({ serviceId, spec }: Task, node: Node): boolean {
+  private isBelowMaxReplicas({ serviceId, spec }: Task, node: Node): boolean {
     const { maxReplicas } = spec.placement;
     if (maxReplicas === 0) return true;
     let there = 0;
@@ -247,11 +247,11 @@ export class IdleChecker {
         if (
           isOpen(node) &&
           !slots.has(node.id) &&
-          !this.history.wasReapedBare(service, node) &&
+          !this.history.wasReapedWithoutHistory(service, node) &&
           unsatisfied(task.placement.constraints, node) === null
         )
           return `has no task on ${node.description?.hostname}`;
-    if (mode.kind === 'replicated-job' && goesOn(service, [...this.history.tasksOfService(service.id)]))
+    if (mode.kind === 'replicated-job' && hasCompletionsToStart(service, [...this.history.tasksOfService(service.id)]))
       return `has completions left of ${mode.totalCompletions}, and room for another task`;
     if (mode.kind === 'global-job')
       for (const node of this.history.tables.node.values())
@@ -292,7 +292,7 @@ function dutyTo(object: Task | Service, { what, until, longest }: Wait): Duty {
  * Returns true if a job has completions left to start and may run more tasks. After a task is given up, it need not
  * start any.
  */
-function goesOn({ spec: { mode }, jobIteration }: Service, tasks: readonly Task[]): boolean {
+function hasCompletionsToStart({ spec: { mode }, jobIteration }: Service, tasks: readonly Task[]): boolean {
   if (mode.kind !== 'replicated-job') return false;
   const own = tasks.filter((task) => task.jobIteration === jobIteration);
   const completed = own.filter(({ status }) => status.state === COMPLETE).length;

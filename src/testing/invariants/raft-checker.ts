@@ -11,16 +11,16 @@ import { HandlingRules } from './raft/handling-rules.ts';
 import { LeadershipRules } from './raft/leadership-rules.ts';
 import { LogRules } from './raft/log-rules.ts';
 import { MembershipRules } from './raft/membership-rules.ts';
-import { isUnchanged, remember, type SeenMember, unseen } from './raft/observed-member.ts';
+import { isUnchanged, type ObservedMember, remember, unseen } from './raft/observed-member.ts';
 import { type Member, RaftRecord } from './raft/raft-record.ts';
 import { ReplicationRules } from './raft/replication-rules.ts';
-import type { Roster } from './running-managers.ts';
+import type { RunningManagers } from './running-managers.ts';
 
 export class RaftChecker {
   /** The number of checks of members whose state had changed. */
   checks = 0;
   readonly record: RaftRecord;
-  private readonly roster: Roster;
+  private readonly runningManagers: RunningManagers;
   private readonly elections: ElectionRules;
   private readonly logs: LogRules;
   private readonly replication: ReplicationRules;
@@ -28,14 +28,14 @@ export class RaftChecker {
   private readonly leadership: LeadershipRules;
   private readonly handling: HandlingRules | null;
   /** The list of running managers whose message handling is instrumented. */
-  private watched: Roster['running'] | null = null;
-  private readonly seen = new Map<RaftId, SeenMember>();
+  private watched: RunningManagers['running'] | null = null;
+  private readonly seen = new Map<RaftId, ObservedMember>();
 
   /** `ignoreSteps` turns off the check of how members handle each message. */
-  constructor(cluster: Cluster, roster: Roster, ignoreSteps = false) {
-    this.roster = roster;
+  constructor(cluster: Cluster, runningManagers: RunningManagers, ignoreSteps = false) {
+    this.runningManagers = runningManagers;
     this.handling = ignoreSteps ? null : new HandlingRules();
-    this.record = new RaftRecord(cluster, roster);
+    this.record = new RaftRecord(cluster, runningManagers);
     this.elections = new ElectionRules(this.record);
     this.logs = new LogRules(this.record);
     this.replication = new ReplicationRules(this.record);
@@ -46,42 +46,42 @@ export class RaftChecker {
   /** Call after every event. Returns true if a member's state has changed. Throws `Violation`. */
   observe(): boolean {
     const { checks } = this;
-    if (this.handling && this.watched !== this.roster.running) {
-      this.watched = this.roster.running;
+    if (this.handling && this.watched !== this.runningManagers.running) {
+      this.watched = this.runningManagers.running;
       for (const { manager } of this.watched) this.handling.watch(manager.raftNode.raft);
     }
     const members = this.record.refresh();
-    for (const member of members) this.look(member);
+    for (const member of members) this.checkMember(member);
     this.checkMessages();
     for (const member of members) {
       if (member.state.role !== 'leader') continue;
       this.replication.checkLeader(member);
-      this.membership.checkHeir(member);
+      this.membership.checkTransferee(member);
     }
     this.leadership.observe(members);
     return this.checks > checks;
   }
 
   private checkMessages(): void {
-    for (const { payload } of this.roster.sentByRaft) {
+    for (const { payload } of this.runningManagers.sentByRaft) {
       const { message } = payload as { message?: Message };
-      if (!message || this.record.forsaken.has(message.from)) continue;
+      if (!message || this.record.abandoned.has(message.from)) continue;
       this.elections.sent(message);
       this.membership.sent(message);
     }
   }
 
-  private look(member: Member): void {
+  private checkMember(member: Member): void {
     let seen = member.seen ?? this.seen.get(member.id);
-    if (!seen || (seen.life !== member.state && this.record.configurations.length === 0)) {
+    if (!seen || (seen.incarnation !== member.state && this.record.configurations.length === 0)) {
       this.record.adopt(member);
       seen = unseen();
       this.seen.set(member.id, seen);
     } else if (isUnchanged(seen, member)) return;
     member.seen = seen;
     this.checks++;
-    const isNewLife = seen.life !== member.state;
-    if (isNewLife) this.begins(member);
+    const isNewIncarnation = seen.incarnation !== member.state;
+    if (isNewIncarnation) this.startIncarnation(member);
     this.membership.appended(member, seen);
     this.leadership.changed(member, seen);
     this.elections.changed(member, seen);
@@ -89,16 +89,16 @@ export class RaftChecker {
     const before = this.record.configurationAt(seen.configurationIndex);
     const fresh = this.logs.newlyCommitted(member, seen);
     const newest = fresh.at(-1);
-    if (newest && seen.life !== null) this.replication.committed(newest, [before, member.state.configuration]);
+    if (newest && seen.incarnation !== null) this.replication.committed(newest, [before, member.state.configuration]);
     this.membership.changed(member, seen);
     remember(seen, member);
-    if (newest || truncated || isNewLife) this.elections.checkUpToDate();
-    if (!truncated && !isNewLife) return;
+    if (newest || truncated || isNewIncarnation) this.elections.checkUpToDate();
+    if (!truncated && !isNewIncarnation) return;
     this.replication.checkStillThere();
     this.replication.checkCounted(member.id);
   }
 
-  private begins({ id, machine }: Member): void {
+  private startIncarnation({ id, machine }: Member): void {
     // A member that returns with an empty disk is still bound by its earlier promises.
     this.record.lost.delete(id);
     this.record.machineOf.delete(id);

@@ -10,7 +10,7 @@ import type { Micros } from '../../protocol/events.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
 import { occupants, whyUnfit } from './placement-rules.ts';
 import type { SlotLedger } from './slot-ledger.ts';
-import { broken } from './task-checker.ts';
+import { taskViolation } from './task-checker.ts';
 
 const PENDING = 64;
 const ASSIGNED = 192;
@@ -25,7 +25,7 @@ const MOST_FAILURES = 5;
 const FAILURES_COUNT: Micros = 5 * 60 * 1_000_000;
 const UNSURE: Micros = 1_000_000;
 
-export class ChoiceChecker implements HistoryListener {
+export class RankingChecker implements HistoryListener {
   private readonly history: CommittedHistory;
   private readonly ledger: SlotLedger;
   /** Task failure times on the leader's clock, by node, service and spec version. A new leader starts over. */
@@ -44,7 +44,7 @@ export class ChoiceChecker implements HistoryListener {
       this.leader = this.history.leaderOf(entry.term);
     }
     this.term = entry.term;
-    if (entry.writer === 'replicated') this.checkVictims(entry);
+    if (entry.writer === 'replicated') this.checkScaleDown(entry);
     for (const { kind, action, object, old } of entry.changes)
       if (kind === 'task' && action === 'update') this.noteFailure(object as Task, old as Task);
   }
@@ -107,7 +107,7 @@ export class ChoiceChecker implements HistoryListener {
       for (const task of placed) {
         const more = onNode(task.nodeId) - onNode(node.id);
         if (more > 1 || (more === 1 && others(task.nodeId) > others(node.id)))
-          throw broken(
+          throw taskViolation(
             'S8 the emptiest node is chosen',
             task,
             `is one of ${onNode(task.nodeId)} on its node, beside ${others(task.nodeId)} others; ${node.description?.hostname} got ${onNode(node.id)} beside ${others(node.id)}`,
@@ -127,7 +127,7 @@ export class ChoiceChecker implements HistoryListener {
       const load = this.load(task, node);
       const worse = best.surely > load.atMost || (best.surely === load.atMost && isMore(best.tasks, load.tasks));
       if (worse)
-        throw broken(
+        throw taskViolation(
           'S8 the emptiest node is chosen',
           task,
           `is given to ${chosen.description?.hostname} (${best.tasks}), ${node.description?.hostname} has ${load.tasks}`,
@@ -161,7 +161,7 @@ export class ChoiceChecker implements HistoryListener {
    */
   private decidedAt({ meta }: Task): Micros {
     const { history, leader } = this;
-    const isTrue = leader === undefined ? history.hasTrueClocks : !history.everWrong.has(leader);
+    const isTrue = leader === undefined ? history.hasCorrectClocks : !history.everWrongClock.has(leader);
     return isTrue ? meta.updatedAt : history.timeOf(leader);
   }
 
@@ -171,7 +171,7 @@ export class ChoiceChecker implements HistoryListener {
    * Checks which tasks a scale-down removes, for services with one assigned task per slot. Other checkers cover the
    * rest.
    */
-  private checkVictims({ changes }: CommittedEntry): void {
+  private checkScaleDown({ changes }: CommittedEntry): void {
     const gone = new Set<string>();
     const services = new Set<string>();
     for (const { kind, action, object, old } of changes) {
@@ -187,23 +187,23 @@ export class ChoiceChecker implements HistoryListener {
       const others = changes.some(
         ({ object, action }) => action !== 'remove' && (object as Task).serviceId === id && !gone.has(object.id),
       );
-      if (service && !others) this.checkVictimsOf(service, gone);
+      if (service && !others) this.checkScaleDownOf(service, gone);
     }
   }
 
-  private checkVictimsOf({ id, spec }: Service, gone: ReadonlySet<string>): void {
+  private checkScaleDownOf({ id, spec }: Service, gone: ReadonlySet<string>): void {
     // If restarts are limited, slots that have only finished tasks count too.
     const { condition, maxAttempts } = spec.task.restart;
     if (condition !== 'any' || maxAttempts > 0) return;
     const live = [...this.history.tasksOfService(id)].filter(({ desiredState }) => desiredState <= RUNNING);
     const slots = new Set(live.map(({ slot }) => slot));
     if (slots.size !== live.length) return;
-    const order = inOrderOfKeeping(live);
+    const order = inScaleDownOrder(live);
     const firstGone = order.findIndex((task) => gone.has(task.id));
     const other = order.findLast((task, at) => at > firstGone && !gone.has(task.id));
     const victim = order[firstGone];
     if (victim && other)
-      throw broken('S8 who goes first', victim, `goes, and slot ${other.slot} stays, which is to go before it`);
+      throw taskViolation('S8 who goes first', victim, `goes, and slot ${other.slot} stays, which is to go before it`);
   }
 
   /**
@@ -221,7 +221,7 @@ export class ChoiceChecker implements HistoryListener {
       if (how !== 'new' && !isRestart) continue;
       if (task.nodeId === '' || this.isUpdated(task) || this.isRunAgain(task)) continue;
       if (!node || node.status.state === 'down' || node.spec.availability !== 'active')
-        throw broken(
+        throw taskViolation(
           'S6 paused nodes get nothing new',
           task,
           `is made for ${node?.description?.hostname}, which is ${node?.status.state} and on ${node?.spec.availability}`,
@@ -255,8 +255,9 @@ export class ChoiceChecker implements HistoryListener {
       for (const { slot, desiredState } of this.history.tasksOfService(task.serviceId))
         if (desiredState < REMOVE) used.add(slot);
       for (let slot = 1; slot < task.slot; slot++)
-        if (!used.has(slot)) throw broken('S4 the lowest slots are used', task, `is made while slot ${slot} is free`);
-      if (task.slot < 1) throw broken('S4 the lowest slots are used', task, 'has no number');
+        if (!used.has(slot))
+          throw taskViolation('S4 the lowest slots are used', task, `is made while slot ${slot} is free`);
+      if (task.slot < 1) throw taskViolation('S4 the lowest slots are used', task, 'has no number');
     }
   }
 }
@@ -265,7 +266,7 @@ export class ChoiceChecker implements HistoryListener {
  * Sorts tasks by how long a scale-down keeps them. Each task is numbered within its node, running tasks and lower slots
  * first, and lower numbers are kept longer. Unassigned tasks are removed first.
  */
-function inOrderOfKeeping(tasks: readonly Task[]): Task[] {
+function inScaleDownOrder(tasks: readonly Task[]): Task[] {
   const bySlot = tasks.toSorted((a, b) => Number(isRunning(b)) - Number(isRunning(a)) || a.slot - b.slot);
   const nth = (task: Task): number =>
     task.nodeId === '' ? tasks.length : bySlot.filter(({ nodeId }) => nodeId === task.nodeId).indexOf(task);

@@ -8,14 +8,14 @@ import type { Node, Task } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
 import { amount, hasItem, unsatisfied } from './placement-rules.ts';
-import { broken } from './task-checker.ts';
+import { taskViolation } from './task-checker.ts';
 
 const RUNNING = 512;
 const COMPLETE = 576;
 const ORPHANED = 832;
 const DAY: Micros = 24 * 3600 * 1_000_000;
 
-export class VerdictChecker implements HistoryListener {
+export class RejectionChecker implements HistoryListener {
   private readonly history: CommittedHistory;
   /** When each node last went down, by the clock of the leader that wrote it. */
   private readonly downSince = new Map<string, Micros>();
@@ -50,7 +50,7 @@ export class VerdictChecker implements HistoryListener {
   }
 
   /** Returns why one of the tasks that a node had at its last write must still be rejected, or null. */
-  owedOn(node: Node): string | null {
+  pendingRejectionOn(node: Node): string | null {
     const suspects = this.suspects.get(node.id);
     if (!suspects) return null;
     // Later changes to a service are handled by its update, not by the enforcer.
@@ -64,7 +64,7 @@ export class VerdictChecker implements HistoryListener {
 
   private checkRejected(task: Task): void {
     const node = this.history.tables.node.get(task.nodeId)!;
-    const wrong = (why: string) => broken('S9 healthy tasks go on', task, `is rejected, though ${why}`);
+    const wrong = (why: string) => taskViolation('S9 healthy tasks go on', task, `is rejected, though ${why}`);
     if (node.spec.availability !== 'active') throw wrong(`its node is on ${node.spec.availability}`);
     if (!isLive(task)) throw wrong('it has ended, or is to');
     if (!this.whyMisplaced(task, node, this.liveOn(node))) throw wrong('it fits its node');
@@ -102,11 +102,11 @@ export class VerdictChecker implements HistoryListener {
   }
 
   private checkOrphaned(task: Task): void {
-    if (!this.history.hasTrueClocks) return;
+    if (!this.history.hasCorrectClocks) return;
     const isDown = this.history.tables.node.get(task.nodeId)?.status.state === 'down';
     const down = isDown ? task.meta.updatedAt - this.downSince.get(task.nodeId)! : 0;
     if (down < DAY)
-      throw broken('S9 healthy tasks go on', task, `is orphaned, its node has been down for ${down / 1e6} s`);
+      throw taskViolation('S9 healthy tasks go on', task, `is orphaned, its node has been down for ${down / 1e6} s`);
   }
 }
 

@@ -10,7 +10,7 @@ import type { StoreEntry } from '../../engine/manager/manager-state.ts';
 import type { ObjectKind, StoreObject } from '../../engine/store/objects.ts';
 import type { StoreState } from '../../engine/store/store.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
-import type { Roster, RunningManager } from './running-managers.ts';
+import type { RunningManager, RunningManagers } from './running-managers.ts';
 import { Violation } from './violation.ts';
 
 interface Followed {
@@ -29,15 +29,15 @@ function follow(running: RunningManager): Followed {
 
 export class ReplicaChecker implements HistoryListener {
   private readonly cluster: Cluster;
-  private readonly roster: Roster;
+  private readonly runningManagers: RunningManagers;
   private readonly history: CommittedHistory;
   /** In the order of the running managers. */
   private followed: Followed[] = [];
-  private listed: Roster['running'] = [];
+  private listed: RunningManagers['running'] = [];
 
-  constructor(cluster: Cluster, roster: Roster, history: CommittedHistory) {
+  constructor(cluster: Cluster, runningManagers: RunningManagers, history: CommittedHistory) {
     this.cluster = cluster;
-    this.roster = roster;
+    this.runningManagers = runningManagers;
     this.history = history;
   }
 
@@ -61,7 +61,7 @@ export class ReplicaChecker implements HistoryListener {
 
   /** I15. Call after every event. */
   observe(): void {
-    if (this.listed !== this.roster.running) this.followRunning();
+    if (this.listed !== this.runningManagers.running) this.followRunning();
     for (const seen of this.followed) {
       const { name, manager } = seen.running;
       const { store, raftNode } = manager.state;
@@ -78,7 +78,7 @@ export class ReplicaChecker implements HistoryListener {
   }
 
   private followRunning(): void {
-    this.listed = this.roster.running;
+    this.listed = this.runningManagers.running;
     this.followed = this.listed.map(
       (one) => this.followed.find(({ running }) => running.manager === one.manager) ?? follow(one),
     );

@@ -15,7 +15,7 @@ export interface RunningManager {
   readonly raft: RaftState;
 }
 
-export class Roster {
+export class RunningManagers {
   /** In the order of the machines. */
   running: readonly RunningManager[] = [];
   /** Messages sent since the last check, oldest first, without gossip. */

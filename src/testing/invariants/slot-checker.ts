@@ -9,8 +9,8 @@ import type { Micros } from '../../protocol/events.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
 import { LONGEST_WAIT } from './deadline-rules.ts';
 import { isPerNode } from './placement-rules.ts';
-import { heardOfAt, isLetGo, type SlotLedger, type TaskRecord } from './slot-ledger.ts';
-import { broken } from './task-checker.ts';
+import { isReleased, lastReportAt, type SlotLedger, type TaskRecord } from './slot-ledger.ts';
+import { taskViolation } from './task-checker.ts';
 
 const RUNNING = 512;
 const COMPLETE = 576;
@@ -58,7 +58,7 @@ export class SlotChecker implements HistoryListener {
       if (!service) continue;
       if (action === 'create') this.checkRestart(service, task);
       if (action === 'create' || task.desiredState !== (old as Task).desiredState) this.checkNumber(service, task);
-      if (isLetGo(task, old as Task | undefined)) this.checkStart(service, task, entry);
+      if (isReleased(task, old as Task | undefined)) this.checkStart(service, task, entry);
       if (action === 'update') this.checkReplaced(service, task, old as Task, entry.index);
     }
   }
@@ -75,7 +75,7 @@ export class SlotChecker implements HistoryListener {
       );
     const most = this.ledger.mayOverlap(service.id) ? 2 : 1;
     if (meant.length > most)
-      throw broken('S3 one task per slot', task, `is one of ${meant.length} that are meant to run in the slot`);
+      throw taskViolation('S3 one task per slot', task, `is one of ${meant.length} that are meant to run in the slot`);
   }
 
   /** S12: checks that the restart policy allows this restart. */
@@ -98,19 +98,19 @@ export class SlotChecker implements HistoryListener {
     const { condition, maxAttempts, delay } = replaces.spec.restart;
     const isJob = replaces.jobIteration !== null;
     if (condition === 'none')
-      throw broken('S12 restart policy', task, `replaces ${replaces.id}, which is never to be restarted`);
+      throw taskViolation('S12 restart policy', task, `replaces ${replaces.id}, which is never to be restarted`);
     if (replaces.status.state === COMPLETE && (condition === 'on-failure' || isJob))
-      throw broken('S12 restart policy', task, `replaces ${replaces.id}, which has completed`);
+      throw taskViolation('S12 restart policy', task, `replaces ${replaces.id}, which has completed`);
     const startsAtOnce = task.desiredState >= RUNNING && task.desiredState <= COMPLETE;
     if (startsAtOnce && delay > 0 && !record.fromDrained && service.spec.mode.kind === 'replicated')
-      throw broken('S12 restart delay', task, `replaces ${replaces.id}, and is to start at once`);
+      throw taskViolation('S12 restart delay', task, `replaces ${replaces.id}, and is to start at once`);
     if (maxAttempts === 0) return;
     const counted = this.counted(key, replaces);
     const known = this.restarts.get(key);
     const earlier = known?.specVersion === task.specVersion ? known : { made: [], more: 0 };
     this.restarts.set(key, { ...earlier, specVersion: task.specVersion, made: [...earlier.made, record] });
     if (counted.least >= maxAttempts)
-      throw broken(
+      throw taskViolation(
         'S12 restart attempts',
         task,
         `is restart ${counted.least + 1} of its slot, ${maxAttempts} are allowed`,
@@ -124,8 +124,8 @@ export class SlotChecker implements HistoryListener {
     const { made, more } = known;
     const { window } = task.spec.restart;
     if (window === 0) return { least: made.length, most: made.length + more };
-    if (!this.history.hasTrueClocks) return { least: 0, most: made.length + more };
-    const failedAt = heardOfAt(task);
+    if (!this.history.hasCorrectClocks) return { least: 0, most: made.length + more };
+    const failedAt = lastReportAt(task);
     const within = made.filter(({ created: { at } }) => at > failedAt - window && at < failedAt).length;
     return { least: within, most: within + more };
   }
@@ -145,7 +145,7 @@ export class SlotChecker implements HistoryListener {
     if (task.desiredState >= REMOVE) return;
     for (const other of this.history.tasksOfSlot(service, task))
       if (other.desiredState <= RUNNING || this.ledger.record(other.id)?.created.index === index) return;
-    throw broken('S12 restart policy', task, 'has ended, and nothing takes its place');
+    throw taskViolation('S12 restart policy', task, 'has ended, and nothing takes its place');
   }
 
   /**
@@ -169,10 +169,10 @@ export class SlotChecker implements HistoryListener {
   }
 
   /** S3, S12: checks that a replacement does not start too early. */
-  private checkStart(service: Service, task: Task, { at: truly }: CommittedEntry): void {
+  private checkStart(service: Service, task: Task, { at: trueTime }: CommittedEntry): void {
     const record = this.ledger.record(task.id);
     if (!record) return;
-    const now = { at: task.meta.updatedAt, truly };
+    const now = { at: task.meta.updatedAt, trueTime };
     if (!this.kept.has(task.id)) this.checkDelay(task, record, now);
     // A new leader does not know what its predecessor was waiting for.
     if (record.term !== this.term) return;
@@ -188,7 +188,7 @@ export class SlotChecker implements HistoryListener {
     if (others.length !== 1 || !other || stopped?.index !== record.created.index) return;
     const unreachable = record.fromDown || (other.nodeId !== '' && this.ledger.lastDown(other.nodeId) >= stopped.index);
     if (!unreachable && this.ledger.passed(stopped, now) < LONGEST_WAIT)
-      throw broken(
+      throw taskViolation(
         'S3 stop before start',
         task,
         `is to start ${this.ledger.passed(stopped, now) / 1e6} s after ${other.id} was told to stop, which still runs`,
@@ -208,13 +208,13 @@ export class SlotChecker implements HistoryListener {
   private checkDelay(
     task: Task,
     { how, replaces, fromDrained, created }: TaskRecord,
-    now: { at: Micros; truly: Micros },
+    now: { at: Micros; trueTime: Micros },
   ): void {
     if (how !== 'restart' || !replaces || fromDrained) return;
     // Either task's delay may apply, because a new leader uses the replacement's.
     const delay = Math.min(replaces.spec.restart.delay, task.spec.restart.delay);
     if (this.ledger.passed(created, now) < delay - ROUNDED)
-      throw broken(
+      throw taskViolation(
         'S12 restart delay',
         task,
         `is to start after ${this.ledger.passed(created, now) / 1e6} s, the delay is ${delay / 1e6} s`,

@@ -13,16 +13,16 @@ const COMPLETE = 576;
 const A_MOMENT: Micros = 1_000_000;
 
 /** When a decision was made: its log index, the time on the leader's clock, and simulation time. */
-export interface Moment {
+export interface DecisionTime {
   readonly index: number;
   readonly at: Micros;
-  readonly truly: Micros;
+  readonly trueTime: Micros;
 }
 
 export interface TaskRecord {
   readonly id: string;
   readonly serviceId: string;
-  readonly created: Moment;
+  readonly created: DecisionTime;
   /** The term of the leader that created the task. A leader's in-memory state ends with its term. */
   readonly term: number;
   /**
@@ -36,14 +36,14 @@ export interface TaskRecord {
    * True if the predecessor was told to stop in the same write. A start-first update does that only once the new task
    * runs.
    */
-  readonly stopsIt: boolean;
+  readonly stopsPredecessor: boolean;
   /** True if the predecessor's node was drained, or (next field) down. The replacement then need not wait. */
   readonly fromDrained: boolean;
   readonly fromDown: boolean;
   /** When it was told to stop, with its node at that time. The next fields say when it ran and ended. */
-  stopped: (Moment & { readonly nodeId: string }) | null;
-  ran: Moment | null;
-  ended: Moment | null;
+  stopped: (DecisionTime & { readonly nodeId: string }) | null;
+  ran: DecisionTime | null;
+  ended: DecisionTime | null;
 }
 
 export class SlotLedger implements HistoryListener {
@@ -58,8 +58,8 @@ export class SlotLedger implements HistoryListener {
    * When each node was last down, and (next field) last down or drained. Rescheduling that this triggered continues
    * after the node returns.
    */
-  private readonly down = new Map<string, Moment>();
-  private readonly lost = new Map<string, Moment>();
+  private readonly down = new Map<string, DecisionTime>();
+  private readonly lost = new Map<string, DecisionTime>();
 
   constructor(history: CommittedHistory) {
     this.history = history;
@@ -73,9 +73,9 @@ export class SlotLedger implements HistoryListener {
    * Returns the most time that may have passed between two decisions, in simulation time or on the leader's clock. It
    * is unknown if a clock changed in between, because timers follow the clock's rate at each instant.
    */
-  passed(from: Moment, to: Omit<Moment, 'index'>): Micros {
-    if (this.history.clocksChangedAt >= from.truly) return Number.POSITIVE_INFINITY;
-    return Math.max(to.at - from.at, to.truly - from.truly);
+  passed(from: DecisionTime, to: Omit<DecisionTime, 'index'>): Micros {
+    if (this.history.clocksChangedAt >= from.trueTime) return Number.POSITIVE_INFINITY;
+    return Math.max(to.at - from.at, to.trueTime - from.trueTime);
   }
 
   mayOverlap(serviceId: string): boolean {
@@ -88,7 +88,7 @@ export class SlotLedger implements HistoryListener {
   }
 
   /** When the node was last down or drained. */
-  lastLost(nodeId: string): Moment | undefined {
+  lastLost(nodeId: string): DecisionTime | undefined {
     return this.lost.get(nodeId);
   }
 
@@ -97,11 +97,11 @@ export class SlotLedger implements HistoryListener {
     return node === undefined || node.status.state === 'down';
   }
 
-  private nodeChanged({ index, at: truly }: CommittedEntry, node: Node, old: Node | undefined): void {
-    const moment = { index, at: node.meta.updatedAt, truly };
+  private nodeChanged({ index, at: trueTime }: CommittedEntry, node: Node, old: Node | undefined): void {
+    const time = { index, at: node.meta.updatedAt, trueTime };
     const was = old ?? node;
-    if (was.status.state === 'down' || node.status.state === 'down') this.down.set(node.id, moment);
-    if (isLost(was) || isLost(node)) this.lost.set(node.id, moment);
+    if (was.status.state === 'down' || node.status.state === 'down') this.down.set(node.id, time);
+    if (isLost(was) || isLost(node)) this.lost.set(node.id, time);
   }
 
   before(entry: CommittedEntry): void {
@@ -112,13 +112,13 @@ export class SlotLedger implements HistoryListener {
         if (update?.order === 'start-first' || rollback?.order === 'start-first') this.startFirst.add(object.id);
       }
       if (kind !== 'task') continue;
-      if (action === 'create') this.born(entry, object as Task);
+      if (action === 'create') this.created(entry, object as Task);
       else if (action === 'remove') this.records.delete(object.id);
       else this.changed(entry, object as Task, old as Task);
     }
   }
 
-  private born(entry: CommittedEntry, task: Task): void {
+  private created(entry: CommittedEntry, task: Task): void {
     const { tables } = this.history;
     const service = tables.service.get(task.serviceId);
     const others = service ? [...this.history.tasksOfSlot(service, task)] : [];
@@ -128,7 +128,7 @@ export class SlotLedger implements HistoryListener {
     const live = others.filter(
       (other) => !isBegun && other.desiredState <= COMPLETE && other.jobIteration === task.jobIteration,
     );
-    const ended = live.find((other) => isOver(other, tables.node.get(other.nodeId)));
+    const ended = live.find((other) => needsReplacement(other, tables.node.get(other.nodeId)));
     const older = live.find((other) => other.specVersion !== task.specVersion);
     const forOlder = older && live.some((other) => this.wasLost(other, entry.at)) ? 'replacement' : 'update';
     const replaces = ended ?? older ?? null;
@@ -136,11 +136,11 @@ export class SlotLedger implements HistoryListener {
     this.records.set(task.id, {
       id: task.id,
       serviceId: task.serviceId,
-      created: { index: entry.index, at: task.meta.createdAt, truly: entry.at },
+      created: { index: entry.index, at: task.meta.createdAt, trueTime: entry.at },
       term: entry.term,
       how: ended ? (ended.specVersion === task.specVersion ? 'restart' : 'replacement') : older ? forOlder : 'new',
       replaces,
-      stopsIt: entry.changes.some(
+      stopsPredecessor: entry.changes.some(
         ({ object }) => object.id === replaces?.id && (object as Task).desiredState > COMPLETE,
       ),
       fromDrained: node?.spec.availability === 'drain',
@@ -158,29 +158,28 @@ export class SlotLedger implements HistoryListener {
   private wasLost({ id, nodeId, desiredState }: Task, now: Micros): boolean {
     const [lost, record] = [this.lost.get(nodeId), this.records.get(id)];
     if (!lost || !record || lost.index <= record.created.index) return false;
-    return desiredState === READY || now - lost.truly < A_MOMENT;
+    return desiredState === READY || now - lost.trueTime < A_MOMENT;
   }
 
   private changed(entry: CommittedEntry, task: Task, old: Task): void {
     const record = this.records.get(task.id);
     if (!record) return;
-    const moment = { index: entry.index, at: task.meta.updatedAt, truly: entry.at };
-    if (task.desiredState > COMPLETE && old.desiredState <= COMPLETE)
-      record.stopped = { nodeId: task.nodeId, ...moment };
-    if (task.status.state >= RUNNING) record.ran ??= moment;
-    if (task.status.state > RUNNING) record.ended ??= moment;
+    const time = { index: entry.index, at: task.meta.updatedAt, trueTime: entry.at };
+    if (task.desiredState > COMPLETE && old.desiredState <= COMPLETE) record.stopped = { nodeId: task.nodeId, ...time };
+    if (task.status.state >= RUNNING) record.ran ??= time;
+    if (task.status.state > RUNNING) record.ended ??= time;
   }
 }
 
 /**
  * Returns when a manager last received the task's status, on that manager's clock, or else the status's own timestamp.
  */
-export function heardOfAt({ status }: Task): Micros {
+export function lastReportAt({ status }: Task): Micros {
   return status.appliedAt ?? status.timestamp;
 }
 
 /** Returns true if the task must be replaced: it has ended, or its node is removed, down or drained. */
-export function isOver(task: Task, node: Node | undefined): boolean {
+export function needsReplacement(task: Task, node: Node | undefined): boolean {
   if (task.status.state > RUNNING) return true;
   if (task.nodeId === '') return false;
   return node === undefined || isLost(node);
@@ -191,6 +190,6 @@ function isLost({ status, spec }: Node): boolean {
 }
 
 /** Returns true if this change lets a delayed task start. */
-export function isLetGo(task: Task, old: Task | undefined): boolean {
+export function isReleased(task: Task, old: Task | undefined): boolean {
   return old?.desiredState === READY && task.desiredState > READY && task.desiredState <= COMPLETE;
 }

@@ -5,13 +5,13 @@
  */
 import type { Cluster } from '../../engine/cluster.ts';
 import type { RaftState } from '../../engine/raft/state.ts';
-import type { Roster, RunningManager } from './running-managers.ts';
+import type { RunningManager, RunningManagers } from './running-managers.ts';
 import { Violation } from './violation.ts';
 
 const RULE = 'I14 snapshots as set';
 
 /** A member's log position at the last check. */
-interface Seen {
+interface LogPosition {
   readonly running: RunningManager;
   applied: number;
   offset: number;
@@ -20,38 +20,38 @@ interface Seen {
 
 export class SnapshotChecker {
   private readonly cluster: Cluster;
-  private readonly roster: Roster;
-  private listed: Roster['running'] = [];
-  private seen: Seen[] = [];
+  private readonly runningManagers: RunningManagers;
+  private listed: RunningManagers['running'] = [];
+  private seen: LogPosition[] = [];
   /** Machines that have received a snapshot in this event. */
   private readonly restored = new Set<string>();
 
-  constructor(cluster: Cluster, roster: Roster) {
+  constructor(cluster: Cluster, runningManagers: RunningManagers) {
     this.cluster = cluster;
-    this.roster = roster;
+    this.runningManagers = runningManagers;
     cluster.kernel.onEventOf('raft.snapshot.restored', ({ machine }) => this.restored.add(machine!));
   }
 
   /** Call after every event. Throws `Violation`. */
   observe(): void {
-    if (this.listed !== this.roster.running) {
-      this.listed = this.roster.running;
-      this.seen = this.listed.map((running) => ({ running, ...placeOf(running.raft) }));
+    if (this.listed !== this.runningManagers.running) {
+      this.listed = this.runningManagers.running;
+      this.seen = this.listed.map((running) => ({ running, ...logPositionOf(running.raft) }));
     }
     for (const seen of this.seen) {
       const { name, raft } = seen.running;
       if (seen.applied === raft.log.applied && seen.snapshot === (raft.log.snapshot?.index ?? 0)) continue;
       if (!this.restored.delete(name)) this.check(seen);
-      ({ applied: seen.applied, offset: seen.offset, snapshot: seen.snapshot } = placeOf(raft));
+      ({ applied: seen.applied, offset: seen.offset, snapshot: seen.snapshot } = logPositionOf(raft));
     }
   }
 
-  private check(before: Seen): void {
+  private check(before: LogPosition): void {
     const { name, manager, raft } = before.running;
     const [swarm] = manager.state.store.tables.cluster.values();
     if (!swarm || raft.log.pendingSnapshot !== null || this.cluster.hardware.machine(name).disk.full) return;
     const { snapshotInterval: interval, logEntriesForSlowFollowers: kept } = swarm.spec.raft;
-    const { applied, offset, snapshot } = placeOf(raft);
+    const { applied, offset, snapshot } = logPositionOf(raft);
     const wrong = (what: string): Violation =>
       new Violation(
         RULE,
@@ -67,6 +67,6 @@ export class SnapshotChecker {
   }
 }
 
-function placeOf({ log }: RaftState): Omit<Seen, 'running'> {
+function logPositionOf({ log }: RaftState): Omit<LogPosition, 'running'> {
   return { applied: log.applied, offset: log.offset, snapshot: log.snapshot?.index ?? 0 };
 }

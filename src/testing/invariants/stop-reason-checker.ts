@@ -6,11 +6,11 @@
 import type { Service, Task } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
-import { isOtherThan } from './convergence-checker.ts';
+import { differsFromSpec } from './convergence-checker.ts';
 import { jsonOf } from './memoize.ts';
 import { unsatisfied } from './placement-rules.ts';
-import { isOver, type SlotLedger } from './slot-ledger.ts';
-import { broken } from './task-checker.ts';
+import { needsReplacement, type SlotLedger } from './slot-ledger.ts';
+import { taskViolation } from './task-checker.ts';
 
 const READY = 384;
 const COMPLETE = 576;
@@ -20,7 +20,7 @@ const TURN = 1_000_000;
 /** It may also come with the writer's next write, which slow disks and lossy links delay by up to this long. */
 const LATE_TURN = 30_000_000;
 
-export class ReasonChecker implements HistoryListener {
+export class StopReasonChecker implements HistoryListener {
   private readonly history: CommittedHistory;
   private readonly ledger: SlotLedger;
   /** Index of the last entry of each writer. */
@@ -38,27 +38,27 @@ export class ReasonChecker implements HistoryListener {
       if (was.desiredState > COMPLETE || task.desiredState <= COMPLETE) continue;
       const service = this.history.tables.service.get(task.serviceId);
       if (!service || this.hasReason(service, was)) continue;
-      if (this.lostOfLate(was, { at: task.meta.updatedAt, truly: entry.at }, entry.writer)) continue;
+      if (this.wasLostRecently(was, { at: task.meta.updatedAt, trueTime: entry.at }, entry.writer)) continue;
       if (task.desiredState < REMOVE || !isSurplus(service, was))
-        throw broken('S9 healthy tasks go on', task, 'is told to stop for no reason');
+        throw taskViolation('S9 healthy tasks go on', task, 'is told to stop for no reason');
     }
   }
 
   /**
    * Returns true if the node's loss is recent enough to be the reason. A delayed task is replaced only after its delay.
    */
-  private lostOfLate(was: Task, now: { at: Micros; truly: Micros }, writer: string): boolean {
+  private wasLostRecently(was: Task, now: { at: Micros; trueTime: Micros }, writer: string): boolean {
     const lost = this.ledger.lastLost(was.nodeId);
     if (!lost) return false;
     const heldBack = was.desiredState === READY;
     if (heldBack) return lost.index > (this.ledger.record(was.id)?.created.index ?? 0);
     const isNextTurn = lost.index > (this.wrote.get(writer) ?? 0);
-    return Math.min(now.at - lost.at, now.truly - lost.truly) < (isNextTurn ? LATE_TURN : TURN);
+    return Math.min(now.at - lost.at, now.trueTime - lost.trueTime) < (isNextTurn ? LATE_TURN : TURN);
   }
 
   private hasReason(service: Service, task: Task): boolean {
     const node = this.history.tables.node.get(task.nodeId);
-    if (isOver(task, node) || isOutdated(task, service)) return true;
+    if (needsReplacement(task, node) || isOutdated(task, service)) return true;
     if (node && unsatisfied(service.spec.task.placement.constraints, node) !== null) return true;
     if (task.jobIteration !== null && task.jobIteration !== service.jobIteration) return true;
     for (const other of this.history.tasksOfSlot(service, task))
@@ -93,13 +93,13 @@ export class ReasonChecker implements HistoryListener {
       const task = object as Task;
       if (kind !== 'task' || task.serviceId !== service.id) continue;
       if (action === 'create' && this.ledger.record(task.id)?.how === 'new' && live.size > replicas)
-        throw broken(
+        throw taskViolation(
           'S4 as many as asked for',
           task,
           `is made, with it ${live.size} slots are in use for ${replicas} replicas`,
         );
       if (action === 'update' && task.desiredState === REMOVE && all.size < replicas)
-        throw broken(
+        throw taskViolation(
           'S9 healthy tasks go on',
           task,
           `is to go, which leaves ${all.size} slots for ${replicas} replicas`,
@@ -115,7 +115,7 @@ export class ReasonChecker implements HistoryListener {
 function isOutdated(task: Task, service: Service): boolean {
   if (task.specVersion === service.specVersion) return false;
   const isMoved = jsonOf(task.spec.placement) !== jsonOf(service.spec.task.placement);
-  return isOtherThan(task, service) || (isMoved && task.nodeId === '');
+  return differsFromSpec(task, service) || (isMoved && task.nodeId === '');
 }
 
 /** Only replicated services can have surplus tasks. */

@@ -39,7 +39,7 @@ export class TaskChecker implements HistoryListener {
   }
 
   before(entry: CommittedEntry): void {
-    checkNews(entry);
+    checkNotRedundant(entry);
     for (const change of entry.changes) {
       if (change.kind !== 'task') continue;
       const task = change.object as Task;
@@ -53,25 +53,26 @@ export class TaskChecker implements HistoryListener {
     const { id, serviceId, status } = task;
     if (this.known.has(id)) throw new Violation('S2 tasks are unique', `there was a task ${id} before`);
     this.known.add(id);
-    if (status.state !== NEW) throw broken('S1 task states', task, `begins in state ${status.state}`);
+    if (status.state !== NEW) throw taskViolation('S1 task states', task, `begins in state ${status.state}`);
     if (writer === 'resourceapi' && task.spec.attachment) return;
     const service = this.history.tables.service.get(serviceId);
-    if (!service) throw broken('S2 tasks have a service', task, `is made by ${writer} for a service that is not there`);
+    if (!service)
+      throw taskViolation('S2 tasks have a service', task, `is made by ${writer} for a service that is not there`);
     const own = ORCHESTRATOR_OF[service.spec.mode.kind];
-    if (writer !== own) throw broken('S1 task states', task, `is made by ${writer}, not by ${own}`);
+    if (writer !== own) throw taskViolation('S1 task states', task, `is made by ${writer}, not by ${own}`);
   }
 
   /** The reaper deletes only tasks that have stopped or were never assigned. */
   private checkRemoval({ writer }: CommittedEntry, task: Task): void {
     if (writer === 'resourceapi' && task.spec.attachment) return;
     if (writer !== 'task-reaper' && !ORCHESTRATORS.includes(writer))
-      throw broken('S1 task states', task, `is deleted by ${writer}`);
+      throw taskViolation('S1 task states', task, `is deleted by ${writer}`);
     const { state } = task.status;
     if (writer === 'task-reaper' && state >= ASSIGNED && state <= RUNNING)
-      throw broken('S2 running tasks are known', task, `is deleted in state ${state}, before it has stopped`);
+      throw taskViolation('S2 running tasks are known', task, `is deleted in state ${state}, before it has stopped`);
     const gone = !this.history.tables.service.has(task.serviceId) || !this.history.tables.node.has(task.nodeId);
     if (state >= ASSIGNED && state <= RUNNING && task.desiredState <= COMPLETE && !gone)
-      throw broken(
+      throw taskViolation(
         'S2 running tasks are known',
         task,
         `is deleted by ${writer} in state ${state}, and is meant to run`,
@@ -81,29 +82,29 @@ export class TaskChecker implements HistoryListener {
   private checkStep({ writer }: CommittedEntry, { old }: Change, task: Task, before: Task): void {
     const { state } = task.status;
     const was = before.status.state;
-    if (state < was) throw broken('S1 task states', task, `goes from state ${was} back to ${state}`);
+    if (state < was) throw taskViolation('S1 task states', task, `goes from state ${was} back to ${state}`);
     if (task.desiredState < before.desiredState)
-      throw broken('S1 task states', task, `was wanted ${before.desiredState}, and now ${task.desiredState}`);
-    if (state === REMOVE) throw broken('S2 REMOVE is only wanted', task, 'is in state REMOVE');
+      throw taskViolation('S1 task states', task, `was wanted ${before.desiredState}, and now ${task.desiredState}`);
+    if (state === REMOVE) throw taskViolation('S2 REMOVE is only wanted', task, 'is in state REMOVE');
     if (before.nodeId && task.nodeId !== before.nodeId)
-      throw broken('S2 tasks stay on their node', task, `moves from ${before.nodeId} to ${task.nodeId}`);
+      throw taskViolation('S2 tasks stay on their node', task, `moves from ${before.nodeId} to ${task.nodeId}`);
     if (state >= ASSIGNED && state <= RUNNING && !task.nodeId)
-      throw broken('S2 assigned tasks have a node', task, `is in state ${state} without one`);
+      throw taskViolation('S2 assigned tasks have a node', task, `is in state ${state} without one`);
     if (before.serviceId !== task.serviceId || before.slot !== task.slot || before.specVersion !== task.specVersion)
-      throw broken('S2 tasks keep what they are', task, 'changes its service, slot or spec');
+      throw taskViolation('S2 tasks keep what they are', task, 'changes its service, slot or spec');
     if (state !== was) this.checkAuthor(writer, task, was);
-    if (task.desiredState !== before.desiredState) this.checkWanted(writer, task);
+    if (task.desiredState !== before.desiredState) this.checkDesiredState(writer, task);
     if (task.nodeId !== before.nodeId && writer !== 'scheduler')
-      throw broken('S1 task states', task, `gets its node from ${writer}`);
+      throw taskViolation('S1 task states', task, `gets its node from ${writer}`);
     if ((task.networks !== before.networks || task.endpoint !== before.endpoint) && writer !== 'allocator' && old)
       if (!isDeepStrictEqual(task.networks, before.networks) || !isDeepStrictEqual(task.endpoint, before.endpoint))
-        throw broken('S1 task states', task, `gets its addresses from ${writer}`);
+        throw taskViolation('S1 task states', task, `gets its addresses from ${writer}`);
   }
 
   /** Checks that the writer may make this transition. */
   private checkAuthor(writer: string, task: Task, was: number): void {
     const { state, appliedBy } = task.status;
-    const wrong = (): Violation => broken('S1 task states', task, `is put from ${was} to ${state} by ${writer}`);
+    const wrong = (): Violation => taskViolation('S1 task states', task, `is put from ${was} to ${state} by ${writer}`);
     if (state === ORPHANED) {
       if (writer !== 'controlapi' && writer !== 'dispatcher') throw wrong();
     } else if (was === NEW) {
@@ -115,18 +116,18 @@ export class TaskChecker implements HistoryListener {
     } else if (!isEnforced(writer, state) && (writer !== 'dispatcher' || appliedBy === '')) throw wrong();
   }
 
-  private checkWanted(writer: string, task: Task): void {
+  private checkDesiredState(writer: string, task: Task): void {
     const service = this.history.tables.service.get(task.serviceId);
     const own = service ? ORCHESTRATOR_OF[service.spec.mode.kind] : null;
     if (own ? writer !== own : !ORCHESTRATORS.includes(writer))
-      throw broken('S1 task states', task, `is wanted ${task.desiredState} by ${writer}`);
+      throw taskViolation('S1 task states', task, `is wanted ${task.desiredState} by ${writer}`);
     if (task.desiredState <= COMPLETE && !service)
-      throw broken('S2 tasks have a service', task, 'is to start, and its service is gone');
+      throw taskViolation('S2 tasks have a service', task, 'is to start, and its service is gone');
   }
 }
 
 /** Users and nodes may cause writes that change nothing. A manager's own subsystems never do. */
-function checkNews({ writer, changes }: CommittedEntry): void {
+function checkNotRedundant({ writer, changes }: CommittedEntry): void {
   if (ASKED.includes(writer)) return;
   for (const { kind, id, action, object, old } of changes)
     if (action === 'update' && old && isSame(object, old))
@@ -148,7 +149,7 @@ function isEnforced(writer: string, state: number): boolean {
 }
 
 /** Builds a violation that names the task: `task ID (web.3) ...`. */
-export function broken(invariant: string, task: Task, what: string): Violation {
+export function taskViolation(invariant: string, task: Task, what: string): Violation {
   const { id, serviceAnnotations, slot } = task;
   return new Violation(invariant, `task ${id} (${serviceAnnotations.name}.${slot}) ${what}`);
 }

@@ -4,13 +4,13 @@
  */
 import type { Service, Task } from '../../engine/store/objects.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
-import { heardOfAt } from './slot-ledger.ts';
-import { broken } from './task-checker.ts';
+import { lastReportAt } from './slot-ledger.ts';
+import { taskViolation } from './task-checker.ts';
 
 const RUNNING = 512;
 const REMOVE = 800;
 
-export class HistoryChecker implements HistoryListener {
+export class TaskHistoryChecker implements HistoryListener {
   private readonly history: CommittedHistory;
 
   constructor(history: CommittedHistory) {
@@ -29,11 +29,12 @@ export class HistoryChecker implements HistoryListener {
     if (!service) return;
     const kept = [...history.tasksOfSlot(service, task)];
     const ended = kept.filter(({ status }) => status.state > RUNNING);
-    const older = history.hasTrueClocks && ended.find((other) => heardOfAt(other) < heardOfAt(task));
-    if (older) throw broken('S10 the oldest history goes first', task, `is deleted, and the older ${older.id} is kept`);
+    const older = history.hasCorrectClocks && ended.find((other) => lastReportAt(other) < lastReportAt(task));
+    if (older)
+      throw taskViolation('S10 the oldest history goes first', task, `is deleted, and the older ${older.id} is kept`);
     const limit = historyLimitOf(history, service);
     if (kept.length < limit || (kept.length > limit && ended.length > 0))
-      throw broken('S10 history', task, `is deleted, and ${kept.length} are kept where the limit is ${limit}`);
+      throw taskViolation('S10 history', task, `is deleted, and ${kept.length} are kept where the limit is ${limit}`);
   }
 }
 

@@ -7,9 +7,9 @@
 import type { Node, Service, ServiceSpec, Task, UpdateConfig } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
-import { isHalfway, isOtherThan } from './convergence-checker.ts';
+import { differsFromSpec, isMidUpdate } from './convergence-checker.ts';
 import type { SlotLedger } from './slot-ledger.ts';
-import { broken } from './task-checker.ts';
+import { taskViolation } from './task-checker.ts';
 import { Violation } from './violation.ts';
 
 const READY = 384;
@@ -48,7 +48,7 @@ const STEPS: Readonly<Record<string, { from: readonly (string | null)[]; says: r
 };
 
 /** The replacements that one leader made for one spec version. */
-interface Campaign {
+interface Rollout {
   readonly key: string;
   /** The tasks that the update created. */
   readonly tasks: string[];
@@ -63,7 +63,7 @@ interface Campaign {
 export class UpdateChecker implements HistoryListener {
   private readonly history: CommittedHistory;
   private readonly ledger: SlotLedger;
-  private readonly campaigns = new Map<string, Campaign>();
+  private readonly rollouts = new Map<string, Rollout>();
   /** Each service's previous spec. */
   private readonly previous = new Map<string, { spec: ServiceSpec; before: ServiceSpec | null }>();
   /**
@@ -71,7 +71,7 @@ export class UpdateChecker implements HistoryListener {
    * and continues with the update config although the status says rollback, so it is unknown which config applies. The
    * same holds for a no-op update during a rollback.
    */
-  private readonly rolledNowhere = new Set<string>();
+  private readonly noOpRollbacks = new Set<string>();
   /** The number of ended tasks that either an update or a restart may have created, by service and spec version. */
   private readonly endedReplacements = new Map<string, number>();
   /** Delayed tasks created in a slot with no runnable task. Updates create these. */
@@ -95,18 +95,19 @@ export class UpdateChecker implements HistoryListener {
       if (kind === 'service') this.serviceChanged(entry, object as Service, old as Service | undefined, action);
       if (kind === 'task' && action === 'update') this.noteRunning(object as Task);
       if (kind === 'task' && action === 'create' && entry.writer === 'replicated') this.noteOutdated(object as Task);
-      if (kind === 'node' && old && isOff(old as Node) && !isOff(object as Node)) this.backAt.set(object.id, entry.at);
+      if (kind === 'node' && old && isUnavailable(old as Node) && !isUnavailable(object as Node))
+        this.backAt.set(object.id, entry.at);
     }
   }
 
   after(entry: CommittedEntry): void {
-    const begun = new Set<Campaign>();
+    const begun = new Set<Rollout>();
     for (const { kind, action, object, old } of entry.changes) {
       if (kind !== 'task' || action === 'remove') continue;
       if (action !== 'create') this.taskChanged(object as Task, old as Task);
-      else if (this.taskMade(entry, object as Task)) begun.add(this.campaigns.get((object as Task).serviceId)!);
+      else if (this.taskMade(entry, object as Task)) begun.add(this.rollouts.get((object as Task).serviceId)!);
     }
-    for (const campaign of begun) this.checkBegin(campaign, entry);
+    for (const rollout of begun) this.checkBegin(rollout, entry);
     this.checkStartFirst(entry);
   }
 
@@ -117,18 +118,18 @@ export class UpdateChecker implements HistoryListener {
     const known = this.previous.get(service.id);
     if (action === 'remove') {
       this.previous.delete(service.id);
-      this.rolledNowhere.delete(service.id);
-      this.campaigns.delete(service.id);
+      this.noOpRollbacks.delete(service.id);
+      this.rollouts.delete(service.id);
     } else if (!old || !known) this.previous.set(service.id, { spec: service.spec, before: null });
     else if (service.updateStatus !== old.updateStatus && writer !== 'controlapi')
       this.statusChanged(entry, service, old);
     const isRollback = service.updateStatus?.state === 'rollback_started';
     const isTurned = isRollback && old?.updateStatus?.state !== 'rollback_started';
     if (old && known && action === 'update' && (service.spec !== old.spec || isTurned)) {
-      this.campaigns.delete(service.id);
-      const wasRollback = old.updateStatus?.state === 'rollback_started' || this.rolledNowhere.has(service.id);
-      if ((isRollback || wasRollback) && equal(service.spec, old.spec)) this.rolledNowhere.add(service.id);
-      else this.rolledNowhere.delete(service.id);
+      this.rollouts.delete(service.id);
+      const wasRollback = old.updateStatus?.state === 'rollback_started' || this.noOpRollbacks.has(service.id);
+      if ((isRollback || wasRollback) && equal(service.spec, old.spec)) this.noOpRollbacks.add(service.id);
+      else this.noOpRollbacks.delete(service.id);
       if (isRollback && !equal(service.spec, known.before))
         throw new Violation(
           'S11 rollback restores',
@@ -153,7 +154,7 @@ export class UpdateChecker implements HistoryListener {
     const { state, message } = service.updateStatus ?? { state: null, message: '' };
     const wrong = (what: string): Violation =>
       new Violation('S11 update status', `${nameOf(service)}: ${from} becomes ${state} (${message}), ${what}`);
-    const isEither = from === 'rollback_started' && this.rolledNowhere.has(service.id);
+    const isEither = from === 'rollback_started' && this.noOpRollbacks.has(service.id);
     const steps: readonly (string | null)[] = isEither ? [from, 'updating'] : [from];
     if (from === state && message === old.updateStatus?.message) return;
     if (state === null || !STEPS[state]?.from.some((step) => steps.includes(step)))
@@ -162,29 +163,29 @@ export class UpdateChecker implements HistoryListener {
       throw wrong('which is no message of that state');
     if (state === 'updating' || isEither) return;
     const config = (from === 'rollback_started' ? old.spec.rollback : old.spec.update) ?? DEFAULTS;
-    const campaign = this.campaigns.get(service.id);
-    const own = campaign?.key === `${entry.term}/${old.specVersion}` ? campaign : null;
+    const rollout = this.rollouts.get(service.id);
+    const own = rollout?.key === `${entry.term}/${old.specVersion}` ? rollout : null;
     if (state.endsWith('completed') && own?.exhausted) throw wrong(`and ${own.failed.size} of its tasks have failed`);
-    if (state.endsWith('completed')) this.checkWatched(entry, own, config, wrong);
+    if (state.endsWith('completed')) this.checkMonitored(entry, own, config, wrong);
     else this.checkAction(old, state, message, own, config, wrong);
     // The rollback's tasks do not count against the limits of a later update.
-    if (state === 'rollback_completed') this.campaigns.delete(service.id);
+    if (state === 'rollback_completed') this.rollouts.delete(service.id);
   }
 
   /** Checks that the new tasks ran for the monitor period, if the same leader started the update. */
-  private checkWatched(
-    { at: truly }: CommittedEntry,
-    campaign: Campaign | null,
+  private checkMonitored(
+    { at: trueTime }: CommittedEntry,
+    rollout: Rollout | null,
     { monitor }: UpdateConfig,
     wrong: (what: string) => Violation,
   ): void {
-    for (const id of campaign?.tasks ?? []) {
+    for (const id of rollout?.tasks ?? []) {
       const record = this.ledger.record(id);
       if (!record || record.stopped) continue;
       const done = record.ran ?? record.ended;
       if (!done) throw wrong(`and task ${id} does not run yet`);
-      if (truly - done.truly < monitor - UNSURE && this.history.hasTrueClocks)
-        throw wrong(`${(truly - done.truly) / 1e6} s after task ${id} began to run`);
+      if (trueTime - done.trueTime < monitor - UNSURE && this.history.hasCorrectClocks)
+        throw wrong(`${(trueTime - done.trueTime) / 1e6} s after task ${id} began to run`);
     }
   }
 
@@ -193,7 +194,7 @@ export class UpdateChecker implements HistoryListener {
     { id: serviceId, specVersion: version, updateStatus }: Service,
     state: string,
     message: string,
-    campaign: Campaign | null,
+    rollout: Rollout | null,
     { failureAction, maxFailureRatio, delay, monitor }: UpdateConfig,
     wrong: (what: string) => Violation,
   ): void {
@@ -206,19 +207,19 @@ export class UpdateChecker implements HistoryListener {
     if (task && task.status.state <= RUNNING) throw wrong('and that task goes on');
     if (task && task.specVersion !== version) throw wrong('and that task is not of its spec');
     // A replacement for an ended task may also come from a restart, so the remaining checks do not apply.
-    if (!campaign?.tasks.includes(id)) return;
+    if (!rollout?.tasks.includes(id)) return;
     // An update that resumed after it ended covers only the slots that were dirty then.
     if (ENDED.includes(updateStatus?.state ?? '')) return;
     const perhaps = this.endedReplacements.get(`${serviceId}/${version}`) ?? 0;
-    const ended = campaign.tasks.filter((one) => this.ledger.record(one)?.ended !== null).length + perhaps;
-    const slots = Math.max(campaign.tasks.length + perhaps, campaign.outdated);
+    const ended = rollout.tasks.filter((one) => this.ledger.record(one)?.ended !== null).length + perhaps;
+    const slots = Math.max(rollout.tasks.length + perhaps, rollout.outdated);
     if (ended / slots <= maxFailureRatio)
       throw wrong(`${ended} of ${slots} tasks have ended, ${maxFailureRatio} is the ratio allowed`);
     // If the delay is at least the monitor period, tasks are monitored until just after the delay.
     const watched = delay >= monitor ? delay + 1_000_000 : monitor;
     const { ran, ended: end } = this.ledger.record(id) ?? {};
-    if (ran && end && this.history.hasTrueClocks && end.truly - ran.truly > watched + UNSURE)
-      throw wrong(`that task has run for ${(end.truly - ran.truly) / 1e6} s, ${watched / 1e6} s are watched`);
+    if (ran && end && this.history.hasCorrectClocks && end.trueTime - ran.trueTime > watched + UNSURE)
+      throw wrong(`that task has run for ${(end.trueTime - ran.trueTime) / 1e6} s, ${watched / 1e6} s are watched`);
   }
 
   // ---- tasks that were replaced
@@ -230,25 +231,25 @@ export class UpdateChecker implements HistoryListener {
     if (record?.how === 'new' && task.desiredState === READY) this.revivals.add(task.id);
     // A global service's tasks are also replaced, all at once, when their node changes.
     if (record?.how !== 'update' || service?.spec.mode.kind !== 'replicated') return false;
-    if (this.rolledNowhere.has(service.id)) return false;
+    if (this.noOpRollbacks.has(service.id)) return false;
     const key = `${entry.term}/${task.specVersion}`;
-    let campaign = this.campaigns.get(service.id);
-    const isNew = campaign?.key !== key;
-    if (!campaign || isNew) {
+    let rollout = this.rollouts.get(service.id);
+    const isNew = rollout?.key !== key;
+    if (!rollout || isNew) {
       const slots = new Set([...this.history.tasksOfService(service.id)].map(({ slot }) => slot)).size;
       const outdated = this.outdatedBefore.get(service.id)?.size ?? 0;
-      campaign = { key, tasks: [], failed: new Set(), slots, outdated, exhausted: false };
-      this.campaigns.set(service.id, campaign);
+      rollout = { key, tasks: [], failed: new Set(), slots, outdated, exhausted: false };
+      this.rollouts.set(service.id, rollout);
     }
     const config = configOf(service);
-    if (campaign.exhausted)
-      throw broken(
+    if (rollout.exhausted)
+      throw taskViolation(
         'S11 failures stop an update',
         task,
-        `is made by an update of which ${campaign.failed.size} tasks have failed`,
+        `is made by an update of which ${rollout.failed.size} tasks have failed`,
       );
-    this.checkPace(task, campaign, config, entry.at);
-    campaign.tasks.push(task.id);
+    this.checkPace(task, rollout, config, entry.at);
+    rollout.tasks.push(task.id);
     return isNew;
   }
 
@@ -256,7 +257,7 @@ export class UpdateChecker implements HistoryListener {
    * An update starts with as many slots as its parallelism allows, though some may have been restarted in the same
    * write. If tasks of the new spec exist, it started earlier.
    */
-  private checkBegin({ tasks, outdated }: Campaign, { changes, index }: CommittedEntry): void {
+  private checkBegin({ tasks, outdated }: Rollout, { changes, index }: CommittedEntry): void {
     const task = this.history.tables.task.get(tasks[0]!)!;
     const begun = new Set<number>();
     for (const { kind, object } of changes)
@@ -265,11 +266,11 @@ export class UpdateChecker implements HistoryListener {
       if (specVersion === task.specVersion && this.ledger.record(id)?.created.index !== index) return;
     const service = this.history.tables.service.get(task.serviceId)!;
     // The same spec was submitted again, so the update continues under a new version.
-    if (!service.updateStatus && isHalfway(service)) return;
+    if (!service.updateStatus && isMidUpdate(service)) return;
     const { parallelism } = configOf(service);
     const most = parallelism === 0 ? outdated : Math.min(parallelism, outdated);
     if (begun.size < most)
-      throw broken(
+      throw taskViolation(
         'S11 parallelism and delay',
         task,
         `is in one of ${begun.size} slots with which an update begins, ${most} may be changed at a time`,
@@ -282,15 +283,15 @@ export class UpdateChecker implements HistoryListener {
     const slots = new Map<number, boolean>();
     for (const task of this.history.tasksOfService(serviceId)) {
       if (task.desiredState > RUNNING) continue;
-      const isOutdated = task.specVersion !== specVersion && service !== undefined && isOtherThan(task, service);
+      const isOutdated = task.specVersion !== specVersion && service !== undefined && differsFromSpec(task, service);
       slots.set(task.slot, isOutdated && task.status.state <= RUNNING && slots.get(task.slot) !== false);
     }
     this.outdatedBefore.set(serviceId, new Set([...slots].flatMap(([slot, isOld]) => (isOld ? [slot] : []))));
   }
 
-  private checkPace(task: Task, { tasks }: Campaign, { parallelism, delay }: UpdateConfig, truly: Micros): void {
+  private checkPace(task: Task, { tasks }: Rollout, { parallelism, delay }: UpdateConfig, trueTime: Micros): void {
     if (parallelism === 0) return;
-    const now = { at: task.meta.createdAt, truly };
+    const now = { at: task.meta.createdAt, trueTime };
     let busy = 0;
     for (const id of tasks) {
       const one = this.history.tables.task.get(id);
@@ -300,7 +301,7 @@ export class UpdateChecker implements HistoryListener {
       if (done === null ? one.desiredState <= COMPLETE : this.ledger.passed(done, now) < delay) busy++;
     }
     if (busy >= parallelism)
-      throw broken(
+      throw taskViolation(
         'S11 parallelism and delay',
         task,
         `is made by an update that is at ${busy} slots already, ${parallelism} are allowed`,
@@ -309,26 +310,26 @@ export class UpdateChecker implements HistoryListener {
 
   private taskChanged(task: Task, old: Task): void {
     if (task.status.state <= RUNNING || old.status.state > RUNNING) return;
-    const campaign = this.campaigns.get(task.serviceId);
+    const rollout = this.rollouts.get(task.serviceId);
     const service = this.history.tables.service.get(task.serviceId);
     const record = this.ledger.record(task.id);
     if (record?.how === 'replacement' || this.revivals.delete(task.id)) {
       const key = `${task.serviceId}/${task.specVersion}`;
       this.endedReplacements.set(key, (this.endedReplacements.get(key) ?? 0) + 1);
     }
-    if (!campaign?.tasks.includes(task.id) || !service || !record) return;
+    if (!rollout?.tasks.includes(task.id) || !service || !record) return;
     const { failureAction, monitor, maxFailureRatio } = configOf(service);
     const inTime = record.ran === record.ended || this.ledger.passed(record.ran!, record.ended!) <= monitor - UNSURE;
-    if (failureAction === 'continue' || !inTime || campaign.key !== `${record.term}/${service.specVersion}`) return;
-    campaign.failed.add(task.id);
-    if (campaign.failed.size / campaign.slots > maxFailureRatio) campaign.exhausted = true;
+    if (failureAction === 'continue' || !inTime || rollout.key !== `${record.term}/${service.specVersion}`) return;
+    rollout.failed.add(task.id);
+    if (rollout.failed.size / rollout.slots > maxFailureRatio) rollout.exhausted = true;
   }
 
   // ---- start-first
 
   private noteRunning({ serviceId }: Task): void {
     if (this.runningBefore.has(serviceId) || !this.ledger.mayOverlap(serviceId)) return;
-    if (this.rolledNowhere.has(serviceId)) return;
+    if (this.noOpRollbacks.has(serviceId)) return;
     const service = this.history.tables.service.get(serviceId);
     if (service?.spec.mode.kind !== 'replicated' || configOf(service).order !== 'start-first') return;
     this.runningBefore.set(serviceId, this.runningSlots(serviceId));
@@ -352,7 +353,7 @@ export class UpdateChecker implements HistoryListener {
         const isUpdate = task.desiredState > COMPLETE && task.desiredState < 800 && !this.isLost(task, at);
         if (!isUpdate || was.status.state !== RUNNING || !before.has(task.slot) || now.has(task.slot)) continue;
         if (!this.hasOther(task, index))
-          throw broken('S11 start-first', task, 'is told to stop before another one runs in its slot');
+          throw taskViolation('S11 start-first', task, 'is told to stop before another one runs in its slot');
       }
     }
   }
@@ -368,19 +369,19 @@ export class UpdateChecker implements HistoryListener {
       if (other.desiredState === RUNNING && other.status.state > RUNNING) continue;
       const record = this.ledger.record(other.id);
       if (!record || record.created.index < index) return true;
-      if (record.how === 'restart' && this.ledger.record(record.replaces!.id)?.stopsIt) return true;
+      if (record.how === 'restart' && this.ledger.record(record.replaces!.id)?.stopsPredecessor) return true;
     }
     return false;
   }
 
   private isLost({ nodeId }: Task, at: Micros): boolean {
     const node = this.history.tables.node.get(nodeId);
-    return !node || isOff(node) || at - (this.backAt.get(nodeId) ?? Number.NEGATIVE_INFINITY) <= UNSURE;
+    return !node || isUnavailable(node) || at - (this.backAt.get(nodeId) ?? Number.NEGATIVE_INFINITY) <= UNSURE;
   }
 }
 
 /** Returns true if the node is down or drained, so that its tasks are rescheduled. */
-function isOff({ status, spec }: Node): boolean {
+function isUnavailable({ status, spec }: Node): boolean {
   return status.state === 'down' || spec.availability === 'drain';
 }
 

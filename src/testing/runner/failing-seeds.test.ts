@@ -5,7 +5,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { unrest } from '../invariants/convergence-checker.ts';
+import { checkConvergence } from '../invariants/convergence-checker.ts';
 import type { Command } from '../simulation/commands.ts';
 import { Run, type SimulationOptions } from '../simulation/simulation.ts';
 import type { Step } from '../simulation/step.ts';
@@ -79,7 +79,7 @@ describe('the checkers', () => {
     // Samples every phase of the restart loop.
     for (let sample = 0; sample < 20; sample++) {
       run.advance(run.cluster.now + 700);
-      expect(unrest(run.cluster, run.history)?.message).toBeUndefined();
+      expect(checkConvergence(run.cluster, run.history)?.message).toBeUndefined();
     }
   });
 

@@ -13,7 +13,7 @@ import { type FaultProfile, optionsOfSeed, replayCommand } from '../simulation/o
 export const { simulate } = await importBundledSimulation(fileURLToPath(new URL('../../..', import.meta.url)));
 
 export interface Totals {
-  troubles: string[];
+  failures: string[];
   elections: number;
   faults: number;
   commands: number;
@@ -22,12 +22,12 @@ export interface Totals {
 
 /** Runs seeds `from..from+count-1` and reports those that failed. */
 export function runSeeds(from: number, count: number, profile?: FaultProfile): Totals {
-  const totals: Totals = { troubles: [], elections: 0, faults: 0, commands: 0, answers: 0 };
+  const totals: Totals = { failures: [], elections: 0, faults: 0, commands: 0, answers: 0 };
   for (let seed = from; seed < from + count; seed++) {
     const options = optionsOfSeed(seed, profile);
     const result = simulate(options);
     for (const key of ['elections', 'faults', 'commands', 'answers'] as const) totals[key] += result[key];
-    if (result.violation) totals.troubles.push(`${result.violation.message}\n  ${replayCommand(options)}`);
+    if (result.violation) totals.failures.push(`${result.violation.message}\n  ${replayCommand(options)}`);
   }
   return totals;
 }

@@ -7,19 +7,19 @@
 import { describe, expect, it } from 'vitest';
 import { optionsOfSeed, PROFILES } from '../simulation/simulation.ts';
 import { runSeeds, simulate } from './run-seeds.ts';
-import { canBeOpened, momentOf } from './session-export.ts';
+import { canBeOpened, sessionOf } from './session-export.ts';
 
 /** A generous wall-clock limit, because test machines are shared. */
 const TIMEOUT = 400_000;
 
 it.each(PROFILES)('two seeds of the profile %s violate no invariant', (profile) => {
-  expect(runSeeds(1, 2, profile).troubles).toEqual([]);
+  expect(runSeeds(1, 2, profile).failures).toEqual([]);
 });
 
 describe('invariants hold, and healed swarms converge and leave nothing behind', { tags: ['long'] }, () => {
   it.each([1, 21])('all faults and all commands, 20 seeds from %i', { timeout: TIMEOUT }, (from) => {
-    const { troubles, elections, faults, commands, answers } = runSeeds(from, 20);
-    expect(troubles).toEqual([]);
+    const { failures, elections, faults, commands, answers } = runSeeds(from, 20);
+    expect(failures).toEqual([]);
     // Make sure that the runs exercised something.
     expect(elections).toBeGreaterThan(100);
     expect(faults).toBeGreaterThan(800);
@@ -28,21 +28,21 @@ describe('invariants hold, and healed swarms converge and leave nothing behind',
   });
 
   it('networks and published ports over bad links, 35 seeds', { timeout: TIMEOUT }, () => {
-    const { troubles, answers } = runSeeds(1, 35, 'network');
-    expect(troubles).toEqual([]);
+    const { failures, answers } = runSeeds(1, 35, 'network');
+    expect(failures).toEqual([]);
     expect(answers).toBeGreaterThan(300);
   });
 
   it('services that are updated, scaled and rolled back, 20 seeds', { timeout: TIMEOUT }, () => {
-    const { troubles, commands } = runSeeds(1, 20, 'services');
-    expect(troubles).toEqual([]);
+    const { failures, commands } = runSeeds(1, 20, 'services');
+    expect(failures).toEqual([]);
     expect(commands).toBeGreaterThan(1000);
   });
 });
 
 describe('a run', () => {
   it('exports a session that replays to the same state in the page', { timeout: TIMEOUT }, () => {
-    expect(canBeOpened(momentOf(simulate(optionsOfSeed(2, 'network'))))).toBe(true);
+    expect(canBeOpened(sessionOf(simulate(optionsOfSeed(2, 'network'))))).toBe(true);
   });
 
   it('is healed periodically if it is long, so that the swarm stays testable', { timeout: TIMEOUT }, () => {

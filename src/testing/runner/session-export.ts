@@ -12,14 +12,14 @@ import { ENGINE_ASSERTION, type SimulationResult } from '../simulation/simulatio
 const LONGEST_LINK = 16_000;
 
 /** Returns the session up to the violation or, if an engine assertion failed, up to the last input. */
-export function momentOf({ violation, start, inputs, end, lastInput }: SimulationResult): SavedSession {
+export function sessionOf({ violation, start, inputs, end, lastInput }: SimulationResult): SavedSession {
   const place = violation?.invariant === ENGINE_ASSERTION ? lastInput : end;
   return { swarmscope: 1, start, inputs: [...inputs], ...place };
 }
 
 /** Returns the URL fragment for a session, or null if it is too long. */
-export async function linkOf(moment: SavedSession): Promise<string | null> {
-  const link = await encodeLink(moment);
+export async function linkOf(session: SavedSession): Promise<string | null> {
+  const link = await encodeLink(session);
   return link.length <= LONGEST_LINK ? `#s=${link}` : null;
 }
 
@@ -27,8 +27,8 @@ export async function linkOf(moment: SavedSession): Promise<string | null> {
  * Returns true if the page replays the session to the same state. It does not if the profile changed something that is
  * not an input, such as entry batching.
  */
-export function canBeOpened(moment: SavedSession): boolean {
-  const world = Cluster.create(moment.start);
-  new Replayer(world, moment.inputs).playToPosition(positionOf(moment));
-  return world.eventHash === moment.hash;
+export function canBeOpened(session: SavedSession): boolean {
+  const world = Cluster.create(session.start);
+  new Replayer(world, session.inputs).playToPosition(positionOf(session));
+  return world.eventHash === session.hash;
 }

@@ -27,7 +27,7 @@ import {
   type SimulationResult,
 } from '../simulation/simulation.ts';
 import { describeStep } from '../simulation/step.ts';
-import { canBeOpened, linkOf, momentOf } from './session-export.ts';
+import { canBeOpened, linkOf, sessionOf } from './session-export.ts';
 import { shrink } from './shrink.ts';
 
 // All of the engine runs, but no part for long, and V8 spent half of the CPU time optimising heavily inlined functions.
@@ -145,15 +145,15 @@ async function explain(options: SimulationOptions, result: SimulationResult, { o
   console.log(
     `  to keep it as a test, put this into src/testing/testdata/failing-seeds: ${relative(process.cwd(), script)}`,
   );
-  const moment = momentOf(shrunk?.result ?? result);
-  if (!canBeOpened(moment)) {
+  const session = sessionOf(shrunk?.result ?? result);
+  if (!canBeOpened(session)) {
     console.log(`  the page cannot show it: profile ${options.profile} changes what no input changes`);
     return;
   }
   const file = join(folder, `${name}.json`);
-  writeFileSync(file, JSON.stringify(moment));
+  writeFileSync(file, JSON.stringify(session));
   console.log(`  for the page, under Share > Open: ${relative(process.cwd(), file)}`);
-  const link = await linkOf(moment);
+  const link = await linkOf(session);
   if (link) console.log(`  or behind its address: ${link}`);
 }
 

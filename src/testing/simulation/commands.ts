@@ -7,7 +7,7 @@ import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type { Micros } from '../../protocol/events.ts';
 
 /** A desired service in Docker's JSON. Secrets and configs are given by name. */
-export interface ServiceWish {
+export interface DesiredService {
   spec: Spec;
   secrets?: readonly string[];
   configs?: readonly string[];
@@ -17,7 +17,7 @@ export interface ServiceWish {
 export type Spec = Record<string, unknown> & { Name: string };
 
 export type Command =
-  | { op: 'service create'; wish: ServiceWish }
+  | { op: 'service create'; wish: DesiredService }
   /** `hesitates`: time between the look and the change. */
   | { op: 'service update'; service: string; change: ServiceChange; hesitates?: Micros }
   | { op: 'service rollback'; service: string }
@@ -74,13 +74,13 @@ export interface NodeChange {
 }
 
 /** One request of a command. `host` overrides the daemon that it goes to, and `after` delays it. */
-export type Asked = { request: ApiRequest; host?: string; after?: Micros };
-export type Conversation = Generator<Asked, void, ApiResponse>;
+export type CommandRequest = { request: ApiRequest; host?: string; after?: Micros };
+export type RequestSequence = Generator<CommandRequest, void, ApiResponse>;
 
 type Json = Record<string, unknown>;
 
 /** Yields a command's requests. Ends early if a read finds nothing. */
-export function* converse(command: Command): Conversation {
+export function* requestsOf(command: Command): RequestSequence {
   switch (command.op) {
     case 'service create': {
       const spec = structuredClone(command.wish.spec) as Json;
@@ -92,7 +92,7 @@ export function* converse(command: Command): Conversation {
     case 'service update':
       return yield* changeService(command.service, command.change, command.hesitates);
     case 'service rollback': {
-      const service = yield* found(`/services/${command.service}`);
+      const service = yield* readObject(`/services/${command.service}`);
       if (service)
         yield post(`/services/${service.ID}/update`, service.Spec, { version: service.version, rollback: 'previous' });
       return;
@@ -101,7 +101,7 @@ export function* converse(command: Command): Conversation {
       yield { request: { method: 'DELETE', path: `/services/${command.service}` } };
       return;
     case 'node update': {
-      const node = yield* found(`/nodes/${command.node}`);
+      const node = yield* readObject(`/nodes/${command.node}`);
       if (!node) return;
       const { availability, role, labels } = command.change;
       const spec = { ...node.Spec };
@@ -117,7 +117,7 @@ export function* converse(command: Command): Conversation {
       return;
     }
     case 'node retire': {
-      const node = yield* found(`/nodes/${command.node}`);
+      const node = yield* readObject(`/nodes/${command.node}`);
       if (!node) return;
       const { status } = yield post(
         `/nodes/${node.ID}/update`,
@@ -140,7 +140,7 @@ export function* converse(command: Command): Conversation {
       yield post('/swarm/unlock', { UnlockKey: command.key });
       return;
     case 'root rotate': {
-      const swarm = yield* found('/swarm');
+      const swarm = yield* readObject('/swarm');
       if (!swarm) return;
       const ca = (swarm.Spec.CAConfig ?? {}) as Json;
       const spec = { ...swarm.Spec, CAConfig: { ...ca, ForceRotate: Number(ca.ForceRotate ?? 0) + 1 } };
@@ -177,34 +177,34 @@ export function* converse(command: Command): Conversation {
   }
 }
 
-interface Found {
+interface ReadObject {
   ID: string;
   version: string;
   Spec: Json;
 }
 
 /** Reads an object. Returns null if it does not exist. */
-function* found(path: string): Generator<Asked, Found | null, ApiResponse> {
+function* readObject(path: string): Generator<CommandRequest, ReadObject | null, ApiResponse> {
   const { status, body } = yield { request: { method: 'GET', path } };
   if (status !== 200) return null;
   const { ID, Version, Spec } = body as { ID: string; Version: { Index: number }; Spec: Json };
   return { ID, version: String(Version.Index), Spec: structuredClone(Spec) };
 }
 
-function* rotate(parameter: string): Conversation {
-  const swarm = yield* found('/swarm');
+function* rotate(parameter: string): RequestSequence {
+  const swarm = yield* readObject('/swarm');
   if (swarm) yield post('/swarm/update', swarm.Spec, { version: swarm.version, [parameter]: 'true' });
 }
 
-function* changeSwarm(part: SwarmPart, fields: Json): Conversation {
-  const swarm = yield* found('/swarm');
+function* changeSwarm(part: SwarmPart, fields: Json): RequestSequence {
+  const swarm = yield* readObject('/swarm');
   if (!swarm) return;
   const spec = { ...swarm.Spec, [part]: { ...(swarm.Spec[part] as Json), ...fields } };
   yield post('/swarm/update', spec, { version: swarm.version });
 }
 
-function* changeService(name: string, change: ServiceChange, hesitates?: Micros): Conversation {
-  const service = yield* found(`/services/${name}`);
+function* changeService(name: string, change: ServiceChange, hesitates?: Micros): RequestSequence {
+  const service = yield* readObject(`/services/${name}`);
   if (!service) return;
   const { ID, version, Spec: spec } = service;
   const template = spec.TaskTemplate as Json;
@@ -253,16 +253,16 @@ function pause(after: Micros | undefined): { after?: Micros } {
 function* filesNamed(
   secrets: readonly string[],
   configs: readonly string[],
-): Generator<Asked, { Secrets: Json[]; Configs: Json[] } | null, ApiResponse> {
+): Generator<CommandRequest, { Secrets: Json[]; Configs: Json[] } | null, ApiResponse> {
   const [Secrets, Configs]: Json[][] = [[], []];
   const File = (name: string): Json => ({ Name: name, UID: '33', GID: '44', Mode: 0o440 });
   for (const name of secrets) {
-    const secret = yield* found(`/secrets/${name}`);
+    const secret = yield* readObject(`/secrets/${name}`);
     if (!secret) return null;
     Secrets!.push({ SecretID: secret.ID, SecretName: name, File: File(name) });
   }
   for (const name of configs) {
-    const config = yield* found(`/configs/${name}`);
+    const config = yield* readObject(`/configs/${name}`);
     if (!config) return null;
     Configs!.push({ ConfigID: config.ID, ConfigName: name, File: File(`/${name}`) });
   }
@@ -270,7 +270,7 @@ function* filesNamed(
 }
 
 /** Fetches the join token from a manager, then joins the machine. */
-function* join(command: Extract<Command, { op: 'swarm join' }>): Conversation {
+function* join(command: Extract<Command, { op: 'swarm join' }>): RequestSequence {
   const { status, body } = yield { host: command.via, request: { method: 'GET', path: '/swarm' } };
   if (status !== 200) return;
   const { JoinTokens } = body as { JoinTokens: Record<'Worker' | 'Manager', string> };
@@ -294,6 +294,6 @@ function containerOf(spec: Json): Json {
   return template.ContainerSpec as Json;
 }
 
-function post(path: string, body: unknown, query?: Record<string, string>): Asked {
+function post(path: string, body: unknown, query?: Record<string, string>): CommandRequest {
   return { request: { method: 'POST', path, ...(body !== undefined && { body }), ...(query && { query }) } };
 }

@@ -10,7 +10,7 @@ import type { Micros } from '../../protocol/events.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { CallOrigin, CallResult, ConnectCall, WorldReply } from '../../protocol/network-call.ts';
 import type { RecordedInput, SessionInput } from '../../worker/history/recording.ts';
-import { type Command, type Conversation, converse } from './commands.ts';
+import { type Command, type RequestSequence, requestsOf } from './commands.ts';
 import type { Act, Asker } from './step.ts';
 
 /** A point in a run, with the hash of all events up to it. */
@@ -21,31 +21,31 @@ export interface RunPosition {
 }
 
 /** Observes API requests and responses. `response` is null if the daemon was down or dropped the request. */
-export interface ApiWitness {
+export interface ApiObserver {
   asked(id: number, host: string, request: ApiRequest): void;
   answered(id: number, response: ApiResponse | null): void;
 }
 
 interface Pending {
-  conversation: Conversation | null;
+  sequence: RequestSequence | null;
   host: string;
   /** Called with the response to this request. */
-  told: ((response: ApiResponse | null) => void) | null;
+  onResponse: ((response: ApiResponse | null) => void) | null;
 }
 
 /** The part of a streaming response received so far. */
-export interface Heard {
+export interface StreamedResponse {
   /** Output lines in order of arrival, each prefixed with its stream's name. */
   readonly lines: string[];
   /** Null while the stream is open. */
   end: { error: string | null } | null;
   /** Closes the connection from the client's side. */
-  hangUp(): void;
+  close(): void;
 }
 
 const TIMEOUT_MS = 4000;
 
-export class Hand {
+export class Driver {
   /** All inputs, in order. */
   readonly inputs: RecordedInput[] = [];
   /** The run's position right after the last input. */
@@ -54,16 +54,16 @@ export class Hand {
   requests = 0;
   answers = 0;
   private readonly cluster: Cluster;
-  private readonly witness: ApiWitness | null;
+  private readonly observer: ApiObserver | null;
   private readonly pending = new Map<number, Pending>();
   /** Delayed requests, earliest first. */
-  private readonly later: { at: Micros; send(): void }[] = [];
-  private readonly streams = new Map<number, Heard>();
+  private readonly delayed: { at: Micros; send(): void }[] = [];
+  private readonly streams = new Map<number, StreamedResponse>();
   private readonly calls = new Map<number, (result: CallResult) => void>();
 
-  constructor(cluster: Cluster, witness: ApiWitness | null) {
+  constructor(cluster: Cluster, observer: ApiObserver | null) {
     this.cluster = cluster;
-    this.witness = witness;
+    this.observer = observer;
   }
 
   perform(act: Act): void {
@@ -91,23 +91,23 @@ export class Hand {
   }
 
   command(host: string, command: Command): void {
-    const conversation = converse(command);
-    this.carryOn(conversation, host, conversation.next());
+    const sequence = requestsOf(command);
+    this.advanceSequence(sequence, host, sequence.next());
   }
 
   /** Sends one request to a daemon. The callback gets the response, or null if none will come. */
-  request(host: string, request: ApiRequest, told: ((response: ApiResponse | null) => void) | null = null): void {
-    this.send(host, request, { conversation: null, host, told });
+  request(host: string, request: ApiRequest, onDone: ((response: ApiResponse | null) => void) | null = null): void {
+    this.send(host, request, { sequence: null, host, onResponse: onDone });
   }
 
   /** Sends one request with a streaming response. */
-  listen(host: string, request: ApiRequest): Heard {
-    const id = this.send(host, request, { conversation: null, host, told: null });
+  listen(host: string, request: ApiRequest): StreamedResponse {
+    const id = this.send(host, request, { sequence: null, host, onResponse: null });
     const hangUp = (): void => {
       this.cluster.cancelRequest(id);
       this.note({ kind: 'cancel', id });
     };
-    const heard: Heard = { lines: [], end: null, hangUp };
+    const heard: StreamedResponse = { lines: [], end: null, close: hangUp };
     this.streams.set(id, heard);
     return heard;
   }
@@ -117,7 +117,7 @@ export class Hand {
     origin: CallOrigin,
     target: { host: string; port: number },
     path: string,
-    told: (result: CallResult) => void = () => {},
+    onDone: (result: CallResult) => void = () => {},
     protocol: 'tcp' | 'udp' = 'tcp',
   ): void {
     const call: ConnectCall = {
@@ -128,7 +128,7 @@ export class Hand {
     };
     const id = this.cluster.openConnection(origin, call);
     this.note({ kind: 'connect', id, origin, call });
-    this.calls.set(id, told);
+    this.calls.set(id, onDone);
     this.requests++;
     this.deliver();
   }
@@ -156,36 +156,40 @@ export class Hand {
     else if (reply.type === 'refused' || reply.type === 'end') this.answer(reply.id, pending, null);
   }
 
-  private answer(id: number, { conversation, host, told }: Pending, response: ApiResponse | null): void {
+  private answer(id: number, { sequence, host, onResponse: onDone }: Pending, response: ApiResponse | null): void {
     this.pending.delete(id);
-    this.witness?.answered(id, response);
-    told?.(response);
-    if (conversation && response) this.carryOn(conversation, host, conversation.next(response));
+    this.observer?.answered(id, response);
+    onDone?.(response);
+    if (sequence && response) this.advanceSequence(sequence, host, sequence.next(response));
   }
 
-  private carryOn(conversation: Conversation, host: string, { done, value }: ReturnType<Conversation['next']>): void {
+  private advanceSequence(
+    sequence: RequestSequence,
+    host: string,
+    { done, value }: ReturnType<RequestSequence['next']>,
+  ): void {
     if (done || !value) return;
-    const send = (): void => void this.send(value.host ?? host, value.request, { conversation, host, told: null });
+    const send = (): void => void this.send(value.host ?? host, value.request, { sequence, host, onResponse: null });
     if (value.after === undefined) return send();
-    this.later.push({ at: this.cluster.now + value.after, send });
-    this.later.sort((a, b) => a.at - b.at);
+    this.delayed.push({ at: this.cluster.now + value.after, send });
+    this.delayed.sort((a, b) => a.at - b.at);
   }
 
   /** The time of the next delayed request, or infinity if there is none. */
   get due(): Micros {
-    return this.later[0]?.at ?? Number.POSITIVE_INFINITY;
+    return this.delayed[0]?.at ?? Number.POSITIVE_INFINITY;
   }
 
   /** Sends the delayed requests that are due. */
-  goOn(): void {
-    while (this.due <= this.cluster.now) this.later.shift()!.send();
+  sendDue(): void {
+    while (this.due <= this.cluster.now) this.delayed.shift()!.send();
   }
 
   private send(host: string, request: ApiRequest, pending: Pending): number {
     const id = this.cluster.request(host, request);
     this.note({ kind: 'request', id, host, request });
     this.pending.set(id, pending);
-    this.witness?.asked(id, host, request);
+    this.observer?.asked(id, host, request);
     return id;
   }
 

@@ -91,7 +91,7 @@ export function optionsOfSeed(seed: number, profile: FaultProfile = 'mixed'): Si
  * larger swarms of `mixed` and `network` they take as long as the random phase. There only every fifth seed has them,
  * which covers every size.
  */
-export function hasSetPieces({ seed, profile = 'mixed', setPieces }: SimulationOptions): boolean {
+export function hasFixedProbes({ seed, profile = 'mixed', setPieces }: SimulationOptions): boolean {
   return setPieces ?? ((profile !== 'mixed' && profile !== 'network') || seed % 5 === 1);
 }
 
@@ -113,7 +113,7 @@ export function startOf({ seed, managers, workers, profile }: SimulationOptions)
     name: `node${i + 1}`,
     address: `192.168.99.${101 + i}`,
   }));
-  const isStorm = isRaftProfile(profile);
+  const isStressTest = isRaftProfile(profile);
   return {
     name: `seed-${seed}`,
     title: 'simulation',
@@ -123,13 +123,13 @@ export function startOf({ seed, managers, workers, profile }: SimulationOptions)
     managers,
     workers,
     // Some stress tests turn on pre-vote, which Swarm does not use.
-    ...(isStorm && profile !== 'members' && seed % 3 !== 0 && { preVote: profile === 'calm' || seed % 3 === 2 }),
+    ...(isStressTest && profile !== 'members' && seed % 3 !== 0 && { preVote: profile === 'calm' || seed % 3 === 2 }),
     services: [
       {
         name: 'web',
         image: 'nginx:1.26',
         replicas: 4,
-        ...(!isStorm && { publish: [{ published: 8080, target: 80 }] }),
+        ...(!isStressTest && { publish: [{ published: 8080, target: 80 }] }),
       },
     ],
   };

@@ -7,11 +7,11 @@ import type { AddressChecker } from '../invariants/address-checker.ts';
 import type { CommittedHistory } from '../invariants/committed-history.ts';
 import type { PacketChecker } from '../invariants/packet-checker.ts';
 import type { Command } from './commands.ts';
-import type { Hand } from './driver.ts';
+import type { Driver } from './driver.ts';
 
 export interface RunContext {
   readonly cluster: Cluster;
-  readonly hand: Hand;
+  readonly driver: Driver;
   readonly history: CommittedHistory;
   readonly addresses: AddressChecker;
   readonly packets: PacketChecker;
@@ -30,5 +30,5 @@ export interface RunContext {
   /** Sends a command to the leader's daemon. Does nothing if there is no leader. */
   onManager(command: Command): void;
   /** Returns the leader's allocations, in the format that `AddressChecker` uses. */
-  allocatorBooks(): string[] | null;
+  leaderAllocations(): string[] | null;
 }

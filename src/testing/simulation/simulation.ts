@@ -11,32 +11,32 @@ import type { Machine } from '../../engine/machine.ts';
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { RecordedInput } from '../../worker/history/recording.ts';
-import { type AddressChecker, booksOf } from '../invariants/address-checker.ts';
+import { type AddressChecker, allocationsOf } from '../invariants/address-checker.ts';
 import type { CommittedHistory } from '../invariants/committed-history.ts';
-import { unrest } from '../invariants/convergence-checker.ts';
+import { checkConvergence } from '../invariants/convergence-checker.ts';
 import { Invariants } from '../invariants/invariants.ts';
-import { NetworkRest } from '../invariants/network-checker.ts';
+import { NetworkConvergenceChecker } from '../invariants/network-checker.ts';
 import type { PacketChecker } from '../invariants/packet-checker.ts';
 import { Violation } from '../invariants/violation.ts';
 import type { Command } from './commands.ts';
-import { Hand, type RunPosition } from './driver.ts';
+import { Driver, type RunPosition } from './driver.ts';
 import {
   drawCommand,
   FAILURE_DRAWS,
-  type Ground,
+  type GeneratorContext,
   joinBy,
   NETWORK_DRAWS,
   ROLE_DRAWS,
   SERVICE_DRAWS,
   staleNodes,
 } from './generators/random-command.ts';
-import { CROWDED_DRAWS } from './generators/random-exhaustion.ts';
-import { drawFault, drawPartition, healing } from './generators/random-fault.ts';
-import { drawRefit, SETTINGS_DRAWS, unlock } from './generators/random-settings.ts';
+import { EXHAUSTION_DRAWS } from './generators/random-exhaustion.ts';
+import { drawFault, drawPartition, healingFaults } from './generators/random-fault.ts';
+import { drawMachineChange, SETTINGS_DRAWS, unlock } from './generators/random-settings.ts';
 import { drawRequest } from './generators/random-traffic.ts';
 import {
   type FaultProfile,
-  hasSetPieces,
+  hasFixedProbes,
   isRaftProfile,
   type RaftProfile,
   type SimulationOptions,
@@ -45,25 +45,25 @@ import {
 } from './options.ts';
 import { probeLists, probeNodeChanges, probeRefusals } from './probes/api-probes.ts';
 import { probeAbsence, probeRenewal, probeRoleChanges } from './probes/certificate-probes.ts';
-import { joinWithOldToken, visitCorners } from './probes/edge-case-probes.ts';
+import { joinWithOldToken, probeEdgeCases } from './probes/edge-case-probes.ts';
 import { probeEnforcement } from './probes/enforcement-probes.ts';
 import { probeOtherIngress } from './probes/ingress-probes.ts';
 import { probeLogs } from './probes/log-probes.ts';
 import { probeMembers } from './probes/membership-probes.ts';
-import { bringAboutRarities } from './probes/rare-case-probes.ts';
+import { probeRareCases } from './probes/rare-case-probes.ts';
 import { probeRecovery } from './probes/recovery-probes.ts';
-import { probePlaces, probeTemplates } from './probes/secret-probes.ts';
-import { probeLeaving, probeMesh, probeNames, probeSpread, probeSuccession } from './probes/steady-state-probes.ts';
-import { clear, wrongBooks } from './probes/teardown.ts';
-import { probePace } from './probes/timing-probes.ts';
+import { probeAttachments, probeTemplates } from './probes/secret-probes.ts';
+import { probeLeaderChange, probeLeaving, probeMesh, probeNames, probeSpread } from './probes/steady-state-probes.ts';
+import { allocatorMismatch, tearDown } from './probes/teardown.ts';
+import { probeTiming } from './probes/timing-probes.ts';
 import { probeVolumes } from './probes/volume-probes.ts';
 import type { RunContext } from './run-context.ts';
 import type { Act, Step } from './step.ts';
-import { stormCalmly } from './stress/calm-stress.ts';
-import { sendEntriesOneByOne, stormElections } from './stress/election-stress.ts';
-import { stormMembers } from './stress/membership-stress.ts';
-import { stormRaces } from './stress/race-stress.ts';
-import { type StormGround, strandedManager } from './stress/stress-context.ts';
+import { stressCalmly } from './stress/calm-stress.ts';
+import { sendEntriesOneByOne, stressElections } from './stress/election-stress.ts';
+import { stressMembership } from './stress/membership-stress.ts';
+import { stressRaces } from './stress/race-stress.ts';
+import { type StressContext, strandedManager } from './stress/stress-context.ts';
 
 export {
   type FaultProfile,
@@ -102,18 +102,18 @@ const SECOND = 1_000_000;
  */
 const SETTLE: Readonly<Record<string, Micros>> = { docker: 240 * SECOND, paper: 40 * SECOND };
 /** A swarm counts as converged once it has stayed so for this long. */
-const REST: Micros = 15 * SECOND;
+const STABLE_PERIOD: Micros = 15 * SECOND;
 /** The part of a run's duration that is reserved for convergence, probes and teardown. */
 const EPILOGUE: Readonly<Record<string, Micros>> = { docker: 150 * SECOND, paper: 40 * SECOND };
 /** Faults accumulate until nothing works and nothing is tested, so long runs clear them all at this interval. */
-const STRETCH: Micros = 450 * SECOND;
+const HEAL_INTERVAL: Micros = 450 * SECOND;
 /** After this many failed renewals a node may back off for up to an hour, so its operator restarts it. */
 const LONG_BACKOFF = 6;
 /** If a leader can be elected at all, that happens within this time. */
-const PATIENCE: Readonly<Record<string, Micros>> = { docker: 45 * SECOND, paper: 1.5 * SECOND };
+const ELECTION_WAIT: Readonly<Record<string, Micros>> = { docker: 45 * SECOND, paper: 1.5 * SECOND };
 
 /** More events than this in one microsecond indicate an endless loop. */
-const MOST_AT_ONCE = 250_000;
+const MAX_EVENTS_PER_MICROSECOND = 250_000;
 
 /** The invariant name that is reported when an assertion inside the engine fails. */
 export const ENGINE_ASSERTION = 'engine assertion';
@@ -141,17 +141,17 @@ export function simulate(options: SimulationOptions, script?: readonly Step[]): 
     violation,
     virtualSeconds: run ? (run.cluster.now - run.waited) / SECOND : 0,
     events: run?.cluster.executed ?? 0,
-    faults: run?.hand.faults ?? 0,
+    faults: run?.driver.faults ?? 0,
     commands: run?.commands ?? 0,
-    requests: run?.hand.requests ?? 0,
-    answers: run?.hand.answers ?? 0,
+    requests: run?.driver.requests ?? 0,
+    answers: run?.driver.answers ?? 0,
     elections: run?.elections ?? 0,
     hash: run?.cluster.eventHash ?? '',
     steps: run?.steps ?? [],
     start: startOf(options),
-    inputs: run?.hand.inputs ?? [],
+    inputs: run?.driver.inputs ?? [],
     end: positionOf(run?.cluster),
-    lastInput: run?.hand.lastInput ?? positionOf(undefined),
+    lastInput: run?.driver.lastInput ?? positionOf(undefined),
   };
 }
 
@@ -159,12 +159,13 @@ function positionOf(cluster: Cluster | undefined): RunPosition {
   return { at: cluster?.now ?? 0, executed: cluster?.executed ?? 0, hash: cluster?.eventHash ?? '' };
 }
 
-const STORMS: Readonly<Record<RaftProfile, (ground: StormGround, end: Micros, patience: Micros) => void>> = {
-  elections: stormElections,
-  members: stormMembers,
-  races: stormRaces,
-  calm: stormCalmly,
-};
+const STRESS_TESTS: Readonly<Record<RaftProfile, (context: StressContext, end: Micros, electionWait: Micros) => void>> =
+  {
+    elections: stressElections,
+    members: stressMembership,
+    races: stressRaces,
+    calm: stressCalmly,
+  };
 
 /** Each profile's shares of faults and commands (the rest is traffic), and its longest pause between steps. */
 const TEMPO: Readonly<Record<FaultProfile, { faults: number; commands: number; pause: Micros }>> = {
@@ -186,14 +187,14 @@ const DRAWS: Partial<Readonly<Record<FaultProfile, typeof SERVICE_DRAWS>>> = {
   services: SERVICE_DRAWS,
   network: NETWORK_DRAWS,
   failures: FAILURE_DRAWS,
-  crowded: CROWDED_DRAWS,
+  crowded: EXHAUSTION_DRAWS,
   roles: ROLE_DRAWS,
   settings: SETTINGS_DRAWS,
 };
 
 export class Run implements RunContext {
   readonly cluster: Cluster;
-  readonly hand: Hand;
+  readonly driver: Driver;
   readonly steps: Step[] = [];
   commands = 0;
   elections = 0;
@@ -209,15 +210,15 @@ export class Run implements RunContext {
   /** In every other one of those. */
   private readonly waitsForADay: boolean;
   /** In every other seed of `roles` and `failures`. */
-  private readonly meetsDisaster: boolean;
+  private readonly testsRecovery: boolean;
   /** In the other seeds of `roles`. */
   private readonly changesMembers: boolean;
-  private readonly hasSetPieces: boolean;
+  private readonly hasFixedProbes: boolean;
   private readonly end: Micros;
-  private readonly dice: Random;
+  private readonly rng: Random;
   private readonly invariants: Invariants;
-  private readonly ground: Ground;
-  private readonly networkRest: NetworkRest;
+  private readonly context: GeneratorContext;
+  private readonly networkConvergence: NetworkConvergenceChecker;
   private listeners: ((event: TraceEvent) => void)[] = [];
 
   constructor(options: SimulationOptions) {
@@ -226,18 +227,18 @@ export class Run implements RunContext {
     this.hasWrongClocks = this.profile === 'mixed' && options.seed % 4 === 0;
     this.waitsForRenewal = this.profile === 'settings' && options.managers + options.workers === 2;
     this.waitsForADay = this.waitsForRenewal && options.seed % 4 === 3;
-    this.meetsDisaster = (this.profile === 'roles' || this.profile === 'failures') && options.seed % 2 === 0;
-    this.changesMembers = this.profile === 'roles' && !this.meetsDisaster;
-    this.hasSetPieces = hasSetPieces(options);
+    this.testsRecovery = (this.profile === 'roles' || this.profile === 'failures') && options.seed % 2 === 0;
+    this.changesMembers = this.profile === 'roles' && !this.testsRecovery;
+    this.hasFixedProbes = hasFixedProbes(options);
     this.timing = timingOf(options.seed, this.profile);
     this.end = options.minutes * 60 * SECOND - EPILOGUE[this.timing]!;
-    this.dice = new Random(seedStream(options.seed, 'simulation'));
+    this.rng = new Random(seedStream(options.seed, 'simulation'));
     this.cluster = Cluster.create(startOf(options));
     stopGrowing(this.cluster.kernel.state.trace);
     this.invariants = new Invariants(this.cluster, { ...options, raftOnly: isRaftProfile(options.profile) });
-    this.hand = new Hand(this.cluster, this.invariants);
-    this.networkRest = new NetworkRest(this.cluster, this.history);
-    this.ground = { cluster: this.cluster, history: this.history, dice: this.dice, next: 1 };
+    this.driver = new Driver(this.cluster, this.invariants);
+    this.networkConvergence = new NetworkConvergenceChecker(this.cluster, this.history);
+    this.context = { cluster: this.cluster, history: this.history, rng: this.rng, next: 1 };
     this.cluster.kernel.onEventOf('raft.election.started', () => this.elections++);
     this.cluster.kernel.onEvent((event) => {
       for (const listener of this.listeners) listener(event);
@@ -268,45 +269,43 @@ export class Run implements RunContext {
 
   /** Generates and performs random steps. */
   draw(): void {
-    if (isRaftProfile(this.profile)) return this.storm(this.profile);
-    let mendedAt = 0;
+    if (isRaftProfile(this.profile)) return this.stress(this.profile);
+    let healedAt = 0;
     while (this.cluster.now < this.end) {
-      if (this.cluster.now - mendedAt > STRETCH) {
-        mendedAt = this.cluster.now;
-        for (const fault of healing(this.cluster)) this.perform({ kind: 'fault', fault });
+      if (this.cluster.now - healedAt > HEAL_INTERVAL) {
+        healedAt = this.cluster.now;
+        for (const fault of healingFaults(this.cluster)) this.perform({ kind: 'fault', fault });
       }
-      this.advance(Math.min(this.end, this.cluster.now + this.dice.between(100_000, TEMPO[this.profile].pause)));
+      this.advance(Math.min(this.end, this.cluster.now + this.rng.between(100_000, TEMPO[this.profile].pause)));
       for (const act of this.drawActs()) this.perform(act);
     }
   }
 
   private drawActs(): Act[] {
-    const { dice, ground, profile } = this;
+    const { rng, context, profile } = this;
     const { faults, commands } = TEMPO[profile];
-    const fate = dice.float();
-    if (profile === 'settings' && fate < faults / 2) return [drawRefit(ground)];
-    if (fate < faults)
-      return dice.chance(0.03)
-        ? drawPartition(this.cluster, dice)
-        : [drawFault(this.cluster, dice, this.hasWrongClocks)];
-    if (fate < faults + commands) {
+    const roll = rng.float();
+    if (profile === 'settings' && roll < faults / 2) return [drawMachineChange(context)];
+    if (roll < faults)
+      return rng.chance(0.03) ? drawPartition(this.cluster, rng) : [drawFault(this.cluster, rng, this.hasWrongClocks)];
+    if (roll < faults + commands) {
       // Users sometimes issue several commands at once.
-      const count = dice.chance(0.15) ? dice.between(2, 4) : 1;
-      return Array.from({ length: count }, () => drawCommand(ground, DRAWS[profile]));
+      const count = rng.chance(0.15) ? rng.between(2, 4) : 1;
+      return Array.from({ length: count }, () => drawCommand(context, DRAWS[profile]));
     }
-    return Array.from({ length: dice.between(1, 4) }, () => drawRequest(ground)).filter((act) => act !== null);
+    return Array.from({ length: rng.between(1, 4) }, () => drawRequest(context)).filter((act) => act !== null);
   }
 
-  private storm(profile: RaftProfile): void {
-    const ground: StormGround = {
+  private stress(profile: RaftProfile): void {
+    const context: StressContext = {
       cluster: this.cluster,
-      dice: this.dice,
+      rng: this.rng,
       advance: (until, stop) => this.advance(until, stop),
       fault: (fault) => this.perform({ kind: 'fault', fault }),
-      command: () => this.perform(drawCommand(this.ground)),
+      command: () => this.perform(drawCommand(this.context)),
       ask: (host, command) => this.perform({ kind: 'command', host, command }),
     };
-    STORMS[profile](ground, this.end, PATIENCE[this.timing]!);
+    STRESS_TESTS[profile](context, this.end, ELECTION_WAIT[this.timing]!);
   }
 
   /** Performs the steps of a script. */
@@ -335,42 +334,42 @@ export class Run implements RunContext {
     const { now } = this.cluster;
     this.steps.push({ at: now, ...(this.isMidway && { turn: this.ranNow }), act });
     if (act.kind === 'command') this.commands++;
-    this.hand.perform(act);
-    this.hand.deliver();
+    this.driver.perform(act);
+    this.driver.deliver();
   }
 
   // ---- the phase in which all must come to rest
 
   heal(): void {
-    for (const fault of healing(this.cluster)) this.hand.fault(fault);
+    for (const fault of healingFaults(this.cluster)) this.driver.fault(fault);
   }
 
   settle(): boolean {
     const begin = this.cluster.now;
     const until = begin + SETTLE[this.timing]!;
-    let restSince: Micros | null = null;
-    let trouble: Violation | null = null;
+    let stableSince: Micros | null = null;
+    let violation: Violation | null = null;
     while (this.cluster.now < until) {
       this.advance(this.cluster.now + SECOND);
-      trouble = this.unsettled();
-      restSince = trouble ? null : (restSince ?? this.cluster.now);
-      if (restSince !== null && this.hasRestedSince(restSince)) break;
+      violation = this.unsettled();
+      stableSince = violation ? null : (stableSince ?? this.cluster.now);
+      if (stableSince !== null && this.isStableSince(stableSince)) break;
       if ((this.cluster.now - begin) % (20 * SECOND) === 0) this.tidy();
     }
-    if (trouble && !this.leader() && strandedManager(this.cluster)) return false;
-    if (trouble)
+    if (violation && !this.leader() && strandedManager(this.cluster)) return false;
+    if (violation)
       throw new Violation(
-        trouble.invariant,
-        `${SETTLE[this.timing]! / SECOND} s after everything was mended: ${trouble.message}`,
+        violation.invariant,
+        `${SETTLE[this.timing]! / SECOND} s after everything was mended: ${violation.message}`,
       );
     this.invariants.compare();
     return true;
   }
 
   /** Flooded gossip may lag for longer than the stable period, so differences from its start are waited for. */
-  private hasRestedSince(moment: Micros): boolean {
-    if (this.cluster.now - moment < REST) return false;
-    return isRaftProfile(this.profile) || !this.networkRest.hasDoubtsFrom(moment);
+  private isStableSince(time: Micros): boolean {
+    if (this.cluster.now - time < STABLE_PERIOD) return false;
+    return isRaftProfile(this.profile) || !this.networkConvergence.hasOpenDifferenceFrom(time);
   }
 
   tidy(): void {
@@ -379,14 +378,14 @@ export class Run implements RunContext {
     for (const machine of this.cluster.machines) {
       const { localState, identity, renewalFailures } = machine.swarm.state;
       const unlocking = unlock(machine);
-      if (unlocking) this.hand.command(machine.name, unlocking);
-      if (renewalFailures >= LONG_BACKOFF) this.hand.fault({ kind: 'daemon-restart', machine: machine.name });
-      const isForsaken = identity !== null && !this.history.tables.node.has(identity.nodeId);
-      if (isForsaken && machine.swarm.manager && managers.length === 1) this.promoteAnother();
-      else if (isForsaken || this.isLost(machine))
-        this.hand.command(machine.name, { op: 'swarm leave', machine: machine.name, force: true });
+      if (unlocking) this.driver.command(machine.name, unlocking);
+      if (renewalFailures >= LONG_BACKOFF) this.driver.fault({ kind: 'daemon-restart', machine: machine.name });
+      const isRemoved = identity !== null && !this.history.tables.node.has(identity.nodeId);
+      if (isRemoved && machine.swarm.manager && managers.length === 1) this.promoteAnother();
+      else if (isRemoved || this.isLost(machine))
+        this.driver.command(machine.name, { op: 'swarm leave', machine: machine.name, force: true });
       if (localState === 'inactive' && managers[0])
-        this.hand.command(machine.name, joinBy(machine, managers[0], 'Worker'));
+        this.driver.command(machine.name, joinBy(machine, managers[0], 'Worker'));
     }
     // Two managers that are demoted at once both pass the last-manager check.
     if (![...this.history.tables.node.values()].some(({ spec }) => spec.desiredRole === 'manager'))
@@ -404,8 +403,8 @@ export class Run implements RunContext {
    * another.
    */
   private promoteAnother(): void {
-    const heir = [...this.history.tables.node.values()].find(({ status }) => status.state === 'ready');
-    if (heir) this.onManager({ op: 'node update', node: heir.id, change: { role: 'manager' } });
+    const successor = [...this.history.tables.node.values()].find(({ status }) => status.state === 'ready');
+    if (successor) this.onManager({ op: 'node update', node: successor.id, change: { role: 'manager' } });
   }
 
   /**
@@ -422,13 +421,18 @@ export class Run implements RunContext {
 
   /** Returns the first reason why the swarm has not converged, or null. */
   private unsettled(): Violation | null {
-    const networks = this.networkRest.look();
-    if (isRaftProfile(this.profile)) return raftUnrest(this.cluster);
-    return raftUnrest(this.cluster) ?? unrest(this.cluster, this.history) ?? this.notMissedYet() ?? networks;
+    const networks = this.networkConvergence.check();
+    if (isRaftProfile(this.profile)) return checkRaftConvergence(this.cluster);
+    return (
+      checkRaftConvergence(this.cluster) ??
+      checkConvergence(this.cluster, this.history) ??
+      this.staleReadyNode() ??
+      networks
+    );
   }
 
   /** With a long heartbeat period, a node without a machine stays ready for longer than the stable period. */
-  private notMissedYet(): Violation | null {
+  private staleReadyNode(): Violation | null {
     const node = staleNodes(this).find(({ status }) => status.state === 'ready');
     return node ? new Violation('nodes come to rest', `${node.description?.hostname} is gone, and still ready`) : null;
   }
@@ -437,39 +441,39 @@ export class Run implements RunContext {
   conclude(): void {
     if (isRaftProfile(this.profile)) return;
     if (this.profile === 'settings') this.restoreDefaults();
-    if (this.meetsDisaster) probeRecovery(this);
+    if (this.testsRecovery) probeRecovery(this);
     this.addresses.checkNetworks();
-    this.addresses.checkWire();
-    this.checkBooks();
+    this.addresses.checkContainers();
+    this.checkAllocations();
     probeMesh(this);
     probeNames(this);
-    if (this.hasSetPieces) this.playSetPieces();
+    if (this.hasFixedProbes) this.runFixedProbes();
     probeLeaving(this);
     if (this.profile === 'services') probeLists(this);
-    clear(this);
+    tearDown(this);
     if (this.profile === 'services') {
       probeLogs(this);
-      clear(this);
-      probePace(this);
-      clear(this);
+      tearDown(this);
+      probeTiming(this);
+      tearDown(this);
       probeRefusals(this);
       probeNodeChanges(this);
     }
     if (this.profile === 'crowded') {
       probeVolumes(this);
       probeTemplates(this);
-      probePlaces(this);
-      clear(this);
+      probeAttachments(this);
+      tearDown(this);
       probeEnforcement(this);
-      clear(this);
+      tearDown(this);
     }
     if (this.profile === 'network') {
       probeOtherIngress(this);
-      clear(this);
+      tearDown(this);
     }
     if (this.profile === 'failures') {
-      visitCorners(this);
-      clear(this);
+      probeEdgeCases(this);
+      tearDown(this);
       joinWithOldToken(this);
     }
     if (this.profile === 'roles') probeRoleChanges(this);
@@ -482,11 +486,11 @@ export class Run implements RunContext {
   }
 
   /** Runs the probes that create their own services and are the same for every seed. */
-  private playSetPieces(): void {
+  private runFixedProbes(): void {
     probeSpread(this, null);
     probeSpread(this, 'node.labels.zone');
-    bringAboutRarities(this);
-    probeSuccession(this);
+    probeRareCases(this);
+    probeLeaderChange(this);
   }
 
   /** Probes restart daemons and expect them to return unlocked and with the default heartbeat. */
@@ -498,11 +502,11 @@ export class Run implements RunContext {
   }
 
   /** The allocator's state includes writes that are not committed yet, so a mismatch is checked again. */
-  private checkBooks(): void {
-    let wrong = wrongBooks(this);
+  private checkAllocations(): void {
+    let wrong = allocatorMismatch(this);
     for (let looks = 1; wrong && looks < 10; looks++) {
       this.advance(this.cluster.now + 7_000);
-      wrong = wrongBooks(this);
+      wrong = allocatorMismatch(this);
     }
     if (wrong) throw wrong;
   }
@@ -513,12 +517,12 @@ export class Run implements RunContext {
 
   onManager(command: Command): void {
     const leader = this.leader();
-    if (leader) this.hand.command(leader.name, command);
+    if (leader) this.driver.command(leader.name, command);
   }
 
-  allocatorBooks(): string[] | null {
+  leaderAllocations(): string[] | null {
     const manager = this.leader()?.swarm.manager;
-    return manager ? booksOf(manager) : null;
+    return manager ? allocationsOf(manager) : null;
   }
 
   // ---- time
@@ -532,14 +536,14 @@ export class Run implements RunContext {
     const { kernel } = this.cluster;
     for (;;) {
       // Stop early if a delayed request is due.
-      const next = Math.min(until, Math.max(this.hand.due, this.cluster.now));
+      const next = Math.min(until, Math.max(this.driver.due, this.cluster.now));
       while (!stop?.() && this.runNext(next)) {
         // The checkers look after every event.
       }
       this.isMidway = stop?.() ?? false;
       if (!this.isMidway) kernel.passTo(next);
-      this.hand.deliver();
-      if (!this.isMidway) this.hand.goOn();
+      this.driver.deliver();
+      if (!this.isMidway) this.driver.sendDue();
       if (this.isMidway || next >= until) break;
     }
     this.cluster.takeEvents();
@@ -554,9 +558,9 @@ export class Run implements RunContext {
     }
     if (!this.cluster.kernel.runNext(until)) return false;
     this.ranNow = this.cluster.now === now ? this.ranNow + 1 : 1;
-    if (this.ranNow > MOST_AT_ONCE)
-      throw new Violation('S13 events end', `time stands still, for ${MOST_AT_ONCE} events`);
-    this.hand.deliver();
+    if (this.ranNow > MAX_EVENTS_PER_MICROSECOND)
+      throw new Violation('S13 events end', `time stands still, for ${MAX_EVENTS_PER_MICROSECOND} events`);
+    this.driver.deliver();
     this.invariants.observe();
     return true;
   }
@@ -566,7 +570,7 @@ export class Run implements RunContext {
  * Requires one leader, with every member caught up. A node that was removed before it started is never notified, and is
  * skipped.
  */
-function raftUnrest({ machines }: Cluster): Violation | null {
+function checkRaftConvergence({ machines }: Cluster): Violation | null {
   const leaders = machines.filter(({ swarm }) => swarm.manager?.isLeading);
   if (leaders.length !== 1) return new Violation('converges', `${leaders.length} leaders`);
   const { log, configuration } = leaders[0]!.swarm.manager!.raftNode.raft.state;

@@ -88,7 +88,7 @@ describe('the hops of a packet', () => {
     for (let i = 0; i < 2; i++) {
       const result = world.ask(own, 'web', 80);
       const isOwn = result.ok && own.kind === 'container' && result.servedBy?.machine === own.machine;
-      seen.set(isOwn, `${world.rooms()} < ${world.rooms('back')}`);
+      seen.set(isOwn, `${world.stages()} < ${world.stages('back')}`);
     }
     // Which of two equal nodes the client runs on is chance; it is called node1 here.
     if (own.kind === 'container' && own.machine === 'node2') {
@@ -113,7 +113,7 @@ describe('the hops of a packet', () => {
     const world = new NetworkWorld(2);
     world.service('web', { publish: ['8080:80'], constraints: ['node.hostname==node2'] });
     expect(world.who(outside, 'node1', 8080)).toBe('node2/web.1');
-    expect(world.rooms()).toBe(
+    expect(world.stages()).toBe(
       'outside:client outside:wire node1:eth0 node1:nat node1:docker_gwbridge node1:ingress_sbox node1:mark node1:ipvs' +
         ' node1:snat node1:vxlan node1:wire node2:vxlan node2:bridge node2:task node2:app',
     );
@@ -142,7 +142,7 @@ describe('the hops of a packet', () => {
     const world = new NetworkWorld(2);
     world.service('web', { publish: ['8080:80/tcp:host'], constraints: ['node.hostname==node2'], networks: [] });
     expect(world.who(outside, 'node2', 8080)).toBe('node2/web.1');
-    expect(world.rooms()).toBe(
+    expect(world.stages()).toBe(
       'outside:client outside:wire node2:eth0 node2:nat node2:docker_gwbridge node2:task node2:app',
     );
     expect(world.last.hops.find(({ room }) => room === 'app')!.before.src).toMatch(/^192\.168\.99\.1:/);
@@ -156,7 +156,7 @@ describe('the hops of a packet', () => {
     world.service('front', { networks: ['net'] });
     const answers = Array.from({ length: 12 }, () => world.who(world.within('front'), 'db', 80));
     expect(new Set(answers).size).toBe(3);
-    expect(world.rooms()).not.toMatch(/ipvs|lb|snat/);
+    expect(world.stages()).not.toMatch(/ipvs|lb|snat/);
     expect(world.last.hops[0]!.answer).toHaveLength(3);
   });
 

@@ -9,7 +9,7 @@ import { build, preview } from 'vite';
 import { type Measurement, median, quantile, type Section } from '../measurement.ts';
 import { plainSvg } from './plain-svg.ts';
 
-interface Said {
+interface Observations {
   /** When the worker sent each change and when the page painted it, in milliseconds. */
   changes: { said: number; shown: number | null }[];
   long: number[];
@@ -17,7 +17,7 @@ interface Said {
 
 declare global {
   interface Window {
-    benchSaid: Said;
+    benchSaid: Observations;
     benchWorld: { at: number; first: number | null };
   }
 }

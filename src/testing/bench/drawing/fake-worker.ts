@@ -33,7 +33,7 @@ self.onmessage = ({ data }: MessageEvent<PageMessage>) => {
   if (data.type === 'drawn') drawn = data.sequence;
   else if (data.type === 'time') {
     playing = data.playing ?? playing;
-    tell({});
+    emit({});
   } else if (data.type === 'call') answer(data);
 };
 
@@ -42,7 +42,7 @@ function answer({ id, call }: Extract<PageMessage, { type: 'call' }>): void {
     const start = call.start;
     const name = typeof start === 'string' ? start : start.title;
     const [machines = 50, tasks = 1000] = (name.match(/\d+/g) ?? []).map(Number);
-    snapshot = pictureOf(machines, tasks);
+    snapshot = snapshotOf(machines, tasks);
     post({ type: 'world', snapshot, time: time(), start: start as Exclude<typeof start, string> });
     post({ type: 'result', id, result: { call: 'load', snapshot: { ...snapshot, machines: [], tasks: [] } } });
     lastWall = performance.now();
@@ -56,7 +56,7 @@ function answer({ id, call }: Extract<PageMessage, { type: 'call' }>): void {
   else if (call.call === 'events') post({ type: 'result', id, result: { call: 'events', events: [] } });
 }
 
-function pictureOf(machines: number, tasks: number): Snapshot {
+function snapshotOf(machines: number, tasks: number): Snapshot {
   const services = Array.from({ length: SERVICES }, (_, index) => ({
     name: ['web', 'api', 'queue', 'thumb', 'auth', 'mail', 'log', 'jobs'][index]!,
     replicas: Math.ceil((tasks - index) / SERVICES),
@@ -110,7 +110,7 @@ function play(): void {
   const gone = new Set(removedMessages);
   snapshot!.messages = [...snapshot!.messages.filter(({ id }) => !gone.has(id)), ...messages];
   const timers = snapshot!.machines.slice(0, MANAGERS).map((machine, index) => restarted(machine, index));
-  tell({
+  emit({
     ...(tasks.length > 0 && { tasks }),
     ...(messages.length > 0 && { messages }),
     ...(removedMessages.length > 0 && { removedMessages }),
@@ -149,7 +149,7 @@ function heartbeat(): MessageView {
   };
 }
 
-function tell(change: Partial<SnapshotDelta>): void {
+function emit(change: Partial<SnapshotDelta>): void {
   sequence++;
   const delta: SnapshotDelta = { now, eventCount: 100, ...change };
   post({ type: 'delta', sequence, delta, events: [], time: time() });

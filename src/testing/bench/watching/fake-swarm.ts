@@ -11,7 +11,7 @@ export const TASKS_EACH = 30;
 /** The number of tasks that are starting at any time. */
 const STARTING = 20;
 
-export class MadeUpSwarm {
+export class FakeSwarm {
   /** When each task changed, until a page has received the change. */
   readonly changedAt = new Map<string, number>();
   /** By service, then by slot. */

@@ -15,7 +15,7 @@ import { WatchSession } from '../../../node/watch/watch-session.ts';
 import { type WatchedSwarm, watchSwarm } from '../../../node/watch/watch-swarm.ts';
 import { frames, launchChrome } from '../drawing/drawing.ts';
 import { type Measurement, quantile, type Section } from '../measurement.ts';
-import { MadeUpSwarm, NODES, nodeOf, SERVICES, serviceOf, TASKS_EACH, taskOf } from './fake-swarm.ts';
+import { FakeSwarm, NODES, nodeOf, SERVICES, serviceOf, TASKS_EACH, taskOf } from './fake-swarm.ts';
 
 const PER_SECOND = 200;
 const SECONDS = 20;
@@ -35,7 +35,7 @@ export const watching: Section = {
     const root = resolve(dirname(process.argv[1]!), '../../..');
     const dist = join(root, 'node_modules', '.cache', 'swarmscope', 'bench-page');
     await build({ root, logLevel: 'error', build: { outDir: dist, emptyOutDir: true } });
-    const swarm = new MadeUpSwarm();
+    const swarm = new FakeSwarm();
     const port = await swarm.listen();
     const begun = performance.now();
     const endpoint = { kind: 'tcp' as const, host: '127.0.0.1', port, tls: null };
@@ -61,7 +61,7 @@ export const watching: Section = {
 };
 
 /** Measures the messages sent to a page, without a browser. */
-async function toPage(swarm: MadeUpSwarm, { session }: WatchedSwarm): Promise<Measurement[]> {
+async function toPage(swarm: FakeSwarm, { session }: WatchedSwarm): Promise<Measurement[]> {
   const late: number[] = [];
   const page = session.attach((message) => {
     if (message.type !== 'delta') return;

@@ -6,28 +6,31 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../../engine/cluster.ts';
-import { type Difference, playScene, type SceneResult } from './compare-clients.ts';
+import { type Difference, playScenario, type ScenarioResult } from './compare-clients.ts';
 import { commandsOf } from './help-text.ts';
 import { missingForClient, RealClient } from './real-client.ts';
-import { parseScene, type Scene } from './scenario.ts';
+import { parseScenario, type Scenario } from './scenario.ts';
 
 const folder = new URL('../../testdata/both-ways/', import.meta.url);
 const read = (name: string): string => readFileSync(new URL(name, folder), 'utf8');
-const scenes = readdirSync(folder)
+const scenarios = readdirSync(folder)
   .filter((name) => /^\d/.test(name))
-  .map((name) => parseScene(name.replace('.txt', ''), read(name)));
+  .map((name) => parseScenario(name.replace('.txt', ''), read(name)));
 
 /** The known differences, as `SCENARIO: COMMAND`. */
 const known = read('differences.txt')
   .split('\n')
   .filter((line) => line !== '' && !/^[# ]/.test(line));
 
-const nameOf = ({ scene, command }: Difference): string => `${scene}: ${command}`;
-const lineCount = (all: readonly Scene[]): number =>
+const nameOf = ({ scenario, command }: Difference): string => `${scenario}: ${command}`;
+const lineCount = (all: readonly Scenario[]): number =>
   all.reduce((sum, { steps }) => sum + steps.filter((step) => 'command' in step).length, 0);
 
 /** Returns the new differences, and the known ones that have disappeared. */
-function surprises({ name }: Scene, { differences }: SceneResult): { unexpected: Difference[]; solved: string[] } {
+function surprises(
+  { name }: Scenario,
+  { differences }: ScenarioResult,
+): { unexpected: Difference[]; solved: string[] } {
   const found = differences.map(nameOf);
   return {
     unexpected: differences.filter((difference) => !known.includes(nameOf(difference))),
@@ -35,8 +38,8 @@ function surprises({ name }: Scene, { differences }: SceneResult): { unexpected:
   };
 }
 
-function isAsKnown(scene: Scene, result: SceneResult): boolean {
-  const { unexpected, solved } = surprises(scene, result);
+function isAsKnown(scenario: Scenario, result: ScenarioResult): boolean {
+  const { unexpected, solved } = surprises(scenario, result);
   return unexpected.length + solved.length === 0;
 }
 
@@ -44,36 +47,36 @@ const missing = missingForClient();
 
 test(missing === null ? 'a docker client is here' : `NOT COMPARED: ${missing}`, () => {
   if (missing !== null) console.warn(`The both-ways tests cannot compare anything: ${missing}.`);
-  expect(lineCount(scenes)).toBeGreaterThanOrEqual(400);
+  expect(lineCount(scenarios)).toBeGreaterThanOrEqual(400);
 });
 
 /** The real client depends on wall time and on the order of Go's maps, so a difference counts only if it repeats. */
-async function playWithRetries(scene: Scene): Promise<SceneResult> {
-  let result = await playScene(scene);
-  for (let again = 0; again < 4 && !isAsKnown(scene, result); again++) result = await playScene(scene);
+async function playWithRetries(scenario: Scenario): Promise<ScenarioResult> {
+  let result = await playScenario(scenario);
+  for (let again = 0; again < 4 && !isAsKnown(scenario, result); again++) result = await playScenario(scenario);
   return result;
 }
 
 test.runIf(missing === null)('both clients agree on the first scenario', async () => {
-  expect(surprises(scenes[0]!, await playWithRetries(scenes[0]!))).toEqual({ unexpected: [], solved: [] });
+  expect(surprises(scenarios[0]!, await playWithRetries(scenarios[0]!))).toEqual({ unexpected: [], solved: [] });
 });
 
 describe.runIf(missing === null)('the real client and ours', { tags: ['long'] }, () => {
-  const results: SceneResult[] = [];
+  const results: ScenarioResult[] = [];
 
   describe.concurrent('print the same output and make the same changes', () => {
-    for (const scene of scenes)
-      test(scene.name, async () => {
-        const result = await playWithRetries(scene);
+    for (const scenario of scenarios)
+      test(scenario.name, async () => {
+        const result = await playWithRetries(scenario);
         results.push(result);
-        expect(surprises(scene, result)).toEqual({ unexpected: [], solved: [] });
+        expect(surprises(scenario, result)).toEqual({ unexpected: [], solved: [] });
       }, 1_800_000);
   });
 
   test('agree on 98 % of all lines', () => {
     const lines = results.reduce((sum, result) => sum + result.lines, 0);
     const different = results.reduce((sum, result) => sum + result.differences.length, 0);
-    expect(lines).toBe(lineCount(scenes));
+    expect(lines).toBe(lineCount(scenarios));
     expect(1 - different / lines).toBeGreaterThanOrEqual(0.98);
   });
 
@@ -81,7 +84,7 @@ describe.runIf(missing === null)('the real client and ours', { tags: ['long'] },
     const paths = await everyCommand();
     expect(paths.length).toBeGreaterThan(150);
     const steps = paths.map((path, i) => ({ line: i, on: 'node1', command: `${path} --help`, anyOrder: false }));
-    const { differences } = await playScene({ name: 'help', start: '1+2', files: {}, steps });
+    const { differences } = await playScenario({ name: 'help', start: '1+2', files: {}, steps });
     expect(differences).toEqual([]);
   });
 });

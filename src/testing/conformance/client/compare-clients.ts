@@ -12,18 +12,18 @@ import { HOME } from '../../../shell/shell.ts';
 import { WorldDriver } from '../../../worker/simulation/world-driver.ts';
 import { CommandRunner } from '../../../worker/terminals/command-runner.ts';
 import { helpShape, isHelp } from './help-text.ts';
-import { COLUMNS, type Played, RealClient } from './real-client.ts';
-import type { Scene } from './scenario.ts';
+import { COLUMNS, type CommandResult, RealClient } from './real-client.ts';
+import type { Scenario } from './scenario.ts';
 
 /** A command line on which the two clients differ. */
 export interface Difference {
-  scene: string;
+  scenario: string;
   line: number;
   command: string;
   why: string;
 }
 
-export interface SceneResult {
+export interface ScenarioResult {
   lines: number;
   differences: Difference[];
 }
@@ -41,19 +41,19 @@ const LONGEST_START_MS = 900;
 const turn = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve));
 
 /** Runs a scenario through both clients. */
-export async function playScene(scene: Scene): Promise<SceneResult> {
-  const start = scenarioNamed(scene.start);
-  if (!start) throw new Error(`${scene.name}: there is no start named ${scene.start}`);
+export async function playScenario(scenario: Scenario): Promise<ScenarioResult> {
+  const start = scenarioNamed(scenario.start);
+  if (!start) throw new Error(`${scenario.name}: there is no start named ${scenario.start}`);
   const client = await RealClient.open(
     start.hosts.map(({ name }) => name),
-    scene.files,
+    scenario.files,
   );
   try {
     let world = Cluster.create(start);
     // The client has one home, whichever daemon it talks to.
-    const files = new Map(Object.entries(scene.files));
-    const result: SceneResult = { lines: 0, differences: [] };
-    for (const step of scene.steps) {
+    const files = new Map(Object.entries(scenario.files));
+    const result: ScenarioResult = { lines: 0, differences: [] };
+    for (const step of scenario.steps) {
       if ('wait' in step) {
         world.advance(world.now + step.wait * 1_000_000);
         continue;
@@ -69,10 +69,11 @@ export async function playScene(scene: Scene): Promise<SceneResult> {
         const ours = forkAt(before, unixNow, Math.min(want.tookMs, LONGEST_START_MS));
         const got = await runOurs(ours, files, step.on, step.command);
         world = ours;
-        why = differenceOf(want, got, client.home, step.anyOrder || isOrderedByChance(step.command));
+        why = differenceOf(want, got, client.home, step.anyOrder || hasRandomOrder(step.command));
         if (why === null) break;
       }
-      if (why !== null) result.differences.push({ scene: scene.name, line: step.line, command: step.command, why });
+      if (why !== null)
+        result.differences.push({ scenario: scenario.name, line: step.line, command: step.command, why });
     }
     return result;
   } finally {
@@ -88,8 +89,13 @@ function forkAt(checkpoint: Checkpoint, unixNow: number, startMs = CLIENT_START_
   return world;
 }
 
-async function runOurs(world: Cluster, home: Map<string, string>, host: string, command: string): Promise<Played> {
-  const requests: Played['requests'] = [];
+async function runOurs(
+  world: Cluster,
+  home: Map<string, string>,
+  host: string,
+  command: string,
+): Promise<CommandResult> {
+  const requests: CommandResult['requests'] = [];
   const driver = new WorldDriver(world, {
     turn,
     onInput: (input) => {
@@ -115,12 +121,12 @@ function filesBelow(files: FileSystem, folder: string): string[] {
 }
 
 /** The real client deploys a stack's networks and services in random order, because it iterates over a Go map. */
-function isOrderedByChance(command: string): boolean {
+function hasRandomOrder(command: string): boolean {
   return /\bdocker stack (deploy|up|rm|remove|down)\b/.test(command);
 }
 
-function differenceOf(want: Played, got: Played, home: string, anyOrder: boolean): string | null {
-  const hasNewIds = makes(want);
+function differenceOf(want: CommandResult, got: CommandResult, home: string, anyOrder: boolean): string | null {
+  const hasNewIds = createsObject(want);
   const [wanted, shown] = [linesOf(want, home), linesOf(got, home)];
   if (anyOrder) for (const lines of [wanted, shown]) lines.sort();
   for (let i = 0; i < Math.max(wanted.length, shown.length); i++)
@@ -163,7 +169,7 @@ function isSameLine(a: string | undefined, b: string | undefined, hasNewIds: boo
 }
 
 /** Returns true if the command created an object. */
-function makes({ requests }: Played): boolean {
+function createsObject({ requests }: CommandResult): boolean {
   return requests.some(({ request: { method, path } }) => method === 'POST' && /\/(create|init|build)$/.test(path));
 }
 
@@ -174,14 +180,14 @@ function agesOf(line: string): number[] {
 }
 
 /** Returns the screen's lines without trailing spaces and help descriptions, which we word ourselves. */
-function linesOf({ screen }: Played, home: string): string[] {
+function linesOf({ screen }: CommandResult, home: string): string[] {
   const lines = screen.map((line) => line.trimEnd().replaceAll(home, HOME));
   while (lines.at(-1) === '') lines.pop();
   return isHelp(lines) ? helpShape(lines) : lines;
 }
 
 /** Returns each write request as one line. */
-function changesOf({ requests }: Played): string[] {
+function changesOf({ requests }: CommandResult): string[] {
   return requests
     .filter(({ request }) => !LOOKS.has(request.method))
     .map(({ host, request }) => `${host} ${textOf(request)}`);

@@ -4,9 +4,9 @@
  */
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { playScene } from './compare-clients.ts';
+import { playScenario } from './compare-clients.ts';
 import { missingForClient } from './real-client.ts';
-import { parseScene } from './scenario.ts';
+import { parseScenario } from './scenario.ts';
 
 async function report(files: readonly string[]): Promise<void> {
   const missing = missingForClient();
@@ -16,11 +16,11 @@ async function report(files: readonly string[]): Promise<void> {
   }
   let [lines, different] = [0, 0];
   for (const file of files) {
-    const result = await playScene(parseScene(basename(file, '.txt'), readFileSync(file, 'utf8')));
+    const result = await playScenario(parseScenario(basename(file, '.txt'), readFileSync(file, 'utf8')));
     lines += result.lines;
     different += result.differences.length;
-    for (const { scene, line, command, why } of result.differences)
-      console.log(`${scene}:${line}: ${command}\n  ${why}\n`);
+    for (const { scenario, line, command, why } of result.differences)
+      console.log(`${scenario}:${line}: ${command}\n  ${why}\n`);
   }
   console.log(`${lines} lines, ${different} differ`);
 }

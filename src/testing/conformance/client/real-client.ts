@@ -19,7 +19,7 @@ import type { World } from '../../../worker/simulation/world.ts';
 import { WorldDriver } from '../../../worker/simulation/world-driver.ts';
 
 /** A command's screen output and the requests that it sent. */
-export interface Played {
+export interface CommandResult {
   exit: number;
   screen: string[];
   requests: { host: string; request: ApiRequest }[];
@@ -31,7 +31,7 @@ export interface Played {
 const RATE = 10;
 
 /** The client is killed after this long. */
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 /** The screen has the same size as the replayer's. */
 export const COLUMNS = 120;
@@ -65,7 +65,7 @@ export class RealClient {
   #driver: WorldDriver | null = null;
   /** The number of pending requests. */
   #open = 0;
-  #requests: Played['requests'] = [];
+  #requests: CommandResult['requests'] = [];
 
   private constructor(files: Readonly<Record<string, string>>) {
     this.home = mkdtempSync(join(tmpdir(), 'both-ways-'));
@@ -99,7 +99,7 @@ export class RealClient {
   }
 
   /** Runs a command line in a shell on one of the cluster's hosts. */
-  async run(world: World, host: string, command: string): Promise<Played> {
+  async run(world: World, host: string, command: string): Promise<CommandResult> {
     const driver = new WorldDriver(world, { turn });
     this.#driver = driver;
     this.#open = 0;
@@ -166,7 +166,7 @@ export class RealClient {
     });
     const decoder = new TextDecoder();
     child.stdout.on('data', (bytes: Buffer) => onOutput(decoder.decode(bytes, { stream: true })));
-    const patience = setTimeout(() => child.kill('SIGKILL'), PATIENCE_MS);
+    const patience = setTimeout(() => child.kill('SIGKILL'), TIMEOUT_MS);
     return new Promise((resolve, reject) => {
       child.on('error', reject);
       child.on('close', (code) => {

@@ -11,42 +11,47 @@
  * with `#` are comments.
  */
 
-export interface Scene {
+export interface Scenario {
   name: string;
   /** The name of the starting cluster (`src/content/scenarios/scenarios.ts`). */
   start: string;
   /** Files for the home directory of every host. */
   files: Record<string, string>;
-  steps: SceneStep[];
+  steps: ScenarioStep[];
 }
 
-export type SceneStep =
+export type ScenarioStep =
   | { line: number; wait: number }
   | { line: number; on: string; command: string; anyOrder: boolean };
 
 /** Parses a scenario. Throws with the line number if a line is invalid. */
-export function parseScene(name: string, text: string): Scene {
-  const scene: Scene = { name, start: '', files: {}, steps: [] };
+export function parseScenario(name: string, text: string): Scenario {
+  const scenario: Scenario = { name, start: '', files: {}, steps: [] };
   let file: string | null = null;
   text.split('\n').forEach((line, index) => {
     const number = index + 1;
     if (file !== null && (line.startsWith('  ') || line.trim() === '')) {
-      scene.files[file] += `${line.slice(2)}\n`;
+      scenario.files[file] += `${line.slice(2)}\n`;
       return;
     }
     file = null;
     if (line.trim() === '' || line.startsWith('#')) return;
     const [, word = '', rest = ''] = /^(\S+)\s*(.*)$/.exec(line) ?? [];
-    if (word === 'start') scene.start = rest;
+    if (word === 'start') scenario.start = rest;
     else if (word === 'file') {
       file = rest;
-      scene.files[file] = '';
-    } else if (word === 'wait') scene.steps.push({ line: number, wait: Number(rest) });
+      scenario.files[file] = '';
+    } else if (word === 'wait') scenario.steps.push({ line: number, wait: Number(rest) });
     else if (word.endsWith('$'))
-      scene.steps.push({ line: number, on: word.replace(/~?\$$/, ''), command: rest, anyOrder: word.endsWith('~$') });
+      scenario.steps.push({
+        line: number,
+        on: word.replace(/~?\$$/, ''),
+        command: rest,
+        anyOrder: word.endsWith('~$'),
+      });
     else throw new Error(`${name}:${number}: ${line}`);
   });
-  if (scene.start === '') throw new Error(`${name}: no start`);
-  for (const path of Object.keys(scene.files)) scene.files[path] = scene.files[path]!.replace(/\n+$/, '\n');
-  return scene;
+  if (scenario.start === '') throw new Error(`${name}: no start`);
+  for (const path of Object.keys(scenario.files)) scenario.files[path] = scenario.files[path]!.replace(/\n+$/, '\n');
+  return scenario;
 }

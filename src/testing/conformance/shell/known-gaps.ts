@@ -14,6 +14,6 @@ const missing: readonly { what: string; beginnings: readonly string[] }[] = [
 ];
 
 /** Returns the missing feature that a snippet needs, or null if it must match bash. */
-export function notThereYet(source: string): string | null {
+export function knownGap(source: string): string | null {
   return missing.find(({ beginnings }) => beginnings.some((text) => source.startsWith(text)))?.what ?? null;
 }

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { quoteForReading } from '../../../shell/text/quoting.ts';
 import { ShellFixture } from '../../fixtures/shell/shell-fixture.ts';
-import { notThereYet } from './known-gaps.ts';
+import { knownGap } from './known-gaps.ts';
 import { type Answer, hasBash, parseSnippets, runInBash, type Snippet } from './run-snippets.ts';
 
 /** Answers are keyed by snippet source. `RECORD_SNIPPETS=all` or `=new` records them again, and needs bash. */
@@ -33,12 +33,12 @@ async function inOurs(source: string): Promise<Answer> {
 }
 
 describe('our shell matches bash', () => {
-  test.each(snippets.filter(({ source }) => !notThereYet(source)))('$topic: $source', async ({ source }) => {
+  test.each(snippets.filter(({ source }) => !knownGap(source)))('$topic: $source', async ({ source }) => {
     expect(await inOurs(source)).toEqual(answers[source]);
   });
 
   test('or the difference is listed, with a reason that still holds', async () => {
-    const listed = snippets.filter(({ source }) => notThereYet(source));
+    const listed = snippets.filter(({ source }) => knownGap(source));
     const equal: string[] = [];
     for (const { source } of listed)
       if (JSON.stringify(await inOurs(source)) === JSON.stringify(answers[source])) equal.push(source);

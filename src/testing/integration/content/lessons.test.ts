@@ -8,7 +8,7 @@ import { LessonPlayer } from '../../fixtures/lesson-player.ts';
 vi.setConfig({ testTimeout: 60_000 });
 
 /** Seconds that a step may take after its solution, for elections, grace periods and restarts. */
-const PATIENCE = 90;
+const STEP_TIMEOUT_SECONDS = 90;
 /** Doing nothing for this many seconds must not solve a lesson. */
 const IDLE = 45;
 
@@ -23,7 +23,7 @@ async function solve(lesson: Lesson): Promise<void> {
     if (!step.goals) continue;
     expect(before.done, `${step.title}: done before it began`).toBe(false);
     for (const move of solutionOf(step)) await player.play(move);
-    if (await player.passUntilDone(PATIENCE)) continue;
+    if (await player.passUntilDone(STEP_TIMEOUT_SECONDS)) continue;
     const missing = step.goals.filter((_, index) => !player.state.goals[index]).map(({ say }) => say);
     expect.fail(`${step.title}: still missing: ${missing.join('; ')}\n${player.log.slice(-40).join('\n')}`);
   }

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TestHost } from '../../fixtures/dockerd/test-host.ts';
-import { hostile } from './malformed-requests.ts';
+import { malformedRequest } from './malformed-requests.ts';
 
 function hostWithThings(): TestHost {
   const host = new TestHost();
@@ -51,7 +51,7 @@ function version(host: TestHost, path_: string): string {
 describe('malformed requests', () => {
   it('are all answered, and change nothing when refused', () => {
     fc.assert(
-      fc.property(fc.array(hostile, { minLength: 1, maxLength: 12 }), (requests) => {
+      fc.property(fc.array(malformedRequest, { minLength: 1, maxLength: 12 }), (requests) => {
         const host = hostWithThings();
         for (const { method, path: wanted, body } of requests) {
           const before = remembered(host);

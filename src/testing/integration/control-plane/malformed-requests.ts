@@ -340,29 +340,32 @@ const filters = fc.oneof(
 );
 
 /** Generates a body with up to three of its values replaced, at any depth. */
-function spoilt(good: unknown, to: (value: unknown) => fc.Arbitrary<unknown>): fc.Arbitrary<unknown> {
-  const places = placesIn(good);
-  if (places.length === 0) return odd;
+function corrupted(good: unknown, to: (value: unknown) => fc.Arbitrary<unknown>): fc.Arbitrary<unknown> {
+  const jsonPaths = pathsIn(good);
+  if (jsonPaths.length === 0) return odd;
   const change = fc
-    .constantFrom(...places)
+    .constantFrom(...jsonPaths)
     .chain((at) => fc.record({ at: fc.constant(at), to: to(valueAt(good, at)) }));
   return fc
     .array(change, { minLength: 0, maxLength: 3 })
     .map((changes) => changes.reduce((body, change) => replaced(body, change.at, change.to), good));
 }
 
-type Place = readonly string[];
+type JsonPath = readonly string[];
 
-function placesIn(value: unknown): Place[] {
+function pathsIn(value: unknown): JsonPath[] {
   if (typeof value !== 'object' || value === null) return [];
-  return Object.entries(value).flatMap(([key, inner]) => [[key], ...placesIn(inner).map((place) => [key, ...place])]);
+  return Object.entries(value).flatMap(([key, inner]) => [
+    [key],
+    ...pathsIn(inner).map((jsonPath) => [key, ...jsonPath]),
+  ]);
 }
 
-function valueAt(value: unknown, place: Place): unknown {
-  return place.reduce<unknown>((at, key) => (at as Record<string, unknown> | undefined)?.[key], value);
+function valueAt(value: unknown, jsonPath: JsonPath): unknown {
+  return jsonPath.reduce<unknown>((at, key) => (at as Record<string, unknown> | undefined)?.[key], value);
 }
 
-function replaced(value: unknown, [key, ...rest]: Place, to: unknown): unknown {
+function replaced(value: unknown, [key, ...rest]: JsonPath, to: unknown): unknown {
   if (key === undefined) return to;
   if (Array.isArray(value)) return value.map((inner, i) => (String(i) === key ? replaced(inner, rest, to) : inner));
   if (typeof value !== 'object' || value === null) return value;
@@ -371,7 +374,7 @@ function replaced(value: unknown, [key, ...rest]: Place, to: unknown): unknown {
 }
 
 /** A request. Its path includes the query. */
-export interface Hostile {
+export interface MalformedRequest {
   readonly method: ApiMethod;
   readonly path: string;
   readonly body?: unknown;
@@ -388,7 +391,7 @@ const path = (pattern: string): fc.Arbitrary<string> =>
 
 type Posts = readonly (readonly [string, unknown])[];
 
-function posts(patterns: Posts, body: (good: unknown) => fc.Arbitrary<unknown>): fc.Arbitrary<Hostile> {
+function posts(patterns: Posts, body: (good: unknown) => fc.Arbitrary<unknown>): fc.Arbitrary<MalformedRequest> {
   return fc
     .constantFrom(...patterns)
     .chain(([pattern, good]) =>
@@ -396,24 +399,24 @@ function posts(patterns: Posts, body: (good: unknown) => fc.Arbitrary<unknown>):
     );
 }
 
-function requests(method: ApiMethod, patterns: readonly string[]): fc.Arbitrary<Hostile> {
+function requests(method: ApiMethod, patterns: readonly string[]): fc.Arbitrary<MalformedRequest> {
   return fc
     .constantFrom(...patterns)
     .chain((pattern) => fc.record({ method: fc.constant(method), path: path(pattern) }));
 }
 
 const anyBody = (good: unknown): fc.Arbitrary<unknown> =>
-  fc.oneof({ weight: 5, arbitrary: spoilt(good, anything) }, odd);
+  fc.oneof({ weight: 5, arbitrary: corrupted(good, anything) }, odd);
 
 /** Any request. */
-export const hostile: fc.Arbitrary<Hostile> = fc.oneof(
+export const malformedRequest: fc.Arbitrary<MalformedRequest> = fc.oneof(
   { weight: 4, arbitrary: posts(POSTS, anyBody) },
   { weight: 1, arbitrary: requests('GET', GETS) },
   { weight: 1, arbitrary: requests('DELETE', DELETES) },
 );
 
 /** Writes with one odd part, most of which the swarm accepts. */
-export const hostileWrite: fc.Arbitrary<Hostile> = posts(
+export const malformedWrite: fc.Arbitrary<MalformedRequest> = posts(
   POSTS.filter(([pattern]) => pattern.includes('VERSION') || pattern.includes('/create')),
-  (good) => spoilt(good, alike),
+  (good) => corrupted(good, alike),
 );

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ApiRequest } from '../../../protocol/api.ts';
 import { swarmOf, type User } from '../../fixtures/cli-user.ts';
-import { type Hostile, hostileWrite } from './malformed-requests.ts';
+import { type MalformedRequest, malformedWrite } from './malformed-requests.ts';
 
 /** Creates a small swarm with one object of each kind. */
 async function swarmWithThings(): Promise<User> {
@@ -30,7 +30,7 @@ async function specs(user: User): Promise<string> {
   return JSON.stringify(seen);
 }
 
-async function asRequest(user: User, { method, path, body }: Hostile): Promise<ApiRequest> {
+async function asRequest(user: User, { method, path, body }: MalformedRequest): Promise<ApiRequest> {
   const [plain = '', text = ''] = path.split('?');
   const kind = plain.startsWith('/services') ? '/services/web' : plain.startsWith('/nodes') ? '/nodes/node1' : '/swarm';
   const read = async (at: string): Promise<{ ID: string; Version: { Index: number } } | undefined> =>
@@ -49,7 +49,7 @@ async function asRequest(user: User, { method, path, body }: Hostile): Promise<A
 describe('a swarm under malformed requests', () => {
   it('keeps working', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(hostileWrite, { minLength: 1, maxLength: 6 }), async (requests) => {
+      fc.asyncProperty(fc.array(malformedWrite, { minLength: 1, maxLength: 6 }), async (requests) => {
         const user = await swarmWithThings();
         for (const hostile of requests) {
           const before = await specs(user);

@@ -47,10 +47,10 @@ const inSlicesOf =
 const inRandomSlices =
   (seed: number): Slicing =>
   (cluster, until) => {
-    const dice = new Random(seedStream(seed, 'slices'));
+    const rng = new Random(seedStream(seed, 'slices'));
     while (cluster.now < until) {
-      cluster.advance(Math.min(until, cluster.now + dice.int(dice.chance(0.5) ? 3_000 : 3 * SECOND)));
-      if (dice.chance(0.3)) cluster.snapshot();
+      cluster.advance(Math.min(until, cluster.now + rng.int(rng.chance(0.5) ? 3_000 : 3 * SECOND)));
+      if (rng.chance(0.3)) cluster.snapshot();
     }
   };
 
@@ -160,8 +160,8 @@ describe('checkpoint and restore', () => {
     const { fresh, inputs, end } = session(seed);
     const expected = outcome(play(fresh(), inputs, end, atOnce));
     let cluster = fresh();
-    const dice = new Random(seedStream(seed, 'checkpoints'));
-    const moments = Array.from({ length: 40 }, () => cluster.now + dice.int(SECONDS * SECOND)).sort((a, b) => a - b);
+    const rng = new Random(seedStream(seed, 'checkpoints'));
+    const moments = Array.from({ length: 40 }, () => cluster.now + rng.int(SECONDS * SECOND)).sort((a, b) => a - b);
     for (const moment of moments) {
       const due = inputs.filter(({ at }) => at >= cluster.now && at < moment);
       cluster = Cluster.restore(play(cluster, due, moment, atOnce).checkpoint());

@@ -5,7 +5,7 @@ import { TaskState } from '../../../engine/store/objects.ts';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 
 /** Lists the attachments: container (12 digits), address and state. */
-function places(world: ShellWorld): string[] {
+function attachments(world: ShellWorld): string[] {
   const leader = world.cluster.machines.find(({ swarm }) => swarm.manager?.isLeading)!;
   return [...leader.swarm.manager!.store.all('task')]
     .filter(({ spec }) => spec.attachment)
@@ -30,25 +30,25 @@ describe('an attachment to an overlay network', () => {
   test('lasts while the container runs, and a restart creates a new one', async () => {
     const world = await attachable();
     await world.all('node2', 'docker run -d --name box --network att alpine sleep 1000');
-    expect(places(world)).toEqual(['10.0.1.2/24 held']);
+    expect(attachments(world)).toEqual(['10.0.1.2/24 held']);
     await world.all('node2', 'docker stop -t 0 box');
     await world.pass(1);
-    expect(places(world)).toEqual([]);
+    expect(attachments(world)).toEqual([]);
     expect(await world.run('node2', "docker network ls --filter driver=overlay --format '{{.Name}}'")).toBe('ingress');
     await world.all('node2', 'docker start box');
-    expect(places(world)).toEqual(['10.0.1.4/24 held']);
+    expect(attachments(world)).toEqual(['10.0.1.4/24 held']);
     await world.all('node2', 'docker rm -f box');
     await world.pass(1);
-    expect(places(world)).toEqual([]);
+    expect(attachments(world)).toEqual([]);
     await world.all('node1', 'docker network rm att');
   });
 
   test('is released when the container exits, also with --rm', async () => {
     const world = await attachable();
     await world.all('node1', 'docker run --rm --network att alpine true', 'docker run -d --network att alpine sleep 2');
-    expect(places(world)).toHaveLength(1);
+    expect(attachments(world)).toHaveLength(1);
     await world.pass(4);
-    expect(places(world)).toEqual([]);
+    expect(attachments(world)).toEqual([]);
     expect(await addressesOn(world, 'att')).toBe('');
   });
 
@@ -56,7 +56,7 @@ describe('an attachment to an overlay network', () => {
     const world = await attachable(4, 3);
     for (const node of ['node1', 'node2', 'node3', 'node4'])
       await world.all(node, `docker run -d --name on-${node} --network att alpine sleep 1000`);
-    expect(places(world)).toHaveLength(4);
+    expect(attachments(world)).toHaveLength(4);
     await world.pass(2);
     for (const node of ['node1', 'node4'])
       for (const other of ['node1', 'node2', 'node3', 'node4'])
@@ -70,10 +70,10 @@ describe('an attachment to an overlay network', () => {
     await world.all('node4', 'docker run -d --name box --network att alpine sleep 1000');
     world.fault({ kind: 'power-off', machine: 'node1' });
     await world.pass(60);
-    expect(places(world)).toEqual(['10.0.1.2/24 held']);
+    expect(attachments(world)).toEqual(['10.0.1.2/24 held']);
     await world.all('node4', 'docker rm -f box');
     await world.pass(2);
-    expect(places(world)).toEqual([]);
+    expect(attachments(world)).toEqual([]);
   });
 
   test("is lost when the container's node dies, and the container returns with a new one", async () => {
@@ -81,12 +81,12 @@ describe('an attachment to an overlay network', () => {
     await world.all('node2', 'docker run -d --name box --restart always --network att alpine sleep 1000');
     world.fault({ kind: 'power-off', machine: 'node2' });
     await world.pass(20);
-    expect(places(world)).toHaveLength(1);
+    expect(attachments(world)).toHaveLength(1);
     world.fault({ kind: 'power-on', machine: 'node2' });
     await world.pass(30);
     expect(await world.run('node2', "docker ps --format '{{.Names}} {{.State}}'")).toBe('box running');
-    expect(places(world)).toHaveLength(1);
-    expect(places(world)[0]).toMatch(/held$/);
+    expect(attachments(world)).toHaveLength(1);
+    expect(attachments(world)[0]).toMatch(/held$/);
   });
 
   test('is removed when the node leaves, and the container keeps running', async () => {
@@ -99,7 +99,7 @@ describe('an attachment to an overlay network', () => {
     expect(await world.run('node2', 'docker port box')).toBe('');
     await world.all('node1', 'docker node rm --force node2');
     await world.pass(2);
-    expect(places(world)).toEqual([]);
+    expect(attachments(world)).toEqual([]);
   });
 
   test("gets the requested address if it is free, without moving the allocator's cursor", async () => {
@@ -109,14 +109,14 @@ describe('an attachment to an overlay network', () => {
       'docker run -d --name one --network att --ip 10.0.1.77 alpine sleep 1000',
       'docker run -d --name two --network att alpine sleep 1000',
     );
-    expect(places(world).sort()).toEqual(['10.0.1.3/24 held', '10.0.1.77/24 held']);
+    expect(attachments(world).sort()).toEqual(['10.0.1.3/24 held', '10.0.1.77/24 held']);
     expect(
       await world.run('node2', 'docker run -d --name three --network att --ip 10.0.1.77 alpine sleep 1000'),
     ).toMatch(
       /attaching to network failed, make sure your network options are correct and check manager logs: context deadline exceeded[\s\S]*exit 125$/,
     );
     await world.pass(1);
-    expect(places(world)).toHaveLength(2);
+    expect(attachments(world)).toHaveLength(2);
   });
 
   test('follows docker network connect and disconnect, and its names spread to other nodes', async () => {
@@ -134,7 +134,7 @@ describe('an attachment to an overlay network', () => {
     await world.all('node1', 'docker network disconnect att box');
     await world.pass(1);
     expect(await world.run('node1', 'docker exec other ping -c 1 shop')).toMatch(/^ping: bad address 'shop'/);
-    expect(places(world)).toHaveLength(1);
+    expect(attachments(world)).toHaveLength(1);
   });
 
   test('shows as a container on its machine, not as a service task', async () => {

@@ -8,7 +8,7 @@
  */
 import type { Message, RaftId } from '../../../engine/raft/types.ts';
 import { Violation } from '../violation.ts';
-import type { SeenMember } from './observed-member.ts';
+import type { ObservedMember } from './observed-member.ts';
 import { isDurable, lastDurable, lastOf, type Member, majority, type RaftRecord, termIn } from './raft-record.ts';
 
 export class ElectionRules {
@@ -23,17 +23,17 @@ export class ElectionRules {
     if (message.type === 'vote-reply' && message.granted) this.voted(message.from, message.term, message.to);
   }
 
-  changed({ id, state }: Member, seen: SeenMember): void {
+  changed({ id, state }: Member, seen: ObservedMember): void {
     // A candidate's own vote counts as soon as the candidate counts it.
     if (state.role === 'candidate' && state.votes.has(id)) this.voted(id, state.term, id);
-    const sameTerm = seen.life === state && seen.term === state.term;
+    const sameTerm = seen.incarnation === state && seen.term === state.term;
     if (sameTerm && seen.vote !== null && state.vote !== seen.vote)
       throw new Violation(
         'I2 one vote per term',
         `${id} has changed its vote in term ${state.term} from ${seen.vote} to ${state.vote} (Raft 5.2)`,
       );
-    if (state.role === 'leader' && (seen.role !== 'leader' || seen.term !== state.term || seen.life !== state))
-      this.leads(id, state.term, state.configuration.members, seen.life === null);
+    if (state.role === 'leader' && (seen.role !== 'leader' || seen.term !== state.term || seen.incarnation !== state))
+      this.leads(id, state.term, state.configuration.members, seen.incarnation === null);
   }
 
   private voted(voter: RaftId, term: number, candidate: RaftId): void {
@@ -51,12 +51,12 @@ export class ElectionRules {
     else votersFor.set(`${candidate},${term}`, new Set([voter]));
   }
 
-  private leads(id: RaftId, term: number, members: ReadonlyMap<RaftId, unknown>, isFirstLook: boolean): void {
+  private leads(id: RaftId, term: number, members: ReadonlyMap<RaftId, unknown>, isFirstCheck: boolean): void {
     const { leaderOfTerm, votersFor } = this.record;
     const known = leaderOfTerm.get(term);
     if (known !== undefined && known !== id)
       throw new Violation('I1 election safety', `${known} and ${id} both lead term ${term}`);
-    if (known === id && isFirstLook) return;
+    if (known === id && isFirstCheck) return;
     if (known === id) throw new Violation('I1 election safety', `${id} leads term ${term} for the second time`);
     leaderOfTerm.set(term, id);
     let votes = 1;

@@ -7,9 +7,9 @@ import type { Raft } from '../../../engine/raft/raft.ts';
 import type { RaftState } from '../../../engine/raft/state.ts';
 import type { AppendRequest, Message, RaftId } from '../../../engine/raft/types.ts';
 import { Violation } from '../violation.ts';
-import { expectedAfter, mayLead, type Picture, pictureOf, says } from './expected-handling.ts';
+import { expectedAfter, type MemberState, matchesAnswer, mayCampaign, memberStateOf } from './expected-handling.ts';
 import { lastOf, termIn } from './raft-record.ts';
-import { type DueAtTick, LeaderTime } from './tick-rules.ts';
+import { type DueAtTick, LeaderTicks } from './tick-rules.ts';
 
 /** The invariant's name in violations. */
 export const HANDLING = 'R8 messages are handled as Raft says';
@@ -40,27 +40,27 @@ export class HandlingRules {
       const outcome = step.call(raft, message);
       compare(raft, message, expected, sent);
       if (state.role !== 'leader') return outcome;
-      checkHeard(raft, message, match, sent);
+      checkResponseHandled(raft, message, match, sent);
       if (role !== 'leader') checkSentToAll(raft, 'append', sent);
       else if (state.log.commit > commit) checkSentToAll(raft, 'append', sent, true);
       return outcome;
     };
-    const time = new LeaderTime(raft);
+    const time = new LeaderTicks(raft);
     raft.transferLeadership = (to) => {
       const { leadTransferee: before } = state;
       const result = transferLeadership.call(raft, to);
-      if (state.leadTransferee !== null && state.leadTransferee !== before) time.handsOver();
+      if (state.leadTransferee !== null && state.leadTransferee !== before) time.startTransfer();
       return result;
     };
     raft.tick = () => {
       const sent = state.messages.length;
-      const due = state.role === 'leader' ? time.passes() : null;
-      const isImpatient =
-        !due && state.electionElapsed + 1 >= state.randomizedElectionTimeout && mayLead(state, raft.config);
+      const due = state.role === 'leader' ? time.tick() : null;
+      const isTimedOut =
+        !due && state.electionElapsed + 1 >= state.randomizedElectionTimeout && mayCampaign(state, raft.config);
       tick.call(raft);
       for (let i = sent; i < state.messages.length; i++) checkContent(raft, state.messages[i]!);
       if (due) checkLeading(raft, due, sent);
-      else checkPatience(raft, isImpatient, sent);
+      else checkElectionTimer(raft, isTimedOut, sent);
     };
   }
 }
@@ -69,12 +69,12 @@ function wrong({ config, state }: Raft, what: string): Violation {
   return new Violation(HANDLING, `${config.id}, a ${state.role} in term ${state.term}, ${what}`);
 }
 
-function inWords(message: Message): string {
+function describe(message: Message): string {
   return JSON.stringify(message, (key, value) => (key === 'data' || key === 'context' ? undefined : value));
 }
 
 /** Compares a member, and its outgoing messages from index `sent` on, with the expected outcome. */
-function compare(raft: Raft, message: Message, expected: Picture, sent: number): void {
+function compare(raft: Raft, message: Message, expected: MemberState, sent: number): void {
   const { state } = raft;
   let answers = 0;
   for (let i = sent; i < state.messages.length; i++) {
@@ -82,33 +82,41 @@ function compare(raft: Raft, message: Message, expected: Picture, sent: number):
     checkContent(raft, one);
     if (one.to !== message.from || !ANSWERS.has(one.type)) continue;
     answers++;
-    if (!expected.answer || !says(one, expected.answer))
-      throw wrong(raft, `answers ${inWords(message)} with ${inWords(one)}, not ${JSON.stringify(expected.answer)}`);
+    if (!expected.answer || !matchesAnswer(one, expected.answer))
+      throw wrong(raft, `answers ${describe(message)} with ${describe(one)}, not ${JSON.stringify(expected.answer)}`);
   }
-  if (answers !== (expected.answer ? 1 : 0)) throw wrong(raft, `gives ${answers} answers to ${inWords(message)}`);
-  const found = pictureOf(state, expected.answer);
+  if (answers !== (expected.answer ? 1 : 0)) throw wrong(raft, `gives ${answers} answers to ${describe(message)}`);
+  const found = memberStateOf(state, expected.answer);
   if (isSame(expected, found)) return;
   // A leader's commit index depends on all members' acknowledgements.
   for (const key of KEYS)
     if (expected[key] !== found[key] && !(key === 'commit' && found.role === 'leader'))
-      throw wrong(raft, `has as its ${key} ${found[key]}, not ${expected[key]}, after ${inWords(message)}`);
+      throw wrong(raft, `has as its ${key} ${found[key]}, not ${expected[key]}, after ${describe(message)}`);
 }
 
-const KEYS = ['term', 'role', 'vote', 'leader', 'patience', 'last', 'commit'] as const satisfies (keyof Picture)[];
+const KEYS = [
+  'term',
+  'role',
+  'vote',
+  'leader',
+  'electionElapsed',
+  'last',
+  'commit',
+] as const satisfies (keyof MemberState)[];
 
 /** Compares all of `KEYS`. Naming the fields is much faster than a loop, and this runs after every message. */
-function isSame(a: Picture, b: Picture): boolean {
+function isSame(a: MemberState, b: MemberState): boolean {
   const isSamePlace = a.term === b.term && a.role === b.role && a.vote === b.vote && a.leader === b.leader;
-  return isSamePlace && a.patience === b.patience && a.last === b.last && a.commit === b.commit;
+  return isSamePlace && a.electionElapsed === b.electionElapsed && a.last === b.last && a.commit === b.commit;
 }
 
 function checkContent(raft: Raft, message: Message): void {
-  if (message.from !== raft.config.id || message.to === raft.config.id || !isTrue(raft, message))
-    throw wrong(raft, `says what does not fit what it knows: ${inWords(message)}`);
+  if (message.from !== raft.config.id || message.to === raft.config.id || !matchesSender(raft, message))
+    throw wrong(raft, `says what does not fit what it knows: ${describe(message)}`);
 }
 
 /** Returns true if a message agrees with its sender's state. */
-function isTrue({ state, config }: Raft, message: Message): boolean {
+function matchesSender({ state, config }: Raft, message: Message): boolean {
   const { log } = state;
   switch (message.type) {
     case 'vote-request':
@@ -158,7 +166,7 @@ function isHeldBack({ state, config }: Raft, id: RaftId): boolean {
  * Checks a leader's tick: it sends heartbeats exactly when due, and after an election timeout treats members that have
  * not responded as inactive.
  */
-function checkLeading(raft: Raft, { heartbeats, look, stays }: DueAtTick, sent: number): void {
+function checkLeading(raft: Raft, { heartbeats, checksQuorum: look, stays }: DueAtTick, sent: number): void {
   const { state, config } = raft;
   if ((state.role === 'leader') !== stays)
     throw wrong(raft, stays ? 'steps down, having heard a majority' : 'goes on, having heard no majority');
@@ -173,19 +181,19 @@ function checkLeading(raft: Raft, { heartbeats, look, stays }: DueAtTick, sent: 
 }
 
 /** Raft 5.2: a member campaigns when its election timeout expires, and not before. */
-function checkPatience(raft: Raft, isImpatient: boolean, sent: number): void {
+function checkElectionTimer(raft: Raft, isTimedOut: boolean, sent: number): void {
   const { state, config } = raft;
   const { electionTicks } = config;
   const { randomizedElectionTimeout: timeout, configuration } = state;
   if (timeout < electionTicks || timeout >= 2 * electionTicks)
     throw wrong(raft, `waits ${timeout} ticks for a leader, not ${electionTicks} to ${2 * electionTicks - 1}`);
   if (configuration.members.size === 1) return;
-  if (isImpatient) checkSentToAll(raft, config.preVote ? 'pre-vote-request' : 'vote-request', sent);
+  if (isTimedOut) checkSentToAll(raft, config.preVote ? 'pre-vote-request' : 'vote-request', sent);
   else if (state.messages.length > sent) throw wrong(raft, 'asks for votes too early');
 }
 
 /** Raft 5.3: a leader records each response and sends the entries that the follower lacks. */
-function checkHeard(raft: Raft, message: Message, matchBefore: number, sent: number): void {
+function checkResponseHandled(raft: Raft, message: Message, matchBefore: number, sent: number): void {
   const { state } = raft;
   const { from, type, term } = message;
   const progress = state.progress.get(from);

@@ -15,11 +15,11 @@ import { RAFT_TIMING } from '../../../engine/manager/raft-node.ts';
 import type { Message, RaftId } from '../../../engine/raft/types.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { Violation } from '../violation.ts';
-import type { SeenMember } from './observed-member.ts';
+import type { ObservedMember } from './observed-member.ts';
 import { type Member, majority, type RaftRecord, termIn } from './raft-record.ts';
 
 /** The recent contacts of one member. */
-interface Heard {
+interface Contacts {
   /** When this incarnation started. */
   began: Micros;
   /** When it last heard from the leader of its term. The next field is that term. */
@@ -30,13 +30,13 @@ interface Heard {
   /** When it last began an election. */
   campaigned: Micros;
   /** The term in which leadership was transferred to it. */
-  told: number;
+  transferTerm: number;
   /** When it became leader. */
   leads: Micros;
   /** For a leader: when each member last responded in this term, or when it was added. */
   peers: Map<RaftId, Micros>;
   /** When its daemon was last frozen. */
-  still: Micros;
+  frozenUntil: Micros;
 }
 
 const NEVER = Number.NEGATIVE_INFINITY;
@@ -47,21 +47,21 @@ const answers = ({ type }: Message): boolean => type === 'append-reply' || type 
 
 export class LeadershipRules {
   private readonly record: RaftRecord;
-  private readonly heard = new Map<RaftId, Heard>();
+  private readonly contacts = new Map<RaftId, Contacts>();
   /** Campaigns started by a leadership transfer, by candidate and term. */
   private readonly forced = new Set<string>();
   /** The members that had no active leader when asked for a pre-vote, by candidate and proposed term. */
-  private readonly unled = new Map<string, Set<RaftId>>();
+  private readonly leaderless = new Map<string, Set<RaftId>>();
   /** The highest clock rate that each machine has had. */
   private readonly fastest = new Map<string, number>();
-  private nextLook: Micros = 0;
+  private nextCheck: Micros = 0;
   private readonly serving = new Map<string, object>();
   /** When each machine last answered another's health check. */
   private readonly answered = new Map<string, Micros>();
-  private readonly firstLook: Micros;
+  private readonly firstCheck: Micros;
 
   constructor(record: RaftRecord) {
-    this.firstLook = record.cluster.now;
+    this.firstCheck = record.cluster.now;
     this.record = record;
     const { hardware, kernel } = record.cluster;
     const deliver = hardware.onMessage;
@@ -74,7 +74,8 @@ export class LeadershipRules {
         this.fastest.set(machine!, Math.max(data.rate as number, this.fastest.get(machine!) ?? 1));
     });
     kernel.onEventOf('daemon.resumed', ({ machine }) => {
-      for (const member of record.running()) if (member.machine === machine) this.of(member.id).still = kernel.now;
+      for (const member of record.running())
+        if (member.machine === machine) this.of(member.id).frozenUntil = kernel.now;
     });
   }
 
@@ -82,23 +83,23 @@ export class LeadershipRules {
     return this.record.cluster.now;
   }
 
-  private of(id: RaftId): Heard {
-    let heard = this.heard.get(id);
-    if (!heard) {
-      heard = {
+  private of(id: RaftId): Contacts {
+    let contacts = this.contacts.get(id);
+    if (!contacts) {
+      contacts = {
         began: this.now,
         leader: NEVER,
         leaderTerm: 0,
         voted: NEVER,
         campaigned: NEVER,
-        told: 0,
+        transferTerm: 0,
         leads: this.now,
         peers: new Map(),
-        still: NEVER,
+        frozenUntil: NEVER,
       };
-      this.heard.set(id, heard);
+      this.contacts.set(id, contacts);
     }
-    return heard;
+    return contacts;
   }
 
   private arrived({ kind, payload, from, to: machine }: Envelope): void {
@@ -109,15 +110,15 @@ export class LeadershipRules {
     if (message.type === 'vote-request' && message.force) this.forced.add(`${message.from},${message.term}`);
     const member = this.record.running().find(({ id }) => id === message.to);
     if (member?.machine !== machine) return;
-    const heard = this.of(message.to);
+    const contacts = this.of(message.to);
     const { term, role } = member.state;
     if (message.type === 'append' || message.type === 'heartbeat' || message.type === 'snapshot') {
       if (message.term < term || role === 'leader') return;
-      heard.leader = this.now;
-      heard.leaderTerm = message.term;
-    } else if (message.type === 'timeout-now') heard.told = message.term;
+      contacts.leader = this.now;
+      contacts.leaderTerm = message.term;
+    } else if (message.type === 'timeout-now') contacts.transferTerm = message.term;
     else if (message.type === 'pre-vote-request') this.askedForPreVote(member, message);
-    else if (role === 'leader' && message.term === term && answers(message)) heard.peers.set(message.from, this.now);
+    else if (role === 'leader' && message.term === term && answers(message)) contacts.peers.set(message.from, this.now);
   }
 
   /** Returns the election timeout in ticks, and the longest and shortest duration of a tick. */
@@ -132,36 +133,37 @@ export class LeadershipRules {
     };
   }
 
-  changed(member: Member, seen: SeenMember): void {
+  changed(member: Member, seen: ObservedMember): void {
     const { id, state } = member;
-    const heard = this.of(id);
+    const contacts = this.of(id);
     // Nothing is known about the time before the first check.
-    if (seen.life === null) heard.began = NEVER;
-    else if (seen.life !== state)
-      this.heard.set(id, { ...heard, began: this.now, leader: NEVER, told: 0, peers: new Map() });
+    if (seen.incarnation === null) contacts.began = NEVER;
+    else if (seen.incarnation !== state)
+      this.contacts.set(id, { ...contacts, began: this.now, leader: NEVER, transferTerm: 0, peers: new Map() });
     const mine = this.of(id);
-    const isNewVote = seen.life === state && state.vote !== null && state.vote !== id;
+    const isNewVote = seen.incarnation === state && state.vote !== null && state.vote !== id;
     if (isNewVote && (state.vote !== seen.vote || state.term !== seen.term)) this.gaveVote(member, seen, mine);
     const campaigns = state.role === 'candidate' || state.role === 'pre-candidate';
-    const wasAsking = seen.role === 'pre-candidate' && state.role === 'candidate' && seen.life === state;
-    if (state.role === 'candidate' && seen.life === state && seen.term < state.term) this.movesOn(member, seen);
+    const wasAsking = seen.role === 'pre-candidate' && state.role === 'candidate' && seen.incarnation === state;
+    if (state.role === 'candidate' && seen.incarnation === state && seen.term < state.term)
+      this.checkTermIncrease(member, seen);
     if (campaigns && !wasAsking && (seen.term !== state.term || seen.role !== state.role)) this.campaigns(member, mine);
     if (state.role === 'leader' && (seen.role !== 'leader' || seen.term !== state.term)) {
       mine.leads = this.now;
       mine.peers = new Map();
     }
     this.checkRemoval(member, seen);
-    if (seen.life === state && seen.role === 'leader' && state.role !== 'leader' && seen.term === state.term)
+    if (seen.incarnation === state && seen.role === 'leader' && state.role !== 'leader' && seen.term === state.term)
       this.steppedDown(member, mine);
     if (state.role === 'leader')
       for (const peer of state.configuration.members.keys()) if (!mine.peers.has(peer)) mine.peers.set(peer, this.now);
   }
 
-  private campaigns({ id, machine, state }: Member, heard: Heard): void {
-    const quiet = this.now - Math.max(heard.began, heard.leader, heard.voted, heard.campaigned);
-    heard.campaigned = this.now;
+  private campaigns({ id, machine, state }: Member, contacts: Contacts): void {
+    const quiet = this.now - Math.max(contacts.began, contacts.leader, contacts.voted, contacts.campaigned);
+    contacts.campaigned = this.now;
     const { ticks, shortest } = this.timing(machine);
-    const wasTold = heard.told === state.term || heard.told === state.term - 1;
+    const wasTold = contacts.transferTerm === state.term || contacts.transferTerm === state.term - 1;
     if (wasTold || state.configuration.members.size === 1 || quiet >= (ticks - 1) * shortest) return;
     throw new Violation(
       'R1 elections have a cause',
@@ -170,15 +172,15 @@ export class LeadershipRules {
   }
 
   private askedForPreVote(member: Member, { from, term }: Message): void {
-    if (member.state.role === 'leader' || this.isLed(member)) return;
+    if (member.state.role === 'leader' || this.hasActiveLeader(member)) return;
     const key = `${from},${term}`;
-    const unled = this.unled.get(key);
+    const unled = this.leaderless.get(key);
     if (unled) unled.add(member.id);
-    else this.unled.set(key, new Set([member.id]));
+    else this.leaderless.set(key, new Set([member.id]));
   }
 
   /** Returns true if the member has heard from the leader of its term within an election timeout. */
-  private isLed({ id, machine, state }: Member): boolean {
+  private hasActiveLeader({ id, machine, state }: Member): boolean {
     const { leader, leaderTerm } = this.of(id);
     const { ticks, shortest } = this.timing(machine);
     return state.leader !== null && leaderTerm === state.term && this.now - leader < (ticks - 1) * shortest;
@@ -188,11 +190,12 @@ export class LeadershipRules {
    * With pre-vote, a term rises only if a majority including the candidate had no active leader when asked. An old
    * leader may have been heard since.
    */
-  private movesOn({ id, state }: Member, seen: SeenMember): void {
-    if (!this.record.cluster.start.preVote || this.of(id).told === seen.term) return;
+  private checkTermIncrease({ id, state }: Member, seen: ObservedMember): void {
+    if (!this.record.cluster.start.preVote || this.of(id).transferTerm === seen.term) return;
     const { members } = state.configuration;
     let unled = 1;
-    for (const other of this.unled.get(`${id},${state.term}`) ?? []) if (other !== id && members.has(other)) unled++;
+    for (const other of this.leaderless.get(`${id},${state.term}`) ?? [])
+      if (other !== id && members.has(other)) unled++;
     if (unled >= majority(members.size)) return;
     throw new Violation(
       'R5 terms rise only with a majority',
@@ -200,15 +203,15 @@ export class LeadershipRules {
     );
   }
 
-  private gaveVote({ id, machine, state }: Member, seen: SeenMember, heard: Heard): void {
-    heard.voted = this.now;
+  private gaveVote({ id, machine, state }: Member, seen: ObservedMember, contacts: Contacts): void {
+    contacts.voted = this.now;
     this.checkReachable(machine, state.vote!);
     const { ticks, shortest } = this.timing(machine);
-    const isHearing = heard.leaderTerm === seen.term && this.now - heard.leader < (ticks - 1) * shortest;
+    const isHearing = contacts.leaderTerm === seen.term && this.now - contacts.leader < (ticks - 1) * shortest;
     if (!isHearing || this.forced.has(`${state.vote},${state.term}`)) return;
     throw new Violation(
       'R2 no vote away from a leader that is heard',
-      `${id} votes for ${state.vote} in term ${state.term}; it heard the leader of term ${seen.term} ${(this.now - heard.leader) / 1e6} s ago`,
+      `${id} votes for ${state.vote} in term ${state.term}; it heard the leader of term ${seen.term} ${(this.now - contacts.leader) / 1e6} s ago`,
     );
   }
 
@@ -228,9 +231,9 @@ export class LeadershipRules {
    * when it proposes the removal and may be stale, so this check allows an election timeout. A vote request does not
    * count as a response.
    */
-  private checkRemoval({ id, machine, state }: Member, seen: SeenMember): void {
+  private checkRemoval({ id, machine, state }: Member, seen: ObservedMember): void {
     const { log, configuration } = state;
-    if (seen.life !== state || seen.role !== 'leader' || seen.term !== state.term) return;
+    if (seen.incarnation !== state || seen.role !== 'leader' || seen.term !== state.term) return;
     for (let index = seen.last + 1; index <= log.offset + log.entries.length; index++) {
       const entry = log.entries[index - log.offset - 1];
       if (entry?.type !== 'conf' || entry.change.type !== 'remove') continue;
@@ -238,7 +241,7 @@ export class LeadershipRules {
       const left = new Map([...configuration.members].filter(([peer]) => peer !== raftId));
       const { ticks, longest } = this.timing(machine);
       // A leader that was frozen acts on the responses from before the freeze.
-      if (this.now - this.of(id).still < 2 * ticks * longest) continue;
+      if (this.now - this.of(id).frozenUntil < 2 * ticks * longest) continue;
       if (this.reached(id, left, this.of(id), ticks * longest) >= majority(left.size)) continue;
       throw new Violation(
         'I13 a removal leaves a majority',
@@ -248,21 +251,21 @@ export class LeadershipRules {
   }
 
   /** CheckQuorum considers the last election timeout. A member that was just added counts as active. */
-  private steppedDown({ id, machine, state }: Member, heard: Heard): void {
+  private steppedDown({ id, machine, state }: Member, contacts: Contacts): void {
     const { members } = state.configuration;
     if (state.notifiedRemoved || !members.has(id)) return;
     const { ticks, shortest } = this.timing(machine);
     // Responses before the first check are unknown.
-    if (this.now - this.firstLook < ticks * shortest) return;
-    const reached = this.reached(id, members, heard, (ticks - 1) * shortest);
-    if (reached < majority(members.size) || this.now - heard.still < 2 * ticks * shortest) return;
+    if (this.now - this.firstCheck < ticks * shortest) return;
+    const reached = this.reached(id, members, contacts, (ticks - 1) * shortest);
+    if (reached < majority(members.size) || this.now - contacts.frozenUntil < 2 * ticks * shortest) return;
     throw new Violation(
       'R3 a leader with a majority stays',
       `${id} steps down in term ${state.term}, having heard ${reached} of ${members.size} members of late`,
     );
   }
 
-  private reached(id: RaftId, members: ReadonlyMap<RaftId, unknown>, { peers }: Heard, within: Micros): number {
+  private reached(id: RaftId, members: ReadonlyMap<RaftId, unknown>, { peers }: Contacts, within: Micros): number {
     let reached = 0;
     for (const peer of members.keys()) if (peer === id || this.now - (peers.get(peer) ?? NEVER) < within) reached++;
     return reached;
@@ -272,7 +275,7 @@ export class LeadershipRules {
    * I16: a manager that serves reads and writes is the leader and has applied all entries committed before its term.
    */
   private checkServing(): void {
-    for (const { name, manager, raft: state } of this.record.roster.running) {
+    for (const { name, manager, raft: state } of this.record.runningManagers.running) {
       const { leading } = manager.state;
       if (!leading || this.serving.get(name) === leading) continue;
       this.serving.set(name, leading);
@@ -287,16 +290,16 @@ export class LeadershipRules {
   /** Checks periodically that each leader can reach a majority. */
   observe(members: readonly Member[]): void {
     this.checkServing();
-    if (this.now < this.nextLook) return;
+    if (this.now < this.nextCheck) return;
     const { cluster } = this.record;
-    this.nextLook = this.now + RAFT_TIMING[cluster.start.profile].tick;
+    this.nextCheck = this.now + RAFT_TIMING[cluster.start.profile].tick;
     for (const { id, machine, state } of members) {
       if (state.role !== 'leader' || cluster.kernel.isFrozen(machine)) continue;
-      const heard = this.of(id);
+      const contacts = this.of(id);
       const { ticks, longest } = this.timing(machine);
       const within = (2 * ticks + 2) * longest;
-      if (this.now - Math.max(heard.leads, heard.still, this.clockChanged(machine)) < within) continue;
-      const reached = this.reached(id, state.configuration.members, heard, within);
+      if (this.now - Math.max(contacts.leads, contacts.frozenUntil, this.clockChanged(machine)) < within) continue;
+      const reached = this.reached(id, state.configuration.members, contacts, within);
       if (reached >= majority(state.configuration.members.size)) continue;
       throw new Violation(
         'R4 a leader without a majority steps down',

@@ -8,7 +8,7 @@
 import type { RaftState } from '../../../engine/raft/state.ts';
 import type { Entry } from '../../../engine/raft/types.ts';
 import { Violation } from '../violation.ts';
-import type { SeenMember } from './observed-member.ts';
+import type { ObservedMember } from './observed-member.ts';
 import { type Member, type RaftRecord, sameEntry } from './raft-record.ts';
 
 export class LogRules {
@@ -19,11 +19,11 @@ export class LogRules {
   }
 
   /** Returns true if the log has lost entries. */
-  changed(member: Member, seen: SeenMember): boolean {
+  changed(member: Member, seen: ObservedMember): boolean {
     const { id, state } = member;
     const { log } = state;
     const last = log.offset + log.entries.length;
-    if (seen.life === state) onlyForward(id, state, seen);
+    if (seen.incarnation === state) onlyForward(id, state, seen);
     if (log.commit > last)
       throw new Violation('I10 only forward', `${id} has committed ${log.commit}, beyond its last entry ${last}`);
     if (log.applied > log.commit)
@@ -35,7 +35,7 @@ export class LogRules {
   }
 
   /** Returns true if a previously seen entry is gone. */
-  private checkEntries({ id, state }: Member, seen: SeenMember, last: number): boolean {
+  private checkEntries({ id, state }: Member, seen: ObservedMember, last: number): boolean {
     const { log } = state;
     const stillLeads = state.role === 'leader' && seen.role === 'leader' && seen.term === state.term;
     let truncated = last < seen.last;
@@ -105,7 +105,7 @@ export class LogRules {
    * Records the entries that the member committed since the last check. Returns those that no member had committed
    * before.
    */
-  newlyCommitted({ id, state: { log, term } }: Member, seen: SeenMember): Entry[] {
+  newlyCommitted({ id, state: { log, term } }: Member, seen: ObservedMember): Entry[] {
     const { record } = this;
     const fresh: Entry[] = [];
     const first = Math.max(seen.commit, record.highestCommitted - 1) + 1;
@@ -153,7 +153,7 @@ export class LogRules {
 }
 
 /** Term and indexes never decrease within one incarnation. A restart may lose state that was not durable. */
-function onlyForward(id: string, { term, log: { commit, applied } }: RaftState, seen: SeenMember): void {
+function onlyForward(id: string, { term, log: { commit, applied } }: RaftState, seen: ObservedMember): void {
   const back = (what: string, from: number, to: number): Violation =>
     new Violation('I10 only forward', `${id} went from ${what} ${from} back to ${to}`);
   if (term < seen.term) throw back('term', seen.term, term);

@@ -9,7 +9,7 @@ import type { RaftState } from '../../../engine/raft/state.ts';
 import type { Entry, Message, RaftId, Snapshot } from '../../../engine/raft/types.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { Violation } from '../violation.ts';
-import type { SeenMember } from './observed-member.ts';
+import type { ObservedMember } from './observed-member.ts';
 import { type Member, type RaftRecord, termIn } from './raft-record.ts';
 
 export class MembershipRules {
@@ -27,8 +27,8 @@ export class MembershipRules {
   }
 
   /** Checks a membership change that a leader has just appended. Call before the new entries are recorded. */
-  appended({ id, state }: Member, seen: SeenMember): void {
-    if (state.role !== 'leader' || seen.life === null) return;
+  appended({ id, state }: Member, seen: ObservedMember): void {
+    if (state.role !== 'leader' || seen.incarnation === null) return;
     const { log, term } = state;
     const from = seen.term === term && seen.role === 'leader' ? seen.last + 1 : log.offset + log.entries.length;
     for (let index = Math.max(from, log.offset + 1); index <= log.offset + log.entries.length; index++) {
@@ -56,10 +56,10 @@ export class MembershipRules {
       );
   }
 
-  changed(member: Member, seen: SeenMember): void {
+  changed(member: Member, seen: ObservedMember): void {
     const { id, state } = member;
     const { configuration, log } = state;
-    this.noteRemoved(member, seen.life !== state);
+    this.noteRemoved(member, seen.incarnation !== state);
     if (
       log.pendingSnapshot === null &&
       (seen.applied !== log.applied || seen.configurationIndex !== configuration.index)
@@ -81,11 +81,11 @@ export class MembershipRules {
     return known ? (known.at === this.record.cluster.now ? known.before : known.removed) : new Set();
   }
 
-  private noteRemoved({ id, state }: Member, isNewLife: boolean): void {
+  private noteRemoved({ id, state }: Member, isNewIncarnation: boolean): void {
     const { removed } = state.configuration;
-    const known = isNewLife ? undefined : this.removals.get(id);
+    const known = isNewIncarnation ? undefined : this.removals.get(id);
     if (known?.removed.size === removed.size) return;
-    const open = this.record.roster.running.find(({ raft }) => raft === state)?.manager.raftNode.state.open;
+    const open = this.record.runningManagers.running.find(({ raft }) => raft === state)?.manager.raftNode.state.open;
     for (const message of open?.ready.messages ?? []) this.older.add(message);
     this.removals.set(id, {
       at: this.record.cluster.now,
@@ -121,7 +121,7 @@ export class MembershipRules {
   }
 
   /** A leader transfers leadership only to a member that stays. Call after every event. */
-  checkHeir({ id, state: { leadTransferee, configuration, log } }: Member): void {
+  checkTransferee({ id, state: { leadTransferee, configuration, log } }: Member): void {
     if (leadTransferee === null) return;
     if (configuration.members.has(leadTransferee) && !isLeaving(log, leadTransferee)) return;
     throw new Violation('I13 membership', `${id} hands over to ${leadTransferee}, which is leaving the group`);

@@ -3,9 +3,9 @@ import type { RaftState } from '../../../engine/raft/state.ts';
 import type { Entry, RaftId, Role, Snapshot } from '../../../engine/raft/types.ts';
 import type { Member } from './raft-record.ts';
 
-export interface SeenMember {
+export interface ObservedMember {
   /** The state object of the member's incarnation; a restart creates a new one. Null before the first check. */
-  life: RaftState | null;
+  incarnation: RaftState | null;
   term: number;
   role: Role;
   vote: RaftId | null;
@@ -19,9 +19,9 @@ export interface SeenMember {
   readonly entries: Map<number, Entry>;
 }
 
-export function unseen(): SeenMember {
+export function unseen(): ObservedMember {
   return {
-    life: null,
+    incarnation: null,
     term: 0,
     role: 'follower',
     vote: null,
@@ -35,11 +35,11 @@ export function unseen(): SeenMember {
   };
 }
 
-export function isUnchanged(seen: SeenMember, { state }: Member): boolean {
+export function isUnchanged(seen: ObservedMember, { state }: Member): boolean {
   const { log } = state;
   const { entries } = log;
   return (
-    seen.life === state &&
+    seen.incarnation === state &&
     seen.term === state.term &&
     seen.commit === log.commit &&
     seen.applied === log.applied &&
@@ -52,9 +52,9 @@ export function isUnchanged(seen: SeenMember, { state }: Member): boolean {
   );
 }
 
-export function remember(seen: SeenMember, { state }: Member): void {
+export function remember(seen: ObservedMember, { state }: Member): void {
   const { log } = state;
-  seen.life = state;
+  seen.incarnation = state;
   seen.term = state.term;
   seen.role = state.role;
   seen.vote = state.vote;

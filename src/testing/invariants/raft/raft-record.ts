@@ -10,8 +10,8 @@ import type { Cluster } from '../../../engine/cluster.ts';
 import type { MachineHardware } from '../../../engine/hardware/hardware.ts';
 import type { RaftState } from '../../../engine/raft/state.ts';
 import type { Entry, HardState, RaftId, Snapshot } from '../../../engine/raft/types.ts';
-import type { Roster } from '../running-managers.ts';
-import type { SeenMember } from './observed-member.ts';
+import type { RunningManagers } from '../running-managers.ts';
+import type { ObservedMember } from './observed-member.ts';
 
 /** The group's members after one committed change. */
 export interface KnownConfiguration {
@@ -38,7 +38,7 @@ export interface Member {
   readonly machine: string;
   readonly state: RaftState;
   /** Its state at the last check. */
-  seen: SeenMember | null;
+  seen: ObservedMember | null;
 }
 
 /** The part of a member's state that would survive a power cut now. */
@@ -66,16 +66,16 @@ export class RaftRecord {
   /** Members whose disk was lost. They are exempt from checks unless they return. */
   readonly lost = new Set<RaftId>();
   /** Members left behind by `--force-new-cluster`. */
-  readonly forsaken = new Set<RaftId>();
+  readonly abandoned = new Set<RaftId>();
   readonly cluster: Cluster;
   private members: Member[] = [];
   /** The list of running managers from which `members` was built. */
-  private listed: Roster['running'] | null = null;
-  readonly roster: Roster;
+  private listed: RunningManagers['running'] | null = null;
+  readonly runningManagers: RunningManagers;
 
-  constructor(cluster: Cluster, roster: Roster) {
+  constructor(cluster: Cluster, runningManagers: RunningManagers) {
     this.cluster = cluster;
-    this.roster = roster;
+    this.runningManagers = runningManagers;
     this.begin();
     // A forced leave wipes the disk too.
     for (const kind of ['disk.lost', 'swarm.leave'] as const)
@@ -120,8 +120,8 @@ export class RaftRecord {
 
   /** Updates the list of running members. Call before each round of checks. */
   refresh(): readonly Member[] {
-    if (this.listed !== this.roster.running) {
-      this.listed = this.roster.running;
+    if (this.listed !== this.runningManagers.running) {
+      this.listed = this.runningManagers.running;
       this.members = [...this.runningMembers()];
     }
     return this.members;
@@ -130,7 +130,7 @@ export class RaftRecord {
   private *runningMembers(): Generator<Member> {
     for (const { name, swarm } of this.cluster.machines) {
       const node = swarm.manager?.raftNode;
-      if (!node || this.forsaken.has(node.state.raftId)) continue;
+      if (!node || this.abandoned.has(node.state.raftId)) continue;
       yield { id: node.state.raftId, machine: name, state: node.raft.state, seen: null };
     }
   }
@@ -184,8 +184,8 @@ export class RaftRecord {
   private forced(only: RaftId): void {
     const [survivor, ...others] = this.runningMembers();
     if (!survivor || others.length > 0 || survivor.state.log.commit < this.highestCommitted) this.hasForked = true;
-    for (const id of this.machineOf.keys()) if (id !== only) this.forsaken.add(id);
-    for (const { id } of [...this.runningMembers()]) if (id !== only) this.forsaken.add(id);
+    for (const id of this.machineOf.keys()) if (id !== only) this.abandoned.add(id);
+    for (const { id } of [...this.runningMembers()]) if (id !== only) this.abandoned.add(id);
     for (const ledger of [this.leaderOfTerm, this.voteOf, this.votersFor, this.entries, this.committed]) ledger.clear();
     this.highestCommitted = 0;
     this.configurations = [];

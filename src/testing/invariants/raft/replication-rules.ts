@@ -9,7 +9,7 @@ import type { Entry, RaftId } from '../../../engine/raft/types.ts';
 import { Violation } from '../violation.ts';
 import { isDurable, type KnownConfiguration, type Member, majority, type RaftRecord, termIn } from './raft-record.ts';
 
-interface SeenLeader {
+interface ObservedLeader {
   term: number;
   readonly match: Map<RaftId, number>;
   /**
@@ -21,7 +21,7 @@ interface SeenLeader {
 }
 
 /** Returns true if no match index has moved and no majority is ahead of the commit index. */
-function standsStill({ configuration, matches }: SeenLeader, state: RaftState): boolean {
+function isProgressUnchanged({ configuration, matches }: ObservedLeader, state: RaftState): boolean {
   if (configuration !== state.configuration.index || matches.length !== state.progress.size) return false;
   let place = 0;
   let ahead = 0;
@@ -34,7 +34,7 @@ function standsStill({ configuration, matches }: SeenLeader, state: RaftState): 
 
 export class ReplicationRules {
   private readonly record: RaftRecord;
-  private readonly leaders = new Map<RaftId, SeenLeader>();
+  private readonly leaders = new Map<RaftId, ObservedLeader>();
 
   constructor(record: RaftRecord) {
     this.record = record;
@@ -83,7 +83,7 @@ export class ReplicationRules {
       seen = { term: state.term, match: new Map(), configuration: -1, matches: [] };
       this.leaders.set(id, seen);
     }
-    if (standsStill(seen, state)) return;
+    if (isProgressUnchanged(seen, state)) return;
     seen.configuration = state.configuration.index;
     seen.matches = [];
     let ahead = 0;

@@ -11,40 +11,40 @@ import { majority } from './raft-record.ts';
 export interface DueAtTick {
   readonly heartbeats: boolean;
   /** True if an election timeout has passed. */
-  readonly look: boolean;
+  readonly checksQuorum: boolean;
   readonly stays: boolean;
 }
 
-export class LeaderTime {
+export class LeaderTicks {
   private readonly raft: Raft;
   /** The term for which ticks are being counted. */
   private term: number;
   private sinceHeartbeat: number;
-  private sinceLook: number;
+  private sinceQuorumCheck: number;
 
   constructor(raft: Raft) {
     this.raft = raft;
     const { state } = raft;
     this.term = state.role === 'leader' ? state.term : 0;
     this.sinceHeartbeat = state.heartbeatElapsed;
-    this.sinceLook = state.electionElapsed;
+    this.sinceQuorumCheck = state.electionElapsed;
   }
 
   /** Records the start of a leadership transfer, which may take one election timeout. */
-  handsOver(): void {
+  startTransfer(): void {
     this.followTerm();
-    this.sinceLook = 0;
+    this.sinceQuorumCheck = 0;
   }
 
   /** Call before each tick of a leader. */
-  passes(): DueAtTick {
+  tick(): DueAtTick {
     const { state, config } = this.raft;
     this.followTerm();
     const heartbeats = ++this.sinceHeartbeat === config.heartbeatTicks;
     if (heartbeats) this.sinceHeartbeat = 0;
-    const look = ++this.sinceLook === config.electionTicks;
-    if (look) this.sinceLook = 0;
-    return { heartbeats, look, stays: !look || !config.checkQuorum || hearsMajority(state, config.id) };
+    const checksQuorum = ++this.sinceQuorumCheck === config.electionTicks;
+    if (checksQuorum) this.sinceQuorumCheck = 0;
+    return { heartbeats, checksQuorum, stays: !checksQuorum || !config.checkQuorum || hearsMajority(state, config.id) };
   }
 
   /** Resets the counters when the member leads a new term. */
@@ -53,7 +53,7 @@ export class LeaderTime {
     if (this.term === term) return;
     this.term = term;
     this.sinceHeartbeat = 0;
-    this.sinceLook = 0;
+    this.sinceQuorumCheck = 0;
   }
 }
 

@@ -17,14 +17,14 @@ const PORTS = [
  * Draws a fault of any class. Repairs are as frequent as failures, so that the swarm keeps working. `clocks` adds clock
  * faults, which weaken every time-based check.
  */
-export function drawFault(cluster: Cluster, dice: Random, clocks = false): Act {
-  const machine = pick(dice, cluster.machines).name;
+export function drawFault(cluster: Cluster, rng: Random, clocks = false): Act {
+  const machine = pick(rng, cluster.machines).name;
   const others = cluster.machines.filter(({ name }) => name !== machine);
   // A single machine has no links, so link faults are refused.
-  const other = others.length > 0 ? pick(dice, others).name : machine;
-  if (clocks && dice.chance(0.12)) return { kind: 'fault', fault: drawClock(machine, dice) };
-  if (dice.chance(0.12)) return { kind: 'crash', machine, nth: dice.int(4), exitCode: pick(dice, [0, 1, 137]) };
-  const port = pick(dice, PORTS);
+  const other = others.length > 0 ? pick(rng, others).name : machine;
+  if (clocks && rng.chance(0.12)) return { kind: 'fault', fault: drawClock(machine, rng) };
+  if (rng.chance(0.12)) return { kind: 'crash', machine, nth: rng.int(4), exitCode: pick(rng, [0, 1, 137]) };
+  const port = pick(rng, PORTS);
   const faults: readonly (() => Fault)[] = [
     () => ({ kind: 'power-off', machine }),
     () => ({ kind: 'power-on', machine }),
@@ -43,11 +43,11 @@ export function drawFault(cluster: Cluster, dice: Random, clocks = false): Act {
       kind: 'link-quality',
       from: machine,
       to: other,
-      loss: dice.chance(0.5) ? dice.float() * 0.4 : 0,
-      delayMs: dice.int(40),
-      jitterMs: dice.int(30),
-      duplication: dice.chance(0.3) ? dice.float() * 0.3 : 0,
-      reordering: dice.chance(0.3) ? dice.float() * 0.5 : 0,
+      loss: rng.chance(0.5) ? rng.float() * 0.4 : 0,
+      delayMs: rng.int(40),
+      jitterMs: rng.int(30),
+      duplication: rng.chance(0.3) ? rng.float() * 0.3 : 0,
+      reordering: rng.chance(0.3) ? rng.float() * 0.5 : 0,
     }),
     () => ({ kind: 'link-clog', from: machine, to: other }),
     () => ({ kind: 'link-unclog', from: machine, to: other }),
@@ -55,31 +55,31 @@ export function drawFault(cluster: Cluster, dice: Random, clocks = false): Act {
     () => ({ kind: 'daemon-pause', machine }),
     () => ({ kind: 'daemon-resume', machine }),
     () => ({ kind: 'daemon-resume', machine: other }),
-    () => ({ kind: 'disk-slow', machine, syncMs: 1 << dice.int(10) }),
+    () => ({ kind: 'disk-slow', machine, syncMs: 1 << rng.int(10) }),
     () => ({ kind: 'disk-full', machine }),
     () => ({ kind: 'disk-mend', machine }),
     () => ({ kind: 'disk-mend', machine: other }),
     () => ({ kind: 'port-close', machine, ...port }),
     () => ({ kind: 'port-open', machine, ...port }),
   ];
-  return { kind: 'fault', fault: pick(dice, faults)() };
+  return { kind: 'fault', fault: pick(rng, faults)() };
 }
 
-function drawClock(machine: string, dice: Random): Fault {
-  switch (dice.int(4)) {
+function drawClock(machine: string, rng: Random): Fault {
+  switch (rng.int(4)) {
     case 0:
-      return { kind: 'clock-rate', machine, rate: 0.5 + dice.float() * 1.5 };
+      return { kind: 'clock-rate', machine, rate: 0.5 + rng.float() * 1.5 };
     case 1:
-      return { kind: 'clock-jump', machine, seconds: dice.between(-600, 600) || 1 };
+      return { kind: 'clock-jump', machine, seconds: rng.between(-600, 600) || 1 };
     default:
       return { kind: 'clock-mend', machine };
   }
 }
 
 /** Cuts several links in both directions: the swarm splits in two, or one machine loses some of its peers. */
-export function drawPartition(cluster: Cluster, dice: Random): Act[] {
+export function drawPartition(cluster: Cluster, rng: Random): Act[] {
   const names = cluster.machines.map(({ name }) => name);
-  const side = new Set(names.filter(() => dice.chance(0.5)));
+  const side = new Set(names.filter(() => rng.chance(0.5)));
   const acts: Act[] = [];
   for (const from of names)
     for (const to of names)
@@ -94,7 +94,7 @@ export function drawPartition(cluster: Cluster, dice: Random): Act[] {
  * Returns the faults that restore power, daemons, cables, links and ports. Those with nothing to restore are refused
  * harmlessly.
  */
-export function healing(cluster: Cluster): Fault[] {
+export function healingFaults(cluster: Cluster): Fault[] {
   const faults: Fault[] = [];
   const names = cluster.machines.map(({ name }) => name);
   for (const machine of names) {

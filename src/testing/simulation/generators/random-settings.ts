@@ -13,7 +13,7 @@ import {
   createFile,
   createService,
   type Draw,
-  type Ground,
+  type GeneratorContext,
   join,
   labelNode,
   leave,
@@ -31,12 +31,12 @@ export const SETTINGS_DRAWS: readonly (readonly [number, Draw])[] = [
   [14, changeSetting],
   [3, () => ({ op: 'key rotate' })],
   [30, unlockSome],
-  [2, ({ dice }) => ({ op: 'token rotate', role: pick(dice, ['Worker', 'Manager'] as const) })],
+  [2, ({ rng }) => ({ op: 'token rotate', role: pick(rng, ['Worker', 'Manager'] as const) })],
   [1, () => ({ op: 'root rotate' })],
   [10, createDemanding],
   [10, updateService],
-  [2, (ground) => ofService(ground, (service) => ({ op: 'service rollback', service }))],
-  [4, (ground) => ofService(ground, (service) => ({ op: 'service rm', service }))],
+  [2, (context) => ofService(context, (service) => ({ op: 'service rollback', service }))],
+  [4, (context) => ofService(context, (service) => ({ op: 'service rm', service }))],
   [2, changeAvailability],
   [3, labelNode],
   [3, changeRole],
@@ -47,18 +47,18 @@ export const SETTINGS_DRAWS: readonly (readonly [number, Draw])[] = [
 ];
 
 /** Restarts a daemon with other labels and resources, or wipes a worker's disk. */
-export function drawRefit(ground: Ground): Act {
-  const { cluster, dice } = ground;
+export function drawMachineChange(context: GeneratorContext): Act {
+  const { cluster, rng } = context;
   // Any worker that may leave may also lose its disk.
-  const worker = dice.chance(0.15) ? leave(ground) : null;
+  const worker = rng.chance(0.15) ? leave(context) : null;
   if (worker?.op === 'swarm leave')
     return { kind: 'fault', fault: { kind: 'disk-lost', machine: worker.machine, what: 'everything' } };
-  const cards = ['A', 'B', 'C'].filter(() => dice.chance(0.6)).map((value) => ({ kind: 'card', value }));
+  const cards = ['A', 'B', 'C'].filter(() => rng.chance(0.6)).map((value) => ({ kind: 'card', value }));
   const engine = {
-    labels: { disk: pick(dice, DISKS) },
-    resources: [...cards, { kind: 'licence', value: dice.between(1, 4) }],
+    labels: { disk: pick(rng, DISKS) },
+    resources: [...cards, { kind: 'licence', value: rng.between(1, 4) }],
   };
-  return { kind: 'fault', fault: { kind: 'daemon-restart', machine: pick(dice, cluster.machines).name, engine } };
+  return { kind: 'fault', fault: { kind: 'daemon-restart', machine: pick(rng, cluster.machines).name, engine } };
 }
 
 /**
@@ -70,77 +70,77 @@ export function unlock({ name, swarm }: Machine): Extract<Command, { op: 'swarm 
   return localState === 'locked' && identity ? { op: 'swarm unlock', machine: name, key: identity.unlockKey } : null;
 }
 
-function unlockSome({ cluster, dice }: Ground): Command | null {
+function unlockSome({ cluster, rng }: GeneratorContext): Command | null {
   const commands = cluster.machines.flatMap((machine) => (machine.answers && unlock(machine)) || []);
-  return commands.length === 0 ? null : { ...pick(dice, commands), ...(dice.chance(0.2) && { key: WRONG_KEY }) };
+  return commands.length === 0 ? null : { ...pick(rng, commands), ...(rng.chance(0.2) && { key: WRONG_KEY }) };
 }
 
-function changeSetting({ dice }: Ground): Command {
+function changeSetting({ rng }: GeneratorContext): Command {
   const op = 'swarm set';
-  return pick<Command>(dice, [
-    { op, part: 'Dispatcher', fields: { HeartbeatPeriod: pick(dice, [1, 2, 5, 15]) * SECOND } },
-    { op, part: 'Orchestration', fields: { TaskHistoryRetentionLimit: pick(dice, [-1, 0, 1, 2, 8]) } },
-    { op, part: 'CAConfig', fields: { NodeCertExpiry: dice.between(1, 100) * 3600 * SECOND } },
-    { op, part: 'EncryptionConfig', fields: { AutoLockManagers: dice.chance(0.75) } },
+  return pick<Command>(rng, [
+    { op, part: 'Dispatcher', fields: { HeartbeatPeriod: pick(rng, [1, 2, 5, 15]) * SECOND } },
+    { op, part: 'Orchestration', fields: { TaskHistoryRetentionLimit: pick(rng, [-1, 0, 1, 2, 8]) } },
+    { op, part: 'CAConfig', fields: { NodeCertExpiry: rng.between(1, 100) * 3600 * SECOND } },
+    { op, part: 'EncryptionConfig', fields: { AutoLockManagers: rng.chance(0.75) } },
   ]);
 }
 
-function createDemanding(ground: Ground): Command | null {
-  const { dice } = ground;
-  const command = createService(ground);
+function createDemanding(context: GeneratorContext): Command | null {
+  const { rng } = context;
+  const command = createService(context);
   if (command?.op !== 'service create') return command;
   const { spec } = command.wish;
   const template = spec.TaskTemplate as { ContainerSpec: object };
-  const generic = { DiscreteResourceSpec: { Kind: pick(dice, ['card', 'licence']), Value: dice.between(1, 2) } };
+  const generic = { DiscreteResourceSpec: { Kind: pick(rng, ['card', 'licence']), Value: rng.between(1, 2) } };
   const TaskTemplate = {
     ...template,
-    ContainerSpec: { ...template.ContainerSpec, ...drawFurnishing(dice) },
-    Placement: drawPlacement(ground),
+    ContainerSpec: { ...template.ContainerSpec, ...drawMountsAndTemplates(rng) },
+    Placement: drawPlacement(context),
     Resources: {
-      Limits: { NanoCPUs: pick(dice, [0, 5e8]), MemoryBytes: pick(dice, [0, 2 ** 27]) },
-      ...(dice.chance(0.4) && { Reservations: { GenericResources: [generic] } }),
+      Limits: { NanoCPUs: pick(rng, [0, 5e8]), MemoryBytes: pick(rng, [0, 2 ** 27]) },
+      ...(rng.chance(0.4) && { Reservations: { GenericResources: [generic] } }),
     },
-    ...(dice.chance(0.15) && { LogDriver: { Name: pick(dice, ['json-file', 'none', 'loki']) } }),
+    ...(rng.chance(0.15) && { LogDriver: { Name: pick(rng, ['json-file', 'none', 'loki']) } }),
   };
   return { ...command, wish: { ...command.wish, spec: { ...spec, TaskTemplate } } };
 }
 
-function drawFurnishing(dice: Random): object {
-  const driver = { DriverConfig: { Name: dice.chance(0.15) ? 'rexray' : 'local' } };
+function drawMountsAndTemplates(rng: Random): object {
+  const driver = { DriverConfig: { Name: rng.chance(0.15) ? 'rexray' : 'local' } };
   return {
-    Hostname: pick(dice, ['', '{{.Node.Hostname}}-{{.Task.Slot}}']),
+    Hostname: pick(rng, ['', '{{.Node.Hostname}}-{{.Task.Slot}}']),
     Env: ['OF={{.Service.Name}}'],
-    User: pick(dice, ['', 'nobody']),
-    StopSignal: pick(dice, ['', 'SIGQUIT', 'SIGUSR1']),
+    User: pick(rng, ['', 'nobody']),
+    StopSignal: pick(rng, ['', 'SIGQUIT', 'SIGUSR1']),
     Mounts: [
       { Type: 'volume', Source: 'data-{{.Task.Slot}}', Target: '/data', VolumeOptions: driver },
       { Type: 'volume', Target: '/scratch' },
       { Type: 'bind', Source: '/etc', Target: '/host', ReadOnly: true },
       { Type: 'tmpfs', Target: '/fast' },
-    ].filter(() => dice.chance(0.5)),
+    ].filter(() => rng.chance(0.5)),
   };
 }
 
-function drawPlacement({ cluster, dice }: Ground): object {
-  const { name, hardwareState } = pick(dice, cluster.machines);
-  const is = (): string => pick(dice, ['==', '==', '!=']);
+function drawPlacement({ cluster, rng }: GeneratorContext): object {
+  const { name, hardwareState } = pick(rng, cluster.machines);
+  const is = (): string => pick(rng, ['==', '==', '!=']);
   return {
     Constraints: [
-      `engine.labels.disk${is()}${pick(dice, DISKS)}`,
-      `node.ip${is()}${hardwareState.address}${pick(dice, ['', '/31'])}`,
+      `engine.labels.disk${is()}${pick(rng, DISKS)}`,
+      `node.ip${is()}${hardwareState.address}${pick(rng, ['', '/31'])}`,
       `node.hostname ${is()} ${name.toUpperCase()}`,
       `node.platform.os${is()}linux`,
       `node.platform.arch${is()}x86_64`,
-    ].filter(() => dice.chance(0.18)),
+    ].filter(() => rng.chance(0.18)),
     Preferences: ['engine.labels.disk', 'node.labels.zone']
-      .filter(() => dice.chance(0.3))
+      .filter(() => rng.chance(0.3))
       .map((SpreadDescriptor) => ({ Spread: { SpreadDescriptor } })),
     Platforms: [
       { Architecture: 'amd64', OS: 'linux' },
-      pick(dice, [
+      pick(rng, [
         { Architecture: 'arm64', OS: 'linux' },
         { Architecture: 'amd64', OS: 'windows' },
       ]),
-    ].filter(() => dice.chance(0.2)),
+    ].filter(() => rng.chance(0.2)),
   };
 }

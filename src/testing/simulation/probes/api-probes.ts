@@ -38,15 +38,15 @@ export function probeLists(run: RunContext): void {
   );
 }
 
-function checkList(what: string, told: readonly string[] | undefined, decided: readonly string[]): void {
-  const [is, wanted] = [told?.toSorted().join(', '), decided.toSorted().join(', ')];
+function checkList(what: string, onDone: readonly string[] | undefined, decided: readonly string[]): void {
+  const [is, wanted] = [onDone?.toSorted().join(', '), decided.toSorted().join(', ')];
   if (is !== wanted) throw new Violation('I16 lists show what was decided', `${what} are [${is}], not [${wanted}]`);
 }
 
 /** Needs an empty swarm. Leaves a secret, a network and three services without tasks. Throws `Violation`. */
 export function probeRefusals(run: RunContext): void {
   run.onManager({ op: 'service create', wish: { spec: specOf('plain') } });
-  run.onManager({ op: 'service create', wish: { spec: specOf('has-door', door('ingress')) } });
+  run.onManager({ op: 'service create', wish: { spec: specOf('has-door', publishedPort('ingress')) } });
   run.onManager({ op: 'network create', name: 'used', options: {} });
   run.advance(run.cluster.now + SECOND);
   run.onManager({ op: 'service create', wish: { spec: specOf('uses', task({}, { Networks: [{ Target: 'used' }] })) } });
@@ -118,7 +118,7 @@ function update({ kind, id, meta }: StoreObject, body: object): ApiRequest {
   return { method: 'POST', path: `/${kind}s/${id}/update`, query: { version: String(meta.version) }, body };
 }
 
-const door = (PublishMode: string, Mode = 'vip', PublishedPort = 8090): object => ({
+const publishedPort = (PublishMode: string, Mode = 'vip', PublishedPort = 8090): object => ({
   EndpointSpec: { Mode, Ports: [{ Protocol: 'tcp', TargetPort: 80, PublishedPort, PublishMode }] },
 });
 const task = (container: object, more: object = {}): object => ({
@@ -128,9 +128,9 @@ const File = { Name: 'file', UID: '0', GID: '0', Mode: 0o444 };
 
 /** Spec fragments that are invalid in any service. */
 const IMPOSSIBLE: Readonly<Record<string, object>> = {
-  'a port that is published': door('ingress'),
-  'a port of the host that is published': door('host'),
-  'a port in the mesh and no virtual IP': door('ingress', 'dnsrr', 8091),
+  'a port that is published': publishedPort('ingress'),
+  'a port of the host that is published': publishedPort('host'),
+  'a port in the mesh and no virtual IP': publishedPort('ingress', 'dnsrr', 8091),
   'a secret that is not there': task({ Secrets: [{ SecretID: NO_ID, SecretName: 'gone', File }] }),
   'a config that is not there': task({ Configs: [{ ConfigID: NO_ID, ConfigName: 'gone', File }] }),
   'a network that is not there': task({}, { Networks: [{ Target: 'gone' }] }),
@@ -160,10 +160,10 @@ function ask(run: RunContext, request: ApiRequest): ApiResponse | null {
   let answer: ApiResponse | null = null;
   const leader = run.leader();
   if (!leader) return null;
-  run.hand.request(leader.name, request, (response) => {
+  run.driver.request(leader.name, request, (response) => {
     answer = response;
   });
-  run.hand.deliver();
+  run.driver.deliver();
   run.advance(run.cluster.now + SECOND, () => answer !== null);
   return answer;
 }

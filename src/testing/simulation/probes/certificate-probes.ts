@@ -37,7 +37,7 @@ export function probeRenewal(run: RunContext): void {
   run.advance(run.cluster.now + 60 * SECOND);
   // One node has to work out its renewal time from its disk.
   const worker = workerOf(run);
-  if (worker) run.hand.fault({ kind: 'daemon-restart', machine: worker.name });
+  if (worker) run.driver.fault({ kind: 'daemon-restart', machine: worker.name });
   const nodes = [...tables.node.values()].filter(({ status }) => status.state === 'ready');
   run.advance(run.cluster.now + 0.8 * hour);
   for (const { id, description, certificate } of nodes) {
@@ -62,7 +62,7 @@ export function probeAbsence(run: RunContext): void {
   create(run, 'left-behind', { Image: 'nginx:1.26' }, where(`node.id==${nodeIdOf(worker)}`));
   pass(run, 10);
   const before = keys();
-  run.hand.fault({ kind: 'cable-cut', machine: worker.name });
+  run.driver.fault({ kind: 'cable-cut', machine: worker.name });
   const end = run.cluster.now + (24 * HOUR + 60) * SECOND;
   while (run.cluster.now < end) {
     const known = keys();
@@ -77,12 +77,12 @@ export function probeAbsence(run: RunContext): void {
     throw new Violation('N8 keys are replaced', `after a day ${kept.length} of ${keys().length} keys are the old ones`);
   if (tasksOf(run, 'left-behind').some(({ status }) => status.state !== ORPHANED))
     throw new Violation('S13 nothing is forgotten', `${worker.name} is down for a day, and its task is still its own`);
-  run.hand.fault({ kind: 'cable-mend', machine: worker.name });
+  run.driver.fault({ kind: 'cable-mend', machine: worker.name });
   pass(run, HOUR + 60);
   const { status, certificate } = tables.node.get(nodeIdOf(worker))!;
   if (status.state !== 'down' || certificate.expiresAt > run.cluster.now)
     throw new Violation('N8 expired is expired', `${worker.name} is let in with a certificate that has run out`);
-  run.hand.fault({ kind: 'daemon-restart', machine: worker.name });
+  run.driver.fault({ kind: 'daemon-restart', machine: worker.name });
   pass(run, 15);
   if (worker.swarm.state.localState !== 'error')
     throw new Violation('N8 expired is expired', `${worker.name} starts with a certificate that has run out`);

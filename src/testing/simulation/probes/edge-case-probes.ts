@@ -31,7 +31,7 @@ const DONE_AT_ONCE = { Image: 'alpine:3.20', Command: ['true'] };
 const GLOBAL = { Mode: { Global: {} } };
 
 /** Throws `Violation`. The caller removes the services that it leaves. */
-export function visitCorners(run: RunContext): void {
+export function probeEdgeCases(run: RunContext): void {
   const [node] = eligible(run.history);
   if (!node) return;
   create(run, 'follows-label', { Image: WEB }, where('node.labels.first==yes'), GLOBAL);
@@ -69,20 +69,20 @@ export function joinWithOldToken(run: RunContext): void {
   const [worker, leader] = [workerOf(run), run.leader()];
   const [swarm] = run.history.tables.cluster.values();
   if (!worker || !leader || !swarm) return;
-  run.hand.command(worker.name, { op: 'swarm leave', machine: worker.name, force: false });
+  run.driver.command(worker.name, { op: 'swarm leave', machine: worker.name, force: false });
   run.onManager({ op: 'token rotate', role: 'Worker' });
   pass(run, 3);
-  run.hand.fault({ kind: 'daemon-restart', machine: worker.name });
+  run.driver.fault({ kind: 'daemon-restart', machine: worker.name });
   pass(run, 5);
   if (nodeIdOf(worker) !== '')
     throw new Violation('N8 disks forget', `${worker.name} has left, and is in the swarm again after a restart`);
   if (worker.hardwareState.disk.durable['agent.tasks'])
     throw new Violation('N8 disks forget', `${worker.name} has left, and keeps its tasks`);
-  joinNobody(run, worker, swarm);
+  joinUnreachable(run, worker, swarm);
   const join = ({ joinTokens }: Swarm): void => {
     const RemoteAddrs = [`${leader.hardwareState.address}:2377`];
     const body = { ListenAddr: '0.0.0.0:2377', RemoteAddrs, JoinToken: joinTokens.worker, Availability: 'drain' };
-    run.hand.request(worker.name, { method: 'POST', path: '/swarm/join', body });
+    run.driver.request(worker.name, { method: 'POST', path: '/swarm/join', body });
     run.advance(run.cluster.now + 20 * SECOND, () => worker.swarm.state.localState !== 'pending');
     pass(run, 1);
   };
@@ -94,16 +94,16 @@ export function joinWithOldToken(run: RunContext): void {
 }
 
 /** Joining an address that does not respond fails after 20 s. `moby: daemon/cluster/swarm.go swarmConnectTimeout` */
-function joinNobody(run: RunContext, { name }: Machine, { joinTokens }: Swarm): void {
+function joinUnreachable(run: RunContext, { name }: Machine, { joinTokens }: Swarm): void {
   const body = { ListenAddr: '0.0.0.0:2377', RemoteAddrs: ['192.168.99.250:2377'], JoinToken: joinTokens.worker };
   let status: number | undefined;
-  run.hand.request(name, { method: 'POST', path: '/swarm/join', body }, (response) => {
+  run.driver.request(name, { method: 'POST', path: '/swarm/join', body }, (response) => {
     status = response?.status;
   });
   pass(run, 21);
   if (status === undefined || status < 400)
     throw new Violation('A7 what cannot be is refused', `a join where nobody is gets the answer ${status}`);
-  run.hand.command(name, { op: 'swarm leave', machine: name, force: true });
+  run.driver.command(name, { op: 'swarm leave', machine: name, force: true });
   pass(run, 2);
 }
 
@@ -164,10 +164,10 @@ function outliveConstraint(run: RunContext, node: Node): void {
 function loseAssignment(run: RunContext): void {
   const worker = workerOf(run);
   if (!worker) return;
-  run.hand.fault({ kind: 'cable-cut', machine: worker.name });
+  run.driver.fault({ kind: 'cable-cut', machine: worker.name });
   create(run, 'unheard', { Image: WEB }, where(`node.hostname==${worker.name}`));
   pass(run, 0.5);
-  run.hand.fault({ kind: 'cable-mend', machine: worker.name });
+  run.driver.fault({ kind: 'cable-mend', machine: worker.name });
   pass(run, 20);
   if (!tasksOf(run, 'unheard').some(isRunning))
     throw new Violation('S14 agents are told all', `${worker.name} has missed a task, and is not told again`);
@@ -179,10 +179,10 @@ function updateOnDeadMachine(run: RunContext): void {
   if (!worker) return;
   create(run, 'stranded', { Image: WEB }, where(`node.hostname==${worker.name}`));
   pass(run, 5);
-  run.hand.fault({ kind: 'power-off', machine: worker.name });
+  run.driver.fault({ kind: 'power-off', machine: worker.name });
   run.onManager({ op: 'service update', service: 'stranded', change: { kind: 'force' } });
   pass(run, 24);
-  run.hand.fault({ kind: 'power-on', machine: worker.name });
+  run.driver.fault({ kind: 'power-on', machine: worker.name });
   pass(run, 10);
 }
 

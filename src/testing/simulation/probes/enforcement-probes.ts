@@ -25,7 +25,7 @@ export function probeEnforcement(run: RunContext): void {
 function loseEquipment(run: RunContext, node: Node): void {
   const equip = (...cards: string[]): void => {
     const resources = [...cards.map((value) => ({ kind: 'card', value })), { kind: 'licence', value: cards.length }];
-    run.hand.fault({
+    run.driver.fault({
       kind: 'daemon-restart',
       machine: machineOf(run, node.id).name,
       engine: { labels: {}, resources },
@@ -39,10 +39,10 @@ function loseEquipment(run: RunContext, node: Node): void {
     create(run, `needs-${Kind}`, WEB, { ...where(`node.id==${node.id}`), Resources: { Reservations } }, TWO);
   }
   const { name: machine } = machineOf(run, node.id);
-  run.hand.fault({ kind: 'cable-cut', machine });
+  run.driver.fault({ kind: 'cable-cut', machine });
   pass(run, 1);
   equip('B');
-  run.hand.fault({ kind: 'cable-mend', machine });
+  run.driver.fault({ kind: 'cable-mend', machine });
   pass(run, 20);
   expectRunning(run, 1, 'needs-card');
   expectRunning(run, 1, 'needs-licence');

@@ -7,7 +7,7 @@ import type { Machine } from '../../../engine/machine.ts';
 import type { LogLine } from '../../../engine/runtime/container.ts';
 import { eligible } from '../../invariants/convergence-checker.ts';
 import { Violation } from '../../invariants/violation.ts';
-import type { Heard } from '../driver.ts';
+import type { StreamedResponse } from '../driver.ts';
 import type { RunContext } from '../run-context.ts';
 import { containerOf, create, isRunning, nodeIdOf, pass, serviceNamed, tasksOf, where, workerOf } from './lookups.ts';
 
@@ -15,7 +15,7 @@ const RULE = 'L1 logs are whole';
 const BOTH = { stdout: '1', stderr: '1' };
 
 /** Selects the expected lines of a container. */
-type Choice = (lines: readonly LogLine[], taskId: string) => readonly LogLine[];
+type LineFilter = (lines: readonly LogLine[], taskId: string) => readonly LogLine[];
 
 /** Throws `Violation`. The caller removes the services that it leaves. */
 export function probeLogs(run: RunContext): void {
@@ -44,11 +44,11 @@ function shell(script: string): object {
 }
 
 function readWhatIsThere(run: RunContext): void {
-  const read = (path: string, query: Record<string, string>, choice: Choice): void => {
-    const heard = listen(run, path, query);
+  const read = (path: string, query: Record<string, string>, choice: LineFilter): void => {
+    const stream = listen(run, path, query);
     pass(run, 0.5);
-    expectLines(run, heard, 'brief', choice);
-    expectEnd(heard, null);
+    expectLines(run, stream, 'brief', choice);
+    expectEnd(stream, null);
   };
   const path = '/services/brief/logs';
   read(path, BOTH, (lines) => lines);
@@ -79,17 +79,17 @@ function follow(run: RunContext, nodes: number): void {
   expectLines(run, all, 'chatty', (lines) => lines);
   expectLines(run, errors, 'chatty', (lines) => lines.filter(({ stream }) => stream === 'stderr'));
   if (all.end) throw new Violation(RULE, `who follows hears an end: ${all.end.error}`);
-  errors.hangUp();
+  errors.close();
   const worker = workerOf(run);
   if (worker) followAcrossRestart(run, all, worker);
-  all.hangUp();
+  all.close();
   run.onManager({ op: 'service rm', service: 'chatty' });
   pass(run, 1);
 }
 
 /** A restarted daemon has lost its subscriptions and receives them again. */
-function followAcrossRestart(run: RunContext, heard: Heard, worker: Machine): void {
-  run.hand.fault({ kind: 'daemon-restart', machine: worker.name });
+function followAcrossRestart(run: RunContext, stream: StreamedResponse, worker: Machine): void {
+  run.driver.fault({ kind: 'daemon-restart', machine: worker.name });
   pass(run, 15);
   run.onManager({
     op: 'service update',
@@ -101,7 +101,7 @@ function followAcrossRestart(run: RunContext, heard: Heard, worker: Machine): vo
   run.onManager({ op: 'service update', service: 'chatty', change: { kind: 'replicas', replicas } });
   pass(run, 6);
   for (const { id, nodeId } of tasksOf(run, 'chatty').filter(isRunning))
-    if (nodeId === nodeIdOf(worker) && !heard.lines.some((line) => line.includes(id)))
+    if (nodeId === nodeIdOf(worker) && !stream.lines.some((line) => line.includes(id)))
       throw new Violation(
         RULE,
         `who follows hears nothing of task ${id}, since the daemon of ${worker.name} has restarted`,
@@ -113,12 +113,12 @@ function missNode(run: RunContext): void {
   const worker = workerOf(run);
   if (!worker || !tasksOf(run, 'brief').some(({ nodeId }) => nodeId === nodeIdOf(worker))) return;
   const id = nodeIdOf(worker);
-  run.hand.fault({ kind: 'daemon-stop', machine: worker.name });
+  run.driver.fault({ kind: 'daemon-stop', machine: worker.name });
   pass(run, 25);
-  const heard = listen(run, '/services/brief/logs', BOTH);
+  const stream = listen(run, '/services/brief/logs', BOTH);
   pass(run, 1);
-  expectEnd(heard, `node ${id} is not available`);
-  run.hand.fault({ kind: 'daemon-start', machine: worker.name });
+  expectEnd(stream, `node ${id} is not available`);
+  run.driver.fault({ kind: 'daemon-start', machine: worker.name });
   pass(run, 10);
 }
 
@@ -126,24 +126,24 @@ function missNode(run: RunContext): void {
 function outliveLeader(run: RunContext): void {
   const leader = run.leader();
   if (!leader || run.cluster.machines.filter(({ swarm }) => swarm.manager).length < 2) return;
-  const heard = listen(run, '/services/brief/logs', { ...BOTH, follow: '1' });
+  const stream = listen(run, '/services/brief/logs', { ...BOTH, follow: '1' });
   pass(run, 3);
-  run.hand.fault({ kind: 'power-off', machine: leader.name });
+  run.driver.fault({ kind: 'power-off', machine: leader.name });
   pass(run, 25);
-  expectEnd(heard, 'context canceled');
-  run.hand.fault({ kind: 'power-on', machine: leader.name });
+  expectEnd(stream, 'context canceled');
+  run.driver.fault({ kind: 'power-on', machine: leader.name });
   run.settle();
 }
 
 /** Sends the request to a follower if there is one. */
-function listen(run: RunContext, path: string, query: Record<string, string>): Heard {
+function listen(run: RunContext, path: string, query: Record<string, string>): StreamedResponse {
   const managers = run.cluster.machines.filter(({ swarm }) => swarm.manager);
   const { name } = managers.find(({ swarm }) => !swarm.manager?.isLeading) ?? managers[0]!;
-  return run.hand.listen(name, { method: 'GET', path, query: { ...query, details: '1' } });
+  return run.driver.listen(name, { method: 'GET', path, query: { ...query, details: '1' } });
 }
 
 /** Lines of different tasks may arrive in any order. */
-function expectLines(run: RunContext, heard: Heard, name: string, choice: Choice): void {
+function expectLines(run: RunContext, stream: StreamedResponse, name: string, choice: LineFilter): void {
   const service = serviceNamed(run, name)?.id;
   let count = 0;
   for (const { id, nodeId } of tasksOf(run, name)) {
@@ -152,16 +152,16 @@ function expectLines(run: RunContext, heard: Heard, name: string, choice: Choice
       .join(',');
     const written = containerOf(run, id)?.logs ?? [];
     const wanted = choice(written, id).map(({ stream, text }) => `${stream} ${origin} ${text}`);
-    const got = heard.lines.filter((line) => line.includes(id));
+    const got = stream.lines.filter((line) => line.includes(id));
     if (got.join('\n') !== wanted.join('\n'))
       throw new Violation(RULE, `of task ${id} of ${name} come [${got.join('; ')}], not [${wanted.join('; ')}]`);
     count += got.length;
   }
-  if (count !== heard.lines.length) throw new Violation(RULE, `among the lines of ${name} are those of others`);
+  if (count !== stream.lines.length) throw new Violation(RULE, `among the lines of ${name} are those of others`);
 }
 
 /** Asserts that the stream ended with an error that contains `words`, or without one if that is null. */
-function expectEnd({ end }: Heard, words: string | null): void {
+function expectEnd({ end }: StreamedResponse, words: string | null): void {
   if (!end) throw new Violation(RULE, 'logs that nothing more can come of do not end');
   if (words === null ? end.error !== null : !end.error?.includes(words))
     throw new Violation(RULE, `logs end with "${end.error}", not with "${words}"`);

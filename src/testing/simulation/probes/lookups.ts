@@ -10,7 +10,7 @@ const SECOND = 1_000_000;
 const RUNNING = 512;
 const COMPLETE = 576;
 /** Long enough for a write to commit. */
-const MOMENT = 100_000;
+const COMMIT_TIME = 100_000;
 
 export function serviceNamed({ history }: RunContext, name: string): Service | undefined {
   return [...history.tables.service.values()].find(({ spec }) => spec.annotations.name === name);
@@ -36,7 +36,7 @@ export function changeNode(run: RunContext, { id }: Node, change: Omit<NodeChang
   };
   for (let asked = 0; asked < 5 && !isDone(); asked++) {
     run.onManager({ op: 'node update', node: id, change });
-    run.advance(run.cluster.now + MOMENT);
+    run.advance(run.cluster.now + COMMIT_TIME);
   }
 }
 
@@ -86,7 +86,7 @@ export function containerOf({ cluster }: RunContext, task: string | undefined): 
 export function restartLeaderWhen(run: RunContext, isTime: () => boolean): void {
   run.advance(run.cluster.now + SECOND, isTime);
   const leader = run.leader();
-  if (leader) for (const kind of ['power-off', 'power-on'] as const) run.hand.fault({ kind, machine: leader.name });
+  if (leader) for (const kind of ['power-off', 'power-on'] as const) run.driver.fault({ kind, machine: leader.name });
   run.advance(run.cluster.now + 120 * SECOND, () => run.leader() !== undefined);
   pass(run, 10);
 }

@@ -30,7 +30,7 @@ export function probeMembers(run: RunContext): void {
   const [follower] = followers(run);
   if (followers(run).length !== 2) return;
   for (const fault of [{ kind: 'disk-lost', what: 'raft' }, { kind: 'power-on' }] as const)
-    run.hand.fault({ ...fault, machine: follower!.name });
+    run.driver.fault({ ...fault, machine: follower!.name });
   for (const scene of [loseQuorum, holdUpDemotion]) if (run.settle() && followers(run).length === 2) scene(run);
 }
 
@@ -40,7 +40,7 @@ export function probeMembers(run: RunContext): void {
  */
 function promoteBehindFirewall(run: RunContext, node: Machine): void {
   const door = { machine: node.name, port: 2377, protocol: 'tcp' } as const;
-  run.hand.fault({ kind: 'port-close', ...door });
+  run.driver.fault({ kind: 'port-close', ...door });
   setRole(run, nodeIdOf(node), 'manager');
   pass(run, 12);
   if (
@@ -50,7 +50,7 @@ function promoteBehindFirewall(run: RunContext, node: Machine): void {
       .some(({ nodeId }) => nodeId === nodeIdOf(node))
   )
     throw new Violation('N8 roles', `${node.name} is made a member, and its port is closed`);
-  run.hand.fault({ kind: 'port-open', ...door });
+  run.driver.fault({ kind: 'port-open', ...door });
 }
 
 /**
@@ -61,13 +61,13 @@ function promoteBehindFirewall(run: RunContext, node: Machine): void {
 function holdUpDemotion(run: RunContext): void {
   const [leader, { name: machine, hardwareState }] = [run.leader()!, followers(run)[0]!];
   const id = nodeIdOf(leader);
-  run.hand.fault({ kind: 'daemon-stop', machine });
+  run.driver.fault({ kind: 'daemon-stop', machine });
   run.advance(run.cluster.now + 20 * SECOND, () => !hardwareState.listening);
   setRole(run, id, 'worker');
   pass(run, 20);
   if (run.cluster.start.seed % 4 === 3) run.onManager({ op: 'node rm', node: id, force: true });
   pass(run, 5);
-  run.hand.fault({ kind: 'daemon-start', machine });
+  run.driver.fault({ kind: 'daemon-start', machine });
   pass(run, 20);
   const isMember = run
     .leader()
@@ -88,7 +88,7 @@ function loseQuorum(run: RunContext): void {
   const [first, second] = followers(run) as [Machine, Machine];
   const { raft } = leader.swarm.manager!.raftNode;
   const cables = (kind: 'cable-cut' | 'cable-mend', ...machines: Machine[]): void => {
-    for (const { name: machine } of machines) run.hand.fault({ kind, machine });
+    for (const { name: machine } of machines) run.driver.fault({ kind, machine });
   };
   const stepDown = (): void => run.advance(run.cluster.now + 25 * SECOND, () => raft.state.role !== 'leader');
   cables('cable-cut', first);
@@ -121,7 +121,7 @@ function outwaitElection(run: RunContext): void {
   const leader = run.leader()!;
   const others = followers(run);
   const isLeaderless = ({ swarm }: Machine): boolean => swarm.manager?.raftNode.raft.state.leader === null;
-  run.hand.fault({ kind: 'cable-cut', machine: leader.name });
+  run.driver.fault({ kind: 'cable-cut', machine: leader.name });
   run.advance(run.cluster.now + 25 * SECOND, () => others.some(isLeaderless));
   const call = ask(run, others.find(isLeaderless) ?? others[0]!, NODES);
   pass(run, 0.1);
@@ -129,7 +129,7 @@ function outwaitElection(run: RunContext): void {
   const isElected = others.some(({ swarm }) => swarm.manager?.isLeading);
   pass(run, 2);
   if (isElected) expectAnswer(call, /^200 /, 0, 1.1);
-  run.hand.fault({ kind: 'cable-mend', machine: leader.name });
+  run.driver.fault({ kind: 'cable-mend', machine: leader.name });
 }
 
 function expectUnreachable(run: RunContext, leader: Machine, lost: Machine): void {
@@ -146,13 +146,13 @@ interface Call {
   answer: { response: ApiResponse; seconds: number } | null;
 }
 
-function ask({ hand, cluster }: RunContext, { name }: Machine, request: ApiRequest): Call {
+function ask({ driver, cluster }: RunContext, { name }: Machine, request: ApiRequest): Call {
   const call: Call = { request, answer: null };
   const { now } = cluster;
-  hand.request(name, request, (response) => {
+  driver.request(name, request, (response) => {
     call.answer = response && { response, seconds: (cluster.now - now) / SECOND };
   });
-  hand.deliver();
+  driver.deliver();
   return call;
 }
 

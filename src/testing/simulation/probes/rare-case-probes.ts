@@ -13,13 +13,13 @@ const SECOND = 1_000_000;
 const NANOS = 1_000_000_000;
 const CARDS = ['GPU-1', 'GPU-2'];
 
-export function bringAboutRarities(run: RunContext): void {
+export function probeRareCases(run: RunContext): void {
   const leader = run.leader()?.swarm.state.identity?.nodeId;
   const node = eligible(run.history).find(({ id }) => id !== leader);
   const machine = run.cluster.machines.find(({ swarm }) => swarm.state.identity?.nodeId === node?.id)?.name;
   if (!node || !machine) return;
   const resources = CARDS.map((value) => ({ kind: 'gpu', value }));
-  run.hand.fault({ kind: 'daemon-restart', machine, engine: { labels: { cards: 'yes' }, resources } });
+  run.driver.fault({ kind: 'daemon-restart', machine, engine: { labels: { cards: 'yes' }, resources } });
   const isEquipped = (): boolean => {
     const { status, description } = run.history.tables.node.get(node.id)!;
     return status.state === 'ready' && description?.engineLabels.cards === 'yes';
@@ -71,7 +71,7 @@ function createAll(run: RunContext, { id }: Node): void {
   create(run, 'ends-there', { Global: {} }, {});
 }
 
-interface Wish {
+interface ServiceOptions {
   constraints?: string[];
   generic?: object[];
   ports?: object[];
@@ -84,7 +84,7 @@ function create(
   run: RunContext,
   Name: string,
   Mode: object,
-  { constraints, generic, ports, command, delay = 5 }: Wish,
+  { constraints, generic, ports, command, delay = 5 }: ServiceOptions,
 ): void {
   const ContainerSpec = command
     ? { Image: 'alpine:3.20', Command: ['sh', '-c', command] }
@@ -113,7 +113,7 @@ function crash(run: RunContext, machine: string, service: string): void {
     .toSorted((a, b) => a.slot - b.slot)
     .map((task) => containers.find(({ taskId }) => taskId === task.id))
     .find((one) => one !== undefined);
-  if (container) run.hand.fault({ kind: 'container-crash', machine, container: container.id, exitCode: 1 });
+  if (container) run.driver.fault({ kind: 'container-crash', machine, container: container.id, exitCode: 1 });
 }
 
 /** Crashes one replica, and scales the service down by one before it restarts. */

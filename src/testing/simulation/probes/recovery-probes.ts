@@ -9,7 +9,7 @@ const SECOND = 1_000_000;
 
 /** Needs a converged swarm. Throws `Violation`. */
 export function probeRecovery(run: RunContext): void {
-  const { cluster, hand } = run;
+  const { cluster, driver } = run;
   const leader = run.leader();
   if (!leader) return;
   const managers = cluster.machines.filter(({ swarm }) => swarm.manager !== null);
@@ -22,15 +22,15 @@ export function probeRecovery(run: RunContext): void {
   // with.
   run.advance(cluster.now + 5 * SECOND, () => own!.applied === led!.commit);
   const lost = managers.filter((machine) => machine !== survivor);
-  for (const { name: machine } of lost) hand.fault({ kind: 'power-off', machine });
+  for (const { name: machine } of lost) driver.fault({ kind: 'power-off', machine });
   run.advance(cluster.now + 25 * SECOND);
-  hand.command(survivor.name, { op: 'swarm force', address: survivor.hardwareState.address });
+  driver.command(survivor.name, { op: 'swarm force', address: survivor.hardwareState.address });
   run.advance(cluster.now + 15 * SECOND);
   if (run.leader() !== survivor)
     throw new Violation('converges', `${survivor.name} does not lead the cluster that it has made by force`);
   for (const { name: machine } of lost) {
-    hand.fault({ kind: 'disk-lost', machine, what: 'everything' });
-    hand.fault({ kind: 'power-on', machine });
+    driver.fault({ kind: 'disk-lost', machine, what: 'everything' });
+    driver.fault({ kind: 'power-on', machine });
   }
   run.settle();
 }

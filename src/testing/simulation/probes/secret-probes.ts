@@ -42,7 +42,7 @@ export function probeTemplates(run: RunContext): void {
 }
 
 /** Throws `Violation`. The caller removes the networks that it leaves. */
-export function probePlaces(run: RunContext): void {
+export function probeAttachments(run: RunContext): void {
   const node = eligible(run.history).at(-1);
   if (!node) return;
   const machine = machineOf(run, node.id);
@@ -87,6 +87,6 @@ function post(
 
 /** Sends a request to a machine's daemon and lets time pass. */
 function ask(run: RunContext, { name }: Machine, request: ApiRequest): void {
-  run.hand.request(name, request);
+  run.driver.request(name, request);
   pass(run, 3);
 }

@@ -28,7 +28,7 @@ export function probeMesh(run: RunContext): void {
         if (!isMember(run, machine.swarm.state.identity?.nodeId)) continue;
         const question = `${service.spec.annotations.name} on ${machine.name}:${port}`;
         silent.add(question);
-        run.hand.ask('outside', { host: machine.name, port }, '/', (result) => {
+        run.driver.ask('outside', { host: machine.name, port }, '/', (result) => {
           if (result.ok && isTaskOf(run, service.id, result.servedBy)) silent.delete(question);
         });
       }
@@ -75,7 +75,7 @@ function probeService(run: RunContext, service: Service, network: string): void 
   let wrong: string | null = null;
   for (let tries = 0; tries < 5; tries++) {
     if (tries > 0) run.advance(run.cluster.now + 2.3 * SECOND);
-    const asker = askerOn(run, network);
+    const asker = dnsClientOn(run, network);
     const tasks = runningOf(run, service);
     const addresses = addressesOn(tasks, network);
     if (!asker || addresses.length === 0) return;
@@ -95,25 +95,25 @@ export function probeLeaving(run: RunContext): void {
   for (const service of run.history.tables.service.values()) {
     const { mode, task, annotations } = service.spec;
     const running = runningOf(run, service).length;
-    const network = task.networks.find(({ target }) => askerOn(run, target))?.target;
+    const network = task.networks.find(({ target }) => dnsClientOn(run, target))?.target;
     if (mode.kind !== 'replicated' || running < 2 || network === undefined) continue;
     run.onManager({ op: 'service update', service: service.id, change: { kind: 'replicas', replicas: 1 } });
     for (let asked = 0; asked < 12; asked++) {
       run.advance(run.cluster.now + 0.3 * SECOND);
-      const asker = askerOn(run, network);
-      if (asker) run.hand.ask(asker, { host: `tasks.${annotations.name}`, port: 80 }, '/');
+      const asker = dnsClientOn(run, network);
+      if (asker) run.driver.ask(asker, { host: `tasks.${annotations.name}`, port: 80 }, '/');
     }
     return;
   }
 }
 
-interface AskedFrom {
+interface DnsClient {
   machine: string;
   container: string;
 }
 
 /** Finds a container that is only on this network, so that names on other networks cannot shadow the answer. */
-function askerOn(run: RunContext, network: string): AskedFrom | null {
+function dnsClientOn(run: RunContext, network: string): DnsClient | null {
   for (const machine of run.cluster.machines)
     for (const { container, interfaces, task } of machine.network.state.sandboxes.values()) {
       const overlays = interfaces.filter(({ kind }) => kind === 'overlay');
@@ -149,7 +149,7 @@ function addressesOfName(tasks: readonly Task[], network: string): string[] {
 }
 
 /** Describes what is wrong with a DNS answer, or returns null. */
-function wrongName(run: RunContext, asker: AskedFrom, name: string, expected: readonly string[]): string | null {
+function wrongName(run: RunContext, asker: DnsClient, name: string, expected: readonly string[]): string | null {
   let answer: readonly string[] | undefined;
   let flow = 0;
   const forget = run.onEvent(({ kind, data }) => {
@@ -157,7 +157,7 @@ function wrongName(run: RunContext, asker: AskedFrom, name: string, expected: re
     const hop = data as unknown as Hop;
     if (kind === 'packet.hop' && hop.flow === flow && hop.room === 'resolver') answer ??= hop.answer ?? [];
   });
-  run.hand.ask(asker, { host: name, port: 80 }, '/');
+  run.driver.ask(asker, { host: name, port: 80 }, '/');
   run.advance(run.cluster.now + SECOND / 100);
   forget();
   const [given, wanted] = [[...(answer ?? [])].sort().join(' '), [...expected].sort().join(' ')];
@@ -199,7 +199,7 @@ export function probeSpread(run: RunContext, preference: string | null): void {
  * task for a host port, and a third for an address. Then the leader is demoted, which its successor has to finish (a
  * sole manager restarts instead), the label is set and the port is freed.
  */
-export function probeSuccession(run: RunContext): void {
+export function probeLeaderChange(run: RunContext): void {
   const leader = run.leader();
   const nodes = eligible(run.history);
   const own = leader?.swarm.state.identity?.nodeId;
@@ -221,7 +221,7 @@ export function probeSuccession(run: RunContext): void {
   fillNetwork(run, node.id);
   const managers = [...run.history.tables.node.values()].filter(({ role }) => role === 'manager');
   if (managers.length > 1) run.onManager({ op: 'node update', node: own, change: { role: 'worker' } });
-  else run.hand.fault({ kind: 'daemon-restart', machine: leader.name });
+  else run.driver.fault({ kind: 'daemon-restart', machine: leader.name });
   run.advance(run.cluster.now + 5 * SECOND);
   const isDone = (): boolean =>
     run.leader() !== undefined &&

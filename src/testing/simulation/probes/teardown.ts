@@ -11,7 +11,7 @@ const SECOND = 1_000_000;
 const LONGEST = 75 * SECOND;
 
 /** Removes services first, because objects that they use cannot be removed before them. */
-export function clear(run: RunContext): void {
+export function tearDown(run: RunContext): void {
   const { tables } = run.history;
   for (const { id } of tables.service.values()) run.onManager({ op: 'service rm', service: id });
   const until = run.cluster.now + LONGEST;
@@ -46,27 +46,27 @@ function whatIsLeft(run: RunContext): Violation | null {
     );
     if (reachable) return left('removal', `task ${id} of ${serviceAnnotations.name} is there in state ${status.state}`);
   }
-  return booksLeft(run) ?? machinesLeft(run) ?? run.packets.overdue();
+  return leakedAllocations(run) ?? machinesLeft(run) ?? run.packets.overdue();
 }
 
 /** N3: only gateways and the nodes' ingress load balancers still hold addresses, and no port is allocated. */
-function booksLeft(run: RunContext): Violation | null {
-  const wanted = run.addresses.books();
+function leakedAllocations(run: RunContext): Violation | null {
+  const wanted = run.addresses.allocations();
   const stray = wanted.find((line) => !/ (gateway|node:\w+)$/.test(line));
   if (stray && run.history.tables.task.size === 0)
     return new Violation('N3 the books balance', `everything was removed, but there is ${stray}`);
-  return wrongBooks(run);
+  return allocatorMismatch(run);
 }
 
 /** N3: the allocator's state matches the store, with no leaked and no doubly available address or port. */
-export function wrongBooks(run: RunContext): Violation | null {
-  const books = run.allocatorBooks();
-  if (!books) return null;
-  const wanted = run.addresses.books();
+export function allocatorMismatch(run: RunContext): Violation | null {
+  const allocations = run.leaderAllocations();
+  if (!allocations) return null;
+  const wanted = run.addresses.allocations();
   const known = new Set(wanted);
-  const leaked = books.find((line) => !known.has(line));
+  const leaked = allocations.find((line) => !known.has(line));
   if (leaked) return new Violation('N3 the books balance', `the allocator holds ${leaked} for used`);
-  const kept = new Set(books);
+  const kept = new Set(allocations);
   const missing = wanted.find((line) => !kept.has(line));
   return missing === undefined
     ? null
@@ -77,7 +77,7 @@ export function wrongBooks(run: RunContext): Violation | null {
  * Force-removed machines are not notified. Their tasks keep running, and other nodes balance to them as long as they
  * gossip.
  */
-function strangersOf({ cluster, history }: RunContext): Set<string> {
+function removedMachinesOf({ cluster, history }: RunContext): Set<string> {
   const strangers = new Set<string>();
   for (const { swarm, network } of cluster.machines)
     if (!history.tables.node.has(swarm.state.identity?.nodeId ?? '')) strangers.add(network.state.db.membership.name);
@@ -86,7 +86,7 @@ function strangersOf({ cluster, history }: RunContext): Set<string> {
 
 function machinesLeft(run: RunContext): Violation | null {
   const { cluster, history } = run;
-  const strangers = strangersOf(run);
+  const strangers = removedMachinesOf(run);
   for (const { name, swarm, network, runtime } of cluster.machines) {
     const { agent, identity } = swarm.state;
     if (!agent || !identity || !history.tables.node.has(identity.nodeId)) continue;

@@ -15,12 +15,12 @@ const WEB = { Image: 'nginx:1.26' };
 const EVERY_FIVE = { RestartPolicy: { Condition: 'any', Delay: 5 * NANOS } };
 
 /** Needs an empty swarm. Throws `Violation`. The caller removes the services that it leaves. */
-export function probePace(run: RunContext): void {
+export function probeTiming(run: RunContext): void {
   const [node] = eligible(run.history);
   if (!node) return;
   startFirst(run, node);
-  failWhileWatched(run, node);
-  failAgainAndAgain(run);
+  failWhileMonitored(run, node);
+  crashLoop(run);
   rerunGlobalJob(run, node);
 }
 
@@ -38,7 +38,7 @@ function startFirst(run: RunContext, node: Node): void {
 }
 
 /** An update's only new task is rejected, or runs and is killed, long before the monitor period ends. */
-function failWhileWatched(run: RunContext, node: Node): void {
+function failWhileMonitored(run: RunContext, node: Node): void {
   const UpdateConfig = { Parallelism: 1, Monitor: 300 * NANOS, FailureAction: 'pause' };
   const names = ['fails-at-once', 'fails-later'] as const;
   for (const name of names) create(run, name, WEB, on(node), { UpdateConfig });
@@ -47,7 +47,7 @@ function failWhileWatched(run: RunContext, node: Node): void {
   run.onManager({ op: 'service update', service: names[1], change: { kind: 'force' } });
   pass(run, 8);
   const container = containerOf(run, tasksOf(run, names[1]).find(isRunning)?.id)?.id ?? '';
-  run.hand.fault({ kind: 'container-crash', machine: machineOf(run, node.id).name, container, exitCode: 1 });
+  run.driver.fault({ kind: 'container-crash', machine: machineOf(run, node.id).name, container, exitCode: 1 });
   pass(run, 2);
   for (const name of names) {
     const state = serviceNamed(run, name)?.updateStatus?.state;
@@ -59,7 +59,7 @@ function failWhileWatched(run: RunContext, node: Node): void {
 /**
  * A task that is rejected during its restart delay is replaced when that delay ends. A job's tasks have a delay too.
  */
-function failAgainAndAgain(run: RunContext): void {
+function crashLoop(run: RunContext): void {
   const job = { Mode: { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 1 } } };
   create(run, 'never-pulled', { Image: 'nosuch/image:4' }, EVERY_FIVE);
   create(run, 'never-done', { Image: 'nginx:1.26', Command: ['false'] }, EVERY_FIVE, job);

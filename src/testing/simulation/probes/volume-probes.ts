@@ -8,7 +8,7 @@ import { eligible } from '../../invariants/convergence-checker.ts';
 import { Violation } from '../../invariants/violation.ts';
 import type { RunContext } from '../run-context.ts';
 import { containerOf, create, isRunning, nodeIdOf, pass, tasksOf, where } from './lookups.ts';
-import { clear } from './teardown.ts';
+import { tearDown } from './teardown.ts';
 
 const RULE = 'V2 volumes belong to machines';
 const REJECTED = 768;
@@ -43,7 +43,7 @@ export function probeVolumes(run: RunContext): void {
     moveTo(run, first);
     expectMarks(run, 3);
   }
-  clear(run);
+  tearDown(run);
   for (const machine of run.cluster.machines) {
     const names = [...machine.runtime.state.volumes.keys()].toSorted().join(' ');
     const isUsed = nodeIdOf(machine) === first.id || nodeIdOf(machine) === second?.id;

@@ -14,7 +14,7 @@ import {
   newestLeader,
   pickOne,
   SECOND,
-  type StormGround,
+  type StressContext,
   snapshotOften,
   workingLeader,
 } from './stress-context.ts';
@@ -25,41 +25,41 @@ import {
  */
 const TIMES = 5;
 
-export function stormCalmly(ground: StormGround, end: Micros): void {
-  const { cluster, dice } = ground;
-  snapshotOften(ground);
+export function stressCalmly(context: StressContext, end: Micros): void {
+  const { cluster, rng } = context;
+  snapshotOften(context);
   for (let round = 0; cluster.now < end; round++) {
-    expectLeader(ground, TIMES, `round ${round}`);
-    expectWrites(ground, `round ${round}`);
-    const fate = dice.int(100);
-    if (fate < 40) disturbFollower(ground);
-    else if (fate < 65) endLeader(ground);
-    else if (fate < 90) changeMembers(ground);
-    else restartAll(ground);
-    if (dice.chance(0.5)) ground.command();
-    ground.advance(cluster.now + dice.between(SECOND, 15 * SECOND));
+    expectLeader(context, TIMES, `round ${round}`);
+    expectWrites(context, `round ${round}`);
+    const roll = rng.int(100);
+    if (roll < 40) disturbFollower(context);
+    else if (roll < 65) endLeader(context);
+    else if (roll < 90) changeMembers(context);
+    else restartAll(context);
+    if (rng.chance(0.5)) context.command();
+    context.advance(cluster.now + rng.between(SECOND, 15 * SECOND));
   }
 }
 
 /**
  * Makes a follower absent, unable to send or receive, or slow for longer than an election timeout, then restores it.
  */
-function disturbFollower(ground: StormGround): void {
-  const { cluster, dice } = ground;
+function disturbFollower(context: StressContext): void {
+  const { cluster, rng } = context;
   const leader = newestLeader(cluster);
   const follower = pickOne(
     cluster.machines.filter((machine) => machine !== leader && machine.swarm.manager),
-    dice,
+    rng,
   );
   // With two managers, losing either loses quorum.
   if (!leader || !follower || (leader.swarm.manager?.raftNode.members().length ?? 0) < 3) return;
   const machine = follower.name;
   const others = cluster.machines.filter((other) => other !== follower).map(({ name }) => name);
-  const deaf = (from: string): Trouble => ({
+  const deaf = (from: string): Disturbance => ({
     begin: [{ kind: 'link-cut', from, to: machine }],
     end: [{ kind: 'link-mend', from, to: machine }],
   });
-  const troubles: readonly (() => Trouble)[] = [
+  const troubles: readonly (() => Disturbance)[] = [
     () => ({ begin: [{ kind: 'cable-cut', machine }], end: [{ kind: 'cable-mend', machine }] }),
     () => ({ begin: [{ kind: 'power-off', machine }], end: [{ kind: 'power-on', machine }] }),
     () => ({ begin: [{ kind: 'daemon-pause', machine }], end: [{ kind: 'daemon-resume', machine }] }),
@@ -77,26 +77,26 @@ function disturbFollower(ground: StormGround): void {
         })),
       ),
   ];
-  const { begin, end } = pickOne(troubles, dice)!();
-  for (const fault of begin) ground.fault(fault);
-  if (dice.chance(0.4)) ground.command();
-  ground.advance(cluster.now + dice.between(electionTime(cluster), 3 * electionTime(cluster)));
-  for (const fault of end) ground.fault(fault);
-  ground.advance(cluster.now + electionTime(cluster));
+  const { begin, end } = pickOne(troubles, rng)!();
+  for (const fault of begin) context.fault(fault);
+  if (rng.chance(0.4)) context.command();
+  context.advance(cluster.now + rng.between(electionTime(cluster), 3 * electionTime(cluster)));
+  for (const fault of end) context.fault(fault);
+  context.advance(cluster.now + electionTime(cluster));
 }
 
-interface Trouble {
+interface Disturbance {
   begin: Fault[];
   end: Fault[];
 }
 
-function together(troubles: readonly Trouble[]): Trouble {
+function together(troubles: readonly Disturbance[]): Disturbance {
   return { begin: troubles.flatMap(({ begin }) => begin), end: troubles.flatMap(({ end }) => end) };
 }
 
 /** Takes the leader out, and brings it back once it has a successor. */
-function endLeader(ground: StormGround): void {
-  const { cluster, dice } = ground;
+function endLeader(context: StressContext): void {
+  const { cluster, rng } = context;
   const leader = newestLeader(cluster);
   const members = leader?.swarm.manager?.raftNode.members().length ?? 0;
   if (!leader || members < 3) return;
@@ -116,55 +116,55 @@ function endLeader(ground: StormGround): void {
         { kind: 'daemon-resume', machine },
       ],
     ],
-    dice,
+    rng,
   )!;
   const { term } = leader.swarm.manager!.raftNode.raft.state;
-  ground.fault(begin);
+  context.fault(begin);
   const isSucceeded = (): boolean => (newestLeader(cluster)?.swarm.manager?.raftNode.raft.state.term ?? 0) > term;
-  ground.advance(cluster.now + TIMES * electionTime(cluster), isSucceeded);
-  expectLeader(ground, isSucceeded() ? 1 : 0, `the end of the leader ${machine}`);
-  ground.advance(cluster.now + dice.between(0, 40 * SECOND));
-  ground.fault(end);
-  ground.advance(cluster.now + electionTime(cluster));
+  context.advance(cluster.now + TIMES * electionTime(cluster), isSucceeded);
+  expectLeader(context, isSucceeded() ? 1 : 0, `the end of the leader ${machine}`);
+  context.advance(cluster.now + rng.between(0, 40 * SECOND));
+  context.fault(end);
+  context.advance(cluster.now + electionTime(cluster));
 }
 
 /** Adds or removes one manager, never the leader. The link to a new manager is sometimes slow. */
-function changeMembers(ground: StormGround): void {
-  const { cluster, dice } = ground;
+function changeMembers(context: StressContext): void {
+  const { cluster, rng } = context;
   const leader = workingLeader(cluster);
   if (!leader) return;
   const managers = (machine: Machine): boolean => machine.swarm.manager !== null;
   const many = cluster.machines.filter(managers).length;
-  const isMore = many < 3 || (many < 6 && dice.chance(0.6));
+  const isMore = many < 3 || (many < 6 && rng.chance(0.6));
   const machine = pickOne(
     cluster.machines.filter((other) => other !== leader && managers(other) !== isMore),
-    dice,
+    rng,
   );
   const node = machine?.swarm.state.identity?.nodeId;
   if (!machine || !node) return;
-  const isSlow = isMore && dice.chance(0.7);
+  const isSlow = isMore && rng.chance(0.7);
   const link = { from: leader.name, to: machine.name };
-  if (isSlow) ground.fault({ kind: 'link-quality', ...link, delayMs: dice.between(500, 4000) });
-  ground.ask(leader.name, { op: 'node update', node, change: { role: isMore ? 'manager' : 'worker' } });
-  ground.advance(cluster.now + dice.between(SECOND, 3 * electionTime(cluster)));
-  if (isSlow) ground.fault({ kind: 'link-quality', ...link, delayMs: 0.2 });
-  ground.advance(cluster.now + 10 * SECOND);
+  if (isSlow) context.fault({ kind: 'link-quality', ...link, delayMs: rng.between(500, 4000) });
+  context.ask(leader.name, { op: 'node update', node, change: { role: isMore ? 'manager' : 'worker' } });
+  context.advance(cluster.now + rng.between(SECOND, 3 * electionTime(cluster)));
+  if (isSlow) context.fault({ kind: 'link-quality', ...link, delayMs: 0.2 });
+  context.advance(cluster.now + 10 * SECOND);
 }
 
 /** Restarts the managers at once or in turn. A minority stays down for a long time. */
-function restartAll(ground: StormGround): void {
-  const { cluster, dice } = ground;
+function restartAll(context: StressContext): void {
+  const { cluster, rng } = context;
   const managers = cluster.machines.filter(({ swarm }) => swarm.manager);
-  for (const { name } of managers) ground.fault({ kind: 'power-off', machine: name });
-  ground.advance(cluster.now + dice.between(0, 5 * SECOND));
+  for (const { name } of managers) context.fault({ kind: 'power-off', machine: name });
+  context.advance(cluster.now + rng.between(0, 5 * SECOND));
   const away = Math.floor((managers.length - 1) / 2);
-  const isAllAtOnce = dice.chance(0.5);
+  const isAllAtOnce = rng.chance(0.5);
   for (const [i, { name }] of managers.entries()) {
     if (i < away) continue;
-    ground.fault({ kind: 'power-on', machine: name });
-    if (!isAllAtOnce) ground.advance(cluster.now + dice.between(0, 8 * SECOND));
+    context.fault({ kind: 'power-on', machine: name });
+    if (!isAllAtOnce) context.advance(cluster.now + rng.between(0, 8 * SECOND));
   }
-  expectLeader(ground, TIMES + 1, 'a restart of a majority');
-  for (const { name } of managers.slice(0, away)) ground.fault({ kind: 'power-on', machine: name });
-  ground.advance(cluster.now + electionTime(cluster));
+  expectLeader(context, TIMES + 1, 'a restart of a majority');
+  for (const { name } of managers.slice(0, away)) context.fault({ kind: 'power-on', machine: name });
+  context.advance(cluster.now + electionTime(cluster));
 }

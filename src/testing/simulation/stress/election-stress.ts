@@ -15,7 +15,7 @@ import {
   expectLeader,
   membersOf,
   newestLeader,
-  type StormGround,
+  type StressContext,
   shuffled,
   snapshotOften,
   strandedManager,
@@ -28,39 +28,39 @@ const MILLISECOND = 1000;
  * Attacks leaders until `end`. `patience` limits the wait for an election, which cannot succeed with too few members
  * up.
  */
-export function stormElections(ground: StormGround, end: Micros, patience: Micros): void {
-  const { cluster, dice } = ground;
-  snapshotOften(ground);
-  degradeLinks(ground);
+export function stressElections(context: StressContext, end: Micros, electionWait: Micros): void {
+  const { cluster, rng } = context;
+  snapshotOften(context);
+  degradeLinks(context);
   while (cluster.now < end) {
-    const wait = (stop: (() => boolean) | undefined, longest = patience): void =>
-      ground.advance(Math.min(end, cluster.now + longest), stop);
-    if (dice.chance(0.3)) strikeVoter(ground, wait);
-    else strikeLeader(ground, wait);
-    if (dice.chance(0.1)) degradeLinks(ground);
+    const wait = (stop: (() => boolean) | undefined, longest = electionWait): void =>
+      context.advance(Math.min(end, cluster.now + longest), stop);
+    if (rng.chance(0.3)) restartVoter(context, wait);
+    else takeOutLeader(context, wait);
+    if (rng.chance(0.1)) degradeLinks(context);
   }
-  leaveOnlyMajority(ground);
+  leaveOnlyMajority(context);
 }
 
 /** Returns the machines of a random majority of the members. */
-function majorityOf({ cluster, dice }: StormGround): string[] {
+function majorityOf({ cluster, rng }: StressContext): string[] {
   const members = membersOf(cluster);
   const machines = cluster.machines.filter(({ swarm }) => members.has(swarm.state.identity?.raftId ?? ''));
-  return shuffled(machines, dice)
+  return shuffled(machines, rng)
     .slice(0, Math.floor(members.size / 2) + 1)
     .map(({ name }) => name);
 }
 
 /** Checks that a connected majority elects a leader while the others stay down, whatever happened before. */
-function leaveOnlyMajority(ground: StormGround): void {
-  const { cluster, fault } = ground;
+function leaveOnlyMajority(context: StressContext): void {
+  const { cluster, fault } = context;
   const someRuns = (): boolean => cluster.machines.some(({ swarm }) => swarm.manager !== null);
   // No running member could report the membership.
   if (!someRuns()) {
     for (const { name: machine } of cluster.machines) fault({ kind: 'power-on', machine });
-    ground.advance(cluster.now + 10 * electionTime(cluster), someRuns);
+    context.advance(cluster.now + 10 * electionTime(cluster), someRuns);
   }
-  const core = majorityOf(ground);
+  const core = majorityOf(context);
   for (const { name: machine } of cluster.machines) if (!core.includes(machine)) fault({ kind: 'power-off', machine });
   for (const machine of core) {
     fault({ kind: 'power-on', machine });
@@ -72,52 +72,52 @@ function leaveOnlyMajority(ground: StormGround): void {
       fault({ kind: 'link-quality', from: machine, to, delayMs: 0.2, jitterMs: 0.2, loss: 0, reordering: 0 });
     }
   }
-  awaitLateMessages(ground, core);
+  awaitLateMessages(context, core);
   const stranded = strandedManager(cluster);
-  if (stranded) ground.ask(stranded.name, { op: 'swarm force', address: stranded.hardwareState.address });
+  if (stranded) context.ask(stranded.name, { op: 'swarm force', address: stranded.hardwareState.address });
   // Perhaps only one member has all committed entries. It must campaign first, which takes longer with more members.
-  expectLeader(ground, 15 * Math.max(1, core.length - 2), 'a majority was put in order');
+  expectLeader(context, 15 * Math.max(1, core.length - 2), 'a majority was put in order');
 }
 
 type Wait = (stop: (() => boolean) | undefined, longest?: Micros) => void;
 
 /** Waits for the next leader, lets it work briefly, takes it out and restores others. */
-function strikeLeader(ground: StormGround, wait: Wait): void {
-  const { cluster, dice } = ground;
+function takeOutLeader(context: StressContext, wait: Wait): void {
+  const { cluster, rng } = context;
   const known = termOfNewestLeader(cluster);
   wait(() => termOfNewestLeader(cluster) > known);
   const leader = newestLeader(cluster);
   if (leader) {
-    awaitMoment(ground, leader, wait);
-    if (dice.chance(0.95)) ground.fault({ kind: dice.chance(0.3) ? 'power-off' : 'cable-cut', machine: leader.name });
+    awaitCrashPoint(context, leader, wait);
+    if (rng.chance(0.95)) context.fault({ kind: rng.chance(0.3) ? 'power-off' : 'cable-cut', machine: leader.name });
   }
-  restoreSome(ground, leader);
+  restoreSome(context, leader);
 }
 
 /**
  * Waits for the time to take the leader out: when its first entry is on its own disk and at most one other, at its
  * first commit before it can announce it, or at a random time.
  */
-function awaitMoment(ground: StormGround, leader: Machine, wait: Wait): void {
-  const { dice } = ground;
+function awaitCrashPoint(context: StressContext, leader: Machine, wait: Wait): void {
+  const { rng } = context;
   const { log } = leader.swarm.manager!.raftNode.raft.state;
   const { commit } = log;
-  const moment = dice.int(10);
-  if (moment < 4) {
-    letFewHear(ground, leader);
-    wait(undefined, 1 << dice.between(10, 16));
-  } else if (moment < 8) {
+  const time = rng.int(10);
+  if (time < 4) {
+    isolateLeader(context, leader);
+    wait(undefined, 1 << rng.between(10, 16));
+  } else if (time < 8) {
     wait(() => log.commit > commit, 200 * MILLISECOND);
-    if (dice.chance(0.2)) wait(undefined, 1 << dice.between(8, 16));
+    if (rng.chance(0.2)) wait(undefined, 1 << rng.between(8, 16));
   } else {
-    if (dice.chance(0.5)) ground.command();
-    wait(undefined, 1 << dice.between(8, 18));
+    if (rng.chance(0.5)) context.command();
+    wait(undefined, 1 << rng.between(8, 18));
   }
 }
 
 /** Cuts the leader's links to all members but at most one, so that its writes cannot commit. */
-function letFewHear({ cluster, dice, fault }: StormGround, leader: Machine): void {
-  const friend = dice.chance(0.5) ? dice.int(cluster.machines.length) : -1;
+function isolateLeader({ cluster, rng, fault }: StressContext, leader: Machine): void {
+  const friend = rng.chance(0.5) ? rng.int(cluster.machines.length) : -1;
   for (const [index, { name }] of cluster.machines.entries())
     if (index !== friend && name !== leader.name) fault({ kind: 'link-cut', from: leader.name, to: name });
 }
@@ -125,8 +125,8 @@ function letFewHear({ cluster, dice, fault }: StormGround, leader: Machine): voi
 /**
  * Waits for a vote in a new term and restarts the voter. Sometimes also disconnects the candidate before it can lead.
  */
-function strikeVoter(ground: StormGround, wait: Wait): void {
-  const { cluster, dice } = ground;
+function restartVoter(context: StressContext, wait: Wait): void {
+  const { cluster, rng } = context;
   const known = highestTerm(cluster);
   const voters = (): Machine[] =>
     cluster.machines.filter(({ swarm }) => {
@@ -134,15 +134,15 @@ function strikeVoter(ground: StormGround, wait: Wait): void {
       return raft && raft.state.term > known && raft.state.vote !== null && raft.state.vote !== raft.config.id;
     });
   wait(() => voters().length > 0);
-  const [voter] = shuffled(voters(), dice);
-  if (!voter) return restoreSome(ground, null);
-  wait(undefined, dice.int(1 << dice.between(8, 14)));
+  const [voter] = shuffled(voters(), rng);
+  if (!voter) return restoreSome(context, null);
+  wait(undefined, rng.int(1 << rng.between(8, 14)));
   const { vote } = voter.swarm.manager?.raftNode.raft.state ?? {};
   const candidate = cluster.machines.find(({ swarm }) => swarm.manager?.raftNode.state.raftId === vote);
-  ground.fault({ kind: 'power-off', machine: voter.name });
-  ground.fault({ kind: 'power-on', machine: voter.name });
-  if (candidate && dice.chance(0.6)) ground.fault({ kind: 'cable-cut', machine: candidate.name });
-  restoreSome(ground, candidate ?? null);
+  context.fault({ kind: 'power-off', machine: voter.name });
+  context.fault({ kind: 'power-on', machine: voter.name });
+  if (candidate && rng.chance(0.6)) context.fault({ kind: 'cable-cut', machine: candidate.name });
+  restoreSome(context, candidate ?? null);
 }
 
 /** Makes all members send one entry per message. Call after every event, because a restart creates a new member. */
@@ -158,11 +158,11 @@ function highestTerm(cluster: Cluster): number {
 }
 
 /** Restores machines: always enough for a majority, sometimes all, and rarely the one that was just taken out. */
-function restoreSome({ cluster, dice, fault }: StormGround, struck: Machine | null): void {
+function restoreSome({ cluster, rng, fault }: StressContext, struck: Machine | null): void {
   const out = cluster.machines.filter((machine) => machine !== struck && isOut(cluster, machine));
   const mostOut = Math.floor((cluster.machines.length - 1) / 2) - 1;
-  for (const [index, { name: machine, hardwareState }] of shuffled(out, dice).entries()) {
-    if (index < mostOut && dice.chance(0.5)) continue;
+  for (const [index, { name: machine, hardwareState }] of shuffled(out, rng).entries()) {
+    if (index < mostOut && rng.chance(0.5)) continue;
     fault(hardwareState.power ? { kind: 'cable-mend', machine } : { kind: 'power-on', machine });
     for (const { name: other } of cluster.machines) {
       if (other === machine || other === struck?.name) continue;
@@ -170,7 +170,7 @@ function restoreSome({ cluster, dice, fault }: StormGround, struck: Machine | nu
       fault({ kind: 'link-mend', from: other, to: machine });
     }
   }
-  if (struck && dice.chance(0.1)) fault({ kind: 'cable-mend', machine: struck.name });
+  if (struck && rng.chance(0.1)) fault({ kind: 'cable-mend', machine: struck.name });
 }
 
 function isOut(cluster: Cluster, { name, hardwareState: { power, cable } }: Machine): boolean {
@@ -183,19 +183,19 @@ function isOut(cluster: Cluster, { name, hardwareState: { power, cable } }: Mach
  * Makes some disks slow and some links slow, lossy or dead, so that messages arrive in a later term and members miss
  * terms.
  */
-function degradeLinks({ cluster, dice, fault }: StormGround): void {
+function degradeLinks({ cluster, rng, fault }: StressContext): void {
   for (const { name: from } of cluster.machines) {
     fault(
-      dice.chance(0.3)
-        ? { kind: 'disk-slow', machine: from, syncMs: 1 << dice.int(6) }
+      rng.chance(0.3)
+        ? { kind: 'disk-slow', machine: from, syncMs: 1 << rng.int(6) }
         : { kind: 'disk-mend', machine: from },
     );
     for (const { name: to } of cluster.machines) {
-      if (from !== to && dice.chance(0.1)) fault({ kind: 'link-cut', from, to });
+      if (from !== to && rng.chance(0.1)) fault({ kind: 'link-cut', from, to });
       if (from >= to) continue;
-      const loss = dice.chance(0.3) ? dice.float() * 0.3 : 0;
-      const reordering = dice.chance(0.5) ? dice.float() * 0.5 : 0;
-      fault({ kind: 'link-quality', from, to, loss, reordering, delayMs: dice.int(25), jitterMs: dice.int(25) });
+      const loss = rng.chance(0.3) ? rng.float() * 0.3 : 0;
+      const reordering = rng.chance(0.5) ? rng.float() * 0.5 : 0;
+      fault({ kind: 'link-quality', from, to, loss, reordering, delayMs: rng.int(25), jitterMs: rng.int(25) });
     }
   }
 }

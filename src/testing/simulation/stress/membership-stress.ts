@@ -13,31 +13,31 @@ import {
   newestLeader,
   pickOne,
   SECOND,
-  type StormGround,
+  type StressContext,
   shuffled,
   snapshotOften,
   workingLeader,
 } from './stress-context.ts';
 
-export function stormMembers(ground: StormGround, end: Micros): void {
-  const { cluster, dice } = ground;
-  snapshotOften(ground);
+export function stressMembership(context: StressContext, end: Micros): void {
+  const { cluster, rng } = context;
+  snapshotOften(context);
   while (cluster.now < end) {
-    pause(ground, end);
-    const fate = dice.int(100);
-    if (fate < 35) changeRoles(ground);
-    else if (fate < 45) demoteLeader(ground);
-    else if (fate < 58) strikeLeader(ground, end);
-    else if (fate < 62) demoteAndStrike(ground, end);
-    else if (fate < 70) disturb(ground);
-    else if (fate < 76) loseDisk(ground);
-    else if (fate < 82) leaveAndJoin(ground);
-    else if (fate < 88) ground.command();
-    else if (fate < 92) snapshotOften(ground);
-    else mendSome(ground);
-    keepMajority(ground);
+    pause(context, end);
+    const roll = rng.int(100);
+    if (roll < 35) changeRoles(context);
+    else if (roll < 45) demoteLeader(context);
+    else if (roll < 58) takeOutLeader(context, end);
+    else if (roll < 62) demoteAndTakeOutLeader(context, end);
+    else if (roll < 70) disturb(context);
+    else if (roll < 76) loseDisk(context);
+    else if (roll < 82) leaveAndJoin(context);
+    else if (roll < 88) context.command();
+    else if (roll < 92) snapshotOften(context);
+    else restoreSome(context);
+    keepMajority(context);
   }
-  recover(ground);
+  recover(context);
 }
 
 /**
@@ -45,11 +45,11 @@ export function stormMembers(ground: StormGround, end: Micros): void {
  * started, a member is lost for good, or a voter does not know the candidate. Then the only way out is
  * `--force-new-cluster`.
  */
-function recover(ground: StormGround): void {
-  const { cluster, fault, advance } = ground;
-  for (const { name } of cluster.machines) mend(cluster, name, fault);
+function recover(context: StressContext): void {
+  const { cluster, fault, advance } = context;
+  for (const { name } of cluster.machines) restore(cluster, name, fault);
   awaitLateMessages(
-    ground,
+    context,
     cluster.machines.map(({ name }) => name),
   );
   const groups = cluster.machines.flatMap((machine) => groupOf(machine) ?? []);
@@ -57,16 +57,16 @@ function recover(ground: StormGround): void {
   if (!best) return;
   // A voter must know the candidate. `swarmkit: raft.go ProcessRaftMessage`
   const voters = groups.filter(({ id, knows }) => best.members.has(id) && (id === best.id || knows(best.id)));
-  if (2 * voters.length > best.members.size) return expectLeader(ground, 6, 'all was mended');
+  if (2 * voters.length > best.members.size) return expectLeader(context, 6, 'all was mended');
   const { name, hardwareState } = best.machine;
-  ground.ask(name, { op: 'swarm force', address: hardwareState.address });
-  expectLeader(ground, 3, `a new cluster by force on ${name}`);
+  context.ask(name, { op: 'swarm force', address: hardwareState.address });
+  expectLeader(context, 3, `a new cluster by force on ${name}`);
   advance(cluster.now + 2 * electionTime(cluster));
   // Old members that reach no member of the new group are never notified, so their operators step in.
   const now = workingLeader(cluster)?.swarm.manager?.raftNode.raft.state.configuration.members;
   for (const { name: machine, swarm } of cluster.machines) {
     const id = swarm.manager?.raftNode.state.raftId;
-    if (id !== undefined && now?.has(id) === false) ground.ask(machine, { op: 'swarm leave', machine, force: true });
+    if (id !== undefined && now?.has(id) === false) context.ask(machine, { op: 'swarm leave', machine, force: true });
   }
 }
 
@@ -88,59 +88,59 @@ function groupOf(machine: Machine): Group | null {
 }
 
 /** Waits a random time, or until just after the leader has begun a membership change. */
-function pause({ cluster, dice, advance }: StormGround, end: Micros): void {
+function pause({ cluster, rng, advance }: StressContext, end: Micros): void {
   const isChanging = (): boolean => {
     const log = newestLeader(cluster)?.swarm.manager?.raftNode.raft.state.log;
     return log?.entries.some(({ type, index }) => type === 'conf' && index > log.commit) ?? false;
   };
-  const until = Math.min(end, cluster.now + dice.between(SECOND / 5, 9 * SECOND));
-  if (dice.chance(0.5)) return advance(until);
+  const until = Math.min(end, cluster.now + rng.between(SECOND / 5, 9 * SECOND));
+  if (rng.chance(0.5)) return advance(until);
   advance(until, isChanging);
-  advance(cluster.now + (1 << dice.between(6, 14)));
+  advance(cluster.now + (1 << rng.between(6, 14)));
 }
 
 /** Changes the roles of several nodes at once, as scripts do. */
-function changeRoles(ground: StormGround): void {
-  const { cluster, dice } = ground;
+function changeRoles(context: StressContext): void {
+  const { cluster, rng } = context;
   const leader = workingLeader(cluster);
   const nodes = [...(leader?.swarm.manager?.store.all('node') ?? [])];
   if (!leader) return;
-  for (const { id, spec } of shuffled(nodes, dice).slice(0, dice.between(1, 3))) {
+  for (const { id, spec } of shuffled(nodes, rng).slice(0, rng.between(1, 3))) {
     const managers = nodes.filter((node) => node.spec.desiredRole === 'manager').length;
-    const role = spec.desiredRole === 'worker' || managers <= 3 ? 'manager' : dice.chance(0.5) ? 'worker' : 'manager';
-    ground.ask(leader.name, { op: 'node update', node: id, change: { role } });
+    const role = spec.desiredRole === 'worker' || managers <= 3 ? 'manager' : rng.chance(0.5) ? 'worker' : 'manager';
+    context.ask(leader.name, { op: 'node update', node: id, change: { role } });
   }
 }
 
 /** Demotes the leader, which must then transfer leadership, perhaps to a member that is leaving too. */
-function demoteLeader(ground: StormGround): void {
-  const { cluster, dice } = ground;
+function demoteLeader(context: StressContext): void {
+  const { cluster, rng } = context;
   const leader = workingLeader(cluster);
   if (!leader) return;
   const managers = managersOf(leader);
   if (managers.length < 3) return;
   const own = leader.swarm.state.identity!.nodeId;
   const other = managers.find((id) => id !== own)!;
-  const leaving = dice.chance(0.5) && managers.length > 3 ? [other, own] : [own];
-  for (const node of leaving) ground.ask(leader.name, { op: 'node update', node, change: { role: 'worker' } });
+  const leaving = rng.chance(0.5) && managers.length > 3 ? [other, own] : [own];
+  for (const node of leaving) context.ask(leader.name, { op: 'node update', node, change: { role: 'worker' } });
 }
 
 /**
  * Demotes several followers and takes the leader out first. Its successor, perhaps one of them, inherits all the
  * removals.
  */
-function demoteAndStrike(ground: StormGround, end: Micros): void {
-  const { cluster, dice, advance } = ground;
+function demoteAndTakeOutLeader(context: StressContext, end: Micros): void {
+  const { cluster, rng, advance } = context;
   const leader = workingLeader(cluster);
   if (!leader) return;
   const own = leader.swarm.state.identity!.nodeId;
   const others = managersOf(leader).filter((id) => id !== own);
   if (others.length < 2) return;
-  for (const node of dice.chance(0.7) ? others : shuffled(others, dice).slice(0, 2))
-    ground.ask(leader.name, { op: 'node update', node, change: { role: 'worker' } });
+  for (const node of rng.chance(0.7) ? others : shuffled(others, rng).slice(0, 2))
+    context.ask(leader.name, { op: 'node update', node, change: { role: 'worker' } });
   // The demotions are now committed, but the removals still wait for slow responses.
-  advance(cluster.now + dice.between(1500, 12_000));
-  ground.fault({ kind: dice.chance(0.5) ? 'power-off' : 'daemon-pause', machine: leader.name });
+  advance(cluster.now + rng.between(1500, 12_000));
+  context.fault({ kind: rng.chance(0.5) ? 'power-off' : 'daemon-pause', machine: leader.name });
   advance(Math.min(end, cluster.now + 25 * SECOND), () => workingLeader(cluster) !== null);
 }
 
@@ -149,23 +149,23 @@ function managersOf(leader: Machine): string[] {
   return [...nodes].filter(({ spec }) => spec.desiredRole === 'manager').map(({ id }) => id);
 }
 
-function strikeLeader(ground: StormGround, end: Micros): void {
-  const { cluster, dice, fault, advance } = ground;
+function takeOutLeader(context: StressContext, end: Micros): void {
+  const { cluster, rng, fault, advance } = context;
   const leader = newestLeader(cluster);
   if (!leader) return;
   const { name: machine } = leader;
-  const strike = dice.int(4);
+  const strike = rng.int(4);
   if (strike === 0) fault({ kind: 'power-off', machine });
   else if (strike === 1) fault({ kind: 'daemon-pause', machine });
   else if (strike === 2) fault({ kind: 'cable-cut', machine });
   else
     for (const { name } of cluster.machines)
-      if (name !== machine && dice.chance(0.6)) fault({ kind: 'link-cut', from: machine, to: name });
-  advance(Math.min(end, cluster.now + dice.between(SECOND, 25 * SECOND)), () => workingLeader(cluster) !== null);
+      if (name !== machine && rng.chance(0.6)) fault({ kind: 'link-cut', from: machine, to: name });
+  advance(Math.min(end, cluster.now + rng.between(SECOND, 25 * SECOND)), () => workingLeader(cluster) !== null);
 }
 
-function disturb({ cluster, dice, fault }: StormGround): void {
-  const [one, other] = shuffled(cluster.machines, dice);
+function disturb({ cluster, rng, fault }: StressContext): void {
+  const [one, other] = shuffled(cluster.machines, rng);
   const machine = one!.name;
   const link = { from: machine, to: other!.name };
   const faults = [
@@ -175,33 +175,33 @@ function disturb({ cluster, dice, fault }: StormGround): void {
       fault({
         kind: 'link-quality',
         ...link,
-        loss: dice.float() * 0.3,
-        reordering: dice.float() * 0.5,
-        duplication: dice.float() * 0.3,
-        delayMs: dice.int(60),
-        jitterMs: dice.int(60),
+        loss: rng.float() * 0.3,
+        reordering: rng.float() * 0.5,
+        duplication: rng.float() * 0.3,
+        delayMs: rng.int(60),
+        jitterMs: rng.int(60),
       }),
-    () => fault({ kind: 'disk-slow', machine, syncMs: dice.int(400) }),
+    () => fault({ kind: 'disk-slow', machine, syncMs: rng.int(400) }),
     () => fault({ kind: 'disk-full', machine }),
-    () => fault({ kind: 'clock-rate', machine, rate: 0.6 + dice.float() }),
+    () => fault({ kind: 'clock-rate', machine, rate: 0.6 + rng.float() }),
     () => fault({ kind: 'daemon-restart', machine }),
     () => fault({ kind: 'daemon-pause', machine }),
     () => fault({ kind: 'power-off', machine }),
   ];
-  pickOne(faults, dice)!();
+  pickOne(faults, rng)!();
 }
 
 /** Wipes a member's state, after which it must not continue under its old ID. A majority always keeps its state. */
-function loseDisk(ground: StormGround): void {
-  const { cluster, dice, fault } = ground;
-  const machine = pickOne(cluster.machines, dice)!.name;
+function loseDisk(context: StressContext): void {
+  const { cluster, rng, fault } = context;
+  const machine = pickOne(cluster.machines, rng)!.name;
   if (!canSpare(cluster, machine)) return;
-  fault({ kind: 'disk-lost', machine, what: dice.chance(0.7) ? 'raft' : 'everything' });
-  if (dice.chance(0.8)) fault({ kind: 'power-on', machine });
+  fault({ kind: 'disk-lost', machine, what: rng.chance(0.7) ? 'raft' : 'everything' });
+  if (rng.chance(0.8)) fault({ kind: 'power-on', machine });
 }
 
 /** Returns true if a majority with all entries remains without this machine. */
-function canSpare(cluster: StormGround['cluster'], machine: string): boolean {
+function canSpare(cluster: StressContext['cluster'], machine: string): boolean {
   const leader = workingLeader(cluster)?.swarm.manager?.raftNode.raft;
   if (!leader) return false;
   let there = 0;
@@ -212,30 +212,30 @@ function canSpare(cluster: StormGround['cluster'], machine: string): boolean {
   return 2 * there > leader.state.progress.size + 1;
 }
 
-function leaveAndJoin(ground: StormGround): void {
-  const { cluster, dice } = ground;
+function leaveAndJoin(context: StressContext): void {
+  const { cluster, rng } = context;
   const leader = workingLeader(cluster);
   const machine = pickOne(
     cluster.machines.filter((other) => other !== leader && other.answers),
-    dice,
+    rng,
   );
   if (!leader || !machine) return;
   if (machine.swarm.state.localState === 'inactive') {
-    ground.ask(leader.name, {
+    context.ask(leader.name, {
       op: 'swarm join',
       machine: machine.name,
-      role: dice.chance(0.6) ? 'Manager' : 'Worker',
+      role: rng.chance(0.6) ? 'Manager' : 'Worker',
       via: leader.name,
       viaAddress: leader.hardwareState.address,
       address: machine.hardwareState.address,
     });
   } else if (canSpare(cluster, machine.name))
-    ground.ask(machine.name, { op: 'swarm leave', machine: machine.name, force: true });
-  removeStale(ground, leader);
+    context.ask(machine.name, { op: 'swarm leave', machine: machine.name, force: true });
+  removeStale(context, leader);
 }
 
 /** Demotes and then removes the nodes that no longer belong to any machine. */
-function removeStale({ cluster, ask }: StormGround, leader: Machine): void {
+function removeStale({ cluster, ask }: StressContext, leader: Machine): void {
   const living = new Set(cluster.machines.map(({ swarm }) => swarm.state.identity?.nodeId));
   for (const { id, spec, role } of leader.swarm.manager!.store.all('node')) {
     if (living.has(id)) continue;
@@ -244,28 +244,28 @@ function removeStale({ cluster, ask }: StormGround, leader: Machine): void {
   }
 }
 
-function mendSome({ cluster, dice, fault }: StormGround): void {
-  for (const { name: machine } of cluster.machines) if (dice.chance(0.5)) mend(cluster, machine, fault);
+function restoreSome({ cluster, rng, fault }: StressContext): void {
+  for (const { name: machine } of cluster.machines) if (rng.chance(0.5)) restore(cluster, machine, fault);
 }
 
 /** Keeps most managers healthy, so that the swarm makes progress. */
-function keepMajority(ground: StormGround): void {
-  const { cluster, dice, fault } = ground;
+function keepMajority(context: StressContext): void {
+  const { cluster, rng, fault } = context;
   const managers = cluster.machines.filter(({ swarm, hardwareState }) => swarm.manager || !hardwareState.power);
-  const out = managers.filter((machine) => isOut(ground, machine));
+  const out = managers.filter((machine) => isOut(context, machine));
   const most = Math.floor((managers.length - 1) / 2);
   const leader = workingLeader(cluster);
-  if (leader) removeStale(ground, leader);
-  if (out.length <= most && dice.chance(0.9)) return;
-  for (const { name } of shuffled(out, dice).slice(0, Math.max(1, out.length - most))) mend(cluster, name, fault);
+  if (leader) removeStale(context, leader);
+  if (out.length <= most && rng.chance(0.9)) return;
+  for (const { name } of shuffled(out, rng).slice(0, Math.max(1, out.length - most))) restore(cluster, name, fault);
 }
 
-function isOut({ cluster }: StormGround, { name, hardwareState, answers }: Machine): boolean {
+function isOut({ cluster }: StressContext, { name, hardwareState, answers }: Machine): boolean {
   const { power, cable, disk } = hardwareState;
   return !power || !cable || !answers || disk.full || cluster.kernel.isFrozen(name);
 }
 
-function mend(cluster: StormGround['cluster'], machine: string, fault: StormGround['fault']): void {
+function restore(cluster: StressContext['cluster'], machine: string, fault: StressContext['fault']): void {
   fault({ kind: 'power-on', machine });
   fault({ kind: 'daemon-resume', machine });
   fault({ kind: 'cable-mend', machine });

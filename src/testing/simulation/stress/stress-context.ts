@@ -11,9 +11,9 @@ import type { Fault } from '../../../protocol/faults.ts';
 import { Violation } from '../../invariants/violation.ts';
 import type { Command } from '../commands.ts';
 
-export interface StormGround {
+export interface StressContext {
   readonly cluster: Cluster;
-  readonly dice: Random;
+  readonly rng: Random;
   /** Runs to `until` with the checkers on, or stops right after the event that makes `stop` true. */
   advance(until: Micros, stop?: () => boolean): void;
   fault(fault: Fault): void;
@@ -56,7 +56,7 @@ export function electionTime({ start }: Cluster): Micros {
  * Waits at least one election timeout after the links between these machines are restored. Messages sent over slow
  * links are still in flight and block later ones, and those sent over dead links wait for TCP to retransmit.
  */
-export function awaitLateMessages({ cluster, advance }: StormGround, machines: readonly string[]): void {
+export function awaitLateMessages({ cluster, advance }: StressContext, machines: readonly string[]): void {
   const { lastArrival, stalls } = cluster.hardware.state;
   const arrivals = machines.flatMap((from) =>
     machines.map((to) => Math.max(lastArrival.get(from)?.get(to) ?? 0, stalls[from]?.[to]?.resumes ?? 0)),
@@ -68,10 +68,10 @@ export function awaitLateMessages({ cluster, advance }: StormGround, machines: r
  * Asserts that an unhindered majority elects a leader within `times` election timeouts, and that its writes commit.
  * Three timeouts are normal; packet loss and split votes take more.
  */
-export function expectLeader(ground: StormGround, times: number, where: string): void {
-  const { cluster } = ground;
+export function expectLeader(context: StressContext, times: number, where: string): void {
+  const { cluster } = context;
   const isThere = (): boolean => workingLeader(cluster) !== null && canCommit(cluster);
-  ground.advance(cluster.now + times * electionTime(cluster), isThere);
+  context.advance(cluster.now + times * electionTime(cluster), isThere);
   if (!isThere()) throw new Violation('L1 a leader is elected', `nobody leads ${times} election times after ${where}`);
 }
 
@@ -89,8 +89,8 @@ function canCommit(cluster: Cluster): boolean {
 }
 
 /** Asserts that a write sent to the leader's machine is committed and acted on. */
-export function expectWrites(ground: StormGround, where: string): void {
-  const { cluster } = ground;
+export function expectWrites(context: StressContext, where: string): void {
+  const { cluster } = context;
   const leader = workingLeader(cluster);
   if (!leader) return;
   const label = `w${cluster.executed}`;
@@ -102,32 +102,32 @@ export function expectWrites(ground: StormGround, where: string): void {
   const until = cluster.now + electionTime(cluster);
   // Retry, because a concurrent write makes the version stale and the update is refused.
   while (cluster.now < until && !isDone()) {
-    ground.ask(leader.name, { op: 'node update', node, change: { labels: { probe: label } } });
-    ground.advance(cluster.now + electionTime(cluster) / 8, isDone);
+    context.ask(leader.name, { op: 'node update', node, change: { labels: { probe: label } } });
+    context.advance(cluster.now + electionTime(cluster) / 8, isDone);
   }
   // A leader that was deposed meanwhile need not respond.
   if (isDone() || workingLeader(cluster) !== leader) return;
   throw new Violation('L2 writes succeed', `${leader.name} leads and has not committed a write after ${where}`);
 }
 
-export function shuffled<T>(items: readonly T[], dice: Random): T[] {
+export function shuffled<T>(items: readonly T[], rng: Random): T[] {
   const left = [...items];
   const mixed: T[] = [];
-  while (left.length > 0) mixed.push(...left.splice(dice.int(left.length), 1));
+  while (left.length > 0) mixed.push(...left.splice(rng.int(left.length), 1));
   return mixed;
 }
 
-export function pickOne<T>(items: readonly T[], dice: Random): T | undefined {
-  return items[dice.int(Math.max(1, items.length))];
+export function pickOne<T>(items: readonly T[], rng: Random): T | undefined {
+  return items[rng.int(Math.max(1, items.length))];
 }
 
 /** Sets a tiny snapshot interval, so that snapshots are frequent and returning members need one. */
-export function snapshotOften(ground: StormGround): void {
-  const { cluster, dice } = ground;
+export function snapshotOften(context: StressContext): void {
+  const { cluster, rng } = context;
   const leader = workingLeader(cluster);
   if (!leader) return;
-  const raft = { SnapshotInterval: dice.between(2, 25), LogEntriesForSlowFollowers: dice.between(1, 8) };
-  ground.ask(leader.name, { op: 'swarm update', raft });
+  const raft = { SnapshotInterval: rng.between(2, 25), LogEntriesForSlowFollowers: rng.between(1, 8) };
+  context.ask(leader.name, { op: 'swarm update', raft });
 }
 
 /** Returns the members by Raft ID, as known to the member with the highest commit index. */
