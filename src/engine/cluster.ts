@@ -396,7 +396,7 @@ export class Cluster {
     return idLocator(this.state.kernel);
   }
 
-  // ---- what comes out
+  // ---- outputs
 
   get hasReplies(): boolean {
     return this.replies.length > 0;
@@ -435,7 +435,7 @@ export class Cluster {
     return this.builder.build();
   }
 
-  // ---- putting together
+  // ---- assembly
 
   private makeFabric(): Fabric {
     const at = (name: string): Machine => this.byName.get(name)!;

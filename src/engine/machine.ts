@@ -308,7 +308,7 @@ export class Machine {
     this.dockerd = this.makeDockerd();
   }
 
-  // ---- what reaches the machine
+  // ---- requests, messages and events
 
   request(id: number, request: ApiRequest): void {
     // The operating system accepts the connection; a paused daemon reads from it when it resumes.
@@ -445,7 +445,7 @@ export class Machine {
     };
   }
 
-  // ---- what the daemon gets
+  // ---- the daemon's host interface
 
   private makeDockerd(): Dockerd {
     const { kernel, hardware, outlet, state } = this;

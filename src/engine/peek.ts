@@ -22,7 +22,7 @@ interface PeekedCluster {
 
 /**
  * Returns null if only running the request can tell its answer: it writes, streams, or has to wait for a leader or a link.
- * Simplified: the answer takes the links' delay, without jitter, loss or messages on the wire.
+ * Simplified: the answer takes the links' delay, without jitter, loss or simulated messages.
  */
 export function peek(cluster: PeekedCluster, host: string, request: ApiRequest): Peeked | null {
   if (request.method !== 'GET' && request.method !== 'HEAD') return null;

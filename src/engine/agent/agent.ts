@@ -517,7 +517,7 @@ export class Agent {
     this.executor.remove(run.task);
   }
 
-  // ---- a task's way through its states
+  // ---- task state machine
 
   /** Schedules the next step of a task. */
   private step(id: string): void {

@@ -251,8 +251,8 @@ export class Hardware {
     machine.downSince = this.kernel.now;
     const { pending } = machine.disk;
     if (pending.length > 0) {
-      const randomStream = this.kernel.random('power-loss');
-      diskLosePower(machine.disk, randomStream.int(pending.length + 1), randomStream.float());
+      const rng = this.kernel.random('power-loss');
+      diskLosePower(machine.disk, rng.int(pending.length + 1), rng.float());
     }
     this.endProcesses(name);
   }
@@ -398,8 +398,8 @@ export class Hardware {
     const envelope = this.envelope(channel, outgoing);
     const { from, to, port, protocol, departs } = envelope;
     const link = this.link(from, to);
-    const randomStream = kernel.random(channel.randomStream);
-    let travel = from === to ? 20 : link.delay + (link.jitter > 0 ? randomStream.int(link.jitter + 1) : 0);
+    const rng = kernel.random(channel.randomStream);
+    let travel = from === to ? 20 : link.delay + (link.jitter > 0 ? rng.int(link.jitter + 1) : 0);
     let reason =
       obstacle(this.machine(from), link, this.machine(to), port, protocol) ??
       (channel.dials ? this.blocked(to, from, 0, protocol) : null) ??
@@ -407,13 +407,13 @@ export class Hardware {
     if (reason && channel.persistent) this.noteStall(from, to);
     if (!reason && from !== to && link.loss > 0) {
       let lost = 0;
-      while (lost <= MAX_RETRANSMITS && randomStream.chance(link.loss)) lost++;
+      while (lost <= MAX_RETRANSMITS && rng.chance(link.loss)) lost++;
       if (protocol === 'udp' ? lost > 0 : lost > MAX_RETRANSMITS) reason = { code: 'packet-loss' };
       else for (let i = 0; i < lost; i++) travel += RETRANSMIT << i;
     }
     const canOvertake = protocol === 'udp' || channel.unordered;
-    const isOvertaken = canOvertake && from !== to && link.reordering > 0 && randomStream.chance(link.reordering);
-    if (isOvertaken) travel += randomStream.int(REORDERING.delays * (link.delay + link.jitter) + REORDERING.extra);
+    const isOvertaken = canOvertake && from !== to && link.reordering > 0 && rng.chance(link.reordering);
+    if (isOvertaken) travel += rng.int(REORDERING.delays * (link.delay + link.jitter) + REORDERING.extra);
     envelope.arrives += travel;
     if (protocol === 'tcp' && !isOvertaken) {
       const last = rowOf(this.state.lastArrival, from);
@@ -423,9 +423,9 @@ export class Hardware {
     if (reason) this.drop(envelope, reason, departs + Math.round(travel / 2));
     else if (link.clogged && from !== to) this.wait(envelope);
     else kernel.schedule(envelope.arrives - departs, 'net.arrive', 'world', envelope);
-    if (protocol === 'udp' && from !== to && !reason && link.duplication > 0 && randomStream.chance(link.duplication)) {
+    if (protocol === 'udp' && from !== to && !reason && link.duplication > 0 && rng.chance(link.duplication)) {
       const again = this.envelope(channel, outgoing);
-      again.arrives = envelope.arrives + 1 + randomStream.int(link.jitter + milliseconds(1));
+      again.arrives = envelope.arrives + 1 + rng.int(link.jitter + milliseconds(1));
       if (link.clogged) this.wait(again);
       else kernel.schedule(again.arrives - departs, 'net.arrive', 'world', again);
     }

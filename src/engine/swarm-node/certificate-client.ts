@@ -195,7 +195,7 @@ export class CertificateClient {
     if (isNewIssuer) this.node.reregister({ code: 'certificate-changed' });
   }
 
-  /** The managers trust a new root. */
+  /** Adopts the managers' root certificate if it has changed. */
   rootCaChanged(rootCa: RootCertificate): void {
     const { identity } = this.state;
     if (!identity || identity.rootCa.publicKey === rootCa.publicKey) return;

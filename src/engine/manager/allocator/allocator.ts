@@ -129,7 +129,7 @@ export class Allocator implements Subsystem<AllocatorState> {
     }
   }
 
-  // ---- what is to be done
+  // ---- pending work
 
   private mark({ action, kind, id, object, old }: StoreEvent): void {
     const { dirty, waiting } = this.state;
@@ -186,7 +186,7 @@ export class Allocator implements Subsystem<AllocatorState> {
     state.lastRetry = context.now;
   }
 
-  // ---- books
+  // ---- allocation tables
 
   private get allocations(): Allocations {
     if (this.builtAllocations) return this.builtAllocations;

@@ -60,7 +60,7 @@ export type ControlRequest =
       readonly rotateManagerToken: boolean;
       readonly rotateUnlockKey: boolean;
     }
-  /** What `/info` tells of the cluster: counts, and the cluster object. */
+  /** Returns the counts and the cluster object for `/info`. */
   | { readonly op: 'info' };
 
 export type ControlOp = ControlRequest['op'];

@@ -398,7 +398,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     return undefined;
   }
 
-  // ---- what agents are told
+  // ---- messages to agents
 
   private sendSessionMessage(nodeId: string, node: Node, first: boolean): void {
     const session = this.state.sessions[nodeId];
@@ -523,7 +523,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     return changes;
   }
 
-  // ---- what agents report
+  // ---- status reports
 
   private status(request: StatusRequest): void {
     const session = this.state.sessions[request.nodeId];

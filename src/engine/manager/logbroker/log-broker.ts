@@ -117,8 +117,8 @@ export class LogBroker implements Subsystem<LogBrokerState>, MessageReceiver {
     if (close) this.done(subscription, nodeId, null);
   }
 
-  private done(subscription: Subscription, nodeId: string, errors: string | null): void {
-    if (errors !== null) subscription.errors.push(errors);
+  private done(subscription: Subscription, nodeId: string, error: string | null): void {
+    if (error !== null) subscription.errors.push(error);
     subscription.nodes[nodeId] = 'done';
     this.maybeEnd(subscription);
   }
@@ -145,7 +145,7 @@ export class LogBroker implements Subsystem<LogBrokerState>, MessageReceiver {
     for (const nodeId in subscription.nodes) this.notifyNode(subscription, nodeId, true);
   }
 
-  // ---- what changes meanwhile
+  // ---- store changes
 
   /**
    * A removed node publishes nothing more. Nor does one with a new session, because its stream ended with the old one;

@@ -121,7 +121,7 @@ export class GlobalOrchestrator implements Subsystem<GlobalState> {
     return true;
   }
 
-  // ---- what it follows
+  // ---- store events
 
   private checkTask(task: Task): void {
     if (task.desiredState > TaskState.running || !isTerminal(task)) return;

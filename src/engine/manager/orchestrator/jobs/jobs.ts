@@ -75,7 +75,7 @@ export class JobsOrchestrator implements Subsystem<JobsState> {
     if (!this.reconcileJobs(transaction) || !this.removeJobs(transaction)) this.context.requestWrite(this.name);
   }
 
-  // ---- what it follows
+  // ---- store events
 
   private serviceChanged({ action, object }: StoreEvent): void {
     const service = object as Service;

@@ -125,7 +125,7 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
       : this.updates.write(transaction) && this.restartTasks(transaction);
   }
 
-  // ---- what it follows
+  // ---- store events
 
   private taskChanged({ action, object }: StoreEvent): void {
     const task = object as Task;

@@ -191,7 +191,7 @@ export class RestartSupervisor {
     this.state.history.delete(serviceId);
   }
 
-  // ---- what it follows
+  // ---- store events
 
   /** Notes which old tasks have stopped. */
   onCommit(events: readonly StoreEvent[]): void {

@@ -137,7 +137,7 @@ export class UpdateSupervisor {
     this.state.awake.delete(serviceId);
   }
 
-  // ---- what it follows
+  // ---- store events
 
   onCommit(events: readonly StoreEvent[]): void {
     if (this.state.updates.size === 0) return;
