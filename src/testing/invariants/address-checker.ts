@@ -5,6 +5,7 @@
  * Source: `docker network create --help` (subnet, gateway), `docker service create --help` (publish).
  */
 
+// biome-ignore-all lint/complexity/useLiteralKeys: brackets reach the allocator's private fields.
 import type { Cluster } from '../../engine/cluster.ts';
 import { Allocator } from '../../engine/manager/allocator/allocator.ts';
 import type { Manager } from '../../engine/manager/manager.ts';

@@ -61,27 +61,31 @@ describe('the checkers', () => {
   it.each([
     ['exit', ['sh', '-c', 'sleep 9; exit 1']],
     ['keep running', []],
-  ])('accept that rejections of a task that would %s outrun the reaper, as on a real swarm', { tags: ['long'] }, (_, Command) => {
-    const run = new Run({ seed: 1, minutes: 0, managers: 1, workers: 0 });
-    const TaskTemplate = {
-      ContainerSpec: { Image: 'nginx:1.26', Command },
-      RestartPolicy: { Delay: 0 },
-      Resources: { Reservations: { NanoCPUs: 64e9 } },
-      Networks: [{ Target: 'net' }],
-    };
-    const spec = { Name: 'large', Mode: { Global: {} }, TaskTemplate };
-    run.play([
-      commandAt(10, { op: 'network create', name: 'net', options: {} }),
-      commandAt(11, { op: 'service create', wish: { spec, secrets: [], configs: [] } }),
-    ]);
-    run.advance(13_100_000);
-    expect(run.history.written).toBeGreaterThan(500);
-    // Samples every phase of the restart loop.
-    for (let sample = 0; sample < 20; sample++) {
-      run.advance(run.cluster.now + 700);
-      expect(checkConvergence(run.cluster, run.history)?.message).toBeUndefined();
-    }
-  });
+  ])(
+    'accept that rejections of a task that would %s outrun the reaper, as on a real swarm',
+    { tags: ['long'] },
+    (_, Command) => {
+      const run = new Run({ seed: 1, minutes: 0, managers: 1, workers: 0 });
+      const TaskTemplate = {
+        ContainerSpec: { Image: 'nginx:1.26', Command },
+        RestartPolicy: { Delay: 0 },
+        Resources: { Reservations: { NanoCPUs: 64e9 } },
+        Networks: [{ Target: 'net' }],
+      };
+      const spec = { Name: 'large', Mode: { Global: {} }, TaskTemplate };
+      run.play([
+        commandAt(10, { op: 'network create', name: 'net', options: {} }),
+        commandAt(11, { op: 'service create', wish: { spec, secrets: [], configs: [] } }),
+      ]);
+      run.advance(13_100_000);
+      expect(run.history.written).toBeGreaterThan(500);
+      // Samples every phase of the restart loop.
+      for (let sample = 0; sample < 20; sample++) {
+        run.advance(run.cluster.now + 700);
+        expect(checkConvergence(run.cluster, run.history)?.message).toBeUndefined();
+      }
+    },
+  );
 
   it('notice a wrong load balancer while gossip is flooded', { tags: ['long'] }, () => {
     const { options, steps } = readScript('more-rows-than-gossip-passes-on.json');

@@ -26,7 +26,7 @@ export function helpShape(lines: readonly string[]): string[] {
   return shape.map(withDefault).reduce<string[]>(withoutSecondProse, []);
 }
 
-/** Commands that a page lists. */
+/** Returns the commands that a help page lists. */
 export function commandsOf(lines: readonly string[]): string[] {
   const names: string[] = [];
   let inCommands = false;

@@ -124,7 +124,7 @@ test('a node that is promoted with a full disk backs off its certificate request
   await user.until('node1', 'docker node ls', /node2 +Ready +Active +Reachable/);
 });
 
-test('a slow disk delays writes on the leader, but not on a minority of followers', async () => {
+test('writes wait for a slow disk on the leader, but not for one on a minority of followers', async () => {
   const user = swarmOf(3, 0);
   const writing = async (): Promise<number> => {
     const begin = user.now;

@@ -1,5 +1,5 @@
 /**
- * L1: `service logs` returns every line that the tasks' containers wrote, once and in order, on any manager. It reports
+ * G1: `service logs` returns every line that the tasks' containers wrote, once and in order, on any manager. It reports
  * the logs that it could not get, and leaves no subscription behind. Needs an empty swarm. `swarmkit:
  * manager/logbroker`
  */
@@ -11,7 +11,7 @@ import type { StreamedResponse } from '../driver.ts';
 import type { RunContext } from '../run-context.ts';
 import { containerOf, create, isRunning, nodeIdOf, pass, serviceNamed, tasksOf, where, workerOf } from './lookups.ts';
 
-const RULE = 'L1 logs are whole';
+const RULE = 'G1 logs are whole';
 const BOTH = { stdout: '1', stderr: '1' };
 
 /** Selects the expected lines of a container. */
