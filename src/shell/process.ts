@@ -1,6 +1,6 @@
 /**
- * What a program in a host's shell gets and gives: arguments, streams, a terminal, a daemon to talk to, virtual time.
- * The same shape as a Unix process, so that `docker`, `grep` and `sleep` are all just programs, and pipes connect any two.
+ * The interface between the shell and its programs: arguments, streams, a terminal, the daemon and virtual time. It
+ * mirrors a Unix process, so `docker`, `grep` and `sleep` are all ordinary programs and pipes can connect any two.
  * Source of the convention: POSIX utilities; exit statuses as in `bash` (130 after Ctrl-C).
  */
 
@@ -9,33 +9,39 @@ import type { EditorAnswer, EditorDocument, EditorQuestion } from '../protocol/e
 import type { EngineSettings, Fault } from '../protocol/faults.ts';
 import type { NetworkClient } from '../protocol/network-call.ts';
 
-/** Where a program writes. `write` never blocks; a closed pipe makes `closed` true, and writers should then stop. */
+/** A program's output. `write` never blocks. A broken pipe sets `closed`, and writers should then stop. */
 export interface OutputStream {
   write(text: string): void;
   readonly closed: boolean;
-  /** Of a pipe: resolves when its reader has caught up. Who writes without end waits for it from time to time. */
+  /** Pipes only. Resolves when the reader has caught up. An endless writer awaits it periodically. */
   whenReady?(signal?: CancelSignal): Promise<void>;
-  /** Of a pipe: keeps it open beyond the end of its first writer, until the result is called. */
+  /** Pipes only. Keeps the pipe open after its first writer ends, until the returned function is called. */
   hold?(): () => void;
   /** Columns and rows if this stream is the terminal itself; null for pipes and files. */
   readonly terminal: { columns: number; rows: number } | null;
 }
 
-/** Where a program reads. */
+/** A program's input. */
 export interface InputStream {
   /** The next piece of text, or null at the end. Resolves to null at once when `signal` is aborted. */
   read(signal?: CancelSignal): Promise<string | null>;
-  /** True if the terminal is behind it. */
+  /** True if the input is the terminal. */
   readonly isTerminal: boolean;
-  /** It is a file that was redirected; `wc` makes room by its size. */
+  /** True for a redirected file. `wc` sizes its columns by the file's size. */
   readonly isFile?: boolean;
-  /** Of a terminal: keys are read as they are typed, without echo, Ctrl-C among them; until it is set back or the program ends. */
+  /**
+   * Terminals only. In raw mode, keys (including Ctrl-C) are read as typed and not echoed, until it is reset or the
+   * program exits.
+   */
   setRaw?(isRaw: boolean): void;
-  /** Of a terminal with a page around it: opens a text in an editor there. Resolves to the editor's exit status when it is closed. */
+  /**
+   * Terminals in a page only. Opens a text in the page's editor, and resolves to the editor's exit status when it
+   * closes.
+   */
   edit?: ((text: EditedText, signal: CancelSignal) => Promise<number>) | undefined;
 }
 
-/** A text in an editor, and what answers the editor's questions about it. */
+/** A document in the editor, with the handler for the editor's requests. */
 export interface EditedText extends Omit<EditorDocument, 'id' | 'host'> {
   answer(question: EditorQuestion): EditorAnswer;
 }
@@ -51,7 +57,7 @@ export interface FileSystem {
   list(path: string): string[] | null;
   /** When it was last written, as Unix time in milliseconds; null if there is no such path. */
   modifiedAt?(path: string): number | null;
-  /** Says when it was last written, whatever the truth: `touch -d`. */
+  /** Overrides the modification time, for `touch -d`. */
   setModifiedAt?(path: string, unixMs: number): void;
 }
 
@@ -63,51 +69,51 @@ export interface HostContext {
   clock: VirtualClock;
   files: FileSystem;
   network: NetworkClient;
-  /** All machines of the world, this one among them: what `docker-machine` manages. Absent where a host stands alone. */
+  /** All simulated machines, including this one, for `docker-machine`. Absent for a standalone host. */
   machines?: readonly Machine[];
-  /** Makes another machine; says why not, or null. Absent where a host stands alone. */
+  /** Creates a machine. Returns the error, or null. Absent for a standalone host. */
   createMachine?: ((order: MachineRequest) => string | null) | undefined;
 }
 
-/** What a new machine is to be. */
+/** The specification of a new machine. */
 export interface MachineRequest {
   name: string;
   cpus: number;
   memoryBytes: number;
-  /** What its daemon is told of it, and the text of the file that says so. */
+  /** The daemon's settings, and the text of the `daemon.json` that holds them. */
   engine?: { settings: EngineSettings; file: string };
 }
 
-/** What is set on a machine's firewall and links. */
+/** The state of a machine's firewall and links. */
 export interface MachineNetwork {
   closedPorts: readonly { port: number; protocol: 'tcp' | 'udp' }[];
-  /** Machines from which nothing comes. */
+  /** The machines whose packets do not reach this one. */
   cutFrom: readonly Pick<Machine, 'name' | 'address'>[];
   cutTo: readonly Pick<Machine, 'name' | 'address'>[];
-  /** Of the worst link; loss is 0..1. */
+  /** The quality of the worst link. `loss` is between 0 and 1. */
   quality: { delayMs: number; loss: number };
 }
 
-/** A machine as it is managed from outside: its switch, its daemon over TCP, a way in. */
+/** A machine as managed from outside: its power, its daemon's TCP API and remote login. */
 export interface Machine {
   name: string;
   address: string;
-  /** Its daemon's API as a client on another host finds it, whatever lies between. */
+  /** The daemon's API for a client on another host, regardless of the network between them. */
   api: ApiClient;
-  /** It may have been made on another course of the world only. */
+  /** False if the machine exists only on another branch of the simulation. */
   exists(): boolean;
   state(): { power: boolean; daemon: 'running' | 'starting' | 'stopped'; cable: boolean };
-  /** Acts on it; says why not, or null. */
+  /** Performs the action. Returns the error, or null. */
   act(what: 'power-on' | 'power-off' | 'daemon-stop' | 'machine-remove'): string | null;
-  /** Makes something go wrong with it, or right again, as its superuser can; says why not, or null. */
+  /** Injects or repairs a fault, as the machine's superuser could. Returns the error, or null. */
   inject(fault: Fault): string | null;
-  /** What is closed and cut around it, by whomever. */
+  /** Returns the machine's closed ports and cut links, whoever caused them. */
   network(): MachineNetwork;
-  /** Starts its daemon with these settings, anew if it runs; says why not, or null. */
+  /** Starts or restarts the daemon with these settings. Returns the error, or null. */
   startDaemon(engine: EngineSettings): string | null;
-  /** Runs a command line in a shell of its own there, as `ssh HOST COMMAND` does. */
+  /** Runs a command line in a new shell on the machine, as `ssh HOST COMMAND` does. */
   run(commandLine: string, streams: Pick<Process, 'stdin' | 'stdout' | 'stderr' | 'signal'>): Promise<number>;
-  /** A prompt there, drawn by `write`; `left` resolves with an exit status. */
+  /** Opens an interactive session that draws through `write`. Its `left` resolves with the exit status. */
   logIn(
     write: (bytes: string) => void,
     size: { columns: number; rows: number },
@@ -115,14 +121,14 @@ export interface Machine {
   ): RemoteTerminal;
 }
 
-/** The near end of a terminal on another machine. */
+/** The local end of a terminal on another machine. */
 export interface RemoteTerminal {
   input(data: string): void;
   left: Promise<number>;
   close(): void;
 }
 
-/** A running program's world. */
+/** The environment of a running program. */
 export interface Process {
   /** Arguments without the program's own name. */
   args: string[];
@@ -134,20 +140,25 @@ export interface Process {
   /** Aborted by Ctrl-C, or when the reader of the pipe is gone. */
   signal: CancelSignal;
   host: HostContext;
-  /** Says that the program has something to put in order after Ctrl-C, and is to be waited for then. Absent where nobody waits. */
+  /**
+   * Declares that the program cleans up after Ctrl-C, so the shell must wait for it. Absent if the caller does not
+   * wait.
+   */
   finishAfterInterrupt?(): void;
   /** Runs a command line in a subshell: awk's `system`, `find -exec`. Absent where there is no shell. */
   run?(commandLine: string, streams: Pick<Process, 'stdin' | 'stdout' | 'stderr' | 'signal'>): Promise<number>;
 }
 
-/** A program: runs to its end and returns its exit status. It never throws for bad input; a throw is our own mistake. */
+/**
+ * A program runs to completion and returns its exit status. It never throws for bad input, so an exception is a bug.
+ */
 export type Program = (process: Process) => Promise<number>;
 
-/** What completion knows of the shell it is asked in. */
+/** The shell state that completers can see. */
 export interface CompletionScope {
   cwd: string;
   env: ReadonlyMap<string, string>;
 }
 
 /** Completes a command line: the words before the cursor (the last one is being typed). Returns whole candidates for that last word. */
-export type Completer = (words: string[], host: HostContext, place?: CompletionScope) => Promise<string[]>;
+export type Completer = (words: string[], host: HostContext, scope?: CompletionScope) => Promise<string[]>;

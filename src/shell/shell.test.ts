@@ -130,7 +130,7 @@ describe('programs', () => {
     return 0;
   };
 
-  test('get their words as the shell made them', async () => {
+  test('receive their expanded arguments', async () => {
     const { out } = await new ShellFixture({ argv }).run('argv "a b" $NONE "" \'{{.Name}}\' x=$((1+1))');
     expect(out).toBe('<a b><><{{.Name}}><x=2>\n');
   });
@@ -178,7 +178,7 @@ describe('Ctrl-C', () => {
     expect((await interrupt('while true; do :; done')).status).toBe(130);
   });
 
-  test('ends a program that does not listen, which is then heard no more', async () => {
+  test('ends a program that ignores it and discards its later output', async () => {
     let speak = (): void => {};
     const deaf: Program = ({ stdout }) =>
       new Promise(() => {
@@ -190,7 +190,7 @@ describe('Ctrl-C', () => {
     expect(outcome).toEqual({ status: 130, out: '', err: '' });
   });
 
-  test('lets a program that listens say its last words', async () => {
+  test('lets a program that handles it finish its output', async () => {
     const polite: Program = async ({ stdout, signal, host }) => {
       await host.clock.sleep(60_000, signal);
       stdout.write('bye\n');
@@ -201,7 +201,7 @@ describe('Ctrl-C', () => {
 });
 
 describe('watch', () => {
-  test('shows the command again and again until Ctrl-C', async () => {
+  test('reruns the command until Ctrl-C', async () => {
     const fixture = new ShellFixture();
     const running = fixture.start('watch -n 1 date +%S', '', { columns: 60, rows: 10 });
     await fixture.clock.pass(2500);
@@ -214,7 +214,7 @@ describe('watch', () => {
 });
 
 describe('state', () => {
-  test('stays from one line to the next', async () => {
+  test('persists from one line to the next', async () => {
     const fixture = new ShellFixture();
     await fixture.run('A=1; cd /tmp; f() { echo from f; }');
     expect((await fixture.run('echo $A; pwd; f')).out).toBe('1\n/tmp\nfrom f\n');

@@ -15,7 +15,7 @@ import { nowhere, TextInput } from './os/streams.ts';
 import type { HostContext, InputStream, OutputStream, Program } from './process.ts';
 import { tools } from './tools/lazy-tools.ts';
 
-/** Where a command line reads and writes. */
+/** The streams of a command line. */
 export interface ShellIo {
   stdin: InputStream;
   stdout: OutputStream;
@@ -34,10 +34,13 @@ export class Shell {
   hasExited = false;
   readonly #interpreter: Interpreter;
   readonly #programs: ReadonlyMap<string, Program>;
-  /** What `exec` has made of the first three streams. */
+  /** The redirections of stdin, stdout and stderr that `exec` made. */
   readonly #execRedirections = new Map<number, Descriptor>();
 
-  /** `programs` come on top of the shell's own tools: `docker`. `like`: a shell of which this one begins as a copy. */
+  /**
+   * `programs`, such as `docker`, are added to the shell's own tools. If `like` is given, this shell starts with a copy
+   * of its state.
+   */
   constructor(host: HostContext, programs: ReadonlyMap<string, Program>, like?: Shell) {
     this.host = host;
     this.#programs = new Map([...tools, ...programs]);
@@ -85,18 +88,21 @@ export class Shell {
     const status = await shell.runSource(commandLine, own);
     this.#saveExecRedirections(own);
     if (shell.isExiting) await runExitTrap(shell, own);
-    // A host's own terminal does not close: its session simply goes on. One over ssh ends.
+    // A host's own terminal stays open after `exit`. An ssh session ends.
     this.hasExited = shell.isExiting;
     shell.unwinding = null;
     return status;
   }
 
-  /** Does what runs hear of Ctrl-C and end by itself? */
+  /** True if the foreground program handles Ctrl-C itself. */
   get isInterruptCaught(): boolean {
     return !this.state.traps.has('INT') && (this.jobs.foreground?.catchesInterrupt ?? false);
   }
 
-  /** Ctrl-C. True if the line that runs is not to be ended: the shell has a trap for it or ignores it, or what runs ends by itself. */
+  /**
+   * Handles Ctrl-C. Returns true if the line must continue, because the shell traps or ignores the signal or the
+   * program handles it.
+   */
   interrupt(): boolean {
     const command = this.state.traps.get('INT');
     const { foreground } = this.jobs;
@@ -116,7 +122,7 @@ export class Shell {
     return foreground !== null;
   }
 
-  /** What `exec >file` on an earlier line has changed. */
+  /** Applies the redirections that `exec >file` made on earlier lines. */
   #applyExecRedirections(io: Io): void {
     for (const [number, descriptor] of this.#execRedirections)
       Object.assign(io, withDescriptor(io, number, descriptor, { input: new TextInput(''), output: nowhere }));
@@ -124,7 +130,7 @@ export class Shell {
 
   #saveExecRedirections(io: Io): void {
     this.state.descriptors = new Map(io.others);
-    // A terminal's own streams are taken anew for every line.
+    // The terminal's own streams are supplied afresh for every line.
     for (const [number, descriptor] of io.changed ?? []) if (number < 3) this.#execRedirections.set(number, descriptor);
     for (const [number, { input, output }] of this.#execRedirections)
       if (input?.isTerminal || output?.terminal) this.#execRedirections.delete(number);

@@ -53,7 +53,7 @@ class Typist {
 }
 
 describe('lines that were run elsewhere', () => {
-  test('are the newest of the history; whoever is typing goes on typing', async () => {
+  test('become the newest history entries without disturbing the current line', async () => {
     const person = new Typist();
     await person.type('echo one\r', 'echo tw');
     person.session.remember('docker node ls');
@@ -159,7 +159,7 @@ describe('running commands', () => {
     expect(typist.lines).toEqual(['$ echo a', 'a', '$ echo b', 'b', '$ echo c']);
   });
 
-  test('several lines pasted in brackets wait for Enter', async () => {
+  test('several lines in a bracketed paste wait for Enter', async () => {
     const typist = new Typist();
     await typist.type('\x1b[200~echo a\recho b\x1b[201~');
     expect(typist.lines).toEqual(['$ echo a', 'echo b']);
@@ -167,7 +167,7 @@ describe('running commands', () => {
     expect(typist.lines).toEqual(['$ echo a', 'echo b', 'a', 'b', '$']);
   });
 
-  test('what is typed while a command runs comes after it', async () => {
+  test('input typed during a command runs after it', async () => {
     const typist = new Typist();
     await typist.type('sleep 5\r', 'echo later\r', 'half');
     expect(typist.lines).toEqual(['$ sleep 5']);
@@ -188,7 +188,7 @@ describe('running commands', () => {
     expect(typist.lines).toEqual(['$ sleep 100; echo no', '^C', '$ echo $?', '130', '$']);
   });
 
-  test('Ctrl-C does not kill docker: the line goes on with the status it ends with, but not after a pipeline', async () => {
+  test('Ctrl-C does not kill docker: the line continues with its exit status, except after a pipeline', async () => {
     const docker: Program = async ({ host, signal }) => {
       await host.clock.sleep(100_000, signal);
       return signal.aborted ? 3 : 0;
@@ -252,7 +252,7 @@ describe('history', () => {
     expect((await withHistory(...pieces)).lines.at(-1)).toBe(`$ ${expected}`);
   });
 
-  test('Ctrl-R shows what it looks for', async () => {
+  test('Ctrl-R shows its search text', async () => {
     expect((await withHistory(ctrl('r'), 'one')).lines.at(-1)).toBe("(reverse-i-search)`one': echo one");
     expect((await withHistory(ctrl('r'), 'zzz')).lines.at(-1)).toBe("(failed reverse-i-search)`zzz':");
   });
@@ -292,7 +292,7 @@ describe('Tab', () => {
     expect(typist.lines).toEqual([`$ ${expected}|`]);
   });
 
-  test('twice lists what is possible', async () => {
+  test('twice lists the candidates', async () => {
     const typist = new Typist();
     await typist.type('docker n', '\t', '\t');
     expect(typist.lines).toEqual(['$ docker n', 'network  node', '$ docker n']);
@@ -343,7 +343,7 @@ describe('the page', () => {
 });
 
 describe('jobs', () => {
-  test('begin and end with a line, and print above what is being typed', async () => {
+  test('report their start and end, and print above the current line', async () => {
     const typist = new Typist();
     await typist.type('(sleep 2; echo out) &\r', 'half a li');
     expect(typist.lines).toEqual(['$ (sleep 2; echo out) &', '[1] 2001', '$ half a li']);
@@ -364,7 +364,7 @@ describe('jobs', () => {
     expect(typist.lines.slice(-4)).toEqual(['$ jobs', '$ echo $?', '0', '$']);
   });
 
-  test('Ctrl-Z stops what runs; bg lets it go on', async () => {
+  test('Ctrl-Z stops the running command and bg resumes it', async () => {
     const typist = new Typist();
     await typist.type('sleep 5; echo "status $?"\r', ctrl('z'));
     expect(typist.lines.slice(0, 5)).toEqual([
@@ -388,7 +388,7 @@ describe('jobs', () => {
     expect(typist.lines.slice(10, 13)).toEqual(['$', '[1]+  Done                    sleep 5', '$']);
   });
 
-  test('Ctrl-Z and fg: a program reads on where it was', async () => {
+  test('a program continues reading after Ctrl-Z and fg', async () => {
     const typist = new Typist();
     await typist.type('cat | tr a-z A-Z\r', 'one\r', ctrl('z'), 'fg\r', 'two\r', ctrl('d'));
     expect(typist.lines.slice(0, 9)).toEqual([
@@ -404,7 +404,7 @@ describe('jobs', () => {
     ]);
   });
 
-  test('a loop ends with the command that is stopped in it; two jobs change places with fg and Ctrl-Z', async () => {
+  test('stopping a command ends its loop, and fg and Ctrl-Z switch between two jobs', async () => {
     const typist = new Typist();
     await typist.type('while :; do sleep 7; done\r', ctrl('z'), 'sleep 8\r', ctrl('z'), 'fg %1\r', ctrl('z'));
     await typist.type('kill %2; jobs\r');
@@ -417,7 +417,7 @@ describe('jobs', () => {
     ]);
   });
 
-  test('a trap for INT lets the line go on', async () => {
+  test('a trap for INT lets the line continue', async () => {
     const typist = new Typist();
     await typist.type("trap 'echo caught' INT\r", 'sleep 5; echo after\r', ctrl('c'));
     expect(typist.lines.slice(1, 6)).toEqual(['$ sleep 5; echo after', '^C', 'caught', 'after', '$']);

@@ -1,7 +1,8 @@
 /**
- * One host's terminal: a prompt with an editable line, and the commands that are run from it, over a stream of bytes to and
- * from an xterm. What is typed while a command runs waits for it to read, or else for the next prompt.
- * Simplified: what waits is not echoed until somebody reads it, so that it does not disturb a display being redrawn.
+ * One host's terminal session: a prompt with line editing and the commands run from it, over a byte stream to and from
+ * an xterm. Input typed during a command waits until the command reads it, or until the next prompt.
+ * Simplified: waiting input is not echoed until it is read, so that it does not disturb a display that is being
+ * redrawn.
  */
 import type { CancelSignal } from '../protocol/api.ts';
 import { parseShell } from './interpreter/syntax.ts';
@@ -24,7 +25,7 @@ const INTERRUPTED = 130;
 /** More candidates than this are not listed without being narrowed down first. */
 const MAX_LISTED = 200;
 
-/** A line that is neither a command nor its output. Grey and not dim: half the contrast would be too little to read. */
+/** Formats a line that is neither a command nor its output. It is grey because dim text has too little contrast. */
 export function noteLine(text: string): string {
   return `\x1b[90m${text.replaceAll('\n', '\r\n')}\x1b[39m\r\n`;
 }
@@ -47,7 +48,7 @@ function belongsInHistory(line: string, history: readonly string[]): boolean {
   return !line.startsWith(' ') && history.at(-1) !== line;
 }
 
-/** What the user had before him when a command was typed for him. */
+/** The user's unfinished input, saved while the page types a command. */
 interface Draft {
   pending: string;
   line: LineBuffer;
@@ -55,15 +56,15 @@ interface Draft {
 
 export class TerminalSession {
   readonly shell: Shell;
-  /** Told of each command line that is run, before it is. */
+  /** Called with each command line before it runs. */
   onCommand: (source: string) => void = () => {};
-  /** Told of the line at the prompt whenever it is drawn; null while a command runs. */
+  /** Called with the current line whenever it is drawn, and with null while a command runs. */
   onLine: (line: string | null) => void = () => {};
-  /** Set where it can be shown what a line would do (Alt-P). */
+  /** Set if the page can preview a line's effect (Alt-P). */
   onPreview: ((source: string) => void) | null = null;
-  /** Set where there is a page that has an editor. */
+  /** Set if the page has an editor. */
   openEditor: InputStream['edit'];
-  /** Set where the session can be left (`exit`, Ctrl-D): told of its exit status. */
+  /** Set if the session can be left (`exit`, Ctrl-D). It is called with the exit status. */
   onLeave: ((status: number) => void) | null = null;
   #completers: ReadonlyMap<string, Completer>;
   #write: (bytes: string) => void;
@@ -81,7 +82,7 @@ export class TerminalSession {
   #draft: Draft | null = null;
   /** Lines that wait for a chance to be printed, as bytes. */
   #notes: string[] = [];
-  /** What the running command has printed last: whole lines, part of a line, or a display that it redraws. */
+  /** The state of the running command's output: complete lines, a partial line, or a display that it redraws. */
   #printed: 'lines' | 'partial' | 'display' = 'lines';
   #lastTab: { text: string; pending: boolean; list: boolean } | null = null;
 
@@ -165,7 +166,10 @@ export class TerminalSession {
     this.#draw();
   }
 
-  /** The machine is gone under it: what runs ends, what was still to be printed is printed, and nothing after it. */
+  /**
+   * Closes the session when its machine is gone: ends the running command, flushes pending output and prints nothing
+   * more.
+   */
   close(): void {
     this.#write((this.#running ? '\x1b[0m\r\n' : this.#painter.finish()) + PASTE_OFF + this.#takeNotes());
     this.#write = () => {};
@@ -188,7 +192,7 @@ export class TerminalSession {
     this.onLine(this.#source);
   }
 
-  /** What Enter would run. */
+  /** The source that Enter would run. */
   get #source(): string {
     return this.#pending === '' ? this.#editor.text : `${this.#pending}\n${this.#editor.text}`;
   }
@@ -342,7 +346,7 @@ export class TerminalSession {
   #interruptRunning(): void {
     this.#waiting = [];
     this.#typed = [];
-    // The shell ends the line of what the key has killed; who catches it writes on where it stands.
+    // The shell adds a newline after a killed program. A program that catches Ctrl-C continues on the same line.
     this.#write(this.shell.isInterruptCaught ? '^C' : '^C\r\n');
     if (!this.shell.interrupt()) this.#running?.abort();
   }
@@ -447,7 +451,7 @@ class TerminalInput implements ShellInput {
     return this.#editor();
   }
 
-  /** A program reads and has nothing yet. */
+  /** True while a program is blocked on a read. */
   get isWanted(): boolean {
     return this.#wake !== null;
   }

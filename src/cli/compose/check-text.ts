@@ -29,12 +29,12 @@ export function isYaml(name: string): boolean {
 /** Returns all diagnostics, errors first. */
 export function checkText(name: string, text: string, context: LoadContext): EditorProblem[] {
   if (!isYaml(name) || text.trim() === '' || text.length > MAX_CHARACTERS) return [];
-  const places = new SourcePositions(text);
+  const positions = new SourcePositions(text);
   const yaml = readYaml(text);
-  if (!yaml.ok) return yamlProblems(yaml.message, places);
+  if (!yaml.ok) return yamlProblems(yaml.message, positions);
   if (!isStackFile(name, text)) return [];
   if (!isMapping(yaml.value)) return [error(1, 'top-level object must be a mapping')];
-  return stackProblems(name, yaml.value, context, places);
+  return stackProblems(name, yaml.value, context, positions);
 }
 
 function error(line: number, message: string): EditorProblem {
@@ -42,32 +42,39 @@ function error(line: number, message: string): EditorProblem {
 }
 
 /** Go's reader may name several lines at once. */
-function yamlProblems(message: string, places: SourcePositions): EditorProblem[] {
+function yamlProblems(message: string, positions: SourcePositions): EditorProblem[] {
   const lines = message.split('\n');
   const named = lines.length > 1 ? lines.slice(1).map((line) => `yaml: ${line.trim()}`) : lines;
-  return named.map((text) => error(places.inText(Number(/\bline (\d+)/.exec(text)?.[1] ?? 1)), text));
+  return named.map((text) => error(positions.inText(Number(/\bline (\d+)/.exec(text)?.[1] ?? 1)), text));
 }
 
-function stackProblems(name: string, config: Mapping, context: LoadContext, places: SourcePositions): EditorProblem[] {
+function stackProblems(
+  name: string,
+  config: Mapping,
+  context: LoadContext,
+  positions: SourcePositions,
+): EditorProblem[] {
   const forbidden = [...forbiddenProperties([config])];
   if (forbidden.length > 0)
     return forbidden.flatMap(([key, note]) =>
-      places.ofServiceKey(key).map((line) => error(line, `Compose file contains unsupported options: ${key}: ${note}`)),
+      positions
+        .ofServiceKey(key)
+        .map((line) => error(line, `Compose file contains unsupported options: ${key}: ${note}`)),
     );
-  const warnings = notes(config, places);
+  const warnings = notes(config, positions);
   const quiet: LoadContext = {
     ...context,
-    warn: (message) => warnings.push({ line: places.ofMessage(message), severity: 'warning', message }),
+    warn: (message) => warnings.push({ line: positions.ofMessage(message), severity: 'warning', message }),
   };
   const stack = loadStackFiles([{ name, config }], quiet);
-  if (!stack.ok) return [error(places.ofMessage(stack.message), stack.message), ...warnings];
-  return [...serviceProblems(stack.value, places), ...warnings];
+  if (!stack.ok) return [error(positions.ofMessage(stack.message), stack.message), ...warnings];
+  return [...serviceProblems(stack.value, positions), ...warnings];
 }
 
 /** Properties that stacks ignore. */
-function notes(config: Mapping, places: SourcePositions): EditorProblem[] {
+function notes(config: Mapping, positions: SourcePositions): EditorProblem[] {
   const warn = (key: string, message: string): EditorProblem[] =>
-    places.ofServiceKey(key).map((line) => ({ line, severity: 'warning', message }));
+    positions.ofServiceKey(key).map((line) => ({ line, severity: 'warning', message }));
   return [
     ...unsupportedProperties([config]).flatMap((key) => warn(key, `Ignoring unsupported options: ${key}`)),
     ...[...deprecatedProperties([config])].flatMap(([key, note]) =>
@@ -77,17 +84,17 @@ function notes(config: Mapping, places: SourcePositions): EditorProblem[] {
 }
 
 /** The client stops at the first service that it cannot convert; an editor shows all of them. */
-function serviceProblems(file: StackFile, places: SourcePositions): EditorProblem[] {
+function serviceProblems(file: StackFile, positions: SourcePositions): EditorProblem[] {
   const problems: EditorProblem[] = [];
   for (const [name, service] of file.services) {
     const at = ['services', name];
     const image = service.image === '' ? 'no image specified' : validateImage(service.image);
     if (image !== null) {
-      problems.push(error(places.ofPath([...at, 'image']), `invalid image reference for service ${name}: ${image}`));
+      problems.push(error(positions.ofPath([...at, 'image']), `invalid image reference for service ${name}: ${image}`));
       continue;
     }
     const message = undefinedObject(service, file) ?? conversionError(name, service, file);
-    if (message !== null) problems.push(error(places.ofWords(message, at), `service ${name}: ${message}`));
+    if (message !== null) problems.push(error(positions.ofWords(message, at), `service ${name}: ${message}`));
   }
   return problems;
 }

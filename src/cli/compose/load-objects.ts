@@ -124,7 +124,7 @@ function extrasIn(source: Mapping, name: string): Mapping {
   return isMapping(definition) ? extrasOf(definition) : new Map();
 }
 
-/** Is it version 3.`minor` or newer? */
+/** Returns true for version 3.`minor` or newer. */
 function isAtLeast(version: string, minor: number): boolean {
   return Number(version.split('.')[1] ?? '0') >= minor;
 }

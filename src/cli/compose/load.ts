@@ -87,7 +87,7 @@ function jsonProblem(value: Value): string | null {
   return null;
 }
 
-/** Sections in the order in which the original loads them. */
+/** Loads the sections in Docker's order. */
 function loadSections(config: Mapping, version: string, context: LoadContext): ParseResult<StackFile> {
   const services = new Map<string, ServiceConfig>();
   for (const [name, definition] of inOrder(section(config, 'services'))) {

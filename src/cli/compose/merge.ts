@@ -18,8 +18,8 @@ interface Logging {
 }
 
 /**
- * Options of the same driver merge; another driver comes with its own.
- * As in the original, options are lost where the first file names a driver without any.
+ * Merges the options if the driver is the same. A different driver replaces them. As in Docker, the options are lost if
+ * the first file names a driver without any.
  */
 export function mergeLogging<T extends Logging>(first: T, second: T | null): T {
   if (second === null) return first;

@@ -69,7 +69,7 @@ function mount(fields: Readonly<Record<string, Value>>): Mapping {
   return new Map(Object.entries(fields));
 }
 
-/** Is it an absolute path of Windows: a drive or a share, then a slash? */
+/** Returns true for an absolute Windows path: a drive or a share, then a slash. */
 export function isWindowsAbsolute(path: string): boolean {
   return /^[A-Za-z]:[\\/]/.test(path) || /^[\\/]{2}[^\\/.][^\\/]*[\\/][^\\/.][^\\/]*[\\/]/.test(path);
 }

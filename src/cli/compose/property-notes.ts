@@ -23,7 +23,7 @@ const unsupported: readonly string[] = [
   'userns_mode',
 ];
 
-/** With docker's own words. */
+/** Docker's message for each deprecated property. */
 const deprecated: Readonly<Record<string, string>> = {
   container_name: 'Setting the container name is not supported.',
   expose:

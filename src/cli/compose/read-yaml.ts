@@ -64,7 +64,7 @@ function endOfWhole(node: ParsedNode | null): number {
   return isWhole ? node.range[1] : Number.POSITIVE_INFINITY;
 }
 
-/** Simplified: the original allows 10000 levels; no stack needs them, and they would exhaust this engine's call stack. */
+/** Simplified: Docker allows 10000 levels. No stack needs them, and they would overflow the JavaScript call stack. */
 const maxDepth = 500;
 const tooDeep = 'exceeded max depth of 10000';
 

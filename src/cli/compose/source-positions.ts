@@ -8,7 +8,7 @@ import { firstDocument } from './read-yaml.ts';
 interface NodePosition {
   /** The node itself; null where a key has no value. */
   node: ParsedNode | null;
-  /** Where its key (or it itself, in a list) begins. */
+  /** The offset of its key, or of the node itself in a list. */
   offset: number;
 }
 

@@ -38,7 +38,7 @@ export function substitute(text: string, lookup: Lookup): ParseResult<string> {
   return problem === null ? parsed(result) : unparsable(problem);
 }
 
-/** The separators in the order in which the original tries them. */
+/** The separators, in the order that Docker tries them. */
 const separators = [':-', '-', ':?', '?'] as const;
 
 function substituted(substitution: string, lookup: Lookup): ParseResult<string> {

@@ -157,7 +157,7 @@ export const longPorts: Transform = (value) => {
   return parsed(ports);
 };
 
-/** The original sorts a range's ports as texts. */
+/** Docker sorts the ports of a range as strings. */
 function portName({ TargetPort, Protocol }: { TargetPort?: number; Protocol?: string }): string {
   return `${TargetPort}/${Protocol}`;
 }

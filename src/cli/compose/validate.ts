@@ -1,7 +1,7 @@
 /**
  * Validates a value against a schema and picks the one error that the real client prints: the one with the most
  * specific path.
- * Source: `xeipuuv/gojsonschema: validation.go` (order and score of complaints), `cli: cli/compose/schema/schema.go`
+ * Source: `xeipuuv/gojsonschema: validation.go` (order and score of errors), `cli: cli/compose/schema/schema.go`
  * (choice).
  * Simplified: errors are in the order of the schema and the file. Docker iterates over Go maps, whose order is random.
  */
@@ -205,12 +205,12 @@ function checkScalar(rule: Rule, value: Value, field: string, result: Result): v
 
 function isFormat(format: 'duration' | 'ports', value: Value): boolean {
   if (format === 'duration') return typeof value === 'string' && parseDuration(value).ok;
-  // The original looks at the numerator of a fraction.
+  // Docker checks the numerator of a fraction.
   const text = typeof value === 'number' && /^-?\d+\.\d+$/.test(String(value)) ? numerator(value) : goText(value);
   return parsePortSpec(text).ok;
 }
 
-/** Of the fraction in lowest terms. */
+/** Returns the numerator of the fraction in lowest terms. */
 function numerator(value: number): string {
   const [integer = '', places = ''] = String(value).split('.');
   let [top, bottom] = [BigInt(integer + places), 10n ** BigInt(places.length)];

@@ -131,7 +131,7 @@ function isPrintable(character: string): boolean {
 function literal(text: string, indent: number): string {
   const hint = /^[ \n\u2028\u2029]/.test(text) ? '2' : '';
   const chomping = !text.endsWith('\n') ? '-' : text === '\n' || text.endsWith('\n\n') ? '+' : '';
-  // The original writes no newline before a text that begins with one, and so loses it.
+  // Go's encoder drops a leading newline.
   const shown = text.replace(/^\n/, '').replace(/\n$/, '');
   const lines = text === '\n' ? [] : shown.split('\n');
   const margin = ' '.repeat(indent);
@@ -168,7 +168,7 @@ function escaped(character: string): string {
   return `\\${letter}${code.toString(16).toUpperCase().padStart(Number(width), '0')}`;
 }
 
-/** `Less` of the original: the first difference decides, as numbers where both sides have digits. */
+/** yaml.v3's `Less`: the first difference decides, and is compared numerically if both sides have digits. */
 function isBefore(first: string, second: string): boolean {
   const [a, b] = [[...first], [...second]];
   let afterDigit = false;

@@ -138,7 +138,7 @@ export async function forStep<T>(what: string, answer: Promise<T>): Promise<T> {
   }
 }
 
-/** Is it the daemon's `404`? */
+/** Returns true for an API error with status 404. */
 export function isNotFound(error: unknown): boolean {
   return error instanceof ApiError && error.status === 404;
 }

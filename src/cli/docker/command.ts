@@ -43,7 +43,7 @@ export interface CompletionContext {
   path: string;
   /** Flags between the group's name and the command's, as they were typed. */
   groupWords: string[];
-  /** How many arguments stand before the word; flags and their values do not count. */
+  /** The number of arguments before the word, not counting flags and their values. */
   position: number;
   host: HostContext;
   /** The process that the command would run in, for its directory and environment. */

@@ -168,7 +168,7 @@ function flagNames(flags: readonly Flag<unknown>[]): string[] {
   ];
 }
 
-/** How many of the words are flags before the command, with their values. */
+/** Counts the leading words that are flags or their values. */
 function skipFlags(flags: readonly Flag<unknown>[], words: readonly string[]): number {
   let at = 0;
   while (words[at]?.startsWith('-')) at += waitingFlag(flags, words[at]) ? 2 : 1;

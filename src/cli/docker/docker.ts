@@ -96,12 +96,12 @@ export const dockerCompose: Program = (process) =>
   runAny(process, { command: composeGroup, path: 'docker compose' }, process.args);
 
 /** Completes its commands, as after `docker compose`. */
-export const completeDockerCompose: Completer = (words, host, place) =>
-  completeDocker(['compose', ...(words[0] === 'docker-compose' ? words.slice(1) : words)], host, place);
+export const completeDockerCompose: Completer = (words, host, scope) =>
+  completeDocker(['compose', ...(words[0] === 'docker-compose' ? words.slice(1) : words)], host, scope);
 
 /** Completes commands, flags, values of flags and names of objects. */
-export const completeDocker: Completer = (words, host, place) =>
-  completeCommandLine(dockerCommands, words, host, place);
+export const completeDocker: Completer = (words, host, scope) =>
+  completeCommandLine(dockerCommands, words, host, scope);
 
 async function runWithoutCommand(process: Process, line: CommandLine): Promise<number> {
   if (line.help)
@@ -147,10 +147,12 @@ function fail(process: Process, text: string): number {
 }
 
 async function rootHelp(process: Process): Promise<string> {
-  const place = await swarmMembership(process);
+  const membership = await swarmMembership(process);
   const columns = (process.stdout.terminal ?? process.stderr.terminal)?.columns ?? 80;
   const common = commonCommands.flatMap((name) => dockerCommands.find((command) => command.name === name) ?? []);
-  const groups = dockerCommands.filter((command) => command.kind === 'group').filter((group) => isShown(group, place));
+  const groups = dockerCommands
+    .filter((command) => command.kind === 'group')
+    .filter((group) => isShown(group, membership));
   const others = dockerCommands.filter((command) => command.kind === 'command' && !common.includes(command));
   const paragraphs = [
     'Usage:  docker [OPTIONS] COMMAND',

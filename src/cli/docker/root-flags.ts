@@ -58,7 +58,6 @@ export const rootFlags: readonly Flag<unknown>[] = [
   version,
 ];
 
-/** Was `--version` given? */
 export function wantsVersion(flags: ParsedFlags): boolean {
   return flags.get(version);
 }

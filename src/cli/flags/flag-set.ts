@@ -12,7 +12,7 @@ import type { Flag } from './flag.ts';
 export interface ParsedFlags {
   /** The flag's value: given, or its default. */
   get<T>(flag: Flag<T>): T;
-  /** Was the flag given? By its name without dashes, or by the flag itself. */
+  /** Returns true if the flag was given. It takes the flag, or its name without dashes. */
   changed(flag: string | Flag<unknown>): boolean;
   /** How many different flags were given. */
   readonly count: number;

@@ -99,7 +99,7 @@ async function printStep(
   return true;
 }
 
-/** As docker-machine's driver makes them: one CPU and 1024 MB, unless flags say otherwise. */
+/** Reads the machine's size from the flags. The driver's default is one CPU and 1024 MB. */
 function sizeIn(args: readonly string[]): { cpus: number; memoryBytes: number } {
   const value = (flag: RegExp, usual: number): number => {
     const at = args.findIndex((word) => flag.test(word));

@@ -6,7 +6,7 @@ import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { Machine } from '../../shell/process.ts';
 import { describeMissing, findMachine, type MachineCall, urlOf } from './machine-call.ts';
 
-/** How a kind of shell sets and unsets a variable, and runs what a command prints. */
+/** A shell's syntax for setting and unsetting a variable, and for evaluating a command's output. */
 interface Dialect {
   set(name: string, value: string): string;
   unset(name: string): string;

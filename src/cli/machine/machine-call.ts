@@ -28,7 +28,7 @@ export function describeMissing(name: string): string {
   return `Docker machine "${name}" does not exist. Use "docker-machine ls" to list machines. Use "docker-machine create" to add a new one.`;
 }
 
-/** Where its daemon listens. */
+/** Returns the URL of the machine's daemon. */
 export function urlOf({ address }: Machine): string {
   return `tcp://${address}:2376`;
 }

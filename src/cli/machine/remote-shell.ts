@@ -18,7 +18,7 @@ export async function runRemoteShell(
   if (!machine.state().power || (own !== machine && !(own?.state().cable && machine.state().cable))) return null;
   if (command.length > 0) return machine.run(command.join(' '), process);
   const size = process.stdout.terminal;
-  // Without a terminal the shell over there reads its commands from the pipe.
+  // Without a terminal, the remote shell reads its commands from stdin.
   if (!size || !process.stdin.isTerminal) return machine.run(await readScript(process), process);
   process.stdin.setRaw?.(true);
   const terminal = machine.logIn((bytes) => process.stdout.write(bytes), size, process.stdin.edit);

@@ -7,14 +7,14 @@
 import { parseFloat64, quote } from '../../lib/go-template/go-strconv.ts';
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 
-/** Why Go refuses a number. */
+/** The reasons for which Go rejects a number. */
 export type NumberFault = 'invalid syntax' | 'value out of range';
 
 function numberError(operation: string, text: string, fault: NumberFault): { ok: false; message: string } {
   return unparsable(`strconv.${operation}: parsing ${quote(text)}: ${fault}`);
 }
 
-/** An unsigned decimal of so many bits, or the bare reason why it is none. */
+/** Parses an unsigned decimal of this bit size, or returns the bare reason why it is invalid. */
 export function decimalOrFault(text: string, bits: 16 | 64): number | NumberFault {
   if (!/^[0-9]+$/.test(text)) return 'invalid syntax';
   return BigInt(text) >= 1n << BigInt(bits) ? 'value out of range' : Number(text);

@@ -58,7 +58,7 @@ export function familiarString(reference: ImageReference): string {
   return `${name}${tag}${reference.digest === null ? '' : `@${reference.digest}`}`;
 }
 
-/** The name with `:latest` if it has neither tag nor digest; unchanged if it is no name. */
+/** Appends `:latest` if the name has neither tag nor digest. An invalid name is returned unchanged. */
 export function withDefaultTag(image: string): string {
   const reference = parseImageReference(image);
   if (reference === null) return image;

@@ -88,7 +88,7 @@ interface Range {
   end: number;
 }
 
-/** Only the first two numbers count, as in the original. */
+/** As in Docker, only the first two numbers count. */
 function parseRange(text: string): Range | null {
   const parts = text.split('-');
   const start = decimalOrFault(parts[0]!, 16);
@@ -140,8 +140,8 @@ function bareIp(text: string): ParseResult<string> {
 }
 
 /**
- * One container port behind a range of published ones, or range to range.
- * Simplified: in ascending order; the original's order is that of a Go map, which is random.
+ * Maps a range of published ports to one container port, or to a range.
+ * Simplified: the result is in ascending order. Docker's order is that of a Go map, which is random.
  */
 function expand(target: Range, published: Range | null, protocol: PortProtocol): PortConfig[] {
   const count = Math.max(target.end - target.start, published ? published.end - published.start : 0) + 1;

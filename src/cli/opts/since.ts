@@ -27,7 +27,7 @@ export function parseSince(text: string, now: number): ParseResult<string> {
   return unparsable(`failed to parse value as time or duration: ${quote(text)}`);
 }
 
-/** Which part of a date is too high or too low, or null. */
+/** Returns the name of the date's part that is out of range, or null. */
 function partOutOfRange(date: string): string | null {
   const [year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = date.match(/\d+/g)!.map(Number);
   if (month < 1 || month > 12) return 'month';

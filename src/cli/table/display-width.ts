@@ -1,5 +1,5 @@
 /**
- * How many columns a text takes in a terminal, and how IDs are cut short.
+ * Measures the display width of text, and truncates IDs.
  * Source: Unicode TR 11 (East Asian Width), `moby: client/pkg/stringid`.
  */
 

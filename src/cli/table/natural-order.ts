@@ -19,7 +19,7 @@ export function compareNaturally(a: string, b: string): number {
   return a[at]! < b[at]! ? -1 : 1;
 }
 
-/** By value, which may have any number of digits; of two equal ones the shorter comes first. */
+/** Compares digit strings of any length by value. If the values are equal, the shorter comes first. */
 function compareNumbers(a: string, b: string): number {
   const [left, right] = [a.replace(/^0+/, ''), b.replace(/^0+/, '')];
   if (left === right) return a.length - b.length;

@@ -1,24 +1,27 @@
 /** Error reporting and option parsing that the builtins share. */
 import type { BuiltinCall } from '../interpreter/builtin.ts';
 
-/** Writes bash's complaint about a builtin and returns its status. */
+/** Writes a builtin's error in bash's format and returns the status. */
 export function reportError(call: BuiltinCall, message: string, status = 1): number {
   call.io.stderr.write(`${call.shell.errorPrefix}: ${call.name}: ${message}\n`);
   return status;
 }
 
-/** Writes a complaint of a program that only lives in the shell because it runs other ones. */
+/** Writes an error for an external program that is a builtin here only because it runs other commands. */
 export function printError(call: BuiltinCall, message: string, status: number): number {
   call.io.stderr.write(`${call.name}: ${message}\n`);
   return status;
 }
 
-/** Is there a command of this name? */
+/** Returns true if the name is a path, a program or a builtin. */
 export function isKnown(call: BuiltinCall, name: string): boolean {
   return name.includes('/') || call.shell.services.programs.has(name) || call.shell.services.builtins.has(name);
 }
 
-/** Letters of leading options; null after a complaint about one that is not among `known`. A colon after a letter: it takes a value. */
+/**
+ * Parses leading options. Reports an option that is not in `known` and returns null. A colon after a letter in `known`
+ * means that it takes a value.
+ */
 export function takeOptions(call: BuiltinCall, args: string[], known: string, usage = ''): Map<string, string> | null {
   const given = new Map<string, string>();
   while (/^-./.test(args[0] ?? '')) {

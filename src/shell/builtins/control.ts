@@ -1,4 +1,4 @@
-/** Builtins that steer what runs next: `exit`, `return`, `break`, `continue`, `eval`, `source`, `exec`, `trap`. */
+/** Control flow builtins: `exit`, `return`, `break`, `continue`, `eval`, `source`, `exec`, `trap`. */
 
 import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
 import { trapEvents } from '../interpreter/traps.ts';
@@ -12,7 +12,7 @@ export const colon: Builtin = () => 0;
 
 export const falseCommand: Builtin = () => 1;
 
-/** The status a command names, or the last one; null if it is no number. */
+/** Returns the status argument, or the last status if there is none. Returns null if it is not a number. */
 function statusArgument(call: BuiltinCall): number | null {
   const [text] = call.args;
   if (text === undefined) return call.shell.state.lastStatus;
@@ -73,7 +73,10 @@ export const source: Builtin = async (call) => {
   return status;
 };
 
-/** `exec command`: it takes the shell's place. Without a command the shell's streams change, which the interpreter does. */
+/**
+ * `exec command` replaces the shell. The interpreter handles `exec` without a command, which redirects the shell's
+ * streams.
+ */
 export const exec: Builtin = async (call) => {
   const args = [...call.args];
   while (/^-[acl]/.test(args[0] ?? '')) if (args.shift() === '-a') args.shift();

@@ -4,7 +4,7 @@ import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
 import { resolvePath } from '../os/paths.ts';
 import { reportError } from './builtin-support.ts';
 
-/** Goes there; a complaint's status if it cannot. */
+/** Changes the directory and returns the exit status. */
 function change(call: BuiltinCall, target: string): number {
   const { state, services } = call.shell;
   const path = target === '' ? state.cwd : resolvePath(state.cwd, target);

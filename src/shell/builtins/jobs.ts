@@ -1,4 +1,4 @@
-/** Builtins for what runs in the background: `jobs`, `fg`, `bg`, `wait`, `kill`, `disown`, `suspend`. */
+/** Job control builtins: `jobs`, `fg`, `bg`, `wait`, `kill`, `disown`, `suspend`. */
 
 import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
 import { waitInForeground } from '../interpreter/job-control.ts';
@@ -13,7 +13,7 @@ const NOT_FOUND = 127;
 
 const tableOf = ({ shell }: BuiltinCall) => shell.services.jobs;
 
-/** A job by what was given for it: `fg 1` means `%1`. */
+/** Resolves a job specification. `fg 1` means `%1`. */
 function jobOf(call: BuiltinCall, spec: string | undefined): Job | null {
   const found = tableOf(call).find(
     spec === undefined ? '%%' : /^\d+$/.test(spec) ? `%${spec}` : spec.startsWith('%') ? spec : `%${spec}`,
@@ -55,7 +55,7 @@ export const fg: Builtin = async (call) => {
     return reportError(call, job ? 'job has terminated' : `${spec ?? 'current'}: no such job`);
   call.io.stdout.write(`${job.text}\n`);
   table.resume(job);
-  // Ctrl-C is for the job now.
+  // Ctrl-C now goes to the job.
   const onInterrupt = (): void => table.kill(job, 2);
   call.io.signal.addEventListener('abort', onInterrupt);
   const status = await waitInForeground(call.shell, job, call.io);

@@ -1,4 +1,4 @@
-/** Builtins that tell what a name means: `type`, `which`, `command`. */
+/** Builtins that look up command names: `type`, `which`, `command`. */
 import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
 import { reportError, takeOptions } from './builtin-support.ts';
 
@@ -20,7 +20,7 @@ const files = new Set([
   'pwd',
 ]);
 const onlyFiles = new Set(['bash', 'env', 'printenv', 'sh', 'sudo', 'timeout', 'watch', 'which', 'xargs']);
-/** Tools here that bash has built in. */
+/** Our tools that are builtins in bash. */
 const alsoBuiltIn = new Set(['echo', 'printf', 'kill', 'pwd', 'true', 'false', 'test', '[']);
 const keywords = new Set(
   'if then elif else fi for while until do done case esac in function time select coproc { } ! [[ ]]'.split(' '),
@@ -37,7 +37,7 @@ function isBuiltIn(call: BuiltinCall, name: string): boolean {
 
 type Kind = 'alias' | 'keyword' | 'function' | 'builtin' | 'file';
 
-/** All that a name could mean, what comes first first. */
+/** Returns every meaning of a name, in order of precedence. */
 function kindsOf(call: BuiltinCall, name: string): Kind[] {
   const { state } = call.shell;
   const kinds: [boolean, Kind][] = [
@@ -96,7 +96,7 @@ export const which: Builtin = (call) => {
   return status;
 };
 
-/** `command -v name` tells what would run; `command name ...` runs it past functions. */
+/** `command -v name` prints what would run. `command name ...` runs it, bypassing functions. */
 export const commandBuiltin: Builtin = (call) => {
   const args = [...call.args];
   const option = /^-[pvV]$/.test(args[0] ?? '') ? args.shift()! : null;

@@ -1,4 +1,7 @@
-/** `read`, `mapfile` and `getopts`: input and arguments into variables. Source: bash(1), SHELL BUILTIN COMMANDS. */
+/**
+ * `read`, `mapfile` and `getopts`, which store input or arguments in variables.
+ * Source: bash(1), SHELL BUILTIN COMMANDS.
+ */
 
 import { assignElement, assignText } from '../interpreter/assignments.ts';
 import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
@@ -9,13 +12,13 @@ import type { ShellInput } from '../os/streams.ts';
 import type { InputStream } from '../process.ts';
 import { reportError, takeOptions } from './builtin-support.ts';
 
-/** Status after `-t` ran out: above 128. */
+/** The exit status when `-t` times out, which must be above 128. */
 const TIMED_OUT = 142;
 
 interface ReadOptions {
   raw: boolean;
   delimiter: string;
-  /** `-n`: so many characters at the most; `-N`: exactly so many. */
+  /** The maximum number of characters for `-n`, or the exact number for `-N`. */
   count: number | null;
   exact: boolean;
 }
@@ -82,7 +85,7 @@ async function withTimeout(
   return { ...reading, timedOut: timedOut && !reading.isWhole };
 }
 
-/** Characters to the delimiter, backslashes as they are. */
+/** Reads up to the delimiter without interpreting backslashes. */
 async function readRecord(input: InputStream, options: ReadOptions, signal: CancelSource['signal']): Promise<Reading> {
   if (options.delimiter === '\n' && options.count === null) return readLine(input, options, signal);
   let text = '';
@@ -148,7 +151,7 @@ async function store(
 
 interface ReadChar {
   char: string;
-  /** A backslash stood before it: it separates nothing. */
+  /** True if the character was escaped, so that it is not a separator. */
   isEscaped: boolean;
 }
 
@@ -240,7 +243,7 @@ export const getopts: Builtin = (call) => {
   const { state } = call.shell;
   const words = call.args.length > 2 ? given : state.parameters;
   let index = Number(state.get('OPTIND') ?? '1') || 1;
-  // A new `OPTIND` begins anew.
+  // Assigning `OPTIND` restarts option parsing.
   if (state.get('OPTIND') !== state.getoptsIndex) state.getoptsOffset = 1;
   const isSilent = spec.startsWith(':');
   const word = words[index - 1];

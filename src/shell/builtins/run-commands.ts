@@ -49,7 +49,7 @@ export const env: Builtin = (call) => {
   return 0;
 };
 
-/** Everybody is root here, so that it only runs the command. */
+/** Every user has root privileges here, so `sudo` just runs the command. */
 export const sudo: Builtin = (call) => {
   const parsed = parseOptions('sudo', call.args, { short: 'u:g:EHniS', stopAtOperand: true });
   if (!parsed.ok) return printError(call, parsed.error.message, 1);
@@ -108,7 +108,7 @@ export const timeout: Builtin = async (call) => {
   return signal === 9 ? 137 : parsed.options.has('p') ? 128 + signal : 124;
 };
 
-/** `sh -c 'commands'`, `sh script`, or commands from the input: a shell of its own, with jobs of its own. */
+/** `sh -c 'commands'`, `sh script`, or commands from stdin. Runs a new shell with its own job table. */
 export const shellProgram: Builtin = async (call) => {
   const args = [...call.args];
   const shell = call.shell.forkShell(new JobTable(call.shell.services.jobs.pids));
@@ -175,7 +175,7 @@ interface WatchOptions {
   command: string;
 }
 
-/** `watch [-n seconds] [-d] [-t] command`: the command's screen, again and again, until Ctrl-C. */
+/** `watch [-n seconds] [-d] [-t] command` redraws the command's output until Ctrl-C. */
 export const watch: Builtin = async (call) => {
   const parsed = parseOptions('watch', call.args, {
     short: 'n:dtbegxc',
@@ -222,7 +222,7 @@ async function watchLoop(call: BuiltinCall, options: WatchOptions): Promise<numb
   return 0;
 }
 
-/** Draws over the last picture instead of clearing it first, so that nothing flickers. */
+/** Draws over the previous frame instead of clearing it, to avoid flicker. */
 function frame(lines: string[]): string {
   return `\x1b[H${lines.map((line) => `${line}\x1b[K`).join('\n')}\x1b[J`;
 }
@@ -236,7 +236,7 @@ function titleLine(call: BuiltinCall, options: WatchOptions, columns: number): s
   return `${shown.padEnd(columns - right.length)}${right}`;
 }
 
-/** Inverts the characters that differ from the last picture. */
+/** Inverts the characters that differ from the previous frame. */
 function highlight(lines: string[], previous: string[] | null): string[] {
   if (!previous) return lines;
   return lines.map((line, row) => {

@@ -1,11 +1,14 @@
-/** Builtins for how the shell behaves: `shopt`, `alias`, `unalias`, `umask`, `ulimit`, `hash`, `times`, `caller`, `enable`, `builtin`. */
+/**
+ * Builtins that configure the shell: `shopt`, `alias`, `unalias`, `umask`, `ulimit`, `hash`, `times`, `caller`,
+ * `enable`, `builtin`.
+ */
 
 import type { Builtin } from '../interpreter/builtin.ts';
 import { shoptNames } from '../interpreter/shell-state.ts';
 import { quoteForReading } from '../text/quoting.ts';
 import { reportError, takeOptions } from './builtin-support.ts';
 
-/** Options of `shopt` that bash has and that change nothing here. */
+/** Bash's `shopt` options that have no effect here. */
 const idle = new Set(
   'assoc_expand_once autocd cdable_vars cdspell checkhash checkjobs checkwinsize cmdhist direxpand dirspell execfail extdebug extquote globasciiranges globskipdots gnu_errfmt histappend histreedit histverify hostcomplete huponexit inherit_errexit interactive_comments lithist localvar_inherit localvar_unset login_shell mailwarn no_empty_cmd_completion patsub_replacement progcomp progcomp_alias promptvars shift_verbose sourcepath varredir_close xpg_echo'.split(
     ' ',
@@ -67,7 +70,7 @@ export const unalias: Builtin = (call) => {
   return status;
 };
 
-/** Simplified: files have no permissions, so that the mask is only remembered. */
+/** Simplified: files have no permissions, so the mask is only stored. */
 export const umask: Builtin = (call) => {
   const { state } = call.shell;
   const [given] = call.args.filter((argument) => argument !== '-p');
@@ -89,7 +92,7 @@ const limits: Readonly<Record<string, string>> = {
   m: 'unlimited',
 };
 
-/** Simplified: limits can be asked for, not set. */
+/** Simplified: limits can be read but not set. */
 export const ulimit: Builtin = (call) => {
   const letter = call.args.find((argument) => argument.startsWith('-'))?.replace(/[-HS]/g, '') || 'f';
   if (!(letter in limits) && letter !== 'a') return reportError(call, `-${letter}: invalid option`, 2);
@@ -113,7 +116,7 @@ export const caller: Builtin = (call) => {
   return 0;
 };
 
-/** Where commands lie is never forgotten here. */
+/** There is no cache of command paths, so `hash` does nothing. */
 export const hash: Builtin = () => 0;
 
 export const enable: Builtin = () => 0;

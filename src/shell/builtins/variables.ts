@@ -10,7 +10,7 @@ import { reportError, takeOptions } from './builtin-support.ts';
 
 const namePattern = /^[A-Za-z_]\w*$/;
 
-/** What the letters of `declare` ask for. */
+/** The attributes that the options of `declare` turn on and off. */
 interface Attributes {
   on: ReadonlySet<string>;
   off: ReadonlySet<string>;
@@ -98,7 +98,7 @@ function setAttributes(variable: Variable, { on, off }: Attributes): void {
   if (off.has('l') || off.has('u')) variable.letters = null;
 }
 
-/** The caller's variable comes back when the function returns. */
+/** Shadows a variable until the function returns. */
 function hide({ shell: { state } }: BuiltinCall, name: string): void {
   const hidden = state.calls.at(-1)?.hidden;
   if (!hidden || hidden.has(name)) return;
@@ -126,7 +126,7 @@ function isWanted(variable: Variable, on: ReadonlySet<string>): boolean {
   return !on.has('i') || variable.integer;
 }
 
-/** Simplified: a function is shown as it was written, not as bash would set it. */
+/** Simplified: a function is printed as it was written, not as bash would reformat it. */
 function showFunctions(call: BuiltinCall, names: readonly string[], on: ReadonlySet<string>): number {
   const { functions } = call.shell.state;
   let status = 0;
@@ -208,7 +208,7 @@ const optionLetters: Readonly<Record<string, keyof ShellOptions>> = {
   E: 'errtrace',
   T: 'functrace',
 };
-/** Options that bash has and that change nothing here. */
+/** Bash's options that have no effect here. */
 const idleLetters = 'bhkptBHP';
 const idleNames = new Set([
   'braceexpand',

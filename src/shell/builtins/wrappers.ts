@@ -1,6 +1,7 @@
 /**
- * Commands that run another one in changed circumstances: `nice`, `nohup`, `stdbuf`. Source: GNU coreutils manual, "Modified command invocation".
- * Simplified: programs here have neither priorities nor buffers, and none is hung up; the command runs as it would without.
+ * Commands that run another command in a modified environment: `nice`, `nohup`, `stdbuf`.
+ * Source: GNU coreutils manual, "Modified command invocation".
+ * Simplified: there are no priorities, buffers or hangups, so the command runs unchanged.
  */
 
 import type { Builtin } from '../interpreter/builtin.ts';
@@ -11,7 +12,7 @@ interface Wrapper {
   name: string;
   short: string;
   long: Readonly<Record<string, string>>;
-  /** What is said without a command; null: it prints what it would change. */
+  /** The error when no command is given, or null if the wrapper then prints its current setting. */
   withoutCommand: string | null;
 }
 

@@ -53,7 +53,7 @@ export const xargs: Builtin = async (call) => {
   return runBatches(call, batches, options.has('t'));
 };
 
-/** What each run gets. */
+/** Splits the input into the arguments for each invocation. */
 function argumentGroups(text: string, options: ParsedOptions, isOneByOne: boolean): string[][] {
   const separator = options.has('0') ? '\0' : separatorOf(options.value('d'));
   const end = options.value('E') ?? (options.value('e') || null);

@@ -1,23 +1,24 @@
 /**
- * `$(( ))`: whole numbers of 64 bits and C's operators over a parsed expression. As in bash, `$x` within an expression is replaced by
- * its text before the expression is read, and a variable's value may itself be an expression. Source: bash(1), ARITHMETIC EVALUATION.
+ * Evaluates `$(( ))`: 64-bit integers with C's operators. As in bash, `$x` is expanded before the expression is parsed,
+ * and a variable's value may itself be an expression.
+ * Source: bash(1), ARITHMETIC EVALUATION.
  */
 import type { ArithmeticExpression, ParsedScript as Script, WordPart } from 'unbash';
 import { parse } from 'unbash';
 
-/** What an expression may touch of the shell. */
+/** The shell's services that an expression may use. */
 export interface ArithmeticScope {
   get(name: string, subscript: string | null): Promise<string | undefined>;
   set(name: string, subscript: string | null, value: string): Promise<void>;
-  /** Text of a word with `$x` or `$( )` in it. */
+  /** Expands a word that contains `$x` or `$( )`. */
   expand(parts: readonly WordPart[]): Promise<string>;
-  /** What `$( )` prints. */
+  /** Runs `$( )` and returns its output. */
   substitute(script: Script): Promise<string>;
-  /** Reports what is wrong with the expression, by throwing. */
+  /** Throws an error about the expression. */
   fail(message: string): never;
 }
 
-/** Values of variables lead to values of variables, but not forever. */
+/** Limits recursion through variables whose values refer to other variables. */
 const MAX_DEPTH = 100;
 
 const wrap = (value: bigint): bigint => BigInt.asIntN(64, value);
@@ -42,7 +43,7 @@ const operations: Readonly<Record<string, (a: bigint, b: bigint) => bigint>> = {
   ',': (_a, b) => b,
 };
 
-/** By squares, cut to 64 bits at every step: `2**1000000000` takes no longer than `2**30`. */
+/** Exponentiation by squaring, truncated to 64 bits at every step, so that `2**1000000000` is fast. */
 function power(base: bigint, exponent: bigint): bigint {
   let result = 1n;
   let square = base;
@@ -59,7 +60,7 @@ export async function evaluateArithmetic(node: ArithmeticExpression, scope: Arit
   return evaluate(node, scope, 0);
 }
 
-/** Value of a text: `let`, subscripts, numbers to compare. */
+/** Parses and evaluates a string, for `let`, subscripts and numeric comparisons. */
 export async function evaluateText(text: string, scope: ArithmeticScope, depth = 0): Promise<bigint> {
   const trimmed = text.trim();
   if (trimmed === '') return 0n;
@@ -115,7 +116,7 @@ function childrenOf(node: ArithmeticExpression): ArithmeticExpression[] {
   }
 }
 
-/** The expression as text, its expansions replaced. */
+/** Prints the expression with its expansions substituted. */
 async function writeOut(node: ArithmeticExpression, scope: ArithmeticScope): Promise<string> {
   switch (node.type) {
     case 'ArithmeticWord':

@@ -1,4 +1,7 @@
-/** `x=1`, `x+=1`, `a[2]=y`, `a=(x [5]=y z)`, `m=([key]=value)`: how values get into variables. Source: bash(1), PARAMETERS. */
+/**
+ * Variable assignments: `x=1`, `x+=1`, `a[2]=y`, `a=(x [5]=y z)`, `m=([key]=value)`.
+ * Source: bash(1), PARAMETERS.
+ */
 import type { ArrayValue, Assignment, Word } from 'unbash';
 import { parse } from 'unbash';
 import {
@@ -12,7 +15,7 @@ import {
 import { keyFor } from './parameters.ts';
 import { createVariable, makeArray, nextIndex } from './variables.ts';
 
-/** Does what an assignment says; the text that was assigned, for `set -x`. Fails for what is read-only. */
+/** Performs an assignment and returns the assigned text for `set -x`. Fails if the variable is read-only. */
 export async function assign(assignment: Assignment, scope: ExpansionScope): Promise<string> {
   const { name, value, index } = assignment;
   const isAdded = assignment.append ?? false;

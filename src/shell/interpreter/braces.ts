@@ -2,12 +2,12 @@
 import type { Word } from 'unbash';
 import { parse } from 'unbash';
 
-/** More words than this are refused: bash would run out of memory, too. */
+/** The limit on the number of resulting words. Bash would run out of memory instead. */
 export const MAX_WORDS = 200_000;
 
 export type Braces = { ok: true; words: Word[] } | { ok: false; error: { kind: 'too-many'; message: string } };
 
-/** The words that a word stands for. They are written out and parsed again. */
+/** Expands a word's braces. The results are printed and parsed again. */
 export function expandBraces(word: Word): Braces {
   if (!word.parts?.some((part) => part.type === 'BraceExpansion')) return { ok: true, words: [word] };
   const counter = { left: MAX_WORDS };
@@ -28,7 +28,7 @@ function wordOf(text: string): Word {
   return parsed?.type === 'Word' ? parsed : { type: 'Word', text: '', value: '', pos: 0, end: 0, parts: [] };
 }
 
-/** Null if they would be too many. */
+/** Returns null if there would be too many words. */
 function alternativesOf(word: Word, counter: { left: number }): string[] | null {
   let texts = [''];
   for (const part of word.parts ?? []) {
@@ -82,7 +82,7 @@ function splitAtCommas(inside: string): string[] {
   return [...alternatives, inside.slice(start)];
 }
 
-/** Null if it is longer than anybody can want. */
+/** Returns null if the range is too long. */
 function braceRange(from: string, to: string, step: number): string[] | null {
   const letters = !/\d/.test(from);
   const first = letters ? from.charCodeAt(0) : Number(from);

@@ -1,4 +1,4 @@
-/** A builtin: a command that may look into and change the shell that runs it. */
+/** A builtin is a command that can read and change the state of the shell that runs it. */
 import type { Assignment } from 'unbash';
 import type { Interpreter } from './interpreter.ts';
 import type { Io } from './io.ts';
@@ -9,7 +9,7 @@ export interface BuiltinCall {
   args: string[];
   io: Io;
   shell: Interpreter;
-  /** Of `declare` and its like: arguments that were written as assignments, by their place. */
+  /** For `declare` and similar builtins, the arguments that were written as assignments, by index. */
   declarations?: ReadonlyMap<number, Assignment>;
 }
 

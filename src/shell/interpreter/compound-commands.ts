@@ -64,7 +64,7 @@ export async function runFor(shell: Interpreter, node: For, io: Io): Promise<num
   return status;
 }
 
-/** A menu on the error output; each answer runs the body. */
+/** Prints a menu to stderr and runs the body for each answer. */
 export async function runSelect(shell: Interpreter, node: Select, io: Io): Promise<number> {
   const words = node.wordlist ? await expandWords(node.wordlist, shell.scope(io)) : [...shell.state.parameters];
   const menu = menuOf(words, Number(shell.state.get('COLUMNS') ?? '80'));
@@ -93,7 +93,7 @@ export async function runSelect(shell: Interpreter, node: Select, io: Io): Promi
   return status;
 }
 
-/** Takes `break` and `continue` that are meant for the loop at hand; true if the loop ends. */
+/** Consumes a `break` or `continue` aimed at the current loop. Returns true if the loop ends. */
 function endsLoop(shell: Interpreter): boolean {
   const unwinding = shell.unwinding;
   if (!unwinding) return false;

@@ -1,4 +1,7 @@
-/** `[[ ... ]]`: its expression evaluated, with patterns, regular expressions and arithmetic. Source: bash(1), Conditional Expressions. */
+/**
+ * Evaluates `[[ ... ]]`, including patterns, regular expressions and arithmetic.
+ * Source: bash(1), Conditional Expressions.
+ */
 import type { TestExpression, Word } from 'unbash';
 import { globPattern } from '../os/glob.ts';
 import { createPattern } from '../regex/pattern.ts';
@@ -14,7 +17,6 @@ import {
 import { elementOf } from './parameters.ts';
 import { type TestScope, testBinary, testUnary } from './test-expression.ts';
 
-/** Is it true? */
 export async function evaluateCondition(
   node: TestExpression,
   scope: ExpansionScope,
@@ -82,7 +84,7 @@ function compare(a: bigint, operator: string, b: bigint): boolean {
   }
 }
 
-/** What matched, and its groups, are then in `BASH_REMATCH`. */
+/** Stores the match and its groups in `BASH_REMATCH`. */
 async function matchesRegex(text: string, right: Word, ignoreCase: boolean, scope: ExpansionScope): Promise<boolean> {
   const compiled = createPattern(parsePosix(await regexSource(right, scope), { extended: true }), {
     ignoreCase,
@@ -97,7 +99,7 @@ async function matchesRegex(text: string, right: Word, ignoreCase: boolean, scop
   return match !== null;
 }
 
-/** What was quoted matches itself. */
+/** Quoted parts match literally. */
 async function regexSource(word: Word, scope: ExpansionScope): Promise<string> {
   if (!word.parts) return word.text;
   let source = '';

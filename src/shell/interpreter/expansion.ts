@@ -1,5 +1,6 @@
 /**
- * From words to arguments, in bash's order: braces, tilde, parameters, commands and arithmetic, word splitting, file names.
+ * Expands words to arguments in bash's order: braces, tilde, parameters, commands and arithmetic, word splitting, file
+ * names.
  * Source: bash(1), EXPANSION.
  */
 import type {
@@ -21,12 +22,12 @@ import { elementOf, expandParameter, type ParameterScope, type ParameterUse, set
 import type { ShellState } from './shell-state.ts';
 import { parameterValue, type ShellInfo } from './special-variables.ts';
 
-/** Ends the command being expanded: `bash: x: unbound variable`. Caught by the interpreter, nowhere else. */
+/** Aborts the command being expanded, as in `bash: x: unbound variable`. Only the interpreter catches it. */
 export class ExpansionError extends Error {
   override name = 'ExpansionError';
 }
 
-/** What expansion needs of the shell around it. */
+/** The shell's services that expansion uses. */
 export interface ExpansionScope {
   state: ShellState;
   files: FileSystem;
@@ -40,7 +41,7 @@ export interface ExpansionScope {
   fail(message: string): never;
 }
 
-/** Longer texts would need more memory than a shell gets. */
+/** The size limit for an expanded string. */
 const MAX_TEXT = 16 * 1024 * 1024;
 
 function checked(text: string, scope: ExpansionScope): string {
@@ -69,7 +70,7 @@ export async function expandWords(words: readonly Word[], scope: ExpansionScope)
   return result;
 }
 
-/** One text, neither split nor matched: the value of an assignment, a redirection's target, the word of `case`. */
+/** Expands a word without splitting or globbing, for assignments, redirection targets and the word of `case`. */
 export async function expandText(word: Word, scope: ExpansionScope): Promise<string> {
   return checked(textOf(await fragmentsOf(word, scope)), scope);
 }
@@ -112,7 +113,7 @@ export function arithmeticValue(text: string, scope: ExpansionScope): Promise<bi
   return evaluateText(text, arithmeticScope(scope));
 }
 
-/** How parameters see the shell. */
+/** Creates the scope for parameter expansion. */
 export function parameterScope(scope: ExpansionScope): ParameterScope {
   return {
     state: scope.state,
@@ -151,7 +152,7 @@ function arithmeticScope(scope: ExpansionScope): ArithmeticScope {
   };
 }
 
-/** Within an expression quotes count for nothing. */
+/** Quotes are ignored inside an arithmetic expression. */
 async function arithmeticFragments(parts: readonly WordPart[], scope: ExpansionScope): Promise<Fragment[]> {
   const fragments: Fragment[] = [];
   for (const part of parts) {
@@ -164,7 +165,7 @@ async function arithmeticFragments(parts: readonly WordPart[], scope: ExpansionS
 
 // --- parts --------------------------------------------------------------------------------------------------------
 
-/** A word as fragments, braces aside. */
+/** Expands a word to fragments, without brace expansion. */
 export async function fragmentsOf(word: Word, scope: ExpansionScope): Promise<Fragment[]> {
   if (!word.parts) return withTilde(word.text, word.value, scope.state);
   const fragments: Fragment[] = [];
@@ -183,7 +184,7 @@ function withTilde(source: string, value: string, state: ShellState): Fragment[]
     { '+': state.cwd, '-': state.get('OLDPWD'), root: '/root', docker: '/home/docker', '': state.get('HOME') ?? '/' }[
       found[1] ?? ''
     ];
-  // A backslash in the source meant the character after it.
+  // A backslash in the source escapes the next character.
   if (!found || home === undefined || home === null)
     return value === source ? [{ kind: 'plain', text: value }] : escapedFragments(source, value);
   return [
@@ -192,7 +193,7 @@ function withTilde(source: string, value: string, state: ShellState): Fragment[]
   ];
 }
 
-/** What was escaped is as good as quoted. */
+/** Escaped characters count as quoted. */
 function escapedFragments(source: string, value: string): Fragment[] {
   return [{ kind: source.includes('\\') ? 'quoted' : 'plain', text: value }];
 }
@@ -281,7 +282,7 @@ async function expansionText(part: WordPart, scope: ExpansionScope): Promise<str
   }
 }
 
-/** Without the line feeds at its end. */
+/** Strips trailing newlines. */
 function withoutLastLines(text: string): string {
   let end = text.length;
   while (end > 0 && text[end - 1] === '\n') end--;

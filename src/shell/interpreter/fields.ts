@@ -1,6 +1,6 @@
 /**
- * Pieces of expanded words and how they become arguments: split at the separators of `IFS`, matched against file names.
- * Text is carried as fragments that remember where it came from, because only unquoted results are split.
+ * Turns the pieces of expanded words into arguments by splitting at `IFS` and matching file names. Text is carried as
+ * fragments that record their origin, because only unquoted expansions are split.
  */
 import { escapePattern, unescapePattern } from '../os/glob.ts';
 
@@ -14,13 +14,13 @@ export type Fragment =
   | { kind: 'break' }
   | { kind: 'empty' };
 
-/** A finished word: its text for the case that no file matches, and the pattern for the case that one might. */
+/** A finished word: its glob pattern, and the text to use if no file matches. */
 export interface Field {
   text: string;
   pattern: string;
 }
 
-/** One text of fragments, neither split nor matched. */
+/** Joins fragments without splitting or globbing. */
 export function textOf(fragments: readonly Fragment[]): string {
   let text = '';
   for (const part of fragments) {
@@ -31,7 +31,7 @@ export function textOf(fragments: readonly Fragment[]): string {
   return text;
 }
 
-/** A pattern of fragments: what was quoted has lost its wildcards. */
+/** Joins fragments into a pattern, escaping the wildcards of quoted text. */
 export function patternOf(fragments: readonly Fragment[]): string {
   let pattern = '';
   for (const part of fragments) {
@@ -90,7 +90,8 @@ function splitText(text: string, separators: string): (string | null)[] {
       continue;
     }
     const isBlank = char === ' ' || char === '\t' || char === '\n';
-    // A run of blanks is one separator; any other one, blanks around it included, stands for itself, so that two hold an empty field.
+    // A run of whitespace is one separator. Every other separator counts on its own, with the whitespace around it, so
+    // two in a row enclose an empty field.
     if (isOpen) pieces.push(text.slice(start, i), null);
     else if (isBlank) {
       if (pieces.length === 0) pieces.push(null);

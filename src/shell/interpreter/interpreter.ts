@@ -1,8 +1,9 @@
 /**
- * Runs syntax trees the way bash does. Here is what a shell is - its services, its state, where it is in what it runs - and how lists go on from
- * command to command; each kind of command has its module: `simple-command.ts`, `compound-commands.ts`, `pipeline.ts`, `subshell.ts`, `substitution.ts`;
- * `invocation.ts` finds what a command's words call, `job-control.ts` runs it where Ctrl-Z can stop it.
- * Everything waits in virtual time only; an interrupt (Ctrl-C) ends the whole line, a broken pipe ends its stage.
+ * Runs syntax trees as bash does. This file holds the shell's services, state and execution point, and runs lists of
+ * commands. Each kind of command has its own module: `simple-command.ts`, `compound-commands.ts`, `pipeline.ts`,
+ * `subshell.ts`, `substitution.ts`. `invocation.ts` resolves a command's name, and `job-control.ts` runs it so that
+ * Ctrl-Z can stop it.
+ * All waiting is in virtual time. Ctrl-C ends the whole line, and a broken pipe ends its stage.
  * Source of the behaviour: bash(1), POSIX.1-2024 Shell Command Language.
  */
 import type { AndOr, Assignment, CommandNode, ParsedScript, PipelineNode, Statement } from 'unbash';
@@ -29,57 +30,57 @@ import { parseShell } from './syntax.ts';
 import { testScope } from './test-scope.ts';
 import { runTrap } from './traps.ts';
 
-/** What all shells of a host share. */
+/** The services that all shells of a host share. */
 export interface ShellServices {
-  /** Its files are `devices`. */
+  /** The host, with `devices` as its file system. */
   host: HostContext;
   devices: DeviceFiles;
   programs: ReadonlyMap<string, Program>;
   builtins: ReadonlyMap<string, Builtin>;
-  /** What runs in the background: one list for a shell and its subshells. */
+  /** The job table, which a shell shares with its subshells. */
   jobs: JobTable;
   /** Shells by process number, for `kill $$`. */
   shells: Map<number, Interpreter>;
-  /** What has been done since somebody else had a turn, and how many subshells are alive. */
+  /** The work done since the last yield, and the number of live subshells. */
   pace: Pace;
 }
 
-/** Why the commands that follow are skipped. */
+/** The reason why the following commands are skipped. */
 export type Unwinding =
   | { kind: 'break' | 'continue'; levels: number }
   | { kind: 'return' }
   | { kind: 'exit' }
   | { kind: 'interrupt' };
 
-/** Where a shell is in what it runs. */
+/** The shell's position in the code that it runs. */
 export interface ExecutionPoint {
-  /** The text that is being run: a job is called by its part of it. */
+  /** The source being run. A job is named after its part of it. */
   source: string;
-  /** Where in it the command at hand begins. */
+  /** The offset of the current command in `source`. */
   offset: number;
-  /** The command at hand. */
+  /** The current command. */
   command: string;
   functionDepth: number;
   loopDepth: number;
-  /** Of `source` and its like in this shell. */
+  /** The nesting depth of `source` and similar builtins in this shell. */
   sourceDepth: number;
-  /** Sources within sources, those of the shells around this one among them. */
+  /** The nesting depth of sources, including those of the parent shells. */
   nesting: number;
   /** Inside a condition `set -e` does not apply. */
   conditionDepth: number;
 }
 
-/** `eval` and `source` within each other. */
+/** The nesting limit for `eval` and `source`. */
 const MAX_SOURCE_DEPTH = 500;
 
 export class Interpreter {
   readonly services: ShellServices;
   readonly state: ShellState;
   unwinding: Unwinding | null = null;
-  /** Traps whose signals have come. */
+  /** Traps whose signals have arrived. */
   readonly pendingTraps: string[] = [];
   readonly runningTraps = new Set<string>();
-  /** The shell of a terminal itself: its commands can be stopped. */
+  /** True for a terminal's top-level shell, whose commands can be suspended. */
   isMain = false;
   readonly at: ExecutionPoint = {
     source: '',
@@ -93,7 +94,7 @@ export class Interpreter {
   };
   /** Status of the last `$(...)`, which is that of `A=$(...)`. */
   substitutionStatus: number | null = null;
-  /** What runs behind `<(...)` and `>(...)` of the command at hand. */
+  /** The current command's process substitutions. */
   processes: { end: () => void }[] = [];
   #startedMs: number;
   #ownPid: number | null = null;
@@ -104,7 +105,7 @@ export class Interpreter {
     this.#startedMs = services.host.clock.now();
   }
 
-  /** A subshell: sees everything, changes nothing here. */
+  /** Creates a subshell with a copy of this shell's state. */
   fork(services: ShellServices = this.services): Interpreter {
     const child = new Interpreter(services, this.state.fork());
     child.at.source = this.at.source;
@@ -115,7 +116,7 @@ export class Interpreter {
     return child;
   }
 
-  /** This shell with other services: what is set there is set here. */
+  /** Creates an interpreter that shares this shell's state but uses other services. */
   alike(services: ShellServices): Interpreter {
     const twin = new Interpreter(services, this.state);
     twin.at.source = this.at.source;
@@ -123,7 +124,7 @@ export class Interpreter {
     return twin;
   }
 
-  /** A shell of its own: `bash -c`. */
+  /** Creates a separate shell, as for `bash -c`. */
   forkShell(jobs: JobTable): Interpreter {
     const child = this.fork({ ...this.services, jobs });
     child.state.shellPid = jobs.takePid();
@@ -160,7 +161,7 @@ export class Interpreter {
     }
   }
 
-  /** `source`: `return` ends it. */
+  /** Runs a file for `source`, so that `return` ends it. */
   async runSourced(source: string, io: Io): Promise<number> {
     this.at.sourceDepth++;
     let status = await this.runSource(source, io);
@@ -188,7 +189,7 @@ export class Interpreter {
     return runArguments(this, argv, io, skipFunctions, declarations);
   }
 
-  /** Skips what follows; loops, functions and shells catch what is meant for them. */
+  /** Skips the following commands until a loop, function or shell catches the unwinding. */
   unwind(unwinding: Unwinding): void {
     this.unwinding = unwinding;
   }
@@ -218,12 +219,12 @@ export class Interpreter {
     return this.#ownPid;
   }
 
-  /** A subshell has come to its end: nobody can send it a signal any more. */
+  /** Releases the PID of a finished subshell, so that it can no longer be signalled. */
   giveUpPid(): void {
     if (this.#ownPid !== null) this.services.shells.delete(this.#ownPid);
   }
 
-  /** Ends what was started for `<(...)` and `>(...)` since there were `before` of them. */
+  /** Ends all process substitutions except the first `before`. */
   endProcesses(before: number): void {
     for (const { end } of this.processes.splice(before)) end();
   }
@@ -234,7 +235,7 @@ export class Interpreter {
     return status;
   }
 
-  /** What expansion sees of this shell. */
+  /** Creates the scope for expansions in this shell. */
   scope(io: Io): ExpansionScope {
     return {
       state: this.state,
@@ -255,7 +256,7 @@ export class Interpreter {
     };
   }
 
-  /** How complaints begin: a script, and what `bash -c` runs, say in which line. */
+  /** The prefix of error messages. In a script or `bash -c` it includes the line number. */
   get errorPrefix(): string {
     return this.state.isInteractive ? 'bash' : `${this.state.name}: line ${this.lineNumber}`;
   }
@@ -302,7 +303,7 @@ export class Interpreter {
     return this.run(statement.command, io);
   }
 
-  /** A pipeline, or several with `&&` and `||`: sets `$?`, and sees failures. */
+  /** Runs a pipeline or an `&&`/`||` list, sets `$?` and handles failure. */
   async run(node: PipelineNode | AndOr, io: Io): Promise<number> {
     try {
       const status = this.setStatus(await this.runNode(node, io));
@@ -318,7 +319,7 @@ export class Interpreter {
     }
   }
 
-  /** What `set -e` and the trap ERR are for. What fails within a group has been seen there. */
+  /** Applies `set -e` and the ERR trap. A failure inside a group was already handled there. */
   async failed(node: PipelineNode | AndOr, io: Io): Promise<void> {
     const isGroup = !['Command', 'Pipeline', 'Subshell', 'TestCommand', 'ArithmeticCommand'].includes(node.type);
     const hearsErrors = this.state.options.errtrace || (this.at.functionDepth === 0 && this.state.traps.has('ERR'));
@@ -331,7 +332,7 @@ export class Interpreter {
     return node.type === 'Pipeline' ? runPipeline(this, node, io) : this.runSingle(node, io);
   }
 
-  /** A pipeline of one command has a status to remember, too. */
+  /** A single command also records its status as a pipeline's. */
   async runSingle(node: CommandNode, io: Io): Promise<number> {
     const status = await this.runCommand(node, io);
     if (node.type === 'Command' || node.type === 'Subshell' || node.type === 'TestCommand')
@@ -353,7 +354,7 @@ export class Interpreter {
     return status;
   }
 
-  /** Runs what is asked for its status: failures in it are no failures. */
+  /** Runs a condition, in which failures trigger neither `set -e` nor the ERR trap. */
   async runCondition(run: () => Promise<number>): Promise<number> {
     this.at.conditionDepth++;
     try {
@@ -411,13 +412,13 @@ export class Interpreter {
   }
 }
 
-/** A `RangeError` is the platform's word for what is nested too deeply or has become too long. */
+/** JavaScript throws `RangeError` for a stack overflow or a string that is too long. */
 function reasonOf(error: Error): string {
   if (error instanceof ExpansionError) return error.message;
   return error instanceof TooCostlyError ? 'pattern: memory exhausted' : 'xrealloc: cannot allocate memory';
 }
 
-/** `!` looks at the status itself; of `&&` and `||` the last command has been seen. */
+/** `!` consumes the status itself, and the last command of an `&&`/`||` list was already handled. */
 function isTested(node: PipelineNode | AndOr): boolean {
   return node.type === 'AndOr' || (node.type === 'Pipeline' && isNegated(node));
 }

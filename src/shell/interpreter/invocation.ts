@@ -1,4 +1,7 @@
-/** What is called by a command's words: a function, something built in, a program, or a script. Source: bash(1), COMMAND EXECUTION. */
+/**
+ * Resolves a command's name to a function, a builtin, a program or a script, and runs it.
+ * Source: bash(1), COMMAND EXECUTION.
+ */
 import type { Assignment } from 'unbash';
 import { whenAborted } from '../os/cancel.ts';
 import { INTERRUPTED, NOT_EXECUTABLE, NOT_FOUND } from '../os/exit-status.ts';
@@ -15,16 +18,16 @@ import { runTrap } from './traps.ts';
 
 const MAX_FUNCTION_DEPTH = 1000;
 
-/** A program has this many turns after an interrupt to say its last words; then it is no longer listened to. */
+/** The number of turns that a program gets to finish writing after an interrupt. Later output is discarded. */
 const LAST_WORDS_TURNS = 500;
 
-/** What a command that is a file would do in a process of its own, and so can be stopped. */
+/** Builtins that are separate processes on a real host, and so can be suspended. */
 const ownProcess = new Set(['bash', 'env', 'sh', 'sudo', 'timeout', 'watch', 'xargs']);
 
-/** Programs that Ctrl-C does not kill: they end by themselves, with a status of their own. */
+/** Programs that catch Ctrl-C and exit with their own status. */
 const catchers = new Set(['docker', 'docker-compose', 'ping', 'watch']);
 
-/** Those that end as the program does that they run. */
+/** Wrappers that react to Ctrl-C as the program that they run does. */
 const carriers = new Set(['sudo', 'timeout']);
 
 function catchesInterrupt(shell: Interpreter, [name = '', ...args]: readonly string[]): boolean {
@@ -141,7 +144,7 @@ async function runProgram(shell: Interpreter, program: Program, args: string[], 
   }
 }
 
-/** A command that is neither built in nor installed: a script by its path, or nothing. */
+/** Runs a script by its path, or reports that the command was not found. */
 async function runFile(shell: Interpreter, name: string, args: string[], io: Io): Promise<number> {
   if (!name.includes('/')) {
     if (shell.state.functions.has('command_not_found_handle'))

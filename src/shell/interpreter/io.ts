@@ -1,8 +1,8 @@
-/** Where a command reads and writes, and what interrupts it. Redirections and pipes make a changed copy. */
+/** A command's streams and its interrupt signal. Redirections and pipes create a modified copy. */
 import type { CancelSignal } from '../../protocol/api.ts';
 import type { InputStream, OutputStream } from '../process.ts';
 
-/** A numbered stream: a file opened by `exec 3<file` can be read, one opened by `exec 3>file` written; neither: it is closed. */
+/** A file descriptor. `exec 3<file` gives it an input and `exec 3>file` an output. With neither, it is closed. */
 export interface Descriptor {
   input?: InputStream;
   output?: OutputStream;
@@ -15,11 +15,14 @@ export interface Io {
   signal: CancelSignal;
   /** Descriptors above 2. */
   others?: ReadonlyMap<number, Descriptor>;
-  /** What `exec` has changed for the commands that follow; a redirected group hands on what it did not redirect itself. */
+  /**
+   * The descriptors that `exec` changed for later commands. A redirected group passes on those that it did not redirect
+   * itself.
+   */
   changed?: Map<number, Descriptor>;
 }
 
-/** The stream behind a number; undefined if it is not open. */
+/** Returns the descriptor with this number, or undefined if it is not open. */
 export function descriptorOf(io: Io, number: number): Descriptor | undefined {
   if (number === 0) return { input: io.stdin };
   if (number === 1) return { output: io.stdout };
@@ -27,7 +30,7 @@ export function descriptorOf(io: Io, number: number): Descriptor | undefined {
   return io.others?.get(number);
 }
 
-/** A copy in which a number has another stream. */
+/** Returns a copy with one descriptor replaced. */
 export function withDescriptor(io: Io, number: number, descriptor: Descriptor, closed: Required<Descriptor>): Io {
   if (number === 0) return { ...io, stdin: descriptor.input ?? closed.input };
   if (number === 1) return { ...io, stdout: descriptor.output ?? closed.output };

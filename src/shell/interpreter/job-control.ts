@@ -1,4 +1,7 @@
-/** Jobs: what runs in the background, and what of a terminal's line Ctrl-Z can stop. Source: bash(1), JOB CONTROL. */
+/**
+ * Job control: starts background jobs, and runs a terminal's commands so that Ctrl-Z can suspend them.
+ * Source: bash(1), JOB CONTROL.
+ */
 import type { Statement } from 'unbash';
 import { CancelSource } from '../os/cancel.ts';
 import { INTERRUPTED, STOPPED } from '../os/exit-status.ts';
@@ -12,7 +15,7 @@ import { mayFork } from './pace.ts';
 import { cannotFork, untilFinished } from './subshell.ts';
 import { signalShell } from './traps.ts';
 
-/** `command &`: a subshell of its own, which reads nothing and does not hear Ctrl-C. */
+/** `command &` runs in a subshell that has no input and does not receive Ctrl-C. */
 export function startJob(shell: Interpreter, { command, pos, end }: Statement, io: Io): number {
   const { jobs } = shell.services;
   if (jobs.isFull || !mayFork(shell, 1)) return cannotFork(shell, io);
@@ -45,12 +48,12 @@ export function startJob(shell: Interpreter, { command, pos, end }: Statement, i
   return shell.setStatus(0);
 }
 
-/** The same host, whose clock and network wait while the job is stopped. */
+/** Returns services whose clock and network pause while the job is stopped. */
 function behind(shell: Interpreter, gate: Gate): ShellServices {
   return { ...shell.services, host: gatedHost(shell.services.host, gate) };
 }
 
-/** In the shell of a terminal: runs something that Ctrl-Z can stop. Elsewhere it simply runs. */
+/** Runs a command as the foreground job in a terminal's shell, and directly anywhere else. */
 export async function inForeground(
   shell: Interpreter,
   text: string,
@@ -75,11 +78,11 @@ export async function inForeground(
   return waitInForeground(shell, job, io);
 }
 
-/** Until it ends or is stopped. */
+/** Waits until the job exits or is stopped. */
 export async function waitInForeground(shell: Interpreter, job: Job, io: Io): Promise<number> {
   const { jobs } = shell.services;
   jobs.foreground = job;
-  // Ctrl-C ends a job through its own signal, and its last words are waited for.
+  // Ctrl-C ends a job through the job's own signal, and the shell waits for its remaining output.
   const event = await jobs.wait(job, new CancelSource().signal);
   jobs.foreground = null;
   if (event.kind !== 'stopped') return event.kind === 'ended' ? event.status : INTERRUPTED;

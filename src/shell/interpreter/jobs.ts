@@ -1,6 +1,7 @@
 /**
- * Commands that the shell does not wait for: what `&` starts or Ctrl-Z stops, what `jobs` lists and `fg`, `bg`, `wait` and `kill` take.
- * Source: bash(1), JOB CONTROL. Simplified: process numbers are the shell's own.
+ * The job table: commands that `&` started or Ctrl-Z stopped, for `jobs`, `fg`, `bg`, `wait` and `kill`.
+ * Source: bash(1), JOB CONTROL.
+ * Simplified: the shell assigns its own PIDs.
  */
 import type { CancelSignal } from '../../protocol/api.ts';
 import { CancelSource, whenAborted } from '../os/cancel.ts';
@@ -8,7 +9,7 @@ import { signalDescription, signalNumbers } from '../os/signals.ts';
 import { Gate } from '../os/suspend-gate.ts';
 
 export interface Job {
-  /** Its number in the list; 0 as long as it is in the foreground. */
+  /** The job number, or 0 while it is in the foreground. */
   id: number;
   readonly pid: number;
   /** As it was typed, without the `&`. */
@@ -20,29 +21,29 @@ export interface Job {
   /** Null while it runs or is stopped. */
   status: number | null;
   isStopped: boolean;
-  /** Jobs stopped later have a higher one: `%+` is the one stopped last. */
+  /** Increases with each stop. `%+` is the job that was stopped last. */
   stopOrder: number;
   /** Number of the signal that ended it. */
   signal: number | null;
-  /** Ctrl-C does not end it: it hears of it and ends by itself, and the line goes on. */
+  /** True if the job handles Ctrl-C and exits by itself, after which the line continues. */
   catchesInterrupt: boolean;
 }
 
-/** What the one that waits for a job learns. */
+/** The result of waiting for a job. */
 export type JobEvent = { kind: 'ended'; status: number } | { kind: 'stopped' } | { kind: 'interrupted' };
 
-/** Of a job: takes a signal for which its shell has a trap; false if it has none. */
+/** Delivers a signal to a job's trap. Returns false if its shell has no trap for the signal. */
 export type Deliver = (signal: number) => boolean;
 
 const FIRST_PID = 2001;
 
-/** So many jobs may be alive at once: a fork bomb does not go off. */
+/** The limit on live jobs, which defuses fork bombs. */
 export const MAX_JOBS = 500;
 
 export class JobTable {
-  /** A terminal's shell says when jobs begin and end. */
+  /** An interactive shell reports when jobs start and end. */
   isInteractive = false;
-  /** What Ctrl-Z stops. */
+  /** The job that Ctrl-Z stops. */
   foreground: Job | null = null;
   readonly #jobs: Job[] = [];
   #stops = 0;
@@ -51,7 +52,7 @@ export class JobTable {
   readonly #stopListeners = new Map<Job, () => void>();
   /** Statuses of jobs that are no longer listed, for a late `wait`. */
   readonly #remembered = new Map<number, number>();
-  /** Process numbers are taken from here; tables of one host share it. */
+  /** The PID counter, which all job tables of a host share. */
   readonly pids: { next: number };
 
   constructor(pids: { next: number } = { next: FIRST_PID }) {
@@ -63,7 +64,7 @@ export class JobTable {
     return this.pids.next++;
   }
 
-  /** Starts a job in the background; `run` gets what ends and what stops it. */
+  /** Starts a background job. `run` receives its cancel signal and its suspend gate. */
   start(text: string, run: (signal: CancelSignal, gate: Gate) => Promise<number>, deliver?: Deliver): Job {
     const job = this.create(text, new CancelSource(), run);
     if (deliver) this.#delivers.set(job, deliver);
@@ -105,7 +106,7 @@ export class JobTable {
     return this.#jobs;
   }
 
-  /** More cannot be started now. */
+  /** True if no more jobs can be started. */
   get isFull(): boolean {
     return this.#jobs.filter(({ status }) => status === null).length >= MAX_JOBS;
   }
@@ -142,7 +143,7 @@ export class JobTable {
     if (signal !== signalNumbers.KILL && this.#delivers.get(job)?.(signal)) return;
     job.signal = signal;
     job.source.abort(signal === signalNumbers.TERM);
-    // What is stopped ends at once when it is killed, but keeps other signals for later.
+    // A stopped job dies at once on SIGKILL, but holds other signals until it resumes.
     if (signal === signalNumbers.KILL || job.isStopped) this.resume(job);
   }
 
@@ -165,7 +166,7 @@ export class JobTable {
     job.gate.open();
   }
 
-  /** Ends with the job, when it is stopped, or when the signal comes. */
+  /** Resolves when the job exits or stops, or when the signal is aborted. */
   async wait(job: Job, signal: CancelSignal): Promise<JobEvent> {
     if (job.status !== null) return { kind: 'ended', status: job.status };
     if (signal.aborted) return { kind: 'interrupted' };
@@ -183,7 +184,7 @@ export class JobTable {
     return event;
   }
 
-  /** It is no longer listed. */
+  /** Removes a job from the table. */
   forget(job: Job): void {
     const index = this.#jobs.indexOf(job);
     if (index >= 0) this.#jobs.splice(index, 1);
@@ -203,7 +204,7 @@ export class JobTable {
     return `[${job.id}]${marker} ${isLong ? `${job.pid} ` : ' '}${stateOf(job).padEnd(24)}${command}\n`;
   }
 
-  /** Lines about jobs that have ended since the last time; they are then no longer listed. */
+  /** Returns the status lines of jobs that ended since the last call, and removes those jobs. */
   takeEnded(): string {
     const ended = this.#jobs.filter(({ status }) => status !== null);
     const lines = ended.map((job) => this.line(job)).join('');

@@ -1,30 +1,32 @@
-/** How fast shells may go: none may stop the world by looping without waiting, or by starting subshells without end. */
+/** Limits how much work shells do, so that neither a busy loop nor a fork bomb can block the simulation. */
 
 import { effort } from '../regex/pike-vm.ts';
 import type { Interpreter } from './interpreter.ts';
 import type { Io } from './io.ts';
 
-/** What has been done since somebody else had a turn. All shells of a host rest at once, however many they are. */
+/** The work done since the last yield. All shells of a host yield together. */
 export interface Pace {
   steps: number;
   resting: Promise<void> | null;
-  /** Lets time pass for them, whatever job is stopped. */
+  /** Sleeps on the host's clock, even if a job is stopped. */
   rest(): Promise<void>;
   /** Subshells alive. */
   forks: number;
-  /** There were too many: none can be started until nearly all are gone. */
+  /** Set when the subshell limit is hit. No more can start until nearly all have ended. */
   isFull: boolean;
 }
 
-/** Commands that never wait for anything let a millisecond of virtual time pass every so many, or after so much matching of patterns. */
+/**
+ * Commands that never wait sleep for a virtual millisecond after this many steps, or after this much pattern matching.
+ */
 const STEPS_PER_MILLISECOND = 500;
 const EFFORT_PER_MILLISECOND = 2_000_000;
 
-/** Subshells alive at once. */
+/** The limit on live subshells. */
 const MAX_FORKS = 1000;
 const FEW_FORKS = 10;
 
-/** Lets others have a turn from time to time: to be called with every command and every round of a loop. */
+/** Yields from time to time. Call it for every command and every loop iteration. */
 export async function keepPace(shell: Interpreter, io: Io): Promise<void> {
   const { pace } = shell.services;
   if (io.stdout.whenReady) await io.stdout.whenReady(io.signal);
@@ -37,7 +39,7 @@ export async function keepPace(shell: Interpreter, io: Io): Promise<void> {
   await pace.resting;
 }
 
-/** Can so many subshells be started now? */
+/** Returns true if `count` more subshells may start. */
 export function mayFork(shell: Interpreter, count: number): boolean {
   const { pace } = shell.services;
   if (pace.forks + count > MAX_FORKS) pace.isFull = true;

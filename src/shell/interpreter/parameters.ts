@@ -10,7 +10,7 @@ import type { ShellState } from './shell-state.ts';
 import { arrayOf, joined, parameterValue, type ShellInfo } from './special-variables.ts';
 import { createVariable, keysOf, nextIndex, type Variable, valuesOf } from './variables.ts';
 
-/** What an expansion of parameters needs: how words within it are expanded, among other things. */
+/** The shell's services that parameter expansion uses, including the expansion of nested words. */
 export interface ParameterScope {
   state: ShellState;
   info: ShellInfo;
@@ -26,13 +26,13 @@ export interface ParameterUse {
   part?: ParameterExpansionPart;
 }
 
-/** What a parameter stands for: one value or none, or a list. */
+/** A parameter's value: unset, one string or a list. */
 interface ResolvedParameter {
-  /** For messages. */
+  /** The name to use in error messages. */
   label: string;
   values: string[];
   list: '@' | '*' | null;
-  /** Where `:=` puts its value. */
+  /** The setter for `:=`. */
   assign: ((value: string) => Promise<boolean>) | null;
   /** Subscripts of the values, where it is an array. */
   keys: string[] | null;
@@ -40,7 +40,7 @@ interface ResolvedParameter {
   variable: Variable | null;
 }
 
-/** Fragments of an expansion. */
+/** Expands a parameter to fragments. */
 export async function expandParameter(
   use: ParameterUse,
   isQuoted: boolean,
@@ -64,7 +64,7 @@ export async function expandParameter(
   return fragmentsOfParameter(resolved, await operate(resolved, operation, part, scope), isQuoted, scope);
 }
 
-/** `$name`, without more ado. */
+/** Expands a plain `$name`. */
 function plainFragments(name: string, isQuoted: boolean, scope: ParameterScope): Fragment[] {
   if (name === '@' || name === '*') return listFragments(scope.state.parameters, name, isQuoted, scope);
   const value = parameterValue(name, scope.state, scope.info);
@@ -149,7 +149,7 @@ async function resolveSubscript(
   };
 }
 
-/** A variable as an array; the shell's own arrays among them. */
+/** Returns a variable as an array, including the shell's special arrays. */
 function arrayVariable(name: string, state: ShellState): Variable | null {
   const variable = state.variable(name);
   if (variable) return variable;
@@ -177,7 +177,7 @@ export async function keyFor(
   return fromEnd < 0 ? scope.fail(`${name}: bad array subscript`) : String(fromEnd);
 }
 
-/** `name[subscript]` as a reader: arithmetic, `[[ -v ]]`. */
+/** Reads `name[subscript]`, for arithmetic and `[[ -v ]]`. */
 export async function elementOf(name: string, subscript: string, scope: ParameterScope): Promise<string | undefined> {
   const variable = arrayVariable(name, scope.state);
   return elementAt(variable, await keyFor(variable, name, subscript, scope));
@@ -193,7 +193,7 @@ export async function setElement(
   return scope.state.setElement(name, await keyFor(scope.state.variable(name), name, subscript, scope), value);
 }
 
-/** `${!name}`: what the value names. */
+/** `${!name}`: indirect expansion. */
 async function indirect(part: ParameterExpansionPart, scope: ParameterScope): Promise<ResolvedParameter> {
   const reference = scope.state.variables.get(part.parameter);
   if (reference?.isReference)
@@ -264,7 +264,7 @@ async function expandDefault(
   }
 }
 
-/** Words given instead: within quotes they are quoted; else what was not quoted among them is split. */
+/** Adjusts a default or alternative word. Inside quotes it is quoted, and otherwise its unquoted parts are split. */
 function inserted(fragments: Fragment[], isQuoted: boolean): Fragment[] {
   if (isQuoted)
     return fragments.map((part) =>
@@ -316,7 +316,7 @@ function removeMatch(value: string, operator: string, pattern: GlobPattern): str
   return value.slice(0, value.length - (pattern.suffix(value, length) ?? 0));
 }
 
-/** An unquoted `&` in the replacement is what was found. */
+/** An unquoted `&` in the replacement stands for the match. */
 function replaceMatch(
   value: string,
   operator: string,
@@ -410,7 +410,7 @@ function changeCase(value: string, operator: string, pattern: GlobPattern | null
     .join('');
 }
 
-/** `${x@Q}` and its like. */
+/** The `${x@Q}` family of transformations. */
 function transform(
   resolved: ResolvedParameter,
   operator: string,
@@ -465,7 +465,7 @@ export function attributeLetters(variable: Variable): string {
   return letters.map(([on, letter]) => (on ? letter : '')).join('');
 }
 
-/** `declare -p`: a line that would declare the variable anew. */
+/** Returns the line that `declare -p` prints for a variable. */
 export function declaration(name: string, variable: Variable): string {
   const quoted = (text: string): string =>
     /[\n\t\x00-\x1f]/.test(text) ? quoteForReading(text) : `"${text.replace(/["$`\\]/g, '\\$&')}"`;

@@ -60,7 +60,7 @@ export function isNegated(node: Pipeline): boolean {
   return node.prefixes.filter((prefix) => prefix.type === 'Negation').length % 2 === 1;
 }
 
-/** What `time` reports. Simplified: commands here use no processor time. */
+/** Formats the report of `time`. Simplified: commands use no CPU time. */
 function timeReport(elapsedMs: number): string {
   const seconds = (elapsedMs % 60000) / 1000;
   return `\nreal\t${Math.floor(elapsedMs / 60000)}m${seconds.toFixed(3)}s\nuser\t0m0.000s\nsys\t0m0.000s\n`;

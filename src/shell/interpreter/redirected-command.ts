@@ -1,11 +1,11 @@
-/** Commands whose streams go elsewhere: for themselves, or with `exec` for all that follow. */
+/** Applies redirections to one command, or with `exec` to all later commands. */
 import type { Redirection } from 'unbash';
 import { nowhere, TextInput } from '../os/streams.ts';
 import type { Interpreter } from './interpreter.ts';
 import { type Descriptor, type Io, withDescriptor } from './io.ts';
 import { openRedirections } from './redirection.ts';
 
-/** Runs something with these redirections; 1 if one cannot be opened. */
+/** Runs a command with these redirections. Returns 1 if one cannot be opened. */
 export async function redirected(
   shell: Interpreter,
   redirects: readonly Redirection[],
@@ -21,13 +21,13 @@ export async function redirected(
   const before = shell.processes.length;
   const status = await run(opened.io);
   shell.endProcesses(before);
-  // What `exec` changed within stays, but for what the redirection puts back.
+  // Changes made by `exec` inside persist, except on the descriptors that this redirection restores.
   for (const [number, descriptor] of opened.io.changed ?? [])
     if (!opened.numbers.has(number)) keepDescriptor(io, number, descriptor);
   return status;
 }
 
-/** `exec 3>file`: changes where all that follows reads and writes. */
+/** `exec 3>file` redirects all later commands. */
 export async function redirectPermanently(
   shell: Interpreter,
   redirects: readonly Redirection[],

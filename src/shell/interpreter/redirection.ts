@@ -118,7 +118,7 @@ function duplicate(source: string, io: Io): Stream {
   return found ? { ok: true, descriptor: found } : failed(`${source}: Bad file descriptor`);
 }
 
-/** `/dev/fd/3` and its like. */
+/** Resolves a device path such as `/dev/fd/3`. */
 function device(target: string, io: Io): Descriptor | undefined | null {
   const number =
     /^\/dev\/fd\/(\d+)$/.exec(target)?.[1] ?? { '/dev/stdin': '0', '/dev/stdout': '1', '/dev/stderr': '2' }[target];

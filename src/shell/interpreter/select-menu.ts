@@ -1,4 +1,4 @@
-/** The menu of `select`, in as many columns as bash makes of it. */
+/** Lays out the menu of `select` in the same columns as bash. */
 
 /** Lines of the menu. */
 export function menuOf(words: readonly string[], width: number): string {

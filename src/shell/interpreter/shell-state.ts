@@ -1,6 +1,6 @@
 /**
- * What a shell remembers between commands: variables, functions, the working directory, options, traps, the last exit status.
- * A subshell - a stage of a pipeline, `( )`, `$( )` - works on a copy, so that nothing it changes comes back.
+ * The state that a shell keeps between commands: variables, functions, working directory, options, traps and the last
+ * exit status. A subshell (a pipeline stage, `( )`, `$( )`) works on a copy, so its changes are not visible outside.
  */
 import type { CompoundCommand, CompoundList, Redirected } from 'unbash';
 import type { Descriptor } from './io.ts';
@@ -50,7 +50,7 @@ export function createOptions(): ShellOptions {
   };
 }
 
-/** Options of `shopt` that change something here. */
+/** The `shopt` options that have an effect here. */
 export const shoptNames = [
   'dotglob',
   'expand_aliases',
@@ -63,7 +63,7 @@ export const shoptNames = [
   'nullglob',
 ] as const;
 
-/** A function, and the text that its positions count in. */
+/** A function, with the source text that its positions refer to. */
 export interface ShellFunction {
   body: CompoundCommand | Redirected | CompoundList;
   source: string;
@@ -74,7 +74,7 @@ export interface ShellFunction {
 /** A call that has not returned yet. */
 export interface Call {
   name: string;
-  /** Values that `local` hides. */
+  /** The variables that `local` shadows. */
   hidden: Map<string, Variable | null>;
 }
 
@@ -84,16 +84,16 @@ export class ShellState {
   aliases = new Map<string, string>();
   /** `$$`, also in subshells. Simplified: a host's first shell has always the same number. */
   shellPid = 1042;
-  /** Somebody types into it, or into the shell that it is a part of. */
+  /** True for an interactive shell and its subshells. */
   isInteractive = true;
-  /** It runs a file. */
+  /** True if the shell runs a script file. */
   isScript = false;
   /** `$0` */
   name = 'bash';
   /** `$1`, `$2`, ... */
   parameters: string[] = [];
   cwd: string;
-  /** Below the working directory: `pushd`. */
+  /** The directory stack of `pushd`, without the working directory. */
   directories: string[] = [];
   lastStatus = 0;
   /** Statuses of the last pipeline's stages. */
@@ -103,11 +103,11 @@ export class ShellState {
   /** `$_` */
   lastArgument = '';
   options: ShellOptions = createOptions();
-  /** What `shopt` has switched on. */
+  /** The enabled `shopt` options. */
   shopt = new Set<string>(['extglob', 'expand_aliases']);
-  /** Commands by the signal or event that they wait for; empty: it is ignored. */
+  /** Trap commands by signal or event. An empty command ignores the signal. */
   traps = new Map<string, string>();
-  /** Those of the shell around it, which a subshell shows as long as it sets none of its own. */
+  /** The parent shell's traps, which a subshell lists until it sets one of its own. */
   outerTraps: ReadonlyMap<string, string> | null = null;
   /** Lines typed so far, oldest first; one list for the shell and its subshells. */
   history: string[];
@@ -115,9 +115,9 @@ export class ShellState {
   calls: Call[] = [];
   /** `$BASH_SUBSHELL` */
   depth = 0;
-  /** Descriptors above 2 that `exec` has opened, and what it has done to the first three. */
+  /** The descriptors that `exec` opened or redirected. */
   descriptors = new Map<number, Descriptor>();
-  /** Of `getopts`: the place within a group of letters. */
+  /** The position of `getopts` within a group of option letters. */
   getoptsOffset = 1;
   /** The `OPTIND` that `getopts` left behind. */
   getoptsIndex: string | undefined = undefined;
@@ -159,7 +159,7 @@ export class ShellState {
     return copy;
   }
 
-  /** A subshell keeps what is ignored; other traps are of the shell that set them. */
+  /** A subshell inherits ignored signals. Other traps belong to the shell that set them. */
   #inheritedTraps(): Map<string, string> {
     const { errtrace, functrace } = this.options;
     return new Map(
@@ -169,7 +169,7 @@ export class ShellState {
     );
   }
 
-  /** What a new shell has of the one that starts it. */
+  /** Reduces the state to what a new shell inherits from its parent. */
   keepOnlyEnvironment(): void {
     this.variables = new Map([...this.variables].filter(([, variable]) => variable.exported));
     this.functions = new Map();
@@ -184,7 +184,7 @@ export class ShellState {
 
   // --- variables ----------------------------------------------------------------------------------------------------
 
-  /** The name behind `declare -n` references. */
+  /** Follows `declare -n` references to the final name. */
   resolve(name: string): string {
     let found = name;
     for (let turn = 0; turn < 8; turn++) {
@@ -195,7 +195,7 @@ export class ShellState {
     return found;
   }
 
-  /** The variable, behind references. */
+  /** Returns a variable, following references. */
   variable(name: string): Variable | undefined {
     return this.variables.get(this.resolve(name));
   }
@@ -223,7 +223,7 @@ export class ShellState {
     return true;
   }
 
-  /** Sets an element; a text becomes an array by it. */
+  /** Sets an element, converting a scalar to an array. */
   setElement(name: string, key: string, value: string): boolean {
     const variable = this.#writable(this.resolve(name));
     if (!variable) return false;

@@ -1,4 +1,7 @@
-/** Simple commands: aliases, words, assignments and redirections around what is called. Source: bash(1), SIMPLE COMMAND EXPANSION. */
+/**
+ * Runs simple commands: aliases, word expansion, assignments and redirections.
+ * Source: bash(1), SIMPLE COMMAND EXPANSION.
+ */
 import type { Assignment, Command, Word } from 'unbash';
 import { quoteForTrace } from '../text/quoting.ts';
 import { assign } from './assignments.ts';
@@ -49,7 +52,7 @@ function withAlias(shell: Interpreter, { name, prefix, pos, end }: Command): str
   return firstWord === name.text ? `\\${value.trimStart()}${rest}` : value + rest;
 }
 
-/** The words of a command; assignments among the arguments of `declare` and its like are kept as such. */
+/** Expands a command's words. Assignments among the arguments of `declare` and similar builtins are preserved. */
 async function wordsOf(
   node: Command,
   scope: ExpansionScope,

@@ -1,7 +1,10 @@
-/** Parameters that the shell itself keeps: `$?`, `$#`, `$$`, `$RANDOM`, `$FUNCNAME` and their like. Source: bash(1), PARAMETERS. */
+/**
+ * The shell's special parameters, such as `$?`, `$#`, `$$`, `$RANDOM` and `$FUNCNAME`.
+ * Source: bash(1), PARAMETERS.
+ */
 import type { ShellState } from './shell-state.ts';
 
-/** What only the running shell knows. */
+/** Values that only the running interpreter knows. */
 export interface ShellInfo {
   /** Unix time in milliseconds. */
   nowMs: number;

@@ -1,4 +1,4 @@
-/** Subshells: copies of a shell that see everything and change nothing in it, from their start to their end. */
+/** Runs subshells, which start with a copy of the parent's state and cannot change it. */
 import type { CompoundList } from 'unbash';
 import { NO_FORK } from '../os/exit-status.ts';
 import type { Interpreter } from './interpreter.ts';
@@ -6,14 +6,14 @@ import type { Io } from './io.ts';
 import { mayFork } from './pace.ts';
 import { runExitTrap } from './traps.ts';
 
-/** Says so, and ends the line. */
+/** Reports that no subshell can be started, and ends the line. */
 export function cannotFork(shell: Interpreter, io: Io): number {
   io.stderr.write(`${shell.errorPrefix}: fork: retry: Resource temporarily unavailable\n`);
   shell.unwind({ kind: 'interrupt' });
   return shell.setStatus(NO_FORK);
 }
 
-/** Runs in a subshell what it is there for, and then what it was to do at its end. */
+/** Runs a subshell's body and then its EXIT trap. */
 export async function untilFinished(shell: Interpreter, io: Io, run: (io: Io) => Promise<number>): Promise<number> {
   const { pace } = shell.services;
   pace.forks++;
@@ -47,7 +47,7 @@ export async function runFork(shell: Interpreter, source: string, parameters: st
   return untilFinished(child, io, () => child.runSource(source, io));
 }
 
-/** This shell runs a script and is then no more: `bash -c`. */
+/** Runs a script in this shell, which then exits, as in `bash -c`. */
 export async function runToEnd(shell: Interpreter, source: string, parameters: string[], io: Io): Promise<number> {
   shell.state.parameters = parameters;
   shell.state.depth = 0;

@@ -1,4 +1,4 @@
-/** Commands in place of words: `$(...)`, `<(...)` and `>(...)`. */
+/** Command and process substitution: `$(...)`, `<(...)` and `>(...)`. */
 import type { ParsedScript, ProcessSubstitutionPart } from 'unbash';
 import { CancelSource } from '../os/cancel.ts';
 import { Capture, Pipe, TextInput } from '../os/streams.ts';
@@ -52,7 +52,7 @@ export async function startProcess(shell: Interpreter, part: ProcessSubstitution
   return path;
 }
 
-/** `< <(...)` and `> >(...)`: a pipe to a subshell that runs beside. */
+/** `< <(...)` and `> >(...)` open a pipe to a concurrent subshell. */
 export function openProcess(shell: Interpreter, part: ProcessSubstitutionPart, io: Io): Descriptor {
   const script = part.script;
   if (!script || script.errors?.[0]) throw new ExpansionError('process substitution: syntax error');

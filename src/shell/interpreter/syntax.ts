@@ -1,6 +1,6 @@
 /**
- * From text to a syntax tree, and bash's answer to text that is none: either it wants more lines (an open quote, a
- * missing `fi`, a here document without its end), or it names the token that is out of place.
+ * Parses shell source into a syntax tree. For invalid source it does what bash does: it asks for more lines (an open
+ * quote, a missing `fi`, an unterminated here document) or names the unexpected token.
  */
 import type { ParsedScript, ParseError, SyntaxNode } from 'unbash';
 import { forEachChild, parse } from 'unbash';
@@ -33,13 +33,13 @@ function endsInOpenBackslash(source: string): boolean {
   return !(parse(source).errors ?? []).some((error) => error.message.includes('single quote'));
 }
 
-/** True if more lines could make the text right: what is missing is missing at its very end. */
+/** Returns true if the source is only incomplete, so that more lines could make it valid. */
 function wantsMore(first: ParseError, errors: readonly ParseError[], source: string): boolean {
   if (first.message.startsWith('unterminated')) return true;
   if (first.message === 'expected redirect target') return false;
   const end = source.trimEnd().length;
   if (first.pos >= end) return true;
-  // `f() {` and `(`: the parser complains of the empty group first, then of its missing end.
+  // For `f() {` and `(`, the parser reports the empty group first and the missing end second.
   return /^[({]$/.test(source.slice(first.pos, end)) && errors.some((error) => error.pos >= end);
 }
 
@@ -57,7 +57,7 @@ function endOfFileMessage(error: ParseError, source: string): string {
   return `unexpected EOF while looking for matching \`${closer}'`;
 }
 
-/** Bash names the token it stumbled over. */
+/** Bash names the unexpected token. */
 function syntaxMessage(source: string, pos: number): string {
   const token = /^\s*(\n|;;|&&|\|\||<<|>>|[|&;()<>]|[^\s|&;()<>]+)/.exec(source.slice(pos))?.[1];
   return `syntax error near unexpected token \`${token === undefined || token === '\n' ? 'newline' : token}'`;

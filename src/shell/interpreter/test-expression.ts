@@ -1,13 +1,13 @@
-/** The questions of `test`, `[ ]` and `[[ ]]` about texts, numbers and files. */
+/** The string, number and file operators of `test`, `[ ]` and `[[ ]]`. */
 
 import { resolvePath } from '../os/paths.ts';
 import type { FileSystem } from '../process.ts';
 
-/** Where questions about files and variables are answered. */
+/** The files and variables that the operators can inspect. */
 export interface TestScope {
   files: FileSystem;
   cwd: string;
-  /** Is it the path of a command? */
+  /** Returns true if the path is that of a command. */
   isInstalled(path: string): boolean;
   isSet(name: string): boolean;
   /** `-o name`: is a shell option on? */
@@ -35,7 +35,7 @@ export const binaryOperators = new Set([
   '-ef',
 ]);
 
-/** `-f x` and its like. */
+/** Evaluates a unary operator such as `-f x`. */
 export function testUnary(operator: string, operand: string, scope: TestScope): boolean {
   const path = resolvePath(scope.cwd, operand);
   const text = scope.files.read(path);
@@ -75,7 +75,7 @@ export function testUnary(operator: string, operand: string, scope: TestScope): 
   }
 }
 
-/** `a = b`, `3 -lt 4`; a text is the reason why the question makes no sense. */
+/** Evaluates `a = b` or `3 -lt 4`. A string result is the error. */
 export function testBinary(left: string, operator: string, right: string, scope: TestScope): boolean | string {
   switch (operator) {
     case '=':

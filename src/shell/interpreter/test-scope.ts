@@ -1,9 +1,8 @@
-/** What `test` and `[[ ]]` see of a shell. */
+/** Exposes a shell to `test` and `[[ ]]`. */
 import type { Interpreter } from './interpreter.ts';
 import type { Io } from './io.ts';
 import type { TestScope } from './test-expression.ts';
 
-/** Where `test` finds its answers. */
 export function testScope(shell: Interpreter, io: Io): TestScope {
   return {
     files: shell.services.host.files,

@@ -7,10 +7,10 @@ import { signalName, signalNumbers } from '../os/signals.ts';
 import type { Interpreter } from './interpreter.ts';
 import type { Io } from './io.ts';
 
-/** What a trap may wait for besides signals. */
+/** The trap conditions that are not signals. */
 export const trapEvents: readonly string[] = ['EXIT', 'DEBUG', 'ERR', 'RETURN'];
 
-/** Runs the commands of a trap; `$?` is afterwards what it was. */
+/** Runs a trap's commands and restores `$?` afterwards. */
 export async function runTrap(shell: Interpreter, name: string, io: Io): Promise<void> {
   const command = shell.state.traps.get(name);
   if (!command || shell.runningTraps.has(name)) return;
@@ -27,7 +27,7 @@ export async function runTrap(shell: Interpreter, name: string, io: Io): Promise
   shell.runningTraps.delete(name);
 }
 
-/** A shell has come to its end; what ended it no longer counts. */
+/** Runs the EXIT trap of a finished shell, after clearing the unwinding that ended it. */
 export async function runExitTrap(shell: Interpreter, io: Io): Promise<void> {
   if (!shell.state.traps.get('EXIT')) return;
   const status = shell.state.lastStatus;
@@ -37,10 +37,10 @@ export async function runExitTrap(shell: Interpreter, io: Io): Promise<void> {
   if (!shell.isExiting) shell.state.lastStatus = status;
 }
 
-/** Signals that nothing happens by, if there is no trap. */
+/** Signals that are ignored by default. */
 const harmless = new Set(['CHLD', 'CONT', 'WINCH', 'URG']);
 
-/** A signal for a shell: its trap is run soon, or the shell ends. */
+/** Delivers a signal to a shell, which queues its trap or exits. */
 export function signalShell(shell: Interpreter, number: number): void {
   const name = signalName(number);
   if (name === undefined) return;

@@ -7,12 +7,12 @@
 export interface Variable {
   /** Undefined: declared (`local x`), but without a value. Of an array the value of element 0 is in `elements`. */
   value: string | undefined;
-  /** Elements by subscript; null if the variable is no array. */
+  /** The elements by subscript, or null for a scalar. */
   elements: Map<string, string> | null;
   isAssociative: boolean;
   exported: boolean;
   readonly: boolean;
-  /** `declare -i`: what is assigned is an arithmetic expression. */
+  /** `declare -i`: assigned values are evaluated as arithmetic. */
   integer: boolean;
   /** `declare -n`: the value is another variable's name. */
   isReference: boolean;
@@ -39,12 +39,12 @@ export function copyVariable(variable: Variable): Variable {
   return { ...variable, elements: variable.elements && new Map(variable.elements) };
 }
 
-/** Its text as `$name` has it: of an array that of element 0. */
+/** Returns the value of `$name`, which for an array is element 0. */
 export function textOfVariable(variable: Variable): string | undefined {
   return variable.elements ? variable.elements.get('0') : variable.value;
 }
 
-/** Makes it an array; what was its text becomes element 0. */
+/** Converts a variable to an array. Its value becomes element 0. */
 export function makeArray(variable: Variable, isAssociative: boolean): void {
   if (variable.elements) return;
   variable.elements = new Map();
@@ -53,7 +53,7 @@ export function makeArray(variable: Variable, isAssociative: boolean): void {
   variable.value = undefined;
 }
 
-/** Subscripts of an array in the order in which bash lists them; of a text `0`. */
+/** Returns an array's subscripts in bash's order, or `0` for a scalar. */
 export function keysOf(variable: Variable): string[] {
   if (!variable.elements) return variable.value === undefined ? [] : ['0'];
   const keys = [...variable.elements.keys()];
@@ -83,7 +83,10 @@ const FIRST_BUCKETS = 1024;
 const FNV_OFFSET = 2_166_136_261;
 const FNV_PRIME = 16_777_619;
 
-/** Bash's table has 1024 buckets at first and four times as many whenever two keys share each; newer keys stand before older ones. */
+/**
+ * Bash's hash table starts with 1024 buckets and quadruples at two keys per bucket. Within a bucket, newer keys come
+ * first.
+ */
 function inHashOrder(keys: string[]): string[] {
   let buckets = FIRST_BUCKETS;
   while (keys.length >= buckets * 2) buckets *= 4;

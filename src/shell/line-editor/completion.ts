@@ -1,6 +1,6 @@
 /**
- * Tab: what could stand at the cursor. Finds the word being typed and the command it belongs to; a command with a completer of
- * its own (`docker`) is asked, the others get file names.
+ * Tab completion. It finds the word being typed and its command, then asks that command's completer (such as
+ * `docker`'s) or completes file names.
  */
 
 import { fileNames } from '../os/complete-file-name.ts';
@@ -26,7 +26,7 @@ export interface Completions {
   candidates: string[];
 }
 
-/** Splits what is before the cursor. */
+/** Splits the text before the cursor into words. */
 export function completionContext(text: string): CompletionContext {
   let words: string[] = [];
   let word = '';
@@ -73,7 +73,7 @@ export function completionContext(text: string): CompletionContext {
   return { words: [...words, word], start, quote, isRedirection };
 }
 
-/** Everything that could stand at the cursor. */
+/** Returns all candidates for the word at the cursor. */
 export async function completeLine(
   text: string,
   shell: Shell,
@@ -104,7 +104,7 @@ async function candidatesFor(
   if (!completer) return filesHere();
   const candidates = await completer(words, shell.host, shell);
   const fitting = startingWith(candidates, last);
-  // A word that nothing begins with was mistyped: what is nearest to it takes its place.
+  // If no candidate starts with the word, it is treated as a typo and the closest spellings are offered.
   return fitting.length > 0 ? fitting : suggestSpellings(last, candidates);
 }
 
@@ -119,7 +119,7 @@ const runners: Readonly<Record<string, RegExp>> = {
   sudo: /^-(u|g)$/,
 };
 
-/** Where the command in a command begins (`watch -n 1 docker node ls`); 0: there is none. */
+/** Returns the index of a nested command (`watch -n 1 docker node ls`), or 0 if there is none. */
 function innerCommand(words: readonly string[]): number {
   const [first = ''] = words;
   if (words.length < 2) return 0;
@@ -132,7 +132,7 @@ function innerCommand(words: readonly string[]): number {
   return at < words.length ? at : 0;
 }
 
-/** What follows commands of the shell itself; null: files do. */
+/** Completes the arguments of builtins. Null means to complete file names. */
 function ofShell(words: readonly string[], shell: Shell): string[] | null {
   const last = words.at(-1)!;
   switch (words[0]) {
@@ -174,7 +174,7 @@ export function commonPrefix(candidates: readonly string[]): string {
   return first.slice(0, length);
 }
 
-/** How a word has to be written so that the shell reads it as it is. A leading `~` and `$NAME` keep their meaning. */
+/** Quotes a word so that the shell reads it literally. A leading `~` and `$NAME` keep their meaning. */
 export function writeWord(word: string, context: CompletionContext, isWhole: boolean): string {
   const { quote } = context;
   const ending = isWhole && !/[/=,:]$|labels\.$/.test(word) ? ' ' : '';
@@ -182,7 +182,7 @@ export function writeWord(word: string, context: CompletionContext, isWhole: boo
   return word.replace(/[\s"'\\|;&()<>`*?[\]#!]/g, '\\$&') + ending;
 }
 
-/** What a list of candidates shows of each: file names without their directory. */
+/** Returns the candidates as listed, with file names stripped of their directory. */
 export function displayNames(candidates: readonly string[], word: string): string[] {
   const slash = word.lastIndexOf('/') + 1;
   return candidates.map((candidate) => candidate.slice(slash));

@@ -1,10 +1,10 @@
-/** `!!`, `!$`, `!5`, `!-2`, `!docker`: earlier lines inside the one just typed, as bash expands them before anything else. */
+/** History expansion (`!!`, `!$`, `!5`, `!-2`, `!docker`), which bash performs before anything else. */
 
 export type Expanded =
   | { ok: true; text: string; changed: boolean }
   | { ok: false; error: { kind: 'history'; message: string } };
 
-/** Expands a line. Single quotes protect, and so does a blank, `=` or `(` after the `!`. */
+/** Expands a line. Single quotes prevent expansion, and so does a space, `=` or `(` after the `!`. */
 export function expandHistory(line: string, history: readonly string[]): Expanded {
   let result = '';
   let quoted = false;

@@ -1,5 +1,5 @@
 /**
- * From the bytes a terminal sends to keys. A sequence may arrive in pieces; Escape followed by a letter is Alt with it.
+ * Decodes terminal input into keys. An escape sequence may arrive in pieces, and Escape followed by a letter means Alt.
  * Source: xterm's control sequences, "PC-Style Function Keys" and "Bracketed Paste Mode".
  */
 

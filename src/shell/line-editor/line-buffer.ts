@@ -30,7 +30,7 @@ export function insert(line: LineBuffer, text: string): LineBuffer {
   return replace(line, line.cursor, line.cursor, text);
 }
 
-/** Puts `text` in the place of the characters `from` to `to`, and the cursor behind it. */
+/** Replaces the characters `from` to `to` with `text`, and puts the cursor after it. */
 export function replace(line: LineBuffer, from: number, to: number, text: string): LineBuffer {
   const inserted = [...text];
   return {
@@ -71,7 +71,7 @@ export function blankWordStart(line: LineBuffer): number {
   return at;
 }
 
-/** Ctrl-T: the characters around the cursor change places. */
+/** Ctrl-T swaps the characters around the cursor. */
 export function transpose(line: LineBuffer): LineBuffer {
   const at = Math.min(line.cursor, line.chars.length - 1);
   if (at < 1) return line;

@@ -1,6 +1,7 @@
 /**
- * What keys do to the line being typed: moving, killing and yanking, history, incremental search.
- * Knows no terminal: the session draws what `line`, `label` and `cursor` say. Source of the keys: readline(3), emacs mode.
+ * Applies keys to the line being typed: movement, kill and yank, history and incremental search. It does not draw: the
+ * session renders `line` and `label`.
+ * Source of the keys: readline(3), emacs mode.
  */
 import type { Key, KeyName } from './keys.ts';
 import {
@@ -17,7 +18,7 @@ import {
   wordStart,
 } from './line-buffer.ts';
 
-/** What the session has to do after a key, beyond drawing the line again. */
+/** The action that the session must take after a key, besides redrawing the line. */
 export type EditorAction = 'none' | 'accept' | 'interrupt' | 'end-of-input' | 'clear-screen' | 'complete' | 'bell';
 
 /** A search through the history: what was typed, and where in the history the match is. */
@@ -25,7 +26,7 @@ interface Search {
   query: string;
   index: number;
   failed: boolean;
-  /** The line to come back to. */
+  /** The line to restore if the search is cancelled. */
   before: LineBuffer;
 }
 
@@ -53,7 +54,7 @@ export class LineEditor {
     this.#search = null;
   }
 
-  /** The history gets a line from elsewhere; whoever stands at the new line still does. */
+  /** Appends a line from elsewhere to the history. A user who is editing the new line stays on it. */
   remember(line: string): void {
     const end = this.#history.length;
     this.#history.push(line);
@@ -181,7 +182,7 @@ export class LineEditor {
     return 'none';
   }
 
-  /** Kills in a row add up, so that one yank brings them all back. */
+  /** Consecutive kills accumulate, so that one yank restores them all. */
   #kill(from: number, to: number, side: 'before' | 'after'): EditorAction {
     const text = this.line.chars.slice(from, to).join('');
     const earlier = this.#lastWasKill ? this.#killed : '';

@@ -1,11 +1,10 @@
 /**
- * Draws a prompt and the line behind it with as few bytes as it takes: only what changed since the last time, wrapped over
- * rows as a terminal wraps, and the cursor where it belongs.
- * All movement is relative to the row of the prompt, which the terminal may have scrolled meanwhile.
+ * Draws the prompt and the line with as few bytes as possible. It writes only what changed, wraps as the terminal does
+ * and positions the cursor. All movement is relative to the prompt's row, because the terminal may have scrolled.
  */
 import { characterWidth, textWidth } from '../text/character-width.ts';
 
-/** What is to be seen. `prompt` may have colours. */
+/** The content to display. `prompt` may contain colours. */
 export interface Frame {
   prompt: string;
   chars: readonly string[];
@@ -41,7 +40,7 @@ export class LinePainter {
     this.#at = { row: 0, column: 0 };
   }
 
-  /** Bytes that turn what is on the terminal into `picture`. */
+  /** Returns the bytes that update the terminal to `frame`. */
   draw(frame: Frame): string {
     const layout = layOut(frame, this.#columns);
     const samePrompt = frame.prompt === this.#frame.prompt;
@@ -51,7 +50,7 @@ export class LinePainter {
     if (!samePrompt || same < frame.chars.length || same < this.#frame.chars.length) {
       if (samePrompt) bytes += this.#moveTo(layout.positions[same]!);
       bytes += write(frame.chars, layout, same);
-      // Whatever stood behind the new text goes away, unless only something was added at the end.
+      // Erases whatever followed the new text, unless text was only appended.
       if (!samePrompt || same < this.#frame.chars.length) bytes += '\x1b[J';
       this.#at = layout.positions.at(-1)!;
     }
@@ -74,7 +73,7 @@ export class LinePainter {
     return bytes;
   }
 
-  /** Bytes for a new width. A terminal leaves the rows around the cursor as they are, so they are drawn anew. */
+  /** Returns the bytes for a new width. Terminals do not reflow the rows around the cursor, so they are redrawn. */
   resize(columns: number): string {
     const frame = this.#frame;
     if (columns === this.#columns || frame === nothing) {
@@ -132,8 +131,8 @@ function layOut(frame: Frame, columns: number): Layout {
 }
 
 /**
- * Characters from `from` on. The terminal itself wraps, so that it knows which rows belong together when its width changes;
- * behind a full last row it would wait with wrapping for one more character, so it gets a blank.
+ * Writes the characters from `from` on. The terminal does the wrapping, so that it can reflow the rows on resize. It
+ * defers the wrap after a full last row, so a space is written to force it.
  */
 function write(chars: readonly string[], layout: Layout, from: number): string {
   let bytes = '';

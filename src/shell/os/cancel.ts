@@ -1,6 +1,6 @@
 /**
- * Ctrl-C and broken pipes as a value: the few lines of `AbortController` that a shell without a platform needs.
- * A source may follow another one, as the members of a pipeline follow the terminal's interrupt.
+ * A minimal `AbortController` for Ctrl-C and broken pipes, because the shell uses no platform APIs. A source can follow
+ * a parent, as the stages of a pipeline follow the terminal's interrupt.
  */
 import type { CancelSignal } from '../../protocol/api.ts';
 
@@ -48,7 +48,7 @@ export class CancelSource {
     this.#listeners.clear();
   }
 
-  /** Stops following the parent: what was started under this source has ended. */
+  /** Stops following the parent. Call it when the work under this source has ended. */
   release(): void {
     this.#release?.();
     this.#release = null;

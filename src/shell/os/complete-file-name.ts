@@ -1,4 +1,4 @@
-/** Names of files that begin with what is typed of one, as Tab offers them: directories end with a slash. */
+/** Completes a file name prefix for Tab. Directories end with a slash. */
 
 import type { CompletionScope, FileSystem } from '../process.ts';
 import { resolvePath } from './paths.ts';

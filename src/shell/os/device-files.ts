@@ -1,6 +1,6 @@
 /**
- * A host's files, and before them the streams that have a path: `/dev/fd/63` of `<(...)` and `>(...)`.
- * Simplified: what `<(...)` writes is complete before the command that reads its path begins; `< <(...)` streams.
+ * Overlays a host's files with the stream paths of `<(...)` and `>(...)`, such as `/dev/fd/63`.
+ * Simplified: `<(...)` runs to completion before the command that reads its path starts. `< <(...)` does stream.
  */
 import type { FileSystem, OutputStream } from '../process.ts';
 
@@ -48,7 +48,7 @@ export class DeviceFiles implements FileSystem {
   write(path: string, text: string): void {
     const output = this.#outputs.get(path);
     if (!output) return this.#files.write(path, text);
-    // Who appends writes the whole text anew.
+    // An append rewrites the whole text, so only the new part is forwarded.
     output.stream.write(text.startsWith(output.written) ? text.slice(output.written.length) : text);
     output.written = text;
   }

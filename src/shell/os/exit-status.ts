@@ -1,4 +1,4 @@
-/** Exit statuses that bash gives by itself. */
+/** The exit statuses that bash itself assigns. */
 export const INTERRUPTED = 130;
 export const BROKEN_PIPE = 141;
 export const STOPPED = 148;

@@ -1,6 +1,6 @@
 /**
- * Shell patterns: `*`, `?`, `[...]`, `@(a|b)` and its like, with a backslash before what is meant literally.
- * One compiled form serves file names, `case`, `[[ == ]]` and `${x#pattern}`.
+ * Shell patterns: `*`, `?`, `[...]`, and extended forms such as `@(a|b)`. A backslash escapes the next character. One
+ * compiled form serves file names, `case`, `[[ == ]]` and `${x#pattern}`.
  */
 
 import type { FileSystem } from '../process.ts';
@@ -37,7 +37,7 @@ export class GlobPattern {
     this.#ignoreCase = ignoreCase;
   }
 
-  /** Does it match the whole text? */
+  /** Returns true if the pattern matches the whole text. */
   matches(text: string): boolean {
     this.#whole ??= this.#compile({
       type: 'sequence',
@@ -46,19 +46,19 @@ export class GlobPattern {
     return this.#whole.test(text);
   }
 
-  /** The first and longest part that matches, from a place on. */
+  /** Returns the first, longest match at or after `from`. */
   find(text: string, from: number): Match | null {
     this.#part ??= this.#compile(this.#node);
     return this.#part.exec(text, from);
   }
 
-  /** Length of the shortest or longest beginning that matches; null if none does. */
+  /** Returns the length of the shortest or longest matching prefix, or null. */
   prefix(text: string, length: 'shortest' | 'longest'): number | null {
     this.#part ??= this.#compile(this.#node);
     return this.#part.prefix(text, length);
   }
 
-  /** Length of the shortest or longest end that matches. */
+  /** Returns the length of the shortest or longest matching suffix, or null. */
   suffix(text: string, length: 'shortest' | 'longest'): number | null {
     this.#backwards ??= this.#compile(reversed(this.#node));
     return this.#backwards.prefix([...text].reverse().join(''), length);
@@ -69,7 +69,7 @@ export class GlobPattern {
       { ok: true, node, groups: 0, names: new Map() },
       { ignoreCase: this.#ignoreCase, longest: true },
     );
-    // A pattern too big for our machine is one that nothing is equal to.
+    // A pattern that is too large to compile matches nothing.
     return result.ok ? result.pattern : this.#compile({ type: 'set', set: { ranges: [], negated: false } });
   }
 }
@@ -88,14 +88,14 @@ export function globPattern(pattern: string, ignoreCase = false): GlobPattern {
   return compiled;
 }
 
-/** What `shopt` says about file names. */
+/** The `shopt` options that affect globbing. */
 export interface FileNameOptions {
   dotglob?: boolean;
   globstar?: boolean;
   nocaseglob?: boolean;
 }
 
-/** More names than this are not looked for. */
+/** The limit on the number of matches. */
 const MAX_FOUND = 100_000;
 
 /** Names of files that match, sorted; empty if none does. */
@@ -119,7 +119,7 @@ export function matchFiles(files: FileSystem, cwd: string, pattern: string, opti
   return directoriesOnly ? found.map((path) => `${path}/`) : found;
 }
 
-/** At slashes outside of `@(...)`. */
+/** Splits at slashes outside of `@(...)`. */
 function splitPath(pattern: string): string[] {
   return pattern.split('/').filter((part) => part !== '');
 }
@@ -128,7 +128,7 @@ function join(base: string, name: string): string {
   return base === '' || base.endsWith('/') ? base + name : `${base}/${name}`;
 }
 
-/** What `**` stands for: the directory itself and all below it. */
+/** Expands `**` to the directory itself and everything below it. */
 function everyPath(files: FileSystem, cwd: string, base: string, directoriesOnly: boolean, isLast: boolean): string[] {
   const result = [base];
   const names = files.list(resolvePath(cwd, base === '' ? '.' : base)) ?? [];

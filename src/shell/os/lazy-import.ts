@@ -1,4 +1,4 @@
-/** Code that a program fetches when it is first needed: for the simulated world that takes no time, however slow the wall is. */
+/** Awaits a dynamic import with the virtual clock paused, so that loading code takes no simulated time. */
 import type { HostContext } from '../process.ts';
 
 export const awaitImport = <T>({ clock }: HostContext, code: Promise<T>): Promise<T> =>

@@ -1,4 +1,4 @@
-/** Lines out of a stream that comes in pieces of any size, as soon as each line is complete. */
+/** Splits a stream of arbitrary chunks into lines, yielding each as soon as it is complete. */
 import type { CancelSignal } from '../../protocol/api.ts';
 import type { InputStream } from '../process.ts';
 import type { ShellInput } from './streams.ts';
@@ -19,7 +19,7 @@ export class LineReader {
 
   readonly #pace: (() => Promise<void> | null) | null;
 
-  /** `pace` is called for each line, and waited for where it lets others have a turn. */
+  /** `pace` is called for each line, and awaited if it yields. */
   constructor(input: InputStream, signal?: CancelSignal, pace: (() => Promise<void> | null) | null = null) {
     this.#input = input;
     this.#signal = signal;
@@ -46,7 +46,7 @@ export class LineReader {
     }
   }
 
-  /** What has come, however much it is; null at the end. */
+  /** Returns whatever input is available, or null at the end. */
   async piece(): Promise<string | null> {
     const rest = this.#rest;
     this.#rest = '';
@@ -54,7 +54,7 @@ export class LineReader {
     return rest === '' ? this.#input.read(this.#signal) : rest;
   }
 
-  /** The text before the next `separator`, or the rest; null at the end. A newline at the very end belongs to nothing. */
+  /** Returns the text before the next `separator`, or the rest, or null at the end. A final newline is dropped. */
   async until(separator: string): Promise<string | null> {
     for (;;) {
       const turn = this.#pace?.();
@@ -85,7 +85,7 @@ export class LineReader {
     return { text, terminated: false };
   }
 
-  /** Gives what was read beyond the last line back to the stream. */
+  /** Returns any read-ahead to the stream. */
   giveBack(): void {
     if (this.#rest !== '' && 'unread' in this.#input) (this.#input as ShellInput).unread(this.#rest);
     this.#rest = '';

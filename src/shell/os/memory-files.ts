@@ -1,5 +1,5 @@
 /**
- * The files a host's shell sees: a handful of text files in memory, as plain data, so that the world can be copied.
+ * A host's file system: text files in memory, stored as plain data so that the simulation can be cloned.
  * Simplified: no owners, permissions or links; everything belongs to the user `docker`.
  */
 
@@ -19,7 +19,7 @@ export interface MemoryFilesData {
   directories: Record<string, number>;
 }
 
-/** What a fresh host has on its disk. */
+/** Creates the files of a new host. */
 export function createHostFiles(host: string, address: string, nowMs: number): MemoryFilesData {
   const directories: Record<string, number> = {};
   for (const path of ['/', '/home', '/home/docker', '/tmp', '/etc', '/root', '/var', '/var/lib'])
@@ -33,7 +33,7 @@ export function createHostFiles(host: string, address: string, nowMs: number): M
   };
 }
 
-/** Simplified: `/dev/zero` ends. */
+/** Simplified: `/dev/zero` is finite. */
 const ZEROS = '\0'.repeat(2 * 1024 * 1024);
 
 /** A `FileSystem` over plain data. */
@@ -51,12 +51,12 @@ export class MemoryFiles implements FileSystem {
     return this.#data;
   }
 
-  /** Another disk in its place: whoever has these files open sees that one from now on. */
+  /** Swaps in another disk. Everyone who holds this file system sees the new one. */
   changeDisk(data: MemoryFilesData): void {
     this.#data = data;
   }
 
-  /** Virtual time may stand still from one command to the next: what is written later is a microsecond younger even then. */
+  /** Virtual time may not advance between commands, so each write is at least a microsecond later than the last. */
   #nextTimestamp(): number {
     this.#lastWritten = Math.max(this.#now(), this.#lastWritten + 0.001);
     return this.#lastWritten;
@@ -119,7 +119,7 @@ export class MemoryFiles implements FileSystem {
   }
 }
 
-/** Why a file cannot be written there, in the words of `strerror`; null if it can. */
+/** Returns the `strerror` text if the path cannot be written, or null. */
 export function whyNotWritable(files: FileSystem, path: string): string | null {
   if (path === '/dev/null') return null;
   if (files.isDirectory(path)) return 'Is a directory';

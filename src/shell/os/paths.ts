@@ -1,4 +1,4 @@
-/** Absolute paths: joining and tidying, as a kernel resolves them (no symbolic links here). */
+/** Joins and normalises absolute paths. There are no symbolic links. */
 
 /** `path` seen from `cwd`, without `.`, `..` and doubled slashes. */
 export function resolvePath(cwd: string, path: string): string {

@@ -44,7 +44,7 @@ const descriptions: Readonly<Record<string, string>> = {
   SEGV: 'Segmentation fault',
 };
 
-/** What `jobs` says about a job that a signal has ended. */
+/** Returns the status that `jobs` shows for a job killed by this signal. */
 export function signalDescription(number: number): string {
   return descriptions[signalName(number) ?? ''] ?? `Signal ${number}`;
 }

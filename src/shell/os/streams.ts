@@ -1,22 +1,22 @@
 /**
- * Streams between programs: a pipe in memory, text to read, text to collect, a file to write.
- * A pipe is broken for its writer, as with SIGPIPE, when it writes and nobody can read any more.
+ * Streams between programs: in-memory pipes, fixed input, captured output and files. As with SIGPIPE, a pipe breaks
+ * when it is written to after its reader is gone.
  */
 import type { CancelSignal } from '../../protocol/api.ts';
 import type { FileSystem, InputStream, OutputStream } from '../process.ts';
 
-/** An input that takes back what was read too far (`read` in a loop takes one line of a chunk). */
+/** An input that can take back unread text, because `read` in a loop consumes one line of a chunk. */
 export interface ShellInput extends InputStream {
   unread(text: string): void;
 }
 
-/** What a pipe holds before its writer waits. */
+/** The amount that a pipe buffers before its writer waits. */
 const PIPE_CAPACITY = 65_536;
 
-/** A file grows no larger than this: the disk is then full. */
+/** The file size at which the disk counts as full. */
 const MAX_FILE = 64 * 1024 * 1024;
 
-/** What `$(...)` collects at the most. */
+/** The limit on the output that `$(...)` captures. */
 const MAX_CAPTURE = 64 * 1024 * 1024;
 
 /** Both ends of `|`. */
@@ -50,7 +50,7 @@ export class Pipe implements ShellInput, OutputStream {
     this.#wake?.();
   }
 
-  /** Resolves when the reader has caught up, or is gone: who writes without end must wait for it. */
+  /** Resolves when the reader has caught up or is gone. An endless writer must await it. */
   async whenReady(signal?: CancelSignal): Promise<void> {
     while (this.#text.length > PIPE_CAPACITY && !this.#readerGone && !signal?.aborted) {
       await new Promise<void>((resolve) => {
@@ -68,7 +68,7 @@ export class Pipe implements ShellInput, OutputStream {
     for (const wake of this.#writers.splice(0)) wake();
   }
 
-  /** One more writes to it: a job in the background of a stage. The result lets it go. */
+  /** Adds a writer, such as a stage's background job. Returns the function that releases it. */
   hold(): () => void {
     this.#holders++;
     return () => {
@@ -77,7 +77,10 @@ export class Pipe implements ShellInput, OutputStream {
     };
   }
 
-  /** The writer has ended: the reader gets what is left, then the end, once all others have ended, too. */
+  /**
+   * Closes the write end. The reader gets the remaining text, and then end of input once all other writers have
+   * finished.
+   */
   end(): void {
     this.#isOver = true;
     if (this.#holders > 0) return;
@@ -116,7 +119,7 @@ export class Pipe implements ShellInput, OutputStream {
   }
 }
 
-/** Text that is all there: a file, a here document, `/dev/null`. */
+/** Input whose text is known in advance: a file, a here document or `/dev/null`. */
 export class TextInput implements ShellInput {
   readonly isTerminal = false;
   readonly isFile: boolean;
@@ -180,7 +183,7 @@ export class FileOutput implements OutputStream {
   }
 }
 
-/** What one program writes through, so that a program that was given up can no longer be heard. */
+/** Wraps a program's output, so that it can be cut off once the shell abandons the program. */
 export class GuardedOutput implements OutputStream {
   #target: OutputStream;
   #cut = false;

@@ -1,6 +1,7 @@
 /**
- * What stops a job (Ctrl-Z, `kill -STOP`) and lets it go on: its programs' sleeps do not end, what they read does not come, what
- * they write is held back. Simplified: between two of those a program runs on, which nobody can see.
+ * Suspends and resumes a job (Ctrl-Z, `kill -STOP`). While the gate is closed, the job's sleeps do not end, its reads
+ * block and its writes are held back.
+ * Simplified: a program keeps running between those calls, which users cannot observe.
  */
 import type { CancelSignal } from '../../protocol/api.ts';
 import type { HostContext, InputStream, OutputStream } from '../process.ts';
@@ -22,12 +23,12 @@ export class Gate {
     for (const wake of this.#waiting.splice(0)) wake();
   }
 
-  /** Calls when it is open again. */
+  /** Calls the listener when the gate opens. */
   onOpen(listener: () => void): void {
     this.#waiting.push(listener);
   }
 
-  /** Resolves when it is open, or when the signal comes. */
+  /** Resolves when the gate is open or the signal is aborted. */
   async pass(signal?: CancelSignal): Promise<void> {
     while (!this.#isOpen && !signal?.aborted) {
       await new Promise<void>((resolve) => {
@@ -42,7 +43,7 @@ export class Gate {
   }
 }
 
-/** A host whose clock stands still for those behind the gate. */
+/** Returns a host whose sleeps do not end while the gate is closed. */
 export function gatedHost(host: HostContext, gate: Gate): HostContext {
   const { clock } = host;
   return {
@@ -82,7 +83,10 @@ export function gatedOutput(output: OutputStream, gate: Gate): OutputStream {
   };
 }
 
-/** An input that gives nothing while the gate is closed. `tty` tells who may read a terminal, and stops who may not. */
+/**
+ * Returns an input that blocks while the gate is closed. `tty` decides whether the job may read the terminal, and stops
+ * it if not.
+ */
 export function gatedInput(
   input: InputStream,
   gate: Gate,
@@ -105,12 +109,12 @@ export function gatedInput(
         if (signal?.aborted) return null;
         if (!mayRead()) {
           tty.stop();
-          // What cannot be stopped has ended; it may have left a read behind.
+          // A job that cannot be stopped has already ended and left this read behind.
           if (gate.isOpen) return null;
           continue;
         }
         const text = await input.read(signal);
-        // The terminal was taken away while it waited: that is no end of input.
+        // Losing the terminal during a read is not the end of input.
         if (text !== null || signal?.aborted || (gate.isOpen && mayRead())) return text;
       }
     },

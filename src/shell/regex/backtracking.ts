@@ -1,11 +1,11 @@
 /**
- * Runs a program by trying one way after another, for what cannot be followed all at once: back references, looking ahead and
- * behind, `!(...)`. Such a search can take forever, so it is given up after some work, as PCRE does at its limit.
+ * A backtracking matcher for the features that the Pike VM lacks: back references, lookahead, lookbehind and `!(...)`.
+ * Backtracking can take exponential time, so it gives up at a work limit, as PCRE does.
  */
 import { effort, type Found, holds, MAX_EFFORT, sameLetter, takes } from './pike-vm.ts';
 import type { Program } from './program.ts';
 
-/** Either a way to try later, or a number to put back before it. */
+/** An alternative to try later, or a slot value to restore first. */
 type BacktrackEntry =
   | { at: number; position: number }
   | { slot: number; was: number }
@@ -15,7 +15,7 @@ interface Budget {
   left: number;
 }
 
-/** The preferred match at `start` or, with `search`, at the first later place that has one. */
+/** Returns the preferred match at `start` or, with `search`, at the first later position that has one. */
 export function runBacktracking(program: Program, text: string, start: number, search: boolean): Found {
   const budget: Budget = { left: MAX_EFFORT };
   for (let from = start; from <= text.length; from++) {
@@ -36,7 +36,7 @@ export function runBacktracking(program: Program, text: string, start: number, s
   return null;
 }
 
-/** Where a match from `from` on ends; with `wanted` only one that ends there. */
+/** Returns the end of a match from `from`. With `wanted`, only a match that ends there counts. */
 function run(
   program: Program,
   text: string,
@@ -141,7 +141,7 @@ function looksBehind(program: Program, text: string, position: number, slots: nu
   return false;
 }
 
-/** Every end of a text that the program does not match, the farthest first. */
+/** Yields every end position at which the program does not match, farthest first. */
 function* otherEnds(
   program: Program,
   text: string,

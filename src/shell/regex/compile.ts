@@ -1,10 +1,12 @@
-/** Patterns as tools are given them: POSIX's, Perl's, fixed texts, and the edges that `grep -w` and `grep -x` put around them. */
+/**
+ * Compiles the patterns that tools accept: POSIX, Perl and fixed strings, with the anchors of `grep -w` and `grep -x`.
+ */
 import { createPattern, type Match, type Pattern, type PatternResult } from './pattern.ts';
 import { type PerlOptions, parsePerl } from './perl-parser.ts';
 import { type PosixOptions, parsePosix } from './posix-parser.ts';
 import { type AssertionKind, type RegexNode, type RegexParse, sequence } from './syntax-tree.ts';
 
-/** What a match must have around it. */
+/** The boundaries that a match must have. */
 export type Edges = 'word' | 'line' | null;
 
 const edgeAssertions: Readonly<Record<'word' | 'line', [AssertionKind, AssertionKind]>> = {
@@ -22,7 +24,7 @@ function between(parsed: RegexParse, edges: Edges): RegexParse {
   return { ...parsed, node };
 }
 
-/** A POSIX expression: of several matches at a place the longest. */
+/** Compiles a POSIX expression, which prefers the longest match at a position. */
 export function posixPattern(
   source: string,
   options: PosixOptions & { ignoreCase?: boolean; edges?: Edges },
@@ -42,7 +44,7 @@ export function perlPattern(
   return createPattern(between(parsePerl(source, options), options.edges ?? null), { ignoreCase });
 }
 
-/** A text that means itself. */
+/** Compiles a fixed string. */
 export function literalPattern(text: string, options: { ignoreCase?: boolean; edges?: Edges } = {}): PatternResult {
   const node = sequence([...text].map((char): RegexNode => ({ type: 'char', code: char.codePointAt(0)! })));
   return createPattern(between({ ok: true, node, groups: 0, names: new Map() }, options.edges ?? null), {
@@ -50,7 +52,7 @@ export function literalPattern(text: string, options: { ignoreCase?: boolean; ed
   });
 }
 
-/** The text with matches replaced; `limit` of them at the most. */
+/** Replaces up to `limit` matches. */
 export function replaceMatches(
   text: string,
   pattern: Pattern,

@@ -1,4 +1,7 @@
-/** Reads shell patterns: `*`, `?`, `[...]`, `@(a|b)` and its like, with a backslash before what is meant literally. */
+/**
+ * Parses shell patterns: `*`, `?`, `[...]`, and extended forms such as `@(a|b)`. A backslash escapes the next
+ * character.
+ */
 import {
   alternatives,
   type CharacterSet,
@@ -8,7 +11,7 @@ import {
   sequence,
 } from './syntax-tree.ts';
 
-/** The tree of a pattern. What is not closed means itself. */
+/** Parses a shell pattern. An unclosed bracket or group is literal. */
 export function parseGlob(pattern: string): RegexNode {
   return new GlobReader(pattern).sequence(0, null);
 }

@@ -1,10 +1,10 @@
 /**
- * A tree as a source for the platform's own engine, which is fast but may take exponential time: it is used only where the text
- * is too short for that (`pattern.ts`). Written for the flag `u`.
+ * Translates a syntax tree to the source of a JavaScript `RegExp` with the `u` flag. That engine is fast but can take
+ * exponential time, so `pattern.ts` uses it only for texts that are short enough.
  */
 import { type AssertionKind, characterClasses, isInSet, type RegexNode } from './syntax-tree.ts';
 
-/** Null if it cannot be written so. */
+/** Returns null if the tree cannot be translated. */
 export function nativeSource(node: RegexNode): string | null {
   try {
     return write(node);

@@ -1,6 +1,6 @@
 /**
- * A compiled pattern: finds matches in time that does not explode, whatever it was given. What is simple or short goes to the
- * platform's engine; the rest, and whatever needs POSIX's longest match, to a machine of our own.
+ * A compiled pattern whose matching time is bounded for any input. Simple patterns and short texts use JavaScript's
+ * `RegExp`. The rest, and anything that needs POSIX's longest match, uses our own matchers.
  */
 
 import { runBacktracking } from './backtracking.ts';
@@ -9,7 +9,7 @@ import { MAX_EFFORT, runPikeVm } from './pike-vm.ts';
 import { compile, type Program } from './program.ts';
 import type { RegexNode, RegexParse } from './syntax-tree.ts';
 
-/** A place where a pattern matches. Groups that took no part are undefined. */
+/** One match. Groups that did not participate are undefined. */
 export interface Match {
   index: number;
   end: number;
@@ -21,21 +21,21 @@ export interface Match {
 
 export interface PatternOptions {
   ignoreCase?: boolean;
-  /** POSIX's rule: of all matches at the leftmost place the longest. Else the one that Perl would find. */
+  /** True for POSIX's leftmost-longest match, false for the match that Perl would find. */
   longest?: boolean;
 }
 
 export type PatternResult = { ok: true; pattern: Pattern } | { ok: false; error: { kind: 'regex'; message: string } };
 
-/** Thrown by a search that would take too long; tools answer as they do at their own limits. */
+/** Thrown when a search exceeds its work limit. Tools report it as they report their own limits. */
 export class TooCostlyError extends Error {
   override name = 'TooCostlyError';
 }
 
-/** The platform's engine may have this many steps at the worst. */
+/** The worst-case number of steps allowed for JavaScript's `RegExp`. */
 const NATIVE_STEPS = 4_000_000;
 
-/** Compiles what a parser has read. */
+/** Compiles a parser's result. */
 export function createPattern(parsed: RegexParse, options: PatternOptions = {}): PatternResult {
   if (!parsed.ok) return parsed;
   const program = compile(parsed.node, parsed.groups, options.ignoreCase ?? false);
@@ -50,9 +50,9 @@ export class Pattern {
   readonly #program: Program;
   readonly #longest: boolean;
   readonly #native: RegExp | null;
-  /** The platform's time grows with this power of the text's length. */
+  /** The worst-case time of `RegExp` grows with this power of the text's length. */
   readonly #power: number;
-  /** The platform's engine finds the very match that is wanted, not only its beginning. */
+  /** True if `RegExp` finds exactly the wanted match, not just its start. */
   readonly #sameMatch: boolean;
 
   constructor(
@@ -72,7 +72,7 @@ export class Pattern {
     this.#sameMatch = !this.#longest || choices(node) <= 1;
   }
 
-  /** Does it match anywhere? */
+  /** Returns true if the pattern matches anywhere in the text. */
   test(text: string): boolean {
     const native = this.#nativeFor(text.length);
     if (!native) return this.exec(text) !== null;
@@ -80,7 +80,7 @@ export class Pattern {
     return native.test(text);
   }
 
-  /** The first match at or after a place. */
+  /** Returns the first match at or after `from`. */
   exec(text: string, from = 0): Match | null {
     if (from > text.length) return null;
     const native = this.#nativeFor(text.length - from);
@@ -88,7 +88,7 @@ export class Pattern {
     native.lastIndex = from;
     const found = native.exec(text);
     if (!found) return null;
-    // With the flag `u` a search may begin one place before, within a pair.
+    // With the `u` flag, a search inside a surrogate pair may start one position earlier.
     if (!this.#sameMatch || found.index < from || this.groups > 0)
       return this.#search(text, Math.max(from, found.index), false);
     const end = found.index + found[0].length;
@@ -123,7 +123,7 @@ export class Pattern {
     return this.#native && (length + 1) ** this.#power <= NATIVE_STEPS ? this.#native : null;
   }
 
-  /** Every match, one after the other; none touches the one before if it is empty. */
+  /** Yields every match in order. An empty match directly after the previous match is skipped. */
   *all(text: string): Generator<Match> {
     let from = 0;
     let last = -1;
@@ -136,7 +136,7 @@ export class Pattern {
     }
   }
 
-  /** Ends of the shortest or longest match that begins at the text's start; null if there is none. */
+  /** Returns the end of the shortest or longest match at the start of the text, or null. */
   prefix(text: string, length: 'shortest' | 'longest'): number | null {
     const program = this.#program;
     const slots = program.needsBacktracking
@@ -147,7 +147,9 @@ export class Pattern {
   }
 }
 
-/** 1 for the place of the match, and one for each repetition without a near end; those within others grow without bounds. */
+/**
+ * Counts 1 for the start position and 1 for each repetition without a small bound. Nested repetitions give infinity.
+ */
 function powerOf(node: RegexNode): number {
   return 1 + repetitions(node, false);
 }
@@ -174,7 +176,7 @@ function repetitions(node: RegexNode, isRepeated: boolean): number {
   }
 }
 
-/** Places where a match can go on in more than one way. */
+/** Counts the points at which a match can branch. */
 function choices(node: RegexNode): number {
   switch (node.type) {
     case 'sequence':

@@ -18,7 +18,7 @@ import {
 export interface PerlOptions {
   /** `.` matches line feeds (`s`). */
   dotAll?: boolean;
-  /** Blanks and comments in the pattern count for nothing (`x`). */
+  /** Whitespace and comments in the pattern are ignored (`x`). */
   extended?: boolean;
   /** `^` and `$` match at every line: Perl's `m`, and always in Oniguruma's Ruby syntax. */
   multiline?: boolean;
@@ -142,7 +142,7 @@ class PerlReader {
     return mode === '+' ? { type: 'atomic', node } : node;
   }
 
-  /** Null for what matches nothing at all: `(?i)`, comments. */
+  /** Returns null for constructs that consume nothing: `(?i)` and comments. */
   #atom(): RegexNode | null {
     const char = this.#chars[this.#at++]!;
     switch (char) {
@@ -189,7 +189,10 @@ class PerlReader {
     return { type: 'group', node: this.#closed(), index };
   }
 
-  /** `(?x)` to the end of the group, `(?s:...)`. Simplified: `i` within a pattern holds for nothing; the tools' own options do it. */
+  /**
+   * Parses `(?x)`, which lasts to the end of the group, and `(?s:...)`. Simplified: an inline `i` is ignored, so only
+   * the tools' own options control case.
+   */
   #inlineOptions(): RegexNode | null {
     const found = /^\?([a-z]*)(?:-([a-z]*))?([:)])/.exec(this.#rest(20));
     if (!found) throw new RegexSyntaxError('unrecognized character after (? or (?-');
@@ -303,7 +306,7 @@ class PerlReader {
       if (char === '\\') {
         const set = this.#classEscape(this.#chars[this.#at] ?? '');
         if (set) {
-          // `\p{..}` has read on from the letter, the others stand for themselves.
+          // `\p{..}` has already consumed its letter. The other escapes have not.
           if (!/p/i.test(this.#chars[this.#at] ?? '')) this.#at++;
           ranges.push(...(set.negated ? complement(set.ranges) : set.ranges));
           continue;

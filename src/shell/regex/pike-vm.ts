@@ -1,17 +1,17 @@
 /**
- * Runs a program along all its ways at once: a list of places in the program for every place in the text, so that no expression
- * takes longer than text times program. Finds the longest match (POSIX), the preferred one (Perl), or the shortest.
+ * A Pike VM, which runs all threads of a program in lockstep, so that matching takes at most text length times program
+ * length. It finds the longest match (POSIX), the preferred one (Perl) or the shortest.
  */
 import type { Instruction, Program } from './program.ts';
 import { type AssertionKind, isInSet, isWordCode } from './syntax-tree.ts';
 
-/** Work done so far, in instructions: those who call in a loop let others have a turn from time to time. */
+/** The instructions executed so far. Callers that match in a loop use it to decide when to yield. */
 export const effort = { spent: 0 };
 
-/** One search may take this much; then it is given up. */
+/** The work limit for one search. */
 export const MAX_EFFORT = 5_000_000;
 
-/** Places of the groups by slots, -1 where a group took no part; null: no match; `too-costly`: given up. */
+/** Group offsets by slot (-1 if a group did not participate), null for no match, or `too-costly` at the work limit. */
 export type Found = number[] | null | 'too-costly';
 
 export type Preference = 'longest' | 'preferred' | 'shortest';
@@ -21,7 +21,7 @@ interface Thread {
   slots: number[];
 }
 
-/** Matches from `start` on; with `search` from the first later place where something matches. */
+/** Matches at `start` or, with `search`, at the first later position that has a match. */
 export function runPikeVm(
   program: Program,
   text: string,
@@ -58,7 +58,7 @@ export function runPikeVm(
           stack.push({ at: way.at + 1, slots: saved });
           break;
         }
-        // A round that took nothing leads where another way has been already.
+        // An iteration that consumed nothing reaches a state that another thread has already visited.
         case 'progress':
           stack.push({ at: way.at + 1, slots: way.slots });
           break;
@@ -86,7 +86,8 @@ export function runPikeVm(
       work++;
       const instruction = instructions[way.at]!;
       if (instruction.op === 'match') {
-        // Ways from further left stand further up, and so do those that Perl prefers: who is still alive may overrule.
+        // Threads that started earlier, or that Perl prefers, have priority, so a surviving one may still replace this
+        // match.
         if (best === null || way.slots[0]! < best[0]! || preference === 'preferred' || position > best[1]!) {
           best = way.slots.slice();
           best[1] = position;
@@ -113,7 +114,7 @@ export function runPikeVm(
   return best;
 }
 
-/** Does an instruction take this character? */
+/** Returns true if the instruction accepts this character. */
 export function takes(instruction: Instruction, code: number, ignoreCase: boolean): boolean {
   switch (instruction.op) {
     case 'char':
@@ -132,7 +133,7 @@ export function sameLetter(a: number, b: number): boolean {
   return first.toLowerCase() === second.toLowerCase() || first.toUpperCase() === second.toUpperCase();
 }
 
-/** Is an assertion true at a place? */
+/** Returns true if the assertion holds at this position. */
 export function holds(kind: AssertionKind, text: string, at: number): boolean {
   const before = at > 0 ? text.charCodeAt(at - 1) : undefined;
   const after = at < text.length ? text.charCodeAt(at) : undefined;

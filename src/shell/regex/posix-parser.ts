@@ -1,6 +1,7 @@
 /**
- * Reads POSIX basic and extended regular expressions with GNU's additions (`\|`, `\+`, `\?`, `\w`, `\b`, `\<`), in GNU's words for
- * what is wrong. Source: POSIX.1-2024 chapter 9, grep(1).
+ * Parses POSIX basic and extended regular expressions, with GNU's extensions (`\|`, `\+`, `\?`, `\w`, `\b`, `\<`) and
+ * error messages.
+ * Source: POSIX.1-2024 chapter 9, grep(1).
  */
 import {
   alternatives,
@@ -17,7 +18,7 @@ export interface PosixOptions {
   extended: boolean;
   /** `^` and `$` also match at line feeds (`sed`'s M). */
   multiline?: boolean;
-  /** `\n`, `\t` and their like stand for characters, also within brackets (sed, awk). */
+  /** True if escapes such as `\n` and `\t` stand for characters, even inside brackets (sed, awk). */
   escapes?: boolean;
 }
 
@@ -33,7 +34,7 @@ export function parsePosix(pattern: string, options: PosixOptions): RegexParse {
   }
 }
 
-/** Leaves a parser of regular expressions; caught where it was called. */
+/** Thrown inside a regular expression parser and caught at its entry point. */
 export class RegexSyntaxError extends Error {
   override name = 'RegexSyntaxError';
 }
@@ -61,7 +62,7 @@ class PosixReader {
     return node;
   }
 
-  /** The special token at the place at hand (`(`, `|`, `*` ...), or null. */
+  /** Returns the operator at the current position (`(`, `|`, `*` ...), or null. */
   #special(): string | null {
     const char = this.#chars[this.#at];
     if (char === undefined) return null;
@@ -106,7 +107,8 @@ class PosixReader {
     for (;;) {
       const special = this.#special();
       if (special === null || !'*+?{'.includes(special)) return node;
-      // After an anchor at the start a star is a star (basic), or repeats the anchor, which changes nothing.
+      // After a leading anchor, a star is literal in a basic expression. Otherwise it repeats the anchor, which has no
+      // effect.
       if (atom.type === 'assertion' && isStart && !this.#extended && special === '*') return node;
       const bounds = this.#bounds(special);
       if (!bounds) return node;
@@ -160,7 +162,8 @@ class PosixReader {
       case '?':
         if (isStart) {
           this.#skipSpecial();
-          // An extended expression repeats nothing, which matches nothing; a basic one means the character.
+          // With nothing to repeat, the operator matches the empty string in an extended expression and is literal in a
+          // basic one.
           return this.#extended ? sequence([]) : literal(special);
         }
         break;
@@ -217,7 +220,7 @@ class PosixReader {
     return literal(char);
   }
 
-  /** Reads `[...]`, in which a backslash is only a backslash (but for `\n` and its like in sed and awk). */
+  /** Parses `[...]`, where a backslash is literal, except for escapes such as `\n` in sed and awk. */
   #bracket(): CharacterSet {
     let at = this.#at + 1;
     const chars = this.#chars;
@@ -270,7 +273,7 @@ export function literal(char: string): RegexNode {
   return { type: 'char', code: char.codePointAt(0)! };
 }
 
-/** `\w`, `\d` and their like. */
+/** Returns the set for a class such as `\w` or `\d`. */
 export function perlClass(char: string): CharacterSet | null {
   const ranges = ({ w: 'word', s: 'space' } as const)[char.toLowerCase()];
   return ranges ? { ranges: characterClasses[ranges]!, negated: char !== char.toLowerCase() } : null;

@@ -1,7 +1,7 @@
 /**
- * A regular expression as a program for two small machines: one that follows all ways at once (`follow-all.ts`: time grows with
- * text times program, whatever the expression), and one that tries one way after another (`try-each.ts`) for what only that one can,
- * such as back references. Source of the idea: R. Cox, "Regular Expression Matching: the Virtual Machine Approach".
+ * Compiles a regular expression to a program for two matchers: `pike-vm.ts`, whose time is at most text length times
+ * program length, and `backtracking.ts`, for features such as back references.
+ * Source of the idea: R. Cox, "Regular Expression Matching: the Virtual Machine Approach".
  */
 import type { AssertionKind, CharacterSet, RegexNode } from './syntax-tree.ts';
 
@@ -24,12 +24,12 @@ export type Instruction =
 
 export interface Program {
   instructions: Instruction[];
-  /** Numbers to remember: two per group, the whole match first, then one per loop that may match nothing. */
+  /** The number of slots: two per group (the whole match first), then one per loop that can match the empty string. */
   slots: number;
   ignoreCase: boolean;
-  /** Where the place that `\K` marks is remembered; null without one. */
+  /** The slot for the position that `\K` marks, or null. */
   restart: number | null;
-  /** It has what only trying each way can match. */
+  /** True if the program uses features that only backtracking supports. */
   needsBacktracking: boolean;
 }
 
@@ -115,7 +115,7 @@ class Compiler {
     }
   }
 
-  /** A program within the program; it shares the remembered numbers. */
+  /** Compiles a subprogram that shares this program's slots. */
   #inner(node: RegexNode): Program {
     this.program.needsBacktracking = true;
     const inner: Program = {
@@ -176,7 +176,7 @@ class Compiler {
     instruction.second = lazy ? into : past;
   }
 
-  /** Fills in where a split's second way or a jump goes. */
+  /** Patches the target of a jump, or of a split's second branch. */
   #aim(at: number, to: number): void {
     const instruction = this.program.instructions[at];
     if (instruction?.op === 'split') instruction.second = to;
@@ -184,7 +184,7 @@ class Compiler {
   }
 }
 
-/** May it match without taking a character? */
+/** Returns true if the node can match the empty string. */
 export function canBeEmpty(node: RegexNode): boolean {
   switch (node.type) {
     case 'char':

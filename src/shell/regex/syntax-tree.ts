@@ -1,6 +1,6 @@
 /**
- * Regular expressions as trees, whatever they were written as: POSIX basic and extended, Perl's, shell patterns.
- * From a tree come a program of our own (`program.ts`) and, for the platform's engine, a source (`native-source.ts`).
+ * The syntax tree shared by POSIX basic and extended, Perl and shell patterns. `program.ts` compiles it for our
+ * matchers, and `native-source.ts` translates it for JavaScript's `RegExp`.
  */
 
 export type RegexNode =
@@ -37,7 +37,7 @@ export type AssertionKind =
   | 'no-word-before'
   | 'no-word-after';
 
-/** Ranges of code points, both ends within. */
+/** Inclusive ranges of code points. */
 export interface CharacterSet {
   ranges: [number, number][];
   negated: boolean;
@@ -50,7 +50,7 @@ export type RegexParse =
 /** More repetitions than this are refused, as by `regcomp`. */
 export const MAX_REPEAT = 32_767;
 
-/** How deep groups may lie within each other. */
+/** The nesting limit for groups. */
 export const MAX_DEPTH = 250;
 
 const range = (from: string, to: string): [number, number] => [from.codePointAt(0)!, to.codePointAt(0)!];
@@ -97,7 +97,7 @@ export const characterClasses: Readonly<Record<string, [number, number][]>> = {
   word: [range('A', 'Z'), range('a', 'z'), range('0', '9'), one('_')],
 };
 
-/** Is a code point in a set? */
+/** Returns true if the set contains the code point. */
 export function isInSet({ ranges, negated }: CharacterSet, code: number, ignoreCase: boolean): boolean {
   const found = isInRanges(ranges, code) || (ignoreCase && otherCases(code).some((other) => isInRanges(ranges, other)));
   return found !== negated;
@@ -132,7 +132,7 @@ export function alternatives(nodes: RegexNode[]): RegexNode {
   return nodes.length === 1 ? nodes[0]! : { type: 'alternatives', nodes };
 }
 
-/** The same read from right to left: `${x%pattern}` matches at the end. */
+/** Reverses a pattern, so that `${x%pattern}` can match from the end. */
 export function reversed(node: RegexNode): RegexNode {
   switch (node.type) {
     case 'sequence':

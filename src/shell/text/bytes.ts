@@ -1,6 +1,7 @@
 /**
- * Texts as bytes: what is written goes as UTF-8. Bytes that are no UTF-8 (`printf '\xff'`) are kept in texts as U+DC80 to U+DCFF, as
- * nothing else uses these. Source of the idea: Python, PEP 383.
+ * Converts between strings and UTF-8 bytes. Invalid bytes (`printf '\xff'`) are kept in strings as U+DC80 to U+DCFF,
+ * which nothing else uses.
+ * Source of the idea: Python, PEP 383.
  */
 import { utf8Bytes } from '../../lib/base64.ts';
 
@@ -18,7 +19,7 @@ export function bytesOf(text: string): number[] {
   });
 }
 
-/** How many bytes a text has. */
+/** Returns the text's length in bytes. */
 export function byteLength(text: string): number {
   let bytes = 0;
   for (const char of text) {
@@ -28,7 +29,7 @@ export function byteLength(text: string): number {
   return bytes;
 }
 
-/** The text of bytes. */
+/** Decodes UTF-8, keeping invalid bytes as escapes. */
 export function textOf(bytes: readonly number[]): string {
   const parts: string[] = [];
   for (let at = 0; at < bytes.length; ) {
@@ -39,12 +40,12 @@ export function textOf(bytes: readonly number[]): string {
   return parts.join('');
 }
 
-/** The text in which bytes that were written one by one make characters again. */
+/** Recombines escaped bytes that were written one by one into characters. */
 export function joinedBytes(text: string): string {
   return /[\udc80-\udcff]/.test(text) ? textOf(bytesOf(text)) : text;
 }
 
-/** How many bytes the character at a place has; 0 if there is none. */
+/** Returns the length of the UTF-8 sequence at `at`, or 0 if it is invalid. */
 function sequenceLength(bytes: readonly number[], at: number): number {
   const first = bytes[at]!;
   if (first < 0x80) return 1;

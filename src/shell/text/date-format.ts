@@ -7,7 +7,7 @@ export const months = 'January February March April May June July August Septemb
 
 const DAY_MS = 86_400_000;
 
-/** A moment taken apart, in UTC. `month` and `weekday` (0 = Sunday) count from 0, `yearDay` from 1. */
+/** A broken-down UTC time. `month` and `weekday` (0 = Sunday) count from 0, and `yearDay` from 1. */
 export interface Calendar {
   unixMs: number;
   year: number;
@@ -20,7 +20,7 @@ export interface Calendar {
   second: number;
 }
 
-/** What tells a moment; months beyond the year and days beyond the month lead on into the next one. */
+/** The fields of a date and time. Months and days that are out of range carry over. */
 export interface DateParts {
   year: number;
   /** From 0. */
@@ -68,7 +68,7 @@ export function calendarOf(unixMs: number): Calendar {
   };
 }
 
-/** One field: its text, and how it is filled up to its width. */
+/** One field's text and its padding. */
 interface Field {
   text: string;
   width: number;

@@ -1,4 +1,7 @@
-/** Reads dates: by a format as `strptime` does, and as people write them for `date -d` and `touch -d`. Source: strptime(3); GNU coreutils manual, "Date input formats". */
+/**
+ * Parses dates, either by format like `strptime` or in the free form of `date -d` and `touch -d`.
+ * Source: strptime(3); GNU coreutils manual, "Date input formats".
+ */
 import { calendarOf, days, months, unixMsOf } from './date-format.ts';
 
 // --- by a format ----------------------------------------------------------------------------------------------------------
@@ -38,7 +41,9 @@ const composed: Readonly<Record<string, string>> = {
   c: '%a %b %e %H:%M:%S %Y',
 };
 
-/** The moment that a text tells in a format, and what is left of the text; null if it does not fit. Zones are passed over. */
+/**
+ * Parses a date by format and returns it with the remaining text, or null if it does not match. Time zones are ignored.
+ */
 export function readDate(text: string, format: string): { unixMs: number; rest: string } | null {
   const reading: DateFields = {
     ...{ year: 1900, month: 0, day: 1, hour: 0, minute: 0, second: 0 },
@@ -68,7 +73,7 @@ function readFields(text: string, format: string, reading: DateFields): string |
   return rest;
 }
 
-/** How many characters are taken; null if they are others. */
+/** Returns the number of characters matched, or null on a mismatch. */
 function literal(text: string, part: string): number | null {
   if (/^\s/.test(part)) return /^\s*/.exec(text)![0].length;
   return text.startsWith(part) ? part.length : null;
@@ -106,14 +111,14 @@ function readField(text: string, letter: string, reading: DateFields): number | 
 
 // --- as people write them -------------------------------------------------------------------------------------------------
 
-/** What was read so far of a date in free form. */
+/** The parts of a free-form date that are parsed so far. */
 interface ParsedDate {
   date: { year: number; month: number; day: number } | null;
   time: { hour: number; minute: number; second: number } | null;
   /** East of Greenwich; null until one is named. */
   zoneMinutes: number | null;
   weekday: { index: number; weeks: number } | null;
-  /** To be added in the end. */
+  /** Relative offsets, which are applied last. */
   steps: Step[];
 }
 
@@ -186,7 +191,7 @@ export function parseDateExpression(text: string, now: number): number | null {
   const seconds = /^\s*@(-?\d+)(?:[.,](\d+))?\s*$/.exec(text);
   if (seconds) return Number(seconds[1]) * 1000 + Number(`0.${seconds[2] ?? '0'}`) * 1000;
   const parsed: ParsedDate = { date: null, time: null, zoneMinutes: null, weekday: null, steps: [] };
-  // An empty text is the midnight before.
+  // An empty string means today's midnight.
   if (text.trim() === '') parsed.time = { hour: 0, minute: 0, second: 0 };
   for (let rest = text.trim(); rest !== ''; ) {
     const length = readOne(rest, parsed, now);
@@ -214,7 +219,7 @@ function toUnixMs({ date, time, zoneMinutes, weekday, steps }: ParsedDate, now: 
     steps.reduce((sum, step) => sum + step[part], 0),
   ) as [number, number, number];
   const at = unixMsOf({ year, month: month + months, day: day + whole, hour, minute, second }) + within;
-  // A weekday beside a date says nothing new.
+  // A weekday is ignored if a date is given.
   const ahead = weekday && !date ? daysUntil(weekday, calendarOf(at).weekday) : 0;
   return at + ahead * 86_400_000 + ms - (zoneMinutes ?? 0) * 60_000;
 }
@@ -294,7 +299,7 @@ function addOrdinal(parsed: ParsedDate, [, which = '', word = '']: RegExpExecArr
   return true;
 }
 
-/** `3 days ago`: the last step goes back. */
+/** `3 days ago`: negates the last offset. */
 function applyAgo(parsed: ParsedDate): boolean {
   const step = parsed.steps.pop();
   if (step) parsed.steps.push({ months: -step.months, days: -step.days, ms: -step.ms });

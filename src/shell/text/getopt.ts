@@ -9,7 +9,7 @@ export interface OptionSpec {
   stopAtOperand?: boolean;
 }
 
-/** What was given. */
+/** The options and operands of a command line. */
 export interface ParsedOptions {
   has(letter: string): boolean;
   /** The last value given for an option, or null. */

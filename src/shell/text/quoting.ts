@@ -1,4 +1,4 @@
-/** Texts as the shell would read them again: `${x@Q}`, `printf %q`, `set -x`, `declare -p`. */
+/** Quotes strings so that the shell can read them back: `${x@Q}`, `printf %q`, `set -x`, `declare -p`. */
 
 const hasControl = (text: string): boolean => /[\x00-\x1f\x7f]/.test(text);
 

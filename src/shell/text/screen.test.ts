@@ -28,13 +28,13 @@ describe('a screen shows', () => {
     expect(linesOf(bytes)).toEqual(lines);
   });
 
-  test('rows as they stand, where a line is longer than the terminal is wide', () => {
+  test('the wrapped rows of a line that is wider than the terminal', () => {
     const screen = new Screen(20);
     screen.write(`${'x'.repeat(25)}\ny`);
     expect(screen.rows()).toEqual(['x'.repeat(20), 'xxxxx', 'y']);
   });
 
-  test('the same however the bytes are cut', () => {
+  test('the same result however the bytes are split', () => {
     const bytes = '1: a\n2: b\n\x1b[2A\x1b[2K1: \x1b[32mc\x1b[0m\n\x1b[2K2: d\n';
     const screen = new Screen(20);
     for (const byte of bytes) screen.write(byte);

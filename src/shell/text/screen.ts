@@ -1,11 +1,12 @@
 /**
- * A small terminal: turns the bytes a command wrote into the lines a person would see when it has ended.
- * Knows what commands write: CR, LF, tab, backspace, cursor movement, erasing, the alternate screen; colours are dropped.
- * A line feed also returns the carriage, as a terminal's line discipline makes it. Source: ECMA-48, xterm's control sequences.
+ * A small terminal emulator that turns a command's output into the lines a user would see at the end. It supports CR,
+ * LF, tab, backspace, cursor movement, erasing and the alternate screen, and drops colours. A line feed also returns
+ * the carriage, as with a terminal's line discipline.
+ * Source: ECMA-48, xterm's control sequences.
  */
 import { characterWidth } from './character-width.ts';
 
-/** Cells of one row; `wrapped` if it goes on with the line of the row above. */
+/** One row of cells. `wrapped` means that it continues the row above. */
 interface Row {
   cells: string[];
   wrapped: boolean;
@@ -23,7 +24,7 @@ export class Screen {
   #column = 0;
   /** The first line of the window; what is above it has scrolled away. */
   #top = 0;
-  /** A sequence of which only the beginning has arrived. */
+  /** An incomplete escape sequence. */
   #rest = '';
   #main: { rows: Row[]; row: number; column: number; top: number } | null = null;
   #saved = { row: 0, column: 0 };

@@ -1,4 +1,6 @@
-/** What somebody meant who mistyped a word: candidates that are a letter or two away. Two letters that changed places count as one. */
+/**
+ * Suggests corrections for a mistyped word: the candidates within one or two edits. A transposition counts as one edit.
+ */
 
 /** Nearest first; none if the word is too short to tell, or nothing is near. */
 export function suggestSpellings(word: string, candidates: readonly string[]): string[] {
@@ -10,7 +12,7 @@ export function suggestSpellings(word: string, candidates: readonly string[]): s
   return [...new Set(distances.filter(({ distance }) => distance === least).map(({ candidate }) => candidate))].sort();
 }
 
-/** Damerau and Levenshtein's, as far as it is not more than `most`. */
+/** Returns the Damerau-Levenshtein distance, computed only up to `most`. */
 function distanceBetween(a: string, b: string, most: number): number {
   if (Math.abs(a.length - b.length) > most) return most + 1;
   let before: number[] = [];

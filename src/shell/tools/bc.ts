@@ -1,4 +1,7 @@
-/** `bc`: sums with as many places as `scale` says. Source: bc(1). Simplified: no statements, functions or arrays; numbers up to 1000 digits. */
+/**
+ * `bc`: decimal arithmetic with `scale` digits after the point.
+ * Source: bc(1). Simplified: no statements, functions or arrays; numbers up to 1000 digits.
+ */
 import type { Program } from '../process.ts';
 import { openInputs } from './tool-input.ts';
 
@@ -48,7 +51,7 @@ class BcMachine {
     this.#scale = scale;
   }
 
-  /** What it prints, if anything. */
+  /** Runs a statement and returns its output, if any. */
   run(statement: string): string | null {
     if (statement === '') return null;
     this.#tokens = statement.match(/[0-9A-F]*\.?[0-9A-F]+|[a-z]+|[<>=!]=|&&|\|\||\S/g) ?? [];

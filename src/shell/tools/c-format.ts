@@ -31,7 +31,7 @@ function signOf(isNegative: boolean, flags: string): string {
   return isNegative ? '-' : flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : '';
 }
 
-/** As `toFixed`, but exactly half goes to the even neighbour. */
+/** Like `toFixed`, but rounds ties to even. */
 function fixed(size: number, places: number): string {
   if (size >= 1e21) return BigInt(size).toString() + (places > 0 ? `.${'0'.repeat(places)}` : '');
   const scaled = size * 10 ** places;
@@ -68,5 +68,5 @@ export function pad(text: string, width: number, flags: string, isNumber: boolea
   return head + '0'.repeat(missing) + text.slice(head.length);
 }
 
-/** Nobody has a wider terminal. */
+/** The limit on a field's width. */
 const MAX_WIDTH = 100_000;

@@ -1,4 +1,4 @@
-/** Tools that hold two files against one another: `diff`, `cmp`, `comm`, `join`. Source: their GNU manuals. */
+/** Tools that compare two files: `diff`, `cmp`, `comm`, `join`. Source: their GNU manuals. */
 
 import { splitLines } from '../os/line-reader.ts';
 import { resolvePath } from '../os/paths.ts';
@@ -7,7 +7,7 @@ import { parseOptions } from '../text/getopt.ts';
 import { type Change, changesBetween } from './line-changes.ts';
 import { fail, openInputs } from './tool-input.ts';
 
-/** The text of an operand; null after a complaint. */
+/** Reads an operand, or reports the error and returns null. */
 async function textOf(process: Process, tool: string, name: string, prefix = ''): Promise<string | null> {
   const [input] = openInputs(process, [name], (each, reason) => {
     process.stderr.write(`${tool}: ${prefix}${each}: ${reason}\n`);
@@ -204,7 +204,7 @@ function lacksOperand(process: Process, tool: string, first: string | undefined)
   return fail(process, tool, `missing operand${after}\nTry '${tool} --help' for more information.`);
 }
 
-/** The texts of two operands; null after a complaint about the first that is missing. */
+/** Reads two operands, or reports the first missing one and returns null. */
 async function bothTexts(
   process: Process,
   tool: string,
@@ -276,7 +276,7 @@ export const join: Program = async (process) => {
   const order = options.value('o')?.split(/[\s,]+/) ?? null;
   const filler = options.value('e') ?? '';
   const pieces: string[] = [];
-  /** One line of the result; a side may have nothing to it. */
+  /** Adds one output line. A side without a match is null. */
   const add = (a: string[] | null, b: string[] | null): void => {
     const shared = a ? (a[fields[0]] ?? '') : (b![fields[1]] ?? '');
     const picked = (fieldSpec: string): string => {

@@ -1,4 +1,4 @@
-/** `cp`, `mv` and `ln`: files and folders under other names. Source: GNU coreutils manual, "Basic operations". */
+/** `cp`, `mv` and `ln`. Source: GNU coreutils manual, "Basic operations". */
 
 import { whyNotWritable } from '../os/memory-files.ts';
 import { nameOf, resolvePath } from '../os/paths.ts';
@@ -68,7 +68,7 @@ function usageError(process: Process, tool: string, message: string): number {
   return fail(process, tool, `${message}\nTry '${tool} --help' for more information.`);
 }
 
-/** Copies or moves one thing; a text is the reason why not. */
+/** Copies or moves one file or directory. A string result is the error. */
 function transferOne(run: Transfer, source: string, target: string): string | null {
   const { process, tool, options } = run;
   const { files } = process.host;
@@ -96,7 +96,7 @@ function transferOne(run: Transfer, source: string, target: string): string | nu
   return null;
 }
 
-/** Is there something at the target that shall stay? */
+/** Returns true if an existing target must not be overwritten. */
 function isKept({ process, options }: Transfer, from: string, to: string): boolean {
   const { files } = process.host;
   if (files.read(to) === null) return false;
@@ -112,7 +112,7 @@ function validateTransfer({ process }: Transfer, isFolder: boolean, to: string, 
 
 interface Named {
   path: string;
-  /** As messages call it. */
+  /** The name to use in messages. */
   shown: string;
 }
 

@@ -4,7 +4,7 @@ import { readDaemonJson } from './daemon-json.ts';
 const read = (given: unknown) => readDaemonJson(typeof given === 'string' ? given : JSON.stringify(given));
 
 describe('/etc/docker/daemon.json', () => {
-  it('need not be there', () => {
+  it('is optional', () => {
     expect(readDaemonJson(null)).toEqual({ ok: true, value: { labels: {}, resources: [] } });
   });
 

@@ -1,6 +1,7 @@
 /**
- * `/etc/docker/daemon.json` as dockerd reads it when it starts: the engine's labels, and generic resources of the node.
- * Simplified: other settings are let stand and mean nothing. Source: `moby: daemon/config/config.go`, `swarmkit: api/genericresource/parse.go`.
+ * Parses `/etc/docker/daemon.json` as dockerd does at start-up, for engine labels and the node's generic resources.
+ * Simplified: other settings are accepted and ignored.
+ * Source: `moby: daemon/config/config.go`, `swarmkit: api/genericresource/parse.go`.
  */
 
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
@@ -8,7 +9,7 @@ import type { EngineSettings } from '../../protocol/faults.ts';
 
 export const DAEMON_JSON = '/etc/docker/daemon.json';
 
-/** What the file's text asks for; null: there is no such file. The error is the daemon's own. */
+/** Parses the file's text, which is null if there is no file. Errors use the daemon's wording. */
 export function readDaemonJson(text: string | null): ParseResult<EngineSettings> {
   if (text === null || text.trim() === '') return parsed({ labels: {}, resources: [] });
   let given: unknown;

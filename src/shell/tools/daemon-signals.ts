@@ -1,6 +1,6 @@
 /**
- * `pidof`, `pkill`, `killall`: signals for docker's daemon, the one process of a host that is more than a line of `ps`.
- * Simplified: one that is killed ends in good order, and systemd starts it again, as it does on real hosts.
+ * `pidof`, `pkill` and `killall` for the Docker daemon, the only host process that is really simulated.
+ * Simplified: a killed daemon shuts down gracefully, and systemd restarts it as on a real host.
  */
 
 import { signalNumber } from '../os/signals.ts';
@@ -35,7 +35,7 @@ function isRunning({ machines, name }: HostContext): boolean {
   return machines?.find((machine) => machine.name === name)?.state().daemon === 'running';
 }
 
-/** Gives the daemon a signal by its number; says why not, or null. */
+/** Sends a signal to the daemon. Returns the error, or null. */
 export function signalDaemon({ machines, name }: HostContext, signal: number): string | null {
   const machine = machines?.find((one) => one.name === name);
   if (!machine || !isRunning({ machines, name } as HostContext)) return `(${DAEMON_PID}) - No such process`;

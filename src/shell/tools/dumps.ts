@@ -1,17 +1,17 @@
-/** Bytes made visible: `od`, `hexdump`, `xxd`. Source: GNU coreutils manual, "od invocation"; hexdump(1); xxd(1). */
+/** Byte dumps: `od`, `hexdump`, `xxd`. Source: GNU coreutils manual, "od invocation"; hexdump(1); xxd(1). */
 
 import type { Process, Program } from '../process.ts';
 import { bytesOf, textOf } from '../text/bytes.ts';
 import { type ParsedOptions, parseOptions } from '../text/getopt.ts';
 import { fail, openInputs } from './tool-input.ts';
 
-/** Longer inputs are shown up to here. */
+/** Longer input is truncated. */
 const MAX_BYTES = 4 * 1024 * 1024;
 
 const hex = (value: number, width: number): string => value.toString(16).padStart(width, '0');
 const printable = (byte: number): string => (byte >= 32 && byte < 127 ? String.fromCharCode(byte) : '.');
 
-/** The bytes of all operands, as far as the options let them pass; null after a complaint. */
+/** Reads the selected range of bytes from all operands, or reports the error and returns null. */
 async function bytesFrom(
   process: Process,
   tool: string,
@@ -31,7 +31,7 @@ async function bytesFrom(
   return bytesOf(texts.join('').slice(0, MAX_BYTES)).slice(from, limit === null ? undefined : from + Number(limit));
 }
 
-/** Rows of `width` bytes; of equal ones that follow one another only the first, then a star. */
+/** Formats rows of `width` bytes. Repeated rows collapse into an asterisk. */
 function rowsOf(
   bytes: readonly number[],
   width: number,
@@ -59,7 +59,7 @@ interface OdFormat {
   size: number;
   width: number;
   show(value: number): string;
-  /** `z`: what can be read stands at the end of the line, too. */
+  /** `z` appends the printable characters to each line. */
   hasText?: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** `base64`, and of `openssl` what people use beside it: `rand`, `base64`, `dgst`, `version`. */
+/** `base64`, and the related `openssl` commands: `rand`, `base64`, `dgst`, `version`. */
 import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import { sha256 } from '../../lib/sha256.ts';
 import type { HostContext, Process, Program } from '../process.ts';
@@ -35,7 +35,10 @@ export const base64: Program = async (process) => {
   return status;
 };
 
-/** What stands before the first wrong character, in whole groups; at the very end a group may be short, but is complained about. */
+/**
+ * Decodes the complete groups before the first invalid character. A short final group is decoded but reported as an
+ * error.
+ */
 function decodeLikeGnu(given: string, ignoresGarbage: boolean): { text: string; isWhole: boolean } {
   const text = given.replace(ignoresGarbage ? /[^A-Za-z0-9+/=]/g : /\n/g, '');
   const valid = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?/.exec(text)![0];
@@ -145,7 +148,7 @@ function rand(process: Process, args: readonly string[]): number {
 
 const drawn = new WeakMap<HostContext, number>();
 
-/** Simplified: chance comes of the host, the moment and how often it was asked, so that a session plays again as it was. */
+/** Simplified: the bytes derive from the host, the time and a call counter, so that a session replays identically. */
 export function randomBytes(host: HostContext, count: number): number[] {
   const turn = (drawn.get(host) ?? 0) + 1;
   drawn.set(host, turn);

@@ -1,4 +1,4 @@
-/** `envsubst`: a text with the environment's variables put in. Source: GNU gettext manual. */
+/** `envsubst` substitutes environment variables in its input. Source: GNU gettext manual. */
 
 import { readAll } from '../os/line-reader.ts';
 import type { Program } from '../process.ts';

@@ -128,7 +128,7 @@ function calculate(operator: string, a: string, b: string): string {
   return String(results[operator]!());
 }
 
-/** From the beginning: the group if there is one, else how much matched. */
+/** Matches at the start. Returns the first group if there is one, and otherwise the match's length. */
 function match(text: string, source: string): string {
   const compiled = posixPattern(`^${source}`, { extended: false });
   if (!compiled.ok) throw new ExprError(compiled.error.message);

@@ -170,7 +170,7 @@ export const rm: Program = async (process) => {
   return status;
 };
 
-/** What `rm -v` says of everything at and below a path; folders go after what is in them. */
+/** Returns the lines of `rm -v` for a path and everything below it, with each directory after its contents. */
 function removals(process: Process, path: string, shown: string): string {
   const names = process.host.files.list(path);
   if (!names) return `removed '${shown}'\n`;
@@ -192,7 +192,7 @@ export const touch: Program = async (process) => {
   const given = requestedTimestamp(process, options);
   if (typeof given === 'string') return fail(process, 'touch', given);
   let status = 0;
-  // All of them change at the same moment.
+  // All files get the same timestamp.
   let timestamp = given;
   for (const name of options.operands) {
     const path = resolvePath(process.cwd, name);
@@ -210,7 +210,7 @@ export const touch: Program = async (process) => {
   return status;
 };
 
-/** What `-d`, `-t` or `-r` name; null for now, a text for what is wrong. */
+/** Returns the time from `-d`, `-t` or `-r`, or null for now. A string result is the error. */
 function requestedTimestamp(process: Process, options: ParsedOptions): number | null | string {
   const { files, clock } = process.host;
   const [date, stamp, reference] = [options.value('d'), options.value('t'), options.value('r')];
@@ -254,7 +254,7 @@ export const tee: Program = async (process) => {
   return process.signal.aborted ? INTERRUPTED : status;
 };
 
-/** The last parts of paths; with `-a` or `-s` of all, else of one, without the suffix that may follow it. */
+/** Prints the last component of one path without an optional suffix, or of every path with `-a` or `-s`. */
 export const basename: Program = async (process) => {
   const parsed = parseOptions('basename', process.args, {
     short: 'as:z',
@@ -283,7 +283,7 @@ export const dirname: Program = async (process) => {
   return 0;
 };
 
-/** Simplified: files have neither permission bits nor owners; the operands are only looked for. */
+/** Simplified: files have no permissions or owners, so this only checks that the operands exist. */
 function attributeTool(tool: string): Program {
   return async (process) => {
     const operands = process.args.filter((word) => !/^-[RvfcLHPh]+$|^--/.test(word));

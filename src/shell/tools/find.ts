@@ -1,6 +1,6 @@
 /**
- * `find`: files below a folder, by an expression of tests and actions. Source: find(1). Simplified: files have no owners or permissions,
- * and nobody reads them, so that the tests for those are not there.
+ * `find` walks a directory and applies an expression of tests and actions. Source: find(1).
+ * Simplified: files have no owners, permissions or access times, so those tests are missing.
  */
 
 import { globPattern } from '../os/glob.ts';
@@ -23,7 +23,7 @@ interface Entry {
 
 type Test = (entry: Entry) => boolean | Promise<boolean>;
 
-/** What an expression may ask of the search. */
+/** The state of a search, which the expression can read and change. */
 interface Search {
   process: Process;
   least: number;
@@ -33,7 +33,7 @@ interface Search {
   isOver: boolean;
   pruned: boolean;
   status: number;
-  /** `-exec ... +`: commands with what they will be given. */
+  /** The commands of `-exec ... +` with their collected arguments. */
   batches: { words: string[]; names: string[] }[];
 }
 

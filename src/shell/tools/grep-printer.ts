@@ -1,11 +1,14 @@
-/** What `grep` shows: selected lines, lines around them, their places, and colours if it is told to. Source: GNU grep manual, "Output". */
+/**
+ * Formats the output of `grep`: selected lines, context, positions and optional colours.
+ * Source: GNU grep manual, "Output".
+ */
 
 import type { OutputStream } from '../process.ts';
 import type { Match, Pattern } from '../regex/pattern.ts';
 import { byteLength } from '../text/bytes.ts';
 import type { ParsedOptions } from '../text/getopt.ts';
 
-/** A line and where it stands; `offset` in bytes. */
+/** A line and its position. `offset` is in bytes. */
 interface InputLine {
   label: string;
   number: number;
@@ -99,7 +102,7 @@ export class GrepPrinter {
     }
   }
 
-  /** Matches of all patterns that have a length, none within another one. */
+  /** Returns the non-empty, non-overlapping matches of all patterns. */
   #matches(text: string): Match[] {
     const found = this.#patterns
       .flatMap((pattern): Match[] => [...pattern.all(text)])

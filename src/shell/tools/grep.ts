@@ -57,7 +57,7 @@ const spec: OptionSpec = {
 
 const USAGE = 'Usage: grep [OPTION]... PATTERNS [FILE]...';
 
-/** Something is wrong with the command line. */
+/** A usage error. */
 class GrepError extends Error {
   override name = 'GrepError';
 }
@@ -94,7 +94,7 @@ export const grep: Program = async (process) => {
   }
 };
 
-/** One for each line of what was given, in words and in files; null if there is nothing. */
+/** Returns one pattern per line of the arguments and pattern files, or null if there are none. */
 function patternsOf(process: Process, options: ParsedOptions, operands: string[]): string[] | null {
   const sources = options.values('e').flatMap((text) => text.split('\n'));
   for (const name of options.values('f')) {
@@ -158,7 +158,7 @@ async function search(
   return hasFailed ? 2 : hasMatched ? 0 : 1;
 }
 
-/** Do `--include` and `--exclude` let a file's name pass? */
+/** Returns true if the name passes `--include` and `--exclude`. */
 function isWanted(name: string, options: ParsedOptions): boolean {
   const isIn = (letter: string): boolean =>
     options.values(letter).some((pattern) => globPattern(pattern).matches(nameOf(name)));

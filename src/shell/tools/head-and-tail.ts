@@ -28,7 +28,7 @@ interface Count {
   count: number;
 }
 
-/** `-n`'s or `-c`'s number; a text is what is wrong with it. */
+/** Parses the count of `-n` or `-c`. A string result is the error. */
 function countFrom(options: ParsedOptions): Count | string {
   const given = options.value('c') ?? options.value('n') ?? '10';
   const [, sign = '', digits = '', unit = ''] = /^([-+]?)(\d+)([A-Za-z]*)$/.exec(given) ?? [];
@@ -82,7 +82,7 @@ function show(line: Line, options: ParsedOptions): string {
   return line.text + (line.terminated ? (options.has('z') ? '\0' : '\n') : '');
 }
 
-/** Some of a text's bytes. Characters are cut apart only where a text has more than ASCII. */
+/** Slices a string by bytes. Only non-ASCII text needs to be encoded first. */
 function sliceBytes(text: string, from: number, to?: number): string {
   return byteLength(text) === text.length ? text.slice(from, to) : textOf(bytesOf(text).slice(from, to));
 }
@@ -151,7 +151,7 @@ export const tail = partTool('tail', async (process, input, { sign, count }, opt
 
 const FOLLOW_MS = 1000;
 
-/** `tail -f`: what is added to files, until Ctrl-C. */
+/** `tail -f` prints appended data until Ctrl-C. */
 async function follow(process: Process, inputs: readonly ToolInput[]): Promise<void> {
   const { files, clock } = process.host;
   const paths = inputs.filter(({ name }) => name !== '-').map(({ name }) => resolvePath(process.cwd, name));

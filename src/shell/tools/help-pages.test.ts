@@ -3,7 +3,7 @@ import { ShellFixture, settle } from '../../testing/fixtures/shell/shell-fixture
 import type { Program } from '../process.ts';
 import { helpPage, helpTopics } from './help-pages.ts';
 
-/** What options that want a value are given here. */
+/** Sample values for options that require one. */
 const VALUES: Readonly<Record<string, string>> = {
   'NAME=VALUE': 'a=b',
   FILE: '/etc/hostname',
@@ -33,7 +33,7 @@ describe.each(helpTopics())('%s', (name) => {
   });
 });
 
-test('pages of docker are its help', async () => {
+test("man shows docker's help for docker's commands", async () => {
   const docker: Program = async ({ args, stdout }) => {
     stdout.write(`${args.join(' ')}\n`);
     return 0;

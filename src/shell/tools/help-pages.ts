@@ -1,6 +1,6 @@
 /**
- * What `NAME --help` and `man NAME` say of the shell's tools: how each is called, what it does, and the options that people use. Each page is a line
- * of usage, a sentence, and lines of options: `-i  in any case`.
+ * The pages for `NAME --help` and `man NAME`. Each has a usage line, a one-sentence description and a line for each
+ * common option, such as `-i  in any case`.
  */
 const PAGES = `
 awk [-F SEPARATOR] [-v NAME=VALUE] PROGRAM [FILE]...
@@ -215,7 +215,7 @@ const pages: ReadonlyMap<string, string> = new Map(
     .map((page) => [/^\S+/.exec(page)![0], layOut(page)]),
 );
 
-/** The page of a tool; undefined: there is none. */
+/** Returns a tool's page, or undefined if it has none. */
 export function helpPage(name: string): string | undefined {
   return pages.get(name);
 }

@@ -1,6 +1,7 @@
 /**
- * `ps`, `free`, `df`, `id`, `uptime`: what a host says of itself. Containers in `ps` are the daemon's own; the rest is what every such host runs.
- * Simplified: how much memory and disk is in use is not modelled; the figures are those of a host that has little to do.
+ * Host status tools: `ps`, `free`, `df`, `id`, `uptime`. `ps` lists the daemon's containers plus a fixed set of system
+ * processes.
+ * Simplified: memory and disk usage are not modelled, so the figures are those of an idle host.
  */
 
 import type { Process, Program } from '../process.ts';
@@ -16,7 +17,7 @@ interface Row {
   command: string;
 }
 
-/** Simplified: a host has been up for as long as it has a name on its disk; its load is always small. */
+/** Simplified: uptime counts from when the host's name was written to its disk, and the load is always low. */
 export const uptime: Program = async ({ args, host, stdout }) => {
   const now = host.clock.now();
   const startedAt = host.files.modifiedAt?.('/etc/hostname') ?? now;
@@ -166,7 +167,7 @@ export const df: Program = async (process) => {
   return 0;
 };
 
-/** What images take is known; a system on the disk takes the rest. */
+/** Image sizes are known. The rest of the used space is attributed to the operating system. */
 async function layersBytes({ host }: Process): Promise<number> {
   const answer = await host.api.request({ method: 'GET', path: '/system/df' }).catch(() => null);
   return 2 * GIB + ((answer?.body as { LayersSize?: number } | null)?.LayersSize ?? 0);

@@ -1,4 +1,4 @@
-/** The names of the small tools: all that a shell has to know of them before one is run. */
+/** The shell's tools by name. Their code loads when the first one is run. */
 import { awaitImport } from '../os/lazy-import.ts';
 import type { Program } from '../process.ts';
 
@@ -97,7 +97,7 @@ export type ToolName = (typeof names)[number];
 
 let programs: Readonly<Record<ToolName, Program>> | null = null;
 
-/** Fetches what the tools are made of. */
+/** Loads the tools' code. */
 export async function fetchTools(): Promise<void> {
   programs = (await import('./registry.ts')).tools;
 }

@@ -18,7 +18,7 @@ export const wc: Program = async (process) => {
   if (!parsed.ok) return fail(process, 'wc', parsed.error.message);
   const { options } = parsed;
   const { operands } = options;
-  // A file behind the standard input is read ahead, as its size counts for the width.
+  // A file redirected to stdin is read ahead, because its size decides the column width.
   const isRedirected = process.stdin.isFile && (operands.length === 0 || operands.includes('-'));
   const standard = isRedirected ? await readAll(process.stdin, process.signal) : null;
   const totals = countText('', options);
@@ -42,7 +42,10 @@ export const wc: Program = async (process) => {
   return status;
 };
 
-/** One number is not padded; several are as wide as the size of all files together, and at least 7 wide if one is no file. */
+/**
+ * A single count is not padded. Several counts are as wide as the total size of the files, and at least 7 if an input
+ * is not a file.
+ */
 function wcWidth(process: Process, names: readonly string[], standard: string | null, columns: number): number {
   if (names.length === 1 && columns === 1) return 0;
   const isStream = (name: string): boolean =>
@@ -204,7 +207,7 @@ export const uniq: Program = async (process) => {
 
 // --- small ones ---------------------------------------------------------------------------------------------------------
 
-/** Lines, or with `-s` other pieces, from the last to the first; what ends a piece goes with it. */
+/** Prints lines (or records, with `-s`) in reverse order. Each keeps its terminator. */
 export const tac: Program = async (process) => {
   const parsed = parseOptions('tac', process.args, {
     short: 'bs:r',
@@ -304,7 +307,7 @@ export const paste: Program = async (process) => {
   return status;
 };
 
-/** Used in turn; `\0` is none. */
+/** Parses the delimiters, which are used in rotation. `\0` means none. */
 function delimitersOf(text: string): string[] {
   const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', '0': '' };
   const found = [...text.matchAll(/\\(.)|./gsu)].map(([all, escaped]) =>

@@ -1,8 +1,8 @@
-/** The machine that a shell runs on, as its superuser acts on it. */
+/** Finds the machine that a shell runs on, or another machine by name or address. */
 import type { Machine, Process } from '../process.ts';
 import { fail } from './tool-input.ts';
 
-/** Null, with a complaint, where a shell stands alone. */
+/** Returns the shell's own machine. For a standalone shell, it reports an error and returns null. */
 export function localMachine(process: Process, tool: string): Machine | null {
   const { host } = process;
   const machine = host.machines?.find(({ name }) => name === host.name);

@@ -1,4 +1,4 @@
-/** `ls`: names in folders, with what is known of them. Source: GNU coreutils manual, "Directory listing". */
+/** `ls` lists directories. Source: GNU coreutils manual, "Directory listing". */
 
 import { parentOf, resolvePath } from '../os/paths.ts';
 import type { Process, Program } from '../process.ts';
@@ -14,7 +14,7 @@ interface Entry {
   path: string;
 }
 
-/** `--color` is taken and means nothing: names here are coloured by the page. */
+/** `--color` is accepted and ignored, because the page colours the names. */
 export const ls: Program = async (process) => {
   const parsed = parseOptions('ls', process.args, {
     short: '1aAldrtRhFSpmQXUCxingosK::',

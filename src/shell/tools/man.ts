@@ -1,4 +1,4 @@
-/** `man`: what `--help` says of a command. Simplified: pages are short, and there are no sections. */
+/** `man` prints a command's `--help` page. Simplified: pages are short, and there are no sections. */
 
 import type { Program } from '../process.ts';
 import { helpPage } from './help-pages.ts';

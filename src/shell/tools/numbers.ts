@@ -35,7 +35,7 @@ export const factor: Program = async (process) => {
 
 const PREFIXES = 'KMGTPEZY';
 
-/** The number that `2K` or `1.5Mi` stands for; null if it is none. */
+/** Parses a number such as `2K` or `1.5Mi`. Returns null if it is invalid. */
 function scaledNumber(text: string, scale: string): number | null {
   const found = /^(-?\d+(?:\.\d+)?)(?:([KMGTPEZY])(i?))?$/.exec(text);
   if (!found || (found[2] && scale === 'none')) return null;

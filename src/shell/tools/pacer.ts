@@ -1,11 +1,14 @@
-/** Tools that work for long without waiting let others have a turn: `yes`, `seq 1e9`, patterns over long texts. */
+/** Makes long-running tools yield periodically: `yes`, `seq 1e9`, or matching over long texts. */
 import type { Process } from '../process.ts';
 import { effort } from '../regex/pike-vm.ts';
 
 const ROUNDS_PER_MILLISECOND = 4000;
 const EFFORT_PER_MILLISECOND = 2_000_000;
 
-/** To be called in every round of a loop: waits when it is time to, and while the reader of the output is behind. Null when there is no need to. */
+/**
+ * Returns a function to call in every loop iteration. It waits when a yield is due or the output's reader is behind,
+ * and returns null otherwise.
+ */
 export function createPacer({
   host,
   signal,

@@ -65,7 +65,7 @@ export const realpath: Program = async (process) => {
   return status;
 };
 
-/** Simplified: there are no links, so that only `-f` and its like have an answer. */
+/** Simplified: there are no links, so only `-f` and similar options print anything. */
 export const readlink: Program = async (process) => {
   const name = process.args.find((argument) => !argument.startsWith('-'));
   if (name === undefined)
@@ -158,7 +158,7 @@ export const du: Program = async (process) => {
   return status;
 };
 
-/** The disk is not larger than this. */
+/** The limit on a file's size. */
 const MAX_FILE = 64 * 1024 * 1024;
 
 export const truncate: Program = async (process) => {
@@ -185,7 +185,7 @@ export const truncate: Program = async (process) => {
   return 0;
 };
 
-/** Simplified: chance comes of the host and the moment, so that a session plays again as it was. */
+/** Simplified: the order derives from the host and the time, so that a session replays identically. */
 export const shuf: Program = async (process) => {
   const parsed = parseOptions('shuf', process.args, {
     short: 'n:ei:r',
@@ -237,7 +237,7 @@ export const tty: Program = async (process) => {
 
 export const sync: Program = async () => 0;
 
-/** Simplified: only folders are made. */
+/** Simplified: it only creates directories. */
 export const install: Program = async (process) => {
   const names = process.args.filter((argument) => !argument.startsWith('-'));
   if (!process.args.includes('-d')) return fail(process, 'install', 'only -d is modelled here; cp copies files');
@@ -245,7 +245,7 @@ export const install: Program = async (process) => {
   return 0;
 };
 
-/** Simplified: tells apart folders, texts and what has bytes that no text has. */
+/** Simplified: it distinguishes only directories, text and binary data. */
 export const file: Program = async (process) => {
   const parsed = parseOptions('file', process.args, { short: 'biLz', long: { brief: 'b', mime: 'i' } });
   if (!parsed.ok) return fail(process, 'file', parsed.error.message);

@@ -56,7 +56,7 @@ function codePoint(code: number): string {
 const directive =
   /%(?:%|([-+ 0#']*)(\*|\d+)?(?:\.(\*|-?\d*))?(?:hh|h|ll|l|L|j|z|t)?(?:\(([^)]*)\)(T)|([diouxXeEfFgGaAscbqQ])))/y;
 
-/** Without a file descriptor of its own: the text, and what went wrong. */
+/** The formatted text and the errors, for the caller to write. */
 export interface Formatted {
   text: string;
   errors: string[];
@@ -71,7 +71,7 @@ interface Run {
   consumed: boolean;
 }
 
-/** So much text is enough for anybody. */
+/** The limit on the output's length. */
 const MAX_OUTPUT = 10_000_000;
 
 /** The format is used again as long as arguments are left. */
@@ -145,7 +145,7 @@ function formatDirective(match: RegExpExecArray, run: Run): string {
   const flags = match[1]!;
   const argument = run.args.shift();
   const text = converted(kind, argument, precision, flags, match[4], run);
-  // A precision switches `0` off for whole numbers.
+  // A precision disables the `0` flag for integers.
   const padding = precision !== null && /[diouxX]/.test(kind) ? flags.replaceAll('0', '') : flags;
   return pad(text, width, padding, !'scbqQT'.includes(kind));
 }

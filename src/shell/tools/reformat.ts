@@ -1,4 +1,4 @@
-/** Tools that give texts another shape: `expand`, `unexpand`, `fold`, `fmt`, `split`, `tsort`. Source: GNU coreutils manual. */
+/** Tools that reformat text: `expand`, `unexpand`, `fold`, `fmt`, `split`, `tsort`. Source: GNU coreutils manual. */
 
 import { splitLines } from '../os/line-reader.ts';
 import { whyNotWritable } from '../os/memory-files.ts';
@@ -25,7 +25,7 @@ async function eachLine(
   return process.signal.aborted ? INTERRUPTED : status;
 }
 
-/** Width of a tab; a text is what is wrong with it. */
+/** Parses the tab width. A string result is the error. */
 function tabSize(given: string | null): number | string {
   if (given === null) return 8;
   if (!/^\d+$/.test(given)) return `tab size contains invalid character(s): ‘${given}’`;
@@ -97,7 +97,7 @@ export const fold: Program = async (process) => {
 
 // --- fmt ------------------------------------------------------------------------------------------------------------------
 
-/** Lines aim at this part of the width. */
+/** The target line length, as a fraction of the width. */
 const GOAL = 0.93;
 
 export const fmt: Program = async (process) => {
@@ -132,7 +132,10 @@ export const fmt: Program = async (process) => {
   return status;
 };
 
-/** Words in lines that are as near to the goal as they can be together; the last line may be short. Source of the idea: Knuth and Plass. */
+/**
+ * Breaks words into lines with the least total deviation from the goal. The last line may be short.
+ * Source of the idea: Knuth and Plass.
+ */
 function filled(words: readonly string[], width: number, goal: number): string[] {
   const costs = new Array<number>(words.length + 1).fill(Number.POSITIVE_INFINITY);
   const ends = new Array<number>(words.length + 1).fill(words.length);
@@ -208,7 +211,7 @@ function suffixOf(index: number, length: number, isNumeric: boolean): string {
   return text;
 }
 
-/** Pairs say what comes before what; prints an order that keeps to them all. */
+/** Prints a topological order of the pairs in the input. */
 export const tsort: Program = async (process) => {
   const [input] = openInputs(process, process.args.slice(0, 1), (name, reason) => {
     fail(process, 'tsort', `${name}: ${reason}`);

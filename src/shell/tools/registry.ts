@@ -1,4 +1,4 @@
-/** The small tools by name: one part of the program, fetched when the first of them is run. */
+/** The implementations of the shell's tools. `lazy-tools.ts` loads this module on first use. */
 import type { Program } from '../process.ts';
 import { awk } from './awk/awk.ts';
 import { bc } from './bc.ts';

@@ -3,7 +3,7 @@ import { posixPattern } from '../regex/compile.ts';
 import type { Pattern } from '../regex/pattern.ts';
 
 export type SedAddress =
-  /** `multiple`: up to the next line whose number divides by it. */
+  /** `multiple` runs to the next line whose number is a multiple of `number`. */
   | { kind: 'line' | 'offset' | 'multiple'; number: number }
   | { kind: 'step'; first: number; step: number }
   | { kind: 'last' }
@@ -25,7 +25,7 @@ export interface SedCommand {
   substitution?: SedSubstitution;
   /** `y/abc/xyz/`. */
   map?: Map<string, string>;
-  /** Where `b`, `t` and an unselected `{` go on: the index of the command before. */
+  /** The jump target of `b`, `t` and an unselected `{`: the index of the command before it. */
   target?: number;
 }
 

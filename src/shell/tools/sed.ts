@@ -96,7 +96,7 @@ function* sourcesOf(inputs: Iterable<ToolInput>, isZeroSeparated: boolean): Gene
   for (const input of inputs) yield recordsOf(input, isZeroSeparated);
 }
 
-/** The text of all scripts; a number is the status of their absence. */
+/** Returns the joined scripts, or the exit status if there are none. */
 function scriptOf(process: Process, options: ParsedOptions, operands: string[]): string | number {
   const scripts = [...options.values('e')];
   for (const name of options.values('f')) {
@@ -118,7 +118,7 @@ function filesWritten(commands: readonly SedCommand[]): string[] {
     .filter((name) => !name.startsWith('/dev/std'));
 }
 
-/** Each file for itself. A suffix keeps what it was; a star in it stands for the name. */
+/** Edits each file separately. A suffix keeps a backup, and an asterisk in it stands for the file's name. */
 async function editInPlace(
   process: Process,
   commands: SedCommand[],
@@ -156,7 +156,7 @@ const MAX_SPACE = 8 * 1024 * 1024;
 
 class SedMemoryError extends Error {}
 
-/** One line ahead, to know which is the last. */
+/** Reads one line ahead to detect the last line. */
 async function* linesOf(sources: Iterable<Source>, process: Process): AsyncGenerator<SedLine> {
   let held: { text: string; terminated: boolean } | null = null;
   for (const next of sources)
@@ -178,7 +178,7 @@ class SedMachine {
   #hold = '';
   #line: SedLine = { text: '', terminated: true, last: false };
   #number = 0;
-  /** What follows the line: text of `a`, contents of files. */
+  /** Output queued to follow the current line: the text of `a`, and file contents. */
   #appended: string[] = [];
   /** Lines that `R` has not given yet, by file. */
   readonly #unread = new Map<string, string[]>();
@@ -209,7 +209,7 @@ class SedMachine {
     this.#isAborted = () => process.signal.aborted || process.stdout.closed;
     this.#commands = commands;
     this.#quiet = options.has('n');
-    // Behind a last line without its end another text may still come.
+    // More output may follow a last line that has no newline.
     this.#write = (text) => {
       if (text === '') return;
       write(this.#lacksEnd ? this.#end + text : text);
@@ -217,7 +217,7 @@ class SedMachine {
     };
   }
 
-  /** The status that `q` gave; null if the input has ended by itself. */
+  /** Returns the status of `q`, or null at the end of input. */
   async run(input: AsyncGenerator<SedLine>): Promise<number | null> {
     this.#input = input;
     let keep = false;
@@ -412,7 +412,7 @@ class SedMachine {
     }
     const ends = to.kind === 'regex' || to.kind === 'last' ? this.#matches(to) : this.#number >= end;
     if (ends) this.#activeRanges.delete(command);
-    // A range whose last line has been skipped over (by `n`) holds only one line more.
+    // A range whose last line was skipped (by `n`) matches only one more line.
     return to.kind !== 'line' || this.#number <= end;
   }
 
@@ -454,7 +454,7 @@ const escapes: Readonly<Record<string, string>> = {
   '\v': '\\v',
 };
 
-/** `l`: what cannot be seen as escapes, long lines folded, a dollar at the end. */
+/** `l` escapes unprintable characters, folds long lines and appends a dollar sign. */
 function visible(text: string, width: number): string {
   let result = '';
   let column = 0;

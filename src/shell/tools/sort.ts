@@ -111,7 +111,7 @@ function globalFlags(options: ParsedOptions): string {
   return [...'nrfbhVgdM'].filter((letter) => options.has(letter)).join('');
 }
 
-/** Order by the keys alone; `-u` calls lines equal by it. */
+/** Compares by the keys alone, which is also how `-u` finds duplicates. */
 function keyOrder(keys: Key[], options: ParsedOptions): Compare {
   const flags = globalFlags(options);
   if (keys.length === 0) return directed(comparison(flags), flags);

@@ -1,4 +1,4 @@
-/** Small tools that say something about the host, the time or nothing at all. */
+/** Small system tools: `hostname`, `whoami`, `date`, `clear`, `uname`, `seq`, `yes`. */
 
 import { resolvePath } from '../os/paths.ts';
 import type { Process, Program } from '../process.ts';
@@ -32,7 +32,7 @@ const isoFormats: Readonly<Record<string, string>> = {
   ns: '%FT%T,%N%:z',
 };
 
-/** The format that such a flag stands for; null if its value is none. */
+/** Returns the format that the flag selects, or null if its value is invalid. */
 function styleOf(word: string): string | null {
   const [, isRfc, value = ''] = STYLE_FLAG.exec(word)!;
   const name =
@@ -48,7 +48,7 @@ argument must be a format string beginning with '+'
 Try 'date --help' for more information.`;
 }
 
-/** `date -s`: the clock is wrong from now on, or right again. */
+/** `date -s` skews the host's clock, or corrects it. */
 function setClock(process: Process, to: number | null, text: string): number {
   const { clock, name } = process.host;
   if (to === null) return fail(process, 'date', `invalid date ‘${text}’`);

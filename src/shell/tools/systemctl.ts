@@ -1,6 +1,6 @@
 /**
- * `systemctl` and `service` for the one service that hosts have here, docker's. A start reads `/etc/docker/daemon.json`; one that cannot be
- * read leaves the host without a daemon, as it does on a real one.
+ * `systemctl` and `service` for docker, the only service of a host. Starting it reads `/etc/docker/daemon.json`. An
+ * invalid file leaves the daemon stopped, as on a real host.
  */
 
 import type { Machine, Process, Program } from '../process.ts';
@@ -47,7 +47,7 @@ async function act(process: Process, tool: string, verb = '', unit = ''): Promis
 const reportResult = (process: Process, tool: string, why: string | null): number =>
   why === null ? 0 : fail(process, tool, why);
 
-/** The command ends when the daemon is up, or somebody has had enough. */
+/** Waits until the daemon is up or the command is interrupted. */
 async function isUp({ host, signal }: Process, machine: Machine): Promise<void> {
   while (machine.state().daemon === 'starting' && !signal.aborted) await host.clock.sleep(POLL_MS, signal);
 }

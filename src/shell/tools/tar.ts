@@ -1,4 +1,8 @@
-/** `tar`: lists, unpacks and makes archives. Simplified: they hold texts, and are not compressed (`z` is taken and ignored). Source: GNU tar. */
+/**
+ * `tar` lists, extracts and creates archives.
+ * Simplified: archives hold only text and are not compressed (`z` is accepted and ignored).
+ * Source: GNU tar.
+ */
 import type { ArchiveEntry } from '../../lib/archive.ts';
 import { archiveOfText, tarText } from '../../lib/tar-text.ts';
 import { readAll } from '../os/line-reader.ts';
@@ -110,7 +114,7 @@ function create(process: Process, file: string, folder: string, names: readonly 
     if (!add(resolvePath(folder, name), name.replace(/^\.?\/+|\/+$|^\.$/g, '')))
       status = fail(process, `${name}: Cannot stat: No such file or directory`, 2);
   }
-  // Where the archive goes to the output, names go beside it.
+  // If the archive goes to stdout, the listing goes to stderr.
   const listing = file === '-' ? process.stderr : process.stdout;
   if (isVerbose) for (const entry of entries) listing.write(`${shown(entry)}\n`);
   const target = resolvePath(process.cwd, file);

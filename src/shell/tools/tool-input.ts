@@ -1,4 +1,4 @@
-/** What text tools share: their input (files named as operands, `-`, or the standard input) and their complaints. */
+/** Input handling and error reporting for the text tools. An input is a file operand, `-` or standard input. */
 
 import { type Line, LineReader, readAll } from '../os/line-reader.ts';
 import { resolvePath } from '../os/paths.ts';
@@ -15,8 +15,8 @@ export interface ToolInput {
 }
 
 /**
- * Opens the operands in turn, each when it is asked for, so that complaints stand between what is written about the others.
- * `onMissing` is told the reason, in the words of `strerror`.
+ * Opens the operands lazily, so that an error appears between the output for the other operands. `onMissing` receives
+ * the `strerror` text.
  */
 export function* openInputs(
   process: Process,
@@ -38,14 +38,14 @@ export function* openInputs(
   }
 }
 
-/** Reads an input line by line or, with `-z`, by what stands between zero bytes. */
+/** Reads an input by lines or, with `-z`, by NUL-terminated records. */
 export function recordsOf(input: ToolInput, isZeroSeparated: boolean): () => Promise<Line | null> {
   if (!isZeroSeparated) return () => input.lines.next();
   let parts: string[] | null = null;
   return async () => {
     parts ??= (await input.text()).split('\0');
     const text = parts.shift();
-    // Behind the last zero byte there is nothing.
+    // There is no record after the last NUL.
     return text === undefined || (text === '' && parts.length === 0) ? null : { text, terminated: parts.length > 0 };
   };
 }

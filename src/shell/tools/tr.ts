@@ -1,4 +1,4 @@
-/** `tr`: other characters for characters, or none. Source: GNU coreutils manual, "Translating". */
+/** `tr` translates or deletes characters. Source: GNU coreutils manual, "Translating". */
 
 import type { Program } from '../process.ts';
 import { type ParsedOptions, parseOptions } from '../text/getopt.ts';
@@ -29,7 +29,7 @@ const escapes: Readonly<Record<string, string>> = {
   v: '\v',
 };
 
-/** A set cannot be read. */
+/** An invalid set. */
 class SetError extends Error {
   override name = 'SetError';
 }
@@ -39,7 +39,7 @@ const ITEM =
 
 const MAX_REPEATED = 10_000;
 
-/** Writes a set such as `a-z0-9` out. `[x*]` fills it up to `length`. */
+/** Expands a set such as `a-z0-9`. `[x*]` pads it to `length`. */
 function expandSet(text: string, length = 0): string[] {
   const chars: string[] = [];
   for (const { groups = {} } of text.matchAll(ITEM)) {

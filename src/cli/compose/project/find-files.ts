@@ -29,7 +29,7 @@ export interface ProjectOptions {
   directory: string;
 }
 
-/** Where a project is. */
+/** A project's files, directory and variables. */
 export interface ProjectLocation {
   /** Absolute; `-` is standard input. */
   files: readonly string[];

@@ -195,7 +195,7 @@ function merge(first: Sections, second: Sections): Sections {
 
 // ---- names
 
-/** `-p`, then `COMPOSE_PROJECT_NAME`, then the files' own name, then that of the folder. */
+/** Picks the name from `-p`, `COMPOSE_PROJECT_NAME`, the files or the directory, in that order. */
 function projectName(
   { name }: ProjectOptions,
   { lookup, directory }: ProjectLocation,

@@ -105,7 +105,7 @@ class Convergence {
     const { services, recreate, recreateDependencies } = this.#settings;
     const policy = services.length === 0 || services.includes(name) ? recreate : recreateDependencies;
     const isObsolete = (container: ContainerSummary): boolean => this.#mustRecreate(name, service, container, policy);
-    // Those that are up to date and have low numbers stay.
+    // Up-to-date containers with low numbers are kept first.
     const containers = this.#existing
       .filter((container) => serviceOf(container) === name)
       .sort((a, b) => Number(isObsolete(a)) - Number(isObsolete(b)) || numberOf(a) - numberOf(b));

@@ -93,7 +93,7 @@ export async function push(context: CommandContext): Promise<number> {
   return 0;
 }
 
-/** Only what is built here and has a name is pushed. */
+/** Pushes only the images that the project builds and names. */
 async function pushAll(operation: Operation, quiet: boolean, ignoresFailures: boolean): Promise<void> {
   const { process, progress, project } = operation;
   await allOf(

@@ -25,7 +25,7 @@ export const composeLabels = {
 /** The Compose version that this implementation follows. */
 export const composeVersion = '2.36.2';
 
-/** Is it a container of `docker compose run`? */
+/** Returns true for a container of `docker compose run`. */
 export function isOneOff({ Labels }: { Labels: Labels }): boolean {
   return Labels?.[composeLabels.oneOff] === 'True';
 }

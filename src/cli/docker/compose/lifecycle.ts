@@ -136,7 +136,7 @@ export async function restart(context: CommandContext): Promise<number> {
   return 0;
 }
 
-/** Does the same to all running containers of the services. */
+/** Applies an action to every running container of the services. */
 async function toEach(
   context: CommandContext,
   title: string,

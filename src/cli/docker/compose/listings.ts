@@ -26,7 +26,7 @@ interface PsRow extends ContainerRow {
 
 const docker = containerListing(false);
 
-/** As `docker ps` has it, with the service, and with names that are not cut. */
+/** The listing of `docker ps`, with a service column and untruncated names. */
 const psListing: Listing<PsRow> = {
   ...docker,
   table: '{{.Name}}\t{{.Image}}\t{{.Command}}\t{{.Service}}\t{{.RunningFor}}\t{{.Status}}\t{{.Ports}}',

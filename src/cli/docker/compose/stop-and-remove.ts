@@ -54,8 +54,8 @@ export async function stopAndRemove(
 }
 
 /** Waits for all promises to settle, then throws the first failure. */
-export async function allOf<T>(operation: readonly Promise<T>[]): Promise<T[]> {
-  const results = await Promise.allSettled(operation);
+export async function allOf<T>(promises: readonly Promise<T>[]): Promise<T[]> {
+  const results = await Promise.allSettled(promises);
   return results.map((result) => {
     if (result.status === 'rejected') throw result.reason;
     return result.value;

@@ -12,7 +12,7 @@ import { jsonMessages } from '../progress/json-messages.ts';
 import { containerFlags, createBody } from './container-flags.ts';
 import { withHostFiles } from './host-files.ts';
 
-/** The new container's id; or the line that says why there is none. */
+/** The new container's ID, or the error line. */
 export type Created = { readonly ok: true; readonly id: string } | { readonly ok: false; readonly line: string };
 
 export async function createContainer(context: CommandContext, isDetached: boolean): Promise<Created> {

@@ -88,7 +88,7 @@ async function startDetached(context: CommandContext): Promise<number> {
   return failed.length === 0 ? 0 : context.fail(`Error: failed to start containers: ${failed.join(', ')}`);
 }
 
-/** Only one at a time: there is one terminal. */
+/** Attaches to only one container, because there is one terminal. */
 async function startAttached(context: CommandContext): Promise<number> {
   const { api, args, fail, flags, process } = context;
   if (args.length > 1) return fail('you cannot start and attach multiple containers at once');

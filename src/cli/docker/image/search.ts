@@ -18,12 +18,12 @@ interface Found {
   is_automated: boolean;
 }
 
-const MOST_LETTERS = 45;
+const MAX_LETTERS = 45;
 
 function searchListing(isTruncated: boolean): Listing<Found> {
   const described = ({ description }: Found): string => {
     const text = description.replaceAll(/[\r\n]/g, ' ');
-    return isTruncated && text.length > MOST_LETTERS ? `${text.slice(0, MOST_LETTERS - 1)}…` : text;
+    return isTruncated && text.length > MAX_LETTERS ? `${text.slice(0, MAX_LETTERS - 1)}…` : text;
   };
   return {
     typeName: '*registry.searchContext',

@@ -9,7 +9,7 @@ export function isPrefix(text: string): boolean {
   return /^\d{1,3}$/.test(length) && (address.includes(':') || (isIpv4(address) && Number(length) <= 32));
 }
 
-/** Is `address` (an address, or a subnet's first one) within `subnet`? */
+/** Returns true if `address` (or a subnet's first address) is in `subnet`. */
 export function isInSubnet(address: string, subnet: string): boolean {
   const [host = ''] = address.split('/');
   const [network = '', length = '32'] = subnet.split('/');

@@ -49,7 +49,7 @@ function changeNode(node: Node, flags: ParsedFlags): NodeChange {
     delete labels[name];
   }
   const spec: NodeSpec = { ...node.Spec, Labels: sortedRecord(Object.entries(labels)) };
-  // Any word is sent: the daemon refuses those it does not know.
+  // The daemon validates the value.
   if (flags.changed(role)) spec.Role = flags.get(role) as NodeRole;
   if (flags.changed(availability)) spec.Availability = flags.get(availability) as NodeAvailability;
   return { spec };

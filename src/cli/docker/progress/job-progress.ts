@@ -14,11 +14,11 @@ function isOfIteration(task: Task, service: Service): boolean {
 }
 
 /** Returns the least advanced task of each slot or node. */
-function leastAdvanced<Place extends string | number>(
+function leastAdvanced<SlotOrNode extends string | number>(
   tasks: readonly Task[],
-  placeOf: (task: Task) => Place,
-): [Place, Task][] {
-  const found = new Map<Place, Task>();
+  placeOf: (task: Task) => SlotOrNode,
+): [SlotOrNode, Task][] {
+  const found = new Map<SlotOrNode, Task>();
   for (const task of tasks) {
     const existing = found.get(placeOf(task));
     if (!existing || stateNumber(existing.Status.State) > stateNumber(task.Status.State))

@@ -12,7 +12,7 @@ export interface Bar {
   units?: string;
 }
 
-/** Where progress is shown. */
+/** A sink for progress lines. */
 export interface ProgressOutput {
   /** Draws the line called `id`, or draws it again. */
   line(id: string, action: string, bar?: Bar): void;

@@ -43,12 +43,12 @@ export function isRunning(task: Task): boolean {
  * Returns one task per slot or node: the one with the lowest desired state, then the lowest state.
  * Simplified: the result is in ascending order. Docker iterates over a Go map, whose order is random.
  */
-export function currentTasks<Place extends string | number>(
+export function currentTasks<SlotOrNode extends string | number>(
   tasks: readonly Task[],
-  placeOf: (task: Task) => Place,
+  placeOf: (task: Task) => SlotOrNode,
   isCounted: (task: Task) => boolean = () => true,
-): [Place, Task][] {
-  const current = new Map<Place, Task>();
+): [SlotOrNode, Task][] {
+  const current = new Map<SlotOrNode, Task>();
   for (const task of tasks) {
     if (stateNumber(task.DesiredState) === 0 || stateNumber(task.Status.State) === 0) continue;
     const existing = current.get(placeOf(task));

@@ -44,8 +44,8 @@ export function byTarget(attachments: NetworkAttachmentConfig[]): NetworkAttachm
 }
 
 /**
- * The secrets with their IDs.
- * Simplified: in the order given; the original walks a Go map, whose order is random.
+ * Resolves the secrets to their IDs.
+ * Simplified: they keep the given order. Docker iterates over a Go map, whose order is random.
  */
 export async function findSecrets(
   api: DockerClient,

@@ -8,7 +8,7 @@ import type { FileReference } from '../../opts/file-reference.ts';
 import type { DockerClient } from '../client.ts';
 import { findConfigs, findSecrets } from '../service/named-object.ts';
 
-/** By the services' names in the file. */
+/** Returns the specs, keyed by the service names in the file. */
 export async function serviceSpecs(
   api: DockerClient,
   stack: string,

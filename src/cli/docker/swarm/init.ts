@@ -102,7 +102,7 @@ function needsAdvertiseAddr(error: unknown): boolean {
   return /could not choose an IP address to advertise|could not find the system's IP address/.test(error.message);
 }
 
-/** A network as CIDR, its host bits cleared. Simplified: IPv4 keeps its form; the daemon refuses the rest. */
+/** Parses a CIDR and clears its host bits. Simplified: only IPv4 is normalised, and the daemon rejects the rest. */
 function parseNetwork(text: string): ParseResult<string> {
   const { head: address, rest: length } = cut(text.trim(), '/');
   const ip = canonicalIp(address);

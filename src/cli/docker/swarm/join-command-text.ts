@@ -14,7 +14,7 @@ export async function joinCommandText(api: DockerClient, nodeId: string, role: '
   return `To add a ${role} to this swarm, run the following command:\n\n    docker swarm join --token ${token} ${node.ManagerStatus.Addr}\n\n`;
 }
 
-/** How to unlock, with the key; nothing if there is none. */
+/** Returns the unlock instructions, or nothing if there is no key. */
 export function unlockText(key: string): string {
   if (key === '') return '';
   return [

@@ -43,7 +43,7 @@ export const awk: Program = async (process) => {
   }
 };
 
-/** The program; a number is the status of its absence. */
+/** Returns the program's source, or the exit status if there is none. */
 function sourceOf(process: Process, files: readonly string[], operands: string[]): string | number {
   if (files.length === 0) {
     const source = operands.shift();

@@ -1,4 +1,4 @@
-/** Functions that awk has built in. */
+/** The built-in functions of awk. */
 
 import { replaceMatches } from '../../regex/compile.ts';
 import { formatDate } from '../../text/date-format.ts';
@@ -95,7 +95,7 @@ export async function callFunction(machine: AwkMachine, name: string, args: read
   }
 }
 
-/** Positions outside of the text count, but hold nothing. */
+/** Positions outside the string count towards the length but add no characters. */
 function substr(text: string, from: number, length: number): string {
   const chars = [...text];
   const start = Math.round(from);
@@ -157,7 +157,7 @@ async function replace(
   return count;
 }
 
-/** gawk's: which match, and groups in the replacement. */
+/** gawk's `gensub`, which can select a match and use groups in the replacement. */
 async function gensub(
   machine: AwkMachine,
   pattern: AwkExpression,

@@ -1,4 +1,4 @@
-/** Runs an awk program. Whoever loops without waiting lets others have a turn, so that Ctrl-C is heard and nothing stands still. */
+/** Runs an awk program. Busy loops yield periodically, so that Ctrl-C works and the simulation keeps running. */
 
 import { LineReader } from '../../os/line-reader.ts';
 import { whyNotWritable } from '../../os/memory-files.ts';
@@ -23,7 +23,7 @@ import {
   type Value,
 } from './values.ts';
 
-/** What ends a program with a message. */
+/** A fatal runtime error. */
 export class AwkRunError extends Error {
   override name = 'AwkRunError';
 }
@@ -32,14 +32,14 @@ export type AwkArray = Map<string, Value>;
 
 type Flow = 'next' | 'nextfile' | 'exit' | 'break' | 'continue' | 'return' | null;
 
-/** Calls within calls; deeper ones are a recursion without an end. */
+/** The call depth at which recursion counts as infinite. */
 const MAX_CALLS = 2000;
 const MAX_FIELDS = 1_000_000;
 
 /** An open file or command that is written to. */
 interface Output {
   write(text: string): void;
-  /** Ends it; for a command when it has read all of it. */
+  /** Closes the output. For a command, it waits until the command has read everything. */
   close(): Promise<number>;
 }
 
@@ -236,7 +236,7 @@ export class AwkMachine {
     return readRecord(reader, this.text(this.#variables.get('RS')!));
   }
 
-  /** Simplified: a command that is read from has ended before its first line is. */
+  /** Simplified: an input command runs to completion before its first line is read. */
   async #outputOf(command: string): Promise<string> {
     const stdout = new Capture();
     await this.runCommand(command, { stdin: new TextInput(''), stdout });
@@ -257,7 +257,7 @@ export class AwkMachine {
     this.#variables.set('NF', this.#fields.length);
   }
 
-  /** By blanks, a character, or an expression. */
+  /** Splits at whitespace, a character or a regular expression. */
   split(text: string, separator: string): string[] {
     const byLines = this.text(this.#variables.get('RS')!) === '';
     if (separator === ' ') return text.match(/[^ \t\n]+/g) ?? [];
@@ -593,7 +593,7 @@ export class AwkMachine {
     return result.pattern;
   }
 
-  /** Texts are passed by value, arrays as themselves. */
+  /** Scalars are passed by value and arrays by reference. */
   async #callOwn(called: AwkFunction, name: string, args: readonly AwkExpression[]): Promise<Value> {
     if (++this.#calls > MAX_CALLS) throw new AwkRunError(`function ${name}: call nesting too deep`);
     const frame: Frame = { values: new Map(), arrays: new Map() };
@@ -601,7 +601,7 @@ export class AwkMachine {
       const argument = args[index];
       frame.values.set(parameter, unset);
       if (argument?.kind === 'variable' && (this.isArray(argument.name) || this.variable(argument.name) === unset)) {
-        // What has no value yet may become an array within.
+        // An uninitialised argument may become an array inside the function.
         if (this.isArray(argument.name) || usesArray(called, parameter, this.#functions))
           frame.arrays.set(parameter, this.array(argument.name));
       } else if (argument) frame.values.set(parameter, await this.evaluate(argument));
@@ -623,7 +623,7 @@ export class AwkMachine {
 /** `exit` within a function. */
 class AwkExit extends AwkRunError {}
 
-/** Is a parameter used as an array, by the function itself or by one that it calls? */
+/** Returns true if the function, or one that it calls, uses the parameter as an array. */
 function usesArray(called: AwkFunction, parameter: string, functions: ReadonlyMap<string, AwkFunction>): boolean {
   const text = JSON.stringify(called.body, (key, value) => (key === 'regex' ? '' : value));
   if (text.includes(`"array":"${parameter}"`) || text.includes(`"name":"split","args":[`)) return true;

@@ -66,7 +66,7 @@ interface Token {
 
 class AwkSyntaxError extends Error {}
 
-/** Deeper programs are nobody's. */
+/** The nesting limit for programs. */
 const MAX_DEPTH = 200;
 
 const keywords = new Set(

@@ -7,7 +7,7 @@ export type Value = string | number | { text: string; number: number };
 /** A variable without a value: `""` and 0 at once. */
 export const unset: Value = { text: '', number: 0 };
 
-/** A value that came from outside. */
+/** Wraps input text, which is a strnum if it looks like a number. */
 export function fromInput(text: string): Value {
   return /^\s*[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?\s*$/.test(text) ? { text, number: Number(text) } : text;
 }

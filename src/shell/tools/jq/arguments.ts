@@ -1,4 +1,4 @@
-/** The command line of `jq`. Source: jq(1), "Invoking jq"; words of its complaints: version 1.6. */
+/** Parses the command line of `jq`. Source: jq(1), "Invoking jq". Error messages follow version 1.6. */
 
 import { resolvePath } from '../../os/paths.ts';
 import type { FileSystem } from '../../process.ts';
@@ -8,7 +8,7 @@ import type { Json } from './values.ts';
 export interface JqArguments {
   /** One letter for each option: those that have none get the first of their name's letters that is free. */
   flags: ReadonlySet<string>;
-  /** What one level is indented by; null: all on one line. */
+  /** The indentation of one level, or null for compact output. */
   indent: string | null;
   named: ReadonlyMap<string, Json>;
   positional: Json[];
@@ -41,10 +41,10 @@ const LONG: Readonly<Record<string, string>> = {
 };
 const SHORT = /^-[ncrRjaCMSefshV]+$/;
 
-/** What a value is made of that an option names a file or text for. */
+/** Converts the file or text that an option names to a value. */
 type Reader = (given: string, name: string) => Json;
 
-/** Reads the words; a text is what is wrong with them. */
+/** Parses the arguments. A string result is the error. */
 export function readArguments(words: readonly string[], files: FileSystem, cwd: string): JqArguments | string {
   const flags = new Set<string>();
   const named = new Map<string, Json>();
@@ -55,7 +55,7 @@ export function readArguments(words: readonly string[], files: FileSystem, cwd: 
   try {
     for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
       const long = word.startsWith('--') ? word.slice(2) : '';
-      // What begins with a minus and a digit is a program.
+      // A word that starts with a minus and a digit is a program.
       if (!takesOptions || !/^--?[A-Za-z]|^--$/.test(word)) takeOperand(result, word);
       else if (word === '--') takesOptions = false;
       else if (Object.hasOwn(readers, long)) {

@@ -4,7 +4,7 @@ import type { JsonObject } from './json-object.ts';
 import { describe } from './paths.ts';
 import { compare, isArray, isObject, type Json, raise } from './values.ts';
 
-/** Longer texts are not made. */
+/** The limit on a string's length. */
 const MAX_TEXT = 64 * 1024 * 1024;
 
 const comparisons: Readonly<Record<string, (order: number) => boolean>> = {
@@ -16,7 +16,7 @@ const comparisons: Readonly<Record<string, (order: number) => boolean>> = {
   '>=': (order) => order >= 0,
 };
 
-/** What is said when an operator cannot be used on two values. */
+/** Each operator's verb in the error for incompatible operands. */
 const passives: Readonly<Record<string, string>> = {
   '+': 'added',
   '-': 'subtracted',
@@ -55,7 +55,7 @@ function calculated(operator: string, left: number, right: number): number {
   }
 }
 
-/** Of the whole parts; the sign is the first one's. */
+/** Uses the integer parts, and takes the sign of the dividend. */
 function remainder(left: number, right: number): number {
   const divisor = Math.abs(Math.trunc(right));
   if (divisor === 0) return raiseTypeError(left, right, 'divided (remainder) because the divisor is zero');

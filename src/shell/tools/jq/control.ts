@@ -1,4 +1,7 @@
-/** Functions that decide what is run: they get the machine, not values. Source: jq(1), version 1.6. */
+/**
+ * Built-in functions that control evaluation, and so receive the machine instead of values.
+ * Source: jq(1), version 1.6.
+ */
 import type { Match } from '../../regex/pattern.ts';
 import { compactJson } from './json-writer.ts';
 import type { Call, ControlFunction, Machine } from './machine.ts';
@@ -40,7 +43,7 @@ function substitute(machine: Machine, pattern: Json, { args, input, scope, then 
   next(matches.length - 1, matches.length > 0 ? text.slice(matches.at(-1)!.end) : '');
 }
 
-/** `f |= change`: the first value that the change gives for each place; where it gives none, the place is deleted at once. */
+/** `f |= change` sets each path to the first output of `change`, or deletes it at once if there is none. */
 function modify(machine: Machine, { args, input, scope, then }: Call): void {
   let state = input;
   const own: OwnLists = new Set();
@@ -69,7 +72,7 @@ function halt(machine: Machine, input: Json, status: Json): void {
   machine.halt({ status, message });
 }
 
-/** What every input that is left gives. */
+/** Yields every remaining input. */
 function inputs(machine: Machine, { then }: Call): void {
   const next = (): void =>
     machine.waitForInput(
@@ -138,7 +141,7 @@ export const controlFunctions: Readonly<Record<string, Run>> = {
   'halt/0': (machine) => machine.halt({ status: 0, message: '' }),
   'halt_error/1': (machine, { args, input, scope }) =>
     machine.aside(args[0]!, input, scope, (status) => halt(machine, input, status)),
-  /** Text that can be a member's name. */
+  /** Checks that the input is a valid object key. */
   '_name/0': (machine, { input, then }) =>
     typeof input === 'string' ? machine.give(input, then) : raise(`Cannot use ${describe(input)} as object key`),
 };

@@ -1,5 +1,6 @@
 /**
- * Functions that take values and give one. Source: jq(1), version 1.6.
+ * Built-in functions that map argument values to one result.
+ * Source: jq(1), version 1.6.
  * Simplified: no Bessel, gamma and error functions, no `nextafter`, `get_search_list`, `modulemeta`.
  */
 import { arithmetic, splitText } from './arithmetic.ts';
@@ -88,7 +89,7 @@ function grouped(value: Json, keys: Json): Json[][] {
   return groups;
 }
 
-/** The first of the least, or the last of the greatest. */
+/** Returns the first minimum or the last maximum. */
 function extreme(value: Json, keys: Json, sign: 1 | -1): Json {
   if (!isArray(value) || !isArray(keys))
     return raise(`${describe(value)} and ${describe(keys)} cannot be iterated over`);
@@ -121,7 +122,7 @@ function joined(value: Json, separator: Json): Json {
   return text;
 }
 
-/** Where the wanted value is found: in a list an element or a part, in a text a part, counted in bytes. */
+/** Returns the indices of an element or subarray in an array, or the byte offsets of a substring. */
 function indicesOf(value: Json, wanted: Json): Json {
   if (value === null) return null;
   if (typeof value === 'string' && typeof wanted === 'string') {
@@ -138,7 +139,7 @@ function indicesOf(value: Json, wanted: Json): Json {
   return valueAt(value, isArray(value) && !isArray(wanted) ? [wanted] : wanted);
 }
 
-/** Where it is in a sorted list; else minus one minus the place where it would be. */
+/** Binary search. Returns the index, or -1 minus the insertion point. */
 function searched(value: Json, wanted: Json): Json {
   const list = isArray(value) ? value : [valueAt(value, 0)];
   let [low, high] = [0, list.length];
@@ -235,7 +236,7 @@ function fractionAndExponent(value: number): [number, number] {
   return [fraction, exponent];
 }
 
-/** To the next whole number, halves to the even one. */
+/** Rounds to the nearest integer, with ties to even. */
 function toEven(value: number): number {
   const rounded = Math.round(value);
   return Math.abs(value % 1) === 0.5 && rounded % 2 !== 0 ? rounded - 1 : rounded;

@@ -1,15 +1,15 @@
-/** What a jq program is run on: the values in its files or its standard input, one by one, as soon as they are complete. */
+/** Reads the inputs of a jq program from files or stdin, yielding each value as soon as it is complete. */
 import type { Process } from '../../process.ts';
 import { openInputs, type ToolInput } from '../tool-input.ts';
 import { JsonReader, JsonTextError } from './json-reader.ts';
 import { isArray, isObject, type Json } from './values.ts';
 
 export interface InputOptions {
-  /** Lines are texts (`-R`). */
+  /** Each line is a string (`-R`). */
   isRaw: boolean;
-  /** All values make one list, all lines one text (`-s`). */
+  /** All values form one array, or all lines one string (`-s`). */
   isSlurped: boolean;
-  /** Each value is told piece by piece (`--stream`). */
+  /** Each value is emitted as a series of events (`--stream`). */
   isStreamed: boolean;
 }
 
@@ -21,7 +21,7 @@ export class JqInputs {
   #current: ToolInput | null = null;
   readonly #reader = new JsonReader();
   #ready: Json[] = [];
-  /** What is wrong behind the values that are ready. */
+  /** A parse error that follows the values in the queue. */
   #problem: JsonTextError | null = null;
   #lines = 0;
   #isOver = false;
@@ -30,7 +30,7 @@ export class JqInputs {
   constructor(process: Process, names: readonly string[], options: InputOptions) {
     this.#options = options;
     this.#files = openInputs(process, names, (name, reason) => {
-      // A folder has nothing to give, and jq says nothing of it.
+      // jq silently skips directories.
       if (reason !== 'Is a directory') process.stderr.write(`jq: error: Could not open file ${name}: ${reason}\n`);
       this.hasFailed = true;
     });
@@ -46,7 +46,7 @@ export class JqInputs {
     return this.#lines;
   }
 
-  /** Where it is, as errors say it. */
+  /** The input position, as shown in errors. */
   get place(): string {
     return this.#current ? `${this.fileName ?? '<stdin>'}:${this.#lines}` : '<unknown>';
   }
@@ -62,7 +62,7 @@ export class JqInputs {
   }
 
   async #nextOne(): Promise<{ value: Json } | null> {
-    // Who asks once more after the end is nowhere.
+    // After a read past the end there is no current position.
     if (this.#isOver && this.#ready.length === 0 && !this.#problem) this.#current = null;
     while (this.#ready.length === 0) {
       const problem = this.#problem;
@@ -110,7 +110,10 @@ export class JqInputs {
   }
 }
 
-/** A value as `--stream` tells it: paths with what stands there, and the last path again where a list or object ends. */
+/**
+ * Yields the `--stream` events of a value: each path with its leaf, and the last path again where an array or object
+ * closes.
+ */
 function* eventsOf(value: Json, path: readonly Json[] = []): Generator<Json> {
   const entries: [Json, Json][] = isArray(value) ? [...value.entries()] : isObject(value) ? [...value] : [];
   if (entries.length === 0) return void (yield [path, value]);

@@ -1,4 +1,4 @@
-/** `jq`: picks out of JSON and makes other JSON of it. Source of flags, errors and exit statuses: jq(1), version 1.6. */
+/** `jq` filters and transforms JSON. Source of flags, errors and exit statuses: jq(1), version 1.6. */
 
 import { resolvePath } from '../../os/paths.ts';
 import type { Process, Program } from '../../process.ts';
@@ -47,7 +47,7 @@ Options:
   --args, --jsonargs  what follows are no files but $ARGS.positional.
 `;
 
-/** Steps of a run before others have their turn. */
+/** The number of steps between yields. */
 const SLICE = 300_000;
 
 /** Exit statuses. */
@@ -63,7 +63,7 @@ export const jq: Program = async (process) => {
   const { flags } = given;
   if (flags.has('h')) return writeError(process, HELP);
   if (flags.has('V')) return writeError(process, 'jq-1.6\n');
-  // Between pipes and files a filter is not needed.
+  // The filter is optional unless both stdin and stdout are terminals.
   given.program ??= process.stdin.isTerminal && process.stdout.terminal ? null : '.';
   if (given.program === null) {
     process.stderr.write(HELP);
@@ -185,7 +185,7 @@ class Run {
     }
   }
 
-  /** Wrong JSON is an error that the program may catch. */
+  /** Invalid JSON is an error that the program can catch. */
   async #provide(machine: Machine): Promise<void> {
     try {
       machine.provide(await this.#inputs.next());
@@ -212,7 +212,7 @@ class Run {
   }
 }
 
-/** What follows the place in an error line; throws what is no error of a program. */
+/** Returns the text after the position in an error line. Rethrows anything that is not a jq error. */
 function messageOf(error: unknown): string {
   if (error instanceof ResourceLimitError) return `: ${error.message}`;
   if (!(error instanceof JqError)) throw error;

@@ -13,7 +13,7 @@ describe('a JSON object', () => {
     expect([other, third, second, first].map(shown)).toEqual(['b1 a2 c4', 'b3 a2', 'b1 a2', 'b1']);
   });
 
-  test('keeps the order in which members came, and every name', () => {
+  test('keeps insertion order and accepts any key', () => {
     const object = new JsonObject([['10', 1]]).with('9', 2).with('__proto__', 3);
     expect(object.keys()).toEqual(['10', '9', '__proto__']);
     expect(object.has('constructor')).toBe(false);

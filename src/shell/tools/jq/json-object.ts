@@ -1,7 +1,8 @@
 /**
- * JSON objects that are never changed and yet cheap to change: all versions of an object share one map, which holds the members of
- * the version that was used last; each other one knows only in which member it differs from the next. So a program that puts ten
- * thousand members into an object one by one does not copy it ten thousand times. Source: H. Baker, "Shallow Binding Makes Functional Arrays Fast".
+ * Persistent JSON objects with cheap updates. All versions of an object share one map, which holds the members of the
+ * most recently used version. Every other version stores only its difference from the next. Adding ten thousand members
+ * one by one therefore does not copy the object ten thousand times.
+ * Source: H. Baker, "Shallow Binding Makes Functional Arrays Fast".
  */
 import type { Json } from './values.ts';
 
@@ -12,7 +13,7 @@ interface Difference {
   value: Json | undefined;
 }
 
-/** Members keep the order in which they came; any text can be a name. */
+/** Members keep their insertion order, and any string can be a key. */
 export class JsonObject implements Iterable<[string, Json]> {
   #members: Map<string, Json> | null;
   #difference: Difference | null = null;
@@ -21,7 +22,7 @@ export class JsonObject implements Iterable<[string, Json]> {
     this.#members = new Map(members);
   }
 
-  /** Takes a map over, which nobody else may change any more. */
+  /** Takes ownership of a map, which the caller must not change afterwards. */
   static over(members: Map<string, Json>): JsonObject {
     const object = new JsonObject();
     object.#members = members;
@@ -72,7 +73,7 @@ export class JsonObject implements Iterable<[string, Json]> {
     return JsonObject.over(members);
   }
 
-  /** Another version gets the map, in which the named member is about to change. */
+  /** Hands the map to another version, which is about to change the named member. */
   #leaveTo(next: JsonObject, name: string): void {
     this.#difference = { next, name, value: this.#members!.get(name) };
     this.#members = null;

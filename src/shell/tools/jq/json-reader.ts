@@ -1,8 +1,8 @@
-/** Reads JSON texts that follow one another as they come in, and says what is wrong with them in jq's words. */
+/** An incremental parser for a sequence of JSON texts, with jq's error messages. */
 import { JsonObject } from './json-object.ts';
 import type { Json } from './values.ts';
 
-/** The text is no JSON. */
+/** The text is not valid JSON. */
 export class JsonTextError extends Error {
   override name = 'JsonTextError';
 }
@@ -37,12 +37,12 @@ const MAX_DEPTH = 256;
 
 /** A number or a word, up to the characters that end it. */
 const LITERAL = /[^\s"[\]{},:]+/y;
-/** The same, or the blanks between values: most of a text that is set for reading. */
+/** A literal or a run of whitespace, which makes up most of pretty-printed JSON. */
 const LITERAL_OR_BLANKS = /[^\s"[\]{},:]+|[ \n]+/y;
-/** A string up to its end, or to the end of what has come. */
+/** A string up to its end or the end of the available input. */
 const STRING_PART = /(?:[^"\\]|\\.)*/sy;
 
-/** A line of a text that is set for reading: a name, a string or a whole number, and the comma behind it. */
+/** A line of pretty-printed JSON: a key, a string or integer value, and a comma. */
 const MEMBER_LINE = /^ *"([^"\\\0-\x1f]*)": (?:("(?:[^"\\\0-\x1f]|\\["\\/bfnrt])*")|(-?\d{1,15})),\n$/;
 
 /** Takes a text line by line and gives values as soon as they are complete. */
@@ -78,7 +78,7 @@ export class JsonReader {
     }
   }
 
-  /** Most lines that `inspect` prints can be taken at once; false if this is none of them. */
+  /** A fast path for most lines of `inspect` output. Returns false if the line does not qualify. */
   #readMemberLine(text: string): boolean {
     const top = this.#open.at(-1);
     if (!(top instanceof Map) || this.#next !== undefined || this.#literal !== '' || this.#string !== null)
@@ -91,7 +91,7 @@ export class JsonReader {
     return true;
   }
 
-  /** Reads a part of a number or a word, or blanks that end none; gives its end. */
+  /** Reads part of a literal, or whitespace that does not end one. Returns the end offset. */
   #readRun(text: string, from: number): number {
     const form = this.#literal === '' ? LITERAL_OR_BLANKS : LITERAL;
     form.lastIndex = from;
@@ -101,7 +101,7 @@ export class JsonReader {
     return from + run.length;
   }
 
-  /** Nothing more comes. */
+  /** Signals the end of input. */
   *end(): Generator<Json> {
     if (this.#string !== null) this.#fail('Unfinished string at EOF');
     this.#endLiteral(' at EOF');
@@ -159,7 +159,7 @@ export class JsonReader {
     const at = from + part.length;
     if (at >= text.length) return at;
     this.#pass(text[at]!);
-    // Only at the very end of all text does a backslash have nothing behind it.
+    // A trailing backslash can occur only at the very end of the input.
     if (text[at] === '\\') return at + 1;
     const string = this.#string!;
     this.#string = null;
@@ -225,7 +225,7 @@ export class JsonReader {
   }
 }
 
-/** A number as C's `strtod` reads it; null if it is none. */
+/** Parses a number as C's `strtod` does. Returns null if it is invalid. */
 function numberIn(text: string): number | null {
   if (/^[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?$/.test(text)) return Number(text);
   if (/^[-+]?inf(?:inity)?$/i.test(text)) return text.startsWith('-') ? -Infinity : Infinity;

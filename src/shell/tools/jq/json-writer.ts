@@ -2,14 +2,14 @@
 import { isArray, isObject, type Json, sortedNames, typeOf } from './values.ts';
 
 export interface WritingOptions {
-  /** What one level is indented by; null: all on one line. */
+  /** The indentation of one level, or null for compact output. */
   indent?: string | null;
   sortKeys?: boolean;
   isColored?: boolean;
   asciiOnly?: boolean;
 }
 
-/** What lies deeper is left out. */
+/** Values that are nested deeper are omitted. */
 const MAX_DEPTH = 256;
 const STRIPPED = '<stripped: exceeds max depth>';
 
@@ -31,7 +31,7 @@ export function numberText(value: number): string {
   return `${sign}${whole}${digits.length > exponent + 1 ? `.${digits.slice(exponent + 1)}` : ''}`;
 }
 
-/** Halves of pairs that stand alone become U+FFFD. */
+/** Replaces lone surrogates with U+FFFD. */
 export function wellFormed(text: string): string {
   return text.replace(/\p{Surrogate}/gu, '\ufffd');
 }

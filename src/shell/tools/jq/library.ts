@@ -1,4 +1,4 @@
-/** All that a jq program can call without defining it. */
+/** The library of jq's built-in functions. */
 import { controlFunctions } from './control.ts';
 import { definitions } from './definitions.ts';
 import { valueFunctions } from './functions.ts';
@@ -7,7 +7,7 @@ import { parseDefinitions } from './parser.ts';
 
 let own: ReadonlyMap<string, Closure> | null = null;
 
-/** Read when the first program asks for them. They may call one another in any order. */
+/** Parses the definitions on first use. They may call each other in any order. */
 function closures(): ReadonlyMap<string, Closure> {
   own ??= new Map(
     parseDefinitions(definitions, () => true).map((definition) => [definition.name, new Closure(definition, null)]),
@@ -23,7 +23,7 @@ export const library: Library = (name) => {
   return control ? { kind: 'control', run: control } : closures().get(name);
 };
 
-/** Does the name with its number of arguments need no definition? */
+/** Returns true if a function with this name and arity is built in. */
 export function isBuiltin(name: string): boolean {
   return library(name) !== undefined;
 }

@@ -1,7 +1,7 @@
 /**
- * Runs a jq program one small step at a time, as jq's own machine does: whoever has a value hands it on (`Then`); where there is
- * another way to go on, a fork remembers it; when a way ends, the newest fork is taken up. So values come one by one however many
- * there are, recursion needs no stack, and between any two steps the run can pause, be interrupted or be given up.
+ * Runs a jq program in small steps, like jq's own virtual machine. Each value is passed to a continuation (`Then`). A
+ * fork records an alternative, and when a branch ends, the newest fork resumes. So values are produced lazily,
+ * recursion uses no call stack, and a run can pause, be interrupted or be aborted between any two steps.
  */
 import { TooCostlyError } from '../../regex/pattern.ts';
 import { arithmetic } from './arithmetic.ts';
@@ -12,20 +12,20 @@ import { describe, keysIn, shortened, sliceKey, valueAt } from './paths.ts';
 import { type Definition, type Filter, identity, type Pattern, variablesOf } from './syntax.ts';
 import { isArray, isObject, isSame, isTrue, JqError, type Json, raise } from './values.ts';
 
-/** What is done with a value. */
+/** A continuation that receives a value. */
 export type Then = (value: Json) => void;
 
-/** Names and what they stand for, the newest first. */
+/** A linked list of name bindings, newest first. */
 export interface Scope {
   name: string;
   value: Json | Closure | symbol;
   outer: Scope | null;
 }
 
-/** A filter that was handed over, with the names that it was written among; or a function. */
+/** A function or a filter argument, with the scope that it was written in. */
 export class Closure {
   readonly definition: Definition;
-  /** A function's own name is among them. */
+  /** The scope, which includes a function's own name. */
   scope: Scope | null;
 
   constructor(definition: Definition, scope: Scope | null) {
@@ -40,7 +40,7 @@ export interface ValueFunction {
   run(input: Json, args: readonly Json[]): Json;
 }
 
-/** A function that decides itself what is run, and how often. */
+/** A function that controls the evaluation of its own arguments. */
 export interface ControlFunction {
   kind: 'control';
   run(machine: Machine, call: Call): void;
@@ -56,7 +56,7 @@ export interface Call {
 /** Functions that every program knows, by name and number of arguments. */
 export type Library = (name: string) => Closure | ValueFunction | ControlFunction | undefined;
 
-/** Where in its input a value stands, while somebody asks for paths. Source: jq(1), "path(f)". */
+/** A value's path in the input, tracked only inside `path(f)`. Source: jq(1), "path(f)". */
 interface TrackedPath {
   path: PathList | null;
   value: Json;
@@ -66,7 +66,7 @@ interface PathList {
   before: PathList | null;
 }
 
-/** Members of an object in the making, the last one first. */
+/** The members of an object under construction, last first. */
 interface Members {
   name: string;
   value: Json;
@@ -79,7 +79,7 @@ function objectOf(members: Members | null): Json {
   return new JsonObject(entries.reverse());
 }
 
-/** Another way to go on. With `onError` it is taken only when something went wrong since. */
+/** A backtracking point. With `onError`, it is taken only after an error. */
 interface Fork {
   tracked: TrackedPath | null;
   resume: (() => void) | null;
@@ -101,10 +101,12 @@ export interface Halted {
   message: string;
 }
 
-/** Why a run has stopped: there is a value, nothing more comes, it waits for `input`, its steps are used up, it was halted. */
+/**
+ * The reason why a run stopped: it has a value, it ended, it waits for `input`, it used up its steps, or it was halted.
+ */
 export type Stop = 'value' | 'end' | 'input' | 'pause' | 'halted';
 
-/** What a program can ask about the world around it. */
+/** The environment that a program can access. */
 export interface JqHost {
   environment: Json;
   now(): number;
@@ -113,13 +115,13 @@ export interface JqHost {
   writeError(text: string): void;
 }
 
-/** The run took more than this between two values. Simplified: jq itself goes on until the memory is full. */
+/** The step limit between two output values. Simplified: jq itself runs until it is out of memory. */
 const MAX_STEPS = 6_000_000;
-/** A call counts for more than a step, as those that do not return leave something behind. */
+/** A call costs more than one step, because calls that never return accumulate memory. */
 const CALL_STEPS = 3;
 const MAX_FORKS = 1_000_000;
 
-/** A run was given up; nothing in the program can catch that. */
+/** The run exceeded a limit. The program cannot catch this error. */
 export class ResourceLimitError extends Error {
   override name = 'GivenUpError';
 }
@@ -135,7 +137,7 @@ export class Machine {
   #steps = 0;
   #tracked: TrackedPath | null = null;
   #waiting: { then: Then; atEnd: () => void } | null = null;
-  // The next step: to run a filter or, without one, to hand on the value.
+  // The filter to run next, or null to pass on the value.
   #filter: Filter | null = null;
   #value: Json = null;
   #scope: Scope | null = null;
@@ -150,7 +152,7 @@ export class Machine {
     });
   }
 
-  /** Goes on for a while. Throws `JqError` for an error that nothing has caught; going on after that finds the end. */
+  /** Runs up to `steps` steps. Throws `JqError` for an uncaught error, after which the next call reports the end. */
   proceed(steps: number): Stop {
     if (this.#stop === 'value') {
       this.#stop = null;
@@ -170,7 +172,7 @@ export class Machine {
     return this.#stop;
   }
 
-  /** Gives what `input` has waited for; null if there is nothing more. */
+  /** Supplies the value that `input` waits for, or null at the end of input. */
   provide(value: { value: Json } | null): void {
     this.#stop = null;
     const { then, atEnd } = this.#waiting!;
@@ -178,7 +180,7 @@ export class Machine {
     else this.give(null, atEnd);
   }
 
-  /** The error comes up where `input` has waited. */
+  /** Raises the error in the waiting `input`. */
   fail(error: JqError): void {
     this.#stop = null;
     this.give(null, () => {
@@ -201,12 +203,12 @@ export class Machine {
     this.#then = then;
   }
 
-  /** Copying a list takes time, and far more for those that platforms keep apart from small things. */
+  /** Charges for copying an array, and much more for arrays that JavaScript engines allocate as large objects. */
   #chargeCopy(value: Json): void {
     if (isArray(value)) this.spend(value.length >> (value.length < 16_384 ? 6 : 2));
   }
 
-  /** Hands on a value that was made. */
+  /** Passes on a newly created value. */
   #giveNew(value: Json, then: Then): void {
     this.#chargeCopy(value);
     this.give(value, then);
@@ -218,7 +220,7 @@ export class Machine {
     if (this.#steps > MAX_STEPS) throw new ResourceLimitError('given up after too many steps without a result');
   }
 
-  /** This way has ended: the newest other one is taken up. */
+  /** Ends this branch and resumes the newest fork. */
   backtrack(): void {
     for (let fork = this.#forks.pop(); fork; fork = this.#forks.pop()) {
       if (!fork.resume) continue;
@@ -228,7 +230,7 @@ export class Machine {
     this.#stop = 'end';
   }
 
-  /** Remembers another way to go on from here. */
+  /** Records a backtracking point. */
   fork(resume: () => void): void {
     this.#push({ tracked: this.#tracked, resume, onError: null });
   }
@@ -238,7 +240,7 @@ export class Machine {
     return this.#forks.length;
   }
 
-  /** Forgets all ways but so many of the oldest. */
+  /** Discards all forks except the oldest `height`. */
   cut(height: number): void {
     this.#forks.length = height;
   }
@@ -248,7 +250,7 @@ export class Machine {
     this.#forks.push(fork);
   }
 
-  /** What happens if something goes wrong from here on: also in what comes after a value, as in jq 1.6. */
+  /** Installs an error handler. As in jq 1.6, it also catches errors raised downstream of a value. */
   onError(handle: (error: JqError | Break) => void): void {
     this.#push({ tracked: this.#tracked, resume: null, onError: handle });
   }
@@ -263,7 +265,7 @@ export class Machine {
     this.#stop = 'halted';
   }
 
-  /** Runs a filter whose values have no place in the input: arguments, conditions. */
+  /** Runs a filter without path tracking, for arguments and conditions. */
   aside(filter: Filter, value: Json, scope: Scope | null, then: Then): void {
     const tracked = this.#tracked;
     if (!tracked) return this.run(filter, value, scope, then);
@@ -288,7 +290,7 @@ export class Machine {
     });
   }
 
-  /** Follows keys from a value to what is there; `attempt` says what was tried, should the value have no place. */
+  /** Indexes a value by keys. `attempt` describes the access for the error if the value has no path. */
   follow(value: Json, keys: readonly Json[], read: () => Json, then: Then, attempt: () => string): void {
     if (!this.#tracked) this.give(read(), then);
     else {
@@ -304,7 +306,7 @@ export class Machine {
 
   // --- errors ---------------------------------------------------------------------------------------------------------------
 
-  /** Goes to the newest fork that wants to know of errors. */
+  /** Unwinds to the newest fork that has an error handler. */
   #unwind(problem: unknown): void {
     let error = problem;
     for (;;) {
@@ -312,7 +314,7 @@ export class Machine {
       if (error instanceof TooCostlyError)
         throw new ResourceLimitError('given up: the regular expression takes too long');
       if (!(error instanceof JqError || error instanceof Break)) throw error;
-      // An error without a message is no more than the end of this way.
+      // An error without a message only ends this branch.
       const isEnd = error instanceof JqError && error.value === null;
       let fork = isEnd ? undefined : this.#forks.pop();
       while (fork && !fork.onError) fork = this.#forks.pop();
@@ -325,7 +327,7 @@ export class Machine {
         this.#tracked = fork.tracked;
         return fork.onError!(error);
       } catch (next) {
-        // The same one passes by whoever has no use for it; another one has come up on the way on.
+        // A handler rethrows an error that it does not handle, or raises a new one while resuming.
         error = next;
       }
     }
@@ -456,7 +458,7 @@ export class Machine {
     next(0);
   }
 
-  /** The left one's values that are true; if there are none, the right one's. */
+  /** Yields the left filter's truthy values, or the right filter's values if there are none. */
   #alternative(left: Filter, right: Filter, input: Json, scope: Scope | null, then: Then): void {
     let isFound = false;
     this.fork(() => (isFound ? this.backtrack() : this.run(right, input, scope, then)));
@@ -534,7 +536,7 @@ export class Machine {
 
   // --- variables ------------------------------------------------------------------------------------------------------------
 
-  /** Tries one pattern after the other: an error in one, or in what follows it, leads to the next. */
+  /** Tries each pattern in turn. An error in a pattern or its body moves on to the next. */
   #bind(patterns: readonly Pattern[], value: Json, scope: Scope | null, then: (scope: Scope | null) => void): void {
     const [first, ...others] = patterns;
     if (others.length === 0) return this.#match(first!, value, scope, then);
@@ -587,7 +589,7 @@ export class Machine {
       this.run(source, input, scope, (value) =>
         this.#bind(patterns, value, scope, (inner) => {
           const before = state;
-          // What an update that gives nothing leaves behind.
+          // An update without output leaves null.
           state = null;
           this.run(update, before, inner, (next) => {
             state = next;
@@ -608,7 +610,7 @@ export class Machine {
     this.#callOwn(name, args, input, scope, then);
   }
 
-  /** Calls what jq itself knows under a name, whatever the program calls so. */
+  /** Calls the built-in with this name, even if the program shadows it. */
   #callOwn(name: string, args: readonly Filter[], input: Json, scope: Scope | null, then: Then): void {
     const called = this.#library(name);
     if (!called) return raise(`${name} is not defined`);
@@ -654,20 +656,20 @@ export class Machine {
   }
 }
 
-/** What `=` and `+=` put where a value was. */
+/** Returns the filter that computes the new value for `=` or `+=`. */
 function changeBy(operator: string, given: Filter): Filter {
   if (operator === '') return given;
   if (operator === '//') return { kind: 'alternative', left: identity, right: given };
   return { kind: 'arithmetic', operator, left: identity, right: given };
 }
 
-/** What a name stands for; undefined if the program gives it no meaning. */
+/** Resolves a name. Returns undefined if the program does not define it. */
 function lookUp(scope: Scope | null, name: string): Scope['value'] | undefined {
   for (let at = scope; at; at = at.outer) if (at.name === name) return at.value;
   return undefined;
 }
 
-/** The names with one more function, which knows itself. */
+/** Extends a scope with a function that can call itself. */
 export function defined(definition: Definition, scope: Scope | null): Scope {
   const closure = new Closure(definition, null);
   const inner: Scope = { name: definition.name, value: closure, outer: scope };

@@ -5,7 +5,7 @@ import { JsonObject } from './json-object.ts';
 import { describe } from './paths.ts';
 import { isArray, type Json, raise, typeOf } from './values.ts';
 
-/** What Oniguruma says where our parser has other words. */
+/** Oniguruma's messages for the errors that our parser words differently. */
 const words: Readonly<Record<string, string>> = {
   'missing closing parenthesis': 'end pattern with unmatched parenthesis',
   'unmatched closing parenthesis': 'unmatched close parenthesis',
@@ -53,7 +53,7 @@ function textOf(value: Json): string {
 
 const MAX_MATCHES = 200_000;
 
-/** The first match, or all; behind the last character none is looked for. */
+/** Yields the first match, or all of them. It does not search after the last character. */
 export function* foundIn(value: Json, { pattern, isGlobal, skipsEmpty }: JqPattern): Generator<Match> {
   const text = textOf(value);
   let from = 0;
@@ -68,7 +68,7 @@ export function* foundIn(value: Json, { pattern, isGlobal, skipsEmpty }: JqPatte
   } while (isGlobal && from < text.length);
 }
 
-/** Matches as `match` describes them, places counted in characters. */
+/** Returns matches in the format of `match`, with offsets in code points. */
 export function matchesOf(value: Json, pattern: JqPattern): Json {
   const matches = [...foundIn(value, pattern)];
   const count = characterCounter(textOf(value));
@@ -89,7 +89,7 @@ export function matchesOf(value: Json, pattern: JqPattern): Json {
   });
 }
 
-/** Tells how many characters stand before a place. Most questions go forward. */
+/** Returns a function that converts an offset to a count of code points. It is optimised for increasing offsets. */
 function characterCounter(text: string): (offset: number) => number {
   let [at, characters] = [0, 0];
   return (offset) => {

@@ -1,6 +1,6 @@
 /**
- * Reads jq's programs into trees and checks that every name is known, with the words of jq's own compiler.
- * Simplified: no modules (`import`, `include`); of the tokens that jq expected instead of a wrong one only some are named.
+ * Parses jq programs and checks that every name is defined, with the error messages of jq's compiler.
+ * Simplified: there are no modules (`import`, `include`), and a syntax error lists only some of the expected tokens.
  */
 import { JsonObject } from './json-object.ts';
 import { parseJson } from './json-reader.ts';
@@ -8,18 +8,18 @@ import { type Definition, type Filter, identity, type Pattern, variablesOf } fro
 import { keywords, nameOf, readToken, type Token } from './tokens.ts';
 import type { Json } from './values.ts';
 
-/** The program cannot be read. The message is all that jq says, a line for each problem and the source it is in. */
+/** A compile error. The message is jq's complete output: each problem with its source line. */
 export class JqSyntaxError extends Error {
   override name = 'JqSyntaxError';
 }
 
-/** Names that can be used at a place: `f/1`, `$x`, `*label-out`. */
+/** The names in scope: `f/1`, `$x`, `*label-out`. */
 interface Names {
   name: string;
   outer: Names | null;
 }
 
-/** Loosest first. */
+/** Precedence levels, lowest first. */
 const LEVELS: readonly { operators: readonly string[]; leans: 'left' | 'right' | 'nowhere' }[] = [
   { operators: ['//'], leans: 'right' },
   { operators: ['=', '|=', '+=', '-=', '*=', '/=', '%=', '//='], leans: 'nowhere' },
@@ -60,7 +60,7 @@ class Parser {
   #names: Names | null = null;
   #depth = 0;
   #peek: Token;
-  /** Where the last token began: what is missing at the end is missed there. */
+  /** The start of the last token, where an unexpected end of input is reported. */
   #last = 0;
 
   constructor(source: string, isBuiltin: (name: string) => boolean, globals: readonly string[]) {
@@ -81,7 +81,7 @@ class Parser {
     return filter;
   }
 
-  /** Throws what was found wrong with names. */
+  /** Throws the collected errors about undefined names. */
   finish(): void {
     if (this.#problems.length > 0) throw new JqSyntaxError(this.#summary());
   }
@@ -130,7 +130,7 @@ class Parser {
     if (!this.#isKnown(name)) this.#reportError(`${name.replace(/^\*/, '$*')} is not defined`, at);
   }
 
-  /** Reads with names that are gone afterwards. */
+  /** Parses with these names temporarily in scope. */
   #within<Result>(names: readonly string[], read: () => Result): Result {
     const outer = this.#names;
     for (const name of names) this.#declare(name);
@@ -295,7 +295,7 @@ class Parser {
     return { kind: 'if', test, then, otherwise };
   }
 
-  /** A syntax error and a guess at what it comes from. */
+  /** Throws a syntax error with a hint at its cause. */
   #failIn(start: number, guess: string): never {
     try {
       return this.#fail();

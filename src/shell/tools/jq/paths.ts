@@ -1,12 +1,12 @@
-/** Places within values: reading, setting and deleting by key, by slice, by path. Source: jq(1), `getpath`, `setpath`, `delpaths`. */
+/** Reads, sets and deletes values by key, slice or path. Source: jq(1), `getpath`, `setpath`, `delpaths`. */
 import { JsonObject } from './json-object.ts';
 import { compactJson } from './json-writer.ts';
 import { compare, isArray, isObject, type Json, raise, typeOf } from './values.ts';
 
-/** Longer lists are not made by setting an element far behind the end. */
+/** The limit for growing an array by assigning far past its end. */
 const MAX_LENGTH = 50_000_000;
 
-/** The place that `.[from:to]` names in a path. */
+/** Returns the path component for `.[from:to]`. */
 export function sliceKey(from: Json, to: Json): Json {
   return JsonObject.of({ start: from, end: to });
 }
@@ -48,7 +48,7 @@ export function valueAt(value: Json, key: Json): Json {
   return raiseTypeError(value, key);
 }
 
-/** Where a list stands within another one. */
+/** Returns the indices at which a subarray occurs. */
 function indicesOf(value: readonly Json[], wanted: readonly Json[]): number[] {
   if (wanted.length === 0) return [];
   const isAt = (at: number): boolean => wanted.every((each, i) => compare(value[at + i] ?? null, each) === 0);
@@ -66,7 +66,7 @@ export function describe(value: Json): string {
   return `${typeOf(value)} (${shortened(value, 14)})`;
 }
 
-/** The beginning of a value as JSON, in so many bytes with the dots. */
+/** Formats a value as JSON, truncated to `bytes` including the ellipsis. */
 export function shortened(value: Json, bytes: number): string {
   const text = compactJson(value);
   if (utf8Length(text) <= bytes) return text;
@@ -80,18 +80,18 @@ export function shortened(value: Json, bytes: number): string {
   return `${kept}...`;
 }
 
-/** How many bytes a text has as UTF-8. */
+/** Returns the text's length in UTF-8 bytes. */
 export function utf8Length(text: string): number {
   let bytes = 0;
   for (let i = 0; i < text.length; i++) {
     const code = text.charCodeAt(i);
-    // Both halves of a pair count for two.
+    // Each half of a surrogate pair counts as two bytes.
     bytes += code < 0x80 ? 1 : code < 0x800 || (code >= 0xd800 && code < 0xe000) ? 2 : 3;
   }
   return bytes;
 }
 
-/** Lists that nobody else has seen yet, so that they can be changed instead of copied. */
+/** Arrays that are not shared yet, and so can be mutated instead of copied. */
 export type OwnLists = Set<Json>;
 
 /** The value with another one at a key. */
@@ -123,7 +123,7 @@ export function pathFrom(path: Json): readonly Json[] {
   return isArray(path) ? path : raise('Path must be specified as an array');
 }
 
-/** What is at the end of a path; nothing is below null. */
+/** Returns the value at a path. Every path below null gives null. */
 export function valueAtPath(value: Json, path: readonly Json[]): Json {
   let at = value;
   for (const key of path) {
@@ -140,7 +140,7 @@ export function withValueAtPath(value: Json, path: readonly Json[], inner: Json,
   return withValueAt(value, key, withValueAtPath(valueAt(value, key), rest, inner, own), own);
 }
 
-/** The value without what stands at the paths; the last ones go first, so that the others still hold. */
+/** Deletes the paths, last first, so that the remaining indices stay valid. */
 export function withoutPaths(value: Json, paths: Json): Json {
   if (!isArray(paths)) return raise('Paths must be specified as an array');
   let result = value;

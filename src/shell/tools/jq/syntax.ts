@@ -33,7 +33,7 @@ export interface Definition {
   body: Filter;
 }
 
-/** What stands between `as` and `|`. */
+/** The destructuring pattern between `as` and `|`. */
 export type Pattern =
   | { kind: 'variable'; name: string }
   | { kind: 'array'; items: Pattern[] }

@@ -1,4 +1,4 @@
-/** Words and signs of a jq program. Strings are read by the parser, as filters stand in them. */
+/** The tokens of a jq program. The parser reads strings itself, because they can contain filters. */
 
 export interface Token {
   kind: 'sign' | 'word' | 'field' | 'variable' | 'format' | 'number' | 'quote' | 'end' | 'wrong';
@@ -11,7 +11,7 @@ export interface Token {
 const TOKEN =
   /(?:\s|#[^\n]*)*(?:(?<quote>")|(?<number>(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?)|\.(?<field>[A-Za-z_]\w*)|\$(?<variable>[A-Za-z_]\w*(?:::\w+)*)|@(?<format>\w+)|(?<word>[A-Za-z_]\w*(?:::\w+)*)|(?<sign>\?\/\/|\/\/=|\.\.|\/\/|[|+\-*/%=!<>]=|[-+*/%|,:;.=<>()[\]{}?$])|(?<wrong>\S))/y;
 
-/** The token at or after a place. */
+/** Reads the token at or after `at`. */
 export function readToken(source: string, at: number): Token {
   TOKEN.lastIndex = at;
   const groups = TOKEN.exec(source)?.groups;
@@ -27,7 +27,7 @@ export const keywords: ReadonlySet<string> = new Set(
   'def if then else elif end as reduce foreach try catch label import include and or __loc__'.split(' '),
 );
 
-/** What jq's errors call a token. */
+/** Returns the token's name in jq's error messages. */
 export function nameOf({ kind, text }: Token): string {
   switch (kind) {
     case 'end':
@@ -46,7 +46,7 @@ export function nameOf({ kind, text }: Token): string {
     case 'word':
       return keywords.has(text) ? text : 'IDENT';
     case 'sign':
-      // Closing brackets that close nothing are no tokens at all to jq.
+      // jq does not treat an unmatched closing bracket as a token.
       return text.length > 1 ? text : `'${text}'`;
   }
 }

@@ -1,10 +1,10 @@
-/** What jq calculates with: JSON values and their order. Source: jq(1), version 1.6. */
+/** The JSON values of jq, and their ordering. Source: jq(1), version 1.6. */
 import { JsonObject } from './json-object.ts';
 
-/** A JSON value. Values are never changed: jq tells by identity whether a value still stands where a path says. */
+/** An immutable JSON value. jq uses identity to tell whether a value is still the one at a path. */
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
 
-/** A filter met a value that it cannot be used on, or `error` was called. `try` catches the value. */
+/** A type error in a filter, or a call of `error`. `try` catches its value. */
 export class JqError extends Error {
   override name = 'JqError';
   readonly value: Json;
@@ -23,7 +23,7 @@ export function isObject(value: Json | undefined): value is JsonObject {
   return value instanceof JsonObject;
 }
 
-/** As a predicate that also narrows what is read-only. */
+/** A type guard that also narrows read-only arrays. */
 export function isArray(value: Json | undefined): value is readonly Json[] {
   return Array.isArray(value);
 }
@@ -83,7 +83,7 @@ export function sortedNames(object: JsonObject): string[] {
   return object.keys().sort((a, b) => compare(a, b));
 }
 
-/** Is one within the other: a part of the text, elements and members that are contained in some or the same one. */
+/** Implements `contains`: a substring, or elements and members that are recursively contained. */
 export function contains(value: Json, wanted: Json): boolean {
   if (isObject(value) && isObject(wanted))
     return [...wanted].every(([name, one]) => value.has(name) && contains(value.get(name)!, one));
