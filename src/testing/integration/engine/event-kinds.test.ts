@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { eventKinds } from '../../../ui/narration/sentences.ts';
 
-const source = ['engine', 'watch']
+const source = ['engine', 'node/watch']
   .flatMap((folder) => {
     const root = new URL(`../../../${folder}/`, import.meta.url);
     return readdirSync(root, { recursive: true })
