@@ -246,7 +246,7 @@ export default defineConfig({
     // These limits only catch hangs, since shared machines can stall for seconds. `npm run bench` measures speed.
     testTimeout: 120_000,
     hookTimeout: 120_000,
-    // Most of the time goes into simulations. Functions are optimised later than in `src/testing/runner/simulate.ts`: an engine with a planted bug is soon thrown away.
+    // Most of the time goes into simulations. Functions are optimised later than in `src/testing/runner/simulate.ts`: a mutant is soon thrown away.
     execArgv: [
       '--max-inlined-bytecode-size-cumulative=250',
       '--interrupt-budget=250000',
