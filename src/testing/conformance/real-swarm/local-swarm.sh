@@ -25,6 +25,7 @@ check() {
   ((${#missing[@]} == 0)) ||
     fail "missing programs: ${missing[*]}. On Debian, install docker.io docker-registry busybox-static iproute2 iptables."
   unshare --net --mount --uts --pid --fork true || fail 'this machine does not allow new namespaces'
+  [[ ! -e $DIR/switch ]] || fail "$DIR already holds a swarm"
 }
 
 docker_on() {
@@ -120,7 +121,6 @@ push_images() {
 
 up() {
   local host
-  [[ ! -e $DIR/switch ]] || fail "$DIR already holds a swarm"
   spawn switch run-switch
   retry "$DIR/switch/log" grep -q 'listening on' "$DIR/switch/log"
   for host in $(seq "$1"); do spawn "n$host" run-host "$host"; done

@@ -27,9 +27,18 @@ export function checkPrerequisites(): void {
 
 /** Starts fresh hosts `node1`, `node2`, ... as one swarm whose first hosts are managers. It is stopped when this process exits. */
 export function startSwarm({ hosts, managers }: { hosts: number; managers: number }): void {
-  process.once('exit', () => run('down'));
+  process.once('exit', stopSwarm);
   run('up', String(hosts));
   run('form', String(managers));
+}
+
+function stopSwarm(): void {
+  try {
+    run('down');
+  } catch (error) {
+    console.error(`test:real could not stop the swarm in ${folder}: ${(error as Error).message}`);
+    process.exitCode ||= 2;
+  }
 }
 
 /** Runs the docker client against a host and returns its output. */
