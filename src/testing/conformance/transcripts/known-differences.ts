@@ -48,7 +48,7 @@ export const knownDifferences: Readonly<Record<string, Record<number, string>>> 
     ...steps([28, 29], 'simplified: the agent still finds a renamed container'),
   },
   '81-jobs-in-corners': {
-    9: 'a job keeps failing, and the recorded hosts took twice as long for each attempt',
+    ...steps([7, 9], 'a job keeps failing, and the recorded hosts took twice as long for each attempt'),
     33: NEVER_ENDS,
   },
   '82-cut-off-managers': steps(
