@@ -2,7 +2,8 @@
 
 import { t } from '@lingui/core/macro';
 import type { Lesson } from '../../../content/lessons/lesson.ts';
-import { BadLesson, MAX_LESSON, readLesson, writeLesson } from '../../../content/lessons/lesson-file.ts';
+import { BadLesson, readLesson, writeLesson } from '../../../content/lessons/lesson-file.ts';
+import { MAX_LESSON } from '../../../content/lessons/lesson-schema.ts';
 import { downloadText } from '../../components/download.ts';
 import { newId, saveUserLesson, tidied, useUserLessons } from './user-lessons.ts';
 

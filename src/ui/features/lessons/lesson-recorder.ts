@@ -8,7 +8,7 @@ import { create } from 'zustand';
 import type { Check } from '../../../content/lessons/check.ts';
 import { portableFault, readFault, writeFault } from '../../../content/lessons/fault-text.ts';
 import { type Goal, joinTokens, type Lesson, type Step } from '../../../content/lessons/lesson.ts';
-import { MAX_LESSON } from '../../../content/lessons/lesson-file.ts';
+import { MAX_LESSON } from '../../../content/lessons/lesson-schema.ts';
 import { proposeGoals } from '../../../content/lessons/propose-goals.ts';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import type { Fault } from '../../../protocol/faults.ts';

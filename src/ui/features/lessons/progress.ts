@@ -1,36 +1,44 @@
-/** Which lessons have been finished and where each was left, kept in the browser. */
+/** The learner's progress through the course, persisted in local storage. */
+import * as v from 'valibot';
 import { readSetting, writeSetting } from '../../state/panels.ts';
 
 export interface Progress {
-  /** Lessons that have been finished once. */
+  /** The ids of the lessons that have been completed. */
   done: readonly string[];
-  /** The step at which a lesson was left. */
+  /** The step at which each lesson was left. */
   steps: Readonly<Record<string, number>>;
   /** The total points for fixed incidents. */
   points: number;
 }
 
 const setting = 'swarmscope.lessons';
-const nothing: Progress = { done: [], steps: {}, points: 0 };
+const noProgress: Progress = { done: [], steps: {}, points: 0 };
 
-/** Reads the stored progress, or returns empty progress if it is invalid. */
-export function readProgress(text: string | null = readSetting(setting)): Progress {
-  if (text === null) return nothing;
-  try {
-    const { done, steps, points } = JSON.parse(text) as Partial<Record<keyof Progress, unknown>>;
-    return {
-      done: Array.isArray(done) ? done.filter((id): id is string => typeof id === 'string') : [],
+const integer = v.pipe(v.number(), v.safeInteger());
+
+/** An invalid field or entry is dropped, so that the rest of the progress survives. */
+const storedProgress = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({
+    done: v.fallback(v.array(v.unknown()), []),
+    steps: v.fallback(v.record(v.string(), v.unknown()), {}),
+    points: v.fallback(v.pipe(integer, v.minValue(0)), 0),
+  }),
+  v.transform(
+    ({ done, steps, points }): Progress => ({
+      done: done.filter((id) => v.is(v.string(), id)),
       steps: Object.fromEntries(
-        Object.entries(typeof steps === 'object' && steps !== null ? steps : {}).filter(([, step]) =>
-          Number.isSafeInteger(step),
-        ),
-      ) as Record<string, number>,
-      points: typeof points === 'number' && Number.isSafeInteger(points) ? Math.max(0, points) : 0,
-    };
-  } catch {
-    // The stored value is corrupt, so the course starts over.
-    return nothing;
-  }
+        Object.entries(steps).filter((entry): entry is [string, number] => v.is(integer, entry[1])),
+      ),
+      points,
+    }),
+  ),
+);
+
+/** Reads the stored progress. If there is none, or it is corrupt, the course starts over. */
+export function readProgress(text: string | null = readSetting(setting)): Progress {
+  return v.parse(v.fallback(storedProgress, noProgress), text);
 }
 
 export function writeProgress(progress: Progress): void {

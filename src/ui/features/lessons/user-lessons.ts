@@ -1,5 +1,6 @@
-/** Stores the lessons that the user made or opened in the browser, in the lesson file format. */
+/** Persists the lessons that the user made or opened in local storage, in the lesson file format. */
 import { t } from '@lingui/core/macro';
+import * as v from 'valibot';
 import { create } from 'zustand';
 import type { Lesson, Step } from '../../../content/lessons/lesson.ts';
 import { BadLesson, readLesson, unreadableButton, writeLesson } from '../../../content/lessons/lesson-file.ts';
@@ -26,21 +27,20 @@ export function readStoredLessons(text: string | null): Lesson[] {
   });
 }
 
-/** Returns the stored entries that `readKept` skips. Another version may be able to read them, so they are written back. */
+/**
+ * Returns the stored entries that `readStoredLessons` skips. Another version may be able to read them, so they are
+ * written back.
+ */
 export function unreadable(text: string | null): Record<string, unknown> {
   const readable = new Set(readStoredLessons(text).map(({ id }) => id));
   return Object.fromEntries(storedEntries(text).filter(([id]) => isUserLesson({ id }) && !readable.has(id)));
 }
 
+/** Lesson files by id. A corrupt value counts as empty. */
+const storedFiles = v.fallback(v.pipe(v.string(), v.parseJson(), v.record(v.string(), v.unknown())), {});
+
 function storedEntries(text: string | null): [string, unknown][] {
-  try {
-    const stored: unknown = JSON.parse(text ?? '{}');
-    return Object.entries(typeof stored === 'object' && stored !== null ? stored : {});
-  } catch (error) {
-    // The stored value is corrupt.
-    if (error instanceof SyntaxError) return [];
-    throw error;
-  }
+  return Object.entries(v.parse(storedFiles, text));
 }
 
 export const useUserLessons = create<UserLessonState>()(() => ({

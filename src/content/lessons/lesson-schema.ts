@@ -1,0 +1,113 @@
+/**
+ * The schemas of lesson files. A file is untrusted: sizes are bounded, and unknown fields are dropped, except in a check,
+ * where they are an error. `lesson-file.ts` turns the issues into messages.
+ */
+import * as v from 'valibot';
+import type { Check } from './check.ts';
+
+/** The most characters in a file. The saved session that a lesson starts from takes most of them. */
+export const MAX_LESSON = 2_000_000;
+const MAX_STEPS = 60;
+const MAX_LIST = 40;
+const MAX_ANSWERS = 10;
+const MAX_OPERANDS = 10;
+const MAX_DEPTH = 6;
+/** The most characters in a check, which is evaluated for every snapshot. */
+const MAX_CHECK = 2000;
+
+const text = (maxLength: number) => v.pipe(v.string(), v.maxLength(maxLength));
+const list = <Item extends v.GenericSchema>(item: Item, maxLength: number) =>
+  // The length comes first, so that the items of an overlong list are never parsed.
+  v.pipe(v.array(v.unknown()), v.maxLength(maxLength), v.array(item));
+
+const name = text(200);
+const paragraph = text(4000);
+const number = v.pipe(v.number(), v.finite());
+/** Valibot's object schemas also accept arrays. */
+const notArray = v.custom<unknown>((value) => !Array.isArray(value));
+const count = v.union([number, v.pipe(notArray, v.strictObject({ min: v.optional(number), max: v.optional(number) }))]);
+const payload = v.pipe(notArray, v.record(v.string(), v.union([v.null(), name, number, v.boolean()])));
+/** Plain words separated by single spaces. They become a regular expression, which must not be able to backtrack. */
+const plainWords = v.pipe(name, v.regex(/^[\w.:=/@,-]+( [\w.:=/@,-]+)*$/));
+
+const form = (required: v.ObjectEntries, optional: v.ObjectEntries = {}) =>
+  v.strictObject({ ...required, ...v.partial(v.object(optional)).entries });
+
+const simpleChecks = [
+  form({ service: name }, { running: count, desired: count, image: name, mode: name, port: number, update: name }),
+  form({ tasks: name, count }, { on: name, state: name, desired: name, err: name, image: name }),
+  form({ spread: name, machines: count }),
+  form(
+    { node: name },
+    { role: name, state: name, availability: name, label: v.strictTuple([name, name]), reachability: name },
+  ),
+  form({ nodes: count }, { role: name, state: name }),
+  form({ machine: name }, { power: v.boolean(), cable: v.boolean(), swarm: name, container: name, ports: name }),
+  form({ leader: name }),
+  form({ managers: count }),
+  form({ volume: name }, { on: name, empty: v.boolean() }),
+  form({ overlay: name, machines: count }),
+  form({ happened: name }, { on: name, where: payload, times: count }),
+  form({ asked: name }, { on: name }),
+  form({ typed: plainWords }, { on: name }),
+  form({ answerers: count }),
+  form({ available: name, atLeast: number }),
+];
+
+/** Returns the schema of a check in which others may be nested `depth` levels deep. */
+function nestedCheck(depth: number): v.GenericSchema {
+  if (depth === 0) return v.union(simpleChecks);
+  const inner = nestedCheck(depth - 1);
+  return v.union([
+    ...simpleChecks,
+    form({ all: list(inner, MAX_OPERANDS) }),
+    form({ any: list(inner, MAX_OPERANDS) }),
+    form({ not: inner }),
+    form({ ever: inner }),
+    form({ held: inner, seconds: number }),
+  ]);
+}
+
+const anyCheck = nestedCheck(MAX_DEPTH);
+
+/** A check is accepted or rejected as a whole, and keeps the order of its fields. */
+export const checkSchema = v.custom<Check>(
+  (value) => (JSON.stringify(value) ?? '').length <= MAX_CHECK && v.is(anyCheck, value),
+);
+
+/** Any other view is ignored. */
+const view = v.fallback(v.optional(v.picklist(['cluster', 'raft', 'network'])), undefined);
+
+const prediction = v.intersect([
+  v.pipe(
+    v.object({ answers: list(name, MAX_ANSWERS), right: v.number() }),
+    v.forward(
+      v.check(({ answers, right }) => answers[right] !== undefined),
+      ['right'],
+    ),
+  ),
+  v.object({ question: paragraph, because: v.nullish(paragraph, '') }),
+]);
+
+export const stepSchema = v.object({
+  title: name,
+  text: list(paragraph, MAX_LIST),
+  goals: v.optional(list(v.object({ say: name, check: checkSchema }), MAX_LIST)),
+  hints: v.optional(list(v.object({ when: checkSchema, say: paragraph }), MAX_LIST)),
+  predict: v.optional(prediction),
+  solution: v.optional(list(paragraph, MAX_LIST)),
+  lens: view,
+});
+
+/** Recognises a lesson file of any version. */
+export const headerSchema = v.looseObject({ swarmscopeLesson: v.unknown() });
+
+/** The steps are parsed one by one, so that an error can name its step. */
+export const lessonSchema = v.object({
+  steps: list(v.unknown(), MAX_STEPS),
+  title: name,
+  about: v.nullish(name, ''),
+  start: v.optional(v.unknown()),
+  moment: v.optional(text(MAX_LESSON)),
+  lens: view,
+});
