@@ -1,10 +1,10 @@
 /**
- * What can be asked of a world, as data: of its state (a snapshot), of its history (events since the step began), and over time. Read by
- * `watch.ts`.
+ * The conditions that a lesson can check, as data: on the cluster's state (a snapshot), on its history (the events
+ * since the step began), and over time. `step-watch.ts` evaluates them.
  */
 import type { NodeView, TaskStateName } from '../../protocol/snapshot.ts';
 
-/** A number: exactly so many. */
+/** An exact number, or a range. */
 export type Count = number | { min?: number; max?: number };
 
 export type Check =
@@ -20,10 +20,10 @@ export type StateCheck =
       service: string;
       running?: Count;
       desired?: Count;
-      /** Its image begins so. */
+      /** A prefix of the image name. */
       image?: string;
       mode?: 'replicated' | 'global';
-      /** A port that it publishes. */
+      /** A published port. */
       port?: number;
       update?: string;
     }
@@ -65,7 +65,7 @@ export type StateCheck =
   | { overlay: string; machines: Count };
 
 export type HistoryCheck =
-  /** Events of a kind since the step began. `where`: facts of theirs. */
+  /** Events of this kind since the step began. `where` lists payload fields that must match. */
   | {
       happened: string;
       on?: string;
@@ -80,14 +80,14 @@ export type HistoryCheck =
   | { answerers: Count };
 
 export type TimeCheck =
-  /** At every moment since the step began so many tasks of the service ran. */
+  /** At least this many tasks of the service have run at all times since the step began. */
   | { available: string; atLeast: number }
   /** It has held for so long without a break. */
   | { held: Check; seconds: number }
   /** It has held at some moment since the step began. */
   | { ever: Check };
 
-/** Does a number fit? */
+/** Returns true if the value satisfies the count. */
 export function fits(count: Count | undefined, value: number): boolean {
   if (count === undefined) return true;
   if (typeof count === 'number') return value === count;

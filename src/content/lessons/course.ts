@@ -1,4 +1,4 @@
-/** The course: its chapters in their order. */
+/** The chapters of the course, in order. */
 import { consensus } from './chapters/consensus.ts';
 import { microservices } from './chapters/microservices.ts';
 import { networking } from './chapters/networking.ts';

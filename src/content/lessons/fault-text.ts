@@ -1,12 +1,13 @@
 /**
- * Faults as lessons write them: `power-off node1`, `port-close node2 4789/udp`, `link-quality node1 node2 delayMs=200 loss=0.1`. A container is
- * named by how its name begins (`container-crash node4 web 137`), for its id is another one in every world.
+ * Parses and formats faults in the syntax of lessons: `power-off node1`, `port-close node2 4789/udp`, `link-quality
+ * node1 node2 delayMs=200 loss=0.1`. A container is named by a prefix of its name (`container-crash node4 web 137`),
+ * because its id differs in every cluster.
  */
 import { t } from '@lingui/core/macro';
 import type { Fault, FaultKind } from '../../protocol/faults.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 
-/** What stands behind a kind of fault, in this order. The last one of some takes all that follows. */
+/** The arguments of each kind of fault, in order. For some kinds the last argument takes all remaining words. */
 const argumentsOf = {
   'power-off': ['machine'],
   'power-on': ['machine'],
@@ -40,7 +41,7 @@ const argumentsOf = {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** What its words mean; null: they mean nothing. */
+/** The parser of each argument. It returns null for invalid words. */
 const readers: Readonly<Record<string, (words: readonly string[]) => Fields | null>> = {
   syncMs: ([word]) => numberOf('syncMs', word),
   rate: ([word]) => numberOf('rate', word),
@@ -65,7 +66,7 @@ function numberOf(field: string, word: string | undefined): Fields | null {
 
 const takesAll = (argument: string): boolean => argument === 'machines' || argument === 'quality';
 
-/** Throws where it is none. */
+/** Parses a fault. Throws if the text is not one. */
 export function readFault(text: string): Fault {
   const [kind = '', ...words] = text.split(' ');
   const wanted: readonly string[] = Object.hasOwn(argumentsOf, kind) ? argumentsOf[kind as FaultKind] : [];
@@ -81,7 +82,7 @@ export function readFault(text: string): Fault {
   return fault as unknown as Fault;
 }
 
-/** For `readFault`; null: it has something that lessons have no words for. */
+/** The inverse of `readFault`. Returns null if the syntax cannot express the fault. */
 export function writeFault(fault: Fault): string | null {
   const fields = fault as unknown as Fields;
   const written = argumentsOf[fault.kind].flatMap((argument: string): unknown[] => {
@@ -95,7 +96,7 @@ export function writeFault(fault: Fault): string | null {
   try {
     return JSON.stringify(sorted(readFault(text))) === JSON.stringify(sorted(fault)) ? text : null;
   } catch {
-    // It says what is wrong to whoever writes one.
+    // The text does not parse back, so the syntax cannot express this fault.
     return null;
   }
 }
@@ -202,7 +203,9 @@ function qualityLabel(quality: Extract<Fault, { kind: 'link-quality' }>): string
     .join(', ');
 }
 
-/** The fault as a lesson writes it, made one of this world: its container is the first that runs and whose name begins so. */
+/**
+ * Resolves a lesson's fault for this cluster: a name prefix becomes the id of the first running container that matches.
+ */
 export function resolveFault(fault: Fault, { machines }: Pick<Snapshot, 'machines'>): Fault {
   if (fault.kind !== 'container-crash') return fault;
   const containers = machines.find(({ name }) => name === fault.machine)?.containers ?? [];
@@ -210,7 +213,7 @@ export function resolveFault(fault: Fault, { machines }: Pick<Snapshot, 'machine
   return found ? { ...fault, container: found.id } : fault;
 }
 
-/** The other way round: a container goes by its service, or by its own name. */
+/** The inverse of `resolveFault`: replaces a container's id with the name of its service, or with its own name. */
 export function portableFault(fault: Fault, { machines, tasks }: Pick<Snapshot, 'machines' | 'tasks'>): Fault {
   if (fault.kind !== 'container-crash') return fault;
   const containers = machines.find(({ name }) => name === fault.machine)?.containers ?? [];

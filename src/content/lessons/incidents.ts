@@ -380,27 +380,27 @@ const kinds: readonly Kind[] = [
   },
 ];
 
-/** 1 to 3; of an incident by its id. */
+/** Returns the level, 1 to 3, of the incident with this id. */
 export function levelOf(id: string): number {
   return kinds.find((kind) => id.endsWith(`-${kind.id}`))?.level ?? 1;
 }
 
-/** Kinds of a level, 1 to 3, or of all. */
+/** Returns the kinds of incident of one level (1 to 3), or of all levels. */
 export function incidentKinds(level?: number): readonly string[] {
   return kinds.filter((kind) => level === undefined || kind.level === level).map(({ id }) => id);
 }
 
-/** Numbers below this stand for incidents. */
+/** Incident numbers are below this limit. */
 export const INCIDENTS = 1_000_000;
 
-/** The incident with this number; of one level, or of any. */
+/** Returns the incident with this number, optionally restricted to one level. */
 export function incident(number: number, level?: number): Lesson {
   const offered = kinds.filter((kind) => level === undefined || kind.level === level);
   const kind = new Rng(number).of(offered);
   return incidentOf(kind.id, number);
 }
 
-/** The incident of a kind, as this number draws it. */
+/** Returns the incident of the given kind that this number generates. */
 export function incidentOf(id: string, number: number): Lesson {
   const kind = kinds.find((each) => each.id === id);
   if (!kind) throw new Error(`no incident: ${id}`);
@@ -427,7 +427,7 @@ export function incidentOf(id: string, number: number): Lesson {
   };
 }
 
-/** The number of a day: everybody has the same one. */
+/** Returns the day's incident number, which is the same for everybody. */
 export function incidentOfDay(unixMs: number): number {
   const day = Math.floor(unixMs / 86_400_000);
   return new Rng(day).below(INCIDENTS);

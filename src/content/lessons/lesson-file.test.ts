@@ -1,4 +1,3 @@
-/** What goes out comes back the same; what comes from outside is taken only where it is a lesson. */
 import { describe, expect, it } from 'vitest';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { chapters } from './course.ts';
@@ -11,13 +10,13 @@ const file = (change: object) =>
   JSON.stringify({ swarmscopeLesson: 1, title: 'T', about: '', start: 'first-swarm', steps: [step], ...change });
 const withCheck = (check: unknown) => file({ steps: [{ ...step, goals: [{ say: 'g', check }] }] });
 
-/** Lessons of the course begin in worlds of their own, and may look for more than plain words. */
+/** Built-in lessons have scenarios of their own and may use regular expressions, which files may not. */
 const plain = chapters
   .flatMap(({ lessons }) => lessons)
   .filter((lesson) => !/"typed":"[^"]*[()[\]|*+?\\]/.test(JSON.stringify(lesson)));
 
-describe('a lesson as a file', () => {
-  it('knows every kind of check, hint and question of the course', () => {
+describe('a lesson file', () => {
+  it('accepts every kind of check, hint and question in the course', () => {
     expect(plain.length).toBeGreaterThan(15);
     for (const { id, title, about, steps } of plain) {
       const read = readLesson(file({ title, about, steps }), id);
@@ -25,7 +24,7 @@ describe('a lesson as a file', () => {
     }
   });
 
-  it('comes back as it went out', () => {
+  it('survives a round trip', () => {
     const lesson: Lesson = { ...readLesson(withCheck({ leader: 'node1' }), 'own-a'), lens: 'raft', moment: '1.abc' };
     expect(readLesson(writeLesson(lesson), 'own-a')).toEqual(lesson);
   });
@@ -61,7 +60,7 @@ describe('a lesson as a file', () => {
       file({ steps: [{ ...step, predict: { answers: ['a'], right: 1 } }] }),
       'no answer is marked',
     ],
-  ])('is refused in words when it has %s', (_, text, words) => {
+  ])('is rejected with a message when it has %s', (_, text, words) => {
     expect(() => readLesson(text, 'own-a')).toThrow(words);
   });
 
@@ -76,8 +75,8 @@ describe('a lesson as a file', () => {
   });
 });
 
-describe('a check that is written by hand', () => {
-  it('is taken when it is one', () => {
+describe('a hand-written check', () => {
+  it('is accepted only if it is valid', () => {
     expect(readCheckText('{"service":"web","running":{"min":3}}')).toEqual({ service: 'web', running: { min: 3 } });
     expect(() => readCheckText('{"service"')).toThrow('not valid JSON');
     expect(() => readCheckText('{"service":"web","runs":3}')).toThrow('The goal has an unknown check');
@@ -110,11 +109,11 @@ describe('faults in a lesson', () => {
     '!clock-rate node1 fast',
     '!link-quality node1 node2',
     '!port-close node1 4789',
-  ])('%s is none', (text) => {
+  ])('%s is rejected', (text) => {
     expect(() => moveOf(text)).toThrow('no fault');
   });
 
-  it('name a container by what it is in every world', () => {
+  it('name a container in a way that works in every cluster', () => {
     const container = { id: 'ab12', name: 'web.2.xyz', state: 'running', taskId: 't1' };
     const cluster = {
       machines: [{ name: 'node1', containers: [container] }],

@@ -59,7 +59,7 @@ export interface Hint {
 export interface Prediction {
   question: string;
   answers: readonly string[];
-  /** Index of the right one. */
+  /** The index of the correct answer. */
   right: number;
   /** The explanation, shown when the step is done. */
   because: string;

@@ -1,4 +1,4 @@
-/** Whatever has changed is proposed, and holds now but not before. */
+/** Every change is proposed as a goal that holds now and did not hold before. */
 import { describe, expect, it } from 'vitest';
 import type { NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import { proposeGoals } from './propose-goals.ts';
@@ -75,7 +75,7 @@ describe('goals are proposed for', () => {
     }
   });
 
-  it('looks, once for each', () => {
+  it('read-only commands, once each', () => {
     const commands = ['docker  service ls', 'docker service ls | cat', 'docker service scale web=3', 'docker ps'];
     expect(proposeGoals(picture(), picture(), commands).map(({ say }) => say)).toEqual([
       'You have run docker service ls',

@@ -5,7 +5,7 @@ import type { Check } from './check.ts';
 import type { Goal } from './lesson.ts';
 import { stateHolds } from './step-watch.ts';
 
-/** `commands`: those run since the step began. */
+/** `commands` are those that were run since the step began. */
 export function proposeGoals(before: Snapshot, now: Snapshot, commands: readonly string[]): Goal[] {
   return [
     ...before.services.filter(({ name }) => !now.services.some((service) => service.name === name)).map(goneService),
@@ -33,7 +33,7 @@ function ofService(service: ServiceView, before: Snapshot): Goal[] {
     );
   if (was && was.image !== image)
     goals.push({ say: t`${name} uses the image ${image}`, check: { service: name, image } });
-  // A number that was there before is no goal: the tasks have moved, or come again.
+  // A count that held before is not a goal: the tasks have only moved or been replaced.
   return goals.filter(({ check }) => !stateHolds(check as Parameters<typeof stateHolds>[0], before));
 }
 
@@ -108,7 +108,7 @@ function ofMachines(before: Snapshot, now: Snapshot): Goal[] {
 const readOnlyCommand =
   /\bdocker (?:(?:service|node|stack|container|image|network|volume|secret|config) )?(?:ls|ps|inspect|logs|info)\b/;
 
-/** Commands that change nothing are goals themselves. */
+/** Proposes running each read-only command as a goal. */
 function readOnlyGoals(commands: readonly string[]): Goal[] {
   const typed = new Set(commands.flatMap((command) => readOnlyCommand.exec(command.replace(/\s+/g, ' '))?.[0] ?? []));
   return [...typed].map((words) => ({ say: t`You have run ${words}`, check: { typed: words } satisfies Check }));

@@ -1,4 +1,3 @@
-/** What a step asks is read from pictures, events and command lines as they come. */
 import { describe, expect, it } from 'vitest';
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
@@ -66,7 +65,7 @@ const event = (kind: string, data: TraceEvent['data'], change: Partial<TraceEven
 
 const watchOf = (check: Check) => new StepWatch({ title: '', text: [''], goals: [{ say: '', check }] }, picture(0));
 
-describe('the state', () => {
+describe('state checks', () => {
   it.each<[Check, boolean]>([
     [{ service: 'web', running: 2, desired: 3, image: 'nginx:', port: 80 }, true],
     [{ service: 'web', running: { min: 3 } }, false],
@@ -89,8 +88,8 @@ describe('the state', () => {
   });
 });
 
-describe('the history', () => {
-  it('counts events of a kind with these facts, since the step began', () => {
+describe('history checks', () => {
+  it('count the events with a matching payload since the step began', () => {
     const watch = watchOf({ happened: 'container.exited', where: { exitCode: 137 }, times: { min: 2 } });
     const exited = (id: number, exitCode: number) => event('container.exited', { exitCode }, { id });
     watch.observe(picture(1), [exited(90, 137), exited(101, 1), exited(102, 137)]);
@@ -99,7 +98,7 @@ describe('the history', () => {
     expect(watch.state.done).toBe(true);
   });
 
-  it('knows commands however they are spaced', () => {
+  it('recognise commands however they are spaced', () => {
     const watch = watchOf({ typed: 'docker node ls', on: 'node1' });
     watch.noteCommand('node2', 'docker node ls');
     expect(watch.state.done).toBe(false);
@@ -107,15 +106,15 @@ describe('the history', () => {
     expect(watch.state.done).toBe(true);
   });
 
-  it('counts who has answered', () => {
+  it('count the containers that answered', () => {
     const watch = watchOf({ answerers: 2 });
     for (const by of ['a', 'a', 'b']) watch.observe(picture(1), [event('packet.answered', { by })]);
     expect(watch.state.done).toBe(true);
   });
 });
 
-describe('over time', () => {
-  it('misses no gap between two pictures', () => {
+describe('checks over time', () => {
+  it('notice an outage between two snapshots', () => {
     const watch = watchOf({ available: 'web', atLeast: 2 });
     const went = (state: string) => event('task.state', { service: 'web', state }, { objects: ['task:a'] });
     expect(watch.state.done).toBe(true);
@@ -123,7 +122,7 @@ describe('over time', () => {
     expect(watch.state).toMatchObject({ done: false, broken: [true] });
   });
 
-  it('counts from when something began to hold, and anew after a break', () => {
+  it('measure from when a condition began to hold, and restart after a break', () => {
     const watch = watchOf({ held: { leader: 'somebody' }, seconds: 5 });
     const nobody = { quorum: { members: [], leader: null } } as unknown as Partial<Snapshot>;
     watch.observe(picture(1), []);
@@ -135,7 +134,7 @@ describe('over time', () => {
     expect(watch.observe(picture(11), []).done).toBe(true);
   });
 
-  it('remembers what was so once', () => {
+  it('remember a condition that held once', () => {
     const watch = watchOf({ ever: { leader: 'nobody' } });
     watch.observe(picture(1, { quorum: null }), []);
     expect(watch.observe(picture(2), []).done).toBe(true);
@@ -143,7 +142,7 @@ describe('over time', () => {
 });
 
 describe('hints', () => {
-  it('are said while their mistake is there, and not when the step is done', () => {
+  it('are shown while their condition holds, until the step is done', () => {
     const goals = [{ say: '', check: { leader: 'node2' } as const }];
     const watch = new StepWatch(
       { title: '', text: [''], goals, hints: [{ when: { managers: 1 }, say: 'Join more.' }] },
@@ -156,7 +155,7 @@ describe('hints', () => {
 });
 
 describe('the text', () => {
-  it('has words, code and buttons; the buttons are the solution unless there is another', () => {
+  it('consists of words, code and buttons, which are the default solution', () => {
     const text = ['Type `this`: [node1: docker node ls] or [!port-close node2 4789/udp], then [wait 30]'];
     expect(piecesOf(text[0]!).map((piece) => ('move' in piece ? piece.move.kind : piece.text))).toEqual([
       'Type ',

@@ -1,6 +1,6 @@
 /**
- * Watches a step: takes pictures and events as they come and says which goals hold. The page and the tests use the same code. What is
- * asked over time is remembered here; who goes back in time begins a new watch.
+ * Evaluates the goals of one step as snapshots and events arrive. The page and the tests share this code. It keeps the
+ * state of checks that span time, so going back in time needs a new watch.
  */
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
@@ -8,9 +8,9 @@ import { type Check, fits, type HistoryCheck, type StateCheck, type TimeCheck } 
 import type { Step } from './lesson.ts';
 
 export interface StepState {
-  /** Goal by goal. */
+  /** Whether each goal is met. */
   goals: readonly boolean[];
-  /** A goal over time that can no longer be reached: only going back helps. */
+  /** Whether each goal has become unreachable without going back in time. */
   broken: readonly boolean[];
   done: boolean;
   hint: string | null;
@@ -42,7 +42,7 @@ export class StepWatch {
     return this.#state;
   }
 
-  /** The picture after these events, which are those since the last picture. */
+  /** Takes a new snapshot and the events since the previous one. */
   observe(snapshot: Snapshot, events: readonly TraceEvent[]): StepState {
     this.#snapshot = snapshot;
     for (const event of events) if (event.id > this.since) this.#note(event);
@@ -51,7 +51,7 @@ export class StepWatch {
     return this.#state;
   }
 
-  /** A command line is run on a host. */
+  /** Records a command line that was run on a host. */
   noteCommand(host: string, command: string): void {
     for (const [check, memory] of this.#memories) {
       if (memory.kind !== 'events' || !('typed' in check)) continue;
@@ -166,7 +166,7 @@ function noteTask(check: AvailableCheck, memory: Extract<Memory, { kind: 'availa
   if (memory.running.size < check.atLeast) memory.broken = true;
 }
 
-/** Does it hold in this picture? */
+/** Returns true if the check holds in this snapshot. */
 export function stateHolds(check: StateCheck, snapshot: Snapshot): boolean {
   if ('service' in check) return serviceMatches(check, snapshot);
   if ('tasks' in check) return fits(check.count, tasksOf(check, snapshot).length);

@@ -1,19 +1,19 @@
 /** Describes a part of a lesson goal that the cluster does not meet yet. */
 import { plural } from '@lingui/core/macro';
 
-/** Something that is not there yet. */
+/** One part of a goal that is not met yet. */
 export interface UnmetGoal {
-  /** `task`, `manager`: so many more of them; `wish`: something that is there is to be otherwise. */
+  /** `task`, `manager`: `count` more of them are needed. `wish`: an existing object has to change. */
   kind: 'task' | 'manager' | 'wish';
   count: number;
-  /** The machine that it belongs to, or null: wherever it finds a place. */
+  /** The node that it belongs on; null if any node will do. */
   on: string | null;
   service: string | null;
-  /** What is wished, in Docker's own words where it has some. */
+  /** The required state, in Docker's terms where there are any. */
   words: string;
 }
 
-/** One of them as a sentence's part, for the outline and for readers. */
+/** Returns a phrase for the outline and for screen readers. */
 export function unmetGoalText({ kind, count, on, service, words }: UnmetGoal): string {
   const name = service ?? '';
   const what =

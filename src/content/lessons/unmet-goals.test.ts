@@ -1,4 +1,3 @@
-/** What a check lacks is said as things to draw, each once, and nothing when it holds. */
 import { describe, expect, it } from 'vitest';
 import type { NodeView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import type { Check } from './check.ts';
@@ -37,7 +36,7 @@ const cluster = {
 
 const wordsFor = (...checks: Check[]) => unmetGoals(checks, cluster).map(unmetGoalText);
 
-describe('missing', () => {
+describe('unmet goals', () => {
   it.each<[string, Check[], string[]]>([
     ['nothing, when it holds', [{ service: 'web', running: 2 }], []],
     ['tasks', [{ service: 'web', running: 5 }], ['3 more web tasks']],
@@ -84,7 +83,7 @@ describe('missing', () => {
     expect(wordsFor(...checks)).toEqual(words);
   });
 
-  it('can keep quiet about places', () => {
+  it('can leave out the nodes', () => {
     const missing = unmetGoals(
       [
         { spread: 'web', machines: 4 },

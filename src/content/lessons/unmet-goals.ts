@@ -1,7 +1,7 @@
 /**
- * What a world still lacks until a check holds, as things that can be drawn: tasks, managers, and what a machine, a service or the swarm
- * is to be. Made of the same checks that decide about a goal, so that no lesson tells its goal twice. What has to happen, be typed or last for a
- * while has no shape and is left to words.
+ * Works out what the cluster still lacks for a check to hold, in a form that can be drawn: tasks, managers, and
+ * required states of a node, a service or the swarm. It reads the same checks that decide the goal, so no lesson states
+ * a goal twice. Checks on events, typed commands and durations cannot be drawn and are left to the text.
  */
 import { t } from '@lingui/core/macro';
 import type { Snapshot } from '../../protocol/snapshot.ts';
@@ -9,7 +9,7 @@ import { type Check, type Count, fits, type StateCheck } from './check.ts';
 import { stateHolds } from './step-watch.ts';
 import type { UnmetGoal } from './unmet-goal-text.ts';
 
-/** What is missing for these checks, each thing once. */
+/** Returns the unmet parts of these checks, without duplicates. */
 export function unmetGoals(checks: readonly Check[], snapshot: Snapshot): UnmetGoal[] {
   const found = new Map<string, UnmetGoal>();
   for (const missing of checks.flatMap((check) => missingOf(check, snapshot))) {
@@ -19,7 +19,7 @@ export function unmetGoals(checks: readonly Check[], snapshot: Snapshot): UnmetG
   return withoutThosePlaced([...found.values()]);
 }
 
-/** Of a service's tasks those that have a machine are no others than those that look for one. */
+/** A task that is missing on a particular node is not counted again among the service's missing tasks. */
 function withoutThosePlaced(all: readonly UnmetGoal[]): UnmetGoal[] {
   return all.flatMap((missing) => {
     if (missing.kind === 'wish' || missing.on !== null) return [missing];
@@ -29,7 +29,7 @@ function withoutThosePlaced(all: readonly UnmetGoal[]): UnmetGoal[] {
   });
 }
 
-/** The same without a word on where tasks will be: that may be the question. */
+/** Removes the nodes from missing tasks, because their placement may be the lesson's question. */
 export function withoutNodes(missing: readonly UnmetGoal[]): UnmetGoal[] {
   const placed = missing.filter(({ kind, on }) => kind === 'task' && on !== null);
   const others = missing.filter((one) => !placed.includes(one));
@@ -89,7 +89,7 @@ const task = (service: string, count: number, on: string | null): UnmetGoal => (
   words: '',
 });
 
-/** The least number that fits. */
+/** Returns the smallest number that satisfies the count. */
 const leastOf = (count: Count | undefined): number => (typeof count === 'number' ? count : (count?.min ?? 0));
 
 const wantedTasks = ({ tasks }: Snapshot, service: string) =>
@@ -116,7 +116,7 @@ function ofService(check: Extract<StateCheck, { service: string }>, snapshot: Sn
 }
 
 function ofTasks(check: Extract<StateCheck, { tasks: string }>, snapshot: Snapshot): UnmetGoal[] {
-  // Tasks that are to fail or to end have no place of their own.
+  // Tasks that are meant to fail or stop cannot be drawn as missing.
   if (check.err !== undefined || (check.desired !== undefined && check.desired !== 'running')) return [];
   const { on = null, tasks: service } = check;
   const there = wantedTasks(snapshot, service).filter(({ machine }) => on === null || machine === on).length;
@@ -125,7 +125,7 @@ function ofTasks(check: Extract<StateCheck, { tasks: string }>, snapshot: Snapsh
   return fits(check.count, there) ? [] : [requirement(`${there} → ${needed}`, on, service)];
 }
 
-/** A machine without a task of the service has room for one; where there are more such machines than needed, it is open which. */
+/** Any node without a task of the service can take one. If there are more such nodes than needed, none is named. */
 function ofSpread(check: Extract<StateCheck, { spread: string }>, snapshot: Snapshot): UnmetGoal[] {
   const taken = new Set(wantedTasks(snapshot, check.spread).map(({ machine }) => machine));
   const free = snapshot.nodes.filter(({ machine, state }) => state === 'ready' && !taken.has(machine));
@@ -151,7 +151,7 @@ function nodeRequirements(check: Extract<StateCheck, { node: string }>, { nodes 
   return wishes;
 }
 
-/** Where all that are left are needed, it is these. */
+/** Names the nodes only if all remaining candidates are needed. */
 function ofNodes(check: Extract<StateCheck, { nodes: Count }>, { nodes, machines }: Snapshot): UnmetGoal[] {
   const { role, state } = check;
   const fit = nodes.filter((node) => (!role || node.role === role) && (!state || node.state === state));

@@ -1,11 +1,11 @@
-/** The worlds in which lessons begin. */
+/** Builds the scenarios that lessons start from. */
 import type { Start, StartService } from '../../protocol/start.ts';
 import { hostsNamed } from './scenarios.ts';
 
 export interface LessonCluster {
   managers?: number;
   workers?: number;
-  /** Hosts in no swarm. */
+  /** The number of hosts outside the swarm. */
   blank?: number;
   seed?: number;
   profile?: Start['profile'];

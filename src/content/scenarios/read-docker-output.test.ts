@@ -8,8 +8,8 @@ const table = `ID                            HOSTNAME   STATUS    AVAILABILITY  
 qe8mp5h9kakysnyqb8a0ij5gu *   node1      Ready     Active         Leader           28.2.2
 c10ae4e8uqrifk9du7bn83dmn     node2      Down      Drain                           28.2.2`;
 
-describe('what people paste', () => {
-  it('is told by its fields, whatever stands between', () => {
+describe('pasted docker output', () => {
+  it('is recognised by its fields, whatever text surrounds it', () => {
     const pasted = `user@m1:~$ docker node inspect $(docker node ls -q)\n${node}\n$ docker service inspect web\n[\n${service}\n]\n${network}`;
     const read = readDockerOutput(pasted);
     expect(read).toMatchObject({

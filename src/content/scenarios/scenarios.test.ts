@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defaultScenario, hostsNamed, managersFor, scenarioNamed, scenarioOfSize, scenarios } from './scenarios.ts';
 
-describe('starts', () => {
+describe('scenarios', () => {
   it('opens on three managers, two workers and six web tasks behind port 80', () => {
     expect(scenarioNamed(defaultScenario)).toMatchObject({
       managers: 3,
@@ -27,7 +27,7 @@ describe('starts', () => {
     expect([start?.managers, start?.workers, start?.hosts.length]).toEqual([managers, workers, hosts]);
   });
 
-  it.each(['', 'nonsense', '0x10', '0+3', '30+30', '5x'])('%j names no start', (name) => {
+  it.each(['', 'nonsense', '0x10', '0+3', '30+30', '5x'])('%j names no scenario', (name) => {
     expect(scenarioNamed(name)).toBeNull();
   });
 
@@ -38,7 +38,7 @@ describe('starts', () => {
     [9, 3],
     [10, 5],
     [50, 5],
-  ])('of %d machines %d manage', (machines, managers) => {
+  ])('%d nodes have %d managers', (machines, managers) => {
     expect(managersFor(machines)).toBe(managers);
   });
 
@@ -49,7 +49,7 @@ describe('starts', () => {
     expect(hosts[0]).toEqual({ name: 'node1', address: '192.168.99.101' });
   });
 
-  it('makes one service of so many tasks', () => {
+  it('creates one service with the given number of tasks', () => {
     expect(scenarioOfSize(50, 1000).services).toMatchObject([{ name: 'web', replicas: 1000 }]);
   });
 });

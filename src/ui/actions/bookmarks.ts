@@ -70,7 +70,7 @@ export function removeBookmark(id: number): void {
   useBookmarks.setState(({ list }) => ({ list: list.filter((one) => one.id !== id) }));
 }
 
-/** Shows it: its branch, and its moment there. */
+/** Switches to the bookmark's branch and time. */
 export async function goToBookmark({ branch, at }: Bookmark): Promise<void> {
   if (useCluster.getState().branch !== branch) await showBranch(branch);
   await lookAt({ at });

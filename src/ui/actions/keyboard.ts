@@ -107,7 +107,7 @@ export const keyBindings: readonly KeyBinding[] = [
 
 let performing: typeof import('./perform.ts') | null = null;
 
-/** The actions load after the first picture. */
+/** The actions load after the first paint. */
 async function fetchActions(): Promise<NonNullable<typeof performing>> {
   performing ??= await retrying(() => import('./perform.ts'));
   return performing;
@@ -217,7 +217,7 @@ function openMenuOfSelection(): boolean {
   return box !== undefined;
 }
 
-/** Opens the terminal if it is folded, of the selected machine if one is selected, and puts the focus into it. */
+/** Unfolds and focuses the terminal, switching to the selected node's if there is one. */
 export function focusTerminal(): void {
   const { snapshot, selection } = useCluster.getState();
   const panels = usePanels.getState();

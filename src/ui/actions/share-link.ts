@@ -1,4 +1,4 @@
-/** Opens sessions from the address, a link or a file, and creates a link to the moment that is shown. */
+/** Link sharing: creates a link to the moment that is shown, and opens sessions from the URL, a link or a file. */
 import type { AutosaveOutcome, SessionSource } from '../../protocol/worker-messages.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { usePanels } from '../state/panels.ts';
@@ -8,10 +8,10 @@ import { call, onSession } from '../state/worker-client.ts';
 import { exportBookmarks, importBookmarks } from './bookmarks.ts';
 import { linkedView } from './requested-view.ts';
 
-/** Chats and mail cut longer addresses; browsers themselves take far longer ones. */
+/** Chat and mail programs truncate longer URLs; browsers accept far longer ones. */
 export const longestLink = 16_000;
 
-/** Called once before the page connects to the worker, which may already have opened the address's session. */
+/** Called once before the page connects to the worker, which may already have opened the session in the URL. */
 export function startSharing(): void {
   onSession(({ failure, lens: view, marks, kept: outcome, replay, rescued = [] }) => {
     usePanels.getState().set({ differences: replay?.differences ?? [], rescuedFiles: rescued });
@@ -27,7 +27,7 @@ export function startSharing(): void {
   });
 }
 
-/** Resumes the autosaved cluster, or falls back to what the address asks for. */
+/** Resumes the autosaved cluster, or falls back to what the URL asks for. */
 function handleRestoreOutcome(outcome: AutosaveOutcome): void {
   usePanels.getState().set({ autosaveNotice: outcome });
   if (outcome.is === 'here') importBookmarks(outcome.view.marks ?? []);
@@ -37,7 +37,7 @@ function handleRestoreOutcome(outcome: AutosaveOutcome): void {
   else beginLessonFromUrl();
 }
 
-/** `?lesson=ID`. */
+/** Starts the lesson named by `?lesson=ID`. */
 export function beginLessonFromUrl(): void {
   const lesson = new URLSearchParams(location.search).get('lesson');
   if (lesson) usePanels.getState().set({ lesson, sheet: 'lesson', sheetUp: true });
@@ -49,7 +49,7 @@ export async function openSession(moment: SessionSource): Promise<boolean> {
   return failure === null && (outcome === undefined || outcome.is === 'here');
 }
 
-/** Returns the moment that is shown in shareable form. */
+/** The moment that is shown, as a link and as a file. */
 export interface Shared {
   address: string;
   file: string;

@@ -100,7 +100,7 @@ export function changeSpeed(direction: 1 | -1): void {
   setSpeed(neighbourSpeed(wantedTime(useCluster.getState()).speed, direction));
 }
 
-/** The next stop faster or slower than `speed`. */
+/** Returns the next faster or slower step from `speed`. */
 export function neighbourSpeed(speed: number, direction: 1 | -1): number {
   const tolerance = speed * 1e-6;
   return direction > 0

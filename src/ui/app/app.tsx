@@ -35,7 +35,7 @@ const Presentation = lazyWithRetry(async () => ({ default: (await import('./pres
 /** Null unless the page is embedded in another one. */
 const embedded = embeddedIn(location.search);
 
-/** A first picture that takes this long may be waiting for a worker that never answers. */
+/** A first paint that takes this long may be waiting for a worker that never answers. */
 const LATE_PAINT_MS = 5000;
 
 export function App() {
@@ -51,7 +51,7 @@ export function App() {
     // A served cluster lives in its server, and an embedded page saves nothing.
     const autosave = servedSession() === null && embedded === null;
     // A part that cannot be loaded now is requested again when it is needed, and reports the failure then.
-    loadRemainingParts({ autosave }).catch(() => {});
+    loadRemainingParts({ autosave }).catch((error) => console.warn('Prefetching the page failed:', error));
   }, [hasPainted]);
   return (
     <>

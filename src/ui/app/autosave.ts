@@ -1,6 +1,6 @@
 /**
- * Has the worker keep this tab's world, and tells it how the page looks at it. Fetched after the first picture; what is read at the very
- * beginning is in `this-tab.ts`.
+ * Autosave: asks the worker to save this tab's cluster, and sends it the view, bookmarks and lesson step to save with
+ * it. It loads after the first paint; `clusters-to-restore.ts` decides at startup what to restore.
  */
 import type { SavedView } from '../../protocol/autosave.ts';
 import { exportBookmarks, useBookmarks } from '../actions/bookmarks.ts';
@@ -10,7 +10,7 @@ import { usePanels } from '../state/panels.ts';
 import { askForPersistentStorage } from '../state/persistent-storage.ts';
 import { call, onAutosave, onCommandRun, send } from '../state/worker-client.ts';
 
-/** Called once, after the first picture. */
+/** Called once, after the first paint. */
 export async function startAutosave(): Promise<void> {
   onAutosave((message) => {
     const { autosaveNotice: notice, set } = usePanels.getState();
@@ -53,7 +53,7 @@ function currentView(): SavedView {
   return { lens: useCluster.getState().view, marks: exportBookmarks(), ...currentLesson() };
 }
 
-/** The lesson that was being taken goes on at its step. */
+/** Resumes the lesson that was in progress, at its step. */
 async function resumeSavedLesson({ lesson, step }: SavedView): Promise<void> {
   if (typeof lesson !== 'string') return;
   const { lessonWithId, resumeLesson } = await import('../features/lessons/lesson-state.ts');
@@ -61,7 +61,7 @@ async function resumeSavedLesson({ lesson, step }: SavedView): Promise<void> {
   if (found) resumeLesson(found, typeof step === 'number' ? step : 0);
 }
 
-/** A tab that is opened again, and a new one, find it by this. */
+/** Stores the cluster's id, so that a reloaded tab or a new one finds it. */
 function rememberSavedCluster(id: string): void {
   try {
     sessionStorage.setItem(savedClusterKey, id);

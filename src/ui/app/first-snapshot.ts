@@ -1,6 +1,6 @@
 /**
- * The picture that the page begins with, drawn while the engine is still being fetched. It is put in when the page is built
- * (`vite.config.ts`); a page that is served from its sources waits for the engine.
+ * The snapshot that the page draws while the engine is still loading. The build fills it in (`vite.config.ts`); under
+ * the development server the page waits for the engine instead.
  */
 import type { FirstWorld } from '../../protocol/first-world.ts';
 

@@ -1,4 +1,4 @@
-/** The parts of the page that the first picture does not need, and their prefetching. */
+/** The lazily loaded parts of the page, which the first paint does not need, and their prefetching. */
 import { retrying } from '../../lib/retry.ts';
 import { lazyWithRetry } from '../components/lazy.tsx';
 import { loadOverlays } from '../components/lazy-overlays.ts';

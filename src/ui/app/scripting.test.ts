@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { scenarioFromUrl } from '../state/requested-scenario.ts';
 
-describe('the address', () => {
+describe('the URL', () => {
   it.each([
     ['', null],
     ['?other', null],
@@ -11,7 +11,7 @@ describe('the address', () => {
   ])('%s opens %s', (search, name) => {
     expect(scenarioFromUrl(search)?.name ?? null).toBe(name);
   });
-  it('says when there is no such start', () => {
+  it('reports an unknown scenario', () => {
     expect(() => scenarioFromUrl('?start=atlantis')).toThrow('There is no scenario named "atlantis".');
   });
 });

@@ -1,6 +1,6 @@
 /**
- * `window.swarmscope`: the world by script, for tests, measurements and the curious. Times are virtual seconds. Documented in
- * docs/scripting.md.
+ * `window.swarmscope`: the scripting interface for tests, measurements and the browser console. Times are virtual
+ * seconds. It is documented in docs/scripting.md.
  */
 
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
@@ -15,21 +15,21 @@ import { call, causeFault, loadScenario, requestPlayback } from '../state/worker
 import { painted } from '../views/canvas/painted.ts';
 
 export interface Swarmscope extends Scripting {
-  /** The world's courses: acting at an earlier moment begins one. */
+  /** Lists the session's branches. Acting at an earlier moment starts a new one. */
   branches(): { id: number; from: { branch: number; at: number } | null; end: number }[];
   /** Shows the newest moment of a branch. */
   branch(id: number): Promise<void>;
-  /** The moment that is shown, to be handed on: `hash` is of everything that has happened. */
+  /** Returns the moment that is shown in shareable form. `hash` covers every event so far. */
   share(): Promise<Shared>;
-  /** Begins another world: a name, `MACHINESxTASKS`, or a start of one's own. */
+  /** Loads another cluster: a scenario name, `MACHINESxTASKS`, or a scenario object. */
   load(start: string | Start): Promise<void>;
-  /** Resolves after the first complete picture. */
+  /** Resolves after the first complete paint. */
   ready: Promise<void>;
-  /** Resolves after the frame that shows all the engine has said so far. */
+  /** Resolves after the frame that shows everything the engine has reported so far. */
   painted(): Promise<void>;
 }
 
-/** Resolves when the worker has confirmed it. */
+/** Changes the playback, and resolves when the worker has confirmed the change. */
 async function setTime(request: { playing?: boolean; speed?: number }): Promise<void> {
   const change = request.speed === undefined ? request : { speed: clampSpeed(request.speed) };
   requestPlayback(change);
@@ -46,7 +46,6 @@ async function setTime(request: { playing?: boolean; speed?: number }): Promise<
   });
 }
 
-/** Makes the object. */
 export function createSwarmscope(): Swarmscope {
   return {
     ...createScripting({ call, causeFault, virtualNow, setTime, lookAt, stopAt }),

@@ -12,7 +12,6 @@ import { useWatched } from '../state/watched.ts';
 import { Overview } from '../views/overview/overview-view.tsx';
 import { ApplicationView, NetworkView, RaftView, SchedulerView } from './lazy-parts.ts';
 
-/** Loaded on demand. */
 const SideBySide = lazyWithRetry(() => import('../features/comparison/side-by-side.tsx'));
 const CutStrip = lazyWithRetry(() => import('../views/canvas/tools/cut-strip.tsx'));
 const ViewOverlays = lazyWithRetry(() => import('../views/canvas/tools/view-overlays.tsx'));
@@ -47,7 +46,7 @@ export function ViewArea() {
       leave = () => transition.dispose();
     });
     // The transition is optional: without it, views switch at once.
-    fetched.catch(() => {});
+    fetched.catch((error) => console.warn('The view transition could not be loaded:', error));
     return () => {
       gone = true;
       leave();

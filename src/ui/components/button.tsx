@@ -1,4 +1,4 @@
-/** The page's button. It is a native element, so the first picture needs no library code for it. */
+/** The page's button. It is a native element, so the first paint needs no library code for it. */
 import type { LucideIcon } from 'lucide-react';
 import type { ComponentProps, ReactNode } from 'react';
 import { useTooltip } from './tooltip.tsx';

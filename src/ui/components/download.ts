@@ -1,4 +1,4 @@
-/** Hands something to the browser to be saved as a file. */
+/** Saves text as a file through the browser's downloads. */
 
 export function downloadText(name: string, text: string, type = 'text/plain'): void {
   downloadBlob(name, new Blob([text], { type: `${type};charset=utf-8` }));
@@ -9,6 +9,6 @@ export function downloadBlob(name: string, blob: Blob): void {
   link.href = URL.createObjectURL(blob);
   link.download = name;
   link.click();
-  // The browser has begun to read it by then.
+  // The download has started by then.
   setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
 }

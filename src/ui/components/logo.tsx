@@ -1,4 +1,4 @@
-/** The mark of Swarmscope: a manager with a task in it. */
+/** The Swarmscope logo: a manager with a task in it. */
 export function Logo({ size = 20 }: { size?: number }) {
   return (
     <svg width={size} height={size} viewBox="0 0 20 20" aria-hidden="true" className="flex-none">

@@ -1,10 +1,10 @@
-/** The line between two panels: drag it, or focus it and use the arrow keys; a double click puts it back. */
+/** The divider between two panels. It moves by dragging or with the arrow keys, and a double click resets it. */
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react';
 
 export function Splitter(props: {
   name: string;
   orientation: 'horizontal' | 'vertical';
-  /** Pixels of the panel it sizes (below or right of it). */
+  /** The size in pixels of the panel below or to the right of it. */
   value: number;
   min: number;
   max: number;

@@ -7,11 +7,11 @@ import type { Theme } from './palette.ts';
 
 export interface Identity {
   fill: string;
-  /** Outline; also the hue as text. On dark ground the same as the fill. */
+  /** The outline, and the hue as a text colour. In the dark theme it equals the fill. */
   edge: string;
   /** Text on the fill. */
   ink: string;
-  /** All six hues are taken: the same fill, with a diagonal stripe. */
+  /** True once all six hues are taken: the fill repeats with a diagonal stripe. */
   striped: boolean;
 }
 
@@ -29,7 +29,7 @@ function identity(hue: number, striped: boolean, theme: Theme): Identity {
   return { fill, edge: theme === 'dark' ? fill : (lightEdges[hue - 1] as string), ink: inkOnFill, striped };
 }
 
-/** In place of a service's hue: a container that belongs to none. */
+/** The hue index of a container that belongs to no service. */
 export const NO_SERVICE = -1;
 const neutral = { fill: '#C4CAD0', lightEdge: '#4A5158' } as const;
 

@@ -4,7 +4,7 @@ import { networkColour } from './network-colour.ts';
 import { palettes, presentationPalettes } from './palette.ts';
 import css from './tokens.css?raw';
 
-/** Relative luminance and contrast as WCAG 2 has them. */
+/** Relative luminance and contrast as WCAG 2 defines them. */
 function luminance(hex: string): number {
   const [r = 0, g = 0, b = 0] = [1, 3, 5].map((at) => {
     const value = Number.parseInt(hex.slice(at, at + 2), 16) / 255;
@@ -68,7 +68,7 @@ describe.each(['dark', 'light'] as const)('the %s theme in presentation mode', (
       expect(contrast(palette[ink], palette[ground]), ink).toBeGreaterThanOrEqual(7);
   });
 
-  it.each(['line2', 'nodeEdge', 'ghost'] as const)('%s is an edge that is seen: 4.5:1', (edge) => {
+  it.each(['line2', 'nodeEdge', 'ghost'] as const)('the edge colour %s has a contrast of 4.5:1', (edge) => {
     expect(contrast(palette[edge], palette.stage)).toBeGreaterThanOrEqual(4.5);
   });
 });
@@ -92,14 +92,14 @@ describe('identity', () => {
   });
 });
 
-/** Machado, Oliveira, Fernandes 2009: what dichromats see, as matrices on linear RGB. */
+/** Simulations of colour blindness as matrices on linear RGB (Machado, Oliveira and Fernandes, 2009). */
 const eyes = {
   protanopia: [0.152286, 1.052583, -0.204868, 0.114503, 0.786281, 0.099216, -0.003882, -0.048116, 1.051998],
   deuteranopia: [0.367322, 0.860646, -0.227968, 0.280085, 0.672501, 0.047413, -0.01182, 0.04294, 0.968881],
   tritanopia: [1.255528, -0.076749, -0.178779, -0.078411, 0.930809, 0.147602, 0.004733, 0.691367, 0.3039],
 } as const;
 
-/** CIELAB of a colour as such an eye sees it. */
+/** Returns a colour in CIELAB as it appears with this kind of colour blindness. */
 function seenBy(eye: readonly number[], hex: string): readonly number[] {
   const rgb = [1, 3, 5].map((at) => {
     const value = Number.parseInt(hex.slice(at, at + 2), 16) / 255;
@@ -114,7 +114,7 @@ function seenBy(eye: readonly number[], hex: string): readonly number[] {
   return [116 * y - 16, 500 * (x - y), 200 * (y - z)];
 }
 
-it.each(Object.entries(eyes))('services keep apart with %s', (_, eye) => {
+it.each(Object.entries(eyes))('services stay distinguishable with %s', (_, eye) => {
   const fills = [0, 1, 2, 3, 4, 5].map((index) => seenBy(eye, serviceIdentity(index, 'dark').fill));
   for (const [i, one] of fills.entries())
     for (const other of fills.slice(i + 1))

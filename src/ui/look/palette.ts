@@ -1,11 +1,11 @@
-/** The tokens of `tokens.css` for code that draws on a canvas. Roles, not shades: see the table of colours there. */
+/** The colour tokens of `tokens.css`, for code that draws on a canvas. They are named by role, not by shade. */
 
 export type Theme = 'dark' | 'light';
 
 export interface Palette {
-  /** Ground of the map and of the terminal. */
+  /** The background of the map and the terminal. */
   stage: string;
-  /** Ground of bars and of the inspector. */
+  /** The background of bars and the inspector. */
   chrome: string;
   /** Selected row. */
   raise: string;
@@ -97,7 +97,7 @@ export const presentationPalettes: Readonly<Record<Theme, Palette>> = {
   },
 };
 
-/** The palette that is on the page now. */
+/** Returns the palette that is in use. */
 export function currentPalette(theme: Theme): Palette {
   const isProjector = globalThis.document?.documentElement.hasAttribute('data-projector') ?? false;
   return (isProjector ? presentationPalettes : palettes)[theme];

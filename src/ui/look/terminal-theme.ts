@@ -2,7 +2,7 @@
 import type { ITheme } from '@xterm/xterm';
 import { palettes, type Theme } from './palette.ts';
 
-/** Chrome has no hue: the colours a program may ask for are shades of ink, told apart by weight. */
+/** Hues are reserved for identity, so the ANSI colours are shades of the text colour. */
 export function themeOf(theme: Theme): ITheme {
   const { stage, t1, t2, t3 } = palettes[theme];
   return {

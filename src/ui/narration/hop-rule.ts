@@ -1,4 +1,4 @@
-/** Words what happened to a packet at one hop. Rules that iptables lists stay as a real host prints them. */
+/** Describes what happened to a packet at one hop. iptables rules appear as a real host prints them. */
 import { plural, t } from '@lingui/core/macro';
 import type { HopRule } from '../../protocol/hop-rules.ts';
 import { shortContainerName } from './docker-terms.ts';

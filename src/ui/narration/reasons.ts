@@ -1,4 +1,6 @@
-/** Words the engine's reason codes. Reasons are whole sentences; names of filters and requirements are labels. */
+/**
+ * Turns the engine's reason codes into text. Reasons are whole sentences; names of filters and requirements are labels.
+ */
 import { plural, t } from '@lingui/core/macro';
 import type { DropDetail } from '../../protocol/hop-rules.ts';
 import type { DropReason, FlowFailureReason } from '../../protocol/network-view.ts';

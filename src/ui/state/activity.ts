@@ -1,6 +1,6 @@
 /**
- * What goes on without pause and is no event of its own: heartbeats as they are sent, and requests of load generators as they are counted.
- * Taken from the pictures as they come, for the lanes at the foot of the timeline; what was before the page looked is not there.
+ * Records the background activity that produces no events: heartbeats, and the request counts of load generators. It
+ * samples snapshots for the timeline's bottom lanes, so it has nothing from before it started.
  */
 import type { Micros } from '../../protocol/events.ts';
 import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
@@ -11,9 +11,9 @@ export interface Heartbeat {
   at: Micros;
   from: string;
   to: string;
-  /** Of the Raft leader to its followers; else of an agent to its manager. */
+  /** True from the Raft leader to a follower; false from an agent to its manager. */
   isRaft: boolean;
-  /** Why it never arrives; null when it does. */
+  /** Why it was dropped; null if it arrives. */
   lost: string | null;
 }
 
@@ -31,7 +31,7 @@ const DROP = 2_000;
 export class Activity {
   readonly heartbeats: Heartbeat[] = [];
   readonly counts: RequestCount[] = [];
-  /** Beats that may still be lost on their way. */
+  /** The heartbeats in flight, which may still be dropped. */
   readonly #open = new Map<number, Heartbeat>();
   #lastMessage = -1;
 
@@ -81,12 +81,12 @@ function isHeartbeat({ kind }: MessageView): boolean {
   return kind === 'raft.heartbeat' || kind === 'dispatcher.heartbeat';
 }
 
-/** The page's own. */
+/** The page's recorder. */
 export const activity = new Activity();
 
 let isListening = false;
 
-/** Listens from now on; asked for by whoever draws it first. */
+/** Starts recording. Further calls do nothing. */
 export function startActivity(): void {
   if (isListening) return;
   isListening = true;

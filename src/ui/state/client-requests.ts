@@ -1,11 +1,11 @@
 /**
- * What the page asks of the simulated network: requests of its browser window, with connections that may stay, and load generators.
- * A request has a channel: by it come what the server pushes later and the end of the connection.
+ * Sends client traffic into the simulated network: the Browser's requests, which may hold their connection open, and
+ * load generators. Each request has a channel that delivers pushed data and the end of the connection.
  */
 import type { CallResult, ConnectCall, LoadOrder } from '../../protocol/network-call.ts';
 import { call, onChannel, send } from './worker-client.ts';
 
-/** What a connection that stays tells. */
+/** Receives the events of a connection that is held open. */
 export interface ChannelListener {
   pushed(body: string): void;
   closed(): void;
@@ -14,14 +14,14 @@ export interface ChannelListener {
 const listeners = new Map<number, ChannelListener>();
 let lastChannel = 0;
 
-/** A request on its way; `close` gives it up, or the connection that it holds. */
+/** A request in flight. `close` aborts it, or closes the connection that it holds. */
 export interface OpenRequest {
-  /** Null: it was given up. */
+  /** Resolves to null if the request was aborted. */
   result: Promise<CallResult | null>;
   close(): void;
 }
 
-/** Asks from outside the cluster. With a listener, the connection stays after the answer. */
+/** Sends a request from outside the cluster. With a listener, the connection stays open after the response. */
 export function openRequest(connect: ConnectCall, listener?: ChannelListener): OpenRequest {
   lastChannel += 1;
   const channel = lastChannel;
@@ -45,7 +45,7 @@ onChannel((message) => {
   }
 });
 
-/** Begins a load generator; resolves to its number. */
+/** Starts a load generator and resolves to its id. */
 export async function startLoad(order: LoadOrder): Promise<number> {
   return (await call<'load-start'>({ call: 'load-start', order })).id;
 }

@@ -48,7 +48,7 @@ describe('extrapolate', () => {
 });
 
 describe('withheld events', () => {
-  it('are nowhere until they are told', () => {
+  it('stay hidden until they are revealed', () => {
     const { loadSession, applyDelta, withhold, withholdUpTo, reveal } = useCluster.getState();
     const ids = () => useCluster.getState().events.list.map(({ id }) => id);
     const happen = (...happened: number[]) =>
@@ -78,7 +78,7 @@ describe('the event log', () => {
     expect([0, 20, 21, 999].map((at) => firstEventAt(log.list, at))).toEqual([0, 1, 2, 4]);
   });
 
-  it('takes what happened before in front, without what it has already', () => {
+  it('prepends older events without duplicates', () => {
     const log = createEventLog();
     appendEvents(log, [event(4), event(5)]);
     prependEvents(log, [event(1), event(2), event(4)]);
@@ -103,13 +103,13 @@ describe('the event log', () => {
 describe('the store', () => {
   beforeEach(() => useCluster.getState().loadSession(empty, time(), scenarioNamed('blank')!));
 
-  it('ignores a delta before the first picture', () => {
+  it('ignores a delta before the first snapshot', () => {
     useCluster.setState({ snapshot: null });
     useCluster.getState().applyDelta({ now: 5, eventCount: 1 }, [event(1)], time());
     expect(useCluster.getState().snapshot).toBeNull();
   });
 
-  it('counts a version up only when there are events', () => {
+  it('increments the version only when there are events', () => {
     const before = useCluster.getState().eventsVersion;
     useCluster.getState().applyDelta({ now: 5, eventCount: 0 }, [], time());
     expect(useCluster.getState().eventsVersion).toBe(before);
@@ -117,7 +117,7 @@ describe('the store', () => {
     expect(useCluster.getState().eventsVersion).toBe(before + 1);
   });
 
-  it('keeps the state of time when only the clock went on', () => {
+  it('keeps the same time state when only the clock advanced', () => {
     const before = useCluster.getState().time;
     useCluster.getState().applyDelta({ now: 5, eventCount: 0 }, [], time({ now: 2_000_000 }));
     expect(useCluster.getState().time).toBe(before);
@@ -125,7 +125,7 @@ describe('the store', () => {
     expect(useCluster.getState().time.playing).toBe(false);
   });
 
-  it('forgets selection, events and a crash when another world begins', () => {
+  it('clears the selection, events and crash when another cluster is loaded', () => {
     useCluster.getState().select('machine:node1');
     useCluster.getState().applyDelta({ now: 6, eventCount: 1 }, [event(1)], time());
     useCluster.getState().crashed('broken', '{}');
@@ -136,18 +136,18 @@ describe('the store', () => {
     expect(useCluster.getState().events.list).toEqual([]);
   });
 
-  it('a menu selects the thing it is opened on', () => {
+  it('selects the object that a menu is opened on', () => {
     useCluster.getState().openMenu('machine:node2', 10, 20);
     expect(useCluster.getState()).toMatchObject({ selection: 'machine:node2', menu: { x: 10, y: 20 } });
   });
 });
 
-describe('what is asked of time', () => {
+describe('a playback request', () => {
   beforeEach(() => useCluster.getState().loadSession(empty, time(), scenarioNamed('blank')!));
   const heard = (change: Partial<TimeState>) =>
     useCluster.getState().applyDelta({ now: 0, eventCount: 0 }, [], time(change));
 
-  it('shows at once, through pictures from before, until it is confirmed', () => {
+  it('shows at once, and survives older snapshots until it is confirmed', () => {
     useCluster.getState().requestTime({ speed: 2 });
     useCluster.getState().requestTime({ playing: false });
     heard({});
@@ -159,7 +159,7 @@ describe('what is asked of time', () => {
     expect(wantedTime(useCluster.getState())).toEqual({ speed: 3, playing: true, autoSlow: true, pace: everyPace });
   });
 
-  it('goes with its world', () => {
+  it('is dropped when another cluster is loaded', () => {
     useCluster.getState().requestTime({ playing: false });
     useCluster.getState().loadSession(empty, time(), scenarioNamed('blank')!);
     expect(wantedTime(useCluster.getState()).playing).toBe(true);

@@ -41,7 +41,7 @@ export interface OpenMenu {
 }
 
 export interface ClusterState {
-  /** Always whole; null until the first picture. Rows are immutable. */
+  /** Always complete; null until the first snapshot arrives. Rows are immutable. */
   snapshot: Snapshot | null;
   start: Start | null;
   /** The snapshot was recorded at build time; the engine is still loading. */
@@ -68,7 +68,7 @@ export interface ClusterState {
   selection: ObjectRef | null;
   /** The inspector is open. A selection opens it, unless it was made for a context menu: that would move the picture under the menu. */
   isInspecting: boolean;
-  /** Several things selected at once, `selection` among them; empty while it is one or none. */
+  /** The multiple selection, which includes `selection`. It is empty while at most one object is selected. */
   picked: readonly ObjectRef[];
   hover: ObjectRef | null;
   theme: Theme;
@@ -84,11 +84,11 @@ export interface ClusterState {
   requestTime(request: TimeRequest): void;
   setStops(stops: readonly string[]): void;
   stoppedAt(condition: string, event: TraceEvent): void;
-  /** Another branch is shown: events after `keep` are its own. */
+  /** Switches to another branch, whose own events follow the id `keep`. */
   showBranch(branches: readonly BranchView[], branch: number, keep: EventId, events: readonly TraceEvent[]): void;
   /** Prepends events from before the page connected. */
   addOlderEvents(sessionNumber: number, events: readonly TraceEvent[]): void;
-  /** Events from now on are withheld. */
+  /** Withholds all events from now on. */
   withhold(): void;
   /** Ends the hidden range. The worker supplies the id, because snapshots lag behind its replies. */
   withholdUpTo(last: EventId): void;
@@ -254,13 +254,13 @@ export function withoutWithheld(
 
 const lastEvent = ({ snapshot }: Pick<ClusterState, 'snapshot'>): EventId => snapshot?.eventCount ?? 0;
 
-/** The events that have happened at the moment that is shown, as far as the page remembers them. */
+/** Returns the events in the page's log up to the moment shown. */
 export function eventsShown(state: Pick<ClusterState, 'time' | 'snapshot' | 'events'>): readonly TraceEvent[] {
   const { list } = state.events;
   return isPast(state) ? eventsUpTo(list, lastEvent(state)) : list;
 }
 
-/** Time as the controls show it: confirmed, or as it has just been asked for. */
+/** Returns the playback state with the unconfirmed requests applied, as the controls show it. */
 export function wantedTime({
   time,
   requestedTime: request,

@@ -1,6 +1,6 @@
 /**
- * The state of a side-by-side comparison. The right side is a page in an iframe with its own port to the same worker. It hands over its store, so
- * that this page can list the differences and keep view and theme in step.
+ * The state of a side-by-side comparison. The right side is a page in an iframe with its own port to the same worker.
+ * It registers its store here, so that this page can list the differences and keep view and theme in step.
  */
 
 import { t } from '@lingui/core/macro';

@@ -1,12 +1,13 @@
 /**
- * The events the page remembers: the newest `EVENT_CAP`, in order of id. The array is edited in place (thousands arrive in a second
- * when time runs fast); the store holds a version number that changes with it. What is older is asked of the worker.
+ * The page's event log: the newest `EVENT_CAP` events, in order of id. The array is edited in place, because thousands
+ * arrive per second at high speed; the store holds a version number that changes with it. Older events are fetched from
+ * the worker.
  */
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 
-/** The stated bound of the page's memory of events. */
+/** The most events that the page holds. */
 export const EVENT_CAP = 20_000;
-/** Dropped at once when the bound is passed, so that the cost of moving the rest is shared. */
+/** This many are dropped at once, to amortise the cost of moving the rest. */
 const DROP = 4_000;
 
 export interface EventLog {
@@ -20,7 +21,7 @@ export function createEventLog(): EventLog {
   return { list: [], dropped: 0 };
 }
 
-/** Adds events in order, without those that are known; drops the oldest when there are too many. */
+/** Appends the events that are not known yet, and drops the oldest if there are too many. */
 export function appendEvents(log: EventLog, events: readonly TraceEvent[]): void {
   const last = log.list.at(-1)?.id ?? 0;
   for (const event of events) if (event.id > last) log.list.push(event);
@@ -30,13 +31,13 @@ export function appendEvents(log: EventLog, events: readonly TraceEvent[]): void
   log.dropped += drop;
 }
 
-/** Puts events from before the page was there in front of those it has heard since. */
+/** Prepends events from before the page connected. */
 export function prependEvents(log: EventLog, older: readonly TraceEvent[]): void {
   const first = log.list[0]?.id ?? Number.POSITIVE_INFINITY;
   log.list.unshift(...older.filter((event) => event.id < first).slice(-(EVENT_CAP - DROP)));
 }
 
-/** Puts events that were left out into their places. */
+/** Inserts events that were withheld, in order of id. */
 export function insertEvents(log: EventLog, events: readonly TraceEvent[]): void {
   const known = new Set(log.list.map(({ id }) => id));
   const all = [...log.list, ...events.filter(({ id }) => !known.has(id))].sort((a, b) => a.id - b.id);
@@ -72,7 +73,7 @@ function lowerBound(list: readonly TraceEvent[], isBefore: (event: TraceEvent) =
   return low;
 }
 
-/** Of the events that are known, those up to `keep` stay; others come after them. */
+/** Keeps the events up to the id `keep`, and replaces the rest. */
 export function replaceEvents(log: EventLog, keep: EventId, events: readonly TraceEvent[]): void {
   log.list.length = lowerBound(log.list, (event) => event.id <= keep);
   appendEvents(log, events);

@@ -95,7 +95,7 @@ export const matchingServices = (snapshot: Snapshot, text: string): ServiceView[
 export const matchingMachines = (snapshot: Snapshot, text: string): MachineView[] =>
   filterSnapshot(snapshot, text).machines;
 
-/** Selects a slice of the filtered snapshot. The selector has to return a stable value, as for `useWorld`. */
+/** Selects a slice of the filtered snapshot. The selector has to return a stable value, as for `useCluster`. */
 export function useFiltered<Slice>(select: (snapshot: Snapshot | null) => Slice): Slice {
   const text = useFilter((state) => state.text);
   return useCluster(({ snapshot }) => select(snapshot && filterSnapshot(snapshot, text)));

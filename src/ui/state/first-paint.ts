@@ -1,6 +1,6 @@
 /**
- * When the first picture of a world has been painted. What that picture does without (pointer, terminals, inspector, lanes) is fetched
- * and made after it.
+ * Signals the first paint of a cluster. Everything that it does not need (pointer input, terminals, inspector, lanes)
+ * loads afterwards.
  */
 import { useEffect, useState } from 'react';
 import { useCluster } from './cluster-store.ts';
@@ -10,7 +10,7 @@ const viewMounted = new Promise<void>((resolve) => {
   resolveViewMounted = resolve;
 });
 
-/** The stage is on the page. */
+/** Called when the view area has mounted. */
 export function markViewMounted(): void {
   resolveViewMounted();
 }
@@ -32,15 +32,15 @@ export function storeUntil(condition: () => boolean): Promise<void> {
   });
 }
 
-/** Resolves after the frame with the first picture. */
+/** Resolves after the first frame that shows a cluster. */
 export const firstPaint: Promise<void> = (async () => {
   await storeUntil(() => useCluster.getState().snapshot !== null);
   await viewMounted;
-  // The picture is painted in the next frame; that frame is on the screen when the one after it begins.
+  // The cluster is painted in the next frame, which is on screen when the one after it begins.
   for (let count = 0; count < 2; count++) await nextFrame();
 })();
 
-/** Whether the first picture has been painted. */
+/** Returns true after the first paint. */
 export function useAfterFirstPaint(): boolean {
   const [painted, setPainted] = useState(false);
   useEffect(() => {

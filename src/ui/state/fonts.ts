@@ -1,12 +1,12 @@
-/** The two typefaces, fetched after the first picture, which is there sooner in whatever typeface the machine has. */
+/** Loads the two web fonts after the first paint, which uses the system's fonts. */
 
 import { fontMono, fontUi } from '../look/palette.ts';
 import { firstPaint } from './first-paint.ts';
 
-/** The first of each list only: asking for those that stand in, too, fails at once on a machine that lacks one of them. */
+/** Only the first family of each list is requested, because a missing fallback font would make the request fail. */
 const wanted = [fontUi, fontMono].map((families) => `16px ${families.split(',')[0]}`);
 
-/** Resolves when the typefaces are there, or cannot be had: without them everything works, too. */
+/** Resolves when the fonts have loaded or failed to load; the page works without them. */
 export const fontsLoaded: Promise<void> = (async () => {
   await firstPaint;
   await import('../look/fonts.css');

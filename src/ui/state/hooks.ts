@@ -6,7 +6,7 @@ import { throttled } from './throttle.ts';
 /** In a comparison's iframe the outer window decides, so that both sides get the same layout. */
 const mediaList = (query: string): MediaQueryList => (isComparisonFrame() ? window.parent : window).matchMedia(query);
 
-/** Whether a media query holds, now and later. */
+/** Returns whether a media query matches, and renders again when that changes. */
 export function useMedia(query: string): boolean {
   const [matches, setMatches] = useState(() => mediaList(query).matches);
   useEffect(() => {
@@ -28,10 +28,7 @@ export function useWindowHeight(): number {
   return useSyncExternalStore(onResize, () => innerHeight);
 }
 
-/**
- * A value that changes many times a second, read at most every `intervalMs`: lists of events would otherwise be laid out for
- * every picture.
- */
+/** Reads a fast-changing value at most every `intervalMs`, so that lists are not laid out for every snapshot. */
 export function useThrottled<Value>(
   subscribe: (listener: () => void) => () => void,
   read: () => Value,

@@ -118,7 +118,7 @@ export const usePanels = create<PanelState>()((set) => ({
   },
 }));
 
-/** A setting kept in the browser; null where storage is not allowed. */
+/** Reads a setting from local storage. Returns null if it is unset or storage is blocked. */
 export function readSetting(name: string): string | null {
   try {
     return globalThis.localStorage?.getItem(name) ?? null;

@@ -1,16 +1,16 @@
-/** The start that the page's address asks for. */
+/** Reads the scenario that the URL asks for. */
 import { t } from '@lingui/core/macro';
 import { defaultScenario, scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Start } from '../../protocol/start.ts';
 
-/** Under this name the tab keeps the start that a watched swarm was made into. */
+/** The session storage key of a scenario that was imported from a watched swarm. */
 export const IMPORTED_SCENARIO_KEY = 'swarmscope-taken-home';
 
-/** The start the address asks for, or null for the usual one. Throws words for one that does not exist. */
+/** Returns the scenario in the URL, or null for the default. Throws a message for the user if it does not exist. */
 export function scenarioFromUrl(search: string): Start | null {
   const imported = new URLSearchParams(search).has('simulate') ? sessionStorage.getItem(IMPORTED_SCENARIO_KEY) : null;
   if (imported !== null) return JSON.parse(imported) as Start;
-  // `1+2` is typed as it is: in a query `+` would be a blank.
+  // The plus in `1+2` is meant literally, but a query string would decode it as a space.
   const name = new URLSearchParams(search.replaceAll('+', '%2B')).get('start');
   if (name === null || name === '') return null;
   const start = scenarioNamed(name);
@@ -18,7 +18,7 @@ export function scenarioFromUrl(search: string): Start | null {
   return start;
 }
 
-/** The start to begin with, and what to say when the address asks for one that does not exist. */
+/** Returns the scenario to start with, and an error message if the URL names an unknown one. */
 export function requestedScenario(search: string): { start: Start; failure: string } {
   const fallback = scenarioNamed(defaultScenario) as Start;
   try {

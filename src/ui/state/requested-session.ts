@@ -1,11 +1,11 @@
-/** The session that the page's address carries, behind `#s=`. */
+/** Reads and writes the shared session in the URL's fragment, after `#s=`. */
 
-/** What stands there; null when the address carries none. */
+/** Returns the encoded session, or null if the URL has none. */
 export function sessionInUrl(hash: string): string | null {
   return hash.startsWith('#s=') ? hash.slice(3) : null;
 }
 
-/** The address of this page with a session in it. */
+/** Returns the page's URL with the session in it. */
 export function urlWithSession(link: string, page: string): string {
   return `${page.replace(/[?#].*$/s, '')}#s=${link}`;
 }

@@ -1,4 +1,4 @@
-/** Finding rows of a snapshot by their keys, over the index that each table hands on to the next. */
+/** Looks up the rows of a snapshot by key, using the index that each table passes on to its successor. */
 import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../protocol/events.ts';
 import { rowWith } from '../../protocol/row-positions.ts';
@@ -15,7 +15,7 @@ export function nodeWithId(snapshot: Snapshot | null, id: string | null): NodeVi
   return snapshot && id !== null ? rowWith(snapshot.nodes, idOf, id) : undefined;
 }
 
-/** The node object of a machine: by the id its daemon knows, else by host name. */
+/** Returns a host's node object, by the id that its daemon knows or else by host name. */
 export function nodeOfMachine(snapshot: Snapshot | null, name: string): NodeView | undefined {
   const machine = machineNamed(snapshot, name);
   return nodeWithId(snapshot, machine?.nodeId ?? null) ?? snapshot?.nodes.findLast((node) => node.machine === name);
@@ -29,12 +29,12 @@ export function taskWithId(snapshot: Snapshot | null, id: string | null): TaskVi
   return snapshot && id !== null ? rowWith(snapshot.tasks, idOf, id) : undefined;
 }
 
-/** The container that a machine runs for a task. */
+/** Returns the container that runs a task. */
 export function containerOfTask(snapshot: Snapshot | null, task: TaskView): ContainerView | undefined {
   return machineNamed(snapshot, task.machine)?.containers.find((container) => container.taskId === task.id);
 }
 
-/** A container, and the machine on which it is. */
+/** Returns a container and its host. */
 export function containerWithId(
   snapshot: Snapshot | null,
   id: string,
@@ -46,7 +46,7 @@ export function containerWithId(
   return undefined;
 }
 
-/** `kind:id` taken apart. */
+/** Splits a `kind:id` reference. */
 export function splitRef(ref: ObjectRef): { kind: string; id: string } {
   const colon = ref.indexOf(':');
   return { kind: ref.slice(0, colon), id: ref.slice(colon + 1) };
@@ -60,7 +60,7 @@ export function taskName(task: Pick<TaskView, 'serviceName' | 'slot' | 'id' | 'm
     : t`${task.serviceName} on ${task.machine ?? t`no node yet`}`;
 }
 
-/** The name of a thing, as headings say it. */
+/** Returns an object's display name. */
 export function refName(snapshot: Snapshot | null, ref: ObjectRef): string {
   const { kind, id } = splitRef(ref);
   if (kind === 'task') {

@@ -1,12 +1,12 @@
 /**
- * The page's line to a cluster that `npm run serve` runs: the messages that otherwise go to the worker, over a WebSocket. The server
- * marks its page, and says by itself what the world is.
+ * Connects the page to a cluster that `npm run serve` runs. The messages that would go to the worker go over a
+ * WebSocket. The server marks its page as served, and sends the cluster without being asked.
  */
 import { t } from '@lingui/core/macro';
 import type { WorkerMessage } from '../../protocol/worker-messages.ts';
 import type { WorkerConnection } from './worker-client.ts';
 
-/** Where the served cluster is; null: the page runs its own. */
+/** Returns the URL of the served cluster, or null if the page runs its own. */
 export function servedSession(): string | null {
   const mark = document.querySelector<HTMLMetaElement>('meta[name="swarmscope-session"]');
   if (!mark) return null;
@@ -16,7 +16,7 @@ export function servedSession(): string | null {
   return url.href;
 }
 
-/** The token has become a cookie: in the address it would be seen by whoever looks on, and kept in the history. */
+/** Removes the token from the URL, where onlookers and the history would see it. A cookie holds it by now. */
 function hideToken(): void {
   const page = new URL(location.href);
   if (!page.searchParams.has('token')) return;
@@ -24,7 +24,7 @@ function hideToken(): void {
   history.replaceState(history.state, '', page);
 }
 
-/** Connects; messages that are sent before the line stands wait for it. */
+/** Opens the WebSocket. Messages that are sent before it is open are queued. */
 export function connectServed(url: string, onBroken: (message: string) => void): WorkerConnection {
   const socket = new WebSocket(url);
   const waiting: string[] = [];

@@ -1,6 +1,6 @@
 /**
- * Terminals by host: opens a session in the worker when one is first needed, and keeps what it writes until an xterm is there
- * to show it (xterm is loaded after the first picture). Buttons type their commands here.
+ * Manages one terminal session per host. A session opens in the worker when it is first needed, and its output is
+ * buffered until xterm, which loads after the first paint, can show it. Buttons type their commands here.
  */
 import { t } from '@lingui/core/macro';
 import { usePanels } from './panels.ts';
@@ -13,7 +13,7 @@ export interface TerminalSink {
 
 interface Session {
   sink: TerminalSink | null;
-  /** All that was written (the newest part of it): a new xterm begins with it. */
+  /** The most recent output, which is replayed into a new xterm. */
   history: string;
   columns: number;
   rows: number;
@@ -65,7 +65,7 @@ export function forgetTerminals(): void {
   sessions.clear();
 }
 
-/** The host's session, opened in the worker when it is new. */
+/** Returns the host's session, opening it in the worker if it is new. */
 export function ensureSession(host: string): Session {
   let session = sessions.get(host);
   if (!session) {
@@ -87,21 +87,21 @@ export function attachSink(host: string, sink: TerminalSink): () => void {
   };
 }
 
-/** Cut at a line, and only when a good part can go: cutting at every byte would copy it all each time. */
+/** Trims the history at a line break, and only in large steps, because trimming on every write would copy all of it. */
 function withinCap(history: string): string {
   if (history.length <= HISTORY_CAP * 1.25) return history;
   const newest = history.slice(-HISTORY_CAP);
   return newest.slice(newest.indexOf('\n') + 1);
 }
 
-/** Alt-P, as terminals send it: shows what the line would do. */
+/** Alt-P as terminals send it. It previews the effect of the current line. */
 export const PREVIEW_KEY = '\x1bp';
 
 export function sendInput(host: string, data: string): void {
   send({ type: 'terminal-input', host, data });
 }
 
-/** The panel has another size: the worker's line editor and tables need to know. */
+/** Sends the terminal's new size to the worker, whose line editor and tables depend on it. */
 export function resizeTerminal(host: string, columns: number, rows: number): void {
   const session = ensureSession(host);
   defaultSize = { columns, rows };
@@ -124,7 +124,7 @@ export function moveTerminal(from: string, to: string, note: string): void {
   if (document.activeElement?.closest('.xterm')) focusWanted = true;
 }
 
-/** Prints what a button stands for when it is no command. */
+/** Prints a note for a button that has no equivalent command. */
 export function printNote(host: string, text: string): void {
   ensureSession(host);
   send({ type: 'terminal-note', host, text });

@@ -5,7 +5,7 @@ import { readSetting, usePanels, writeSetting } from './panels.ts';
 
 const setting = 'swarmscope.theme';
 
-/** Takes over what the script in `index.html` has set and follows the system while the user has not chosen. */
+/** Adopts the theme that the script in `index.html` has set, and follows the system until the user chooses one. */
 export function startTheme(): void {
   const apply = (theme: Theme) => {
     document.documentElement.dataset.theme = theme;
@@ -24,14 +24,14 @@ export function startTheme(): void {
   });
 }
 
-/** What is drawn and styled for a room is so from the first picture on. */
+/** Applies presentation mode before the first paint, and whenever it changes. */
 export function startPresentationMode(): void {
   const apply = (isOn: boolean) => document.documentElement.toggleAttribute('data-projector', isOn);
   apply(usePanels.getState().presentationMode);
   usePanels.subscribe(({ presentationMode }) => apply(presentationMode));
 }
 
-/** The user's choice. */
+/** Applies and remembers the user's choice. */
 export function chooseTheme(theme: Theme): void {
   writeSetting(setting, theme);
   useCluster.getState().setTheme(theme);

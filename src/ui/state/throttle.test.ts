@@ -14,7 +14,7 @@ it('calls once per interval, with the latest value', () => {
   expect(seen).toEqual([2]);
 });
 
-it('makes what waits at once when asked, and not again', () => {
+it('makes a pending call at once when flushed, and only once', () => {
   vi.useFakeTimers();
   const seen: number[] = [];
   const call = throttled((value: number) => seen.push(value), 250);
@@ -24,7 +24,7 @@ it('makes what waits at once when asked, and not again', () => {
   expect(seen).toEqual([1]);
 });
 
-it('drops what waits when it is cancelled', () => {
+it('drops a pending call when cancelled', () => {
   vi.useFakeTimers();
   const seen: number[] = [];
   const call = throttled((value: number) => seen.push(value), 250);

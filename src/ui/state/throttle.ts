@@ -1,11 +1,11 @@
 /**
- * Calls that are made at most once per interval, the last one always. Those that wait can be made at once (`flushThrottled`), so
- * that a script can ask for a page that shows everything said so far.
+ * Throttles calls to one per interval, always including the last. `flushThrottled` makes the pending calls at once, so
+ * that a script can wait for an up-to-date page.
  */
 
 const waiting = new Set<() => void>();
 
-/** At most one call per interval, with the latest value. `cancel` drops what waits. */
+/** Calls at most once per interval, with the latest value. `cancel` drops a pending call. */
 export function throttled<Value>(
   call: (value: Value) => void,
   intervalMs: number,
@@ -30,7 +30,7 @@ export function throttled<Value>(
   return Object.assign(later, { cancel });
 }
 
-/** Makes all waiting calls now. */
+/** Makes all pending calls now. */
 export function flushThrottled(): void {
   for (const run of [...waiting]) run();
 }

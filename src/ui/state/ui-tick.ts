@@ -1,6 +1,6 @@
 /**
- * The beat of the chrome that follows the virtual clock: ten times a second is enough for digits and marks, and all of it is drawn in
- * one frame, so that the page is laid out and painted once for them and the stage has the other frames to itself.
+ * A shared tick for the controls that follow the virtual clock. Ten updates a second are enough for digits and marks.
+ * They all run in one frame, so the page is laid out once for them and the view has the other frames to itself.
  */
 
 const TICK_MS = 100;
@@ -20,12 +20,12 @@ function tick(): void {
   wait();
 }
 
-/** Draws all at once what would be drawn with the next beat. */
+/** Runs the callbacks now instead of at the next tick. */
 export function tickNow(): void {
   for (const callback of callbacks) callback();
 }
 
-/** Calls back with every beat. Returns the way to stop. */
+/** Calls the callback on every tick. Returns a function that unsubscribes. */
 export function onTick(callback: () => void): () => void {
   if (callbacks.size === 0) wait();
   callbacks.add(callback);

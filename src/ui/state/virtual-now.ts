@@ -1,22 +1,23 @@
 /**
- * The virtual time to draw at display rate, between two pictures from the worker: the last known time plus the wall time since then
- * at the rate in force. It never runs more than 200 ms of wall time ahead of the last picture (a slow worker shows as slow
- * time, not as invented facts) and never backwards while the world plays at one rate. When it pauses or slows, the exact time counts.
+ * Extrapolates virtual time between two snapshots, for drawing at display rate: the last known time plus the wall time
+ * since then at the current rate. It never runs more than 200 ms of wall time ahead of the last snapshot, so a slow
+ * worker shows as slow time, and never runs backwards at a constant rate. After a pause or a slowdown the exact time
+ * applies.
  */
 import type { Micros } from '../../protocol/events.ts';
 import type { Pace, TimeState } from '../../protocol/worker-messages.ts';
 
-/** How far, in wall milliseconds, the picture may run ahead of what the worker has said. */
+/** How far, in wall milliseconds, drawing may run ahead of the last snapshot. */
 export const HORIZON_MS = 200;
 
-/** The arithmetic alone, for tests. */
+/** The pure calculation, exported for tests. */
 export function extrapolate(time: TimeState, elapsedMs: number, shown: Micros): Micros {
   if (!time.playing) return time.now;
   const ahead = Math.min(Math.max(elapsedMs, 0), HORIZON_MS) * 1000 * time.rate;
   return Math.max(shown, time.now + ahead);
 }
 
-/** All that changes the pace by itself is on. */
+/** Every kind of automatic speed change is enabled. */
 export const everyPace: Pace = { elections: true, scheduling: true, packets: true, waiting: true };
 
 let last: TimeState = {
@@ -39,17 +40,17 @@ export function virtualNow(): Micros {
   return shown;
 }
 
-/** The worker has said what time it is. */
+/** Records the time state that the worker has sent. */
 export function noteTime(time: TimeState): void {
-  // A picture shown ahead at a fast rate must not hold the clock up for long after the rate has dropped.
+  // Time that was extrapolated at a fast rate must not stall the clock after the rate has dropped.
   if (time.rate < last.rate) shown = Math.min(shown, time.now);
-  // To an earlier moment, and back to the newest, time does jump.
+  // Time does jump when the user goes to an earlier moment or returns to the newest.
   if (time.newest !== last.newest || (time.newest !== null && time.now < last.now)) shown = time.now;
   last = time;
   receivedAt = performance.now();
 }
 
-/** Another world begins: time may jump to anywhere. */
+/** Resets the clock when another cluster is loaded. */
 export function resetVirtualNow(time: TimeState): void {
   last = time;
   receivedAt = performance.now();

@@ -1,12 +1,12 @@
 /**
- * Whether a real swarm is looked at (`npm run watch`) instead of a simulated one, and what the page may do there: it shows what a manager tells, and has
- * no hand on machines, cables, time or packets.
+ * Tells whether the page shows a real swarm (`npm run watch`). There it has only what a manager reports, and no control
+ * over hosts, links, time or packets.
  */
 import type { Start } from '../../protocol/start.ts';
 import { useCluster } from './cluster-store.ts';
 
-/** What is watched; undefined: the world is simulated. */
+/** Returns the watched swarm's settings, or undefined for a simulated cluster. */
 export const useWatched = (): Start['watched'] => useCluster((state) => state.start?.watched);
 
-/** The same, asked once. */
+/** Like `useWatched`, for code outside React. */
 export const watchedNow = (): Start['watched'] => useCluster.getState().start?.watched;

@@ -1,7 +1,7 @@
 /**
- * The page's end of the line to the world: calls with answers, messages without, and what the worker says of itself into the
- * store. After each picture that has been drawn it tells the worker, which only then sends the next: a slow page gets fewer
- * pictures, never a queue of old ones.
+ * The page's side of the worker protocol: it makes calls, sends one-way messages, and puts what the worker pushes into
+ * the store. It confirms each snapshot once it is drawn, and only then does the worker send the next, so a slow page
+ * gets fewer snapshots and never a backlog.
  */
 import type { ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import type { Fault, FaultResult } from '../../protocol/faults.ts';
@@ -18,7 +18,7 @@ import { type TimeRequest, useCluster, withoutWithheld } from './cluster-store.t
 import { EVENT_CAP } from './event-log.ts';
 import { usePanels } from './panels.ts';
 
-/** What the client needs of a worker; a stand-in for tests has the same. */
+/** The part of a worker that the client uses. The server connection and test fakes implement it too. */
 export interface WorkerConnection {
   postMessage(message: PageMessage): void;
   onmessage: ((event: { data: WorkerMessage }) => void) | null;
@@ -33,7 +33,7 @@ interface Pending {
 }
 
 let link: WorkerConnection | null = null;
-/** Said before the page was on the line. */
+/** The messages that were sent before the page connected. */
 let unsent: PageMessage[] = [];
 let lastCall = 0;
 const pending = new Map<number, Pending>();
@@ -45,7 +45,7 @@ let channelListener: (message: ChannelMessage) => void = () => {};
 type EditorMessage = Extract<WorkerMessage, { type: `editor-${string}` }>;
 let editorListener: (message: EditorMessage) => void = () => {};
 
-/** Who hears of texts that programs open, and of those that are gone. */
+/** Sets the listener for documents that editors open and close. */
 export function onEditor(listener: (message: EditorMessage) => void): void {
   editorListener = listener;
 }
@@ -53,7 +53,7 @@ export function onEditor(listener: (message: EditorMessage) => void): void {
 type CompareMessage = Extract<WorkerMessage, { type: 'compare-over' | 'ran-beside' }>;
 let compareListener: (message: CompareMessage) => void = () => {};
 
-/** Who hears of what stands beside the world. */
+/** Sets the listener for messages about the right side of a comparison. */
 export function onCompare(listener: (message: CompareMessage) => void): void {
   compareListener = listener;
 }
@@ -68,7 +68,7 @@ export function ownWorker(): Worker | null {
   return link instanceof Worker ? link : null;
 }
 
-/** Whoever is at the other end of this port is shown what stands beside the world. */
+/** Hands the worker a port on which to serve the right side of a comparison. */
 export function openComparisonPort(port: MessagePort): void {
   if (!(link instanceof Worker)) throw new Error('a served cluster stands alone');
   const message: ComparisonMessage = { type: 'beside' };
@@ -78,7 +78,7 @@ export function openComparisonPort(port: MessagePort): void {
 type PreviewMessage = Extract<WorkerMessage, { type: 'preview' | 'terminal-line' }>;
 let previewListener: (message: PreviewMessage) => void = () => {};
 
-/** Who hears of what commands would do. */
+/** Sets the listener for command previews. */
 export function onPreview(listener: (message: PreviewMessage) => void): void {
   previewListener = listener;
 }
@@ -86,35 +86,37 @@ export function onPreview(listener: (message: PreviewMessage) => void): void {
 type AutosaveMessage = Extract<WorkerMessage, { type: 'kept' | 'kept-failed' }>;
 let autosaveListener: (message: AutosaveMessage) => void = () => {};
 
-/** Who hears how the browser keeps this world. */
+/** Sets the listener for the outcome of each autosave. */
 export function onAutosave(listener: (message: AutosaveMessage) => void): void {
   autosaveListener = listener;
 }
 
 let sessionListener: (result: ResultOf<'open'>) => void = () => {};
 
-/** Who hears that a session has been opened, or could not be. */
+/** Sets the listener for the outcome of opening a session. */
 export function onSession(listener: (result: ResultOf<'open'>) => void): void {
   sessionListener = listener;
 }
 
-/** The world that is drawn already, while the worker still has to make it. */
+/** The recorded cluster that is on screen while the worker is still creating it. */
 let awaited: FirstWorld['world'] | null = null;
 
-/** Shows what a world is like at its first moment. Its time begins when the worker has made the same one. */
+/**
+ * Shows the snapshot that was recorded at build time. Its clock starts once the worker has created the same cluster.
+ */
 export function showFirstSnapshot({ world, events }: FirstWorld): void {
   awaited = world;
   useCluster.getState().showRecorded(world.snapshot, world.time, world.start, unpackEvents(events));
 }
 
-/** The worker's world is the one that is shown, to the last detail: then nothing changes but that its time runs. */
+/** Returns true if the worker's snapshot equals the recorded one, so that only the clock has to start. */
 function isAwaited({ snapshot }: FirstWorld['world']): boolean {
   const isSame = awaited !== null && JSON.stringify(awaited.snapshot) === JSON.stringify(snapshot);
   awaited = null;
   return isSame;
 }
 
-/** Puts the page on the line, and takes what was said there already. Called once, before anything is rendered. */
+/** Connects the page and processes the messages that arrived early. Called once, before the first render. */
 export function connectWorker(to: WorkerConnection, early: readonly WorkerMessage[] = []): void {
   link = to;
   link.onmessage = (event) => receive(event.data);
@@ -123,13 +125,13 @@ export function connectWorker(to: WorkerConnection, early: readonly WorkerMessag
   unsent = [];
 }
 
-/** A message without an answer. */
+/** Sends a message that has no reply. */
 export function send(message: PageMessage): void {
   if (link) link.postMessage(message);
   else unsent.push(message);
 }
 
-/** A call with an answer; rejects when the worker could not do it. */
+/** Makes a call and resolves to its result. Rejects if the worker reports a failure. */
 export function call<Kind extends PageCall['call']>(request: CallOf<Kind>): Promise<ResultOf<Kind>> {
   return new Promise((resolve, reject) => {
     lastCall += 1;
@@ -143,7 +145,7 @@ export async function loadScenario(start: Start | string, { clients = false } = 
   await call<'load'>({ call: 'load', start, clients: clients && hasOwnWorker() });
 }
 
-/** Makes something go wrong, or right again. */
+/** Injects a fault, or ends one. */
 export async function causeFault(fault: Fault): Promise<FaultResult> {
   const { result } = await call<'fault'>({ call: 'fault', fault });
   if (result.ok) for (const listener of faultListeners) listener(fault);
@@ -152,7 +154,7 @@ export async function causeFault(fault: Fault): Promise<FaultResult> {
 
 const faultListeners = new Set<(fault: Fault) => void>();
 
-/** What the page makes go wrong, or right again. Returns the way to stop listening. */
+/** Listens for the faults that the page injects. Returns a function that unsubscribes. */
 export function onFaultCaused(listener: (fault: Fault) => void): () => void {
   faultListeners.add(listener);
   return () => faultListeners.delete(listener);
@@ -164,7 +166,7 @@ export function requestPlayback(request: TimeRequest): void {
   send({ type: 'time', ...request });
 }
 
-/** Events as the worker keeps them: older than what the page remembers, or only those about one object. */
+/** Fetches events from the worker's longer log, optionally only those about one object. */
 export async function fetchEvents(query: {
   from?: number;
   limit?: number;
@@ -173,7 +175,7 @@ export async function fetchEvents(query: {
   return withoutWithheld((await call<'events'>({ call: 'events', ...query })).events, useCluster.getState().withheld);
 }
 
-/** Events that were withheld are told from now on. Returns them. */
+/** Reveals the withheld events and returns them. */
 export async function revealWithheld(): Promise<readonly TraceEvent[]> {
   const { withheld, sessionNumber } = useCluster.getState();
   if (!withheld) return [];
@@ -188,7 +190,7 @@ export async function revealWithheld(): Promise<readonly TraceEvent[]> {
   return events;
 }
 
-/** Bytes for a host's terminal. Returns the way to stop listening. */
+/** Listens for terminal output. Returns a function that unsubscribes. */
 export function onTerminalOutput(listener: (host: string, data: string) => void): () => void {
   terminalListeners.add(listener);
   return () => terminalListeners.delete(listener);
@@ -196,13 +198,13 @@ export function onTerminalOutput(listener: (host: string, data: string) => void)
 
 const commandListeners = new Set<(host: string, command: string) => void>();
 
-/** Command lines as they are run. Returns the way to stop listening. */
+/** Listens for the command lines that are run. Returns a function that unsubscribes. */
 export function onCommandRun(listener: (host: string, command: string) => void): () => void {
   commandListeners.add(listener);
   return () => commandListeners.delete(listener);
 }
 
-/** Who hears of connections of the browser window. */
+/** Sets the listener for the Browser's open connections. */
 export function onChannel(listener: (message: ChannelMessage) => void): void {
   channelListener = listener;
 }
@@ -215,7 +217,7 @@ function receive(message: WorkerMessage): void {
       settle(message.id)?.resolve(message.result);
       return;
     case 'failed':
-      // The first world is asked for before there is a page that waits for it.
+      // The first cluster is requested by `boot.ts`, so no pending call waits for it.
       if (message.id === 0) store.crashed(message.message, '');
       settle(message.id)?.reject(new Error(message.message));
       return;
@@ -265,14 +267,14 @@ function receive(message: WorkerMessage): void {
       return;
     case 'crashed':
       store.crashed(message.message, message.session);
-      // A world that has stopped answers nothing more.
+      // A crashed simulation answers no more calls.
       for (const waiting of pending.values()) waiting.reject(new Error(message.message));
       pending.clear();
       return;
   }
 }
 
-/** How much of what happened before is fetched: enough for the timeline's first look. */
+/** How many earlier events are fetched: enough to fill the timeline when it opens. */
 const historyLimit = 4000;
 
 async function fetchHistory(sessionNumber: number, eventCount: number): Promise<void> {
@@ -286,12 +288,12 @@ function settle(id: number): Pending | undefined {
   return waiting;
 }
 
-/** Pictures come at most so often; between them `virtualNow()` carries the motion on. */
+/** The minimum interval between snapshots. `virtualNow()` keeps things moving in between. */
 const snapshotIntervalMs = 30;
 let lastConfirmed = 0;
 let drawnSequence = 0;
 let confirming = false;
-/** A page nobody looks at has no frames; it still wants a picture now and then. */
+/** A hidden page gets no animation frames, but still needs an occasional snapshot. */
 const HIDDEN_PAGE_MS = 250;
 
 function confirmDrawn(sequence: number): void {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { bestMatches, matchScore } from './match.ts';
 
-describe('what fits', () => {
+describe('matching', () => {
   it.each([
     ['all words must be found', 'Power off node3', 'off node4', false],
     ['in any order', 'Power off node3', 'node3 pow', true],
@@ -20,7 +20,7 @@ describe('what fits', () => {
     expect(bestMatches(texts, (text) => text, query, 10)).toEqual(expected);
   });
 
-  it('has its limit', () => {
+  it('returns no more results than the limit', () => {
     expect(bestMatches(['a1', 'a2', 'a3'], (text) => text, 'a', 2)).toHaveLength(2);
   });
 });

@@ -1,6 +1,6 @@
 /** Scores a text against a query. Every word must occur; word beginnings and shorter texts score higher. */
 
-/** Higher is better; 0: it does not fit. */
+/** Returns a score: higher is better, and 0 means no match. */
 export function matchScore(text: string, query: string): number {
   const wanted = query.toLowerCase().split(/\s+/).filter(Boolean);
   if (wanted.length === 0) return 1;
@@ -16,7 +16,7 @@ export function matchScore(text: string, query: string): number {
 
 const isBeginning = (text: string, at: number): boolean => at > 0 && /[\s.:/-]/.test(text[at - 1] ?? '');
 
-/** The best fits, best first; of equals, those that came first. */
+/** Returns the best matches first. Entries with equal scores keep their order. */
 export function bestMatches<Entry>(
   entries: readonly Entry[],
   textOf: (entry: Entry) => string,

@@ -1,4 +1,4 @@
-/** Everything that the caption needs only once a story begins. It is loaded after the first picture. */
+/** Everything that the caption needs only once a story begins. It is loaded after the first paint. */
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { StoryView } from '../../../protocol/story.ts';
 import { atLevel } from '../../narration/levels.ts';

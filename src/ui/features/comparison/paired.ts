@@ -1,4 +1,4 @@
-/** Rows of both sides by name, in the order of the left one; what only the right one has comes last. */
+/** Pairs the rows of both sides by name, in the order of the left side. Rows that only the right side has come last. */
 export function paired<Row>(
   left: readonly Row[],
   right: readonly Row[],

@@ -18,7 +18,7 @@ export function Hints() {
     <details open={hints.length > 0 || undefined}>
       <summary className="cursor-pointer text-caption text-t2 max-[720px]:min-h-11">{t`Hints for mistakes`}</summary>
       {hints.map((hint, index) => {
-        // Two hints may be for the same; none changes its place.
+        // Two hints may have the same condition, and hints are never reordered.
         const key = index;
         return (
           <div key={key} className="mt-1 flex items-start gap-1">
@@ -93,7 +93,7 @@ export function Question() {
         />
       </div>
       {predict.answers.map((answer, index) => {
-        // Answers may be the same while they are being written.
+        // Two answers may be equal while they are being written.
         const number = index + 1;
         return (
           <div key={number} className="mb-1 flex items-center gap-2">

@@ -1,4 +1,3 @@
-/** What was kept in the browser is believed only as far as it makes sense. */
 import { describe, expect, it } from 'vitest';
 import { readProgress } from './progress.ts';
 

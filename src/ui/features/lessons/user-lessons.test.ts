@@ -1,4 +1,3 @@
-/** Lessons that were kept in the browser are believed as far as they are lessons. */
 import { describe, expect, it } from 'vitest';
 import type { Lesson } from '../../../content/lessons/lesson.ts';
 import { writeLesson } from '../../../content/lessons/lesson-file.ts';
@@ -13,8 +12,8 @@ const lesson: Lesson = {
   steps: [{ title: 'One', text: ['', '[node1: docker node ls]'] }],
 };
 
-describe('kept lessons', () => {
-  it('come back; what is none stays out', () => {
+describe('stored lessons', () => {
+  it('are read back, and invalid ones are skipped', () => {
     const kept = { 'own-a': writeLesson(lesson), 'own-b': '{}', 'split-brain': writeLesson(lesson), 'own-c': 7 };
     expect(readStoredLessons(JSON.stringify(kept))).toEqual([lesson]);
     for (const text of [null, 'null', '{"own-a', '[1]']) expect(readStoredLessons(text)).toEqual([]);
@@ -26,8 +25,8 @@ describe('kept lessons', () => {
   });
 });
 
-describe('a lesson that is being written', () => {
-  it('can be taken when it has something in it and all its buttons do something', () => {
+describe('a draft', () => {
+  it('can be taken once it has content and all its buttons are valid', () => {
     expect(draftProblem(lesson)).toBeNull();
     expect(draftProblem({ ...lesson, steps: [{ title: '', text: ['', ' '] }] })).toBe('The lesson is still empty.');
     expect(draftProblem({ ...lesson, steps: [{ title: 'a', text: ['[node 1 off]'] }] })).toContain(

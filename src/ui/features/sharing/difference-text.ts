@@ -1,4 +1,4 @@
-/** Words the ways in which reopened work differs from what was saved. */
+/** Describes how reopened work differs from what was saved. */
 import { t } from '@lingui/core/macro';
 import type { ReplayDifference } from '../../../protocol/replay.ts';
 import { timeText } from '../../narration/time-text.ts';

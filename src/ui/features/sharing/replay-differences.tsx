@@ -1,4 +1,4 @@
-/** Tells what differs when saved work opens with another outcome. */
+/** Lists the differences when saved work replays with another outcome. */
 import { plural, t } from '@lingui/core/macro';
 import { useState } from 'react';
 import type { ReplayDifference } from '../../../protocol/replay.ts';

@@ -1,4 +1,6 @@
-/** Files dropped on a terminal: texts of a reasonable size go to its host, anything else is refused with a line that says why. */
+/**
+ * Copies text files that are dropped on a terminal to its host. Binary and oversized files are refused with a message.
+ */
 
 import { t } from '@lingui/core/macro';
 import { printNote } from '../../state/terminal-sessions.ts';

@@ -15,7 +15,7 @@ const snapshot = {
   ],
 } as unknown as Snapshot;
 
-describe('what a line speaks of', () => {
+describe('the object that a line refers to', () => {
   it.each([
     ['t1aaaaaaaaaa    \\_ web.1   nginx:1.26   node1   Shutdown', 'task:t1aaaaaaaaaaaaaaaaaaaaaaa'],
     ['web.1 on node1', 'task:t2aaaaaaaaaaaaaaaaaaaaaaa'],

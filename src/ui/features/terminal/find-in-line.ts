@@ -1,8 +1,8 @@
-/** Which thing a line of a terminal speaks of: so that hovering a row of a table shows it on the stage. */
+/** Finds the object that a terminal line refers to, so that hovering over a table row highlights it in the view. */
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 
-/** The most particular thing named in the line: a task (by id or `web.3`), a service's id, a machine. */
+/** Returns the most specific object in the line: a task (by id or as `web.3`), then a service id, then a node. */
 export function refInLine(line: string, snapshot: Snapshot): ObjectRef | null {
   const words = line.split(/[\s,"'=|]+/).filter((word) => word.length > 0);
   return (

@@ -27,7 +27,7 @@ export function markSelected(terminal: Terminal): () => void {
     for (const mark of marks) mark.marker.dispose();
     marks = [];
     const selection = machineOfNode(useCluster.getState().selection);
-    // A program that fills the screen itself draws it anew all the time.
+    // Full-screen programs redraw constantly, so they get no marks.
     if (!selection || terminal.buffer.active.type === 'alternate') return;
     const rows = Array.from({ length: terminal.rows }, (_, row) => row);
     marks = rows.filter((row) => refInRow(terminal, row) === selection).flatMap((row) => markRow(terminal, row));
@@ -55,7 +55,7 @@ function markRow(terminal: Terminal, row: number): IDecoration[] {
   return mark ? [mark] : [];
 }
 
-/** Rows speak of machines where the selection may be a node. */
+/** Rows refer to hosts, so a selected node is resolved to its host. */
 function machineOfNode(selection: ObjectRef | null): ObjectRef | null {
   if (!selection) return null;
   const { kind, id } = splitRef(selection);

@@ -12,14 +12,16 @@ import { type NameInLine, namesInLine } from './names-in-line.ts';
 /** Output comes in bursts, so the marks are refreshed at most this often. */
 const REFRESH_MS = 60;
 
-/** Names of a line of the buffer. Simplified: a name that goes over the end of a row is found only in the part that is whole. */
+/** Returns the names in one row of the buffer. Simplified: a name that wraps to the next row is not joined up. */
 function namesAt(terminal: Terminal, line: number, host: string): NameInLine[] {
   const { snapshot } = useCluster.getState();
   const text = terminal.buffer.active.getLine(line)?.translateToString(true) ?? '';
   return snapshot && text !== '' ? namesInLine(text, snapshot, host) : [];
 }
 
-/** Makes the names links. `hovering` is told when the pointer comes to a name and when it leaves. Returns the way to stop. */
+/**
+ * Turns names into links. `hovering` is called when the pointer enters or leaves one. Returns a function that stops it.
+ */
 export function linkNames(terminal: Terminal, host: string, hovering: (ref: ObjectRef | null) => void): () => void {
   const links = terminal.registerLinkProvider({
     provideLinks: (y, found) => {
@@ -56,7 +58,7 @@ async function openPage(url: string): Promise<void> {
   useBrowser.getState().go();
 }
 
-/** Marks every place on the screen that names the thing under the pointer. */
+/** Marks every visible mention of the hovered object. */
 function markHovered(terminal: Terminal, host: string): () => void {
   let marks: IDecoration[] = [];
   let timer: ReturnType<typeof setTimeout> | null = null;

@@ -1,22 +1,22 @@
 /**
- * Names in a line of a terminal that stand for things of the world, and where they are: nodes, services, tasks, containers by name, ID or
- * address, and addresses of web pages. So that each of them can be pointed at and followed.
+ * Finds the names in a terminal line, so that they can become links: nodes, services, tasks and containers (by name, id
+ * or address), and URLs.
  */
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 
-/** A name; `from` and `to` are places in the line. */
+/** A name at the offsets `from` to `to` of the line. */
 export interface NameInLine {
   from: number;
   to: number;
-  /** The thing it stands for, or the page it leads to. */
+  /** The object that it names, or the URL that it leads to. */
   target: { ref: ObjectRef } | { url: string };
 }
 
-/** What stands before a line that is typed; it names its host in every line and does not count. */
+/** The prompt names its host on every line, so it is skipped. */
 export const promptPattern = /^docker@\S+:\S*\$ ?/;
 
-/** Names from left to right. `host`: whose terminal it is, for `localhost`. */
+/** Returns the names from left to right. `host` is the terminal's host, which `localhost` stands for. */
 export function namesInLine(line: string, snapshot: Snapshot, host: string): NameInLine[] {
   const start = promptPattern.exec(line)?.[0].length ?? 0;
   const found: NameInLine[] = [];
@@ -38,7 +38,10 @@ export function namesInLine(line: string, snapshot: Snapshot, host: string): Nam
   return found.sort((a, b) => a.from - b.from);
 }
 
-/** `nginx` of `nginx:1.26`, `web` of `--name=/web` are parts of something else; `node1:8080` and `web.1@node1` are not. */
+/**
+ * Returns true if the name stands alone. `nginx` in `nginx:1.26` and `web` in `--name=/web` do not; the names in
+ * `node1:8080` and `web.1@node1` do.
+ */
 function isApart(line: string, from: number, to: number, ref: ObjectRef): boolean {
   const isPrefix = line[to] === ':' && /\S/.test(line[to + 1] ?? ' ');
   if (isPrefix && !(ref.startsWith('machine:') && /^:\d+(?![\w.])/.test(line.slice(to)))) return false;
@@ -53,7 +56,7 @@ function pageIn(url: string, snapshot: Snapshot, host: string): string | null {
 
 let known: { tables: readonly unknown[]; index: Map<string, ObjectRef> } | null = null;
 
-/** All names there are; made anew only when rows have changed. */
+/** Returns all known names. The index is rebuilt only when rows have changed. */
 function indexOf(snapshot: Snapshot): Map<string, ObjectRef> {
   const { machines, nodes, services, tasks } = snapshot;
   const tables = [machines, nodes, services, tasks];
@@ -74,7 +77,7 @@ function indexOf(snapshot: Snapshot): Map<string, ObjectRef> {
   return index;
 }
 
-/** Of the tasks of a slot the one that is to run has the name, else the newest. */
+/** A slot's name refers to the task that should be running, or else to the newest. */
 function nameTask(index: Map<string, ObjectRef>, task: Snapshot['tasks'][number]): void {
   const ref: ObjectRef = `task:${task.id}`;
   const place = task.slot > 0 ? String(task.slot) : (task.nodeId ?? '');

@@ -1,6 +1,6 @@
 /**
- * xterm behind create/show/destroy: one per host, made when its tab is first shown and kept. Loaded after the first picture, so that
- * its 86 KB never stand in the way of it.
+ * Wraps xterm.js. Each host gets one instance when its terminal is first shown, and keeps it. The library is 86 KB, so
+ * it loads after the first paint.
  */
 
 import { t } from '@lingui/core/macro';
@@ -23,12 +23,14 @@ export interface TerminalView {
   element: HTMLElement;
   fit(): void;
   focus(): void;
-  /** What a screen reader needs costs time, so it is made only when asked for. */
+  /** Screen reader support is slow, so it is off until the user asks for it. */
   setScreenReaderMode(on: boolean): void;
   dispose(): void;
 }
 
-/** Makes the terminal of a host inside `parent`. The mono font must be there first: xterm measures its cells once. */
+/**
+ * Creates a host's terminal in `parent`. It waits for the monospaced font, because xterm measures its cells only once.
+ */
 export async function createTerminalView(host: string, parent: HTMLElement): Promise<TerminalView> {
   await fontLoaded();
   const element = document.createElement('div');
@@ -47,7 +49,7 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
     scrollback: 2000,
     theme: themeOf('dark'),
     minimumContrastRatio: 4.5,
-    // For the marks of rows that name what is selected.
+    // Needed for the decorations that mark the selected object's rows.
     allowProposedApi: true,
   });
   const fit = new FitAddon();
@@ -86,8 +88,8 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
 }
 
 /**
- * Tab belongs to the terminal (completion), so Shift+Escape is the way out for those without a mouse. Ctrl+V is left to the browser,
- * which pastes; so is Ctrl+C while text is selected, which then is copied; without a selection it interrupts.
+ * Returns true if xterm should handle the key. Tab completes, so Shift+Escape is the keyboard's way out. Ctrl+V is left
+ * to the browser, and so is Ctrl+C while text is selected; without a selection it interrupts.
  */
 function keepForTerminal(event: KeyboardEvent, terminal: Terminal): boolean {
   if (event.type !== 'keydown') return true;
@@ -99,12 +101,15 @@ function keepForTerminal(event: KeyboardEvent, terminal: Terminal): boolean {
   if (!event.ctrlKey || event.altKey || event.metaKey) return true;
   if (event.key.toLowerCase() === 'v') return false;
   if (event.key.toLowerCase() !== 'c' || !terminal.hasSelection()) return true;
-  // After the browser's copy, so that the next Ctrl+C interrupts.
+  // Clears the selection after the browser has copied it, so that the next Ctrl+C interrupts.
   setTimeout(() => terminal.clearSelection());
   return false;
 }
 
-/** A preview is of the line as it stands: another key takes it away, and Escape does nothing else. A Mac's Option-P is a letter. */
+/**
+ * A preview belongs to the current line, so any other key closes it; Escape does only that. On a Mac, Option-P types a
+ * letter and has to be translated.
+ */
 function keepForPreview(event: KeyboardEvent, host: string): boolean {
   if (event.type !== 'keydown' || ['Alt', 'Control', 'Meta', 'Shift'].includes(event.key)) return true;
   if (event.altKey && event.code === 'KeyP') {
@@ -120,7 +125,10 @@ async function fontLoaded(): Promise<void> {
   await Promise.race([fontsLoaded, new Promise<void>((resolve) => setTimeout(resolve, 1500))]);
 }
 
-/** The row under the pointer: if it names a thing, that thing is shown on the stage; the very name under the pointer comes first. */
+/**
+ * Highlights in the view the object named by the row under the pointer. A name directly under the pointer takes
+ * precedence.
+ */
 function watchHover(terminal: Terminal, element: HTMLElement): { name(ref: ObjectRef | null): void; stop(): void } {
   let row = -1;
   let named: ObjectRef | null = null;

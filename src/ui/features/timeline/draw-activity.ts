@@ -1,4 +1,4 @@
-/** The two lanes at the foot of the timeline: requests per second as they were answered and lost, and heartbeats as they were sent. */
+/** Draws the two bottom lanes of the timeline: answered and failed requests per second, and heartbeats. */
 import { palettes, type Theme } from '../../look/palette.ts';
 import type { Heartbeat, RequestCount } from '../../state/activity.ts';
 import { type LaneGeometry, startOf, timeToX } from './lane-geometry.ts';
@@ -36,7 +36,7 @@ export function drawTraffic(
   }
 }
 
-/** Requests by column: what was counted between two pictures is spread over the time between them. */
+/** Returns the requests per column. A count is spread over the time between its two snapshots. */
 export function trafficColumns(
   counts: readonly RequestCount[],
   view: View,
@@ -58,7 +58,7 @@ export function trafficColumns(
   return columns;
 }
 
-/** Small ticks: above the line those of the Raft leader, under it those of the agents. A lost one is a cross. */
+/** Draws heartbeats as ticks: the Raft leader's above the line, the agents' below. A lost one is a cross. */
 export function drawHeartbeats(
   context: CanvasRenderingContext2D,
   heartbeats: readonly Heartbeat[],

@@ -31,20 +31,20 @@ export interface LanesView {
   height: number;
   theme: Theme;
   now: Micros;
-  /** Time at the right edge: now, unless an earlier moment is shown or the lanes have been moved. */
+  /** The time at the right edge: now, unless an earlier moment is shown or the lanes have been panned. */
   end: Micros;
-  /** The newest event at the moment that is shown: what comes after it is drawn faintly. */
+  /** The newest event at the moment shown. Later events are dimmed. */
   lastEvent: EventId;
-  /** Virtual microseconds from the left to the right edge, folded ones not counted. */
+  /** Virtual microseconds from the left to the right edge, not counting collapsed time. */
   span: number;
-  /** Where quiet stretches are folded; absent: nowhere. */
+  /** The scale that collapses idle time; absent if none is collapsed. */
   scale?: TimeScale;
-  /** Heartbeats and counts; absent: none are drawn. */
+  /** The heartbeats and request counts to draw, if any. */
   activity?: Pick<Activity, 'heartbeats' | 'counts'>;
   selected: number | null;
   /** Tests whether an event concerns the selection; the others are dimmed. Null dims none. */
   isAbout: ((event: TraceEvent) => boolean) | null;
-  /** Label of an event when it deserves one. */
+  /** Returns an event's label, or an empty string if it gets none. */
   labelOf: (event: TraceEvent) => string;
   /** Index of the service's hue, or null. */
   hueOf: (event: TraceEvent) => number | null;
@@ -100,7 +100,7 @@ function drawAxis(context: CanvasRenderingContext2D, view: LanesView): void {
   context.textBaseline = 'middle';
   let taken = laneNameWidth;
   for (const [from, to] of unfolded(view)) {
-    // Numbers keep clear of the folds' own.
+    // Axis labels keep clear of the labels of collapsed periods.
     const least = from > startOf(view) ? timeToX(from, view) + 22 : laneNameWidth + 24;
     const most = to < view.end ? timeToX(to, view) - 22 : right - 70;
     for (let tick = Math.ceil(from / minor); tick * minor <= to; tick++) {
@@ -117,7 +117,7 @@ function drawAxis(context: CanvasRenderingContext2D, view: LanesView): void {
   }
 }
 
-/** The stretches between the folds that are in view. */
+/** Returns the visible time ranges between the collapsed periods. */
 function unfolded(view: LanesView): [from: Micros, to: Micros][] {
   const start = Math.max(0, startOf(view));
   const parts: [Micros, Micros][] = [];
@@ -131,7 +131,7 @@ function unfolded(view: LanesView): [from: Micros, to: Micros][] {
   return parts;
 }
 
-/** A folded stretch: a band without lanes, and how long it is. */
+/** Draws each collapsed period as a band, labelled with its duration. */
 function drawFolds(context: CanvasRenderingContext2D, view: LanesView): void {
   const { chrome, line2, t2 } = palettes[view.theme];
   for (const fold of view.scale?.folds ?? []) {
@@ -143,7 +143,7 @@ function drawFolds(context: CanvasRenderingContext2D, view: LanesView): void {
     context.lineWidth = 1;
     for (const x of [left, right]) {
       context.beginPath();
-      // Torn edges.
+      // The edges are drawn as zigzags.
       for (let y = axisHeight - 6, step = 0; y <= view.height; y += 6, step++)
         context.lineTo(Math.round(x) + (step % 2 === 0 ? -1.5 : 1.5), y);
       context.stroke();
@@ -156,7 +156,7 @@ function drawFolds(context: CanvasRenderingContext2D, view: LanesView): void {
   }
 }
 
-/** `12 s`, `5 min`, `3 h`: what fits over a fold. */
+/** Formats a duration short enough for a collapsed period: `12 s`, `5 min`, `3 h`. */
 export function foldText(span: Micros): string {
   const seconds = span / 1e6;
   if (seconds < 1) return `${Math.round(seconds * 1000)} ms`;
@@ -170,7 +170,10 @@ const FAINT = 0.28;
 const isFaint = (event: TraceEvent, view: LanesView) =>
   event.id > view.lastEvent || (view.isAbout !== null && event.id !== view.selected && !view.isAbout(event));
 
-/** Light marks first, one per pixel column; over them the heavy ones with their labels; last what is about the selected thing. */
+/**
+ * Draws minor events first, one per pixel column, then important ones with their labels, and last those that concern
+ * the selection.
+ */
 function drawEvents(context: CanvasRenderingContext2D, events: readonly TraceEvent[], view: LanesView): void {
   const heavy: TraceEvent[][] = timelineLanes.map(() => []);
   const column = timelineLanes.map(() => Number.NaN);
@@ -206,7 +209,7 @@ function drawEvents(context: CanvasRenderingContext2D, events: readonly TraceEve
   });
 }
 
-/** Messages lost for one reason: a cross, or a stretch between two of them; its words where they have room. */
+/** Draws each run of lost messages as a cross, or a line between two crosses, with a label if there is room. */
 function drawLosses(context: CanvasRenderingContext2D, found: readonly Losses[], view: LanesView): void {
   const { t1, t2, line2, stage } = palettes[view.theme];
   const y = laneY(lossLane, view);
@@ -244,7 +247,7 @@ function drawLosses(context: CanvasRenderingContext2D, found: readonly Losses[],
   }
 }
 
-/** The lane's marks that carry labels, from the newest to the oldest: a label goes where its neighbours leave room. */
+/** Draws a lane's important events from newest to oldest, each with a label if its neighbours leave room. */
 function drawHeavy(context: CanvasRenderingContext2D, row: readonly TraceEvent[], lane: number, view: LanesView): void {
   const { t1, stage } = palettes[view.theme];
   const y = laneY(lane, view);
@@ -270,7 +273,7 @@ function drawHeavy(context: CanvasRenderingContext2D, row: readonly TraceEvent[]
       context.textAlign = 'left';
       context.textBaseline = 'middle';
       context.fillStyle = stage;
-      // Up to the mark itself: no lighter one shows between it and its words.
+      // The label's background reaches the mark, so that no minor event shows between them.
       const edge = isRight ? x + 5 : left - 3;
       context.fillRect(edge, y - 7, (isRight ? left + width + 3 : x - 5) - edge, 14);
       context.fillStyle = t1;
@@ -306,10 +309,10 @@ function labelWidth(context: CanvasRenderingContext2D, text: string): number {
   return width;
 }
 
-/** Least room, in pixels, in which a shortened label still says something. */
+/** The smallest width, in pixels, at which a truncated label is still useful. */
 const minLabelWidth = 64;
 
-/** The label as far as there is room for it; empty when there is too little. */
+/** Truncates a label to the available width. Returns an empty string if there is too little. */
 function fitText(context: CanvasRenderingContext2D, text: string, room: number): string {
   if (text === '' || labelWidth(context, text) <= room) return room > 0 ? text : '';
   if (room < minLabelWidth) return '';

@@ -15,13 +15,13 @@ export interface LaneGeometry {
   height: number;
   /** Time at the right edge. */
   end: Micros;
-  /** Virtual microseconds from the left to the right edge, folded ones not counted. */
+  /** Virtual microseconds from the left to the right edge, not counting collapsed time. */
   span: number;
-  /** Where quiet stretches are folded; absent: nowhere. */
+  /** The scale that collapses idle time; absent if none is collapsed. */
   scale?: TimeScale;
 }
 
-/** The right edge of time. */
+/** Returns the x of the end of the time range. */
 export function endX(view: Pick<LaneGeometry, 'width'>): number {
   return Math.max(laneNameWidth + 40, view.width - rightMargin);
 }
@@ -32,25 +32,25 @@ export function timeToX(at: Micros, view: Omit<LaneGeometry, 'height'>): number 
   return right - ((squeeze(view.end) - squeeze(at)) / view.span) * (right - laneNameWidth);
 }
 
-/** Time at the left edge. */
+/** Returns the time at the left edge. */
 export function startOf(view: Pick<LaneGeometry, 'end' | 'span' | 'scale'>): Micros {
   const { squeeze, stretch } = view.scale ?? plainScale;
   return stretch(squeeze(view.end) - view.span);
 }
 
-/** The time at a place. */
+/** Returns the time at `x`. */
 export function xToTime(x: number, view: Omit<LaneGeometry, 'height'>): Micros {
   const right = endX(view);
   const { squeeze, stretch } = view.scale ?? plainScale;
   return stretch(squeeze(view.end) - ((right - x) / (right - laneNameWidth)) * view.span);
 }
 
-/** Height of a lane. */
+/** Returns the height of a lane. */
 export function laneStep(view: Pick<LaneGeometry, 'height'>): number {
   return (view.height - axisHeight) / timelineLanes.length;
 }
 
-/** Middle of a lane. */
+/** Returns the y of a lane's middle. */
 export function laneY(index: number, view: Pick<LaneGeometry, 'height'>): number {
   return axisHeight + laneStep(view) * (index + 0.5);
 }

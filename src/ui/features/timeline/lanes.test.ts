@@ -29,7 +29,7 @@ describe('the time axis', () => {
     [1e6, 1250, 0.1e6, 1],
     [0.24e6, 1250, 20_000, 2],
     [3600e6, 1250, 300e6, 0],
-  ])('a span of %d µs on %d px has a number every %d µs', (span, width, step, decimals) => {
+  ])('a span of %d µs on %d px has a label every %d µs', (span, width, step, decimals) => {
     expect(axisStep(span, width)).toEqual({ step, decimals });
   });
   it('puts now at the playhead and the span at the left edge', () => {
@@ -60,7 +60,7 @@ describe('the event under the pointer', () => {
       )?.id ?? null,
     ).toBe(id);
   });
-  it('is none beside the marks', () => {
+  it('is null away from the marks', () => {
     expect(eventAtPoint(events, view, x + 60, 56)).toBeNull();
   });
 });
@@ -78,7 +78,7 @@ describe('labels', () => {
   });
 });
 
-describe('what is about the selected thing', () => {
+describe('the events that concern the selection', () => {
   const snapshot = {
     machines: [{ name: 'node1', nodeId: 'n1', containers: [] }],
     nodes: [{ id: 'n1', machine: 'node1' }],
@@ -98,17 +98,17 @@ describe('what is about the selected thing', () => {
   ])('%s: an event of %s: %s', (selection, object, expected) => {
     expect(about(selection, object)).toBe(expected);
   });
-  it('is not asked when nothing, or an event, is selected', () => {
+  it('are not filtered when nothing, or an event, is selected', () => {
     expect(aboutSelection(snapshot, null)).toBeNull();
     expect(aboutSelection(snapshot, 'event:5')).toBeNull();
   });
 });
 
-describe('folded time', () => {
+describe('collapsed idle time', () => {
   const events = [event(1, 1e6, 'node.state'), event(2, 2e6, 'task.created'), event(3, 90e6, 'node.state')];
   const scale = foldedScale(events, 200e6, 30e6);
 
-  it('leaves out the stretches without events, but for a little at their edges', () => {
+  it('leaves out periods without events, except for a margin at their edges', () => {
     expect(scale.folds.map(({ from, to }) => [from / 1e6, to / 1e6])).toEqual([
       [2.75, 89.25],
       [90.75, 199.25],
@@ -116,13 +116,13 @@ describe('folded time', () => {
     expect(scale.squeeze(200e6)).toBeLessThan(10e6);
   });
 
-  it('is not broken by messages that are lost all the while', () => {
+  it('treats continuously lost messages as idle', () => {
     const lost = Array.from({ length: 80 }, (_, second) => event(second + 10, (second + 5) * 1e6, 'net.dropped'));
     const all = [...events, ...lost].sort((a, b) => a.at - b.at);
     expect(foldedScale(all, 200e6, 30e6).folds).toEqual(scale.folds);
   });
 
-  it.each([0, 1e6, 2.75e6, 40e6, 89.25e6, 90e6, 150e6, 200e6])('has a way back: %d', (at) => {
+  it.each([0, 1e6, 2.75e6, 40e6, 89.25e6, 90e6, 150e6, 200e6])('can be inverted: %d', (at) => {
     expect(scale.stretch(scale.squeeze(at))).toBeCloseTo(at, 0);
   });
 
@@ -131,7 +131,7 @@ describe('folded time', () => {
     expect(moments).toEqual([...moments].sort((a, b) => a - b));
   });
 
-  it('puts an event and the pointer over it at one place', () => {
+  it('maps an event and the pointer over it to the same position', () => {
     const folded = { ...view, now: 200e6, end: 200e6, scale };
     for (const { at } of events) expect(xToTime(timeToX(at, folded), folded)).toBeCloseTo(at, 0);
     expect(timeToX(1e6, folded)).toBeGreaterThan(700);
@@ -143,12 +143,12 @@ describe('folded time', () => {
     [300e3, '300 ms'],
     [185e6, '3 min'],
     [7300e6, '2 h'],
-  ])('says how long %d is', (span, words) => {
+  ])('formats the duration %d', (span, words) => {
     expect(foldText(span)).toBe(words);
   });
 });
 
-describe('the pulse', () => {
+describe('background activity', () => {
   const message = (id: number, departs: number, kind: string, dropped?: string) => ({
     id,
     from: 'node1',
@@ -164,7 +164,7 @@ describe('the pulse', () => {
     network: { loads } as unknown as NetworkView,
   });
 
-  it('has each heartbeat once, and what became of it', () => {
+  it('records each heartbeat once, with its outcome', () => {
     const activity = new Activity();
     activity.take(picture(10, [message(1, 5, 'raft.heartbeat'), message(2, 6, 'raft.append')]));
     activity.take(
@@ -176,7 +176,7 @@ describe('the pulse', () => {
     ]);
   });
 
-  it('spreads what was counted over the time between two pictures', () => {
+  it('spreads request counts over the time between two snapshots', () => {
     const activity = new Activity();
     activity.take(picture(30e6, [], [{ answered: 0, failed: 0 }]));
     activity.take(picture(45e6, [], [{ answered: 100, failed: 0 }]));
@@ -194,7 +194,7 @@ describe('lost messages', () => {
   const told = (events: TraceEvent[], from: number, now: number) =>
     lossesIn(events, from, now * 1e6, 30e6).map((losses) => [lossText(losses), losses.first / 1e6, losses.last / 1e6]);
 
-  it('are one stretch while they are lost for one reason, one soon after the other', () => {
+  it('form one run while they share a reason and follow each other closely', () => {
     const events = [
       lost(1, dead),
       lost(2, dead),
@@ -209,15 +209,15 @@ describe('lost messages', () => {
       ['node1 is powered off. Messages lost: 1.', 20, 20],
     ]);
   });
-  it('are counted from before what is shown', () => {
+  it('are counted from before the visible range', () => {
     const events = Array.from({ length: 60 }, (_, second) => lost(second, dead));
     expect(told(events, 30, 59)).toEqual([['node1 is powered off. Messages lost: 60.', 0, 59]]);
     expect(told(events, 60, 120)).toEqual([]);
   });
 });
 
-describe('words of lost messages', () => {
-  it('stand at the end of their stretch, and clear of each other', () => {
+describe('labels of lost messages', () => {
+  it('stand at the end of their run without overlapping', () => {
     expect(placeLossLabels([{ left: 0, right: 400, width: 100 }])).toEqual([385]);
     const [early, late] = placeLossLabels([
       { left: 0, right: 500, width: 120 },

@@ -134,7 +134,7 @@ export function Lanes() {
   );
 }
 
-/** React's own wheel events cannot keep the page from scrolling. */
+/** React's wheel listeners are passive, so they cannot stop the page from scrolling. */
 function useWheel(ref: { current: HTMLElement | null }, onWheel: (event: WheelEvent) => void): void {
   const latest = useRef(onWheel);
   latest.current = onWheel;
@@ -191,7 +191,7 @@ function Flags() {
 /** Half the width of the playhead's clock, plus a margin. */
 const CLOCK = 42;
 
-/** A flag stands to the right of its moment; where it would lie on the playhead's clock or leave the page, to the left of both. */
+/** Puts each flag to the right of its time, or to the left if it would cover the playhead's clock or leave the page. */
 function placeFlags(playhead: HTMLElement, view: LanesView): void {
   const head = timeToX(view.now, view);
   for (const flag of playhead.parentElement?.querySelectorAll<HTMLElement>('[data-flag]') ?? []) {
@@ -205,7 +205,7 @@ function placeFlags(playhead: HTMLElement, view: LanesView): void {
   }
 }
 
-/** The moment that is shown. While it is the newest it stands still, and the events move. */
+/** Marks the moment shown. At the newest moment it stands still and the events move. */
 function Playhead({ ref }: { ref: Ref<HTMLDivElement> }) {
   return (
     <div ref={ref} aria-hidden="true" className="pointer-events-none absolute inset-y-0 left-0 will-change-transform">
@@ -280,7 +280,7 @@ function runLanes(
     placeFlags(playhead, view);
   };
   const stop = onTick(draw);
-  // Under the pointer events must not jump.
+  // Events must not jump under the pointer.
   let frame = 0;
   const follow = () => {
     draw();

@@ -13,14 +13,19 @@ export interface Losses {
   count: number;
 }
 
-/** A stretch goes on while the next one is lost within this time (or a part of what is shown, if that is longer). */
+/**
+ * A run continues if the next loss follows within this time, or within a share of the visible range if that is longer.
+ */
 const PAUSE: Micros = 6_000_000;
 const pausePart = 1 / 15;
 
-/** How many events before what is shown may belong to a stretch that reaches into it. */
+/** How many events before the visible range are searched for the start of a run. */
 const lookBack = 4000;
 
-/** Stretches of the events from `from` (an index) on, the oldest first; `span` is the time shown. */
+/**
+ * Returns the runs of losses from the event at index `from` on, oldest first. `span` is the length of the visible
+ * range.
+ */
 export function lossesIn(events: readonly TraceEvent[], from: number, now: Micros, span: Micros): Losses[] {
   const pause = Math.max(PAUSE, span * pausePart);
   const open = new Map<string, Losses>();
@@ -51,7 +56,7 @@ export function lossText(losses: Losses): string {
   return t`${reason} Messages lost: ${count}.`;
 }
 
-/** A stretch on the lane, in pixels, and how wide its words are. */
+/** The extent of a run and the width of its label, in pixels. */
 interface LabelRequest {
   left: number;
   right: number;

@@ -4,7 +4,7 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { laneOf } from '../../narration/lanes.ts';
 import { nodeOfMachine, nodeWithId, splitRef, taskWithId } from '../../state/rows.ts';
 
-/** Null when nothing is selected that events could be about. */
+/** Returns a predicate for events, or null if the selection cannot have any. */
 export function aboutSelection(
   snapshot: Snapshot | null,
   selection: ObjectRef | null,

@@ -1,4 +1,4 @@
-/** The few words that stand beside an event on the timeline; the sentence is in the hint and in the inspector. */
+/** The short label beside an event on the timeline. The tooltip and the inspector show the full sentence. */
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { Names } from '../../narration/event-subjects.ts';
 import { sentenceOf } from '../../narration/sentences.ts';

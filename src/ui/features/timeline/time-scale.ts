@@ -5,7 +5,7 @@
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import { isKeyEvent } from '../../narration/key-events.ts';
 
-/** A stretch that is squeezed to `kept`. */
+/** A period that is collapsed to the length `kept`. */
 export interface Fold {
   from: Micros;
   to: Micros;
@@ -22,13 +22,13 @@ export interface TimeScale {
 
 export const plainScale: TimeScale = { folds: [], squeeze: (at) => at, stretch: (at) => at };
 
-/** A quiet stretch that takes more than this share of the span is folded ... */
+/** An idle period longer than this share of the visible range is collapsed ... */
 const QUIET_SHARE = 0.12;
-/** ... to this share, and its edges stay as they are for this share, so that words have room. */
+/** ... to this share. The same share stays uncollapsed at each edge, to leave room for labels. */
 const KEPT_SHARE = 0.035;
 const EDGE_SHARE = 0.025;
 
-/** A scale that folds the stretches in which nothing worth telling happens; `latest`: the newest moment there is. */
+/** Returns a scale that collapses the periods without notable events. `latest` is the newest moment. */
 export function foldedScale(events: readonly TraceEvent[], latest: Micros, span: Micros): TimeScale {
   const folds: Fold[] = [];
   const edge = span * EDGE_SHARE;

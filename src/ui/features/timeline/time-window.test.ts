@@ -4,7 +4,7 @@ import { defaultWindow, moved, shownWindow, zoomed } from './time-window.ts';
 const live = { now: 100e6, newest: null, rate: 1 };
 const past = { now: 60e6, newest: 100e6, rate: 1 };
 
-describe('the stretch of time that the lanes show', () => {
+describe('the visible time range', () => {
   it.each([
     ['ends now', defaultWindow, live, { end: 100e6, span: 30e6 }],
     ['ends now however long it was made', { end: null, span: 5e6 }, live, { end: 100e6, span: 5e6 }],
@@ -26,7 +26,7 @@ describe('the stretch of time that the lanes show', () => {
     expect(shownWindow(requested, moment)).toEqual(expected);
   });
 
-  it('is zoomed about a moment, which stays where it is', () => {
+  it('zooms around a fixed moment', () => {
     const shown = { end: 100e6, span: 40e6 };
     const nearer = zoomed(shown, 0.5, 80e6);
     expect(nearer).toEqual({ span: 20e6, end: 90e6 });
@@ -35,7 +35,7 @@ describe('the stretch of time that the lanes show', () => {
     expect(zoomed(shown, 1e9, 80e6).span).toBe(86_400e6);
   });
 
-  it('is moved by as much as the hand goes', () => {
+  it('pans by the dragged distance', () => {
     expect(moved(defaultWindow, { end: 100e6, span: 40e6 }, -10e6)).toEqual({ span: null, end: 90e6 });
     expect(moved(defaultWindow, { end: 100e6, span: 40e6 }, -400e6).end).toBe(20e6);
   });

@@ -21,10 +21,10 @@ export const defaultWindow: TimeWindow = { end: null, span: null };
 
 const LEAST_SPAN: Micros = 1000;
 const MOST_SPAN: Micros = 24 * 3600 * 1_000_000;
-/** The playhead that would leave the window is put here. */
+/** A playhead that would leave the range is placed at this share of it. */
 const INSIDE = 0.6;
 
-/** Time as far as the window is concerned. */
+/** The part of the playback state that the range depends on. */
 export interface PlaybackState {
   now: Micros;
   /** Null unless an earlier moment is shown. */
@@ -37,7 +37,7 @@ export function spanOf(requested: TimeWindow, { rate }: Pick<PlaybackState, 'rat
   return requested.span ?? spanFor(rate);
 }
 
-/** The stretch to show: its right edge and its length. The playhead is always in it. */
+/** Returns the end and length of the range to show. It always contains the playhead. */
 export function shownWindow(
   requested: TimeWindow,
   { now, newest, rate }: PlaybackState,

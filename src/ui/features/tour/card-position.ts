@@ -8,7 +8,7 @@ export interface Rectangle {
 
 type Size = Pick<Rectangle, 'width' | 'height'>;
 
-/** Between the card and the thing, and the card and the window's edge. */
+/** The distance of the card from its target and from the window's edge. */
 const GAP = 12;
 
 export function cardPosition(thing: Rectangle, card: Size, page: Size): { left: number; top: number } {

@@ -25,11 +25,11 @@ const seat: ObjectShape = {
   centred: true,
 };
 
-describe('a shape between two lenses', () => {
+describe('a shape between two views', () => {
   it.each([
     [0, card],
     [1, seat],
-  ])('at %d is the one it comes from, or goes to', (share, form) => {
+  ])('at %d equals its source or its destination', (share, form) => {
     const { box, point, size, centred } = between(card, seat, share);
     expect({ box, point, size, centred }).toEqual({
       box: form.box,
@@ -39,7 +39,7 @@ describe('a shape between two lenses', () => {
     });
   });
 
-  it('is halfway in place, shape and colour', () => {
+  it('is halfway in position, shape and colour', () => {
     const half = between(card, seat, 0.5);
     expect(half.box).toEqual({ x: 50, y: 100, w: 190, h: 110 });
     expect(half.point).toBe(24);

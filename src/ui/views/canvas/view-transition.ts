@@ -121,7 +121,7 @@ export class ViewTransition {
 
 /** Returns the shapes at a share of the transition, nodes first so that tasks are drawn over them. */
 function shownAt({ from, shapes }: Switch, share: number): Map<ObjectRef, ObjectShape> {
-  // Slow at both ends.
+  // Eases in and out.
   const eased = share < 0.5 ? 4 * share ** 3 : 1 - (-2 * share + 2) ** 3 / 2;
   const shown = new Map<ObjectRef, ObjectShape>();
   for (const [ref, shape] of from) {

@@ -1,6 +1,6 @@
 /**
- * Selects and words what the Overview shows of a snapshot. The model is plain data without running clocks, so it stays equal from one
- * heartbeat to the next and React has nothing to do.
+ * Selects and describes what the Overview shows of a snapshot. The model is plain data without running clocks, so it
+ * stays equal from one heartbeat to the next and React has nothing to do.
  */
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';

@@ -1,4 +1,3 @@
-/** The ladder of heartbeats: which rows there are, and what a silent one says. */
 import { expect, it } from 'vitest';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Heartbeat } from '../../state/activity.ts';
@@ -23,7 +22,7 @@ const beat = (from: string, at: number, more: Partial<Heartbeat> = {}): Heartbea
   ...more,
 });
 
-it('has the beats that agents sent, and rings for those that were missed', () => {
+it('lists the heartbeats that were sent and those that were missed', () => {
   const beats = [
     beat('node2', 5),
     beat('node2', 20),
@@ -42,6 +41,6 @@ it('has the beats that agents sent, and rings for those that were missed', () =>
   expect(rows.map((row) => statusText(row, 31 * SECOND))).toEqual(['', 'Down in 4 s', '']);
 });
 
-it('of many machines only the silent ones', () => {
+it('lists only the silent nodes of a large cluster', () => {
   expect(heartbeatRows(swarm(50, 'node17'), [], 0).map(({ machine }) => machine)).toEqual(['node17']);
 });

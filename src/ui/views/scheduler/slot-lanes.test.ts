@@ -35,7 +35,7 @@ describe('a slot as a lane', () => {
     expect(phases(lanes[0]!.bars[0])).toEqual(['planned 2-5', 'running 5-50']);
   });
 
-  it('has its task from plan to running', () => {
+  it('shows its task from New to Running', () => {
     const { lanes } = lanesOf(life('t1', 3, 10));
     expect(lanes).toHaveLength(1);
     expect(lanes[0]).toMatchObject({ key: '3', label: 'web.3', isChanging: false });
@@ -49,7 +49,7 @@ describe('a slot as a lane', () => {
     ]);
   });
 
-  it('has one stretch where row and trace tell the same state at two moments', () => {
+  it('merges a state that both the snapshot and the trace report', () => {
     const row = {
       id: 't9',
       serviceId: 's1',
@@ -79,7 +79,7 @@ describe('a slot as a lane', () => {
     expect(marks.map(({ text }) => text)).toEqual(['New image']);
   });
 
-  it('tells a new number of replicas from a new spec', () => {
+  it('distinguishes scaling from a spec change', () => {
     const { lanes } = lanesOf([
       ...life('t1', 1, 10),
       event(30, 'service.updated', null, { name: 'web', replicas: { from: 1, to: 2 } }),
@@ -87,7 +87,7 @@ describe('a slot as a lane', () => {
     expect(lanes[0]!.bars[0]!.isNew).toBe(true);
   });
 
-  it('has what failed and what came for it', () => {
+  it('shows a failed task and its replacement', () => {
     const { lanes } = lanesOf([...life('t1', 1, 10), state(20, 't1', 'failed', 'node2'), ...life('t2', 1, 25)]);
     expect(lanes[0]!.bars.map(({ end, overlapsPrevious }) => [end?.state ?? null, overlapsPrevious])).toEqual([
       ['failed', false],
@@ -95,12 +95,12 @@ describe('a slot as a lane', () => {
     ]);
   });
 
-  it('of a global service are the machines', () => {
+  it('of a global service are its nodes', () => {
     const { lanes } = lanesOf(life('t1', 0, 10), [], { ...web, mode: 'global' } as ServiceView);
     expect(lanes[0]).toMatchObject({ key: 'node2', label: 'node2' });
   });
 
-  it('are in the order of their numbers, without those that ended before', () => {
+  it('are ordered by slot, without those that ended earlier', () => {
     const { lanes } = lanesOf(
       [...life('t10', 10, 1), ...life('t2', 2, 1), ...life('t1', 1, 1), state(20, 't1', 'failed')],
       [],
@@ -110,7 +110,7 @@ describe('a slot as a lane', () => {
     expect(lanes.map(({ key }) => key)).toEqual(['2', '10']);
   });
 
-  it('know of tasks that were there before anything is remembered', () => {
+  it('include tasks that are older than the event log', () => {
     const row = {
       id: 't1',
       serviceId: 's1',

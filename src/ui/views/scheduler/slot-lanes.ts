@@ -41,7 +41,7 @@ export interface Lane {
   key: string;
   label: string;
   bars: Bar[];
-  /** An update is at work here. */
+  /** An update is in progress in this lane. */
   isChanging: boolean;
 }
 

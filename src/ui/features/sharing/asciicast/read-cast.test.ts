@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { readCast } from './read-cast.ts';
 import { castText } from './record-cast.ts';
 
-it('reads what the page has written; nobody waits longer than two seconds', () => {
+it("reads the page's own casts, and shortens waits to two seconds", () => {
   const written = [
     { at: 100, text: '$ ' },
     { at: 101, text: 'docker node ls\r\n' },
@@ -31,6 +31,6 @@ it.each([
   expect(readCast(text)).toBeNull();
 });
 
-it('keeps a size that a page can show, whatever the header says', () => {
+it('limits the terminal size, whatever the header says', () => {
   expect(readCast('{"version":2,"width":1e9,"height":-3}\n[1e308,"o","a"]')).toMatchObject({ columns: 400, rows: 24 });
 });

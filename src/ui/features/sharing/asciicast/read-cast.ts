@@ -1,22 +1,22 @@
-/** Reads an asciicast (version 2) of anybody: a header line, then lines of `[seconds, "o", text]`. */
+/** Parses an asciicast (version 2) from any source: a header line, then lines of `[seconds, "o", text]`. */
 
 export interface Cast {
   title: string;
   columns: number;
   rows: number;
-  /** What was written and when, in seconds; no wait is longer than the cast allows. */
+  /** The output with its times in seconds. Waits are shortened to the cast's idle limit. */
   written: readonly { at: number; text: string }[];
 }
 
-/** Longer ones are not read. */
+/** Longer files are rejected. */
 const MOST_CHARACTERS = 20_000_000;
-/** Seconds; if the cast says nothing. */
+/** The idle limit in seconds for a cast that sets none. */
 const LONGEST_WAIT = 2;
 
 const size = (value: unknown, most: number, usual: number): number =>
   Number.isInteger(value) && (value as number) > 0 ? Math.min(value as number, most) : usual;
 
-/** Null: this is no cast. */
+/** Returns null if the text is not an asciicast. */
 export function readCast(text: string): Cast | null {
   if (text.length > MOST_CHARACTERS) return null;
   const lines = text.split('\n').filter((line) => line.trim() !== '');

@@ -1,9 +1,8 @@
-/** Terminals as asciicasts, and moments as a handout. */
 import { expect, test } from 'vitest';
 import { handoutPage } from '../exports/handout.ts';
 import { castText } from './record-cast.ts';
 
-test('a cast has a header and what was written, by the second, never backwards', () => {
+test('a cast has a header and output whose timestamps never decrease', () => {
   const written = [
     { at: 10, text: '$ ' },
     { at: 11.5, text: 'ls\r\n' },
@@ -14,7 +13,7 @@ test('a cast has a header and what was written, by the second, never backwards',
   expect(lines).toEqual(['[0,"o","$ "]', '[1.5,"o","ls\\r\\n"]', '[1.5,"o","back\\r\\n"]']);
 });
 
-test('a handout runs nothing, whatever a caption says', () => {
+test('a handout contains no script, whatever a caption says', () => {
   const mark = {
     at: 1_000_000,
     caption: '<script>alert(1)</script>',

@@ -34,12 +34,12 @@ export function startCasts(): void {
   onTerminalOutput(note);
 }
 
-/** Hosts whose terminals have shown something. */
+/** Returns the hosts whose terminals have output. */
 export function castHosts(): string[] {
   return [...casts.keys()].sort();
 }
 
-/** The cast of a host's terminal. */
+/** Returns the asciicast of a host's terminal. */
 export function castOf(host: string, columns: number, rows: number): string {
   return castText(casts.get(host)?.written ?? [], host, columns, rows);
 }

@@ -1,6 +1,6 @@
 /**
- * A brush that writes SVG: has as much of a canvas's 2D context as the lenses use, so that the same code that paints the stage draws a
- * picture that can be enlarged and edited. Points are put through the transformation as they come.
+ * A 2D context that writes SVG. It implements the part of the canvas API that the map uses, so the map's own painting
+ * code produces a scalable, editable image. Points are transformed as they are added.
  */
 
 type Matrix = readonly [number, number, number, number, number, number];
@@ -67,7 +67,7 @@ export class SvgContext implements Style {
     this.#height = height;
   }
 
-  /** What has been drawn, on a ground of this colour. */
+  /** Returns the SVG document, with a background of this colour. */
   text(background: string, title: string): string {
     const size = `width="${this.#width}" height="${this.#height}"`;
     return [
@@ -182,7 +182,7 @@ export class SvgContext implements Style {
     this.ellipse(x, y, radius, radius, 0, from, to, backwards);
   }
 
-  /** As curves of at most an eighth of a turn, which differ from the true line by less than a thousandth. */
+  /** Approximates the ellipse with curves of at most an eighth of a turn; the error is below a thousandth. */
   ellipse(
     x: number,
     y: number,
@@ -252,7 +252,7 @@ export class SvgContext implements Style {
     this.#path = path;
   }
 
-  /** Only a whole picture is cleared: lenses clear before they paint. */
+  /** Only clearing the whole image is supported, which the map does before it paints. */
   clearRect(x: number, y: number, w: number, h: number): void {
     const [a, , , d, e, f] = this.#matrix;
     if (x * a + e > 0 || y * d + f > 0 || w * a < this.#width || h * d < this.#height) return;
@@ -279,7 +279,7 @@ export class SvgContext implements Style {
       `<pattern id="${name}" width="${width}" height="${height}" patternUnits="userSpaceOnUse">` +
         `<image href="${dataUrlOf(tile)}" width="${width}" height="${height}"/></pattern>`,
     );
-    // A picture has no pixels to fit the pattern to.
+    // An SVG has no pixel grid to align the pattern with.
     return { url: `url(#${name})`, setTransform: () => {} };
   }
 
@@ -312,7 +312,7 @@ export class SvgContext implements Style {
   }
 
   #letters(text: string, x: number, y: number): string {
-    // Where the typeface is missing, another one takes no more room.
+    // The length is fixed, so that a fallback font takes no more space.
     const { width } = this.measureText(text);
     const anchor = anchors[this.textAlign];
     const baseline = baselines[this.textBaseline];
@@ -340,7 +340,7 @@ function escaped(text: string): string {
 
 const dataUrls = new WeakMap<object, string>();
 
-/** Bitmaps that the lenses make beforehand. */
+/** Returns a prerendered bitmap as a data URL. */
 function dataUrlOf(image: CanvasImageSource): string {
   const known = dataUrls.get(image);
   if (known) return known;

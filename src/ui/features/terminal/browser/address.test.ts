@@ -13,7 +13,7 @@ describe('an address', () => {
   });
 
   test.each(['', 'https://node1', 'javascript:alert(1)//', 'file:///etc', 'http://', 'node1:99999', 'two words'])(
-    '%j names no place',
+    '%j is invalid',
     (typed) => expect(parseUrl(typed)).toBeNull(),
   );
 });

@@ -1,14 +1,14 @@
-/** What is typed into an address bar, and where links and forms of a page lead. */
+/** Parses the Browser's address bar, and resolves the links and forms of a page. */
 
-/** A place in the simulated network; only http is spoken there. */
+/** A URL in the simulated network, where the scheme is always http. */
 export interface HttpUrl {
   host: string;
   port: number;
-  /** With its query. */
+  /** Includes the query string. */
   path: string;
 }
 
-/** The place that an address names: `node1`, `node1:8080/path`, `http://192.168.99.101/`. Null: it names none. */
+/** Parses `node1`, `node1:8080/path` or `http://192.168.99.101/`. Returns null if the address is invalid. */
 export function parseUrl(address: string): HttpUrl | null {
   const text = address.trim();
   const url = parse(/^[a-z][a-z0-9+.-]*:\/\//i.test(text) ? text : `http://${text}`);
@@ -16,12 +16,12 @@ export function parseUrl(address: string): HttpUrl | null {
   return { host: url.hostname, port: url.port === '' ? 80 : Number(url.port), path: url.pathname + url.search };
 }
 
-/** The address as the bar shows it: the port always, because it is what was published. */
+/** Formats a URL for the address bar. The port is always shown, because it is what the user published. */
 export function formatUrl({ host, port, path }: HttpUrl): string {
   return `http://${host}:${port}${path}`;
 }
 
-/** Where a link on the page of `from` leads; null when it leads out of the simulated network (another scheme). */
+/** Resolves a link against `from`. Returns null for another scheme, which would leave the simulated network. */
 export function follow(from: HttpUrl, link: string): HttpUrl | null {
   const url = parse(link, formatUrl(from));
   return url?.protocol === 'http:' ? parseUrl(url.href) : null;
@@ -31,14 +31,14 @@ function parse(text: string, base?: string): URL | null {
   return URL.canParse(text, base) ? new URL(text, base) : null;
 }
 
-/** `name=value` of a Set-Cookie header: [name, value]. */
+/** Returns the name and value of a Set-Cookie header. */
 export function cookieFrom(header: string): [string, string] | null {
   const [pair = ''] = header.split(';');
   const mark = pair.indexOf('=');
   return mark > 0 ? [pair.slice(0, mark).trim(), pair.slice(mark + 1).trim()] : null;
 }
 
-/** A header's value, however its name is spelt. */
+/** Returns a header's value, ignoring the case of its name. */
 export function headerOf(headers: Readonly<Record<string, string>>, name: string): string | undefined {
   return Object.entries(headers).find(([own]) => own.toLowerCase() === name)?.[1];
 }

@@ -4,7 +4,7 @@ import type { PageMessage, WorkerMessage } from '../../../../protocol/worker-mes
 import { connectWorker, type WorkerConnection } from '../../../state/worker-client.ts';
 import { useBrowser } from './browser-state.ts';
 
-/** A worker that answers the window's requests as told, and remembers them. */
+/** A fake worker that records the Browser's requests and gives scripted answers. */
 class Link implements WorkerConnection {
   onmessage: ((event: { data: WorkerMessage }) => void) | null = null;
   asked: ConnectCall[] = [];
@@ -46,7 +46,7 @@ async function visit(path: string): Promise<void> {
 }
 
 describe('history', () => {
-  it('goes back and forward, and begins anew where one turns off', async () => {
+  it('goes back and forward, and drops the forward history on a new visit', async () => {
     for (const path of ['/a', '/b', '/c']) await visit(path);
     browser().goBack();
     await settled();
@@ -68,7 +68,7 @@ describe('history', () => {
   });
 });
 
-describe('what is asked', () => {
+describe('a request', () => {
   it.each([
     ['node1', 'node1'],
     ['http://node2:8080/x', 'node2:8080'],
@@ -89,7 +89,7 @@ describe('what is asked', () => {
     expect(link.asked.map(({ request }) => request.headers.Cookie)).toEqual([undefined, 'voter_id=ab12', undefined]);
   });
 
-  it('follows redirections with GET, and shows where it got to', async () => {
+  it('follows redirects with GET, and shows the final address', async () => {
     link.answer = ({ request: { path } }) =>
       path === '/' ? page('', 302, { Location: '/install?x=1' }) : page('here');
     browser().visit({ host: 'node1', port: 8080, path: '/' }, { method: 'POST', body: 'a=b' });
@@ -101,7 +101,7 @@ describe('what is asked', () => {
     expect(browser().address).toBe('http://node1:8080/install?x=1');
   });
 
-  it('gives up in the end where every page leads on', async () => {
+  it('gives up on a redirect loop', async () => {
     link.answer = () => page('', 302, { Location: '/' });
     await visit('/');
     expect(link.asked).toHaveLength(11);

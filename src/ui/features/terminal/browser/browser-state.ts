@@ -34,7 +34,7 @@ interface BrowserState {
   forward: readonly HttpUrl[];
   live: Live | null;
   setAddress(address: string): void;
-  /** Goes where the address bar says. */
+  /** Loads the URL in the address bar. */
   go(): void;
   visit(url: HttpUrl, sent?: Sent): void;
   /** Follows a link or submits a form of the current page. */

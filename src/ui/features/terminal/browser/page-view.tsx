@@ -1,7 +1,7 @@
 /**
- * A page that a simulated program answered with, as elements of our own: only tags of a list, none of their attributes but those
- * read here, so that no script, style or foreign address can come with it. Links and forms go back into the simulated network.
- * `data-live` names an address whose connection is held; `data-field` and `data-width` say where what comes on it goes.
+ * Renders the HTML that a simulated program returned as React elements. Only listed tags and the attributes read here
+ * pass, so no script, style or outside URL can get in. Links and forms lead back into the simulated network.
+ * `data-live` names a URL whose connection is held open; `data-field` and `data-width` mark where its pushed values go.
  */
 import { t } from '@lingui/core/macro';
 import { createElement, type FormEvent, type ReactNode, useEffect, useMemo } from 'react';
@@ -13,7 +13,7 @@ import { type ShownPage, useBrowser } from './browser-state.ts';
 
 type Fields = Readonly<Record<string, string>>;
 
-/** Tags that may be on a page, and how they look. */
+/** The allowed tags, with their classes. */
 const tagClasses: Readonly<Record<string, string>> = {
   h1: 'mb-2 text-narrator font-[650]',
   h2: 'mt-3 mb-1 text-heading font-[650]',
@@ -37,7 +37,7 @@ const tagClasses: Readonly<Record<string, string>> = {
   small: 'text-small text-t2',
   label: 'mr-3 my-1 inline-flex items-center gap-1.5',
   section: 'my-1.5',
-  // News in columns, so that a low window shows them all.
+  // Sections stand in columns, so that a short window shows them all.
   main: 'flex flex-wrap gap-x-8 [&>p]:w-full [&>section]:max-w-110 [&>section]:min-w-40 [&>section]:flex-1',
   div: '',
   span: '',
@@ -45,7 +45,7 @@ const tagClasses: Readonly<Record<string, string>> = {
   footer: 'mt-3 text-small text-t2',
 };
 
-/** In these, white space between tags is no text. */
+/** Inside these tags, white space between children is dropped. */
 const spaceless = new Set(['TABLE', 'THEAD', 'TBODY', 'TR', 'UL', 'OL', 'SELECT']);
 const inputTypes = new Set(['text', 'number', 'password', 'radio', 'checkbox', 'hidden', 'email', 'search']);
 const control = 'h-8 rounded-control border border-line2 bg-stage px-2 text-body';
@@ -147,7 +147,7 @@ function elementOf(element: Element, fields: Fields, key: number): ReactNode {
       return createElement(tag, { key });
   }
   const look = tagClasses[tag];
-  // What is not on the list is left out with all that is in it: script, style, img, iframe, svg.
+  // An unlisted tag (script, style, img, iframe, svg) is dropped with its contents.
   if (look === undefined) return null;
   if (element.hasAttribute('data-swarm')) return <SwarmDrawing key={key} />;
   const width = element.getAttribute('data-width');
@@ -191,7 +191,7 @@ function submit(event: FormEvent<HTMLFormElement>, form: Element): void {
   else followLink(`${action.split('?')[0]}?${fields}`);
 }
 
-/** `width: 52.5%` */
+/** Reads the width from a style such as `width: 52.5%`. */
 function widthIn(style: string | null): string {
   return /width:\s*(\d+(?:\.\d+)?%)/.exec(style ?? '')?.[1] ?? '0%';
 }
@@ -205,7 +205,7 @@ function Bar({ width }: { width: string }) {
   );
 }
 
-/** What the visualizer draws: a column per node, a box per task on it. */
+/** The page of the visualizer image: a column per node, with a box per task. */
 function SwarmDrawing() {
   const snapshot = useCluster((state) => state.snapshot);
   const theme = useCluster((state) => state.theme);

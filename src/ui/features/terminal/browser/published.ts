@@ -1,4 +1,4 @@
-/** Where services can be reached from outside: what an empty browser window offers. */
+/** Lists the URLs at which services are published, for the Browser's start page. */
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { formatUrl, type HttpUrl } from './address.ts';
 
@@ -8,7 +8,7 @@ export interface Published {
   address: string;
 }
 
-/** A url per published tcp port: with the mesh any machine will do; the first with power is taken. */
+/** Returns one URL per published TCP port. Any node serves a routing mesh port, so the first with power is used. */
 export function publishedUrls(snapshot: Snapshot): Published[] {
   const machine = snapshot.machines.find(({ power, nodeId }) => power && nodeId) ?? snapshot.machines[0];
   if (!machine) return [];
@@ -16,7 +16,7 @@ export function publishedUrls(snapshot: Snapshot): Published[] {
     ports
       .filter(({ protocol }) => protocol === 'tcp')
       .map(({ published, mode }) => {
-        // A port of the host is only there where a task is.
+        // A host-mode port is open only on nodes that run a task.
         const holder =
           mode === 'host' ? snapshot.network?.endpoints.find(({ service }) => service === id)?.machine : undefined;
         const url = { host: holder ?? machine.name, port: published, path: '/' };

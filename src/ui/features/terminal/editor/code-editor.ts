@@ -1,6 +1,7 @@
 /**
- * CodeMirror behind create/destroy: line numbers, undo, search, YAML, completion and complaints of docker's own loader. Loaded when a
- * text is first opened. `vi` and `vim` have vi's keys, the others nano's (as far as a browser lets them through).
+ * Wraps CodeMirror with line numbers, undo, search, YAML, completion and the diagnostics of docker's own loader. It
+ * loads when a file is first opened. `vi` and `vim` get vi's keys; other editors get those of nano's that a browser
+ * lets through.
  */
 import { acceptCompletion, autocompletion, type CompletionSource, completionKeymap } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab, redo, undo } from '@codemirror/commands';
@@ -24,11 +25,11 @@ import { editorHighlighting, editorTheme } from './editor-theme.ts';
 import { askEditor, savedState, saveState } from './open-editors.ts';
 import { newlineInYaml } from './yaml-enter.ts';
 
-/** What the pane around it is asked to do. */
+/** The callbacks into the surrounding pane. */
 export interface EditorActions {
-  /** Under another name than its own, if one is given. Says whether it has been written. */
+  /** Saves the file, under `name` if one is given. Resolves to true if it was written. */
   save(name?: string): Promise<boolean>;
-  /** `force`: whatever has not been written is given up. */
+  /** `force` discards unsaved changes. */
   close(how?: { force?: boolean; exit?: number }): void;
   isModified(): boolean;
   say(message: string): void;
@@ -45,10 +46,10 @@ export interface CodeEditor {
   destroy(): void;
 }
 
-/** After so long without a key the text is looked at. */
+/** The text is checked once typing has paused for this long. */
 const CHECK_DELAY_MS = 250;
 
-/** Shows the text in `parent`, as it was left if it was there before. */
+/** Creates the editor in `parent`, restoring the document's earlier state if there is one. */
 export async function createCodeEditor(
   parent: HTMLElement,
   document: EditorDocument,
@@ -75,7 +76,7 @@ export async function createCodeEditor(
   };
 }
 
-/** A text's state goes from pane to pane; its keys act on the pane that shows it. */
+/** A document's state outlives its pane, so its key bindings look up the current pane here. */
 const panes = new Map<number, EditorActions>();
 
 function actionsOfPane(id: number): EditorActions {
@@ -159,7 +160,7 @@ function saveKeys(actions: EditorActions): KeyBinding[] {
   return [{ key: 'Mod-s', run: does(() => void actions.save()), preventDefault: true }];
 }
 
-/** Ctrl-W would close the browser's tab; Ctrl-F is what finds here. */
+/** Search is on Ctrl-F, because nano's Ctrl-W would close the browser tab. */
 function nanoKeys(actions: EditorActions): KeyBinding[] {
   let cut = '';
   let followsCut = false;
@@ -227,13 +228,13 @@ function suggestions(document: EditorDocument): Extension {
     const { from, options } = answer.completion;
     const word = text.slice(from, context.pos);
     const fitting = options.filter(({ label }) => label.startsWith(word));
-    // Enter after a word that is whole already ends the line.
+    // Enter after a complete word inserts a newline instead of completing.
     if (fitting.length === 1 && fitting[0]?.label === word && !context.explicit) return null;
     const shown = options.map(({ label, detail, insert }, index) => ({
       label,
       detail,
       apply: insert ?? label,
-      // In their own order: the usual value comes first.
+      // Keeps the given order, in which the most common value comes first.
       boost: -Math.min(index, 99),
     }));
     return { from, options: shown };

@@ -1,6 +1,6 @@
 /**
- * An open text over its host's terminal: its name, the editor, what docker would say of it, and the question that comes before something
- * unsaved is given up. Everything can be done by keys; buttons say which.
+ * Shows an open file in place of its host's terminal: its name, the editor, docker's diagnostics, and the prompt before
+ * unsaved changes are discarded. Every action has a key, which its button shows.
  */
 import { t } from '@lingui/core/macro';
 import { useEffect, useRef, useState } from 'react';
@@ -8,7 +8,7 @@ import type { EditorDocument, EditorProblem } from '../../../../protocol/editor.
 import { type CodeEditor, createCodeEditor, type EditorActions } from './code-editor.ts';
 import { askEditor, closeEditor, setModified, useEditors } from './open-editors.ts';
 
-/** What is asked at the foot. */
+/** The prompt at the bottom of the pane. */
 type Question = { kind: 'unsaved' } | { kind: 'name'; thenClose: boolean } | null;
 
 const fileNames = new Map<number, string>();
@@ -148,7 +148,7 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
   );
 }
 
-/** A program that was just started takes the keys, if its terminal had them. */
+/** A newly opened editor takes the focus if its terminal had it. */
 function wantsFocus(): boolean {
   const { activeElement } = document;
   return activeElement === document.body || activeElement?.closest('.xterm, #terminal, [data-editor]') != null;
@@ -178,7 +178,7 @@ function KeyButton(props: { keys: string; name: string; wide?: boolean; onClick(
   );
 }
 
-/** Errors first, as docker would print them; each leads to its line. */
+/** Lists the diagnostics as docker would print them, errors first. Each links to its line. */
 function Problems({ problems, onChoose }: { problems: readonly EditorProblem[]; onChoose(line: number): void }) {
   const errors = problems.filter(({ severity }) => severity === 'error').length;
   return (
@@ -213,7 +213,7 @@ function Problems({ problems, onChoose }: { problems: readonly EditorProblem[]; 
 const answerClass =
   'h-10 rounded-control border border-line2 bg-stage px-4 text-small min-[721px]:h-7 focus-visible:outline-2';
 
-/** As nano asks, with its keys. */
+/** Asks whether to save, with nano's keys. */
 function UnsavedQuestion({ onAnswer }: { onAnswer(answer: 'yes' | 'no' | 'cancel'): void }) {
   return (
     <div

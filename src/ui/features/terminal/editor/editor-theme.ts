@@ -1,4 +1,4 @@
-/** The editor in the page's ink: what a word is shows by weight and shade, never by hue (`tokens.css`). */
+/** The editor's theme. Syntax is highlighted by weight and shade, never by hue (`tokens.css`). */
 import { HighlightStyle } from '@codemirror/language';
 import { EditorView } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
@@ -33,7 +33,7 @@ export const editorTheme = EditorView.theme({
   '.cm-activeLineGutter': { backgroundColor: 'var(--raise)', color: 'var(--t1)' },
   '.cm-lineNumbers .cm-gutterElement': { padding: '0 6px 0 10px', minWidth: '32px' },
   '&.cm-focused .cm-matchingBracket': { backgroundColor: 'var(--raise)', outline: '1px solid var(--line2)' },
-  // Complaints: a mark in the margin, a line under the words.
+  // A diagnostic gets a mark in the gutter and an underline.
   '.cm-lint-marker': {
     width: 'auto',
     height: 'auto',

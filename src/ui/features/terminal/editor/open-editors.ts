@@ -1,6 +1,6 @@
 /**
- * Texts that programs of the terminals (`nano`, `vi`) have open: the program waits in the worker until its editor here is closed. A text
- * outlives its pane, because panes come and go with tabs and with the shape of the page.
+ * The documents that `nano` or `vi` has open in a terminal. The program waits in the worker until its editor is closed.
+ * A document outlives its pane, because panes are remounted when the tab or the layout changes.
  */
 import { create } from 'zustand';
 import type { EditorAnswer, EditorDocument, EditorQuestion } from '../../../../protocol/editor.ts';
@@ -8,13 +8,13 @@ import { call, onEditor, send } from '../../../state/worker-client.ts';
 
 interface OpenEditors {
   documents: EditorDocument[];
-  /** Ids of those whose text has not been written since it was changed. */
+  /** The ids of the documents with unsaved changes. */
   modified: ReadonlySet<number>;
 }
 
 export const useEditors = create<OpenEditors>()(() => ({ documents: [], modified: new Set() }));
 
-/** What panes keep of their documents: the state of an editor, by the document's id. */
+/** The editor state of each document, by id. */
 const savedStates = new Map<number, unknown>();
 
 /** Starts to listen; called once. */
@@ -29,7 +29,7 @@ export function startEditors(): void {
   });
 }
 
-/** Another world: what was open is gone with the one before. */
+/** Drops all documents when another cluster is loaded. */
 export function forgetEditors(): void {
   savedStates.clear();
   useEditors.setState({ documents: [], modified: new Set() });
@@ -42,12 +42,12 @@ function forget(editor: number): void {
   useEditors.setState({ documents: documents.filter(({ id }) => id !== editor) });
 }
 
-/** The text that is open in a host's terminal: the newest one, if jobs have opened several. */
+/** Returns the document that is open in a host's terminal; the newest if background jobs have opened several. */
 export function useEditorOf(host: string | null): EditorDocument | null {
   return useEditors(({ documents }) => documents.findLast((document) => document.host === host) ?? null);
 }
 
-/** Null: it is not open any more. */
+/** Sends a request to the editor's program. Resolves to null if the document is no longer open. */
 export async function askEditor<Ask extends EditorQuestion['ask']>(
   editor: number,
   question: Extract<EditorQuestion, { ask: Ask }>,
@@ -56,7 +56,7 @@ export async function askEditor<Ask extends EditorQuestion['ask']>(
   return answer as Extract<EditorAnswer, { ask: Ask }> | null;
 }
 
-/** The program goes on, and ends with this status. */
+/** Closes the document; its program exits with this status. */
 export function closeEditor(editor: number, exit: number): void {
   forget(editor);
   send({ type: 'editor-close', editor, exit });

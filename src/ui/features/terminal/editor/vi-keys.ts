@@ -1,11 +1,11 @@
-/** vi's keys, and its commands that write and leave. */
+/** Adds vi's keys, and its commands to write and quit. */
 
 import type { Extension } from '@codemirror/state';
 import { type EditorView, ViewPlugin } from '@codemirror/view';
 import { type CodeMirror, Vim, vim } from '@replit/codemirror-vim';
 import type { EditorActions } from './code-editor.ts';
 
-/** vi's commands are the library's for all editors; each finds its own pane here. */
+/** The library's ex commands are global, so each looks up the pane of its editor here. */
 const panes = new WeakMap<EditorView, EditorActions>();
 
 export function viKeys(actions: EditorActions): Extension {

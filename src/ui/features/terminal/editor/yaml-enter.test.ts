@@ -13,6 +13,6 @@ it.each([
   ['      - options:', 10],
   ['    command: |', 6],
   ['      ', 6],
-])('after "%s" column %i', (before, column) => {
+])('after "%s" the next line starts at column %i', (before, column) => {
   expect(nextIndent(before)).toBe(column);
 });

@@ -1,14 +1,14 @@
-/** Enter in YAML: the next line begins where its content would. */
+/** Indents the new line when Enter is pressed in YAML. */
 import { EditorSelection } from '@codemirror/state';
 import type { Command } from '@codemirror/view';
 
-/** Column of the line after one that has this before the cursor. */
+/** Returns the indentation of the next line, given the text before the cursor. */
 export function nextIndent(before: string): number {
   const [, spaces = '', dashes = '', rest = ''] = /^(\s*)((?:- +)*)(.*)$/.exec(before) ?? [];
   if (rest === '') return spaces.length;
   const opensBlock = /:\s*(?:[|>][-+\d]*)?\s*(?:#.*)?$/.test(rest) && !/^["'].*[^"']:$/.test(rest);
   const isKey = /^[^\s"'[{#][^:]*:(?:\s|$)/.test(rest);
-  // A plain item of a list is followed by another one; a key of an item by the item's next key.
+  // A scalar list item is followed by another item; a key inside an item is followed by the item's next key.
   const column = isKey ? spaces.length + dashes.length : spaces.length;
   return column + (opensBlock ? 2 : 0);
 }

@@ -26,7 +26,7 @@ import type { PointerBinding } from './pointer.ts';
 import type { Scene } from './scene/layout.ts';
 import { withPreview } from './scene/with-preview.ts';
 
-/** The mini-map loads after the first picture. */
+/** The mini-map loads after the first paint. */
 const MiniMap = lazyWithRetry(() => import('./mini-map.tsx'));
 
 export default function ClusterMap(): JSX.Element {

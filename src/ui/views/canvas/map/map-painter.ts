@@ -88,12 +88,12 @@ export class MapPainter {
   #density = 1;
   #frame: Frame | null = null;
   #scene: Scene | null = null;
-  /** The scene that is on the lower canvas; null = paint all. */
+  /** The scene on the lower canvas; null forces a full repaint. */
   #painted: Scene | null = null;
   #needsLayout = true;
   #needsMoving = true;
   #nextTimerAt = Number.POSITIVE_INFINITY;
-  /** Wall time of the last paint of what moves. */
+  /** The wall time at which the upper canvas was last painted. */
   #movedAt = 0;
   #request = 0;
   #alarm: ReturnType<typeof setTimeout> | undefined;
@@ -108,7 +108,8 @@ export class MapPainter {
     this.#lower = lower;
     this.#upper = upper;
     this.#lowerCtx = lower.getContext('2d')!;
-    // Its frames go to the screen without a frame of the whole page: a third of the main thread's time without a GPU.
+    // A desynchronised canvas reaches the screen without a frame of the whole page, which takes a third of the main
+    // thread's time without a GPU.
     this.#upperCtx = upper.getContext('2d', { desynchronized: true })!;
     this.#virtualNow = virtualNow;
     this.#onScene = onScene;
@@ -192,7 +193,7 @@ export class MapPainter {
     this.#restAt = isLarge ? performance.now() + REST_MS : 0;
     this.#view = view;
     this.#painted = null;
-    // Zoomed in, what was elsewhere may be seen now.
+    // While zoomed in, panning can reveal nodes that are not laid out yet.
     this.#needsLayout = true;
     this.#refreshFrame();
     this.#needsMoving = true;
@@ -322,7 +323,7 @@ export class MapPainter {
     if (!scene || this.#painted === scene) return 0;
     const before = this.#painted;
     const count = paintCluster(this.#lowerCtx, scene, frame, before);
-    // Timers stand beside names, rings around squares: where those are new, so is what moves.
+    // Timers and selection rings are positioned by the nodes, so they are repainted with them.
     if (count > 0) this.#needsMoving = true;
     this.#painted = scene;
     return count;

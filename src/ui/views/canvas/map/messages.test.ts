@@ -23,7 +23,7 @@ describe('shapes of messages', () => {
     expect(shapeOf({ kind })).toMatchObject({ form, filled });
   });
 
-  it('counts entries on the envelope and answers on the half-disc', () => {
+  it('shows the entry count on an envelope and the result on a half-disc', () => {
     expect(shapeOf({ kind: 'raft.append', note: '3 entries' }).text).toBe('3');
     expect(shapeOf({ kind: 'raft.vote-reply', ok: true }).answer).toBe('yes');
     expect(shapeOf({ kind: 'raft.vote-reply', ok: false }).answer).toBe('no');
@@ -53,20 +53,20 @@ describe('a flight', () => {
     expect(flightState(flight, 2_000_000, 5000 + STREAK_MS, 1).phase).toBe('over');
   });
 
-  it('is followed when time is slow enough, and stands while time stands', () => {
+  it('moves along its route when time is slow enough, and stops when time is paused', () => {
     const flight = flightOf(1_000_000, 1_000_500);
     expect(flightState(flight, 1_000_250, 99_999, 0.001)).toMatchObject({ phase: 'flying', share: 0.5 });
     expect(flightState(flight, 1_000_250, 99_999, 0)).toMatchObject({ phase: 'flying', share: 0.5 });
   });
 
-  it('lost on the way leaves a ghost there for a virtual second', () => {
+  it('that is lost leaves a mark for one virtual second', () => {
     const flight = flightOf(1_000_000, 2_000_000, { dropped: { at: 1_250_000, reason: 'cable cut' } });
     expect(flightState(flight, 1_200_000, 0, 1).phase).toBe('flying');
     expect(flightState(flight, 1_750_000, 0, 1)).toMatchObject({ phase: 'lost', share: 0.25, strength: 1 });
     expect(flightState(flight, 1_250_000 + LOST_MICROS, 0, 1).phase).toBe('over');
   });
 
-  it('is kept until it is over, though the picture has it no more, and does not begin again', () => {
+  it('is kept until it ends even if the snapshot drops it, and does not restart', () => {
     const flights = new Flights();
     const message = messageOf('raft.append', 'node1', 'node2', 0, 1_000_000, {
       dropped: { at: 500_000, reason: 'loss' },
@@ -79,7 +79,7 @@ describe('a flight', () => {
     expect(flights.live.size).toBe(0);
   });
 
-  it('follows another of its kind on the same lane: one is drawn, and where they come fast it stays lit', () => {
+  it('merges with others of its kind on the same lane into one steady streak', () => {
     const flights = new Flights();
     const beat = (at: number) => messageOf('raft.heartbeat', 'node1', 'node2', at, at + 300);
     const strengths = [];
@@ -95,7 +95,7 @@ describe('a flight', () => {
     expect(flights.sweep(20_000_000_000, 5000, 10)).toBe(false);
   });
 
-  it('of which thousands come at once leaves a bounded number', () => {
+  it('is sampled when thousands arrive at once', () => {
     const flights = new Flights();
     const many = Array.from({ length: 5000 }, (_, id) => ({
       ...messageOf('raft.heartbeat', `node${id % 70}`, `node${id % 90}x`, 0, 300),
@@ -133,7 +133,7 @@ describe('routes', () => {
     }
   });
 
-  it('cover no machine, and arcs stay on the stage', () => {
+  it('cover no node, and arcs stay on the map', () => {
     const boxes = [left, right, near, far, stop(100, 300, 2, false)].map(({ box }) => box);
     for (const route of [
       routeBetween(left, right, room),
@@ -147,7 +147,7 @@ describe('routes', () => {
     }
   });
 
-  it('are gone evenly', () => {
+  it('are travelled at constant speed', () => {
     const route = measured([
       { x: 0, y: 0 },
       { x: 30, y: 0 },

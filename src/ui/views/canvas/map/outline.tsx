@@ -19,13 +19,13 @@ interface OutlineProps {
   onFocusRef(ref: ObjectRef | null): void;
 }
 
-/** A line of the tree as it stands now. */
+/** One visible line of the tree. */
 interface Line {
   ref: ObjectRef;
   parent: ObjectRef | null;
   level: 1 | 2 | 3;
   label: string;
-  /** null = cannot be opened. */
+  /** Null if the line has no children. */
   expanded: boolean | null;
   position: number;
   of: number;
@@ -136,7 +136,7 @@ interface LineProps {
   onFocus(ref: ObjectRef): void;
 }
 
-/** Rendered again only when its words or its place changed. */
+/** Renders again only when its text or position changes. */
 const OutlineLine = memo(
   function OutlineLine({
     itemRef,
@@ -183,7 +183,7 @@ const OutlineLine = memo(
     a.itemRef === b.itemRef,
 );
 
-/** The tree from top to bottom, closed branches left out. `missing`: what a lesson's step still lacks. */
+/** Returns the visible lines from top to bottom. `missing` lists the unmet goals of a lesson step. */
 export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>, missing: readonly UnmetGoal[] = []): Line[] {
   const lines: Line[] = [];
   const waiting = scene.tray;

@@ -42,7 +42,7 @@ describe('cutsOf', () => {
     ],
   ])('%s', (_, links, expected) => {
     const lines = told(links);
-    // One island is no news.
+    // A single partition is the normal case.
     expect(lines.filter((line) => line !== `A ${names.join('+')}`)).toEqual(expected);
   });
 });

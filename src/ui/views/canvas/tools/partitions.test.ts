@@ -31,7 +31,7 @@ const around =
 const described = (snapshot: Snapshot, also?: AlsoCut) =>
   partitionsOf(snapshot, also).map(({ letter, machines, verdict }) => `${letter} ${machines.join('+')}: ${verdict}`);
 
-describe('islands', () => {
+describe('partitions', () => {
   it('are one while nothing is cut', () => {
     expect(described(world())).toEqual(['A node1+node2+node3+node4+node5+node6: 5 of 5 managers: keeps leader node1']);
   });
@@ -56,7 +56,7 @@ describe('islands', () => {
     expect(described(world({ links: both }))[0]).toBe('A node1: 1 of 5 managers: no quorum');
   });
 
-  it('hold together over one machine that reaches both', () => {
+  it('are joined by a node that reaches both sides', () => {
     const links = [cut('node1', 'node2'), cut('node2', 'node1')];
     expect(partitionsOf(world({ links }))).toHaveLength(1);
   });

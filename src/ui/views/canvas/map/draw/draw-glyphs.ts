@@ -1,7 +1,7 @@
 /** Draws the map's small icons: crown, cross, barred circle, tick, question mark, power and scissors. */
 import type { AnyContext2D, Context2D } from './map-style.ts';
 
-/** A cross with a rim of the ground's colour, so that it can lie over an edge. */
+/** Draws a cross with a halo in the background colour, so that it can overlap an edge. */
 export function drawCross(
   ctx: AnyContext2D,
   x: number,

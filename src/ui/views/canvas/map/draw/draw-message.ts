@@ -61,12 +61,12 @@ export class ShapeStore {
 
 interface Bitmap {
   image: ImageBitmap;
-  /** From its corner to the shape's middle. */
+  /** The distance from the bitmap's corner to the shape's centre. */
   half: number;
   side: number;
 }
 
-/** Paints a shape around the origin, with a rim of the ground's colour that keeps it apart from lines. */
+/** Paints a shape around the origin, with a halo in the background colour that separates it from lines. */
 function paintShape(
   ctx: AnyContext2D,
   shape: MessageShape,
@@ -223,7 +223,7 @@ function centred(ctx: AnyContext2D, text: string, size: number, color: string, y
   ctx.fillText(text, 0, y + size * 0.35);
 }
 
-/** Traces a lane, from `from` to `to` (shares of the way). */
+/** Traces the part of a route between the fractions `from` and `to`. */
 export function traceRoute(ctx: Context2D, route: Route, from = 0, to = 1): void {
   const [low, high] = [from * route.total, to * route.total];
   let drawing = false;
@@ -300,12 +300,12 @@ export function drawFlight(
   ctx.globalAlpha = 1;
 }
 
-/** To the left of the direction of travel, so that the numbers of both directions stand apart. */
+/** Returns a point left of the direction of travel, so that the numbers of the two directions do not overlap. */
 function besideLane({ x, y, angle }: Point & { angle: number }): Point {
   return { x: x + Math.sin(angle) * 7, y: y - Math.cos(angle) * 7 };
 }
 
-/** Three numbered places on the way; the message stands at one of them. */
+/** Draws three numbered positions along the route, with the message at one of them. */
 function drawSteps(
   ctx: Context2D,
   look: MapStyle,

@@ -105,7 +105,7 @@ function drawOutline(
   else if (info.role === null) stroke(ctx, palette.line2, 1, [2, 3]);
   else stroke(ctx, palette.nodeEdge, small ? 1 : 1.5, []);
   if (info.leads && !small) {
-    // In a tight node the second line goes outside.
+    // In a small node the second line is drawn outside.
     const roomy = mark.level === 'card' && w >= 160;
     tracePath(ctx, mark, x, y, w, h, roomy ? 5.5 : -2.75);
     stroke(ctx, palette.t1, 1, []);
@@ -121,7 +121,7 @@ function stroke(ctx: Context2D, color: string, width: number, dash: number[]): v
   ctx.setLineDash([]);
 }
 
-/** Text and squares stand on plain ground, the hatch only around them. */
+/** Clears the hatching behind text and task squares. */
 function clearWithin(
   ctx: Context2D,
   mark: MachineMark,

@@ -5,7 +5,7 @@
 import { type StorageMark, signWidth } from '../scene/node-storage.ts';
 import { type Context2D, drawText, type MapStyle } from './map-style.ts';
 
-/** Draws one with the machine's upper left corner at `x`, `y`. */
+/** Draws one item for the node whose upper left corner is at `x`, `y`. */
 export function drawStorageItem(
   ctx: Context2D,
   { item, text, size, at }: StorageMark,

@@ -248,7 +248,7 @@ function drawEnd(ctx: Context2D, mark: TaskMark, x: number, y: number, side: num
   }
 }
 
-/** Words under squares; a bracket ties several squares to one text. */
+/** Draws the state text under task squares. A bracket joins squares that share one text. */
 export function drawWords(ctx: Context2D, words: TaskWords, x: number, y: number, size: number, look: MapStyle): void {
   if (words.bracket > 0) {
     const line = Math.round(y + words.y - size - 1) + 0.5;

@@ -43,7 +43,7 @@ export function drawTimer(ctx: Context2D, arcs: TimerArcs, x: number, y: number,
   ctx.stroke();
 }
 
-/** In a small ring the marks run together to one arc. */
+/** In a small ring the marks merge into one arc. */
 function joined(marks: [number, number][], large: boolean): [number, number][] {
   if (large || marks.length === 0) return marks;
   return [[marks[0]![0], marks.at(-1)![1]]];

@@ -7,15 +7,15 @@ import { currentPalette, fontMono, fontUi, type Palette, type Theme } from '../.
 import type { Measure } from '../scene/layout.ts';
 
 export type Context2D = CanvasRenderingContext2D;
-/** What a bitmap that is made beforehand is painted with. */
+/** A context of the page's canvas, or of an offscreen one for prerendered bitmaps. */
 export type AnyContext2D = Context2D | OffscreenCanvasRenderingContext2D;
 
 /** The colours of a message's shape. */
 export interface ShapeInk {
   fill: string;
-  /** On the fill. */
+  /** The colour of text and details on the fill. */
   on: string;
-  /** Outline that keeps a pale hue apart from light ground. */
+  /** An outline that separates a pale hue from a light background. */
   edge?: string;
 }
 
@@ -24,7 +24,7 @@ export interface MapStyle {
   palette: Palette;
   service(hueIndex: number): Identity;
   term(term: number): Identity;
-  /** The same object for the same term; null = plain ink. */
+  /** Returns the same object for the same term; null gives the neutral colours. */
   ink(term: number | null): ShapeInk;
   /** The diagonal hatch of a dead node. */
   hatch: CanvasPattern | string;
@@ -92,7 +92,7 @@ export interface TextStyle {
   color: string;
   align?: CanvasTextAlign;
   family?: Family;
-  /** Colour of a rim that keeps the text apart from what is under it. */
+  /** The colour of a halo that separates the text from its background. */
   halo?: string;
 }
 
@@ -115,7 +115,9 @@ export function drawText(ctx: Context2D, text: string, x: number, y: number, sty
   ctx.fillText(text, x, y);
 }
 
-/** Setting the font costs more than looking up which is set. Cleared when a canvas is resized or restored. */
+/**
+ * Caches each context's font, because setting it is slow. The entry is cleared when a canvas is resized or restored.
+ */
 const lastFont = new WeakMap<Context2D, string>();
 
 /** After `restore()` or a resize the canvas has another font than we last set. */
@@ -123,7 +125,7 @@ export function forgetFont(ctx: Context2D): void {
   lastFont.delete(ctx);
 }
 
-/** Measures text with a canvas of its own; widths grow evenly with size, so one width per text and weight is kept. */
+/** Measures text on a canvas of its own. Width is proportional to size, so one width is cached per text and weight. */
 export function createMeasure(): { measure: Measure; forget(): void } {
   const ctx = document.createElement('canvas').getContext('2d');
   const known = new Map<string, number>();

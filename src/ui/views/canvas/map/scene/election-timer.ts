@@ -1,14 +1,15 @@
 /**
- * The election timer as angles: the fixed part of the timeout is half a ring of ten marks (18 degrees per second at SwarmKit's ten
- * seconds), the random part a paler tail of up to the other half. Time gone leaves the ring bare, clockwise from the top.
+ * Converts the election timer to arcs. The fixed part of the timeout is half a ring of ten marks (18 degrees per second
+ * at SwarmKit's ten seconds), and the random part is a paler tail of up to the other half. The ring empties clockwise
+ * from the top.
  */
 import type { Micros } from '../../../../../protocol/events.ts';
 import type { RaftView } from '../../../../../protocol/snapshot.ts';
 
 export interface TimerArcs {
-  /** Fixed part that is left, as up to ten [from, to] in radians, clockwise from the top. */
+  /** The remaining fixed part, as up to ten [from, to] pairs in radians, clockwise from the top. */
   marks: [number, number][];
-  /** Random part that is left. */
+  /** The remaining random part. */
   tail: [number, number] | null;
   /** Where the timer ends. */
   end: number;
@@ -19,7 +20,7 @@ export interface TimerArcs {
 /** Marks of the fixed part. */
 export const TIMER_MARKS = 10;
 
-/** The arcs at virtual time `now`; null when no timer runs (a leader waits for nothing). */
+/** Returns the arcs at virtual time `now`, or null if no timer runs, as on a leader. */
 export function timerArcs(raft: RaftView, now: Micros): TimerArcs | null {
   if (raft.role === 'leader' || raft.electionTimeout <= 0 || raft.electionTimeoutBase <= 0) return null;
   const total = raft.electionTimeout;

@@ -16,21 +16,21 @@ const SHORT_MS = 120;
 export const STREAK_MS = 220;
 /** Streaks that follow each other within this time on one lane are merged. */
 export const STEADY_MS = 450;
-/** Enough to show that much is going on; more would only be noise. */
+/** Enough streaks to show heavy traffic; more would only be noise. */
 const MAX_STREAKS = 80;
-/** Messages that can be followed are drawn whatever their number, within reason. */
+/** The limit for messages that are slow enough to follow. */
 const MAX_FLIGHTS = 1000;
 
 export interface Flight {
   message: MessageView;
   shape: MessageShape;
-  /** Wall time (ms) at which the page first had it; of one that stays lit, the last of its kind. */
+  /** The wall time (ms) at which the page first saw it; for a merged streak, that of its latest message. */
   seenAt: number;
-  /** Stays lit: another one of its kind came before it had faded. */
+  /** It is a merged streak: another of its kind arrived before it had faded. */
   steady: boolean;
 }
 
-/** What to draw of a flight at this moment. */
+/** How a flight is drawn at one moment. */
 export type FlightState =
   | { phase: 'waiting' }
   | { phase: 'flying'; share: number; pale: number }
@@ -48,7 +48,7 @@ export function flightState(flight: Flight, now: Micros, wall: number, rate: num
   if (dropped && (now >= dropped.at || fleeting)) {
     const share = shareAt(message, dropped.at);
     const age = (now - dropped.at) / LOST_MICROS;
-    // Ink at first, gone in the last third.
+    // It is opaque at first, and fades during the last third.
     const strength = fleeting ? streakOpacity(flight, wall) : Math.min(1, (1 - age) * 3);
     return strength > 0 ? { phase: 'lost', share, strength } : { phase: 'over' };
   }
@@ -80,7 +80,7 @@ function shareAt({ departs, arrives }: MessageView, at: Micros): number {
 export class Flights {
   readonly live = new Map<number, Flight>();
   #finished = new Set<number>();
-  /** The fleeting ones by lane and kind. */
+  /** The streaks, by lane and kind. */
   #streaks = new Map<string, Flight>();
 
   /** Adds the new messages of a snapshot. Known ones stay until they have ended. */
@@ -116,7 +116,7 @@ export class Flights {
     this.live.set(message.id, flight);
   }
 
-  /** Removes what is over. Returns whether anything is left to be drawn. */
+  /** Removes finished flights. Returns true if any are left to draw. */
   sweep(now: Micros, wall: number, rate: number): boolean {
     for (const [id, flight] of this.live) {
       if (flightState(flight, now, wall, rate).phase !== 'over') continue;

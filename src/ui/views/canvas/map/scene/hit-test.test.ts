@@ -5,7 +5,7 @@ import { layoutScene } from './layout.ts';
 
 const measure = (text: string, size: number) => text.length * size * 0.54;
 
-describe('what lies under the pointer', () => {
+describe('hit testing', () => {
   const index = indexTargets([
     { ref: 'machine:a', box: { x: 0, y: 0, w: 300, h: 150 } },
     { ref: 'task:1', box: { x: 20, y: 50, w: 48, h: 48 } },
@@ -24,12 +24,12 @@ describe('what lies under the pointer', () => {
     [350, 60, null],
   ])('at %d, %d: %s', (x, y, ref) => expect(index.at(x, y)?.ref ?? null).toBe(ref));
 
-  it('small things are wider for a finger, the nearest first', () => {
+  it('enlarges small targets for touch, and prefers the nearest', () => {
     expect(index.at(71, 60, 8)?.ref).toBe('task:1');
     expect(index.at(74, 60, 8)?.ref).toBe('task:2');
   });
 
-  it('finds containers that belong to no task, of a machine with many of them, too', () => {
+  it('finds standalone containers, even on a node with many', () => {
     for (const count of [3, 80]) {
       const snapshot = withContainers(
         situations.steady!(),

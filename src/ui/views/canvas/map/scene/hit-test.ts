@@ -34,14 +34,14 @@ export function indexTargets(targets: readonly Target[]): HitIndex {
   };
 }
 
-/** Larger things are few and are looked at one by one. */
+/** Larger targets are few, so they are searched linearly. */
 const SMALL = 200;
 
 function holds(box: Box, x: number, y: number, slack: number): boolean {
   return x >= box.x - slack && x < box.x + box.w + slack && y >= box.y - slack && y < box.y + box.h + slack;
 }
 
-/** Of the small boxes that hold the point, the smallest; of equal ones that with the nearest centre. */
+/** Returns the smallest box that contains the point; among equals, the one with the nearest centre. */
 function nearestHolding(tree: Quadtree<Target>, x: number, y: number, slack: number): Target | null {
   const reach = SMALL / 2 + slack;
   let best: Target | null = null;

@@ -14,7 +14,7 @@ import { type LayoutOptions, layoutScene, type Scene } from './layout.ts';
 import { GROUP_ABOVE, gridFor } from './node-layout.ts';
 import { isStandalone } from './standalone-containers.ts';
 
-/** About as wide as the page's typeface. */
+/** Approximates the width of the page's font. */
 const measure = (text: string, size: number) => text.length * size * 0.54;
 const desktop: LayoutOptions = { width: 1056, height: 392, zoom: 1, measure };
 const phone: LayoutOptions = { width: 390, height: 340, zoom: 1, measure };
@@ -33,7 +33,7 @@ const within = (inner: Box, outer: Box) =>
   inner.x + inner.w <= outer.x + outer.w + 0.5 &&
   inner.y + inner.h <= outer.y + outer.h + 0.5;
 
-describe('places', () => {
+describe('node positions', () => {
   const sizes = [
     [1, 0],
     [1, 2],
@@ -70,7 +70,7 @@ describe('places', () => {
     }
   });
 
-  it('puts managers in the rows above all others, in the order in which the machines were made', () => {
+  it('puts managers in the top rows, in order of creation', () => {
     const scene = sceneOf('ten');
     const [managers, workers] = [scene.positions.rows[0]!, scene.positions.rows.slice(1)];
     expect(managers).toMatchObject({ role: 'manager', names: ['node1', 'node2', 'node3', 'node4', 'node5'] });
@@ -78,7 +78,7 @@ describe('places', () => {
     expect(workers.every((row) => row.y > managers.y + managers.h)).toBe(true);
   });
 
-  it('keeps every place when machines die, restart or drain, and when tasks come and go', () => {
+  it('keeps every position when nodes die, restart or drain, and when tasks come and go', () => {
     const snapshot = situations.steady!();
     const scene = layoutScene(snapshot, desktop, snapshot.now, null);
     const off = withNode(withMachine(snapshot, 'node6', { power: false, downSince: 0 }), 'node6', { state: 'down' });
@@ -94,7 +94,7 @@ describe('places', () => {
   });
 });
 
-describe('the inside of a machine', () => {
+describe('the inside of a node', () => {
   it.each([
     ['steady', 'card', ['1', 'web']],
     ['big', 'cell', []],
@@ -106,7 +106,7 @@ describe('the inside of a machine', () => {
   });
 
   it.each(['steady', 'node-down', 'drain', 'big', 'many', 'huge'])(
-    '%s: squares keep to their machine and apart',
+    '%s: squares stay inside their node and do not overlap',
     (name) => {
       for (const options of [desktop, phone]) {
         for (const mark of sceneOf(name, options).machines.slice(0, 60)) {
@@ -124,7 +124,7 @@ describe('the inside of a machine', () => {
     expect(tasks.map((task) => `${task.serviceName}.${task.slot}`)).toEqual(['web.1', 'web.8', 'api.6', 'thumb.3']);
   });
 
-  it('takes monogram and slot where the name is long, and no text where none could be read', () => {
+  it('uses monogram and slot for a long name, and no text where it would be unreadable', () => {
     const snapshot = steadySwarm({
       managers: 1,
       workers: 1,
@@ -147,7 +147,7 @@ describe('the inside of a machine', () => {
     ]);
   });
 
-  it('has words and a bracket for neighbours that wait for the same', () => {
+  it('gives neighbours in the same state one text and a bracket', () => {
     const snapshot = situations.steady!();
     const tasks = snapshot.tasks.map((task) =>
       task.machine === 'node5' ? { ...task, desiredState: 'shutdown' as const } : task,
@@ -169,8 +169,8 @@ describe('the inside of a machine', () => {
   });
 });
 
-describe('what changes', () => {
-  it('leaves a machine the same object while nothing visible in it changed', () => {
+describe('incremental layout', () => {
+  it("reuses a node's mark while nothing visible in it changes", () => {
     const snapshot = withContainers(situations.steady!(), 'node1', [{ name: 'lone' }]);
     const before = layoutScene(snapshot, desktop, snapshot.now, null);
     const beat = withMachine(snapshot, 'node1', {
@@ -193,7 +193,7 @@ describe('what changes', () => {
     ['ended tick ', { state: 'exited' }],
     ['ended stopped ', { state: 'exited', exitCode: 137 }],
     ['ended cross exit 1', { state: 'exited', exitCode: 1 }],
-  ])('shows a container that belongs to no task after the tasks: %s', (shown, change) => {
+  ])('shows standalone containers after the tasks: %s', (shown, change) => {
     const snapshot = situations.steady!();
     const before = layoutScene(withContainers(snapshot, 'node1', [{}]), desktop, snapshot.now, null);
     const changed = withContainers(snapshot, 'node1', [{ ...change, name: 'lone' }]);
@@ -202,7 +202,7 @@ describe('what changes', () => {
     expect(`${mark.look.kind} ${mark.look.glyph} ${mark.look.words.at(0) ?? ''}`).toBe(shown);
   });
 
-  it('says when the next ghost goes, and it is gone then', () => {
+  it('reports when the next ended task expires, and drops it then', () => {
     const snapshot = situations['node-down']!();
     const scene = layoutScene(snapshot, desktop, snapshot.now, null);
     const names = (one: Scene) => tasksOn(one, 'node7').map((task) => `${task.serviceName}.${task.slot} ${task.state}`);
@@ -213,7 +213,7 @@ describe('what changes', () => {
 });
 
 describe('the tray', () => {
-  it('holds what has no machine yet, beside the leader', () => {
+  it('shows unassigned tasks beside the leader', () => {
     const scene = sceneOf('node-down');
     expect(scene.tray).toMatchObject({ total: 1, more: 0 });
     expect(scene.tray!.tasks[0]!.task).toMatchObject({ serviceName: 'api', state: 'pending' });

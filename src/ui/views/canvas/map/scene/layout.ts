@@ -1,5 +1,5 @@
 /**
- * Lays out the map for a snapshot: `places.ts` positions the nodes, `inside.ts` fills each, and the tray is added here. A node in which
+ * Lays out the map for a snapshot: `node-positions.ts` positions the nodes, `node-layout.ts` fills each, and the tray is added here. A node in which
  * nothing visible has changed keeps its object from the previous scene.
  */
 import type { Micros } from '../../../../../protocol/events.ts';
@@ -21,7 +21,7 @@ const BOTTOM_MARGIN = 10;
 export interface LayoutOptions {
   width: number;
   height: number;
-  /** Zoom: 1 shows the whole world. */
+  /** At zoom 1 the whole map is visible. */
   zoom: number;
   /** The visible part of the map; nodes outside it are not laid out for this zoom. Absent if all of it is visible. */
   seen?: Box;
@@ -35,16 +35,16 @@ export interface Scene {
   byName: Map<string, MachineMark>;
   tray: TrayMark | null;
   services: Map<string, ServiceMark>;
-  /** Next virtual time at which a ghost goes, or null. */
+  /** The next virtual time at which an ended task disappears, or null. */
   nextExpiry: Micros | null;
   grouped: GroupedTasks;
-  /** Rows this scene was made of, to see what changed. */
+  /** The snapshot that this scene was made from, for detecting changes. */
   from: Snapshot;
 }
 
 /**
- * The scene of a snapshot at virtual time `now`. `before`: the last one, or null; what did not change is taken from there. `whole`: the last
- * one at zoom 1, to come back to.
+ * Lays out a snapshot at virtual time `now`. Unchanged parts are reused from `before`, the previous scene, or from
+ * `whole`, the last scene at zoom 1.
  */
 export function layoutScene(
   snapshot: Snapshot,
@@ -144,7 +144,7 @@ function infoOf(machine: MachineView, node: NodeView | undefined): NodeInfo {
   return info;
 }
 
-/** Rows of tasks by machine; a machine of whose rows none has changed keeps its list. */
+/** The task rows by node. A node whose rows are unchanged keeps the same list. */
 interface GroupedTasks {
   on: ReadonlyMap<string, readonly TaskView[]>;
   waiting: readonly TaskView[];
@@ -178,7 +178,7 @@ function groupTasks(
   return { on: new Map(kept), waiting };
 }
 
-/** Rows that have been replaced on the machine on which they were; null when more than that has changed. */
+/** Returns the rows that were replaced without changing their node, or null if anything else has changed. */
 function changesInPlace(tasks: readonly TaskView[], before: readonly TaskView[]): Map<TaskView, TaskView> | null {
   const changes = new Map<TaskView, TaskView>();
   for (let index = 0; index < tasks.length; index++) {
@@ -223,7 +223,7 @@ function nodesByMachine(snapshot: Snapshot): Map<string, NodeView> {
   return byName;
 }
 
-/** Marks of the services; the same map as before while the services are the same rows. */
+/** Returns the services' marks, reusing the previous map while the service rows are unchanged. */
 function marksOf(snapshot: Snapshot, before: Scene | null): Map<string, ServiceMark> {
   if (before !== null && sameIdentities(before.from.services, snapshot.services)) return before.services;
   const monograms = monogramsOf(snapshot.services);
@@ -301,10 +301,10 @@ function layTray(
   const isLast = row.names.at(-1) === home.name && row.names.length > 1;
   const gap = positions.managerGap * zoom;
   const slope = home.point;
-  // Between two hexagons the gap widens towards the foot: there the squares stand, one over the other.
+  // The gap between two hexagons widens towards the bottom, so the squares are stacked there.
   const pitch = side + 4;
   const room = gap + 2 * slope * 0.7;
-  // On a phone only the very foot of the gap is wide enough.
+  // On a phone only the very bottom of the gap is wide enough.
   const high = home.box.h * zoom * (room < side + 12 ? 0.2 : 0.42);
   const shown = Math.max(1, Math.min(waiting.length, Math.floor(high / pitch)));
   const centreX = (isLast ? home.box.x - gap / zoom / 2 : home.box.x + home.box.w + gap / zoom / 2) * zoom;

@@ -16,7 +16,10 @@ export function monogramsOf(services: readonly Pick<ServiceView, 'id' | 'name' |
   return monograms;
 }
 
-/** First letter; first letter with each later one; first letter with a letter of the alphabet. A stack's name says nothing of its services. */
+/**
+ * Returns the monograms to try: the first letter, then with each later letter, then with each letter of the alphabet. A
+ * stack prefix is ignored.
+ */
 function candidates(name: string): string[] {
   const own = name.toLowerCase().replace(/^[^_]+_(?=.*[a-z])/, '');
   const letters = own.replace(/[^a-z]/g, '');

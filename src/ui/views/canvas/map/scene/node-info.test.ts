@@ -98,12 +98,12 @@ describe('a task', () => {
   it.each([
     ['exited', 'dark'],
     ['running', 'running'],
-  ] as const)('whose container is %s under a daemon that has no manager to tell is %s', (state, kind) => {
+  ] as const)('whose container is %s on a node that cannot report to a manager is %s', (state, kind) => {
     const containers = [{ taskId: task('running').id, state } as MachineView['containers'][number]];
     expect(taskLook(task('running'), { ...worker, containers }, node, null).kind).toBe(kind);
   });
 
-  it('is dark, not lost, while only its host knows that the power is gone', () => {
+  it('is dark, not lost, until the managers notice that its host is off', () => {
     expect(taskLook(task('running'), { ...worker, power: false }, node, null).kind).toBe('dark');
   });
 
@@ -116,13 +116,13 @@ describe('a task', () => {
     );
   });
 
-  it('leaves a ghost for eight virtual seconds when something took its place', () => {
+  it('stays visible for eight virtual seconds after it is replaced', () => {
     const dead = task('failed', { since: now, successor: 'next' });
     expect(ghostUntil(dead)).toBe(now + 8_000_000);
     expect([isVisible(dead, now + 7_999_999), isVisible(dead, now + 8_000_000)]).toEqual([true, false]);
   });
 
-  it('stays when it ended and nothing took its place', () => {
+  it('stays visible if it ended without a replacement', () => {
     expect(ghostUntil(task('failed', { since: now }))).toBeNull();
     expect(ghostUntil(task('failed', { since: now, desiredState: 'shutdown' }))).toBeNull();
     expect(ghostUntil(task('failed', { since: now, desiredState: 'remove' }))).toBe(now + 8_000_000);

@@ -12,7 +12,7 @@ const WIDEST_COUNTDOWN = t`Down in 00 s`;
 /** The countdown for narrow nodes. */
 export const SHORT_COUNTDOWN = '00 s';
 
-/** Glyph beside the title: state is never told by colour. */
+/** The icon beside the title. State is never shown by colour alone. */
 export type TitleGlyph =
   | 'crown'
   | 'cross'
@@ -22,11 +22,11 @@ export type TitleGlyph =
   | null;
 
 export interface NodeInfo {
-  /** Whether its shape is that of a manager. */
+  /** The role that decides its shape. */
   role: 'manager' | 'worker' | null;
   leads: boolean;
   candidate: boolean;
-  /** The swarm has marked it down: hatch and cross. */
+  /** The managers have marked it Down, so it is hatched and crossed. */
   down: boolean;
   /** The host has power and a running daemon. */
   alive: boolean;
@@ -48,7 +48,7 @@ export interface NodeInfo {
   sentence: string;
 }
 
-/** Reads the facts off the host's row and the node's row. */
+/** Describes a node from the rows of its host and its node object. */
 export function nodeInfo(machine: MachineView, node: NodeView | undefined): NodeInfo {
   const role = machine.role ?? (machine.swarm === 'inactive' ? null : (node?.role ?? null));
   const alive = machine.power && machine.daemon === 'running';
@@ -124,7 +124,7 @@ const swarmWords: Record<MachineView['swarm'], string> = {
   locked: t`locked`,
 };
 
-/** Facts of the host itself. */
+/** Returns the notes about the host itself. */
 function hostNotes(machine: MachineView, down: boolean): string[] {
   const notes: string[] = [];
   if (!machine.power) {

@@ -27,7 +27,7 @@ export interface VisibleTask {
 export interface NodeLayoutInput {
   machine: MachineView;
   info: NodeInfo;
-  /** World pixels. */
+  /** In map pixels. */
   box: Box;
   tasks: VisibleTask[];
 }
@@ -80,7 +80,7 @@ export function layoutNode(
   return mark;
 }
 
-/** What a mark was made of, beside its rows. */
+/** The inputs of each mark other than its rows. */
 const keys = new WeakMap<MachineMark, string>();
 const sources = new WeakMap<MachineMark, VisibleTask[]>();
 
@@ -169,7 +169,7 @@ function layTitle(mark: MachineMark, right: number, y: number, compact: boolean,
   if (title.strong && right - width < headerEnd(mark, measure) + 8) {
     const { timer } = mark;
     dropTerm(mark);
-    // Without room for the word even so, the term stays.
+    // If the title does not fit even then, the term stays.
     if (right - width < headerEnd(mark, measure) + 8) mark.timer = timer;
   }
   const left = headerEnd(mark, measure) + 8;
@@ -193,7 +193,7 @@ function layTitle(mark: MachineMark, right: number, y: number, compact: boolean,
   return title.strong && !(hasGlyph && saysAll) ? [title.text] : [];
 }
 
-/** Where name, timer and term end. */
+/** Returns the x at which the name, timer and term end. */
 function headerEnd(mark: MachineMark, measure: Measure): number {
   if (!mark.timer) return mark.nameEnd;
   const { at, radius, term } = mark.timer;
@@ -230,7 +230,7 @@ function layDot(mark: MachineMark, input: NodeLayoutInput, w: number, h: number,
   layTasks(mark, input.tasks, measure, 12, 2);
 }
 
-/** The whole name if it fits at a readable size; otherwise its number; otherwise nothing (the outline has it). */
+/** Uses the whole name if it fits at a readable size, else its number, else nothing; the outline always has it. */
 function layName(mark: MachineMark, inner: number, measure: Measure): void {
   const name = mark.name;
   for (const size of [mark.nameSize, Math.max(12, mark.nameSize - 3), 12]) {
@@ -339,7 +339,10 @@ interface TaskGrid {
   wordsSize: number;
 }
 
-/** The largest squares that fit: with a line of words under each row if they stay large, without otherwise. */
+/**
+ * Returns the grid with the largest squares that fit. Each row gets a line for state text if the squares stay large
+ * enough.
+ */
 export function gridFor(count: number, w: number, h: number, largest: number, smallest: number): TaskGrid | null {
   const withWords = largest >= 40 ? Math.max(34, largest * 0.72) : Number.POSITIVE_INFINITY;
   const wordsSize = largest >= 40 ? Math.max(12, Math.round((largest / 48) * 13)) : 0;
@@ -361,7 +364,9 @@ export function gridFor(count: number, w: number, h: number, largest: number, sm
   return null;
 }
 
-/** Text of a square: slot over name, or monogram with slot, or nothing where it would not be readable. */
+/**
+ * Returns a square's text: the slot above the name, the monogram with the slot, or nothing if it would be unreadable.
+ */
 export function labelOf(visible: VisibleTask, side: number, measure: Measure): string[] {
   const { task, service } = visible;
   const slot = task.slot > 0 ? String(task.slot) : '';
@@ -373,7 +378,7 @@ export function labelOf(visible: VisibleTask, side: number, measure: Measure): s
   return [];
 }
 
-/** The service alone, where slots cannot be read. */
+/** Returns the service's monogram, for squares too small for a slot. */
 function letterOf({ service }: VisibleTask, side: number): string[] {
   return side >= 13 && service.monogram.length === 1 ? [service.monogram] : [];
 }
@@ -384,10 +389,10 @@ export const nameSizeIn = (side: number): number => side * 0.275;
 export const shortSizeIn = (side: number, text: string): number =>
   Math.max(10, Math.min(side * 0.47, (side * 1.5) / Math.max(2, text.length)));
 
-/** Half of the least room between the words of two squares. */
+/** Half the minimum gap between the texts of two squares. */
 const WORDS_GAP = 3;
 
-/** Words under squares; neighbours in a row that share them get one text. */
+/** Lays out the state text under squares. Neighbours in a row with the same state share one text. */
 function layWords(tasks: TaskMark[], grid: TaskGrid, inner: Box, measure: Measure): TaskWords[] {
   const words: TaskWords[] = [];
   let index = 0;
@@ -402,7 +407,7 @@ function layWords(tasks: TaskMark[], grid: TaskGrid, inner: Box, measure: Measur
       const rowLeft = inner.x;
       const rowRight = inner.x + inner.w;
       const neighbour = (at: number) => (sameRow(at) && tasks[at]!.look.words.length > 0 ? tasks[at]! : null);
-      // Words may reach under a neighbour that has none itself.
+      // A text may extend under a neighbour that has none.
       const leftLimit = neighbour(index - 1)
         ? first.box.x - grid.gap / 2 + WORDS_GAP
         : sameRow(index - 1)
@@ -415,9 +420,9 @@ function layWords(tasks: TaskMark[], grid: TaskGrid, inner: Box, measure: Measur
           : rowRight;
       const middle = (first.box.x + last.box.x + last.box.w) / 2;
       const isGroup = end - index > 1;
-      // Words of one square may lean to the side where there is room.
+      // The text of a single square may shift to the side that has room.
       const room = isGroup ? 2 * Math.min(middle - leftLimit, rightLimit - middle) : rightLimit - leftLimit;
-      // Where tasks have gone is told in one form side by side.
+      // Adjacent texts that name a successor's node all use the same form.
       const isBesideOthers = text.startsWith('→') && (neighbour(index - 1) !== null || neighbour(end) !== null);
       const fitting = first.look.words
         .slice(isBesideOthers ? -1 : 0)
@@ -495,7 +500,7 @@ function groupLabels(byService: Map<ServiceMark, VisibleTask[]>, fits: (text: st
   });
 }
 
-/** Largest pitch at which so many dots fit. */
+/** Returns the largest pitch at which `count` dots fit. */
 function dotPitch(count: number, w: number, h: number, from: number): number {
   for (let pitch = from; pitch > 1; pitch *= 0.94) {
     if (Math.floor(w / pitch) * Math.floor(h / pitch) >= count) return pitch;

@@ -9,11 +9,11 @@ import type { Box } from '../../../../state/geometry.ts';
 export const naturalCard = { manager: { w: 304, h: 150 }, worker: { w: 245, h: 150 } } as const;
 
 export interface NodePositions {
-  /** World pixels, by machine name. */
+  /** In map pixels, by host name. */
   boxes: Map<string, Box>;
   /** Rows from top to bottom, by names. */
   rows: { role: 'manager' | 'worker'; names: string[]; y: number; h: number }[];
-  /** Size of text and squares against the natural one, at zoom 1. */
+  /** The scale of text and squares relative to their natural size, at zoom 1. */
   unit: number;
   /** Free height above the first row, for arcs. */
   arcRoom: number;
@@ -43,7 +43,7 @@ interface Grid {
 /** Below this width the map uses its phone layout. */
 export const COMPACT_WIDTH = 600;
 
-/** Places for the machines; `managers` and `others` in their fixed order. */
+/** Positions the nodes. `managers` and `others` keep their order. */
 export function positionNodes(
   managers: readonly string[],
   others: readonly string[],
@@ -56,7 +56,8 @@ export function positionNodes(
   const grid = bestGrid(managers.length, others.length, inner, room.height - room.bottom, metrics);
   const gaps = gapHeight(grid, metrics);
   const free = Math.max(8, room.height - room.bottom - metrics.arcRoom - gaps);
-  // On a phone the hexagons are narrow, and among hundreds of tiles managers must still be read: so they are higher than the rest.
+  // Managers are taller than the rest: their hexagons are narrow on a phone, and must stay readable among hundreds of
+  // tiles.
   const managerShare = isDense(managers.length + others.length) ? 4 : compact ? 1.2 : 1;
   const shares = grid.managerRows * managerShare + grid.workerRows;
   const rowHeight = Math.min(free / Math.max(1, shares), metrics.maxHeight);
@@ -149,13 +150,13 @@ function gapHeight(grid: Grid, metrics: Spacing): number {
   return managerGaps + workerGaps + corridor;
 }
 
-/** The columns and rows that leave the machines the most room, measured against the natural card. */
+/** Returns the columns and rows that make the nodes largest relative to the natural card. */
 function bestGrid(managers: number, others: number, inner: number, height: number, metrics: Spacing): Grid {
   let best: Grid | null = null;
   for (let managerRows = managers > 0 ? 1 : 0; managerRows <= Math.min(managers, 4); managerRows++) {
     const managerColumns = managerRows > 0 ? Math.ceil(managers / managerRows) : 0;
     if (managerRows > 0 && Math.ceil(managers / managerColumns) !== managerRows) continue;
-    // Managers fill one row, where they talk in arcs, unless they would be too narrow for it.
+    // Managers stay in one row, where their messages can arc, unless that makes them too narrow.
     if (managerRows > 1 && best !== null && isWideEnough(managerColumns, managerRows, managers, inner, metrics))
       continue;
     for (let workerRows = others > 0 ? 1 : 0; workerRows <= others; workerRows++) {
@@ -171,7 +172,7 @@ function bestGrid(managers: number, others: number, inner: number, height: numbe
 
 const NARROWEST_MANAGER = 92;
 
-/** Whether the managers would have had room with one row less. */
+/** Returns true if the managers would fit with one row fewer. */
 function isWideEnough(columns: number, rows: number, managers: number, inner: number, metrics: Spacing): boolean {
   const fewer = Math.max(columns, Math.ceil(managers / (rows - 1)));
   return (inner - metrics.managerGap * (fewer - 1)) / fewer >= NARROWEST_MANAGER;
@@ -187,13 +188,13 @@ function scoreOf(grid: Grid, inner: number, height: number, metrics: Spacing): n
   if (grid.managerRows > 0)
     fits.push(widthOf(grid.managerColumns, metrics.managerGap) / (naturalCard.manager.w * 0.75));
   if (grid.workerRows > 0) fits.push(widthOf(grid.workerColumns, metrics.workerGap) / (naturalCard.worker.w * 0.8));
-  // What counts is the tightest side; area breaks ties, so that a row more than needed is not taken.
+  // The tightest dimension decides. Area breaks ties, so that no unnecessary row is added.
   const tight = Math.min(1, ...fits);
   const area = fits.reduce((product, fit) => product * Math.min(1.2, Math.max(0.01, fit)), 1);
   return tight + 0.05 * area;
 }
 
-/** Distance from one column to the next: machines spread over the row, but not farther apart than `most` allows. */
+/** Returns the column pitch. Nodes spread over the row, but no farther apart than `most` allows. */
 function rowStep(inner: number, columns: number, w: number, gap: number, most: number): number {
   if (columns < 2) return w;
   const spread = (inner - w) / (columns - 1);

@@ -27,8 +27,8 @@ const holder: MachineView = {
   configs: ['site'],
 };
 
-describe('what a machine holds', () => {
-  it('says which volumes are in use, and what was delivered', () => {
+describe("a node's storage", () => {
+  it('lists the volumes in use, and the delivered secrets and configs', () => {
     expect(storageOf(holder).map(storageText)).toEqual([
       'volume data',
       'volume left, not in use',
@@ -38,7 +38,7 @@ describe('what a machine holds', () => {
     ]);
   });
 
-  it('is in the sentence of the outline', () => {
+  it("appears in the outline's description", () => {
     expect(nodeInfo(holder, undefined).sentence).toContain('volume left, not in use');
   });
 

@@ -13,20 +13,22 @@ export interface StorageItem {
   name: string;
   /** Volume: nothing has been written to it. */
   empty: boolean;
-  /** Volume: no running container mounts it. It keeps what is in it. */
+  /** Volume: no running container mounts it. Its data stays. */
   idle: boolean;
 }
 
-/** A sign and a name on the foot line; `at` is the left end of the base line, in screen pixels from the machine's corner. */
+/**
+ * An icon and a name on the bottom line. `at` is the left end of the baseline, in screen pixels from the node's corner.
+ */
 export interface StorageMark {
   item: StorageItem | null;
-  /** The name, or how many more there are. */
+  /** The name, or the number of further items. */
   text: string;
   size: number;
   at: Point;
 }
 
-/** Everything worth a sign: anonymous volumes go with their containers, so they get none. */
+/** Returns the items that get an icon. Anonymous volumes are removed with their containers, so they get none. */
 export function storageOf(machine: MachineView): StorageItem[] {
   const running = new Set(machine.containers.filter(({ state }) => state === 'running').map(({ id }) => id));
   const volumes = (machine.volumes ?? [])
@@ -44,12 +46,12 @@ export function storageOf(machine: MachineView): StorageItem[] {
   return [...volumes, ...held('secret', machine.secrets), ...held('config', machine.configs)];
 }
 
-/** `volume data, not in use`. */
+/** Returns a description such as `volume data, not in use`. */
 export function storageText({ kind, name, empty, idle }: StorageItem): string {
   return [`${kind} ${name}`, empty && t`empty`, idle && t`not in use`].filter(Boolean).join(', ');
 }
 
-/** As many as fit into `width`, the last one ending at `right`; the rest as a number. */
+/** Lays out as many items as fit into `width`, ending at `right`, and counts the rest. */
 export function layoutStorage(
   storage: readonly StorageItem[],
   right: number,
@@ -77,8 +79,8 @@ export function layoutStorage(
   return [];
 }
 
-/** Room for the sign before a name. */
+/** The space for the icon before a name. */
 export const signWidth = (size: number): number => size * 1.15;
 
-/** Between two of them, against the size of the text. */
+/** The gap between two items, relative to the font size. */
 const GAP = 0.8;

@@ -11,7 +11,7 @@ export interface Route {
   total: number;
 }
 
-/** Where a machine is, for routing. */
+/** A node's position, for routing. */
 export interface Stop {
   box: Box;
   /** Number of its row from the top, and whether that is a row of managers. */
@@ -42,7 +42,10 @@ export function routeBetween(from: Stop, to: Stop, room: RouteSpace): Route {
   return straight(from, to, room);
 }
 
-/** An arc over the row: farther machines, higher arcs; the way to the right outside, the way back inside. */
+/**
+ * Returns an arc above the row. It is higher between distant nodes, and the rightward lane runs outside the leftward
+ * one.
+ */
 function arcAbove(from: Stop, to: Stop, room: RouteSpace): Route {
   const right = to.box.x > from.box.x;
   const [left, other] = right ? [from, to] : [to, from];
@@ -60,7 +63,10 @@ function arcAbove(from: Stop, to: Stop, room: RouteSpace): Route {
   return measured(right ? points : points.reverse());
 }
 
-/** From the foot of a manager to the head of a worker; to later rows down the gap left of the worker's column. */
+/**
+ * Returns a route from the bottom of a manager to the top of a worker. It reaches later rows through the gap left of
+ * the worker's column.
+ */
 function throughCorridor(upper: Stop, lower: Stop, corridorY: number, lane: number): Point[] {
   const target = lower.box.x + lower.box.w / 2;
   const towards = Math.max(-0.28, Math.min(0.28, (target - upper.box.x - upper.box.w / 2) / 1200));
@@ -115,7 +121,7 @@ function cubic(a: Point, b: Point, c: Point, d: Point, steps: number): Point[] {
   return points;
 }
 
-/** A way with its lengths, so that motion along it is even. */
+/** Adds cumulative lengths to the points, so that motion along the route has constant speed. */
 export function measured(points: Point[]): Route {
   const lengths = [0];
   for (let index = 1; index < points.length; index++) {

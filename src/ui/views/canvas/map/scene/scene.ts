@@ -33,11 +33,11 @@ export interface TaskMark {
   box: Box;
   /** Lines in the square: slot and name, or monogram with slot, or nothing when it is too small. */
   label: string[];
-  /** When this mark goes away by itself (ghosts). */
+  /** When the mark of an ended task disappears. */
   until: Micros | null;
 }
 
-/** Words under one square or under neighbours that share them; `span` is centred under those. */
+/** The state text under one square, or centred under neighbours that share it. */
 export interface TaskWords {
   text: string;
   x: number;
@@ -63,12 +63,12 @@ export interface MachineMark {
   name: string;
   info: NodeInfo;
   shape: 'hexagon' | 'rounded';
-  /** World pixels. */
+  /** In map pixels. */
   box: Box;
   /** Depth of a hexagon's points in screen pixels. */
   point: number;
   level: Level;
-  /** Size of text and squares against the natural one. */
+  /** The scale of text and squares relative to their natural size. */
   unit: number;
   nameText: string;
   nameSize: number;
@@ -83,20 +83,20 @@ export interface MachineMark {
     at: Point;
   } | null;
   foot: { text: string; size: number; at: Point } | null;
-  /** At the right end of the foot line. */
+  /** At the right end of the bottom line. */
   storage: StorageMark[];
   /** Place of the election timer, if this is a manager. */
   timer: { at: Point; radius: number; term: Point | null } | null;
   tasks: TaskMark[];
   words: TaskWords[];
   groups: TaskGroup[];
-  /** Where tasks may stand, for the hatch of a dead node to leave free. */
+  /** The area for tasks, which the hatching of a dead node leaves free. */
   inner: Box;
 }
 
 /** The pending tasks. They are drawn beside the leader, where the scheduler runs. */
 export interface TrayMark {
-  /** World pixels; squares are in screen pixels from its corner. */
+  /** In map pixels. Its squares are in screen pixels from its corner. */
   box: Box;
   tasks: TaskMark[];
   /** How many more there are than shown. */

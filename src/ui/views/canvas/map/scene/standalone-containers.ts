@@ -13,7 +13,7 @@ import type { EndGlyph, TaskLook } from './task-look.ts';
 /** The fields that a square needs of a standalone container. */
 export interface StandaloneContainer {
   id: string;
-  /** Number among the containers of its Compose service; 0: it is of none. */
+  /** Its number within its Compose service; 0 outside Compose. */
   slot: number;
   machine: string;
   successor: null;
@@ -56,7 +56,7 @@ function visibleOf(container: ContainerView, { name: machine, power }: MachineVi
   };
 }
 
-/** Names longer than this do not fit into a square: they stand under it. */
+/** A longer name does not fit into a square and is shown below it. */
 const LONGEST_INSIDE = 5;
 
 function wordsOf(name: string, state: readonly string[]): string[] {

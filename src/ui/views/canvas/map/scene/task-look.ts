@@ -12,7 +12,7 @@ export const GHOST_MICROS: Micros = 8_000_000;
 
 export type EndGlyph = 'cross' | 'barred' | 'tick' | 'stopped' | 'question';
 
-/** A task as a command would leave it (`preview`). */
+/** A task as a previewed command would leave it. */
 export interface PreviewedTask extends TaskView {
   preview: 'goes' | 'comes';
 }
@@ -23,9 +23,10 @@ function previewOf(task: TaskView): PreviewedTask['preview'] | null {
 
 export interface TaskLook {
   /**
-   * planned: hollow, dashed; working: hollow, solid edge, bar; running: full; lost: dotted, cross, the swarm has given it up;
-   * expected: hollow, finely dashed, it is not there yet;
-   * dark: dotted, its host has no power or its container has ended, but the swarm still counts it; ended: hollow with a glyph.
+   * planned: hollow and dashed. working: hollow with a solid edge and a progress bar. running: filled.
+   * lost: dotted with a cross; the swarm has given it up. expected: hollow and finely dashed; it does not exist yet.
+   * dark: dotted; its host is off or its container has ended, but the swarm still counts it. ended: hollow with an
+   * icon.
    */
   kind: 'planned' | 'working' | 'running' | 'lost' | 'dark' | 'ended' | 'expected';
   glyph: EndGlyph | null;
@@ -35,7 +36,7 @@ export interface TaskLook {
   stillRuns: boolean;
   /** The desired state differs from the current one by more than normal progress. */
   flagged: boolean;
-  /** Words under the square, longest first; the first that fits is drawn. */
+  /** Wordings of the text under the square, longest first. The first that fits is drawn. */
   words: string[];
 }
 
@@ -73,7 +74,7 @@ const glyphOf: Partial<Record<TaskStateName, EndGlyph>> = {
   orphaned: 'question',
 };
 
-/** The task will not change its state any more. */
+/** Returns true for a terminal state. */
 export function hasEnded(state: TaskStateName): boolean {
   return rank[state] >= rank.complete;
 }
@@ -89,8 +90,8 @@ function isLeft({ state, desiredState }: TaskView): boolean {
 }
 
 /**
- * When the mark goes away: null = stays. An ended task that something replaced, or that the swarm wanted to end, is a ghost
- * for eight seconds; one that ended and has no successor is still the present state of its slot.
+ * Returns when the task disappears, or null if it stays. An ended task that was replaced or shut down stays for eight
+ * seconds; one without a successor remains as the current state of its slot.
  */
 export function ghostUntil(task: TaskView): Micros | null {
   if (!hasEnded(task.state)) return null;
@@ -98,13 +99,13 @@ export function ghostUntil(task: TaskView): Micros | null {
   return task.since + GHOST_MICROS;
 }
 
-/** Whether the task is still (or already) to be seen at `now`. */
+/** Returns true if the task is visible at `now`. */
 export function isVisible(task: TaskView, now: Micros): boolean {
   const until = ghostUntil(task);
   return until === null || now < until;
 }
 
-/** Look of a task on its machine. `successorMachine` is where the task stands that took its place. */
+/** Returns how a task is drawn. `successorMachine` is the host of its replacement. */
 export function taskLook(
   task: TaskView,
   machine: MachineView | undefined,
@@ -175,7 +176,7 @@ function arrowWords(machine: string): string[] {
   return short === machine ? [`→ ${machine}`, '→'] : [`→ ${machine}`, `→ ${short}`];
 }
 
-/** Desired against actual, in words. */
+/** Describes how the desired state differs from the current one. */
 function differenceWords(task: TaskView): string[] {
   return [`${task.state} → ${task.desiredState}`, `→ ${task.desiredState}`, '→ ■'];
 }
