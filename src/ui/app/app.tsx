@@ -51,7 +51,7 @@ export function App() {
     // A served cluster lives in its server, and an embedded page saves nothing.
     const autosave = servedSession() === null && embedded === null;
     // A part that cannot be loaded now is requested again when it is needed, and reports the failure then.
-    loadRemainingParts({ autosave }).catch((error) => console.warn('Prefetching the page failed:', error));
+    loadRemainingParts({ autosave }).catch((error) => console.debug('Prefetching the page failed:', error));
   }, [hasPainted]);
   return (
     <>

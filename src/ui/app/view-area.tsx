@@ -46,7 +46,7 @@ export function ViewArea() {
       leave = () => transition.dispose();
     });
     // The transition is optional: without it, views switch at once.
-    fetched.catch((error) => console.warn('The view transition could not be loaded:', error));
+    fetched.catch((error) => console.debug('The view transition could not be loaded:', error));
     return () => {
       gone = true;
       leave();
