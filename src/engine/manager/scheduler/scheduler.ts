@@ -2,7 +2,7 @@
  * The scheduler assigns PENDING tasks to nodes. Source: `swarmkit: manager/scheduler/scheduler.go`.
  *
  * It runs 50 ms after the last relevant commit, and at most 1 s after the first. Preassigned (global) tasks come first,
- * then all others, grouped by service and spec version. Nodes that pass all filters are ranked (`levelFor`) by recent
+ * then all others, grouped by service and spec version. Nodes that pass all filters are ranked (`rankFor`) by recent
  * failures, then tasks of the service, then total tasks, with ties broken at random. The trace records each decision
  * and its reasons.
  *
@@ -290,7 +290,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
     const { preferences } = first.spec.placement;
     const alone = tasks.length === 1 && preferences.length === 0;
     const isNew = !this.totals.has(serviceId);
-    const level = this.levelFor(first, alone && isNew);
+    const level = this.rankFor(first, alone && isNew);
     const refusals: Partial<Record<FilterName, number>> = {};
     let candidates = 0;
     const tasksOn = isNew ? () => 0 : (info: NodeInfo) => info.activeOf(serviceId);
@@ -328,7 +328,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
    * Ranks nodes by one number: fewer recent failures (counted from five), then fewer tasks of the service, then fewer
    * tasks in total.
    */
-  private levelFor(task: Task, isFirst: boolean): Level {
+  private rankFor(task: Task, isFirst: boolean): Level {
     const { serviceId } = task;
     if (this.state.failures.size === 0 && isFirst) return (info) => info.activeTasks;
     if (this.state.failures.size === 0) return (info) => info.activeOf(serviceId) * LEVEL + info.activeTasks;
