@@ -1,0 +1,58 @@
+/** A terminal case: commands typed on a fresh cluster, with patterns that their output must match. */
+import { createSwarm, type Swarm } from '../../../node/library/index.ts';
+
+export type CaseStep =
+  | { wait: number }
+  | { fault: Parameters<Swarm['fault']> }
+  | { on: string; run: string; exit?: number; expect?: string; reject?: string };
+
+export interface TerminalCase {
+  id: string;
+  /** Where the expected result comes from. */
+  basis: string;
+  start: string;
+  /** Written into the home directory of every host that a step names. */
+  files?: Record<string, string>;
+  steps: CaseStep[];
+}
+
+/** Plays a case up to its first failing step. Returns what went wrong, or null. */
+export async function playCase(testCase: TerminalCase, print?: (text: string) => void): Promise<string | null> {
+  const swarm = await createSwarm({ start: testCase.start });
+  await writeFiles(swarm, testCase);
+  for (const [index, step] of testCase.steps.entries()) {
+    const problem = await playStep(swarm, step, print);
+    if (problem !== null) return `step ${index + 1} of ${testCase.steps.length}: ${problem}`;
+  }
+  return null;
+}
+
+async function writeFiles(swarm: Swarm, { files = {}, steps }: TerminalCase): Promise<void> {
+  for (const host of new Set(steps.flatMap((step) => ('on' in step ? [step.on] : []))))
+    for (const [name, text] of Object.entries(files)) {
+      const encoded = Buffer.from(text).toString('base64');
+      const command = `mkdir -p "$(dirname '${name}')" && echo '${encoded}' | base64 -d > '${name}'`;
+      const { exit, screen } = await swarm.run(host, command);
+      if (exit !== 0) throw new Error(`cannot write ${name} on ${host}: ${screen}`);
+    }
+}
+
+async function playStep(swarm: Swarm, step: CaseStep, print?: (text: string) => void): Promise<string | null> {
+  if ('wait' in step) {
+    await swarm.time.advance(step.wait);
+    return null;
+  }
+  if ('fault' in step) {
+    const result = await swarm.fault(...step.fault);
+    return result.ok ? null : `fault refused: ${result.error}`;
+  }
+  const { exit, screen } = await swarm.run(step.on, step.run);
+  const transcript = `${step.on}$ ${step.run}\n${screen}`;
+  print?.(`${transcript}${exit === 0 ? '' : `\n[exit ${exit}]`}`);
+  const problems = [
+    step.exit !== undefined && exit !== step.exit && `exit ${exit}, not ${step.exit}`,
+    step.expect && !new RegExp(step.expect, 'ms').test(screen) && `lacks /${step.expect}/`,
+    step.reject && new RegExp(step.reject, 'ms').test(screen) && `has /${step.reject}/`,
+  ].filter(Boolean);
+  return problems.length === 0 ? null : `${problems.join('; ')}\n${transcript}`;
+}
