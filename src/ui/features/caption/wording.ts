@@ -4,11 +4,11 @@ import { i18n } from '#i18n';
 import type { ObjectRef } from '../../../protocol/events.ts';
 
 export interface CaptionText {
-  /** What matters most now. It is set in bold. */
+  /** The most important fact, which is set in bold. */
   lead: string;
-  /** What follows from it, or what comes next. */
+  /** Its consequence, or the next step. */
   rest: string;
-  /** What "Why?" opens in the inspector. */
+  /** The object that "Why?" opens in the inspector. */
   why?: ObjectRef;
 }
 

@@ -6,7 +6,7 @@ import { explainFailure } from './explain-link.ts';
 
 export interface HopExplanation {
   readonly sentence: string;
-  /** What was sent, and the gist of the answer. */
+  /** The request, and the gist of the answer. */
   readonly exchange: string;
   /** Why it failed; null if it did not. */
   readonly failure: string | null;

@@ -13,7 +13,7 @@ export type ExampleStep = { readonly text: string } & (
 
 export interface Example {
   readonly title: string;
-  /** What the user should have seen at the end. */
+  /** Sums up what the user should have seen. */
   readonly conclusion: string;
   readonly steps: readonly ExampleStep[];
 }
