@@ -141,6 +141,10 @@ export class Cluster {
     const hardware = new Hardware(new Kernel(kernelState), state.hardware);
     for (const { name, address, cpus, memoryBytes } of start.hosts)
       hardware.addMachine(name, address, cpus, memoryBytes);
+    for (const { name, architecture, engineLabels } of start.hosts) {
+      if (architecture) hardware.machine(name).architecture = architecture;
+      if (engineLabels) hardware.machine(name).engine = { labels: engineLabels, resources: [] };
+    }
     const cluster = new Cluster(state);
     for (const machine of cluster.machines) cluster.kernel.because(0, () => machine.powerOn());
     cluster.advance(1_000_000);

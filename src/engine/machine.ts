@@ -434,10 +434,10 @@ export class Machine {
   }
 
   private describe(): NodeDescription {
-    const { cpus, memoryBytes, engine } = this.hardwareState;
+    const { cpus, memoryBytes, engine, architecture = 'x86_64' } = this.hardwareState;
     return {
       hostname: this.name,
-      platform: { architecture: 'x86_64', os: 'linux' },
+      platform: { architecture, os: 'linux' },
       resources: { nanoCpus: cpus * 1_000_000_000, memoryBytes, generic: engine?.resources ?? [] },
       engineVersion: ENGINE_VERSION,
       engineLabels: engine?.labels ?? {},

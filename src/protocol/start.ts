@@ -23,6 +23,10 @@ export interface StartHost {
   /** The availability of its node, if it is in the swarm. */
   availability?: 'active' | 'pause' | 'drain';
   labels?: Readonly<Record<string, string>>;
+  /** As `uname -m` and `docker node inspect` print it, such as `aarch64` or `armv7l`. Absent: `x86_64`. */
+  architecture?: string;
+  /** The daemon's labels, which constraints match as `engine.labels.KEY`. */
+  engineLabels?: Readonly<Record<string, string>>;
 }
 
 /** An Engine API request that creates an object of the scenario. */

@@ -96,6 +96,8 @@ const host = v.looseObject({
   memoryBytes: v.optional(whole(1)),
   availability: v.optional(v.picklist(['active', 'pause', 'drain'])),
   labels: v.optional(texts),
+  architecture: v.optional(text),
+  engineLabels: v.optional(texts),
 });
 
 const service = v.looseObject({

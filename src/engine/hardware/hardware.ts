@@ -39,6 +39,8 @@ export interface MachineHardware {
   listening: boolean;
   cpus: number;
   memoryBytes: number;
+  /** As `uname -m` prints it. Absent: `x86_64`. */
+  architecture?: string;
   disk: DiskState;
   clock: ClockState;
   /** The daemon's settings, if any were configured. */
