@@ -10,10 +10,10 @@ import type { Micros } from '../../protocol/events.ts';
 import { hex32 } from '../kernel/ids.ts';
 import { seconds } from '../kernel/time.ts';
 import type { Image } from './container.ts';
-import { type ImageMetadata, metadataOf } from './image-metadata.ts';
+import { metadataOf } from './image-metadata.ts';
 
 /** The metadata of an unknown image. */
-const UNKNOWN: ImageMetadata = { exposed: ['80/tcp'], entrypoint: [], command: ['serve'], sizeBytes: 60_000_000 };
+const UNKNOWN = { exposed: ['80/tcp'], entrypoint: [], command: ['serve'], volumes: [], sizeBytes: 60_000_000 };
 
 const TAG =
   /^(latest|stable|mainline|edge|alpine|slim|bookworm|bullseye|jammy|noble|focal|lts|current|main|master|nightly|management|apache|fpm|dev|prod|java|dotnet|python|before|after|[a-z]*v?\d[\w.-]*|[0-9a-f]{7,40})$/i;
@@ -91,7 +91,7 @@ export function imageOf(reference: ImageReference): Image {
     exposed: [...entry.exposed],
     entrypoint: [...entry.entrypoint],
     command: [...entry.command],
-    volumes: [...(entry.volumes ?? [])],
+    volumes: [...entry.volumes],
   };
 }
 
