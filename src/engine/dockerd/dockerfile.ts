@@ -1,4 +1,16 @@
 /** Reads a Dockerfile. Source: Dockerfile reference; `moby/buildkit: frontend/dockerfile/parser`. */
+import type { HealthCheck } from '../runtime/container.ts';
+import { parseHealthCheck } from './dockerfile-health.ts';
+
+/** The lines between `<<NAME` and `NAME`. */
+export interface HereDocument {
+  /** The word that opens it, without quotes: `<<EOF`. */
+  readonly word: string;
+  readonly name: string;
+  readonly text: string;
+  /** False if the name is quoted. */
+  readonly expands: boolean;
+}
 
 export interface Instruction {
   /** In upper case. */
@@ -11,6 +23,8 @@ export interface Instruction {
   readonly words: readonly string[];
   /** The arguments of the exec form (`CMD ["a", "b"]`). */
   readonly list: readonly string[] | null;
+  readonly documents: readonly HereDocument[];
+  readonly health?: HealthCheck;
 }
 
 const NAMES = new Set(
@@ -18,6 +32,10 @@ const NAMES = new Set(
     ' ',
   ),
 );
+
+/** Simplified: the classic builder reads here-documents too, although only BuildKit does. */
+const TAKES_DOCUMENTS = new Set(['ADD', 'COPY', 'RUN']);
+const WORD = /(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s"'])+/g;
 
 export type ParsedDockerfile = { ok: true; value: Instruction[] } | { ok: false; message: string };
 
@@ -31,8 +49,8 @@ export function parseDockerfile(text: string): ParsedDockerfile {
     while (line.endsWith('\\') && i + 1 < lines.length) {
       i++;
       const more = lines[i]!.trim();
-      // Comments may appear between the lines of one instruction.
-      if (!more.startsWith('#')) line = `${line.slice(0, -1).trimEnd()} ${more}`.trim();
+      // Comments and empty lines may appear between the lines of one instruction.
+      if (more !== '' && !more.startsWith('#')) line = `${line.slice(0, -1).trimEnd()} ${more}`.trim();
     }
     const [word = ''] = line.split(/\s/);
     const name = word.toUpperCase();
@@ -44,10 +62,46 @@ export function parseDockerfile(text: string): ParsedDockerfile {
     const rest = line.slice(word.length).trim();
     if (rest === '' && name !== 'CMD' && name !== 'ENTRYPOINT')
       return { ok: false, message: `dockerfile parse error on line ${first}: ${argumentsWanted(name)}` };
-    instructions.push({ name, original: `${name} ${rest}`.trim(), rest, words: wordsOf(rest), list: listOf(rest) });
+    const list = listOf(name === 'COPY' || name === 'ADD' ? rest.replace(/^(--\S+\s+)+/, '') : rest);
+    const documents = list === null && TAKES_DOCUMENTS.has(name) ? hereDocuments(rest, lines.slice(i + 1)) : [];
+    if (!documents) return { ok: false, message: `dockerfile parse error on line ${first}: unterminated heredoc` };
+    for (const document of documents) i += document.text.split('\n').length;
+    const health = name === 'HEALTHCHECK' ? parseHealthCheck(rest, listOf) : null;
+    if (health && !health.ok)
+      return { ok: false, message: `dockerfile parse error on line ${first}: ${health.message}` };
+    const original = `${name} ${rest}`.trim();
+    instructions.push({
+      name,
+      original,
+      rest,
+      words: wordsOf(rest),
+      list,
+      documents,
+      ...(health && { health: health.value }),
+    });
   }
   if (instructions.length === 0) return { ok: false, message: 'the Dockerfile (Dockerfile) cannot be empty' };
   return { ok: true, value: instructions };
+}
+
+/** Reads the here-documents that `rest` opens from the lines after it. Returns null if one does not end. */
+function hereDocuments(rest: string, following: readonly string[]): HereDocument[] | null {
+  const documents: HereDocument[] = [];
+  let start = 0;
+  for (const word of rest.match(WORD) ?? []) {
+    const [, dash, quote, name] = /^\d*<<(-?)(["']?)([^<"']+)\2$/.exec(word) ?? [];
+    if (name === undefined) continue;
+    const lines = following.slice(start).map((line) => (dash ? line.replace(/^\t+/, '') : line));
+    const end = lines.indexOf(name);
+    if (end < 0) return null;
+    const text = lines
+      .slice(0, end)
+      .map((line) => `${line}\n`)
+      .join('');
+    documents.push({ word: wordsOf(word)[0]!, name, text, expands: quote === '' });
+    start += end + 1;
+  }
+  return documents;
 }
 
 function argumentsWanted(name: string): string {
@@ -84,7 +138,7 @@ function listOf(rest: string): string[] | null {
 
 /** Splits on unquoted whitespace. */
 function wordsOf(rest: string): string[] {
-  const words = rest.match(/(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s"'])+/g) ?? [];
+  const words = rest.match(WORD) ?? [];
   return words.map((word) =>
     word.replace(/"((?:\\.|[^"\\])*)"|'([^']*)'/g, (_, a?: string, b?: string) => a ?? b ?? ''),
   );

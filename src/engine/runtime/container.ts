@@ -29,15 +29,8 @@ export interface ContainerConfig {
   init?: boolean;
   stopSignal: string;
   stopGrace: Micros;
-  /** As requested. 0 means Docker's default. */
-  health: {
-    test: readonly string[];
-    interval: Micros;
-    timeout: Micros;
-    startPeriod: Micros;
-    startInterval: Micros;
-    retries: number;
-  } | null;
+  /** Once the container exists, this includes the image's check, and is null if none runs. */
+  health: HealthCheck | null;
   mounts: readonly ContainerMount[];
   /** Its task's secrets and configs, set when it starts. */
   files?: readonly MountedFile[];
@@ -68,6 +61,16 @@ export interface ContainerConfig {
   nanoCpus: number;
   /** Other `HostConfig` fields in Docker's spelling. Inspect reports them, but few have an effect. */
   carried?: Readonly<Record<string, unknown>>;
+}
+
+/** A health check. Zero and an empty test mean the image's value, or else Docker's default. */
+export interface HealthCheck {
+  test: readonly string[];
+  interval: Micros;
+  timeout: Micros;
+  startPeriod: Micros;
+  startInterval: Micros;
+  retries: number;
 }
 
 /** A volume, bind or tmpfs mount. */
@@ -234,6 +237,11 @@ export interface Image {
   env?: readonly string[];
   workingDir?: string;
   labels?: Readonly<Record<string, string>>;
+  user?: string;
+  stopSignal?: string;
+  health?: HealthCheck;
+  /** The Dockerfile's `SHELL`. */
+  shell?: readonly string[];
   /** Files from `commit` or `import`, by path. */
   files?: Readonly<Record<string, FileNode>>;
 }

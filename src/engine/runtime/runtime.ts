@@ -27,6 +27,7 @@ import {
 import { ContainerFiles, type FileTree, type MountedFile } from './container-files.ts';
 import { finishLines, logText } from './container-log.ts';
 import { HealthChecks, PROBE } from './health-checks.ts';
+import { withImageDefaults } from './image-defaults.ts';
 import { type ImageState, ImageStore } from './images.ts';
 import { Processes } from './processes.ts';
 import { commandFor, programFor } from './programs/catalogue.ts';
@@ -180,7 +181,7 @@ export class Runtime {
     const container: Container = {
       id,
       config: {
-        ...config,
+        ...withImageDefaults(config, image),
         hostname: config.hostname || id.slice(0, 12),
         mounts: this.mountsOf(config, image),
         ...(image.env && { env: [...image.env, ...config.env] }),

@@ -350,10 +350,7 @@ export class TaskExecutor implements Executor {
       ...(container.init && { init: true }),
       stopSignal: container.stopSignal,
       stopGrace: container.stopGracePeriod ?? DEFAULT_STOP_GRACE,
-      health:
-        container.health && container.health.test[0] !== 'NONE' && container.health.test.length > 0
-          ? container.health
-          : null,
+      health: container.health,
       mounts: container.mounts.map(mountOf),
       ...(task.networks[0]?.predefined && { mode: task.networks[0].predefined }),
       networks: task.networks.map(({ networkId, addresses, aliases, predefined }) => ({

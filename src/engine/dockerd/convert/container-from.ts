@@ -152,9 +152,9 @@ function isBelowMinimum(nanoseconds: number): boolean {
 }
 
 function healthFrom(given: api.HealthConfig | null | undefined): ContainerConfig['health'] {
-  if (!given?.Test?.length || given.Test[0] === 'NONE') return null;
+  if (!given) return null;
   return {
-    test: [...given.Test],
+    test: [...(given.Test ?? [])],
     interval: fromNanos(given.Interval ?? 0),
     timeout: fromNanos(given.Timeout ?? 0),
     startPeriod: fromNanos(given.StartPeriod ?? 0),

@@ -159,7 +159,7 @@ export function containerSpecJson(spec: ContainerSpec, defaults?: { stopGracePer
   }) as api.ContainerSpec;
 }
 
-function healthJson(health: HealthConfig): api.HealthConfig {
+export function healthJson(health: HealthConfig): api.HealthConfig {
   return struct({
     Test: filled(list(health.test)),
     Interval: filled(nanos(health.interval)),

@@ -3,6 +3,7 @@ import type * as api from '../../../protocol/engine-api.ts';
 import type { Image } from '../../runtime/container.ts';
 import { filled, list, struct } from '../go-json.ts';
 import type { RuntimeHost } from '../host.ts';
+import { healthJson } from './container-spec.ts';
 import { type EpochMs, rfc3339, unixSeconds } from './time.ts';
 
 export function imageSummary(image: NamedImage, runtime: RuntimeHost, epochMs: EpochMs): api.ImageSummary {
@@ -31,11 +32,15 @@ export function imageInspect(image: NamedImage, epochMs: EpochMs): Record<string
     DockerVersion: '',
     Author: '',
     Config: struct({
+      User: filled(image.user ?? ''),
       ExposedPorts: filled(Object.fromEntries(image.exposed.map((port) => [port, {}]))),
       Env: ['PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin', ...(image.env ?? [])],
       Cmd: image.command.length === 0 ? null : list(image.command),
+      Healthcheck: image.health && healthJson(image.health),
       WorkingDir: image.workingDir || '/',
       Entrypoint: image.entrypoint.length === 0 ? null : list(image.entrypoint),
+      Labels: image.labels && { ...image.labels },
+      StopSignal: filled(image.stopSignal ?? ''),
     }),
     Architecture: 'amd64',
     Os: 'linux',

@@ -1,15 +1,17 @@
 /**
  * `POST /build`: builds an image from a Dockerfile and reports each step. `moby: builder/dockerfile` (the classic
  * builder).
- * Simplified: a build records the image's metadata (commands, ports, variables, working directory, labels, volumes) and
- * the copied files. `RUN` takes time and prints nothing. The build cache is never evicted.
+ * Simplified: a build records the image's metadata (commands, ports, variables, working directory, labels, volumes,
+ * user, stop signal, health check) and the copied files. `RUN` takes time and prints nothing. The build cache is never evicted.
  */
 import { type ArchiveEntry, isArchive } from '../../../lib/archive.ts';
 import { hexId } from '../../kernel/ids.ts';
 import { milliseconds } from '../../kernel/time.ts';
 import { familiarString, parseImageReference } from '../../manager/controlapi/image-reference.ts';
 import type { Image, ImageStep } from '../../runtime/container.ts';
+import { DEFAULT_PATH } from '../../runtime/programs/copied-command.ts';
 import { existsInRegistry, hash64, parseReference } from '../../runtime/registry.ts';
+import { validateStopSignal } from '../../runtime/signals.ts';
 import type { Daemon } from '../daemon.ts';
 import { type Instruction, parseDockerfile } from '../dockerfile.ts';
 import { isTrue } from '../filters.ts';
@@ -32,6 +34,10 @@ interface Build {
   stageName: string;
   stageCount: number;
   variables: Record<string, string>;
+  /** True once this stage has a `CMD`, which `ENTRYPOINT` then keeps. */
+  hasCommand: boolean;
+  /** From `--label`. */
+  readonly labels: Readonly<Record<string, string>>;
 }
 
 const STEP_TIME = milliseconds(120);
@@ -53,8 +59,11 @@ export const buildImage: Route = {
     if (!parsed.ok) return daemon.refuse(call, { status: 400, message: parsed.message });
     const tags = namesOf(query.t ?? '');
     if (tags === null) return daemon.refuse(call, { status: 400, message: 'invalid reference format' });
+    const instructions = upToStage(parsed.value, query.target ?? '');
+    if (!instructions)
+      return daemon.refuse(call, { status: 400, message: `target stage "${query.target}" could not be found` });
     const build: Build = {
-      instructions: parsed.value,
+      instructions,
       files: entries,
       tags,
       isQuiet: isTrue(query.q),
@@ -65,6 +74,8 @@ export const buildImage: Route = {
       stageName: '',
       stageCount: 0,
       variables: argumentsOf(query.buildargs),
+      hasCommand: false,
+      labels: argumentsOf(query.labels),
     };
     call.partial = build;
     daemon.stream(call);
@@ -97,6 +108,16 @@ function namesOf(text: string): string[] | null {
   return names;
 }
 
+/** Drops the stages after `--target`. Returns null if no stage has that name. */
+function upToStage(instructions: readonly Instruction[], target: string): readonly Instruction[] | null {
+  if (target === '') return instructions;
+  const start = instructions.findIndex(
+    ({ name, words }) => name === 'FROM' && words.slice(-2).join(' ').toLowerCase() === `as ${target.toLowerCase()}`,
+  );
+  const end = instructions.findIndex(({ name }, index) => index > start && name === 'FROM');
+  return start < 0 ? null : instructions.slice(0, end < 0 ? undefined : end);
+}
+
 function argumentsOf(json: string | undefined): Record<string, string> {
   try {
     return json ? (JSON.parse(json) as Record<string, string>) : {};
@@ -126,6 +147,9 @@ function nextStep(daemon: Daemon, call: Call): void {
       call,
       `${instruction.name} failed: file not found in build context or excluded by .dockerignore: stat ${missing}: file does not exist`,
     );
+  const signal =
+    instruction.name === 'STOPSIGNAL' ? validateStopSignal(expand(instruction.rest, build.variables)) : null;
+  if (signal !== null) return daemon.endStream(call, signal);
   const isCopy = instruction.name === 'COPY' || instruction.name === 'ADD';
   const container = isCopy ? '' : hexId(daemon.host.random('build')).slice(0, 12);
   // Without the cache, a command may give a different result each time.
@@ -214,6 +238,7 @@ function beginStage(daemon: Daemon, call: Call, build: Build, base: Image): void
   const inherited = base.history ?? [
     { createdBy: 'ADD rootfs.tar.gz / # buildkit', sizeBytes: base.sizeBytes, createdAt: base.createdAt },
   ];
+  build.hasCommand = false;
   build.image = { ...base, history: base === SCRATCH ? [] : inherited };
   writeOutput(daemon, call, base === SCRATCH ? ' ---> \n' : ` ---> ${base.id.slice(7, 19)}\n`);
   proceed(daemon, call, build, STEP_TIME);
@@ -228,11 +253,12 @@ function closeStage(build: Build): void {
 // ---- instructions
 
 /** Finds a source of `COPY` or `ADD` that is missing from the build context. */
-function missingSource(build: Build, { name, words }: Instruction): string | null {
+function missingSource(build: Build, { name, words, list, documents }: Instruction): string | null {
   if (name !== 'COPY' && name !== 'ADD') return null;
   if (words.some((word) => word.startsWith('--from='))) return null;
-  const sources = words.filter((word) => !word.startsWith('--')).slice(0, -1);
-  for (const source of sources) {
+  const sources = (list ?? words.filter((word) => !word.startsWith('--'))).slice(0, -1);
+  for (const source of sources.map((word) => expand(word, build.variables))) {
+    if (documents.some(({ word }) => word === source)) continue;
     if (/^https?:/.test(source) || /[*?[]/.test(source)) continue;
     const path = source.replace(/^(\.?\/)+/, '').replace(/\/$/, '');
     if (path === '' || path === '.') continue;
@@ -260,7 +286,7 @@ function changed(daemon: Daemon, build: Build, instruction: Instruction, place: 
         .join('\n')
     : '';
   // The same instruction may give a different result with other build arguments.
-  const given = JSON.stringify(build.variables);
+  const given = JSON.stringify(build.variables) + instruction.documents.map(({ text }) => text).join('');
   const own = isCopy ? content : instruction.name === 'RUN' ? `${place} ${given}` : given;
   const id = `sha256:${hash64(`${image.id} ${instruction.original} ${own}`)}`;
   const step: ImageStep = { createdBy: createdBy(instruction), sizeBytes: 0, createdAt: now };
@@ -269,7 +295,7 @@ function changed(daemon: Daemon, build: Build, instruction: Instruction, place: 
 }
 
 /** The image's files after `COPY [--from=stage] source ... target`. */
-function copied(build: Build, { words, list }: Instruction, now: number): Image['files'] {
+function copied(build: Build, { words, list, documents }: Instruction, now: number): Image['files'] {
   const image = build.image!;
   const from = words.find((word) => word.startsWith('--from='))?.slice('--from='.length);
   const names = (list ?? words.filter((word) => !word.startsWith('--'))).map((word) => expand(word, build.variables));
@@ -279,7 +305,13 @@ function copied(build: Build, { words, list }: Instruction, now: number): Image[
     : from === undefined
       ? build.files
       : [];
-  return withCopied(image, entries, names.slice(0, -1), names.at(-1) ?? '', now);
+  const inline = documents.map(({ name, text, expands }) => ({
+    path: name,
+    text: expands ? expand(text, build.variables) : text,
+    mode: 0o644,
+  }));
+  const sources = names.slice(0, -1).map((source) => documents.find(({ word }) => word === source)?.name ?? source);
+  return withCopied(image, [...entries, ...inline], sources, names.at(-1) ?? '', now);
 }
 
 function createdBy({ name, rest, list }: Instruction): string {
@@ -288,14 +320,23 @@ function createdBy({ name, rest, list }: Instruction): string {
   return `/bin/sh -c #(nop)  ${name} ${list ? `[${list.map((word) => JSON.stringify(word)).join(' ')}]` : rest}`;
 }
 
-function effectOf(build: Build, { name, words, rest, list }: Instruction): Partial<Image> {
+function effectOf(build: Build, { name, words, rest, list, health }: Instruction): Partial<Image> {
   const image = build.image!;
-  const command = list ?? ['/bin/sh', '-c', rest];
+  const command = list ?? [...(image.shell ?? ['/bin/sh', '-c']), rest];
   switch (name) {
     case 'CMD':
+      build.hasCommand = true;
       return { command: [...command] };
     case 'ENTRYPOINT':
-      return { entrypoint: [...command], command: [] };
+      return { entrypoint: [...command], command: build.hasCommand ? image.command : [] };
+    case 'HEALTHCHECK':
+      return health ? { health } : {};
+    case 'USER':
+      return { user: expand(words[0] ?? '', build.variables) };
+    case 'STOPSIGNAL':
+      return { stopSignal: expand(rest, build.variables) };
+    case 'SHELL':
+      return list ? { shell: list } : {};
     case 'EXPOSE': {
       const ports = words
         .map((word) => expand(word, build.variables))
@@ -309,19 +350,31 @@ function effectOf(build: Build, { name, words, rest, list }: Instruction): Parti
       return { workingDir: folder.startsWith('/') ? folder : `${image.workingDir ?? ''}/${folder}` };
     }
     case 'ENV': {
-      const pairs = pairsOf(words, rest);
+      const pairs = expandedPairs(words, rest, { PATH: DEFAULT_PATH, ...variablesOf(image), ...build.variables });
       for (const [key, value] of pairs) build.variables[key] = value;
       const old = (image.env ?? []).filter((entry) => !pairs.some(([key]) => entry.startsWith(`${key}=`)));
       return { env: [...old, ...pairs.map(([key, value]) => `${key}=${value}`)] };
     }
     case 'LABEL':
-      return { labels: { ...image.labels, ...Object.fromEntries(pairsOf(words, rest)) } };
+      return { labels: { ...image.labels, ...Object.fromEntries(expandedPairs(words, rest, build.variables)) } };
     case 'ARG':
       setArgument(build, { words } as Instruction);
       return {};
     default:
       return {};
   }
+}
+
+function variablesOf({ env = [] }: Image): Record<string, string> {
+  return Object.fromEntries(pairsOf(env, ''));
+}
+
+/** Single quotes keep a value from being expanded. */
+function expandedPairs(words: readonly string[], rest: string, variables: Build['variables']): [string, string][] {
+  return pairsOf(words, rest).map(([key, value]) => [
+    key,
+    rest.includes(`'${value}'`) ? value : expand(value, variables),
+  ]);
 }
 
 /** `a=1 b="2 3"`, or the old `name rest of the line`. */
@@ -335,17 +388,25 @@ function pairsOf(words: readonly string[], rest: string): [string, string][] {
 
 function expand(text: string, variables: Readonly<Record<string, string>>): string {
   return text.replace(
-    /\$(?:\{(\w+)(?::-([^}]*))?\}|(\w+))/g,
-    (_, braced?: string, fallback?: string, plain?: string) => {
+    /\\\$|\$(?:\{(\w+)(?::-([^}]*))?\}|(\w+))/g,
+    (whole, braced?: string, fallback?: string, plain?: string) => {
+      if (whole === '\\$') return '$';
       const name = braced ?? plain ?? '';
       return (Object.hasOwn(variables, name) ? variables[name]! : '') || (fallback ?? '');
     },
   );
 }
 
+function withLabels(image: Image, labels: Build['labels']): Image {
+  if (Object.keys(labels).length === 0) return image;
+  const id = `sha256:${hash64(`${image.id} ${JSON.stringify(labels)}`)}`;
+  return { ...image, id, labels: { ...image.labels, ...labels } };
+}
+
 function finish(daemon: Daemon, call: Call, build: Build): void {
-  const { image, tags } = build;
-  if (!image) return daemon.endStream(call, 'No image was generated. Is your Dockerfile empty?');
+  if (!build.image) return daemon.endStream(call, 'No image was generated. Is your Dockerfile empty?');
+  const { tags } = build;
+  const image = withLabels(build.image, build.labels);
   const { runtime } = daemon.host;
   runtime.images.storeBuilt({ ...image, digest: `sha256:${hash64(`manifest of ${image.id}`)}` }, tags);
   daemon.host.chunk(call.id, { json: { aux: { ID: image.id } } });

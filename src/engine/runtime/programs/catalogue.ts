@@ -4,8 +4,10 @@ import { ownValue } from '../../../lib/go-template/own-value.ts';
 import type { Image } from '../container.ts';
 import { isPlainServer, metadataOf, repositoryOf } from '../image-metadata.ts';
 import { runcFailed } from '../validate-config.ts';
+import { copiedCommand } from './copied-command.ts';
 import { mysql, postgres } from './database.ts';
 import { drupal } from './drupal.ts';
+import { fileServer, isFileServer } from './file-server.ts';
 import { hello } from './hello.ts';
 import { hitCounter, isHitCounter } from './hit-counter.ts';
 import type { Program } from './program.ts';
@@ -27,6 +29,7 @@ const PROGRAMS: readonly Program[] = [
   customers,
   drupal,
   elasticsearch,
+  fileServer,
   gateway,
   hello,
   hitCounter,
@@ -96,6 +99,7 @@ export function programFor(
   const own = entrypoint.length === 0;
   const argv = [...(own ? image.entrypoint : entrypoint), ...(command.length > 0 || !own ? command : image.command)];
   while (argv.length > 1 && WRAPPERS.test(argv[0]!)) argv.shift();
+  if (isFileServer(argv)) return { program: fileServer as Program, argv, missing: null };
   const name = (argv[0] ?? '').slice((argv[0] ?? '').lastIndexOf('/') + 1);
   const app = own && command.length === 0 ? appOf(image) : undefined;
   const isInterpreter = INTERPRETERS.test(name) && mayInterpret(image);
@@ -105,12 +109,15 @@ export function programFor(
   const isOwnServer = own && command.length === 0 && image.history && !TOOLS.test(name);
   if (isHitCounter(image, argv)) return { program: hitCounter as Program, argv, missing: null };
   if (isWaitForIt(argv[0] ?? '') && hasFile(image, argv[0]!)) return { program: waitForIt, argv, missing: null };
+  const copied = app ? null : copiedCommand(image, argv[0] ?? '');
+  if (copied?.isShellScript)
+    return { program: script as Program, argv: ['sh', copied.path, ...argv.slice(1)], missing: null };
   const server =
     app ??
     (own && isServing(image, command) ? plainWeb : undefined) ??
     ownValue(SERVERS, argv[0] ?? '') ??
     ownValue(SERVERS, name) ??
-    (isOwnServer || isInterpreter ? plainWeb : undefined);
+    (isOwnServer || isInterpreter || copied ? plainWeb : undefined);
   const program = (server ?? script) as Program;
   // An image's default executable always exists, even if it is not simulated.
   const isThere = server !== undefined || (own && command.length === 0) || argv.length === 0 || isExecutable(argv[0]!);

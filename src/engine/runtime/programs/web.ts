@@ -71,7 +71,7 @@ function fileAt(
   };
 }
 
-function decoded(path: string): string {
+export function decoded(path: string): string {
   try {
     return decodeURIComponent(path);
   } catch {
@@ -89,7 +89,7 @@ const TYPES: Readonly<Record<string, string>> = {
   xml: 'text/xml',
 };
 
-function typeOf(ending: string): string {
+export function typeOf(ending: string): string {
   return Object.hasOwn(TYPES, ending) ? TYPES[ending]! : 'application/octet-stream';
 }
 
