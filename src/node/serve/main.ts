@@ -19,7 +19,7 @@ async function main(): Promise<void> {
     return;
   }
   // `run.mjs` receives the path of this file within the project.
-  const dist = builtPage(join(process.argv[1] ?? '', '../../..'));
+  const dist = builtPage(join(process.argv[1] ?? '', '../../../..'));
   const running = await serveCluster(read.options, dist);
   // A host's port that is taken is reported a moment later; no address is printed before that.
   await Promise.race([running.failed, setImmediate()]);

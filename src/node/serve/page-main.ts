@@ -47,7 +47,7 @@ async function main(): Promise<void> {
     context.header('Cache-Control', 'no-cache');
     await next();
   });
-  app.get('*', serveStatic({ root: builtPage(join(process.argv[1] ?? '', '../../..')) }));
+  app.get('*', serveStatic({ root: builtPage(join(process.argv[1] ?? '', '../../../..')) }));
   const server = createAdaptorServer({ fetch: app.fetch }).listen(port, HOST);
   await once(server, 'listening');
   const address = `http://${HOST}:${(server.address() as AddressInfo).port}/`;

@@ -17,7 +17,7 @@ async function main(): Promise<void> {
     return;
   }
   // `run.mjs` receives the path of this file within the project.
-  const dist = builtPage(join(process.argv[1] ?? '', '../../..'));
+  const dist = builtPage(join(process.argv[1] ?? '', '../../../..'));
   const running = await watchSwarm(read.options, dist);
   const { nodes, services, tasks, stale } = running.swarm.snapshot();
   print(read.options);
