@@ -22,11 +22,14 @@ import { quote } from '../../lib/go-template/go-strconv.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { deepestNesting } from './nesting.ts';
 import { resolveScalar } from './resolve-scalar.ts';
+import { firstScannerError } from './scanner-errors.ts';
 import { goSyntax, isMapping, type Mapping, type Value } from './value.ts';
-import { yamlErrorText } from './yaml-error-text.ts';
+import { scanner, yamlErrorText } from './yaml-error-text.ts';
 
 /** Returns the first document, or null if there is none. An error message includes the `yaml: ` prefix. */
-export function readYaml(text: string): ParseResult<Value> {
+export function readYaml(source: string): ParseResult<Value> {
+  // A carriage return alone is a line break too.
+  const text = source.replace(/\r(?!\n)/g, '\n');
   const lines = new LineCounter();
   const control = firstControlCharacter(text);
   if (control !== null) return unparsable(`yaml: ${control}`);
@@ -38,6 +41,11 @@ export function readYaml(text: string): ParseResult<Value> {
     ...document.errors.filter(({ pos }) => pos[0] < end),
     ...document.warnings.filter(({ code }) => code === 'BAD_DIRECTIVE'),
   ];
+  const rejected = firstScannerError(text);
+  const lineAt = (offset: number): number => lines.linePos(offset).line;
+  if (rejected && rejected.offset < Math.min(end, document.range[2]))
+    if (errors.every(({ pos }) => lineAt(rejected.offset) <= lineAt(pos[0])))
+      return unparsable(`yaml: ${scanner(lineAt(rejected.offset), rejected.problem)}`);
   if (errors.length > 0) return unparsable(`yaml: ${yamlErrorText(text, errors)}`);
   return new Decoder(document.contents as ParsedNode | null, lines).decode();
 }

@@ -80,7 +80,7 @@ function lastEnd(errors: readonly YAMLError[]): number {
 }
 
 /** A scanner's error: it names its line, but not the first. */
-function scanner(line: number, problem: string): string {
+export function scanner(line: number, problem: string): string {
   return line > 1 ? `line ${line}: ${problem}` : problem;
 }
 

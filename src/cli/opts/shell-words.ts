@@ -4,13 +4,16 @@
  */
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 
+/** Other white space, such as a no-break space, is part of a word. */
+const BLANK = /[ \t\r\n]/;
+
 /** Words of `text`; quotes and backslashes are taken away. */
 export function splitWords(text: string): ParseResult<string[]> {
   const words: string[] = [];
   let at = 0;
   while (at < text.length) {
     const character = text[at]!;
-    if (/\s/.test(character)) at++;
+    if (BLANK.test(character)) at++;
     else if (character === '#') at = endOfLine(text, at);
     else {
       const word = readWord(text, at);
@@ -34,7 +37,7 @@ function readWord(source: string, start: number): ParseResult<{ text: string; en
   let mode: Mode = 'plain';
   for (let at = start; at < source.length; at++) {
     const character = source[at]!;
-    if (mode === 'plain' && /\s/.test(character)) return parsed({ text, end: at });
+    if (mode === 'plain' && BLANK.test(character)) return parsed({ text, end: at });
     if (character === '\\' && mode !== "'") {
       if (at + 1 >= source.length) return unparsable('EOF found after escape character');
       text += source[++at]!;
