@@ -159,6 +159,33 @@ describe('running commands', () => {
     expect(typist.lines).toEqual(['$ echo a', 'a', '$ echo b', 'b', '$ echo c']);
   });
 
+  test.each([
+    ['cat <<-EOF\n\tmorning\n\tEOF', 'morning'],
+    ["echo 'left\tright' | cut -f2", 'right'],
+  ])('a paste keeps its tabs: %j', async (pasted, output) => {
+    const typist = new Typist();
+    await typist.type(`\x1b[200~${pasted}\x1b[201~`, '\r');
+    await expect.poll(() => typist.lines).toContain(output);
+  });
+
+  test.each([
+    ['$ docker ps', 'leave out the "$ "'],
+    ['fail –-name web', 'typographic dash'],
+    ['fail “a b”', 'typographic quotes'],
+    ['fail \\ ', 'space after the backslash'],
+    ['docker\u00a0ps', 'no-break space'],
+  ])('a failed %j gets a hint', async (pasted, hint) => {
+    const typist = new Typist({ fail: async () => 1 }, 200);
+    await typist.type(pasted, '\r');
+    await expect.poll(() => typist.lines.join('\n')).toContain(hint);
+  });
+
+  test('a command that works, or fails for another reason, gets no hint', async () => {
+    const typist = new Typist({ fail: async () => 1 });
+    await typist.type('docker “a”\r', 'fail --name web\r');
+    expect(typist.lines.join('\n')).not.toContain('Hint');
+  });
+
   test('several lines in a bracketed paste wait for Enter', async () => {
     const typist = new Typist();
     await typist.type('\x1b[200~echo a\recho b\x1b[201~');

@@ -81,8 +81,7 @@ export class LineEditor {
     }
     if (key.kind !== 'key') {
       this.#lastWasKill = false;
-      // A tab in pasted text would be drawn wider than it is counted; a shell takes blanks just as well.
-      this.line = insert(this.line, key.text.replaceAll('\t', '    '));
+      this.line = insert(this.line, key.text);
       return 'none';
     }
     const killing = /^(ctrl-[kuw]|alt-(d|backspace))$/.test(key.name);

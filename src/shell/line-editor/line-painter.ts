@@ -49,7 +49,7 @@ export class LinePainter {
     if (!samePrompt) bytes += this.#moveTo({ row: 0, column: 0 }) + frame.prompt;
     if (!samePrompt || same < frame.chars.length || same < this.#frame.chars.length) {
       if (samePrompt) bytes += this.#moveTo(layout.positions[same]!);
-      bytes += write(frame.chars, layout, same);
+      bytes += write(frame.chars, layout, same, this.#columns);
       // Erases whatever followed the new text, unless text was only appended.
       if (!samePrompt || same < this.#frame.chars.length) bytes += '\x1b[J';
       this.#at = layout.positions.at(-1)!;
@@ -111,12 +111,17 @@ function promptWidth(prompt: string): number {
   return textWidth(prompt.replace(/\x1b\[[\d;]*m/g, ''));
 }
 
+/** A tab reaches to the next multiple of 8, or to the end of the row. */
+function tabWidth(column: number, columns: number): number {
+  return Math.min(8 - (column % 8), columns - column);
+}
+
 function layOut(frame: Frame, columns: number): Layout {
   const width = promptWidth(frame.prompt);
   let at: Position = { row: Math.floor(width / columns), column: width % columns };
   const positions: Position[] = [];
   for (const char of frame.chars) {
-    const cells = characterWidth(char);
+    const cells = char === '\t' ? tabWidth(at.column, columns) : characterWidth(char);
     if (at.column + cells > columns) at = { row: at.row + 1, column: 0 };
     positions.push(at);
     if (char === '\n') at = { row: at.row + 1, column: 0 };
@@ -134,9 +139,13 @@ function layOut(frame: Frame, columns: number): Layout {
  * Writes the characters from `from` on. The terminal does the wrapping, so that it can reflow the rows on resize. It
  * defers the wrap after a full last row, so a space is written to force it.
  */
-function write(chars: readonly string[], layout: Layout, from: number): string {
+function write(chars: readonly string[], layout: Layout, from: number, columns: number): string {
   let bytes = '';
-  for (const char of chars.slice(from)) bytes += char === '\n' ? '\x1b[K\r\n' : char;
+  for (let at = from; at < chars.length; at++) {
+    const char = chars[at]!;
+    if (char === '\t') bytes += ' '.repeat(tabWidth(layout.positions[at]!.column, columns));
+    else bytes += char === '\n' ? '\x1b[K\r\n' : char;
+  }
   const isWrapped = chars.length > from && chars.at(-1) !== '\n' && layout.positions.at(-1)!.column === 0;
   return isWrapped ? `${bytes} \r\x1b[K` : bytes;
 }

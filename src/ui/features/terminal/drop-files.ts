@@ -5,6 +5,7 @@
 import { t } from '@lingui/core/macro';
 import { printNote } from '../../state/terminal-sessions.ts';
 import { send } from '../../state/worker-client.ts';
+import { decodeText } from './decode-text.ts';
 
 /** Hand-written files are far smaller than this. */
 const MAX_BYTES = 1_000_000;
@@ -52,13 +53,13 @@ async function take(host: string, files: readonly File[]): Promise<void> {
 
 async function readText(file: File): Promise<{ text: string } | { refusal: string }> {
   const { name } = file;
-  const notText = { refusal: t`${name} was not written: it is not a UTF-8 text file.` };
+  const notText = { refusal: t`${name} was not written: it is not a UTF-8 or UTF-16 text file.` };
   if (file.size > MAX_BYTES) return { refusal: t`${name} was not written: it is larger than 1 MB.` };
   try {
-    const text = new TextDecoder('utf-8', { fatal: true }).decode(await file.arrayBuffer());
+    const text = decodeText(new Uint8Array(await file.arrayBuffer()));
     return text.includes('\0') ? notText : { text };
   } catch (error) {
-    // Invalid UTF-8 throws a TypeError; any other error means a folder or a deleted file.
+    // An invalid encoding throws a TypeError; any other error means a folder or a deleted file.
     return error instanceof TypeError
       ? notText
       : { refusal: t`${name} was not written: it cannot be read. Is it a folder?` };
