@@ -108,6 +108,8 @@ export type PageCall =
   | { call: 'events'; from?: EventId; limit?: number; object?: string }
   /** Finds why a task is not on a node and what would bring it there, using copies of the shown simulation. */
   | { call: 'make-fit'; task: string; machine: string }
+  /** Reads a pasted Compose file or docker output. The running cluster does not change. */
+  | { call: 'read-import'; text: string }
   /** Encodes the shown time as a link and a file, with the view (`lens`) and the bookmarks up to then. */
   | { call: 'share'; lens: string; marks?: readonly SavedBookmark[] }
   /** Opens saved work. `otherwise` is loaded if that fails and no cluster is loaded yet. */
@@ -158,6 +160,7 @@ export type PageCallResult =
   | { call: 'stop-at' }
   | { call: 'events'; events: TraceEvent[] }
   | { call: 'make-fit'; fit: Fit | null }
+  | { call: 'read-import'; plan: ImportPlan }
   /** `link` is the part of the URL that follows `#s=`, and `file` is the same session as JSON. */
   | { call: 'share'; link: string; file: string; at: Micros; inputs: number; hash: string }
   /** `failure` is why it could not be opened, or null on success. */
@@ -273,3 +276,12 @@ export type WorkerMessage =
   /** Autosave has failed. `isFull`: the browser's storage has no room. A later `kept` means that it works again. */
   | { type: 'kept-failed'; why: string; isFull?: boolean }
   | { type: 'crashed'; message: string; session: string };
+
+/** How to build the cluster that a pasted text describes. */
+export interface ImportPlan {
+  start: Start;
+  /** Runs on the first host once the scenario is loaded. */
+  command?: string;
+  /** Everything that was left out, changed or made up. */
+  notes: string[];
+}

@@ -3,6 +3,7 @@ import type { ApiMethod, ApiResponse } from '../protocol/api.ts';
 import type { Micros } from '../protocol/events.ts';
 import type { Fault, FaultKind, FaultResult } from '../protocol/faults.ts';
 import type { Snapshot } from '../protocol/snapshot.ts';
+import type { Start } from '../protocol/start.ts';
 import type { AdvanceResult, LookTarget, PageCall, PageCallResult, RunResult } from '../protocol/worker-messages.ts';
 import { parseFault } from './parse-fault.ts';
 
@@ -35,6 +36,11 @@ export interface Scripting {
    */
   traffic(perSecond: number, ...targets: string[]): Promise<number>;
   stopTraffic(id: number): Promise<void>;
+  /**
+   * Replaces the cluster with the one that a Compose file or docker's output describes. `notes` names what was left out or
+   * changed. If the text cannot be imported, it rejects with the cause and the cluster stays.
+   */
+  importSwarm(text: string): Promise<{ notes: string[] }>;
 }
 
 /** How scripts reach a session. The page also updates its own state in some of these. */
@@ -43,6 +49,7 @@ export interface ScriptingPort {
     request: Extract<PageCall, { call: Kind }>,
   ): Promise<Extract<PageCallResult, { call: Kind }>>;
   causeFault(fault: Fault): Promise<FaultResult>;
+  load(start: Start): Promise<void>;
   virtualNow(): Micros;
   /** Resolves when the change is in force. */
   setTime(change: { playing?: boolean; speed?: number }): Promise<void>;
@@ -50,7 +57,8 @@ export interface ScriptingPort {
   stopAt(conditions: string[]): Promise<void>;
 }
 
-export function createScripting({ call, causeFault, virtualNow, setTime, lookAt, stopAt }: ScriptingPort): Scripting {
+export function createScripting(port: ScriptingPort): Scripting {
+  const { call, causeFault, load, virtualNow, setTime, lookAt, stopAt } = port;
   return {
     async run(host, command) {
       return (await call<'run'>({ call: 'run', host, command })).result;
@@ -85,6 +93,13 @@ export function createScripting({ call, causeFault, virtualNow, setTime, lookAt,
     },
     async stopTraffic(id) {
       await call<'load-stop'>({ call: 'load-stop', id });
+    },
+    async importSwarm(text) {
+      if (typeof text !== 'string') throw new TypeError('importSwarm takes the pasted text as a string.');
+      const { start, command, notes } = (await call<'read-import'>({ call: 'read-import', text })).plan;
+      await load(start);
+      if (command) await call<'run'>({ call: 'run', host: start.hosts[0]!.name, command });
+      return { notes };
     },
   };
 }

@@ -49,11 +49,16 @@ export async function openLocalSession(start: Start): Promise<ScriptingPort> {
     }).finally(() => pending.delete(id)) as Promise<never>;
   };
 
-  await call<'load'>({ call: 'load', start, paused: true });
+  const load = async (scenario: Start): Promise<void> => {
+    await call<'load'>({ call: 'load', start: scenario, paused: true });
+  };
+
+  await load(start);
   // Nobody watches, so playing time need not slow down for elections.
   link.receive({ type: 'time', autoSlow: false });
   return {
     call,
+    load,
     causeFault: async (fault) => (await call<'fault'>({ call: 'fault', fault })).result,
     virtualNow: () => session.now,
     async setTime(change) {

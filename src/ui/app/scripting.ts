@@ -46,9 +46,14 @@ async function setTime(request: { playing?: boolean; speed?: number }): Promise<
   });
 }
 
+async function load(start: Start): Promise<void> {
+  await loadScenario(start);
+  await painted();
+}
+
 export function createSwarmscope(): Swarmscope {
   return {
-    ...createScripting({ call, causeFault, virtualNow, setTime, lookAt, stopAt }),
+    ...createScripting({ call, causeFault, load, virtualNow, setTime, lookAt, stopAt }),
     branches() {
       const { branches, branch, snapshot, time } = useCluster.getState();
       const newest = (time.newest ?? snapshot?.now ?? 0) / 1e6;
@@ -64,8 +69,7 @@ export function createSwarmscope(): Swarmscope {
     async load(start) {
       const known = typeof start === 'string' ? scenarioNamed(start) : start;
       if (!known) throw new Error(`There is no start named "${String(start)}".`);
-      await loadScenario(known);
-      await painted();
+      await load(known);
     },
     ready: firstPaint,
     painted,

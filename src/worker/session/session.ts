@@ -4,7 +4,9 @@
  * A browser has one page; `npm run serve` has any number, and real docker clients too. The environment is reached only
  * through `SessionPlatform`, so tests need no worker or clock.
  */
+
 import { t } from '@lingui/core/macro';
+import { retrying } from '../../lib/retry.ts';
 import type { ApiChunk, ApiClient, ApiRequest } from '../../protocol/api.ts';
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { Fit } from '../../protocol/fit.ts';
@@ -305,6 +307,10 @@ export class Session {
         return { call: 'events', events: this.#events(call) };
       case 'make-fit':
         return { call: 'make-fit', fit: await this.#makeFit(call.task, call.machine) };
+      case 'read-import': {
+        const { readImport } = await retrying(() => import('../import/read-import.ts'));
+        return { call: 'read-import', plan: await readImport(call.text, this.#platform) };
+      }
       case 'share':
         return share(this.#loaded, call);
       case 'open':

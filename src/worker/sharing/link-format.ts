@@ -1,12 +1,12 @@
 /**
  * The format of a share link, which follows `#s=` in the URL: a format prefix, then the saved session as JSON, deflated and
- * encoded as base64url. Format 2 stores the inputs in columns.
+ * encoded as base64url. Packing 2 stores the inputs in columns.
  */
 import { t } from '@lingui/core/macro';
 import { InvalidSessionError, MAX_SESSION_SIZE } from '../persistence/saved-session.ts';
 
 export const LINK_PREFIX = '2.';
-/** Format 1 has no columns. It is still read. */
+/** Packing 1 has no columns. It is still read. */
 export const LINK_PREFIX_V1 = '1.';
 
 /**

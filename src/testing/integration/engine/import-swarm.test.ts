@@ -1,6 +1,6 @@
 /** Imports a swarm from its own inspect output, and expects the same hosts, services, networks and constraints. */
 import { describe, expect, it } from 'vitest';
-import { scenarioFromDocker } from '../../../content/scenarios/scenario-from-docker.ts';
+import { scenarioFromDocker } from '../../../content/import/scenario-from-docker.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import type { Start } from '../../../protocol/start.ts';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
@@ -49,7 +49,10 @@ describe('importing a swarm', () => {
   it('reproduces it', async () => {
     const result = scenarioFromDocker(await original());
     if (!result.ok) throw new Error(result.message);
-    expect(result.notes).toEqual(['Docker does not reveal secrets, so these get placeholder values: pw.']);
+    expect(result.notes).toEqual([
+      'Docker does not reveal secrets, so these get placeholder values: pw.',
+      'These configs were not described, so they get placeholder contents: site.',
+    ]);
     const { nodes, services, places, refused } = stand(result.start);
     expect(refused).toEqual([]);
     expect(nodes).toEqual([

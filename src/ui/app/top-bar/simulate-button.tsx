@@ -1,7 +1,7 @@
 /** Turns the current state of a watched swarm into a scenario and opens it in the simulator, where failures can be tried safely. */
 import { t } from '@lingui/core/macro';
 import { useState } from 'react';
-import { scenarioFromDocker } from '../../../content/scenarios/scenario-from-docker.ts';
+import { scenarioFromDocker } from '../../../content/import/scenario-from-docker.ts';
 import { Button } from '../../components/button.tsx';
 import { IMPORTED_SCENARIO_KEY } from '../../state/requested-scenario.ts';
 import { call } from '../../state/worker-client.ts';

@@ -1,0 +1,88 @@
+/**
+ * Builds a scenario that copies a real swarm, from the output of `docker node inspect`, `docker service inspect` and
+ * `docker network inspect` (or the Engine API's lists). Hosts keep their roles, labels, availability, architecture and size, and
+ * services keep their specs. Ids and addresses are new. `notes` names the differences.
+ */
+import { plural, t } from '@lingui/core/macro';
+import type { Start } from '../../protocol/start.ts';
+import { type Fields, fieldsOf, flag, idOf, inner, time, word } from '../../protocol/untrusted.ts';
+import { constraintRewriter, hostnameOf, importedHosts } from './imported-hosts.ts';
+import { importedObjects } from './imported-objects.ts';
+
+/** Untrusted JSON lists of the swarm's objects. */
+export interface DockerObjects {
+  nodes: unknown;
+  services?: unknown;
+  networks?: unknown;
+  configs?: unknown;
+}
+
+export type FromDocker = { ok: true; start: Start; notes: string[] } | { ok: false; message: string };
+
+/** The limits of a simulated cluster. */
+const MOST_HOSTS = 50;
+const MOST_SERVICES = 200;
+
+export function scenarioFromDocker(objects: DockerObjects, seed = 1): FromDocker {
+  const notes: string[] = [];
+  const hostnames = new Intl.Collator('en', { numeric: true });
+  const nodes = rows(objects.nodes)
+    .filter((node) => idOf(node) !== null || hostnameOf(node) !== '')
+    .sort((a, b) => hostnames.compare(hostnameOf(a), hostnameOf(b)));
+  if (nodes.length === 0)
+    return { ok: false, message: t`No nodes were found. Include the output of docker node inspect.` };
+  const managers = nodes.filter((node) => word(inner(node, 'Spec'), 'Role', ['worker', 'manager']) === 'manager');
+  if (managers.length === 0) return { ok: false, message: t`None of the nodes is a manager.` };
+  const leader = managers.find((node) => flag(inner(node, 'ManagerStatus'), 'Leader')) ?? managers[0]!;
+  const ordered = [
+    leader,
+    ...managers.filter((node) => node !== leader),
+    ...nodes.filter((node) => !managers.includes(node)),
+  ];
+  const total = ordered.length;
+  if (total > MOST_HOSTS) notes.push(t`Only ${MOST_HOSTS} of the ${total} nodes are copied.`);
+  const kept = ordered.slice(0, MOST_HOSTS);
+  const hosts = importedHosts(kept, notes);
+  const described = {
+    services: oldestServices(rows(objects.services), notes),
+    networks: rows(objects.networks),
+    configs: rows(objects.configs),
+  };
+  const requests = importedObjects(described, constraintRewriter(kept, hosts), notes);
+  const nodeCount = hosts.length;
+  const managersKept = kept.filter((node) => managers.includes(node)).length;
+  return {
+    ok: true,
+    notes,
+    start: {
+      name: 'taken-home',
+      title: plural(nodeCount, { one: 'Imported swarm, # node', other: 'Imported swarm, # nodes' }),
+      seed,
+      profile: 'docker',
+      hosts,
+      managers: managersKept,
+      workers: kept.length - managersKept,
+      services: [],
+      requests,
+    },
+  };
+}
+
+function oldestServices(services: Fields[], notes: string[]): Fields[] {
+  const total = services.length;
+  if (total > MOST_SERVICES) notes.push(t`Only ${MOST_SERVICES} of the ${total} services are copied.`);
+  return services
+    .filter((service) => Object.hasOwn(service, 'Spec'))
+    .sort(byAge)
+    .slice(0, MOST_SERVICES);
+}
+
+/** Sorts oldest first, so that services keep the colours that they had while the swarm was watched. */
+const byAge = (a: Fields, b: Fields): number => (time(a, 'CreatedAt') ?? 0) - (time(b, 'CreatedAt') ?? 0);
+
+/** Accepts one object, a list, or nothing. */
+function rows(value: unknown): Fields[] {
+  return (Array.isArray(value) ? value.slice(0, 10_000) : value === undefined || value === null ? [] : [value]).map(
+    fieldsOf,
+  );
+}
