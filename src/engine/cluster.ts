@@ -5,9 +5,11 @@
  * `checkpoint` copies all state, and `restore` builds a simulation around such a copy. The objects are reassembled and
  * no event is lost, because pending events are data.
  */
+
 import type { ApiRequest, Peeked } from '../protocol/api.ts';
 import type { EventId, Micros, TraceEvent } from '../protocol/events.ts';
 import type { Fault, FaultResult } from '../protocol/faults.ts';
+import type { HostFileChange, HostFilesView, SwarmFile } from '../protocol/host-files.ts';
 import type { CallOrigin, HostNetworkInfo, LoadOrder, NetworkCall, WorldReply } from '../protocol/network-call.ts';
 import type { Decisions, DirectoryEntry } from '../protocol/replay.ts';
 import type { MessageView, Snapshot } from '../protocol/snapshot.ts';
@@ -25,6 +27,7 @@ import { directoryOf, idLocator } from './directory.ts';
 import { applyFault } from './faults.ts';
 import { formCluster, type OnFormed } from './form-cluster.ts';
 import { Hardware, type HardwareState, initialHardware } from './hardware/hardware.ts';
+import { changeHostFiles } from './host-files.ts';
 import { hex32 } from './kernel/ids.ts';
 import { initialKernel, Kernel, type KernelState } from './kernel/kernel.ts';
 import { milliseconds } from './kernel/time.ts';
@@ -359,6 +362,20 @@ export class Cluster {
   /** Injects a fault or repairs one. */
   fault(fault: Fault): FaultResult {
     return applyFault(this, fault);
+  }
+
+  hostFiles(host: string): HostFilesView | undefined {
+    const state = this.byName.get(host)?.runtime.state;
+    return state && { sources: state.bindSources, trees: state.bound };
+  }
+
+  swarmFiles(host: string): SwarmFile[] {
+    return this.byName.get(host)?.swarmDirectory.files() ?? [];
+  }
+
+  changeHostFiles(host: string, change: HostFileChange): void {
+    const machine = this.machine(host);
+    if (machine) changeHostFiles(this, machine, change);
   }
 
   /** Adds a machine with an empty disk, in no swarm, and powers it on. */

@@ -3,6 +3,7 @@
  * The daemon runs while the power is on, unless it was stopped. When it stops, its memory is lost, and it restarts from
  * what is on disk.
  */
+
 import type { ApiChunk, ApiRequest, ApiResponse } from '../protocol/api.ts';
 import type { Micros } from '../protocol/events.ts';
 import type { TimingProfile } from '../protocol/start.ts';
@@ -32,6 +33,7 @@ import { initialRuntime, Runtime, type RuntimeState } from './runtime/runtime.ts
 import type { RuntimeResult } from './runtime/runtime-host.ts';
 import { initialTaskExecutor, TaskExecutor, type TaskExecutorState } from './runtime/task-executor.ts';
 import type { NodeDescription } from './store/objects.ts';
+import { initialSwarmDirectory, SwarmDirectory, type SwarmDirectoryState } from './swarm-node/swarm-directory.ts';
 import { SwarmNode } from './swarm-node/swarm-node.ts';
 import { initialSwarmNode, type SwarmNodeState } from './swarm-node/swarm-node-state.ts';
 
@@ -40,6 +42,7 @@ export interface MachineState {
   daemon: 'running' | 'starting' | 'stopped';
   profile: TimingProfile;
   swarm: SwarmNodeState;
+  swarmDirectory: SwarmDirectoryState;
   runtime: RuntimeState;
   executor: TaskExecutorState;
   dockerd: DockerdState;
@@ -82,6 +85,7 @@ export function initialMachine(name: string, profile: TimingProfile, kernel: Ker
     daemon: 'stopped',
     profile,
     swarm: initialSwarmNode(),
+    swarmDirectory: initialSwarmDirectory(),
     runtime: initialRuntime(),
     executor: initialTaskExecutor(),
     dockerd: startedDockerd(newDockerdDisk(kernel.random('daemons'), kernel.now)),
@@ -207,6 +211,10 @@ export class Machine {
     return this.hardware.machine(this.name);
   }
 
+  get swarmDirectory(): SwarmDirectory {
+    return new SwarmDirectory(this.state.swarmDirectory, this.hardwareState.disk);
+  }
+
   /** True if the daemon responds to requests. */
   get answers(): boolean {
     return this.state.daemon === 'running';
@@ -241,7 +249,7 @@ export class Machine {
     this.kernel.begin('disk.lost', this.name, [`machine:${this.name}`], { what });
     if (what === 'raft') return this.hardware.wipeDisk(this.name, (key) => key.startsWith('raft.'));
     this.hardware.wipeDisk(this.name);
-    Object.assign(this.runtime.state, initialRuntime());
+    Object.assign(this.runtime.state, initialRuntime(), { registry: this.runtime.state.registry });
     this.state.dockerd.disk = newDockerdDisk(this.kernel.random('daemons'), this.kernel.now);
   }
 
@@ -282,6 +290,7 @@ export class Machine {
     this.hardwareState.listening = true;
     if (this.hardwareState.cable) this.hardware.silence(this.name, 0);
     this.kernel.begin('daemon.started', this.name, [`machine:${this.name}`], {});
+    this.swarmDirectory.applyDeferred();
     this.swarm.resume();
     this.dockerd.begin();
   }

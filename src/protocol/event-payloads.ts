@@ -86,6 +86,8 @@ export interface NodePayloads {
   'daemon.stopped': Empty;
   'daemon.paused': Empty;
   'daemon.resumed': Empty;
+  'disk.swarm-deleted': { part: 'identity' | 'raft' };
+  'disk.swarm-restored': { part: 'identity' | 'raft' };
   'disk.lost': { what: 'everything' | 'raft' };
   'node.joined': { hostname: string; role: NodeRole };
   'node.updated': { hostname: string } & NodeChanges;

@@ -11,6 +11,7 @@
 import type { ArchiveEntry } from '../../lib/archive.ts';
 import type { ParseResult } from '../../lib/go-template/parse-result.ts';
 import type { Micros } from '../../protocol/events.ts';
+import type { BindSourceState } from '../../protocol/host-files.ts';
 import { extended } from '../kernel/extended.ts';
 import { hexId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -62,6 +63,8 @@ export interface RuntimeState extends ImageState {
   volumes: Map<string, Volume>;
   /** Bind-mounted host directories, by path. */
   bound: Record<string, FileTree>;
+  /** Whether these directories and files exist on the host. */
+  bindSources: Record<string, BindSourceState>;
   /** Operations that wait for a container to stop. */
   stopWaiters: { id: string; token: string }[];
   nextPid: number;
@@ -90,6 +93,7 @@ export function initialRuntime(): RuntimeState {
     registry: initialRegistry(),
     volumes: new Map(),
     bound: {},
+    bindSources: {},
     pulls: {},
     stopWaiters: [],
     nextPid: 2000,
@@ -163,7 +167,7 @@ export class Runtime {
   create(config: ContainerConfig, taskId: string | null): RuntimeResult<Container> {
     const image = this.images.find(config.image);
     if (!image) return failed('not-found', `No such image: ${config.image}`);
-    const problem = validateCreate(config, this.host.cpus());
+    const problem = validateCreate(config, this.host.cpus(), this.state.bindSources);
     if (problem !== null) return failed('invalid', problem);
     if (this.host.isDiskFull?.()) {
       const layer = hexId(this.kernel.random('container-ids'));
@@ -212,6 +216,8 @@ export class Runtime {
       logs: [],
     };
     this.state.containers.set(id, container);
+    for (const { type, source } of config.mounts)
+      if (type === 'bind' && source.startsWith('/')) this.state.bindSources[source] ??= 'assumed';
     this.makeVolumes(container);
     this.event(container, 'create');
     return { ok: true, value: container };

@@ -7,7 +7,7 @@ import { type ContainerConfig, carriedList, type Image } from './container.ts';
 import { validateStopSignal } from './signals.ts';
 import { validateUser } from './users.ts';
 import { validateLogger, validateLogOptions } from './validate-logging.ts';
-import { validateMounts } from './validate-mounts.ts';
+import { type BindSources, validateMounts } from './validate-mounts.ts';
 
 const LEAST_MEMORY_BYTES = 6 * 2 ** 20;
 /** `HOST_NAME_MAX` */
@@ -27,7 +27,7 @@ const CAPABILITIES = new Set(
 const NAMESPACED_SYSCTL = /^(net\.|fs\.mqueue\.|kernel\.(msg|sem$|shm|domainname$))/;
 
 /** Returns an error if the container cannot be created on a machine with this many CPUs, or null. */
-export function validateCreate(config: ContainerConfig, cpus: number): string | null {
+export function validateCreate(config: ContainerConfig, cpus: number, sources: BindSources): string | null {
   const { workingDir, stopSignal, mounts, carried } = config;
   if (workingDir !== '' && !workingDir.startsWith('/'))
     return `the working directory '${workingDir}' is invalid, it needs to be an absolute path`;
@@ -38,7 +38,7 @@ export function validateCreate(config: ContainerConfig, cpus: number): string | 
     validateCapabilities(config, 'CapDrop') ??
     validateLimits(config, cpus) ??
     validateLogOptions(config) ??
-    validateMounts(mounts)
+    validateMounts(mounts, sources)
   );
 }
 

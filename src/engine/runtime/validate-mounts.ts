@@ -2,8 +2,10 @@
  * The daemon's checks of volumes and mounts. `moby: volume/local/local.go validateName`,
  * `volume/mounts/linux_parser.go`
  *
- * Simplified: every host directory exists, unless its name says otherwise (`/no/such`, `/missing` ...).
+ * Simplified: a bind source that no shell has reported on exists, unless its name says otherwise (`/no/such`, `/missing`
+ * ...). That covers system paths, a scenario's own services and clients outside the simulation.
  */
+import type { HostFilesView } from '../../protocol/host-files.ts';
 import type { ContainerMount } from './container.ts';
 
 const NAME = /^[a-zA-Z0-9][a-zA-Z0-9_.-]+$/;
@@ -35,14 +37,20 @@ function validateVolumeName(name: string): string | null {
   return `create ${name}: "${name}" includes invalid characters for a local volume name, only "[a-zA-Z0-9][a-zA-Z0-9_.-]" are allowed. If you intended to pass a host directory, use absolute path`;
 }
 
+export type BindSources = HostFilesView['sources'];
+
+function isMissing(source: string, sources: BindSources): boolean {
+  return sources[source] === 'missing' || (sources[source] !== 'present' && ABSENT.test(source));
+}
+
 /** Returns an error for the first invalid mount, or null. */
-export function validateMounts(mounts: readonly ContainerMount[]): string | null {
+export function validateMounts(mounts: readonly ContainerMount[], sources: BindSources): string | null {
   const targets = new Set<string>();
   for (const { type, source, target, readOnly, options, makesSource } of mounts) {
     const invalid = (why: string): string => `invalid mount config for type "${type}": ${why}`;
     if (target === '/') return invalid("invalid specification: destination can't be '/'");
     if (!target.startsWith('/')) return invalid(`invalid mount path: '${target}' mount path must be absolute`);
-    if (type === 'bind' && !makesSource && ABSENT.test(source))
+    if (type === 'bind' && !makesSource && isMissing(source, sources))
       return invalid(`bind source path does not exist: ${source}`);
     if (type === 'npipe') return invalid('mount type unknown');
     if (type === 'volume' && source === '' && readOnly)

@@ -19,10 +19,12 @@ export interface MemoryFilesData {
   directories: Record<string, number>;
 }
 
+const EMPTY_DIRECTORIES = ['/mnt', '/opt', '/srv', '/var/lib/docker', '/var/log'];
+
 /** Creates the files of a new host. */
 export function createHostFiles(host: string, address: string, nowMs: number): MemoryFilesData {
   const directories: Record<string, number> = {};
-  for (const path of ['/', '/home', '/home/docker', '/tmp', '/etc', '/root', '/var', '/var/lib'])
+  for (const path of ['/', '/home', '/home/docker', '/tmp', '/etc', '/root', '/var', '/var/lib', ...EMPTY_DIRECTORIES])
     directories[path] = nowMs;
   return {
     directories,

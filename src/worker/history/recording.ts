@@ -103,6 +103,8 @@ export function applyInput(world: World, input: SessionInput): void {
     case 'fault':
       world.fault(withReachable(input.fault, false));
       return;
+    case 'files':
+      return world.changeHostFiles?.(input.host, input.change);
     case 'abandon':
       return world.abandonClients();
     case 'steer':

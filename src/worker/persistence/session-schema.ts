@@ -2,8 +2,10 @@
  * The schemas of a saved session. They bound sizes and check the fields that a replay relies on. Unknown fields are allowed, and
  * the daemon validates request bodies itself. Use them with `v.is`: their output is not the saved value.
  */
+
 import * as v from 'valibot';
 import type { Micros } from '../../protocol/events.ts';
+import { SWARM_PARTS } from '../../protocol/host-files.ts';
 import { MAX_DECISIONS, MAX_DRAW_POSITION } from '../../protocol/replay.ts';
 import { jsonObject } from '../../protocol/untrusted.ts';
 import { MAX_BRANCHES } from './saved-session.ts';
@@ -121,6 +123,20 @@ const loadOrder = v.pipe(
   v.check(({ targets, ambient }) => targets.length > 0 || ambient === true),
 );
 
+const path = v.pipe(text(10_000), v.startsWith('/'));
+const part = v.picklist(SWARM_PARTS);
+const fileChange = v.variant('kind', [
+  v.object({
+    kind: v.literal('bind-source'),
+    source: path,
+    exists: v.boolean(),
+    written: v.array(v.object({ path, text: v.nullable(text(1_000_000)) })),
+    removed: v.array(path),
+  }),
+  v.object({ kind: v.literal('swarm-copy'), part, copy: text(200) }),
+  v.object({ kind: v.literal('swarm-replace'), part, copy: v.nullable(v.string()) }),
+]);
+
 const input = <Kind extends string, Fields extends v.ObjectEntries>(kind: Kind, fields: Fields) =>
   v.object({ kind: v.literal(kind), at: time, after: upTo(), ...fields });
 
@@ -133,6 +149,7 @@ export const inputSchema = v.variant('kind', [
   input('fault', { fault: v.object({ kind: text(40) }) }),
   input('load-start', { order: loadOrder }),
   input('load-stop', { id: upTo() }),
+  input('files', { host: name, change: fileChange }),
   input('abandon', {}),
   input('steer', { decisions: v.nullable(decisions) }),
 ]);

@@ -84,7 +84,11 @@ export class LoadedWorld {
     this.restoredShells = shells;
     this.inputs = {
       before: () => listener.beforeInput(this),
-      note: (input) => this.travel.branch.recording.note(this.travel.branch.world, input),
+      note: (input) => {
+        // Restoring a backup sets a Raft log back on purpose.
+        if (input.kind === 'files' && input.change.kind === 'swarm-replace') this.checks = new LiveInvariants();
+        this.travel.branch.recording.note(this.travel.branch.world, input);
+      },
     };
     this.driver = new WorldDriver(this.travel.branch.world, {
       turn: () => platform.turn(),

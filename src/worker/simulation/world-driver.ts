@@ -3,11 +3,13 @@
  * advances to whichever comes first, delivers it, lets the programs react, and only then continues. So a command sends
  * its next request at the exact time of the last response, at any playback speed.
  */
+
 import { t } from '@lingui/core/macro';
 import type { ApiChunk, ApiClient, ApiReply, ApiRequest, ApiResponse, CancelSignal } from '../../protocol/api.ts';
 import { ConnectionError, StreamError, type VirtualClock } from '../../protocol/api.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { type Fault, type FaultResult, withReachable } from '../../protocol/faults.ts';
+import type { HostFileChange } from '../../protocol/host-files.ts';
 import type {
   CallOrigin,
   CallResult,
@@ -27,6 +29,7 @@ export type DriverInput =
   | { kind: 'input'; id: number; text: string | null }
   | { kind: 'connect'; id: number; origin: CallOrigin; call: NetworkCall }
   | { kind: 'disconnect'; id: number }
+  | { kind: 'files'; host: string; change: HostFileChange }
   | { kind: 'fault'; fault: Fault };
 
 export interface WorldDriverOptions {
@@ -136,6 +139,13 @@ export class WorldDriver {
     if (result.ok) this.#options.onInput?.({ kind: 'fault', fault: withReachable(fault, true) });
     this.#delivered = true;
     return result;
+  }
+
+  /** Passes on a shell's change to a file that the engine uses too. */
+  changeHostFiles(host: string, change: HostFileChange): void {
+    this.#options.beforeInput?.();
+    this.world.changeHostFiles?.(host, change);
+    this.#options.onInput?.({ kind: 'files', host, change });
   }
 
   /** The network of one host, or of a client outside the cluster. */

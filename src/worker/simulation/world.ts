@@ -1,7 +1,9 @@
 /** The worker's interface to a simulation. `engine/cluster.ts` implements it, and tests can fake it. */
+
 import type { ApiRequest, Peeked } from '../../protocol/api.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { Fault, FaultResult } from '../../protocol/faults.ts';
+import type { HostFileChange, HostFilesView, SwarmFile } from '../../protocol/host-files.ts';
 import type { CallOrigin, HostNetworkInfo, LoadOrder, NetworkCall, WorldReply } from '../../protocol/network-call.ts';
 import type { Decisions, DirectoryEntry } from '../../protocol/replay.ts';
 import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
@@ -24,6 +26,10 @@ export interface World {
   /** Writes to a streamed request's input. Null closes the input. */
   requestInput(id: number, text: string | null): void;
   fault(fault: Fault): FaultResult;
+  /** The files that a host's shell shares with the engine. Only a simulated cluster has them. */
+  hostFiles?(host: string): HostFilesView | undefined;
+  swarmFiles?(host: string): SwarmFile[];
+  changeHostFiles?(host: string, change: HostFileChange): void;
   /** Opens a connection into the simulated network. Its replies come through `takeReplies`. */
   openConnection(origin: CallOrigin, call: NetworkCall): number;
   closeConnection(id: number): void;

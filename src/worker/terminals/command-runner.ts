@@ -8,6 +8,7 @@ import { editors } from '../../cli/editor/lazy-editors.ts';
 import { hostTools } from '../../cli/host/host-tools.ts';
 import { completeDockerMachine, dockerMachine } from '../../cli/machine/docker-machine.ts';
 import { netTools } from '../../cli/net/net-tools.ts';
+import type { ApiClient, ApiRequest } from '../../protocol/api.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import { defaultLink, type Snapshot } from '../../protocol/snapshot.ts';
 import { CancelSource } from '../../shell/os/cancel.ts';
@@ -28,7 +29,9 @@ import { TerminalSession } from '../../shell/terminal-session.ts';
 import { Screen } from '../../shell/text/screen.ts';
 import { DAEMON_JSON } from '../../shell/tools/daemon-json.ts';
 import type { WorldDriver } from '../simulation/world-driver.ts';
+import { type BindSources, shareSources } from './bind-sources.ts';
 import { help } from './help-command.ts';
+import { SharedFiles } from './shared-files.ts';
 
 /** Programs on top of the shell's own. */
 export const programs: ReadonlyMap<string, Program> = new Map([
@@ -66,6 +69,7 @@ export interface CommandResult {
 export class CommandRunner {
   readonly driver: WorldDriver;
   #hosts = new Map<string, HostContext>();
+  readonly #bindSources = new Map<string, BindSources>();
   #shells = new Map<string, Shell>();
   readonly #homeFiles: Readonly<Record<string, string>>;
   /** The saved disks of hosts that this cluster does not have. They are saved again, so that no file is lost. */
@@ -96,19 +100,30 @@ export class CommandRunner {
   #addHost(name: string, address: string, kept?: MemoryFilesData): void {
     const { driver } = this;
     const clock = driver.clockOf(name);
-    const files = new MemoryFiles(kept ?? createHostFiles(name, address, clock.now()), () => clock.now());
+    const files = new SharedFiles(kept ?? createHostFiles(name, address, clock.now()), () => clock.now(), driver, name);
+    this.#bindSources.set(name, files.bindSources);
     if (!kept) this.#fillHome(files);
     this.#machines.push(this.#machine(name, address));
     this.#hosts.set(name, {
       name,
       address,
-      api: driver.client(name),
+      api: this.#client(name, true),
       clock,
       files,
       network: driver.network({ machine: name }),
       machines: this.#machines,
       createMachine: (order) => this.createMachine(order),
     });
+  }
+
+  /** A connection to a host's daemon that first shares the host paths that a request mounts. */
+  #client(host: string, isLocal: boolean): ApiClient {
+    const client = this.driver.client(host);
+    const shared = (request: ApiRequest): ApiRequest => shareSources(this.#bindSources, host, request, isLocal);
+    return {
+      request: (request) => client.request(shared(request)),
+      stream: (request, onChunk) => client.stream(shared(request), onChunk),
+    };
   }
 
   #fillHome(files: FileSystem): void {
@@ -195,7 +210,7 @@ export class CommandRunner {
     return {
       name,
       address,
-      api: driver.client(name),
+      api: this.#client(name, false),
       exists: () => driver.world.snapshot().machines.some((view) => view.name === name),
       state: () => {
         const machine = driver.world.snapshot().machines.find((view) => view.name === name);

@@ -22,6 +22,20 @@ export const nodeSentences: SentenceTable<NodePayloads> = {
   'daemon.resumed': (_, { host }) => say(t`The Docker daemon on ${host} resumed.`),
   'disk.lost': ({ what }, { host }) =>
     say(what === 'raft' ? t`${host} lost its Raft data.` : t`${host} lost everything on its disk.`),
+  'disk.swarm-deleted': ({ part }, { host }) =>
+    part === 'raft'
+      ? say(t`You deleted the Raft data in /var/lib/docker/swarm on ${host}.`)
+      : say(
+          t`You deleted the certificate in /var/lib/docker/swarm on ${host}.`,
+          t`Without it, the daemon starts outside the swarm.`,
+        ),
+  'disk.swarm-restored': ({ part }, { host }) =>
+    part === 'raft'
+      ? say(t`You restored the Raft data of ${host} from a backup.`)
+      : say(
+          t`You restored the certificate of ${host} from a backup.`,
+          t`The daemon starts as the node that made the backup.`,
+        ),
   'node.joined': ({ role }, { node }) =>
     say(role === 'manager' ? t`${node} joined the swarm as a manager.` : t`${node} joined the swarm as a worker.`),
   'node.updated': ({ availability, role }, { node }) => {

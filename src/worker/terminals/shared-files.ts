@@ -1,0 +1,104 @@
+/** A host's files, including those that it shares with the engine: bind mount sources and `/var/lib/docker/swarm`. */
+import type { SwarmFile } from '../../protocol/host-files.ts';
+import { MemoryFiles, type MemoryFilesData } from '../../shell/os/memory-files.ts';
+import type { WorldDriver } from '../simulation/world-driver.ts';
+import { BindSources, isWithin } from './bind-sources.ts';
+
+const SWARM_DIRECTORY = '/var/lib/docker/swarm';
+const COPY_MARK = 'encrypted swarm state, copy ';
+
+/** The files that stand for a part, and those that the daemon derives from one. */
+const SWARM_FILES: readonly (readonly [RegExp, SwarmFile['part'] | null])[] = [
+  [/^certificates\/swarm-node\.key$/, 'identity'],
+  [/^raft\/wal-v3-encrypted\/0{16}-0{16}\.wal$/, 'raft'],
+  [/^worker\/tasks\.db$/, 'tasks'],
+  [/^(certificates\/swarm-root-ca\.crt|(docker-)?state\.json)$/, null],
+];
+
+export class SharedFiles extends MemoryFiles {
+  readonly bindSources: BindSources;
+  readonly #driver: WorldDriver;
+  readonly #host: string;
+  readonly #plain: MemoryFiles;
+  readonly #now: () => number;
+
+  constructor(data: MemoryFilesData, now: () => number, driver: WorldDriver, host: string) {
+    super(data, now);
+    this.#driver = driver;
+    this.#host = host;
+    this.#now = now;
+    this.#plain = new MemoryFiles(data, now);
+    this.bindSources = new BindSources(driver, host, this.#plain, now);
+  }
+
+  override changeDisk(data: MemoryFilesData): void {
+    super.changeDisk(data);
+    this.#plain.changeDisk(data);
+  }
+
+  override read(path: string): string | null {
+    this.#pull(path);
+    const file = this.#swarmFiles(path).find((one) => one.path === path);
+    if (!file) return this.#plain.read(path);
+    if (file.text !== null) return file.text;
+    const { now, executed, lastEventId } = this.#driver.world;
+    const copy = `${this.#host}-${file.part}-${now}-${executed}-${lastEventId}`;
+    this.#driver.changeHostFiles(this.#host, { kind: 'swarm-copy', part: file.part, copy });
+    return `${COPY_MARK}${copy}\n`;
+  }
+
+  override write(path: string, text: string): void {
+    const name = isWithin(path, SWARM_DIRECTORY) ? path.slice(SWARM_DIRECTORY.length + 1) : '';
+    const [pattern, part] = SWARM_FILES.find(([one]) => one.test(name)) ?? [];
+    if (!pattern) return this.#change(path, () => this.#plain.write(path, text));
+    const copy = text.startsWith(COPY_MARK) ? text.slice(COPY_MARK.length).trim() : null;
+    if (part) this.#driver.changeHostFiles(this.#host, { kind: 'swarm-replace', part, copy });
+  }
+
+  override remove(path: string): boolean {
+    const files = this.#swarmFiles(path);
+    for (const { part, text } of files)
+      if (text === null) this.#driver.changeHostFiles(this.#host, { kind: 'swarm-replace', part, copy: null });
+    return this.#change(path, () => this.#plain.remove(path)) || files.length > 0;
+  }
+
+  override makeDirectory(path: string): void {
+    if (!this.#plain.isDirectory(path)) this.#change(path, () => this.#plain.makeDirectory(path));
+  }
+
+  override isDirectory(path: string): boolean {
+    this.#pull(path);
+    return this.#plain.isDirectory(path) || this.#swarmFiles(path).some((file) => file.path !== path);
+  }
+
+  override list(path: string): string[] | null {
+    if (!this.isDirectory(path)) return null;
+    const start = path === '/' ? 1 : path.length + 1;
+    const names = this.#swarmFiles(path).map((file) => file.path.slice(start).split('/')[0]!);
+    return [...new Set([...(this.#plain.list(path) ?? []), ...names])].sort();
+  }
+
+  override modifiedAt(path: string): number | null {
+    this.#pull(path);
+    return this.#plain.modifiedAt(path) ?? (this.#swarmFiles(path).length > 0 ? this.#now() : null);
+  }
+
+  /** The swarm's files at or below a path, with absolute paths. */
+  #swarmFiles(path: string): SwarmFile[] {
+    if (!isWithin(path, SWARM_DIRECTORY) && !isWithin(SWARM_DIRECTORY, path)) return [];
+    return (this.#driver.world.swarmFiles?.(this.#host) ?? [])
+      .map((file) => ({ ...file, path: `${SWARM_DIRECTORY}/${file.path}` }))
+      .filter((file) => isWithin(file.path, path));
+  }
+
+  #pull(path: string): void {
+    for (const source of this.bindSources.shared(path)) this.bindSources.pull(source);
+  }
+
+  #change<Result>(path: string, change: () => Result): Result {
+    this.#pull(path);
+    const result = change();
+    for (const source of this.bindSources.shared(path)) this.bindSources.push(source);
+    return result;
+  }
+}
