@@ -105,5 +105,5 @@ export function currentPalette(theme: Theme): Palette {
 
 /** Font families, as in `tokens.css`. */
 export const fontUi =
-  '"Atkinson Hyperlegible Next Variable", "Fallback Arial", "Meanwhile DejaVu", system-ui, sans-serif';
+  '"Atkinson Hyperlegible Next Variable", "Fallback Arial", "Fallback DejaVu", system-ui, sans-serif';
 export const fontMono = '"JetBrains Mono Variable", "Fallback Mono", ui-monospace, "DejaVu Sans Mono", monospace';
