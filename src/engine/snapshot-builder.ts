@@ -39,6 +39,7 @@ import type { Fabric } from './network/flows/fabric.ts';
 import { NetworkViewBuilder } from './network/view-builder.ts';
 import type { Entry } from './raft/types.ts';
 import { referenceManager } from './reference-manager.ts';
+import { behaviourView, runsStandIn } from './runtime/behaviour-view.ts';
 import type { Container, Volume } from './runtime/container.ts';
 import { ANONYMOUS_VOLUME } from './runtime/volumes.ts';
 import {
@@ -558,6 +559,7 @@ function containerView(container: Container): ContainerView {
     finishedAt,
     ...healthOf(container),
     ...composeOf(config.labels),
+    ...behaviourView(container),
   };
 }
 
@@ -576,6 +578,7 @@ function describes(view: ContainerView, container: Container): boolean {
     view.startedAt === container.startedAt &&
     view.finishedAt === container.finishedAt &&
     view.exitCode === container.exitCode &&
+    Boolean(view.standIn) === runsStandIn(container) &&
     view.health === healthOf(container).health &&
     view.name === container.config.name
   );

@@ -123,6 +123,10 @@ export interface ContainerView {
   finishedAt: Micros | null;
   /** The result of its health check. Absent if it has none. */
   health?: 'starting' | 'healthy' | 'unhealthy';
+  /** True while a generic stand-in runs in place of the image's software. */
+  standIn?: true;
+  /** The settings that define its behaviour, as `name: value`. Absent if it has none. */
+  behaviour?: readonly string[];
   /** The Compose service that it belongs to, and its number there. Absent if Compose did not create it. */
   compose?: { readonly service: string; readonly number: number };
 }

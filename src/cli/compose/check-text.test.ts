@@ -25,6 +25,21 @@ describe('reports each problem at its line', () => {
       '6 error: services.web.deploy Additional property replica is not allowed',
     ],
     [
+      'a misspelt behaviour setting',
+      'services:\n  web:\n    image: a\n    x-swarmscope:\n      startup: 5s\n      port: 80\n',
+      '6 error: services.web.x-swarmscope.port is not a setting; the settings are ports, response, status, startup, memory, calls, call_every, needs, crash_after, exit_code, unhealthy, unhealthy_after',
+    ],
+    [
+      'an unquoted placeholder in a response',
+      'services:\n  web:\n    image: a\n    x-swarmscope:\n      response: {hostname}\n',
+      '5 error: services.web.x-swarmscope.response must be a text of up to 65536 characters, not a mapping (quote a text that contains "{" or ": ")',
+    ],
+    [
+      'a behaviour block outside a service',
+      'services:\n  web:\n    image: a\nx-swarmscope:\n  ports: [80]\n',
+      '4 warning: "x-swarmscope" has no effect at the top level: put it inside a service, next to its image',
+    ],
+    [
       'a wrong type',
       'services:\n  web:\n    image: nginx\n    ports: 80\n',
       '4 error: services.web.ports must be a list',

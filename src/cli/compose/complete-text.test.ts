@@ -110,3 +110,8 @@ describe('values', () => {
     expect(completeText(text, text.length)?.from).toBe(text.length - 3);
   });
 });
+
+it('offers the behaviour block and its settings', () => {
+  expect(labels(at('x-|'))).toContain('x-swarmscope');
+  expect(labels(at('x-swarmscope:\n      |'))).toEqual(expect.arrayContaining(['calls', 'crash_after', 'ports']));
+});

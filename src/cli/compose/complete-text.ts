@@ -113,7 +113,7 @@ function versionOf(text: string): string {
 }
 
 function alternatives(rule: Rule): Rule[] {
-  return [rule, ...(rule.oneOf ?? []).flatMap(alternatives)];
+  return [rule, ...(rule.oneOf ?? []).flatMap(alternatives), ...(rule.suggests ? [rule.suggests] : [])];
 }
 
 function descend(rule: Rule, path: readonly string[]): Rule | null {

@@ -25,6 +25,7 @@ import { parseDecimalInt } from '../opts/go-number.ts';
 import { parseNanoCpus } from '../opts/nano-cpus.ts';
 import { unlessEmpty, withoutEmpty } from '../spec/omit-empty.ts';
 import { privilegesWith, sentContainerSpec, sentHealthConfig, sentUpdateConfig } from '../spec/spec-parts.ts';
+import { blockLabels } from './behaviour-block.ts';
 import { convertMounts } from './convert-mounts.ts';
 import { defaultNetwork } from './convert-networks.ts';
 import { imageLabel, recordOf, scoped, stackLabels } from './namespace.ts';
@@ -96,7 +97,7 @@ function containerSpec(stack: string, service: ServiceConfig): ContainerSpec {
   const capabilities = newCapabilities(service.cap_add ?? [], service.cap_drop ?? []);
   return {
     Image: service.image,
-    Labels: stackLabels(stack, service.labels),
+    Labels: stackLabels(stack, service.labels, blockLabels(service.extras)),
     Command: service.entrypoint ?? [],
     Args: service.command ?? [],
     Hostname: service.hostname,

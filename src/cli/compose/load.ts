@@ -4,6 +4,7 @@
  * Source: `cli: cli/compose/loader/loader.go`, `cli/compose/schema/schema.go`.
  */
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
+import { validateBlocks } from './behaviour-block.ts';
 import { interpolate } from './interpolate.ts';
 import { extrasOf, type LoadContext, type SourceFile } from './load-context.ts';
 import { loadFileObjects, loadNetworks, loadVolumes } from './load-objects.ts';
@@ -64,7 +65,10 @@ function loadStackFile(
   if (!filled.ok) return filled;
   const rules = rulesFor(version);
   if (!rules) return unparsable(`unsupported Compose file version: ${version}`);
-  const problem = jsonProblem(filled.value) ?? validate(rules, filled.value);
+  const problem =
+    jsonProblem(filled.value) ??
+    validate(rules, filled.value) ??
+    (skipInterpolation ? null : validateBlocks(filled.value, context.warn));
   if (problem !== null) return unparsable(problem);
   return loadSections(filled.value, version, context);
 }

@@ -3,6 +3,7 @@
  * Source: the rules of `cli: cli/compose/schema/data/config_schema_v3.*.json`; each version only adds to the one
  * before.
  */
+import { BLOCK, blockRule } from './behaviour-block.ts';
 import { anything, closed, keyed, listOf, open, type Properties, type } from './schema-builders.ts';
 import type { Rule } from './validate.ts';
 
@@ -20,6 +21,8 @@ function since(minor: number, first: number, properties: Properties): Properties
   return minor >= first ? properties : {};
 }
 
+/** Accepts anything, because `validateBlocks` has clearer errors. */
+const block: Rule = { suggests: blockRule };
 const text = type('string');
 const integer = type('integer');
 const number = type('number');
@@ -110,6 +113,7 @@ function service(minor: number): Rule {
       userns_mode: text,
       volumes: mounts(minor),
       working_dir: text,
+      ...since(minor, 7, { [BLOCK]: block }),
     },
     extensions(minor, 7),
   );

@@ -14,6 +14,8 @@ export type TypeName = 'string' | 'number' | 'integer' | 'boolean' | 'null' | 'o
 
 /** A schema rule for one value. */
 export interface Rule {
+  /** A rule that only completion follows. */
+  suggests?: Rule;
   /** Absent: anything. */
   types?: readonly TypeName[];
   oneOf?: readonly Rule[];

@@ -7,6 +7,7 @@ import { hexId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { seconds } from '../kernel/time.ts';
 import { type Container, type ContainerConfig, execAction, isUp, type Probe } from './container.ts';
+import { failingProbe } from './defined-health.ts';
 import type { Processes } from './processes.ts';
 import { commandFor } from './programs/catalogue.ts';
 
@@ -69,7 +70,7 @@ export class HealthChecks {
     const execID = hexId(this.kernel.random('health-checks'));
     container.probing = { execID, startedAt: this.kernel.now, output: '' };
     const argv = test[0] === 'CMD-SHELL' ? ['/bin/sh', '-c', test[1] ?? ''] : test.slice(1);
-    const { program, argv: words } = commandFor(argv);
+    const { program, argv: words } = commandFor(failingProbe(container, this.kernel.now) ?? argv);
     const token = `${PROBE}${id}/${run}/${container.nextProcess}`;
     this.owner.schedule(timeout, 'runtime.timer', { id, run, kind: token });
     for (const step of ['exec_create', 'exec_start'] as const)

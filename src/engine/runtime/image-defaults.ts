@@ -1,13 +1,15 @@
 /** Fills in the settings that a container inherits from its image. `moby: daemon/commit.go merge` */
 import type { ContainerConfig, HealthCheck, Image } from './container.ts';
+import { impliedHealthCheck } from './defined-health.ts';
 
 export function withImageDefaults(config: ContainerConfig, image: Image): ContainerConfig {
+  const labels = { ...image.labels, ...config.labels };
   return {
     ...config,
     user: config.user || (image.user ?? ''),
     stopSignal: config.stopSignal || (image.stopSignal ?? ''),
-    labels: { ...image.labels, ...config.labels },
-    health: mergeHealthChecks(config.health, image.health),
+    labels,
+    health: mergeHealthChecks(config.health, image.health ?? impliedHealthCheck(labels)),
   };
 }
 

@@ -182,6 +182,10 @@ export class Processes {
             : COMMAND_EXIT_TIME;
         later(delay, `${EXIT}/${code}`);
       },
+      exec: (program, argv) => {
+        process.program = { name: program.name, state: null };
+        process.program.state = program.start(this.context(container, process), argv);
+      },
       sockets: this.sockets(container, process),
       random: (purpose) => kernel.random(purpose),
       storage: (path) => host.storage(container, path),

@@ -31,7 +31,9 @@ import { HealthChecks, PROBE } from './health-checks.ts';
 import { withImageDefaults } from './image-defaults.ts';
 import { type ImageState, ImageStore } from './images.ts';
 import { Processes } from './processes.ts';
-import { commandFor, programFor } from './programs/catalogue.ts';
+import { commandFor, programFor, programNamed } from './programs/catalogue.ts';
+import { definesFailures, FAILURES } from './programs/defined-failures.ts';
+import { withDefinedBehaviour } from './programs/defined-program.ts';
 import { filesOfImage } from './programs/image-files.ts';
 import type { ProcessMessage } from './programs/program.ts';
 import { fatalSignalNumber, signalName } from './programs/signals.ts';
@@ -263,7 +265,8 @@ export class Runtime {
     if (!image) return this.host.operationDone(token, failed('not-found', `No such image: ${container.config.image}`));
     const problem = validateStart(container.config, image);
     if (problem !== null) return this.failToRun(container, problem, 128, token);
-    const { program, argv, missing } = programFor(image, container.config.entrypoint, container.config.command);
+    const usual = programFor(image, container.config.entrypoint, container.config.command);
+    const { program, argv, missing } = withDefinedBehaviour(usual, container.config, image, programNamed);
     if (missing !== null) return this.failToRun(container, missing, 127, token);
     container.state = 'running';
     container.pid = this.state.nextPid++;
@@ -280,6 +283,7 @@ export class Runtime {
     this.event(container, 'start');
     const process = this.processes.start(container, program, argv, null);
     for (const text of container.early?.splice(0) ?? []) this.processes.input(container, process, text);
+    if (definesFailures(container.config.labels)) this.processes.start(container, programNamed(FAILURES), [], FAILURES);
     this.health.scheduleNext(container);
     this.host.operationDone(token, done());
   }
@@ -645,6 +649,7 @@ export class Runtime {
   private processEnded(container: Container, process: ProcessState, code: number): void {
     const { token } = process;
     if (token === null) this.noticeEnd(container, code);
+    else if (token === FAILURES) this.exited(container.id, container.run, code);
     else if (token.startsWith(PROBE)) this.health.probed(container, code);
     else this.host.operationDone(token, { ok: true, value: code });
   }

@@ -6,6 +6,7 @@
  * connections to drain.
  */
 
+import { behaviourLabels } from '../../lib/behaviour/labels.ts';
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import type * as api from '../../protocol/engine-api.ts';
 import type { Micros } from '../../protocol/events.ts';
@@ -335,6 +336,7 @@ export class TaskExecutor implements Executor {
       env: [...container.env, ...resourceVariables(task)],
       hostname: container.hostname,
       labels: {
+        ...behaviourLabels(task.serviceAnnotations.labels),
         ...container.labels,
         'com.docker.swarm.node.id': task.nodeId,
         'com.docker.swarm.service.id': task.serviceId,

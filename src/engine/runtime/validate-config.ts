@@ -3,6 +3,7 @@
  * and its tasks are rejected or fail on their nodes. `moby: daemon/container.go verifyContainerSettings`,
  * `daemon_unix.go verifyPlatformContainerResources`; `runc: libcontainer/configs/validate`; messages as recorded.
  */
+import { validateBehaviourLabels } from '../../lib/behaviour/labels.ts';
 import { type ContainerConfig, carriedList, type Image } from './container.ts';
 import { validateStopSignal } from './signals.ts';
 import { validateUser } from './users.ts';
@@ -34,6 +35,7 @@ export function validateCreate(config: ContainerConfig, cpus: number, sources: B
   if (carried?.Isolation && carried.Isolation !== 'default') return `invalid isolation '${carried.Isolation}' on linux`;
   return (
     validateStopSignal(stopSignal) ??
+    validateBehaviourLabels(config.labels) ??
     validateCapabilities(config, 'CapAdd') ??
     validateCapabilities(config, 'CapDrop') ??
     validateLimits(config, cpus) ??

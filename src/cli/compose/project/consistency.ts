@@ -20,7 +20,7 @@ export function checkConsistency(project: Project): string | null {
 
 function validateService(project: Project, name: string, service: ServiceConfig): string | null {
   const invalid = (text: string): string => `${text}: invalid compose project`;
-  if (service.image === '' && service.build === null && service.extras.size === 0)
+  if (service.image === '' && service.build === null)
     return invalid(`service "${name}" has neither an image nor a build context specified`);
   if (service.network_mode !== '' && service.networks?.size)
     return invalid(`service ${name} declares mutually exclusive \`network_mode\` and \`networks\``);

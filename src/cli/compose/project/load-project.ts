@@ -8,6 +8,7 @@ import { nameOf, parentOf } from '../../../shell/os/paths.ts';
 import type { Process } from '../../../shell/process.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import { readTextFile, readToEnd } from '../../read-input.ts';
+import { validateBlocks } from '../behaviour-block.ts';
 import { interpolate } from '../interpolate.ts';
 import { extrasOf } from '../load-context.ts';
 import { absolutePath } from '../paths.ts';
@@ -95,7 +96,7 @@ function readSections(loading: ProjectLoader, file: string, text: string): Parse
   if (!isMapping(config.value)) return unparsable('top-level object must be a mapping');
   const filled = interpolate(config.value, loading.location.lookup, composeInterpolation(loading.warn));
   if (!filled.ok) return filled;
-  const problem = validate(projectRules, filled.value);
+  const problem = validate(projectRules, filled.value) ?? validateBlocks(filled.value, loading.warn);
   if (problem !== null) return unparsable(`validating ${file}: ${problem}`);
   if (filled.value.has('version'))
     loading.warn(
@@ -117,7 +118,7 @@ function decodeSections(loading: ProjectLoader, file: string, config: Mapping): 
   if (!secrets.ok) return secrets;
   const configs = decode(fileObjectsShape, section('configs'));
   if (!configs.ok) return configs;
-  const extended = extendServices(loading, file, services.value ?? new Map());
+  const extended = extendServices(loading, file, withExtras(services.value ?? new Map(), section('services')));
   if (!extended.ok) return extended;
   return parsed({
     name: String(config.get('name') ?? ''),
@@ -128,6 +129,16 @@ function decodeSections(loading: ProjectLoader, file: string, config: Mapping): 
     configs: configs.value ?? new Map(),
     extras: extrasOf(config),
   });
+}
+
+/** Adds each service's `x-` fields. */
+function withExtras(services: ReadonlyMap<string, ServiceConfig>, section: Value): ReadonlyMap<string, ServiceConfig> {
+  return new Map(
+    [...services].map(([name, service]) => {
+      const definition = isMapping(section) ? section.get(name) : undefined;
+      return [name, isMapping(definition) ? { ...service, extras: extrasOf(definition) } : service];
+    }),
+  );
 }
 
 /** Merges each service onto the one it `extends`. */

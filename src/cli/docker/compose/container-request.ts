@@ -5,6 +5,7 @@
  * bind-mounts the host's files. A link's alias is visible to everything on the network.
  */
 import type { ContainerSummary, Mount } from '../../../protocol/engine-api.ts';
+import { blockLabels } from '../../compose/behaviour-block.ts';
 import {
   imageOf,
   type MountConfig,
@@ -107,6 +108,7 @@ function containerLabels(
   );
   return {
     ...Object.fromEntries(service.labels ?? []),
+    ...blockLabels(service.extras),
     [composeLabels.configHash]: serviceHash(service),
     ...(number !== null && { [composeLabels.number]: String(number) }),
     [composeLabels.dependencies]: dependencies.join(','),

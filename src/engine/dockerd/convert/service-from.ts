@@ -3,6 +3,7 @@
  * Network targets must already be IDs. `present` records which optional groups were given, so that responses omit the
  * others.
  */
+import { validateBehaviourLabels } from '../../../lib/behaviour/labels.ts';
 import type * as api from '../../../protocol/engine-api.ts';
 import { DEFAULT_RESTART, DEFAULT_UPDATE, NO_PLACEMENT, NO_RESOURCES } from '../../manager/controlapi/defaults.ts';
 import type {
@@ -36,6 +37,8 @@ export function serviceSpecFrom(given: GivenServiceSpec, name: string): Conversi
   if (!endpoint.ok) return endpoint;
   const mode = modeFrom(given.Mode ?? {});
   if (!mode.ok) return mode;
+  const problem = validateBehaviourLabels(given.Labels ?? {}) ?? validateBehaviourLabels(task.value.container.labels);
+  if (problem !== null) return invalid(problem);
   return converted({
     annotations: { name: given.Name || name, labels: { ...given.Labels } },
     task: task.value,

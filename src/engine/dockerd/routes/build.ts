@@ -5,6 +5,7 @@
  * user, stop signal, health check) and the copied files. `RUN` takes time and prints nothing. The build cache is never evicted.
  */
 import { type ArchiveEntry, isArchive } from '../../../lib/archive.ts';
+import { validateBehaviourLabels } from '../../../lib/behaviour/labels.ts';
 import { hexId } from '../../kernel/ids.ts';
 import { milliseconds } from '../../kernel/time.ts';
 import { familiarString, parseImageReference } from '../../manager/controlapi/image-reference.ts';
@@ -407,6 +408,8 @@ function finish(daemon: Daemon, call: Call, build: Build): void {
   if (!build.image) return daemon.endStream(call, 'No image was generated. Is your Dockerfile empty?');
   const { tags } = build;
   const image = withLabels(build.image, build.labels);
+  const problem = validateBehaviourLabels(image.labels ?? {});
+  if (problem !== null) return daemon.endStream(call, problem);
   const { runtime } = daemon.host;
   runtime.images.storeBuilt({ ...image, digest: `sha256:${hash64(`manifest of ${image.id}`)}` }, tags);
   daemon.host.chunk(call.id, { json: { aux: { ID: image.id } } });

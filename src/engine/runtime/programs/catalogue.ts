@@ -6,6 +6,9 @@ import { isPlainServer, metadataOf, repositoryOf } from '../image-metadata.ts';
 import { runcFailed } from '../validate-config.ts';
 import { copiedCommand } from './copied-command.ts';
 import { mysql, postgres } from './database.ts';
+import { definedApplication } from './defined-application.ts';
+import { definedFailures } from './defined-failures.ts';
+import { slowStart } from './defined-program.ts';
 import { drupal } from './drupal.ts';
 import { fileServer, isFileServer } from './file-server.ts';
 import { hello } from './hello.ts';
@@ -27,6 +30,8 @@ const waitForIt = waitingProgram({
 
 const PROGRAMS: readonly Program[] = [
   customers,
+  definedApplication,
+  definedFailures,
   drupal,
   elasticsearch,
   fileServer,
@@ -43,6 +48,7 @@ const PROGRAMS: readonly Program[] = [
   redis,
   registry,
   result,
+  slowStart((name) => programNamed(name)),
   script,
   visualizer,
   vote,

@@ -50,6 +50,8 @@ export interface ProgramContext {
   /** Calls `timer(kind)` later, unless the program has ended. */
   schedule(delay: Micros, kind: string): void;
   exit(code: number): void;
+  /** Replaces this process's program, as `exec` does. Not available during `start`. */
+  exec(program: Program, argv: readonly string[]): void;
   readonly sockets: Sockets;
   readonly network: NetworkInfo;
   /** Returns the random stream for a purpose. */

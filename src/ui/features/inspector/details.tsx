@@ -6,6 +6,7 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { lookAt } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { type DetailRow, detailRowsOf } from './detail-rows.ts';
+import { ImageNote } from './image-note.tsx';
 import { ObjectLink } from './object-link.tsx';
 import type { Inspected } from './subject.ts';
 
@@ -22,6 +23,7 @@ export function Details({
   return (
     <>
       <Rows rows={main} />
+      <ImageNote snapshot={snapshot} inspected={inspected} />
       {children}
       {more.length > 0 && (
         <details className="mt-3">

@@ -1,0 +1,65 @@
+/**
+ * A service's `x-swarmscope` block, which defines its image's behaviour. It reaches the daemon as container labels.
+ * Simplified: Docker ignores the block.
+ */
+import { LABEL_PREFIX, settingNamed, validateSetting } from '../../lib/behaviour/labels.ts';
+import { SETTINGS, type Setting } from '../../lib/behaviour/settings.ts';
+import { closed, listOf, type } from './schema-builders.ts';
+import type { Rule } from './validate.ts';
+import { goText, isMapping, isNonStringKeyMapping, type Mapping, type Value } from './value.ts';
+
+export const BLOCK = 'x-swarmscope';
+
+const RULES: Readonly<Record<Setting['kind'], Rule>> = {
+  list: listOf(type('string', 'integer')),
+  text: type('string'),
+  number: type('integer'),
+  duration: { types: ['string'], format: 'duration' },
+  boolean: type('boolean'),
+};
+
+/** The block's keys, for completion. */
+export const blockRule: Rule = closed(
+  Object.fromEntries(Object.entries(SETTINGS).map(([name, { kind }]) => [name, RULES[kind]])),
+);
+
+/** Returns the labels for the validated block among a service's `x-` fields. */
+export function blockLabels(extras: Mapping): Record<string, string> {
+  const block = extras.get(BLOCK);
+  return Object.fromEntries(
+    [...(isMapping(block) ? block : [])].map(([key, value]) => [LABEL_PREFIX + key, textOf(value)]),
+  );
+}
+
+/** Returns the first error in the blocks of an interpolated file, or null. Warns of blocks that have no effect. */
+export function validateBlocks(file: Mapping, warn: (message: string) => void): string | null {
+  const section = file.get('services');
+  const services = [...(isMapping(section) ? section : [])].flatMap(([name, service]) =>
+    isMapping(service) && service.has(BLOCK) ? [{ name, block: service.get(BLOCK)! }] : [],
+  );
+  if (file.has(BLOCK) && services.length === 0)
+    warn(`"${BLOCK}" has no effect at the top level: put it inside a service, next to its image`);
+  for (const { name, block } of services) {
+    const path = `services.${name}.${BLOCK}`;
+    if (!isMapping(block)) return `${path} must be a mapping, such as "ports: [8080]"`;
+    for (const [key, value] of block) {
+      const problem = validateShape(key, value) ?? validateSetting(key, textOf(value));
+      if (problem !== null) return `${path}.${key} ${problem}`;
+    }
+  }
+  return null;
+}
+
+function validateShape(key: string, value: Value): string | null {
+  const setting = settingNamed(key);
+  if (!setting) return null;
+  const items = Array.isArray(value) && setting.kind === 'list' ? value : [value];
+  if (items.includes(null)) return `must be ${setting.expected}, but has no value`;
+  if (items.some(Array.isArray)) return `must be ${setting.expected}, not a list`;
+  const hasMapping = items.some((item) => isMapping(item) || isNonStringKeyMapping(item));
+  return hasMapping ? `must be ${setting.expected}, not a mapping (quote a text that contains "{" or ": ")` : null;
+}
+
+function textOf(value: Value): string {
+  return Array.isArray(value) ? value.map(goText).join(',') : goText(value);
+}

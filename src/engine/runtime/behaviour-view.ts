@@ -1,0 +1,15 @@
+/** The snapshot's account of what runs in a container in place of the image's real software. */
+import { behaviourLabels, LABEL_PREFIX } from '../../lib/behaviour/labels.ts';
+import type { ContainerView } from '../../protocol/snapshot.ts';
+import type { Container } from './container.ts';
+
+export function behaviourView(container: Container): Pick<ContainerView, 'standIn' | 'behaviour'> {
+  const behaviour = Object.entries(behaviourLabels(container.config.labels)).map(
+    ([key, value]) => `${key.slice(LABEL_PREFIX.length)}: ${value}`,
+  );
+  return { ...(runsStandIn(container) && { standIn: true }), ...(behaviour.length > 0 && { behaviour }) };
+}
+
+export function runsStandIn({ processes: [main] }: Container): boolean {
+  return main?.program.name === 'web-server';
+}

@@ -1,0 +1,107 @@
+/**
+ * The settings that define an image's behaviour. They are written as `swarmscope.NAME` labels, or as keys of an
+ * `x-swarmscope` block. See docs/images.md.
+ */
+import type { Micros } from '../../protocol/events.ts';
+import { parseDuration } from '../go-template/go-duration.ts';
+
+/** A service to connect to. */
+export interface Dependency {
+  readonly host: string;
+  readonly port: number;
+  /** The path of the HTTP request. Null if only a connection is opened. */
+  readonly path: string | null;
+}
+
+/** The parsed settings, by name. */
+export interface Behaviour {
+  readonly ports?: readonly number[];
+  readonly response?: string;
+  readonly status?: number;
+  readonly startup?: Micros;
+  /** In bytes. */
+  readonly memory?: number;
+  readonly calls?: readonly Dependency[];
+  readonly call_every?: Micros;
+  readonly needs?: readonly Dependency[];
+  readonly crash_after?: Micros;
+  readonly exit_code?: number;
+  readonly unhealthy?: boolean;
+  readonly unhealthy_after?: Micros;
+}
+
+export interface Setting<T = unknown> {
+  readonly kind: 'list' | 'text' | 'number' | 'duration' | 'boolean';
+  /** Completes the sentence "must be ...". */
+  readonly expected: string;
+  /** Returns null for invalid text. */
+  readonly parse: (text: string) => T | null;
+}
+
+const MOST_ITEMS = 20;
+const LONGEST_RESPONSE = 65_536;
+/** The ports of databases and message brokers, which do not speak HTTP. */
+const NOT_HTTP = new Set([1433, 1883, 2181, 3306, 4222, 5432, 5672, 6379, 9042, 9092, 11_211, 27_017]);
+
+function integer(text: string, least: number, most: number): number | null {
+  const value = /^\d+$/.test(text) ? Number(text) : Number.NaN;
+  return value >= least && value <= most ? value : null;
+}
+
+const port = (text: string): number | null => integer(text, 1, 65_535);
+
+/** A number without a unit is in seconds. */
+function duration(text: string, least: Micros = 0): Micros | null {
+  const nanos = parseDuration(/^[\d.]+$/.test(text) ? `${text}s` : text);
+  return nanos.ok && nanos.value / 1000 >= least ? Math.round(nanos.value / 1000) : null;
+}
+
+function bytes(text: string): number | null {
+  const [, number, unit] = /^(\d{1,12}(?:\.\d+)?) ?([kmg])(?:i?b)?$/.exec(text.toLowerCase()) ?? [];
+  return unit === undefined ? null : Math.round(Number(number) * 1024 ** ('kmg'.indexOf(unit) + 1));
+}
+
+function dependency(text: string): Dependency | null {
+  const [, scheme, host, given = '80', path] = /^(http:\/\/|tcp:\/\/)?(\w[\w.-]*)(?::(\d+))?(\/\S*)?$/.exec(text) ?? [];
+  const number = port(given);
+  if (host === undefined || number === null || (scheme === 'tcp://' && path !== undefined)) return null;
+  const isHttp = scheme === undefined ? path !== undefined || !NOT_HTTP.has(number) : scheme === 'http://';
+  return { host, port: number, path: isHttp ? (path ?? '/') : null };
+}
+
+function listOf<T>(parse: (text: string) => T | null): (text: string) => T[] | null {
+  return (text) => {
+    const items = (text.match(/[^\s,]+/g) ?? []).map(parse);
+    return items.length <= MOST_ITEMS && items.every((item) => item !== null) ? items : null;
+  };
+}
+
+const delay: Setting<Micros> = { kind: 'duration', expected: 'a duration such as 30s or 2m', parse: duration };
+const dependencies: Setting<readonly Dependency[]> = {
+  kind: 'list',
+  expected: `up to ${MOST_ITEMS} addresses such as db:5432 or api:8080/orders`,
+  parse: listOf(dependency),
+};
+
+export const SETTINGS: { readonly [Name in keyof Behaviour]-?: Setting<NonNullable<Behaviour[Name]>> } = {
+  ports: { kind: 'list', expected: `up to ${MOST_ITEMS} port numbers from 1 to 65535`, parse: listOf(port) },
+  response: {
+    kind: 'text',
+    expected: `a text of up to ${LONGEST_RESPONSE} characters`,
+    parse: (text) => (text.length <= LONGEST_RESPONSE ? text : null),
+  },
+  status: { kind: 'number', expected: 'an HTTP status from 200 to 599', parse: (text) => integer(text, 200, 599) },
+  startup: delay,
+  memory: { kind: 'text', expected: 'an amount with a unit, such as 200M or 1.5G', parse: bytes },
+  calls: dependencies,
+  call_every: { kind: 'duration', expected: 'a duration of at least 1s', parse: (text) => duration(text, 1_000_000) },
+  needs: dependencies,
+  crash_after: delay,
+  exit_code: { kind: 'number', expected: 'an exit code from 0 to 255', parse: (text) => integer(text, 0, 255) },
+  unhealthy: {
+    kind: 'boolean',
+    expected: 'true or false',
+    parse: (text) => (text === 'true' || text === 'false' ? text === 'true' : null),
+  },
+  unhealthy_after: delay,
+};

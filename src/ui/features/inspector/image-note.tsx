@@ -1,0 +1,62 @@
+/** Says when a stand-in or a user's definition runs in place of an image's real software. */
+import { t } from '@lingui/core/macro';
+import { Trans } from '@lingui/react/macro';
+import type { ContainerView, Snapshot } from '../../../protocol/snapshot.ts';
+import type { Inspected } from './subject.ts';
+
+const EXAMPLE = `x-swarmscope:
+  ports: [8080]
+  response: "Hello from {hostname}"
+  calls: [db:5432]
+  startup: 5s`;
+
+/** Returns the container that represents the object. For a service, that is its newest, preferably a running one. */
+function containerOf({ machines, tasks }: Snapshot, inspected: Inspected): ContainerView | undefined {
+  if (inspected.kind === 'container') return inspected.container;
+  if (inspected.kind !== 'task' && inspected.kind !== 'service') return undefined;
+  const own =
+    inspected.kind === 'task' ? [inspected.task] : tasks.filter((task) => task.serviceId === inspected.service.id);
+  const ids = new Set(own.map(({ id }) => id));
+  return machines
+    .flatMap(({ containers }) => containers)
+    .filter(({ taskId, startedAt }) => taskId !== null && startedAt !== null && ids.has(taskId))
+    .sort((a, b) => Number(b.state === 'running') - Number(a.state === 'running') || b.startedAt! - a.startedAt!)[0];
+}
+
+export function ImageNote({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspected }) {
+  const { standIn, behaviour } = containerOf(snapshot, inspected) ?? {};
+  if (!standIn && !behaviour) return null;
+  return (
+    <section aria-label={t`Simulated image`} className="mt-3 text-small leading-5 text-t2">
+      {standIn && (
+        <>
+          <p>{t`This image is a stand-in. Its real software does not run here: a generic server listens on its ports and stays up.`}</p>
+          <details>
+            <summary className="cursor-pointer py-1 hover:text-t1 max-[720px]:py-3">{t`Define its behaviour`}</summary>
+            <p>{t`Add a block like this to its service in the stack file. Real Docker ignores it.`}</p>
+            <Code text={EXAMPLE} />
+            <p>
+              <Trans>
+                Labels work too: <code>--label swarmscope.ports=8080</code>. All settings are in docs/images.md.
+              </Trans>
+            </p>
+          </details>
+        </>
+      )}
+      {behaviour && (
+        <>
+          <p>{t`These x-swarmscope settings or labels define how this image behaves:`}</p>
+          <Code text={behaviour.join('\n')} />
+        </>
+      )}
+    </section>
+  );
+}
+
+function Code({ text }: { text: string }) {
+  return (
+    <pre className="my-1 max-h-40 overflow-y-auto font-mono whitespace-pre-wrap text-t1 wrap-anywhere select-text">
+      {text}
+    </pre>
+  );
+}
