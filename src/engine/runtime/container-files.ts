@@ -19,6 +19,8 @@ export interface FileNode {
   writtenAt: Micros;
   /** A file of the image that has been removed here (a whiteout of overlayfs). */
   gone?: true;
+  /** The target of a symbolic link. */
+  link?: string;
 }
 
 /** Files by path, relative to the tree's own root `/`. Parent directories need no node. */
@@ -56,6 +58,8 @@ export const ROOT_FOLDERS: readonly string[] = [
 
 const FOLDER_MODE = 0o755;
 const FILE_MODE = 0o644;
+/** Linux's limit on the symbolic links in one path. */
+const MAX_LINKS = 40;
 
 /** The container fields that file access needs. */
 interface FileOwner extends Pick<Container, 'files' | 'createdAt'> {
@@ -112,6 +116,42 @@ export class ContainerFiles {
     return `/${parts.join('/')}`;
   }
 
+  /** Normalizes a path and follows its symbolic links. */
+  realPath(path: string): string {
+    const rest = this.resolve(path).split('/').slice(1);
+    let real = '';
+    for (let links = 0; rest.length > 0; ) {
+      const next = `${real}/${rest.shift()}`;
+      const link = this.nodeAt(next)?.link;
+      if (link === undefined || ++links > MAX_LINKS) real = next;
+      else {
+        rest.unshift(
+          ...this.resolve(link.startsWith('/') ? link : `${real}/${link}`)
+            .split('/')
+            .slice(1),
+        );
+        real = '';
+      }
+    }
+    return real.replace(/^\/\//, '/');
+  }
+
+  /** Returns the symbolic link at this path without following it, or null if there is none. */
+  linkAt(path: string): FileNode | null {
+    const node = this.nodeAt(this.entryPath(path));
+    return node?.link === undefined ? null : node;
+  }
+
+  makeLink(path: string, target: string): WriteResult {
+    const full = this.entryPath(path);
+    if (this.linkAt(full) || !this.isFree(full)) return refused('File exists');
+    if (!this.isFolder(parentOf(full))) return refused('No such file or directory');
+    const location = this.writable(full);
+    if (!location) return refused(READ_ONLY);
+    location.tree[location.path] = { ...folder(this.now), text: target, mode: 0o777, link: target };
+    return WRITTEN;
+  }
+
   /** Returns a file's text, or null if it is missing or access is denied. */
   read(path: string): string | null {
     return this.isDenied(path) ? null : (this.stat(path)?.text ?? null);
@@ -119,7 +159,7 @@ export class ContainerFiles {
 
   /** Returns true for a secret or config whose owner and mode deny the user access. */
   isDenied(path: string): boolean {
-    const file = this.givenFile(this.resolve(path));
+    const file = this.givenFile(this.realPath(path));
     if (!file) return false;
     const { config } = this.container;
     const { user, group } = identityOf(config.user ?? '');
@@ -130,12 +170,12 @@ export class ContainerFiles {
 
   /** Returns the file or directory, or null if the path does not exist. */
   stat(path: string): FileNode | null {
-    const full = this.resolve(path);
+    const full = this.realPath(path);
     const given = this.givenFile(full);
     if (given) return { ...given, writtenAt: this.container.createdAt };
     const { tree, path: inside } = this.locate(full);
     const node = Object.hasOwn(tree, inside) ? tree[inside]! : null;
-    if (node) return node.gone ? null : node;
+    if (node) return node.gone || node.link !== undefined ? null : node;
     const text = tree === this.container.files ? this.imageText(full) : null;
     if (text !== null) return { text, mode: FILE_MODE, uid: '0', gid: '0', writtenAt: this.container.createdAt };
     return this.hasFolder(full) ? folder(this.container.createdAt) : null;
@@ -156,10 +196,19 @@ export class ContainerFiles {
     return node !== null && node.text === null;
   }
 
+  /** Returns true if a file can be created here: nothing exists, or only a directory that the image is assumed to have. */
+  isFree(path: string): boolean {
+    const full = this.realPath(path);
+    const node = this.stat(full);
+    if (!node || node.text !== null) return node === null;
+    const isMounted = this.container.config.mounts.some(({ target }) => target === full);
+    return !isMounted && !this.nodeAt(full) && !CERTAIN_FOLDERS.test(full) && this.list(full)?.length === 0;
+  }
+
   /** Returns the sorted names in a directory, or null if it does not exist. */
   list(path: string): string[] | null {
     if (!this.isFolder(path)) return null;
-    const full = this.resolve(path);
+    const full = this.realPath(path);
     const names = new Set<string>();
     const take = (candidate: string): void => {
       const rest = below(full, candidate);
@@ -179,12 +228,13 @@ export class ContainerFiles {
 
   /** Writes or appends to a file. */
   write(path: string, text: string, append = false): WriteResult {
-    const full = this.resolve(path);
-    if (this.isFolder(full)) return refused('Is a directory');
+    const full = this.realPath(path);
+    const isNew = this.isFree(full);
+    if (!isNew && this.isFolder(full)) return refused('Is a directory');
     if (!this.isFolder(parentOf(full))) return refused('nonexistent directory');
     const location = this.writable(full);
     if (!location) return refused(READ_ONLY);
-    const { gone: _, ...node } = this.stat(full) ?? { mode: FILE_MODE, uid: '0', gid: '0', text: '' };
+    const { gone: _, ...node } = (isNew ? null : this.stat(full)) ?? { mode: FILE_MODE, uid: '0', gid: '0', text: '' };
     const before = append ? (node.text ?? '') : '';
     location.tree[location.path] = { ...node, text: before + text, writtenAt: this.now };
     return WRITTEN;
@@ -192,7 +242,7 @@ export class ContainerFiles {
 
   /** Creates a directory. With `parents`, it behaves like `mkdir -p`. */
   makeFolder(path: string, parents: boolean): WriteResult {
-    const full = this.resolve(path);
+    const full = this.realPath(path);
     if (this.stat(full)) return parents && this.isFolder(full) ? WRITTEN : refused('File exists');
     if (!this.isFolder(parentOf(full))) {
       if (!parents) return refused('No such file or directory');
@@ -207,9 +257,10 @@ export class ContainerFiles {
 
   /** Removes a file, or a directory and its contents. */
   remove(path: string, recursive: boolean): WriteResult {
-    const full = this.resolve(path);
-    if (!this.stat(full)) return refused('No such file or directory');
-    if (this.isFolder(full) && !recursive) return refused('is a directory');
+    const full = this.entryPath(path);
+    const node = this.linkAt(full) ?? this.stat(full);
+    if (!node) return refused('No such file or directory');
+    if (node.text === null && !recursive) return refused('is a directory');
     const location = this.writable(full);
     if (!location) return refused(READ_ONLY);
     if (this.container.config.mounts.some(({ target }) => target === full)) return refused('Resource busy');
@@ -222,6 +273,17 @@ export class ContainerFiles {
   }
 
   // ---- path resolution
+
+  /** Follows the symbolic links in all but the last component. */
+  private entryPath(path: string): string {
+    const full = this.resolve(path);
+    return this.resolve(this.realPath(parentOf(full)) + full.slice(full.lastIndexOf('/')));
+  }
+
+  private nodeAt(full: string): FileNode | undefined {
+    const { tree, path } = this.locate(full);
+    return tree[path];
+  }
 
   private given(): readonly MountedFile[] {
     return this.container.config.files ?? [];
@@ -273,6 +335,10 @@ export class ContainerFiles {
 /** Folders that images are likely to have. */
 const IMAGE_FOLDERS =
   /^\/(?:bin|dev|etc|home|lib|media|mnt|opt|proc|root|run|sbin|srv|sys|tmp|usr|var|etc\/[a-z-]+(?:\.d)?|usr\/(?:bin|sbin|lib|local|share)(?:\/[a-z.-]+)*|var\/(?:cache|lib|log|run|tmp|www)(?:\/[a-z.-]+)?)$/;
+
+/** Those of them that cannot be meant as the name of a new file. */
+const CERTAIN_FOLDERS =
+  /^\/(?:[a-z]*|(?:usr|var)\/[a-z]+|usr\/local\/(?:bin|etc|lib|sbin|share)|var\/www\/html|.*\.d)$/;
 
 /** Returns the path relative to a directory, or null if it is outside it. */
 function below(folderPath: string, path: string): string | null {

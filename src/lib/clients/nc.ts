@@ -89,7 +89,8 @@ function answered(io: ClientIo, state: NcState, result: CallResult): void {
           ? `${state.host} (${address}:${port}) open\n`
           : `Connection to ${place} ${port} port [${protocol}/*] succeeded!\n`,
       );
-    if (!state.scan && result.ok) io.write('stdout', result.response.body.replace(/\n?$/, '\n'));
+    if (!state.scan && result.ok && result.response.body !== '')
+      io.write('stdout', result.response.body.replace(/\n?$/, '\n'));
   } else if (!result.ok) printError(io, state, result.reason, place, port);
   next(io, state);
 }

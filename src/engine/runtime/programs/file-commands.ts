@@ -5,6 +5,7 @@
 import { type ContainerConfig, carriedList } from '../container.ts';
 import type { ContainerFiles, FileNode } from '../container-files.ts';
 import { listingDate } from './http-server.ts';
+import { procMounts } from './mount-table.ts';
 import type { ProgramContext } from './program.ts';
 import type { Output } from './small-commands.ts';
 
@@ -24,6 +25,7 @@ class Result implements Output {
   code = 0;
   out = '';
   err = '';
+  readInput = false;
 
   fail(line: string): void {
     this.code = 1;
@@ -33,7 +35,14 @@ class Result implements Output {
 
 /** Returns a file's text, including generated system files. */
 export function readFile(context: ProgramContext, name: string): string | null {
-  return context.files.read(name) ?? systemFile(context, context.files.resolve(name));
+  return context.files.read(name) ?? systemFile(context, context.files.realPath(name));
+}
+
+/** Returns the sorted names in a directory, including generated system files, or null if it does not exist. */
+export function listFolder({ files }: ProgramContext, path: string): string[] | null {
+  const names = files.list(path);
+  if (!names || files.realPath(path) !== '/etc') return names;
+  return [...new Set([...names, 'hostname', 'hosts', 'resolv.conf'])].sort();
 }
 
 /** Returns the reason that `readFile` failed. `absent` is the message for a missing file. */
@@ -41,10 +50,12 @@ export function readError({ files }: ProgramContext, name: string, absent = 'No 
   return files.isDenied(name) ? 'Permission denied' : absent;
 }
 
-export function cat(context: ProgramContext, args: readonly string[]): Output {
+export function cat(context: ProgramContext, args: readonly string[], stdin: string): Output {
   const result = new Result();
-  for (const name of readLine(args).names) {
-    const text = readFile(context, name);
+  const { names } = readLine(args);
+  for (const name of names.length > 0 ? names : ['-']) {
+    result.readInput ||= name === '-';
+    const text = name === '-' ? stdin : readFile(context, name);
     if (text !== null) result.out += text;
     else if (context.files.isFolder(name)) result.fail('cat: read error: Is a directory');
     else result.fail(`cat: can't open '${name}': ${readError(context, name)}`);
@@ -58,11 +69,11 @@ export function ls(context: ProgramContext, args: readonly string[]): Output {
   const result = new Result();
   const wanted = names.length > 0 ? names : [context.config.workingDir || '/'];
   const print = (path: string, name: string): void => {
-    const node = files.stat(path);
+    const node = files.linkAt(path) ?? files.stat(path);
     result.out += flags.match(/[ln]/) && node ? `${longLine(node, name, flags.includes('n'))}\n` : `${name}\n`;
   };
   for (const name of wanted) {
-    const node = files.stat(name);
+    const node = (flags.includes('l') ? files.linkAt(name) : null) ?? files.stat(name) ?? files.linkAt(name);
     if (!node) {
       if (systemFile(context, files.resolve(name)) !== null) result.out += `${name}\n`;
       else result.fail(`ls: ${name}: No such file or directory`);
@@ -87,8 +98,8 @@ function longLine(node: FileNode, name: string, isNumeric: boolean): string {
   );
   const owner = (id: string): string => (id === '0' && !isNumeric ? 'root' : id).padEnd(8);
   const size = String(node.text?.length ?? 4096).padStart(9);
-  const type = node.text === null ? 'd' : '-';
-  return `${type}${letters.join('')}    1 ${owner(node.uid)} ${owner(node.gid)} ${size} ${listingDate(node.writtenAt)} ${name}`;
+  const type = node.link !== undefined ? 'l' : node.text === null ? 'd' : '-';
+  return `${type}${letters.join('')}    1 ${owner(node.uid)} ${owner(node.gid)} ${size} ${listingDate(node.writtenAt)} ${name}${node.link === undefined ? '' : ` -> ${node.link}`}`;
 }
 
 export function mkdir(context: ProgramContext, args: readonly string[]): Output {
@@ -105,7 +116,7 @@ export function rm(context: ProgramContext, args: readonly string[]): Output {
   const { flags, names } = readLine(args);
   const result = new Result();
   for (const name of names) {
-    if (flags.includes('f') && !context.files.stat(name)) continue;
+    if (flags.includes('f') && !context.files.stat(name) && !context.files.linkAt(name)) continue;
     const done = context.files.remove(name, /r/i.test(flags));
     if (done.ok) continue;
     result.fail(
@@ -120,7 +131,7 @@ export function rm(context: ProgramContext, args: readonly string[]): Output {
 export function touch(context: ProgramContext, args: readonly string[]): Output {
   const result = new Result();
   for (const name of readLine(args).names) {
-    if (context.files.isFolder(name)) continue;
+    if (isTargetFolder(context.files, name)) continue;
     const done = context.files.write(name, '', true);
     if (!done.ok) result.fail(`touch: ${name}: ${sayFolder(done.message)}`);
   }
@@ -131,11 +142,41 @@ export function tee(context: ProgramContext, args: readonly string[], stdin: str
   const { flags, names } = readLine(args);
   const result = new Result();
   result.out = stdin;
+  result.readInput = true;
   for (const name of names) {
     const done = context.files.write(name, stdin, flags.includes('a'));
     if (!done.ok) result.fail(`tee: ${name}: ${sayFolder(done.message)}`);
   }
   return result;
+}
+
+/** Simplified: a hard link is a copy. */
+export function ln(context: ProgramContext, args: readonly string[]): Output {
+  const { flags, names } = readLine(args);
+  const { files } = context;
+  const result = new Result();
+  if (names.length === 0) result.fail('ln: missing file operand');
+  const last = names.length > 1 ? names.at(-1)! : '.';
+  const isIntoFolder = isTargetFolder(files, last) && !(/[nT]/.test(flags) && files.linkAt(last));
+  for (const target of names.length > 1 ? names.slice(0, -1) : names) {
+    const path = isIntoFolder ? `${last.replace(/\/$/, '')}/${target.split('/').findLast(Boolean)}` : last;
+    const text = flags.includes('s') ? '' : readFile(context, target);
+    if (text === null) {
+      result.fail(`ln: ${target}: ${readError(context, target)}`);
+      continue;
+    }
+    if (flags.includes('f')) files.remove(path, false);
+    const isCopy = !flags.includes('s') && files.isFree(path);
+    const done = isCopy ? files.write(path, text) : files.makeLink(path, target);
+    if (!done.ok) result.fail(`ln: ${path}: ${sayFolder(done.message)}`);
+  }
+  return result;
+}
+
+export function readlink({ files }: ProgramContext, args: readonly string[]): Output {
+  const { flags, names } = readLine(args);
+  const target = flags.includes('f') ? files.realPath(names[0] ?? '') : files.linkAt(names[0] ?? '')?.link;
+  return target === undefined ? { code: 1, out: '', err: '' } : { code: 0, out: `${target}\n`, err: '' };
 }
 
 export function cp(context: ProgramContext, args: readonly string[]): Output {
@@ -156,7 +197,7 @@ function copy(command: 'cp' | 'mv', context: ProgramContext, args: readonly stri
   for (const name of names.slice(0, -1)) {
     const text = readFile(context, name);
     const last = name.slice(name.lastIndexOf('/') + 1);
-    const to = files.isFolder(target) ? `${target}/${last}` : target;
+    const to = isTargetFolder(files, target) ? `${target}/${last}` : target;
     if (text === null) {
       const why = files.isFolder(name)
         ? `omitting directory '${name}'`
@@ -173,6 +214,7 @@ function copy(command: 'cp' | 'mv', context: ProgramContext, args: readonly stri
 
 /** Evaluates `-f x`, `-d x`, `-e x`, `-s x` or `-r x`. Returns undefined for other tests. */
 export function testFile(files: ContainerFiles, question: string, name: string): boolean | undefined {
+  if (question === '-L' || question === '-h') return files.linkAt(name) !== null;
   if (!/^-[fderswx]$/.test(question)) return undefined;
   const node = files.stat(name);
   if (!node) return false;
@@ -180,6 +222,11 @@ export function testFile(files: ContainerFiles, question: string, name: string):
   if (question === '-f') return node.text !== null;
   if (question === '-d') return node.text === null;
   return question !== '-s' || node.text === null || node.text !== '';
+}
+
+/** Returns true if a destination means a directory, and not the name of a new file. */
+function isTargetFolder(files: ContainerFiles, path: string): boolean {
+  return files.isFolder(path) && (/(^|\/)\.?$/.test(path) || !files.isFree(path));
 }
 
 function sayFolder(message: string): string {
@@ -206,6 +253,18 @@ function resolvConf(nameserver: string, config: ContainerConfig): string {
 function systemFile(context: ProgramContext, path: string): string | null {
   const { interfaces, nameserver } = context.network;
   switch (path) {
+    case '/dev/null':
+      return '';
+    case '/dev/random':
+    case '/dev/urandom': {
+      // Simplified: a read returns 4096 bytes, all below 128.
+      const random = context.random('shell');
+      return Array.from({ length: 4096 }, () => String.fromCharCode(random.int(128))).join('');
+    }
+    case '/proc/mounts':
+    case '/proc/self/mounts':
+    case '/etc/mtab':
+      return procMounts(context);
     case '/etc/hostname':
       return `${context.hostname}\n`;
     case '/etc/resolv.conf':

@@ -1,45 +1,62 @@
 /**
  * The shell inside containers. It runs the main process of shell images (`sh -c 'while true; do ...'`, `ping web`,
- * `sleep 1d`), execs and health checks. A script is a list of instructions and a program counter. The current command
+ * `sleep 1d`), execs and health checks. A script is a stack of instruction lists with their program counters. The current command
  * may be a network client with its own state.
  *
  * Stdin (`docker run -i`, `exec -it`) goes to the command that is reading: the prompt, `cat` or a filter.
  *
- * Simplified: any command that is not modelled is `not found` (127).
+ * Simplified: any command that is not modelled is `not found` (127). Only `sleep` and `nc -l` run in the
+ * background; `&` after another command has no effect.
  */
 
 import { clientNamed } from '../../../lib/clients/catalogue.ts';
 import type { Client, ClientIo } from '../../../lib/clients/client.ts';
+import { ownValue } from '../../../lib/go-template/own-value.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
-import { evaluateArithmetic } from './arithmetic.ts';
 import { callRequestOf, callResultOf, lookUpResultOf } from './client-calls.ts';
-import { readError, readFile } from './file-commands.ts';
+import { readFile } from './file-commands.ts';
 import { formatDate, shellDate } from './http-server.ts';
 import { distributionOf } from './image-files.ts';
+import { type Listener, listenerSettings, receivedText, sendReply, wantsToListen } from './netcat-listener.ts';
+import { globRegex } from './patterns.ts';
 import type { Program, ProgramContext } from './program.ts';
-import { compileScript, type Instruction, type Word } from './shell-syntax.ts';
+import {
+  assign,
+  assignLine,
+  BUILTINS,
+  type Call,
+  isShell,
+  scriptArguments,
+  shellOptions,
+  startShell,
+} from './shell-builtins.ts';
+import { expandPattern, expandText, expandWord } from './shell-expansion.ts';
+import {
+  childContext,
+  initialShell,
+  popFrame,
+  pushFrame,
+  ShellError,
+  type ShellState,
+  topFrame,
+  unwindTo,
+} from './shell-state.ts';
+import { inputSource, openStreams, writeTo } from './shell-streams.ts';
+import { compileCommand, compileScript, type Group, type Instruction, type SimpleCommand } from './shell-syntax.ts';
 import { signalName } from './signals.ts';
-import { type Output, smallCommand, variablesOf } from './small-commands.ts';
+import { type Output, smallCommand } from './small-commands.ts';
+import type { IncomingRequest } from './sockets.ts';
 import { type InputState, initialInput, takeKeys, takeLine } from './terminal-input.ts';
 
-interface ScriptState {
-  code: Instruction[];
-  at: number;
-  status: number;
-  /** Trap actions by signal. An empty action ignores the signal. */
-  traps: Record<string, string>;
+interface ScriptState extends ShellState {
   /** Trap actions for signals that arrived while a command ran. */
   pending: string[];
-  /** Scripts interrupted by traps, innermost last. */
-  interrupted: { code: Instruction[]; at: number }[];
   /** When the last background command ends. Null if there is none. */
   background: number | null;
-  variables: Record<string, string>;
-  /** The remaining words of `for` loops, innermost last. */
-  loops: Record<string, string[]>;
-  /** The output of the command before the pipe, and the output of a loop or group so far. */
-  piped: string;
-  gathered: string;
+  /** The running `nc -l` commands. */
+  listeners: Listener[];
+  /** The lines of an unfinished command at the prompt. */
+  typed: string;
   /** The running network client. */
   client: { name: string; state: unknown; connections: Record<string, number>; done: boolean } | null;
   /** True while it is in `wait`. */
@@ -49,7 +66,7 @@ interface ScriptState {
   /** Buffered stdin. Null if stdin is closed. */
   input: InputState | null;
   /** The current reader: the prompt, a streaming command, a command that needs all input, or `read`. */
-  reading: null | 'prompt' | 'stream' | 'all' | { variable: string };
+  reading: null | 'prompt' | 'stream' | 'all' | { variables: string[] };
   /** True for `sh` without a script, which prompts if stdin is open. */
   interactive: boolean;
   /** True if it was run as a single command without a shell. A missing executable then fails with Docker's error. */
@@ -62,27 +79,7 @@ const BURST = 200;
 export const script: Program<ScriptState> = {
   name: 'script',
   start(context, argv) {
-    const shell = isShell(argv[0] ?? '');
-    const state: ScriptState = {
-      code: compile(argv),
-      at: 0,
-      status: 0,
-      traps: {},
-      pending: [],
-      interrupted: [],
-      background: null,
-      variables: {},
-      loops: {},
-      piped: '',
-      gathered: '',
-      client: null,
-      waiting: false,
-      wakes: 0,
-      input: context.stdin ? initialInput() : null,
-      reading: null,
-      interactive: shell && argv.every((word, i) => i === 0 || word.startsWith('-')) && (context.stdin || context.tty),
-      direct: !shell,
-    };
+    const state = initialState(context, argv);
     // An interactive shell without stdin will never get a command.
     if (!state.interactive || state.input) run(context, state);
     return state;
@@ -120,8 +117,9 @@ export const script: Program<ScriptState> = {
   closed(context, state, token) {
     notifyClient(context, state, (client, io, inner) => client.closed?.(io, inner, token));
   },
+  request: acceptConnection,
   signal(context, state, signal) {
-    const action = state.traps[signal];
+    const action = state.scope.traps[signal];
     if (action === undefined) return false;
     if (action === '') return true;
     state.pending.push(action);
@@ -144,87 +142,113 @@ function wakeAfter(context: ProgramContext, state: ScriptState, delay: number): 
   context.schedule(delay, `${WAKE}${state.wakes}`);
 }
 
-function isShell(word: string): boolean {
-  return /^(\/bin\/|\/usr\/bin\/)?(sh|bash|ash|dash)$/.test(word);
-}
-
 /** `['sh', '-c', TEXT]` is a script; anything else is one command. */
-function compile(argv: readonly string[]): Instruction[] {
-  if (isShell(argv[0] ?? '')) {
-    const option = argv.findIndex((word) => /^-[a-z]*c$/.test(word));
-    return option < 0 ? [] : compileScript(argv[option + 1] ?? '');
-  }
-  const words = argv.map((text): Word => [{ text, expand: false, split: false }]);
-  return [{ op: 'run', words, stdout: 'out', stderr: 'err', pipe: false }];
+function initialState(context: ProgramContext, argv: readonly string[]): ScriptState {
+  const [name = '', ...args] = argv;
+  const shell = isShell(name);
+  const { options, operands } = shellOptions('', shell ? args : []);
+  const [text = '', ...parameters] = operands;
+  const isInline = options.includes('c');
+  const readsCommands = shell && !isInline && (operands.length === 0 || options.includes('s'));
+  const code = isInline ? compileScript(text) : readsCommands ? [] : compileCommand(argv);
+  return {
+    ...initialShell(code, isInline && parameters.length > 0 ? parameters : [name], options),
+    pending: [],
+    background: null,
+    listeners: [],
+    typed: '',
+    client: null,
+    waiting: false,
+    wakes: 0,
+    input: context.stdin ? initialInput() : null,
+    reading: null,
+    interactive: readsCommands && (context.stdin || context.tty),
+    direct: !shell,
+  };
 }
 
 function run(context: ProgramContext, state: ScriptState): void {
   state.waiting = false;
   for (let i = 0; i < BURST; i++) {
-    obeySignal(state);
-    const instruction = state.code[state.at];
-    if (!instruction) {
-      if (resume(state)) continue;
-      if (state.interactive) return prompt(context, state);
-      if (leave(context, state, state.status)) continue;
-      return;
-    }
-    state.at++;
-    if (instruction.op === 'run') {
-      const pause = execute(context, state, instruction);
-      if (pause === 'wait') return;
-      if (pause > 0) return wakeAfter(context, state, pause);
-    } else control(context, state, instruction);
+    const pause = tryStep(context, state);
+    if (pause === 'wait') return;
+    if (pause > 0) return wakeAfter(context, state, pause);
   }
   wakeAfter(context, state, milliseconds(1));
+}
+
+function tryStep(context: ProgramContext, state: ScriptState): number | 'wait' {
+  try {
+    return step(context, state);
+  } catch (error) {
+    if (!(error instanceof ShellError)) throw error;
+    writeTo(context, state, topFrame(state).stderr, `sh: ${error.message}\n`);
+    if (!state.interactive) return leave(context, state, 2);
+    abandonCommand(context, state, 2);
+    return 0;
+  }
+}
+
+/** Runs one instruction. Returns its duration, or `wait` if the script resumes through a callback or never. */
+function step(context: ProgramContext, state: ScriptState): number | 'wait' {
+  const hasFailed = state.checksStatus && state.status !== 0;
+  state.checksStatus = false;
+  if (hasFailed && state.scope.options.includes('e')) return leave(context, state, state.status);
+  obeySignal(context, state);
+  const frame = topFrame(state);
+  const instruction = frame.code[frame.at];
+  if (!instruction) {
+    if (state.interactive && state.frames.length === 1) {
+      prompt(context, state);
+      return 'wait';
+    }
+    if (frame.kind === 'subshell') return leave(context, state, state.status);
+    popFrame(context, state);
+    return 0;
+  }
+  frame.at++;
+  if (instruction.op === 'run') return execute(context, state, instruction);
+  if (instruction.op === 'group') enterGroup(context, state, instruction);
+  else control(context, state, instruction);
+  return 0;
 }
 
 // ---- signals
 
 /** Runs the trap of a pending signal before the next command. */
-function obeySignal(state: ScriptState): void {
+function obeySignal(context: ProgramContext, state: ScriptState): void {
   const action = state.pending.shift();
-  if (action === undefined) return;
-  state.interrupted.push({ code: state.code, at: state.at });
-  state.code = compileScript(action);
-  state.at = 0;
+  if (action !== undefined) pushFrame(context, state, 'trap', compileScript(action), { statusBefore: state.status });
 }
 
-/** Resumes the script that a trap interrupted. */
-function resume(state: ScriptState): boolean {
-  const before = state.interrupted.pop();
-  if (before) Object.assign(state, before);
-  return before !== undefined;
-}
-
-/** Exits the script. If it has an EXIT trap, the script continues with that first. */
-function leave(context: ProgramContext, state: ScriptState, code: number): boolean {
-  const last = state.traps.EXIT;
-  if (!last) {
+/** Exits the innermost shell. If it has an EXIT trap, it continues with that first. */
+function leave(context: ProgramContext, state: ScriptState, code: number): 0 | 'wait' {
+  const frame = unwindTo(context, state, 'subshell')!;
+  const last = state.scope.traps.EXIT;
+  state.status = code;
+  if (last) {
+    state.scope.traps.EXIT = '';
+    Object.assign(frame, { code: compileScript(`${last}\nexit ${code}`), at: 0 });
+  } else if (state.frames.length > 1) popFrame(context, state);
+  else {
     context.exit(code);
-    return false;
+    return 'wait';
   }
-  state.traps = { ...state.traps, EXIT: '' };
-  state.interrupted = [];
-  state.code = compileScript(`${last}\nexit ${code}`);
-  state.at = 0;
-  return true;
+  return 0;
 }
 
-/** Implements `trap ACTION SIGNAL...`. The action `-` resets the trap. */
-function setTrap(state: ScriptState, [action = '', ...signals]: readonly string[]): void {
-  for (const signal of signals) {
-    const name = signal === '0' ? 'EXIT' : signalName(signal);
-    if (action === '-') delete state.traps[name];
-    else state.traps[name] = action;
-  }
+/** Drops the rest of the command that was typed at the prompt. */
+function abandonCommand(context: ProgramContext, state: ScriptState, status: number): void {
+  while (state.frames.length > 1) popFrame(context, state);
+  topFrame(state).code = [];
+  Object.assign(state, { status, typed: '', checksStatus: false });
 }
 
 // ---- input
 
 /** Shows the prompt and waits for a command. */
 function prompt(context: ProgramContext, state: ScriptState): void {
-  if (context.tty) context.write('stdout', promptText(context));
+  if (context.tty) context.write('stdout', state.typed === '' ? promptText(context) : '> ');
   state.reading = 'prompt';
   serve(context, state);
 }
@@ -247,29 +271,30 @@ function serve(context: ProgramContext, state: ScriptState): void {
   }
   if (reading === 'all') {
     if (!input.ended) return;
-    state.piped = input.text;
-    input.text = '';
-    state.at--;
-    return continueScript(context, state);
+    topFrame(state).at--;
+    return run(context, state);
   }
   const line = takeLine(input);
   if (line === null && !input.ended) return;
   if (reading === 'prompt') {
     if (line === null) return context.exit(state.status);
-    state.code = compileScript(line);
-    state.at = 0;
-  } else {
-    state.status = line === null ? 1 : 0;
-    state.variables[reading.variable] = line ?? '';
-  }
+    const code = compileScript(`${state.typed}${line}\n`);
+    const isOpen = code[0]?.op === 'incomplete' || /(^|[^\\])\\$/.test(line);
+    state.typed = isOpen ? `${state.typed}${line}\n` : '';
+    Object.assign(topFrame(state), { code: isOpen ? [] : code, at: 0 });
+  } else assignLine(state, reading.variables, line);
   continueScript(context, state);
 }
 
 function continueScript(context: ProgramContext, state: ScriptState): void {
+  stopReading(context, state);
+  run(context, state);
+}
+
+function stopReading(context: ProgramContext, state: ScriptState): void {
   state.reading = null;
   // At a terminal Ctrl-D ends one reader; another may follow.
   if (context.tty && state.input) state.input.ended = false;
-  run(context, state);
 }
 
 /** Handles Ctrl-C. */
@@ -281,84 +306,161 @@ function interrupt(context: ProgramContext, state: ScriptState): void {
     for (const connection of Object.values(own.connections)) context.sockets.hangUp(connection);
     own.done = true;
   }
-  state.status = 130;
+  for (const listener of state.listeners) if (!listener.background) stopListening(context, state, listener);
   state.wakes++;
   if (!state.interactive) return context.exit(130);
-  state.code = [];
-  state.at = 0;
-  state.loops = {};
+  abandonCommand(context, state, 130);
   prompt(context, state);
 }
 
 /** A new reader handles buffered input in a separate step, because it may finish at once. */
-function wakeInput(context: ProgramContext): void {
+function startReading(context: ProgramContext, state: ScriptState, reading: ScriptState['reading']): 'wait' {
+  state.reading = reading;
   context.schedule(1, INPUT);
+  return 'wait';
 }
 
-/** Commands that read all of their input when they are given no file. */
-const READERS = new Set(['wc', 'grep', 'head', 'tail', 'sort', 'uniq']);
-
-/** Returns true if this command, at the start of a pipeline, reads the container's stdin. */
-function wantsInput(state: ScriptState, name: string, args: readonly string[]): 'stream' | 'all' | null {
-  const before = state.code[state.at - 2];
-  if (!state.input || (before?.op === 'run' && (before.pipe || before.gathered))) return null;
-  if (name === 'cat' && args.every((word) => word.startsWith('-'))) return 'stream';
-  return READERS.has(name) ? 'all' : null;
+/** Implements `read`. */
+function readLine({ context, args, streams }: Call, state: ScriptState): 0 | 'wait' {
+  const names = args.filter((word, i) => !word.startsWith('-') && !/^-\w*[ptnd]$/.test(args[i - 1] ?? ''));
+  const variables = names.length > 0 ? names : ['REPLY'];
+  const source = inputSource(state, streams);
+  if (!source && state.input) return startReading(context, state, { variables });
+  const input = { ...initialInput(), text: source?.input ?? '', ended: true };
+  assignLine(state, variables, takeLine(input));
+  if (source) source.input = input.text;
+  return 0;
 }
 
-function control(context: ProgramContext, state: ScriptState, instruction: Exclude<Instruction, { op: 'run' }>): void {
-  if (instruction.op === 'jump') {
-    const taken = instruction.on === 'always' || (instruction.on === 'success') === (state.status === 0);
-    if (taken) state.at = instruction.to;
-    if (taken && instruction.isCondition) state.status = 0;
-  } else if (instruction.op === 'for') {
-    state.loops[instruction.name] = instruction.words.flatMap((word) => expand(context, state, word));
-  } else {
-    const value = state.loops[instruction.name]?.shift();
-    if (value === undefined) state.at = instruction.to;
-    else state.variables[instruction.name] = value;
+// ---- commands
+
+function enterGroup(context: ProgramContext, state: ScriptState, group: Group): void {
+  const words = group.words?.flatMap((word) => expandWord(context, state, word)) ?? [];
+  const streams = openStreams(context, state, group);
+  if (!streams) return;
+  const { slot, code, tested = false } = group;
+  if (slot !== undefined) {
+    topFrame(state).buffers[slot] = '';
+    streams.stdout = { frame: state.frames.length - 1, buffer: String(slot) };
   }
+  const kind = group.toPipe || group.fromPipe ? 'subshell' : 'block';
+  const fields = { ...streams, tested, ...(slot !== undefined && { statusBefore: state.status }) };
+  if (group.kind !== 'loop') return pushFrame(context, state, group.kind === 'block' ? kind : 'subshell', code, fields);
+  pushFrame(context, state, kind, [], fields);
+  pushFrame(context, state, 'loop', code, { words });
 }
 
-/** Runs one command. Returns its duration, or `wait` if the script resumes through a callback or never. */
-function execute(
+function control(
   context: ProgramContext,
   state: ScriptState,
-  instruction: Instruction & { op: 'run' },
-): number | 'wait' {
-  const words = instruction.words.flatMap((word) => expand(context, state, word));
-  while (words.length > 0 && /^[A-Za-z_]\w*=/.test(words[0]!)) {
-    const [name = '', ...value] = words.shift()!.split('=');
-    state.variables[name] = value.join('=');
-    state.status = 0;
+  instruction: Exclude<Instruction, Group | SimpleCommand>,
+): void {
+  const frame = topFrame(state);
+  switch (instruction.op) {
+    case 'jump': {
+      const taken = instruction.on === 'always' || (instruction.on === 'success') === (state.status === 0);
+      if (taken) frame.at = instruction.to;
+      if (taken && instruction.isCondition) state.status = 0;
+      return;
+    }
+    case 'next': {
+      const value = frame.words?.shift();
+      if (value === undefined) frame.at = frame.code.length;
+      else state.scope.variables[instruction.name] = value;
+      return;
+    }
+    case 'match': {
+      const subject = expandText(context, state, instruction.subject);
+      if (!instruction.patterns.some((word) => globRegex(expandPattern(context, state, word)).test(subject)))
+        frame.at = instruction.to;
+      return;
+    }
+    case 'define':
+      state.scope.functions[instruction.name] = instruction.code;
+      return;
+    case 'negate':
+      state.status = state.status === 0 ? 1 : 0;
+      return;
+    case 'incomplete':
+      throw new ShellError(`syntax error: ${instruction.problem}`);
   }
-  if (words[0] === 'exec' || words[0] === 'time' || words[0] === 'export') {
-    if (words.shift() === 'export') return 0;
+}
+
+/** Expands a simple command, opens its streams and runs it. */
+function execute(context: ProgramContext, state: ScriptState, instruction: SimpleCommand): number | 'wait' {
+  const words = instruction.words.flatMap((word) => expandWord(context, state, word));
+  state.prefix = [];
+  for (const { name, value } of instruction.assignments) {
+    const entry = `${name}=${expandText(context, state, value)}`;
+    if (words.length > 0) state.prefix.push(entry);
+    else assign(state, [entry]);
   }
-  const [path, ...args] = words;
+  const tested = instruction.tested === true || topFrame(state).tested;
+  state.checksStatus = !tested;
+  if (state.scope.options.includes('x') && words.length > 0)
+    writeTo(context, state, topFrame(state).stderr, `+ ${words.join(' ')}\n`);
+  const streams = openStreams(context, state, instruction);
+  if (!streams) return 0;
+  state.sinks = { stdout: streams.stdout, stderr: streams.stderr };
+  const statusBefore = state.status;
+  state.status = words.length > 0 ? 0 : state.substitutionStatus;
+  state.substitutionStatus = 0;
+  if (words[0] === 'exit' || words[0] === 'return') {
+    const status = words[1] === undefined ? statusBefore : Number.parseInt(words[1], 10) & 255;
+    if (words[0] === 'exit' || !unwindTo(context, state, 'function', 'source')) return leave(context, state, status);
+    state.status = status;
+    popFrame(context, state);
+    return 0;
+  }
+  if (words[0] === 'exec' && words.length === 1) Object.assign(topFrame(state), state.sinks);
+  if (words[0] === 'exec' && words.length > 1) {
+    // The command replaces the shell, so nothing after it runs.
+    state.scope.traps = {};
+    const frame = topFrame(state);
+    Object.assign(frame, { code: [instruction, ...compileCommand(['exit'])], at: 1 });
+  }
+  const [path, ...args] = withoutWrappers(state, words);
   if (path === undefined) return 0;
+  return dispatch({ context, state, args, streams: { ...streams, tested } }, state, path);
+}
+
+/** Removes commands that only run their arguments. The assignments of `env` join the command's own. */
+function withoutWrappers(state: ScriptState, [...words]: readonly string[]): string[] {
+  for (;;) {
+    const name = (words[0] ?? '').replace(/^\/usr\/bin\//, '');
+    if (name === 'env' && words.length > 1) {
+      words.shift();
+      while (/^\w+=/.test(words[0] ?? '')) state.prefix.push(words.shift()!);
+      if (words.length === 0) return ['env'];
+    } else if (name === 'command' && words[1] === '-v') return ['which', ...words.slice(2)];
+    else if (['exec', 'time', 'command', 'nohup'].includes(name)) words.shift();
+    else return words;
+  }
+}
+
+/** Runs a function, builtin, script or executable. */
+function dispatch(call: Call, state: ScriptState, path: string): number | 'wait' {
+  const { args, streams } = call;
   const name = path.slice(path.lastIndexOf('/') + 1);
-  const stdin = inputOf(context, state, instruction);
-  state.status = 0;
-  if (stdin === null) {
-    state.status = 1;
-    const file = fileName(context, state, instruction.stdin!);
-    write(context, state, 'stderr', `sh: can't open ${file}: ${readError(context, file, 'no such file')}\n`);
-    return 0;
-  }
-  const wanted =
-    stdin === '' && !instruction.stdin && !(state.input?.ended && !context.tty) ? wantsInput(state, name, args) : null;
-  if (wanted) {
-    state.reading = wanted;
-    wakeInput(context);
-    return 'wait';
-  }
-  const problem = openFiles(context, state, instruction);
-  if (problem !== null) {
-    context.write('stderr', `sh: ${problem}\n`);
-    state.status = 1;
-    return 0;
-  }
+  const body = ownValue(state.scope.functions, path);
+  const builtin = ownValue(BUILTINS, path);
+  if (body) {
+    const { parameters } = state.scope;
+    pushFrame(call.context, state, 'function', body, { ...streams, caller: { parameters, variables: {} } });
+    state.scope.parameters = [parameters[0]!, ...args];
+  } else builtin?.(call);
+  if (body || builtin) return 0;
+  if (name === 'read') return readLine(call, state);
+  const context = childContext(call.context, state);
+  const scriptFile = path.includes('/') || !isExecutable(path) ? scriptArguments(context, path) : null;
+  const source = inputSource(state, streams);
+  const stdin = source?.input ?? '';
+  if (scriptFile) startShell({ ...call, args: [...scriptFile, ...args] }, 'sh', '');
+  else if (isShell(name)) startShell(call, name, streams.input ?? '');
+  if (scriptFile || isShell(name)) return 0;
+  if (name === 'cat' && !source && args.every((word) => word.startsWith('-')) && (state.input || context.tty))
+    return state.input ? startReading(context, state, 'stream') : 'wait';
+  if (name === 'nc' && wantsToListen(args)) return listen(context, state, args, stdin);
   const special = executeSpecial(context, state, name, args);
   if (special !== null) return special;
   const client = clientNamed(name);
@@ -367,48 +469,24 @@ function execute(
     return 'wait';
   }
   const command = smallCommand(name);
-  if (command) give(context, state, command(context, args, stdin));
-  else give(context, state, notFound(state, path));
+  if (!command) {
+    give(context, state, notFound(state, path));
+    return 0;
+  }
+  const hasAllInput = state.reading === 'all';
+  const output = command(context, args, hasAllInput ? state.input!.text : stdin);
+  if (hasAllInput) {
+    state.input!.text = '';
+    stopReading(context, state);
+  } else if (output.readInput && source) source.input = '';
+  // The command runs again when the process's own stdin has ended.
+  else if (output.readInput && state.input) return startReading(context, state, 'all');
+  give(context, state, output);
   return 0;
 }
 
-/** Returns a command's input, from a file or the pipe. Returns null if the file is missing. */
-function inputOf(
-  context: ProgramContext,
-  state: ScriptState,
-  { stdin, gathered }: Instruction & { op: 'run' },
-): string | null {
-  if (stdin) {
-    const name = fileName(context, state, stdin);
-    return name === '/dev/null' ? '' : readFile(context, name);
-  }
-  const text = gathered ? state.piped : state.piped + state.gathered;
-  state.piped = '';
-  if (!gathered) state.gathered = '';
-  return text;
-}
-
-/** Creates the files for a command's redirections, or returns an error. */
-function openFiles(
-  context: ProgramContext,
-  state: ScriptState,
-  { stdout, stderr }: Instruction & { op: 'run' },
-): string | null {
-  for (const to of new Set([stdout, stderr])) {
-    if (typeof to !== 'object') continue;
-    const name = fileName(context, state, to.file);
-    const made = context.files.write(name, '', to.append);
-    if (!made.ok) return `can't create ${name}: ${made.message}`;
-  }
-  return null;
-}
-
-function fileName(context: ProgramContext, state: ScriptState, word: Word): string {
-  return expand(context, state, word).join(' ');
-}
-
 function notFound(state: ScriptState, path: string): Output {
-  if (!state.direct) return { code: 127, out: '', err: `sh: ${path}: not found\n` };
+  if (!state.direct || state.frames.length > 1) return { code: 127, out: '', err: `sh: ${path}: not found\n` };
   return {
     code: 126,
     out: '',
@@ -418,7 +496,7 @@ function notFound(state: ScriptState, path: string): Output {
 
 /** Executables that `executeSpecial` implements. Shell builtins such as `:` are not files, so they are not listed. */
 const SPECIAL = new Set(['sleep', 'tail', 'top', 'watch', 'cat', 'date', 'sh', 'bash', 'ash', 'dash', 'time', 'seq']);
-const SHELL_ONLY = new Set([':', 'set', 'cd', 'exit', 'read', 'trap', 'wait', 'export', 'exec']);
+const SHELL_ONLY = new Set([':', '[[', 'cd', 'exit', 'read', 'wait', 'exec']);
 
 /** Returns true if an executable of this name exists. */
 export function isExecutable(path: string): boolean {
@@ -435,21 +513,6 @@ function executeSpecial(
   args: readonly string[],
 ): number | 'wait' | null {
   switch (name) {
-    case 'trap':
-      setTrap(state, args);
-      return 0;
-    case 'read':
-      if (!state.input) {
-        state.status = 1;
-        return 0;
-      }
-      state.reading = { variable: args.find((word) => !word.startsWith('-')) ?? 'REPLY' };
-      wakeInput(context);
-      return 'wait';
-    case 'exit':
-      return leave(context, state, args[0] === undefined ? state.status : Number.parseInt(args[0], 10) & 255)
-        ? 0
-        : 'wait';
     case 'sleep':
       return current(state).background ? sendToBackground(context, state, sleepTime(args[0])) : sleepTime(args[0]);
     case 'tail':
@@ -461,8 +524,6 @@ function executeSpecial(
       return state.interactive ? null : 'wait';
     case 'watch':
       return 'wait';
-    case 'cat':
-      return args.length === 0 && context.tty && !state.input ? 'wait' : null;
     case 'cd':
       enter(context, state, args[0] ?? '/root');
       return 0;
@@ -470,12 +531,6 @@ function executeSpecial(
       return kill(context, state, args);
     case 'date':
       give(context, state, { code: 0, out: `${dateText(context, args)}\n`, err: '' });
-      return 0;
-    case 'sh':
-    case 'bash':
-    case 'ash':
-      // A nested script is inlined.
-      if (args[0] === '-c') splice(state, compileScript(args[1] ?? ''));
       return 0;
     default:
       return null;
@@ -502,15 +557,6 @@ function dateText({ now }: ProgramContext, args: readonly string[]): string {
   return format === undefined ? shellDate(now) : formatDate(now, format.slice(1));
 }
 
-/** Inserts instructions at the program counter and adjusts the jumps after them. */
-function splice(state: ScriptState, inner: Instruction[]): void {
-  const begin = state.at;
-  const moved = (instruction: Instruction, by: number, from: number): Instruction =>
-    'to' in instruction && instruction.to >= from ? { ...instruction, to: instruction.to + by } : instruction;
-  const outer = state.code.map((instruction) => moved(instruction, inner.length, begin + 1));
-  state.code = [...outer.slice(0, begin), ...inner.map((one) => moved(one, begin, 0)), ...outer.slice(begin)];
-}
-
 function sendToBackground(context: ProgramContext, state: ScriptState, time: number | 'wait'): number {
   const end = time === 'wait' ? Number.MAX_SAFE_INTEGER : context.now + time;
   state.background = Math.max(state.background ?? 0, end);
@@ -518,6 +564,7 @@ function sendToBackground(context: ProgramContext, state: ScriptState, time: num
 }
 
 function awaitBackground(context: ProgramContext, state: ScriptState): number | 'wait' {
+  if (state.listeners.length > 0) state.background = Number.MAX_SAFE_INTEGER;
   const left = (state.background ?? 0) - context.now;
   state.background = null;
   if (left <= 0) return 0;
@@ -539,8 +586,9 @@ function sleepTime(argument: string | undefined): number | 'wait' {
 // ---- output
 
 /** Returns the running instruction. The program counter has already moved past it. */
-function current(state: ScriptState): Instruction & { op: 'run' } {
-  const instruction = state.code[state.at - 1];
+function current(state: ScriptState): SimpleCommand {
+  const { code, at } = topFrame(state);
+  const instruction = code[at - 1];
   if (instruction?.op !== 'run') throw new Error('script: no command runs');
   return instruction;
 }
@@ -552,58 +600,73 @@ function give(context: ProgramContext, state: ScriptState, { code, out, err }: O
 }
 
 function write(context: ProgramContext, state: ScriptState, stream: 'stdout' | 'stderr', text: string): void {
-  const { stdout, stderr, pipe, gathered } = current(state);
-  const to = stream === 'stdout' ? stdout : stderr;
-  if (to === 'none') return;
-  if (to === 'main-out' || to === 'main-err') return context.writeAsMain(to === 'main-out' ? 'stdout' : 'stderr', text);
-  if (typeof to === 'object') context.files.write(fileName(context, state, to.file), text, true);
-  else if (to === 'out' && pipe) state.piped += text;
-  else if (to === 'out' && gathered) state.gathered += text;
-  else context.write(to === 'out' ? 'stdout' : 'stderr', text);
+  writeTo(context, state, state.sinks[stream], text);
 }
 
-// ---- words
+// ---- nc -l
 
-function expand(context: ProgramContext, state: ScriptState, word: Word): string[] {
-  const out: string[] = [];
-  let open = false;
-  for (const { text, expand: isLive, split } of word) {
-    const value = isLive ? substitute(context, state, text) : text;
-    const pieces = isLive && split && value !== text ? value.split(/\s+/).filter((piece) => piece !== '') : [value];
-    if (pieces.length === 0) continue;
-    if (open) out[out.length - 1] += pieces.shift()!;
-    out.push(...pieces);
-    open = true;
+function listen(context: ProgramContext, state: ScriptState, args: readonly string[], reply: string): 0 | 'wait' {
+  const settings = listenerSettings(args);
+  if (typeof settings === 'string' || listenerAt(state, settings)) {
+    give(context, state, {
+      code: 1,
+      out: '',
+      err: `${typeof settings === 'string' ? settings : 'nc: bind: Address in use'}\n`,
+    });
+    return 0;
   }
-  return out;
+  const background = current(state).background === true;
+  state.listeners = [...state.listeners, { ...settings, reply, sinks: state.sinks, background }];
+  context.sockets.listen(settings.port, settings.protocol);
+  if (settings.verbose) write(context, state, 'stderr', `listening on [::]:${settings.port} ...\n`);
+  return background ? 0 : 'wait';
 }
 
-function substitute(context: ProgramContext, state: ScriptState, text: string): string {
-  const variable = (name: string): string => {
-    if (name === '?') return String(state.status);
-    if (name === '$') return '1';
-    return Object.hasOwn(state.variables, name) ? state.variables[name]! : (variablesOf(context).get(name) ?? '');
-  };
-  const set = (name: string, value: string): void => void (state.variables[name] = value);
-  return text
-    .replace(/\$\(\(((?:[^()]|\([^()]*\))*)\)\)/g, (_, inner: string) =>
-      String(
-        evaluateArithmetic(
-          inner.replace(/\$\{?(\w+)\}?/g, (__, name: string) => variable(name)),
-          { get: variable, set },
-        ),
-      ),
-    )
-    .replace(/\$\(([^()]*)\)|`([^`]*)`/g, (_, inner?: string, old?: string) => captured(context, inner ?? old ?? ''))
-    .replace(/\$\{(\w+)(?::-([^}]*))?\}/g, (_, name: string, fallback?: string) => variable(name) || (fallback ?? ''))
-    .replace(/\$(\w+|[?$])/g, (_, name: string) => variable(name));
+function listenerAt(
+  state: ScriptState,
+  { port, protocol }: Pick<IncomingRequest, 'port' | 'protocol'>,
+): Listener | undefined {
+  return state.listeners.find((one) => one.port === port && one.protocol === protocol);
 }
 
-/** Simplified: only commands that finish at once are supported. */
-function captured(context: ProgramContext, text: string): string {
-  const [name = '', ...args] = text.trim().split(/\s+/);
-  if (name === 'date') return dateText(context, args);
-  return (smallCommand(name)?.(context, args, '').out ?? '').replace(/\n+$/, '');
+function stopListening(context: ProgramContext, state: ScriptState, listener: Listener): void {
+  state.listeners = state.listeners.filter((other) => other !== listener);
+  context.sockets.unlisten(listener.port, listener.protocol);
+}
+
+function acceptConnection(context: ProgramContext, state: ScriptState, incoming: IncomingRequest): void {
+  const listener = listenerAt(state, incoming);
+  if (!listener) return context.sockets.hangUp(incoming.connection);
+  const { sinks, program, verbose } = listener;
+  const { address, port } = incoming.peer;
+  const received = receivedText(incoming.request);
+  if (verbose) writeTo(context, state, sinks.stderr, `connect to [::]:${listener.port} from ${address}:${port}\n`);
+  if (program.length === 0) writeTo(context, state, sinks.stdout, received);
+  sendReply(
+    context,
+    incoming,
+    program.length === 0 ? listener.reply : outputOf(childContext(context, state), program, received),
+  );
+  listener.reply = '';
+  if (listener.keepsListening) return;
+  stopListening(context, state, listener);
+  if (!listener.background || (state.waiting && state.listeners.length === 0)) wakeAfter(context, state, 1);
+}
+
+/** Returns what a command prints before it first has to wait. */
+function outputOf(context: ProgramContext, argv: readonly string[], input: string): string {
+  let output = '';
+  const detached: ProgramContext = Object.create(context, {
+    stdin: { value: false },
+    tty: { value: false },
+    write: { value: (_: string, text: string) => (output += text) },
+    exit: { value: () => undefined },
+    schedule: { value: () => undefined },
+  });
+  const state = initialState(detached, argv);
+  topFrame(state).input = input;
+  run(detached, state);
+  return output;
 }
 
 // ---- clients of the network
@@ -629,7 +692,7 @@ function notifyClient(
   const own = state.client;
   if (!own || own.done) return;
   const client = clientNamed(own.name);
-  if (client) act(client, clientIo(context, state, own, ''), own.state);
+  if (client) act(client, clientIo(childContext(context, state), state, own, ''), own.state);
 }
 
 function clientIo(

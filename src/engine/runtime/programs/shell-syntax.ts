@@ -1,316 +1,350 @@
 /**
- * Compiles the POSIX shell subset that container one-liners use: `;`, `&&`, `||`, `|`, `if`, `for`, `while`, `until`,
- * `<`, `>`, `2>&1`, quotes and `$NAME`. The result is a flat instruction list, so a sleeping script is plain data.
+ * Compiles a container's shell script into instructions, so that a sleeping script is plain data. It covers the POSIX
+ * grammar, and bash's `[[ ]]`, `(( ))`, `function`, `&>` and `<<<`.
  *
- * Simplified: there are no functions, `case` or here-documents. Only `sleep` really runs in the background.
+ * Simplified: a reserved word or parenthesis in the wrong place is skipped instead of being a syntax error.
  */
-import { ownValue } from '../../../lib/go-template/own-value.ts';
+import { IncompleteScript, literal, plainText, type Token, tokenize, type Word } from './shell-tokens.ts';
 
-/** Part of a word. `expand` enables `$` expansion, and `split` enables field splitting of the result. */
-export interface WordPart {
-  text: string;
-  expand: boolean;
-  split: boolean;
+/** `operator` is as written, such as `2>&` or `<<`. The target of a here-document is its body. */
+export interface Redirection {
+  operator: string;
+  target: Word;
 }
 
-export type Word = WordPart[];
+/** What simple and compound commands have in common. */
+export interface Command {
+  redirections: Redirection[];
+  /** Its output goes to the next command. */
+  toPipe?: boolean;
+  /** Its input comes from the previous command. */
+  fromPipe?: boolean;
+  /** Its status is tested, so `set -e` ignores a failure. */
+  tested?: boolean;
+  /** Ends with `&`. */
+  background?: boolean;
+}
 
-/** The command's own streams, those of the container's main process, nowhere, or a file. */
-export type OutputTarget = 'out' | 'err' | 'main-out' | 'main-err' | 'none' | { file: Word; append: boolean };
+export interface SimpleCommand extends Command {
+  op: 'run';
+  assignments: { name: string; value: Word }[];
+  words: Word[];
+}
+
+export interface Group extends Command {
+  op: 'group';
+  kind: 'block' | 'subshell' | 'loop';
+  code: Instruction[];
+  /** The words of a `for` loop. */
+  words?: Word[];
+  /** For a command substitution, the slot that receives its output. */
+  slot?: number;
+}
+
+/** Continues at `to` always, or if the last status was zero or non-zero. `isCondition` resets the status if it does. */
+interface Jump {
+  op: 'jump';
+  to: number;
+  on: 'always' | 'success' | 'failure';
+  isCondition?: boolean;
+}
 
 export type Instruction =
-  | {
-      op: 'run';
-      words: Word[];
-      /** Where output goes: the container's stream, nowhere, the other stream, or the next command. */
-      stdout: OutputTarget;
-      stderr: OutputTarget;
-      pipe: boolean;
-      /** True inside a loop or group whose combined output is piped to the next command. */
-      gathered?: boolean;
-      /** The file that it reads. */
-      stdin?: Word;
-      /** Ends with `&`. */
-      background?: boolean;
-    }
-  /** Goes on at `to` always, or if the last status was good or bad. A condition that leads out leaves a good status. */
-  | { op: 'jump'; to: number; on: 'always' | 'success' | 'failure'; isCondition?: boolean }
-  /** Begins a loop over words; `next` gives the variable its next value or goes on at `to`. */
-  | { op: 'for'; name: string; words: Word[] }
-  | { op: 'next'; name: string; to: number };
+  | SimpleCommand
+  | Group
+  | Jump
+  /** Assigns a `for` loop's next word, or ends the loop. */
+  | { op: 'next'; name: string }
+  /** Continues at `to` unless the subject matches one of the patterns. */
+  | { op: 'match'; subject: Word; patterns: Word[]; to: number }
+  | { op: 'define'; name: string; code: Instruction[] }
+  | { op: 'negate' }
+  /** The script ended too early. */
+  | { op: 'incomplete'; problem: string };
 
-type Token = { kind: 'word'; word: Word } | { kind: 'operator'; text: string };
-
-/** Compiles a script. It never throws: unknown syntax is treated as plain words. */
 export function compileScript(text: string): Instruction[] {
-  return new Compiler(tokenize(text)).compile();
+  try {
+    return new Compiler(tokenize(text)).compile();
+  } catch (error) {
+    if (!(error instanceof IncompleteScript)) throw error;
+    return [{ op: 'incomplete', problem: error.message }];
+  }
 }
+
+/** Returns the code for one command whose words need no expansion. */
+export function compileCommand(argv: readonly string[]): Instruction[] {
+  return [{ op: 'run', assignments: [], words: argv.map(literal), redirections: [] }];
+}
+
+const isCommand = (instruction: Instruction): instruction is SimpleCommand | Group =>
+  instruction.op === 'run' || instruction.op === 'group';
 
 class Compiler {
   private readonly tokens: Token[];
   private at = 0;
-  private readonly code: Instruction[] = [];
+  private code: Instruction[] = [];
 
   constructor(tokens: Token[]) {
     this.tokens = tokens;
   }
 
   compile(): Instruction[] {
-    while (this.at < this.tokens.length) {
-      const before = this.at;
-      this.list([]);
-      // A stray `done` or `)`.
-      if (this.at === before) this.at++;
-    }
+    this.list([]);
     return this.code;
   }
 
-  /** Compiles commands up to one of these words. */
-  private list(ends: readonly string[]): void {
+  /** Compiles commands up to one of these words or operators, and consumes and returns it. */
+  private list(ends: readonly string[]): string {
     while (this.at < this.tokens.length) {
-      if (this.operator('&')) this.sendBack();
-      else if (this.operator(';')) this.at++;
-      else if (ends.includes(this.plain())) return;
-      else if (!this.andOr()) return;
+      const before = this.at;
+      const next = this.peek();
+      if (ends.includes(next)) {
+        this.at++;
+        return next;
+      }
+      this.andOr();
+      const last = this.code.at(-1);
+      if (this.accept('&') && last && isCommand(last)) last.background = true;
+      if (this.at === before) this.at++;
     }
+    if (ends.length > 0) throw new IncompleteScript(`unexpected end of file (expecting "${ends.at(-1)}")`);
+    return '';
   }
 
-  /** Marks the last command to run in the background. */
-  private sendBack(): void {
-    this.at++;
-    const last = this.code.at(-1);
-    if (last?.op === 'run') last.background = true;
-  }
-
-  private andOr(): boolean {
-    if (!this.pipeline()) return false;
-    while (this.operator('&&', '||')) {
-      const jump = this.jump((this.tokens[this.at++] as { text: string }).text === '&&' ? 'failure' : 'success');
-      while (this.operator(';')) this.at++;
+  private andOr(): void {
+    const begin = this.code.length;
+    this.pipeline();
+    for (let next = this.peek(); next === '&&' || next === '||'; next = this.peek()) {
+      this.markTested(begin);
+      const jump = this.jump(next === '&&' ? 'failure' : 'success');
+      this.continueLine();
       this.pipeline();
       jump.to = this.code.length;
     }
-    return true;
   }
 
-  private pipeline(): boolean {
-    let begin = this.code.length;
-    if (!this.command()) return false;
-    while (this.operator('|')) {
-      this.at++;
-      const before = this.code.slice(begin).filter((instruction) => instruction.op === 'run');
-      if (this.code.length - begin === 1) for (const one of before) one.pipe = true;
-      else for (const one of before) one.gathered = true;
-      begin = this.code.length;
-      this.command();
+  private pipeline(): void {
+    const begin = this.code.length;
+    const isNegated = this.accept('!');
+    let command = this.command();
+    while (command && this.peek() === '|') {
+      this.continueLine();
+      Object.assign(command, { toPipe: true, tested: true });
+      command = this.command();
+      if (command) command.fromPipe = true;
     }
-    return true;
+    if (!isNegated) return;
+    this.markTested(begin);
+    this.code.push({ op: 'negate' });
   }
 
-  private command(): boolean {
-    switch (this.plain()) {
-      case 'if':
-        return this.condition();
-      case 'while':
-      case 'until':
-        return this.loop();
-      case 'for':
-        return this.forLoop();
-      case '{':
-        this.at++;
-        this.list(['}']);
-        this.at++;
-        return true;
-      default:
-        return this.simple();
-    }
+  /** Skips an operator that needs a command after it, and any line breaks. */
+  private continueLine(): void {
+    this.at++;
+    this.skipLineBreaks();
+    if (this.at >= this.tokens.length) throw new IncompleteScript('unexpected end of file');
   }
 
-  private condition(): boolean {
-    const ends: (Instruction & { op: 'jump' })[] = [];
-    while (this.plain() === 'if' || this.plain() === 'elif') {
-      this.at++;
-      this.list(['then']);
-      this.at++;
-      const otherwise = this.jump('failure');
-      otherwise.isCondition = true;
-      this.list(['elif', 'else', 'fi']);
+  private command(): Command | null {
+    const first = this.peek();
+    if (first === 'function' || (this.wordAt(this.at) && this.peek(1) === '(' && this.peek(2) === ')'))
+      return this.definition();
+    if (this.accept('(')) return this.group('subshell', () => this.list([')']));
+    if (this.accept('{')) return this.group('block', () => this.list(['}']));
+    if (this.accept('if')) return this.group('block', () => this.condition());
+    if (this.accept('case')) return this.group('block', () => this.cases());
+    if (this.accept('while') || this.accept('until')) return this.group('loop', () => this.loop(first === 'while'));
+    if (this.accept('for')) return this.forLoop();
+    return first === '[[' ? this.doubleBrackets() : this.simple();
+  }
+
+  private nested(compile: () => unknown): Instruction[] {
+    const outer = this.code;
+    const inner: Instruction[] = [];
+    this.code = inner;
+    compile();
+    this.code = outer;
+    return inner;
+  }
+
+  private group(kind: Group['kind'], compile: () => unknown): Group {
+    const group: Group = { op: 'group', kind, code: this.nested(compile), redirections: [] };
+    while (this.redirection(group));
+    this.code.push(group);
+    return group;
+  }
+
+  private definition(): null {
+    this.accept('function');
+    const name = this.peek();
+    this.at++;
+    if (this.accept('(')) this.accept(')');
+    this.skipLineBreaks();
+    this.code.push({ op: 'define', name, code: this.nested(() => this.command()) });
+    return null;
+  }
+
+  private condition(): void {
+    const ends: Jump[] = [];
+    let next = 'elif';
+    while (next === 'elif') {
+      const otherwise = this.test('then', 'failure');
+      next = this.list(['elif', 'else', 'fi']);
       ends.push(this.jump('always'));
       otherwise.to = this.code.length;
     }
-    if (this.plain() === 'else') {
-      this.at++;
-      this.list(['fi']);
-    }
-    this.at++;
+    if (next === 'else') this.list(['fi']);
     for (const end of ends) end.to = this.code.length;
-    return true;
   }
 
-  private loop(): boolean {
-    const leave = this.plain() === 'while' ? 'failure' : 'success';
-    this.at++;
-    const begin = this.code.length;
-    this.list(['do']);
-    this.at++;
-    const out = this.jump(leave);
-    out.isCondition = true;
+  private loop(isWhile: boolean): void {
+    const out = this.test('do', isWhile ? 'failure' : 'success');
     this.list(['done']);
-    this.at++;
-    this.jump('always').to = begin;
+    this.jump('always');
     out.to = this.code.length;
-    return true;
   }
 
-  private forLoop(): boolean {
-    const name = textOf(this.wordAt(this.at + 1));
-    this.at += 2;
-    const words: Word[] = [];
-    if (this.plain() === 'in') {
-      this.at++;
-      for (let word = this.wordAt(this.at); word; word = this.wordAt(this.at)) {
-        words.push(word);
-        this.at++;
-      }
-    }
-    while (this.operator(';')) this.at++;
-    this.at++;
-    this.code.push({ op: 'for', name, words });
+  /** Compiles a condition up to `end`, and returns the jump that skips the body. */
+  private test(end: string, on: Jump['on']): Jump {
     const begin = this.code.length;
-    const next: Instruction & { op: 'next' } = { op: 'next', name, to: 0 };
-    this.code.push(next);
-    this.list(['done']);
-    this.at++;
-    this.jump('always').to = begin;
-    next.to = this.code.length;
-    return true;
+    this.list([end]);
+    this.markTested(begin);
+    return Object.assign(this.jump(on), { isCondition: true });
   }
 
-  private simple(): boolean {
-    const instruction: Instruction = { op: 'run', words: [], stdout: 'out', stderr: 'err', pipe: false };
-    for (; this.at < this.tokens.length; this.at++) {
+  private forLoop(): Group {
+    const name = this.peek();
+    this.at++;
+    const all: Word = [{ kind: 'parameter', name: '@', operator: '', operand: [], quoted: true }];
+    const words = this.accept('in') ? [] : [all];
+    while (this.peek() !== 'do' && this.wordAt(this.at)) words.push(this.takeWord());
+    const group = this.group('loop', () => {
+      this.list(['do']);
+      this.code.push({ op: 'next', name });
+      this.list(['done']);
+      this.jump('always');
+    });
+    return Object.assign(group, { words });
+  }
+
+  private cases(): void {
+    const subject = this.takeWord();
+    const ends: Jump[] = [];
+    this.list(['in']);
+    for (this.skipLineBreaks(); !this.accept('esac'); this.skipLineBreaks()) {
+      this.accept('(');
+      const patterns = [this.takeWord()];
+      while (this.accept('|')) patterns.push(this.takeWord());
+      this.accept(')');
+      const match: Instruction = { op: 'match', subject, patterns, to: 0 };
+      this.code.push(match);
+      if (this.list([';;', 'esac']) === 'esac') this.at--;
+      ends.push(this.jump('always'));
+      match.to = this.code.length;
+    }
+    for (const end of ends) end.to = this.code.length;
+  }
+
+  /** `[[ A && B ]]` becomes `test A -a B`, with every word quoted. */
+  private doubleBrackets(): SimpleCommand {
+    const words = [literal('[[')];
+    for (this.at++; !this.accept(']]'); ) {
+      if (this.at >= this.tokens.length) throw new IncompleteScript('unexpected end of file (expecting "]]")');
       const token = this.tokens[this.at]!;
-      if (token.kind === 'word') instruction.words.push(token.word);
-      else if (/^\d?>/.test(token.text)) this.redirect(instruction, token.text);
-      else if (token.text === '<') instruction.stdin = this.wordAt(++this.at) ?? [];
-      else break;
+      if (token.kind === 'word') words.push(this.takeWord().map((part) => ({ ...part, quoted: true })));
+      else if (this.accept('&&') || this.accept('||')) words.push(literal(token.text === '&&' ? '-a' : '-o'));
+      else this.at++;
     }
-    if (instruction.words.length === 0) return false;
-    this.code.push(instruction);
+    const command: SimpleCommand = { op: 'run', assignments: [], words, redirections: [] };
+    this.code.push(command);
+    return command;
+  }
+
+  private simple(): SimpleCommand | null {
+    const command: SimpleCommand = { op: 'run', assignments: [], words: [], redirections: [] };
+    const begin = this.at;
+    for (;;) {
+      if (this.redirection(command)) continue;
+      if (!this.wordAt(this.at)) break;
+      const word = this.takeWord();
+      const assignment = assignmentOf(word);
+      const declares = /^(export|local|readonly|declare)$/.test(plainText(command.words[0] ?? null));
+      if (assignment && command.words.length === 0) command.assignments.push(assignment);
+      else command.words.push(assignment && declares ? word.map((part) => ({ ...part, quoted: true })) : word);
+    }
+    if (this.at === begin) return null;
+    this.code.push(command);
+    return command;
+  }
+
+  private redirection(command: Command): boolean {
+    const token = this.tokens[this.at];
+    if (token?.kind !== 'operator' || !/[<>]/.test(token.text)) return false;
+    this.at++;
+    const target = this.takeWord();
+    if (token.body) this.substitutions(token.body);
+    command.redirections.push({ operator: token.text, target: token.body ?? target });
     return true;
   }
 
-  private redirect(instruction: Instruction & { op: 'run' }, operator: string): void {
-    const joined = /^(\d?)>>?&([12])$/.exec(operator);
-    const stream = operator.startsWith('2') ? 'stderr' : 'stdout';
-    if (joined) {
-      if (stream === 'stderr' && joined[2] === '1') instruction.stderr = instruction.stdout;
-      if (stream === 'stdout' && joined[2] === '2') instruction.stdout = 'err';
-      return;
-    }
-    this.at++;
-    const word = this.wordAt(this.at) ?? [];
-    const kept = ownValue(DEVICES, textOf(word)) ?? { file: word, append: operator.includes('>>') };
-    if (stream === 'stdout') instruction.stdout = kept;
-    else instruction.stderr = kept;
+  /** Consumes a word, and emits its command substitutions so that they run before the command that it belongs to. */
+  private takeWord(): Word {
+    const word = this.wordAt(this.at);
+    if (word) this.at++;
+    this.substitutions(word ?? []);
+    return word ?? [];
   }
 
-  private jump(on: 'always' | 'success' | 'failure'): Instruction & { op: 'jump' } {
-    const jump: Instruction & { op: 'jump' } = { op: 'jump', to: 0, on };
+  /** Simplified: the substitution in `${NAME:-$(COMMAND)}` runs even if its output is not needed. */
+  private substitutions(word: Word): void {
+    for (const part of word) {
+      if (part.kind === 'parameter') this.substitutions(part.operand);
+      if (part.kind === 'arithmetic') this.substitutions(part.expression);
+      if (part.kind !== 'command') continue;
+      this.code.push({
+        op: 'group',
+        kind: 'subshell',
+        code: compileScript(part.text),
+        redirections: [],
+        slot: part.slot,
+      });
+    }
+  }
+
+  private markTested(begin: number): void {
+    for (const instruction of this.code.slice(begin)) if (isCommand(instruction)) instruction.tested = true;
+  }
+
+  private jump(on: Jump['on']): Jump {
+    const jump: Jump = { op: 'jump', to: 0, on };
     this.code.push(jump);
     return jump;
   }
 
-  private operator(...texts: string[]): boolean {
-    const token = this.tokens[this.at];
-    return token?.kind === 'operator' && texts.includes(token.text);
+  private skipLineBreaks(): void {
+    while (this.accept('\n'));
+  }
+
+  private accept(text: string): boolean {
+    const isNext = this.peek() === text;
+    if (isNext) this.at++;
+    return isNext;
+  }
+
+  /** Returns the text of an upcoming operator or unquoted word. */
+  private peek(ahead = 0): string {
+    const token = this.tokens[this.at + ahead];
+    return token?.kind === 'operator' ? token.text : plainText(token?.word ?? null);
   }
 
   private wordAt(index: number): Word | null {
     const token = this.tokens[index];
     return token?.kind === 'word' ? token.word : null;
   }
-
-  /** Returns the current word if it is entirely unquoted. */
-  private plain(): string {
-    const word = this.wordAt(this.at);
-    return word?.length === 1 && word[0]!.split ? word[0]!.text : '';
-  }
 }
 
-const DEVICES: Readonly<Record<string, OutputTarget>> = {
-  '/dev/stderr': 'err',
-  '/proc/1/fd/2': 'main-err',
-  '/dev/stdout': 'out',
-  '/proc/1/fd/1': 'main-out',
-  '/dev/null': 'none',
-};
-
-function textOf(word: Word | null): string {
-  return (word ?? []).map(({ text }) => text).join('');
-}
-
-function tokenize(text: string): Token[] {
-  const tokens: Token[] = [];
-  let word: Word | null = null;
-  const finish = (): void => {
-    if (word) tokens.push({ kind: 'word', word });
-    word = null;
-  };
-  const add = (piece: string, expand: boolean, split: boolean): void => {
-    word ??= [];
-    const last = word.at(-1);
-    if (last && last.expand === expand && last.split === split) last.text += piece;
-    else word.push({ text: piece, expand, split });
-  };
-  for (let i = 0; i < text.length; i++) {
-    const c = text[i]!;
-    const operator = /^(?:\d?>>?&[12]|\d?>>?|&&|\|\||[;|&\n<])/.exec(text.slice(i, i + 5))?.[0];
-    if (c === "'") {
-      const close = closing(text, i, "'");
-      add(text.slice(i + 1, close), false, false);
-      i = close;
-    } else if (c === '"') {
-      const close = closing(text, i, '"');
-      add('', true, false);
-      // A character after a backslash is literal.
-      for (const [whole, escaped] of text.slice(i + 1, close).matchAll(/\\(["\\$`])|[^\\]+|\\/g))
-        add(escaped ?? whole, escaped === undefined, false);
-      i = close;
-    } else if (c === '\\' && i + 1 < text.length) {
-      i++;
-      if (text[i] !== '\n') add(text[i]!, false, true);
-    } else if (c === '$' && text[i + 1] === '(') {
-      const close = closingParenthesis(text, i + 1);
-      add(text.slice(i, close + 1), true, true);
-      i = close;
-    } else if (c === ' ' || c === '\t') finish();
-    else if (c === '#' && !word) i = Math.max(i, closing(text, i, '\n') - 1);
-    else if (operator && !(word && /^\d/.test(operator))) {
-      finish();
-      tokens.push({ kind: 'operator', text: operator === '\n' ? ';' : operator });
-      i += operator.length - 1;
-    } else add(c, true, true);
-  }
-  finish();
-  return tokens;
-}
-
-/** Returns the position of the parenthesis that closes the one at `from`. */
-function closingParenthesis(text: string, from: number): number {
-  let depth = 0;
-  for (let i = from; i < text.length; i++) {
-    if (text[i] === '(') depth++;
-    else if (text[i] === ')' && --depth === 0) return i;
-  }
-  return text.length;
-}
-
-/** Returns the end of the construct that opens at `from`. */
-function closing(text: string, from: number, close: string): number {
-  for (let i = from + 1; i < text.length; i++) {
-    if (text[i] === '\\' && close === '"') i++;
-    else if (text[i] === close) return i;
-  }
-  return text.length;
+function assignmentOf([first, ...rest]: Word): SimpleCommand['assignments'][number] | null {
+  if (first?.kind !== 'text' || first.quoted) return null;
+  const [, name, text = ''] = /^([A-Za-z_]\w*)=(.*)$/s.exec(first.text) ?? [];
+  return name === undefined ? null : { name, value: [{ ...first, text }, ...rest] };
 }

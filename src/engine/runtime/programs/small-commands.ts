@@ -5,13 +5,33 @@
  */
 import { carriedList } from '../container.ts';
 import { type Account, accountOf, homeOf, identityOf } from '../users.ts';
-import { cat, cp, ls, mkdir, mv, readError, readFile, rm, tee, testFile, touch } from './file-commands.ts';
+import {
+  cat,
+  cp,
+  ln,
+  ls,
+  mkdir,
+  mv,
+  readError,
+  readFile,
+  readlink,
+  rm,
+  tee,
+  testFile,
+  touch,
+} from './file-commands.ts';
+import { grep } from './grep-command.ts';
+import { df, mount } from './mount-table.ts';
+import { compiled, globRegex, posixSource } from './patterns.ts';
 import type { ProgramContext } from './program.ts';
+import { base64, echo, printf, sed, tr } from './text-commands.ts';
 
 export interface Output {
   code: number;
   out: string;
   err: string;
+  /** True if the command consumed its stdin. */
+  readInput?: boolean;
 }
 
 type SmallCommand = (context: ProgramContext, args: readonly string[], stdin: string) => Output;
@@ -28,7 +48,6 @@ const COMMANDS: Readonly<Record<string, SmallCommand>> = {
   ':': () => good(),
   true: () => good(),
   false: () => bad(1),
-  set: () => good(),
   mkdir,
   touch,
   rm,
@@ -36,17 +55,24 @@ const COMMANDS: Readonly<Record<string, SmallCommand>> = {
   mv,
   tee,
   ls,
+  ln,
+  readlink,
+  mount,
+  df,
   chmod: () => good(),
   chown: () => good(),
-  echo: (_, args) => {
-    const [first, ...rest] = args;
-    return first === '-n' ? good(rest.join(' ')) : good(`${args.join(' ')}\n`);
+  echo,
+  printf,
+  sed,
+  tr: (_, args, stdin) => ({ ...tr(args, stdin), readInput: true }),
+  base64: filter('base64', base64, { valued: 'w' }),
+  basename: (_, [path = '', suffix = '']) => {
+    const name = path.split('/').findLast(Boolean) ?? '/';
+    return good(
+      `${name !== suffix && suffix !== '' && name.endsWith(suffix) ? name.slice(0, -suffix.length) : name}\n`,
+    );
   },
-  printf: (_, [format = '', ...args]) => {
-    let next = 0;
-    const text = format.replace(/%[sd]/g, () => args[next++] ?? '');
-    return good(text.replace(/\\n/g, '\n').replace(/\\t/g, '\t'));
-  },
+  dirname: (_, [path = '']) => good(`${path.replace(/\/*[^/]+\/*$/, '') || (path.startsWith('/') ? '/' : '.')}\n`),
   hostname: (context, args) =>
     args[0] === '-i'
       ? good(`${context.network.interfaces[0]?.address.split('/')[0] ?? '127.0.0.1'}\n`)
@@ -63,12 +89,7 @@ const COMMANDS: Readonly<Record<string, SmallCommand>> = {
     const { number, name } = identityOf(config.user).user;
     return name === '' ? bad(1, `whoami: unknown uid ${number}\n`) : good(`${name}\n`);
   },
-  id: ({ config }) => {
-    const { user, group } = identityOf(config.user);
-    const shown = ({ number, name }: Account): string => (name === '' ? number : `${number}(${name})`);
-    const groups = [group, ...carriedList(config, 'GroupAdd').map(accountOf)].map(shown);
-    return good(`uid=${shown(user)} gid=${shown(group)} groups=${[...new Set(groups)].join(',')}\n`);
-  },
+  id,
   pwd: (context) => good(`${context.config.workingDir || '/'}\n`),
   uname: (context, args) =>
     good(
@@ -86,14 +107,24 @@ const COMMANDS: Readonly<Record<string, SmallCommand>> = {
     ),
   test: (context, args) => ({ code: isTrue(context, args) ? 0 : 1, out: '', err: '' }),
   '[': (context, args) => ({ code: isTrue(context, args.slice(0, -1)) ? 0 : 1, out: '', err: '' }),
-  cat: (context, args, stdin) => (args.length === 0 ? good(stdin) : cat(context, args)),
+  '[[': (context, args) => ({ code: isTrue(context, args, true) ? 0 : 1, out: '', err: '' }),
+  cat,
   ip: (context, args) => ipCommand(context, args),
   ifconfig: (context) => good(context.network.interfaces.map(ifconfigText).join('')),
   route: (context) => good(routeTable(context)),
-  grep: filter('grep', (args, text) => grep(args, text), { words: 1 }),
+  grep,
   wc,
-  head: filter('head', (args, text) => good(linesOf(text).slice(0, countOf(args)).join('')), { valued: 'nc' }),
-  tail: filter('tail', (args, text) => good(linesOf(text).slice(-countOf(args)).join('')), { valued: 'nc' }),
+  head: filter('head', (args, text) => good(unitsOf(args, text).slice(0, countOf(args)).join('')), { valued: 'nc' }),
+  tail: filter(
+    'tail',
+    (args, text) =>
+      good(
+        unitsOf(args, text)
+          .slice(args.join('').includes('+') ? countOf(args) - 1 : -countOf(args))
+          .join(''),
+      ),
+    { valued: 'nc' },
+  ),
   sort: filter('sort', (args, text) => {
     const flags = args.join('');
     const lines = linesOf(text).map((line) => (line.endsWith('\n') ? line : `${line}\n`));
@@ -134,11 +165,11 @@ function filter(
   return (context, args, stdin) => {
     const plain = args.flatMap((word, i) => (word.startsWith('-') || isValue(args[i - 1]) ? [] : [i]));
     const files = plain.slice(words);
-    if (files.length === 0) return act(args, stdin);
+    if (files.length === 0) return { ...act(args, stdin), readInput: true };
     let text = '';
     for (const i of files) {
       const read = readFile(context, args[i]!);
-      if (read === null) return bad(name === 'grep' ? 2 : 1, `${name}: ${args[i]}: ${readError(context, args[i]!)}\n`);
+      if (read === null) return bad(1, `${name}: ${args[i]}: ${readError(context, args[i]!)}\n`);
       text += read;
     }
     const rest = args.filter((_, i) => !files.includes(i));
@@ -158,6 +189,21 @@ export function variablesOf({ hostname, config }: ProgramContext): Map<string, s
   }
   if (!variables.has('HOME')) variables.set('HOME', homeOf(config.user));
   return variables;
+}
+
+/** `id [-u|-g|-G] [-n] [USER]` */
+function id({ config }: ProgramContext, args: readonly string[]): Output {
+  const flags = args.filter((word) => word.startsWith('-')).join('');
+  const other = args.find((word) => !word.startsWith('-'));
+  const { user, group } = identityOf(other ?? config.user);
+  const groups = [group, ...(other === undefined ? carriedList(config, 'GroupAdd').map(accountOf) : [])];
+  const chosen = flags.includes('u') ? [user] : flags.includes('g') ? [group] : flags.includes('G') ? groups : null;
+  if (chosen)
+    return good(
+      `${[...new Set(chosen.map(({ number, name }) => (flags.includes('n') && name) || number))].join(' ')}\n`,
+    );
+  const shown = ({ number, name }: Account): string => (name === '' ? number : `${number}(${name})`);
+  return good(`uid=${shown(user)} gid=${shown(group)} groups=${[...new Set(groups.map(shown))].join(',')}\n`);
 }
 
 function environment(context: ProgramContext): string {
@@ -269,10 +315,15 @@ function words(text: string): string[] {
   return text.split(/\s+/).filter((word) => word !== '');
 }
 
+/** Splits the text into characters with `-c`, or else into lines. */
+function unitsOf(args: readonly string[], text: string): string[] {
+  return args.some((word) => word.startsWith('-c')) ? [...text] : linesOf(text);
+}
+
 /** Parses `-n 3`, `-n3` or `-3`. The default is ten. */
 function countOf(args: readonly string[]): number {
   const text = args.join(' ');
-  return Number(/-n\s*(\d+)|-(\d+)/.exec(text)?.slice(1).find(Boolean) ?? 10);
+  return Number(/-[nc]\s*\+?(\d+)|-(\d+)/.exec(text)?.slice(1).find(Boolean) ?? 10);
 }
 
 /** Counts lines, words and bytes, or those requested. File counts include the name. */
@@ -287,7 +338,7 @@ function wc(context: ProgramContext, args: readonly string[], stdin: string): Ou
     const shown = counts.length > 1 ? counts.map((number) => String(number).padStart(9)).join(' ') : String(counts[0]);
     return `${shown}${name === '' ? '' : ` ${name}`}\n`;
   };
-  if (names.length === 0) return good(line(stdin, ''));
+  if (names.length === 0) return { ...good(line(stdin, '')), readInput: true };
   const result = good();
   for (const name of names) {
     const text = readFile(context, name);
@@ -362,26 +413,13 @@ function sequence(args: readonly string[]): number[] {
   return Array.from({ length: Math.min(10_000, Math.max(0, count || 0)) }, (_, i) => first + i * step);
 }
 
-function grep(args: readonly string[], stdin: string): Output {
-  const flags = args.filter((word) => word.startsWith('-')).join('');
-  const pattern = args.find((word) => !word.startsWith('-')) ?? '';
-  let regex: RegExp;
-  try {
-    regex = new RegExp(pattern, flags.includes('i') ? 'i' : '');
-  } catch {
-    return bad(2, `grep: bad regex '${pattern}'\n`);
-  }
-  const found = linesOf(stdin).filter((line) => regex.test(line.trimEnd()) !== flags.includes('v'));
-  const code = found.length > 0 ? 0 : 1;
-  if (flags.includes('q')) return { code, out: '', err: '' };
-  if (flags.includes('c')) return { code, out: `${found.length}\n`, err: '' };
-  if (flags.includes('o'))
-    return { code, out: found.map((line) => `${regex.exec(line)?.[0] ?? ''}\n`).join(''), err: '' };
-  return { code, out: found.join(''), err: '' };
-}
-
-function isTrue(context: ProgramContext, args: readonly string[]): boolean {
-  if (args[0] === '!') return !isTrue(context, args.slice(1));
+/** Evaluates the arguments of `test`. In `[[ ]]`, the right side of a comparison is a pattern. */
+function isTrue(context: ProgramContext, args: readonly string[], hasPatterns = false): boolean {
+  const holds = (start: number, end?: number): boolean => isTrue(context, args.slice(start, end), hasPatterns);
+  const [or, and] = [args.indexOf('-o', 1), args.indexOf('-a', 1)];
+  if (args.length > 3 && or > 0) return holds(0, or) || holds(or + 1);
+  if (args.length > 3 && and > 0) return holds(0, and) && holds(and + 1);
+  if (args[0] === '!' && args.length > 1) return !holds(1);
   const [a = '', operator = '', b = ''] = args;
   if (args.length === 0) return false;
   if (args.length === 1) return a !== '';
@@ -394,9 +432,11 @@ function isTrue(context: ProgramContext, args: readonly string[]): boolean {
   switch (operator) {
     case '=':
     case '==':
-      return a === b;
+      return hasPatterns ? globRegex(b).test(a) : a === b;
     case '!=':
-      return a !== b;
+      return hasPatterns ? !globRegex(b).test(a) : a !== b;
+    case '=~':
+      return compiled(posixSource(b, true), '')?.test(a) ?? false;
     case '-eq':
       return Number(a) === Number(b);
     case '-ne':
