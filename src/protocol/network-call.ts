@@ -15,6 +15,20 @@ export interface CallRequest {
   host: string;
   headers: Record<string, string>;
   body: string;
+  /** Set if the client speaks TLS. */
+  tls?: TlsHello;
+}
+
+/**
+ * The client's side of a TLS handshake. Simplified: the handshake and the request are one exchange, so the client says
+ * what it trusts, and a server whose certificate will be rejected sends only that.
+ */
+export interface TlsHello {
+  serverName: string;
+  /** The trusted certificates as PEM. Null if the client accepts any. */
+  trusted: string | null;
+  /** The client's clock, in milliseconds since the Unix epoch. */
+  nowMs: number;
 }
 
 export interface CallTarget {
@@ -74,6 +88,8 @@ export interface CallAnswer {
   status: number;
   headers: Record<string, string>;
   body: string;
+  /** The server's certificate chain as PEM, if it speaks TLS. */
+  certificate?: string;
 }
 
 export interface CallEnd {

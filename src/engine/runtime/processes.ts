@@ -10,7 +10,7 @@ import type { ContainerFiles } from './container-files.ts';
 import { programNamed } from './programs/catalogue.ts';
 import type { ProcessMessage, ProcessNetwork, Program, ProgramContext } from './programs/program.ts';
 import { fatalSignalNumber } from './programs/signals.ts';
-import type { IncomingRequest, Sockets } from './programs/sockets.ts';
+import { type IncomingRequest, type Sockets, textResponse } from './programs/sockets.ts';
 import type { ExecOptions } from './runtime.ts';
 
 /** Delay from a program's `exit` until its process is gone. */
@@ -94,6 +94,8 @@ export class Processes {
 
   private request(container: Container, incoming: IncomingRequest): void {
     const { port, protocol } = incoming;
+    if (incoming.request.connectOnly)
+      return this.network.sockets(container).respond(incoming.connection, textResponse(''));
     const listener = container.listening.find((one) => one.port === port && one.protocol === protocol);
     const process = container.processes.find(({ number }) => number === listener?.process);
     this.run(container, process, (program, context, state) => program.request?.(context, state, incoming));

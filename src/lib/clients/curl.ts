@@ -1,10 +1,13 @@
 /**
  * `curl` sends HTTP requests and prints the responses. Messages and exit codes follow curl(1) and `lib/strerror.c` of
  * curl 8.5.
- * Simplified: there is no TLS, no cookie files and no URL globbing.
+ * Simplified: there are no client certificates, no HTTP/2 and no URL globbing.
  */
-import type { CallResult, NetworkCall } from '../../protocol/network-call.ts';
+import type { CallResult, NetworkCall, TlsHello } from '../../protocol/network-call.ts';
+import { readPem } from '../tls/pem.ts';
 import { type Client, type ClientIo, isAddress, refuse } from './client.ts';
+import { type Cookie, cookiesFor, readJar, withSetCookie, writeJar } from './cookie-jar.ts';
+import { certificateLines, tlsError } from './curl-tls.ts';
 import { follow, parseUrl, statusText, type Url } from './http.ts';
 import { type Options, readOptions } from './options.ts';
 
@@ -35,6 +38,14 @@ interface Settings {
   output: string | null;
   remoteName: boolean;
   writeOut: string | null;
+  /** The trusted certificates as PEM. Null with `-k`. */
+  trusted: string | null;
+  /** `--resolve`: `HOST:PORT:ADDRESS`. */
+  resolve: string[];
+  /** The file that `-c` saves the cookies to. */
+  jar: string | null;
+  /** The file that `-D` saves the response headers to. */
+  headerFile: string | null;
 }
 
 interface CurlState {
@@ -52,6 +63,8 @@ interface CurlState {
   /** Exit code of the last transfer that failed. */
   code: number;
   requests: number;
+  /** Null unless an option turns the cookie engine on. */
+  cookies: Cookie[] | null;
 }
 
 export const curl: Client<CurlState | null> = {
@@ -71,6 +84,13 @@ export const curl: Client<CurlState | null> = {
         2,
       );
     }
+    const authority = options.has('k') ? null : options.value('cacert');
+    if (authority !== null && readPem('CERTIFICATE', settings.trusted ?? '').length === 0)
+      return refuse(io, `curl: (77) error setting certificate file: ${authority}`, 77);
+    const malformed = settings.resolve.find((entry) => !/^[^:]+:\d+:[\d.,]+$/.test(entry));
+    if (malformed !== undefined)
+      return refuse(io, `curl: (49) Couldn't parse CURLOPT_RESOLVE entry '${malformed}'`, 49);
+    const jars = options.values('b').filter((value) => !value.includes('='));
     const state: CurlState = {
       settings,
       urls,
@@ -84,6 +104,7 @@ export const curl: Client<CurlState | null> = {
       startedMs: 0,
       code: 0,
       requests: 0,
+      cookies: jars.length > 0 || options.has('c') ? jars.flatMap((name) => readJar(io.readFile(name) ?? '')) : null,
     };
     next(io, state);
     return state;
@@ -100,7 +121,7 @@ export const curl: Client<CurlState | null> = {
 
 const OPTIONS = {
   flags: 'sSivILfkgN046OGV#',
-  valued: 'mHXdowAebuUxcFTr',
+  valued: 'mHXdowAebuUxcFTrD',
   long: {
     silent: 's',
     'show-error': 'S',
@@ -150,6 +171,8 @@ const OPTIONS = {
     'connect-timeout=': 'connect',
     'max-redirs=': 'redirs',
     'resolve=': 'resolve',
+    'cacert=': 'cacert',
+    'dump-header=': 'D',
     'interface=': 'interface',
   },
 };
@@ -180,7 +203,7 @@ function settingsOf(io: ClientIo, options: Options): Settings | string {
   }
   const headers: Record<string, string> = { 'User-Agent': `curl/${VERSION}`, Accept: '*/*' };
   const set = (name: string, value: string): void => {
-    const known = Object.keys(headers).find((own) => own.toLowerCase() === name.toLowerCase()) ?? name;
+    const known = [...Object.keys(headers), 'Host'].find((own) => own.toLowerCase() === name.toLowerCase()) ?? name;
     if (value === '') delete headers[known];
     else headers[known] = value;
   };
@@ -224,6 +247,10 @@ function settingsOf(io: ClientIo, options: Options): Settings | string {
     output: options.value('o'),
     remoteName: options.has('O'),
     writeOut: options.value('w'),
+    trusted: options.has('k') ? null : options.has('cacert') ? (io.readFile(options.value('cacert')!) ?? '') : '',
+    resolve: [...options.values('resolve')],
+    jar: options.value('c'),
+    headerFile: options.value('D'),
   };
 }
 
@@ -266,7 +293,10 @@ function next(io: ClientIo, state: CurlState): void {
   const { settings } = state;
   state.at++;
   const text = state.urls[state.at];
-  if (text === undefined) return io.exit(state.code);
+  if (text === undefined) {
+    if (settings.jar !== null) save(io, settings.jar, writeJar(state.cookies ?? []));
+    return io.exit(state.code);
+  }
   const url = parseUrl(text);
   if (!url || url.port === 0 || url.port > 65_535)
     return transferFailed(io, state, 3, 'URL rejected: Malformed input to a URL function');
@@ -292,13 +322,13 @@ function ask(io: ClientIo, state: CurlState): void {
   const { settings, url } = state;
   const asQuery = state.body !== '' && state.method === 'GET' && isGet(settings);
   const path = asQuery ? `${url.path}${url.path.includes('?') ? '&' : '?'}${state.body}` : url.path;
-  const headers = { ...settings.headers };
+  const headers = headersOf(state);
   if (state.body !== '' && !asQuery) headers['Content-Length'] = String(state.body.length);
   const host = headers.Host ?? url.authority;
   delete headers.Host;
   const call: Extract<NetworkCall, { kind: 'connect' }> = {
     kind: 'connect',
-    target: { host: url.host, port: url.port, protocol: 'tcp' },
+    target: { host: addressOf(state), port: url.port, protocol: 'tcp' },
     request: { protocol: 'http', method: state.method, path, host, headers, body: asQuery ? '' : state.body },
     timeoutMs: Math.min(
       settings.maxTimeMs ?? NO_LIMIT_MS,
@@ -306,8 +336,36 @@ function ask(io: ClientIo, state: CurlState): void {
       settings.maxTimeMs === null && settings.connectMs === null ? CONNECT_LIMIT_MS : NO_LIMIT_MS,
     ),
   };
+  if (url.scheme === 'https') call.request.tls = helloOf(io, state);
   state.requests++;
   io.connect(`request-${state.requests}`, call);
+}
+
+function helloOf(io: ClientIo, { url, settings }: CurlState): TlsHello {
+  return { serverName: url.host, trusted: settings.trusted, nowMs: io.nowMs };
+}
+
+/** Applies `--resolve` to the URL's host. */
+function addressOf({ url, settings }: CurlState): string {
+  const entries = settings.resolve.map((entry) => entry.split(/[:,]/));
+  return entries.find(([host, port]) => [url.host, '*'].includes(host!) && Number(port) === url.port)?.[2] ?? url.host;
+}
+
+/** Cookies belong to the name in the `Host` header. */
+function cookieHost({ url, settings }: CurlState): string {
+  return settings.headers.Host?.split(':')[0] ?? url.host;
+}
+
+function headersOf(state: CurlState): Record<string, string> {
+  const { headers } = state.settings;
+  const stored = cookiesFor(state.cookies ?? [], cookieHost(state), state.url);
+  if (stored.length === 0) return { ...headers };
+  return { ...headers, Cookie: [...stored, ...(headers.Cookie ? [headers.Cookie] : [])].join('; ') };
+}
+
+function save(io: ClientIo, name: string, text: string): void {
+  if (name === '-') io.write('stdout', text);
+  else if (name !== '/dev/null') io.writeFile(name, text);
 }
 
 // ---- results
@@ -318,12 +376,18 @@ type Failure = Extract<CallResult, { ok: false }>;
 function answered(io: ClientIo, state: CurlState, result: Answer): void {
   const { settings, url } = state;
   const { status, body } = result.response;
-  // Simulated servers in containers do not speak TLS, but those on the internet do.
-  if (url.scheme === 'https' && result.servedBy)
-    return transferFailed(io, state, 35, 'OpenSSL/3.0.13: error:0A00010B:SSL routines::wrong version number');
+  // Servers on the internet are always trusted.
+  const refusal = url.scheme === 'https' && result.servedBy ? tlsError(helloOf(io, state), result.response) : null;
+  if (refusal) {
+    writeOut(io, state, null, refusal.code, refusal.text);
+    return transferFailed(io, state, refusal.code, refusal.text);
+  }
   // A daemon's port accepts the connection and sends nothing.
   if (status === 0 && body === '') return transferFailed(io, state, 52, 'Empty reply from server');
   if (settings.verbose) trace(io, state, result);
+  const setCookie = headerOf(result.response.headers, 'set-cookie');
+  if (state.cookies && setCookie) state.cookies = withSetCookie(state.cookies, cookieHost(state), setCookie);
+  if (settings.headerFile !== null) save(io, settings.headerFile, headText(result));
   const location = headerOf(result.response.headers, 'location');
   const isRedirect = settings.location && status >= 300 && status < 400 && location !== undefined;
   if (RETRIED.has(status) && retry(io, state, 'HTTP error')) return;
@@ -367,7 +431,7 @@ function headText({ response }: Answer): string {
 }
 
 function headerLines(headers: Readonly<Record<string, string>>): string[] {
-  return Object.entries(headers).map(([name, value]) => `${name}: ${value}`);
+  return Object.entries(headers).flatMap(([name, values]) => values.split('\n').map((value) => `${name}: ${value}`));
 }
 
 function headerOf(headers: Readonly<Record<string, string>>, name: string): string | undefined {
@@ -385,7 +449,8 @@ function trace(io: ClientIo, state: CurlState, { response, remote, tried }: Answ
   lines.push(...triedLines(tried, url.port));
   lines.push(`*   Trying ${remote.address}:${remote.port}...`);
   lines.push(`* Connected to ${url.host} (${remote.address}) port ${remote.port}`);
-  const { Host: host = url.authority, ...headers } = settings.headers;
+  lines.push(...certificateLines(response.certificate ?? '', settings.trusted !== null));
+  const { Host: host = url.authority, ...headers } = headersOf(state);
   if (state.body !== '' && state.method !== 'GET') headers['Content-Length'] = String(state.body.length);
   lines.push(`> ${state.method} ${url.path} HTTP/1.1`, `> Host: ${host}`);
   lines.push(...headerLines(headers).map((line) => `> ${line}`), '> ');

@@ -3,7 +3,8 @@
  * Source of the messages: wget 1.21, `busybox: networking/wget.c`. Simplified: it takes one URL at a time and does not
  * retry.
  */
-import type { CallResult } from '../../protocol/network-call.ts';
+import type { CallResult, TlsHello } from '../../protocol/network-call.ts';
+import { rejectionOf } from '../tls/verify.ts';
 import { type Client, type ClientIo, isAddress, refuse } from './client.ts';
 import { follow, parseUrl, statusText, type Url } from './http.ts';
 import { readOptions } from './options.ts';
@@ -20,6 +21,8 @@ interface WgetState {
   body: string | null;
   timeoutMs: number;
   redirects: number;
+  /** The trusted certificates as PEM. Null if any is accepted. */
+  trusted: string | null;
 }
 
 const MOST_REDIRECTS = 20;
@@ -36,7 +39,8 @@ export const wget: Client<WgetState | null> = {
         spider: 'spider',
         'server-response': 'S',
         'no-verbose': 'q',
-        'no-check-certificate': 'c',
+        'no-check-certificate': 'insecure',
+        'ca-certificate=': 'authority',
         'output-document=': 'O',
         'timeout=': 'T',
         'tries=': 't',
@@ -74,6 +78,12 @@ export const wget: Client<WgetState | null> = {
       body,
       timeoutMs: options.value('T') === null ? READ_LIMIT_MS : Number(options.value('T')) * 1000,
       redirects: 0,
+      trusted: options.has('insecure')
+        ? null
+        : options
+            .values('authority')
+            .map((name) => io.readFile(name))
+            .join(''),
     };
     if (io.flavour === 'debian') say(io, state, `--${stamp(io.nowMs)}--  ${addressOf(url)}\n`);
     ask(io, state);
@@ -86,12 +96,19 @@ export const wget: Client<WgetState | null> = {
   },
 };
 
-function ask(io: ClientIo, { url, spider, body, headers, timeoutMs, redirects }: WgetState): void {
+function helloOf(io: ClientIo, { url, trusted }: WgetState): TlsHello {
+  return { serverName: url.host, trusted, nowMs: io.nowMs };
+}
+
+function ask(io: ClientIo, state: WgetState): void {
+  const { url, spider, body, timeoutMs, redirects } = state;
+  const { Host: host = url.authority, ...headers } = state.headers;
+  const tls = url.scheme === 'https' && { tls: helloOf(io, state) };
   const method = spider && io.flavour === 'debian' ? 'HEAD' : body === null ? 'GET' : 'POST';
   io.connect(`request-${redirects}`, {
     kind: 'connect',
     target: { host: url.host, port: url.port, protocol: 'tcp' },
-    request: { protocol: 'http', method, path: url.path, host: url.authority, headers, body: body ?? '' },
+    request: { protocol: 'http', method, path: url.path, host, headers, body: body ?? '', ...tls },
     timeoutMs,
     firstAddressOnly: io.flavour === 'busybox',
   });
@@ -101,6 +118,13 @@ function answered(io: ClientIo, state: WgetState, result: Extract<CallResult, { 
   const { response, remote } = result;
   const { url } = state;
   const isBusybox = io.flavour === 'busybox';
+  if (url.scheme === 'https' && result.servedBy) {
+    if (response.certificate === undefined) return fail(io, 'Unable to establish SSL connection.', isBusybox ? 1 : 4);
+    if (rejectionOf(helloOf(io, state), response.certificate))
+      return isBusybox
+        ? fail(io, 'ssl_client: SSL_connect: certificate verify failed', 1)
+        : fail(io, `ERROR: The certificate of ‘${url.host}’ is not trusted.`, 5);
+  }
   if (isBusybox) say(io, state, `Connecting to ${url.authority} (${remote.address}:${remote.port})\n`);
   else {
     resolving(io, state, remote.address);

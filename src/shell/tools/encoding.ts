@@ -1,10 +1,11 @@
-/** `base64`, and the related `openssl` commands: `rand`, `base64`, `dgst`, `version`. */
+/** `base64`, and `openssl` with its related commands: `rand`, `base64`, `dgst`, `version`. */
 import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import { sha256 } from '../../lib/sha256.ts';
 import type { HostContext, Process, Program } from '../process.ts';
 import { bytesOf, textOf } from '../text/bytes.ts';
 import { parseOptions } from '../text/getopt.ts';
 import { md5, sha1, sha512 } from './checksums.ts';
+import { certificateCommand } from './openssl-certificates.ts';
 import { fail, openInputs } from './tool-input.ts';
 
 export const base64: Program = async (process) => {
@@ -64,13 +65,15 @@ export const openssl: Program = async (process) => {
     return enc(process, args);
   if (command === 'dgst' || (command !== undefined && Object.hasOwn(digests, command)))
     return digest(process, command === 'dgst' ? args : [`-${command}`, ...args]);
+  const running = certificateCommand(process, () => encodeBase64(randomBytes(process.host, 48)));
+  if (running) return running;
   if (command === 'version') {
     process.stdout.write('OpenSSL 3.0.17 1 Jul 2025 (Library: OpenSSL 3.0.17 1 Jul 2025)\n');
     return 0;
   }
   process.stderr.write(
     command === undefined
-      ? 'openssl: here it knows rand, base64, dgst and version\n'
+      ? 'openssl: here it knows rand, base64, dgst, genrsa, genpkey, ecparam, req, x509, verify and version\n'
       : `Invalid command '${command}'; type "help" for a list.\n`,
   );
   return 1;

@@ -116,7 +116,7 @@ Moves files, or gives them another name.
 -v  says what it does
 
 openssl COMMAND
-Makes random bytes and checksums: openssl rand -hex 16, openssl dgst -sha256 FILE
+Makes random bytes, checksums and simulated certificates: openssl rand -hex 16, openssl dgst -sha256 FILE, genrsa, req, x509
 
 printf FORMAT [ARGUMENT]...
 Prints arguments as the format says: printf '%-10s %3d\\n' web 2

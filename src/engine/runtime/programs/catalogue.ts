@@ -14,12 +14,13 @@ import { fileServer, isFileServer } from './file-server.ts';
 import { hello } from './hello.ts';
 import { hitCounter, isHitCounter } from './hit-counter.ts';
 import type { Program } from './program.ts';
+import { nginx } from './proxies/nginx/nginx.ts';
 import { redis } from './redis.ts';
 import { isExecutable, script } from './script.ts';
 import { customers, gateway, invoices, products } from './shop.ts';
 import { result, vote, worker } from './voting-app.ts';
 import { isWaitForIt, waitingProgram } from './wait-for-it.ts';
-import { elasticsearch, httpd, nginx, plainWeb, registry, visualizer, whoami } from './web.ts';
+import { elasticsearch, httpd, plainWeb, registry, visualizer, whoami } from './web.ts';
 import { wordpress } from './wordpress.ts';
 
 const waitForIt = waitingProgram({

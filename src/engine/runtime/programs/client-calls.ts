@@ -17,7 +17,7 @@ export function callResultOf(result: FlowResult): CallResult {
   const { flow, response, remote, local, servedBy } = result;
   return {
     ok: true,
-    response: { status: response.status, headers: { ...response.headers }, body: response.body },
+    response: { ...response, headers: { ...response.headers } },
     remote,
     local,
     servedBy: servedBy && { machine: servedBy.machine, container: servedBy.container },

@@ -34,6 +34,7 @@ export function filesOfImage(
   const [command = ''] = image?.command ?? [];
   const files: Record<string, string> = { '/etc/os-release': RELEASES[distributionOf(config.image)] };
   if (command === 'nginx') {
+    files['/etc/nginx/nginx.conf'] = NGINX_MAIN;
     files['/etc/nginx/conf.d/default.conf'] = NGINX_SETTINGS;
     files[`${NGINX_PAGES}/50x.html`] = '<html>\n<body>\n<h1>An error occurred.</h1>\n</body>\n</html>\n';
     files[`${NGINX_PAGES}/index.html`] = firstPage('Welcome to nginx!', config);
@@ -41,7 +42,17 @@ export function filesOfImage(
   return files;
 }
 
-const NGINX_SETTINGS = `server {
+export const NGINX_MAIN = `events {
+}
+
+http {
+    include /etc/nginx/mime.types;
+    default_type application/octet-stream;
+    include /etc/nginx/conf.d/*.conf;
+}
+`;
+
+export const NGINX_SETTINGS = `server {
     listen 80;
     root ${NGINX_PAGES};
     index index.html;

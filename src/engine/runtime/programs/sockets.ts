@@ -6,6 +6,7 @@
 
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import type { DropDetail } from '../../../protocol/hop-rules.ts';
+import type { TlsHello } from '../../../protocol/network-call.ts';
 import type { DropReason, FlowFailureReason, PacketStage } from '../../../protocol/network-view.ts';
 
 export type Transport = 'tcp' | 'udp' | 'icmp';
@@ -23,6 +24,9 @@ export interface AppRequest {
   readonly host: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
+  readonly tls?: TlsHello;
+  /** The client only tests whether the port is open, so the listening program sees no request. */
+  readonly connectOnly?: true;
 }
 
 /** A server's response. Text protocols use status 0. */
@@ -30,6 +34,8 @@ export interface AppResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
+  /** The server's certificate chain as PEM, if it speaks TLS. */
+  readonly certificate?: string;
 }
 
 /** A connection target: a name or address, and a port (0 for ICMP). */

@@ -26,16 +26,22 @@ function version(tag: string, newest: string): string {
 
 // ---- nginx
 
+/** `nginx/1.27.4` */
+export function nginxVersion(context: ProgramContext): string {
+  return `nginx/${version(imageParts(context).tag, '1.27.4')}`;
+}
+
+/** nginx with the image's own configuration. `proxies/nginx` handles any other. */
 export const nginx = answering(
   'nginx',
   (context) => {
     context.log('stdout', '/docker-entrypoint.sh: Configuration complete; ready for start up');
-    context.log('stderr', `${logTime(context)} [notice] 1#1: nginx/${version(imageParts(context).tag, '1.27.4')}`);
+    context.log('stderr', `${logTime(context)} [notice] 1#1: ${nginxVersion(context)}`);
     context.log('stderr', `${logTime(context)} [notice] 1#1: start worker processes`);
     context.sockets.listen(80);
   },
   (context, incoming) => {
-    const server = `nginx/${version(imageParts(context).tag, '1.27.4')}`;
+    const server = nginxVersion(context);
     const { status, page, type } = fileAt(context, NGINX_PAGES, pathOf(incoming));
     const text = page ?? nginxError(status, server);
     accessLog(context, incoming, status, text.length);
@@ -102,7 +108,7 @@ function accessLog(context: ProgramContext, { request, peer }: IncomingRequest, 
 }
 
 /** `2026/01/01 00:00:00` */
-function logTime(context: ProgramContext): string {
+export function logTime(context: ProgramContext): string {
   const [day, month, rest = ''] = logDate(context.now).split('/');
   const [year = '', ...clock] = rest.split(' ')[0]!.split(':');
   const number = 'JanFebMarAprMayJunJulAugSepOctNovDec'.indexOf(month!) / 3 + 1;

@@ -1,0 +1,89 @@
+/** A request as nginx processes it, and the variables that describe it. Source: nginx's variable index. */
+import { cookieOf, logDate } from '../../http-server.ts';
+import type { ProgramContext } from '../../program.ts';
+import type { IncomingRequest } from '../../sockets.ts';
+import { compilePattern, hostName, queryValue, requestHeader } from '../messages.ts';
+import { type Directive, named, setting } from './syntax.ts';
+
+export interface Visit {
+  readonly incoming: IncomingRequest;
+  readonly certificate: string | null;
+  /** The blocks that apply, from `http` down to the location. */
+  scope: readonly Directive[];
+  uri: string;
+  query: string;
+  /** True once a rewrite or an internal redirect has changed the URI. */
+  isRewritten: boolean;
+  /** Values from `set`, regular expressions and the upstream. */
+  readonly variables: Record<string, string>;
+  /** The status to answer with, once an `error_page` is being served. 0 keeps the page's own. */
+  errorStatus: number | null;
+}
+
+/** Replaces the variables in a text. */
+export function expand(context: ProgramContext, visit: Visit, text: string, empty = '', depth = 0): string {
+  return text.replace(/\$(?:\{(\w+)\}|(\d|\w+))/g, (_, braced?: string, bare?: string) => {
+    const name = braced ?? bare!;
+    const own = Object.hasOwn(visit.variables, name) ? visit.variables[name] : undefined;
+    return (own ?? builtIn(context, visit, name) ?? mapped(context, visit, name, depth)) || empty;
+  });
+}
+
+function builtIn(context: ProgramContext, visit: Visit, name: string): string | undefined {
+  const { incoming, uri, query, certificate, scope } = visit;
+  const { request, peer, port } = incoming;
+  const [, family, member = ''] = /^(http|cookie|arg)_(.+)$/.exec(name) ?? [];
+  if (family === 'http') return requestHeader(request, member.replaceAll('_', '-'));
+  if (family === 'cookie') return cookieOf(incoming, member) ?? undefined;
+  if (family === 'arg') return queryValue(query, member);
+  if (name === 'server_addr') return context.network.interfaces[0]?.address.split('/')[0];
+  const forwarded = requestHeader(request, 'X-Forwarded-For');
+  const values: Readonly<Record<string, string>> = {
+    args: query,
+    binary_remote_addr: peer.address,
+    document_uri: uri,
+    host: hostName(request),
+    hostname: context.hostname,
+    https: certificate === null ? '' : 'on',
+    is_args: query === '' ? '' : '?',
+    proxy_add_x_forwarded_for: forwarded ? `${forwarded}, ${peer.address}` : peer.address,
+    query_string: query,
+    remote_addr: peer.address,
+    remote_port: String(peer.port),
+    request: `${request.method} ${request.path} HTTP/1.1`,
+    request_method: request.method,
+    request_uri: request.path,
+    scheme: certificate === null ? 'http' : 'https',
+    server_name: setting(scope, 'server_name')[0] ?? '',
+    server_port: String(port),
+    server_protocol: 'HTTP/1.1',
+    time_local: logDate(context.now),
+    uri,
+  };
+  return Object.hasOwn(values, name) ? values[name] : undefined;
+}
+
+/** Maps may refer to each other, but not in a cycle. */
+const MAX_MAP_DEPTH = 4;
+
+function mapped(context: ProgramContext, visit: Visit, name: string, depth: number): string | undefined {
+  const map = named(visit.scope[0]!, 'map').find(({ args }) => args[1] === `$${name}`);
+  if (!map || depth > MAX_MAP_DEPTH) return undefined;
+  const key = expand(context, visit, map.args[0]!, '', depth + 1);
+  const entry =
+    named(map, key)[0] ??
+    map.block?.find(
+      (one) => one.name.startsWith('~') && matches(visit, one.name.replace(/^~\*?/, ''), one.name[1] === '*', key),
+    ) ??
+    named(map, 'default')[0];
+  return expand(context, visit, entry?.args[0] ?? '', '', depth + 1);
+}
+
+/** Tests a regular expression, and keeps its captures as variables. */
+export function matches({ variables }: Visit, pattern: string, ignoresCase: boolean, text: string): boolean {
+  const match = compilePattern(pattern, ignoresCase)?.exec(text);
+  if (!match) return false;
+  for (const [name, value] of [...match.entries(), ...Object.entries(match.groups ?? {})])
+    variables[name] = value ?? '';
+  return true;
+}
