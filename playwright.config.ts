@@ -36,6 +36,8 @@ export default defineConfig({
         '--disable-component-update',
         '--disable-sync',
         '--no-first-run',
+        // Makes the headless shell lay out text as the full browser does, so that one set of screenshots fits both.
+        '--font-render-hinting=slight',
       ],
     },
   },
