@@ -6,6 +6,7 @@
 
 import type { ApiClient, CancelSignal, VirtualClock } from '../protocol/api.ts';
 import type { EditorAnswer, EditorDocument, EditorQuestion } from '../protocol/editor.ts';
+import type { TraceEvent } from '../protocol/events.ts';
 import type { EngineSettings, Fault } from '../protocol/faults.ts';
 import type { NetworkClient } from '../protocol/network-call.ts';
 
@@ -109,6 +110,8 @@ export interface Machine {
   inject(fault: Fault): string | null;
   /** Returns the machine's closed ports and cut links, whoever caused them. */
   network(): MachineNetwork;
+  /** Returns the retained events that happened on the machine, oldest first, with the time of its clock. */
+  events(): { event: TraceEvent; unixMs: number }[];
   /** Starts or restarts the daemon with these settings. Returns the error, or null. */
   startDaemon(engine: EngineSettings): string | null;
   /** Runs a command line in a new shell on the machine, as `ssh HOST COMMAND` does. */

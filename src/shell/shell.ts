@@ -58,7 +58,7 @@ export class Shell {
       ['USER', 'docker'],
     ];
     if (!like) for (const [name, value] of environment) this.state.set(name, value, true);
-    const devices = new DeviceFiles(host.files);
+    const devices = new DeviceFiles(host);
     this.#interpreter = new Interpreter(
       {
         host: { ...host, files: devices },

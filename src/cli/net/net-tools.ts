@@ -4,9 +4,13 @@ import type { Program } from '../../shell/process.ts';
 import { ip } from './ip.ts';
 import { programOf } from './run-client.ts';
 import { netstat, ss } from './sockets.ts';
+import { withUnixSocket } from './unix-socket.ts';
 
 export const netTools: readonly (readonly [string, Program])[] = [
-  ...clientNames.map((name) => [name, programOf(clientNamed(name)!)] as const),
+  ...clientNames.map((name) => {
+    const program = programOf(clientNamed(name)!);
+    return [name, name === 'curl' ? withUnixSocket(program) : program] as const;
+  }),
   ['ip', ip],
   ['netstat', netstat],
   ['ss', ss],

@@ -1,18 +1,21 @@
 /**
- * Overlays a host's files with the stream paths of `<(...)` and `>(...)`, such as `/dev/fd/63`.
+ * Overlays a host's files with `/dev/urandom` and the stream paths of `<(...)` and `>(...)`, such as `/dev/fd/63`.
  * Simplified: `<(...)` runs to completion before the command that reads its path starts. `< <(...)` does stream.
  */
-import type { FileSystem, OutputStream } from '../process.ts';
+import type { FileSystem, HostContext, OutputStream } from '../process.ts';
+import { readRandomDevice } from './random-device.ts';
 
 const LAST_DESCRIPTOR = 63;
 
 export class DeviceFiles implements FileSystem {
+  readonly #host: HostContext;
   readonly #files: FileSystem;
   readonly #texts = new Map<string, string>();
   readonly #outputs = new Map<string, { stream: OutputStream; written: string }>();
 
-  constructor(files: FileSystem) {
-    this.#files = files;
+  constructor(host: HostContext) {
+    this.#host = host;
+    this.#files = host.files;
   }
 
   /** Gives a text a path. */
@@ -42,6 +45,7 @@ export class DeviceFiles implements FileSystem {
   }
 
   read(path: string): string | null {
+    if (path === '/dev/urandom' || path === '/dev/random') return readRandomDevice(this.#host);
     return this.#texts.get(path) ?? this.#outputs.get(path)?.written ?? this.#files.read(path);
   }
 

@@ -13,10 +13,18 @@ function isRaw(code: number): boolean {
 
 export function bytesOf(text: string): number[] {
   if (!/[\udc80-\udcff]/.test(text)) return utf8Bytes(text);
-  return [...text].flatMap((char) => {
+  const bytes: number[] = [];
+  for (const char of text) {
     const code = char.codePointAt(0)!;
-    return isRaw(code) ? [code - RAW] : utf8Bytes(char);
-  });
+    if (code < 0x80 || isRaw(code)) bytes.push(code & 0xff);
+    else bytes.push(...utf8Bytes(char));
+  }
+  return bytes;
+}
+
+/** Returns the character that stands for one byte. */
+export function charOfByte(byte: number): string {
+  return String.fromCharCode(byte < 0x80 ? byte : RAW + byte);
 }
 
 /** Returns the text's length in bytes. */

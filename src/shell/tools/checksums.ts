@@ -1,8 +1,7 @@
 /** `md5sum`, `sha1sum`, `sha256sum`, `sha512sum`, `cksum`: print and check sums. Source: RFC 1321, FIPS 180-4, POSIX `cksum`. */
 import { md5 as md5Bytes, sha1 as sha1Bytes } from '@noble/hashes/legacy.js';
-import { sha512 as sha512Bytes } from '@noble/hashes/sha2.js';
+import { sha256 as sha256Bytes, sha512 as sha512Bytes } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { sha256 } from '../../lib/sha256.ts';
 import { splitLines } from '../os/line-reader.ts';
 import { resolvePath } from '../os/paths.ts';
 import type { Program } from '../process.ts';
@@ -17,6 +16,7 @@ function hexDigest(hash: (bytes: Uint8Array) => Uint8Array): (text: string) => s
 
 export const md5 = hexDigest(md5Bytes);
 export const sha1 = hexDigest(sha1Bytes);
+export const sha256 = hexDigest(sha256Bytes);
 export const sha512 = hexDigest(sha512Bytes);
 
 /** The check sum of POSIX `cksum`: a CRC of the bytes and their number. */

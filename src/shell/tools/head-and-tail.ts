@@ -103,7 +103,7 @@ async function headBytes(process: Process, input: ToolInput, count: number): Pro
     await pace();
     const piece = await input.lines.piece();
     if (piece === null) return;
-    process.stdout.write(sliceBytes(piece, 0, left));
+    process.stdout.write(sliceBytes(piece.slice(0, left + 1), 0, left));
     left -= byteLength(piece);
   }
 }

@@ -40,6 +40,7 @@ const names = [
   'id',
   'install',
   'join',
+  'journalctl',
   'jq',
   'ln',
   'ls',

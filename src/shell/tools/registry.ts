@@ -15,6 +15,7 @@ import { find } from './find.ts';
 import { grep } from './grep.ts';
 import { head, tail } from './head-and-tail.ts';
 import { df, free, id, ps, uptime } from './host-status.ts';
+import { journalctl } from './journalctl.ts';
 import { jq } from './jq/jq.ts';
 import type { ToolName } from './lazy-tools.ts';
 import { column, cut, nl, paste, rev, tac, uniq, wc } from './lines.ts';
@@ -76,6 +77,7 @@ export const tools: Readonly<Record<ToolName, Program>> = {
   find,
   free,
   id,
+  journalctl,
   jq,
   man,
   openssl,

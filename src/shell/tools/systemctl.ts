@@ -5,6 +5,7 @@
 
 import type { Machine, Process, Program } from '../process.ts';
 import { DAEMON_JSON, readDaemonJson } from './daemon-json.ts';
+import { recordFailedStart } from './daemon-log.ts';
 import { fail } from './tool-input.ts';
 
 const POLL_MS = 100;
@@ -37,6 +38,7 @@ async function act(process: Process, tool: string, verb = '', unit = ''): Promis
     return reportResult(process, tool, why);
   }
   if (runs) machine.act('daemon-stop');
+  recordFailedStart(host, settings.message);
   process.stderr.write(
     'Job for docker.service failed because the control process exited with error code.\n' +
       'See "systemctl status docker.service" and "journalctl -xeu docker.service" for details.\n',

@@ -220,6 +220,12 @@ export class CommandRunner {
       act: (kind) => act({ kind, machine: name }),
       inject: act,
       network: () => networkOf(driver.world.snapshot(), name),
+      events: () => {
+        const { world } = driver;
+        return [...world.events()]
+          .filter((event) => event.machine === name)
+          .map((event) => ({ event, unixMs: world.epochMs + (event.at + world.clockAhead(name)) / 1000 }));
+      },
       startDaemon: (engine) =>
         act({ kind: daemon() === 'running' ? 'daemon-restart' : 'daemon-start', machine: name, engine }),
       run: (commandLine, streams) => this.#newShell(name).execute(commandLine, streams),

@@ -3,8 +3,9 @@
  * Source: `cli: cli/command/secret/create.go` (`readSecretData`), `cli/command/config/create.go` (`readConfigData`).
  */
 
-import { encodeBase64, utf8Bytes } from '../../../lib/base64.ts';
+import { encodeBase64 } from '../../../lib/base64.ts';
 import type { Process } from '../../../shell/process.ts';
+import { bytesOf } from '../../../shell/text/bytes.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import { readTextFile, readToEnd } from '../../read-input.ts';
 
@@ -21,7 +22,7 @@ export async function readContent(
   const source = file === '-' ? 'STDIN' : file;
   const content = file === '-' ? parsed(await readToEnd(process)) : readTextFile(process, file);
   if (!content.ok) return unparsable(`error reading from ${source}: ${content.message}`);
-  const bytes = utf8Bytes(content.value).slice(0, maxBytes[kind]);
+  const bytes = bytesOf(content.value).slice(0, maxBytes[kind]);
   if (bytes.length === 0) return unparsable(`error reading from ${source}: data is empty`);
   return parsed(encodeBase64(bytes));
 }
