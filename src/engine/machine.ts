@@ -152,6 +152,7 @@ export class Machine {
       output: (token, stream, text) => this.dockerd.commandOutput(token, stream, text),
       cpus: () => hardware.machine(name).cpus,
       isDiskFull: () => hardware.machine(name).disk.full,
+      swarmStore: () => this.swarm.manager?.store ?? null,
       operationDone: (token, result) => this.operationDone(token, result),
       containerExited: (container) => this.executor.containerExited(container),
       healthChanged: (container) => this.executor.healthChanged(container),

@@ -34,6 +34,12 @@ const ENTRY = 'docker-entrypoint.sh';
 const NGINX = "/docker-entrypoint.sh | nginx -g 'daemon off;'";
 const BUILD_TOOLS = 'curl? wget git? ps gcc? make? openssl? python3?';
 const PHP = { base: 'debian', ports: '80', tools: 'curl php php-fpm openssl ps', memory: 48 } as const;
+const HAPROXY: CatalogueEntry = {
+  base: 'debian',
+  run: `${ENTRY} | haproxy -f /usr/local/etc/haproxy/haproxy.cfg`,
+  size: 105,
+  memory: 8,
+};
 const CONSUL: CatalogueEntry = {
   base: 'alpine',
   run: `${ENTRY} | agent -dev -client 0.0.0.0`,
@@ -128,6 +134,11 @@ export const MODELLED_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
   },
   'traefik/whoami': WHOAMI,
   'containous/whoami': WHOAMI,
+  haproxy: HAPROXY,
+  'haproxytech/haproxy-alpine': { ...HAPROXY, base: 'alpine' },
+  'haproxytech/haproxy-debian': HAPROXY,
+  'haproxytech/haproxy-ubuntu': { ...HAPROXY, base: 'ubuntu' },
+  traefik: { base: 'alpine', run: '/entrypoint.sh | traefik', ports: '80', size: 190, memory: 20 },
   'dockersamples/visualizer': {
     base: 'alpine',
     run: '/sbin/tini -- node | server.js',
@@ -529,7 +540,6 @@ export const SERVER_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
     memory: 80,
     startup: 2,
   },
-  traefik: { base: 'alpine', run: '/entrypoint.sh | traefik', ports: '80', size: 190, memory: 20 },
   'vaultwarden/server': {
     base: 'debian',
     run: '/start.sh',

@@ -27,6 +27,7 @@ export interface ProcessesHost {
   files(container: Container): ContainerFiles;
   /** Returns the images pushed to the registry, as `name:tag`. */
   pushed(): readonly string[];
+  swarmStore(): ProgramContext['swarmStore'];
   written(container: Container, process: ProcessState, stream: 'stdout' | 'stderr', text: string): void;
   ended(container: Container, process: ProcessState, code: number): void;
 }
@@ -254,6 +255,10 @@ class LazyContext {
 
   get pushed(): readonly string[] {
     return this.host.pushed();
+  }
+
+  get swarmStore(): ProgramContext['swarmStore'] {
+    return this.host.swarmStore();
   }
 
   get files(): ContainerFiles {

@@ -1,4 +1,5 @@
 /** The runtime's callbacks to its machine, and the results of its operations. */
+import type { StoreReader } from '../store/store.ts';
 import type { Container, LogLine } from './container.ts';
 import type { ContainerNetwork } from './container-network.ts';
 import type { ProcessNetwork } from './programs/program.ts';
@@ -19,6 +20,8 @@ export interface RuntimeHost {
   readonly network: ProcessNetwork;
   /** Gives containers their interfaces; absent where there is no network. */
   readonly interfaces?: ContainerNetwork;
+  /** Returns the store of this machine's manager, if it has one. */
+  swarmStore?(): StoreReader | null;
   /** Returns the machine's CPU count. */
   cpus(): number;
   /** Returns true if the disk is full, so that images and containers cannot be created. */

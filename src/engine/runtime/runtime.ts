@@ -126,6 +126,7 @@ export class Runtime {
       storage: (container, path) => this.storage(container, path),
       files: (container) => this.filesOf(container),
       pushed: () => Object.keys(state.registry.pushed),
+      swarmStore: () => host.swarmStore?.() ?? null,
       written: (container, process, stream, text) => this.written(container, process, stream, text),
       ended: (container, process, code) => this.processEnded(container, process, code),
     });

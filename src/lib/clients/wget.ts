@@ -137,7 +137,7 @@ function answered(io: ClientIo, state: WgetState, result: Extract<CallResult, { 
     ];
     io.write('stderr', lines.map((line) => `  ${line}\n`).join(''));
   }
-  const location = response.headers.Location;
+  const location = response.headers.Location ?? response.headers.location;
   if (response.status >= 300 && response.status < 400 && location !== undefined) {
     const target = parseUrl(follow(url, location));
     if (!target || ++state.redirects > MOST_REDIRECTS)
@@ -152,7 +152,7 @@ function answered(io: ClientIo, state: WgetState, result: Extract<CallResult, { 
     say(io, state, `${stamp(io.nowMs)} ERROR ${response.status}: ${statusText(response.status).slice(4)}.\n\n`);
     return io.exit(8);
   }
-  save(io, state, response.body, response.headers['Content-Type'] ?? 'text/html');
+  save(io, state, response.body, response.headers['Content-Type'] ?? response.headers['content-type'] ?? 'text/html');
   io.exit(0);
 }
 

@@ -15,6 +15,7 @@ import { hello } from './hello.ts';
 import { hitCounter, isHitCounter } from './hit-counter.ts';
 import type { Program } from './program.ts';
 import { nginx } from './proxies/nginx/nginx.ts';
+import { PROXIES, proxyFor } from './proxies/proxy-for.ts';
 import { redis } from './redis.ts';
 import { isExecutable, script } from './script.ts';
 import { customers, gateway, invoices, products } from './shop.ts';
@@ -46,6 +47,7 @@ const PROGRAMS: readonly Program[] = [
   plainWeb,
   postgres,
   products,
+  ...PROXIES,
   redis,
   registry,
   result,
@@ -106,6 +108,8 @@ export function programFor(
   const own = entrypoint.length === 0;
   const argv = [...(own ? image.entrypoint : entrypoint), ...(command.length > 0 || !own ? command : image.command)];
   while (argv.length > 1 && WRAPPERS.test(argv[0]!)) argv.shift();
+  const proxy = proxyFor(image, argv);
+  if (proxy) return { ...proxy, missing: null };
   if (isFileServer(argv)) return { program: fileServer as Program, argv, missing: null };
   const name = (argv[0] ?? '').slice((argv[0] ?? '').lastIndexOf('/') + 1);
   const app = own && command.length === 0 ? appOf(image) : undefined;

@@ -3,8 +3,10 @@
  * time, its timers and its sockets. It writes output and exits with a code. The main process, each exec and each health
  * check runs one.
  */
+
 import type { Micros } from '../../../protocol/events.ts';
 import type { Random } from '../../kernel/random.ts';
+import type { StoreReader } from '../../store/store.ts';
 import type { Container, ContainerConfig, Image } from '../container.ts';
 import type { ContainerFiles } from '../container-files.ts';
 import type { FlowResult, IncomingRequest, ResolveResult, Sockets } from './sockets.ts';
@@ -63,6 +65,8 @@ export interface ProgramContext {
   storage(path: string): Record<string, unknown>;
   /** The images pushed to the registry, as `name:tag`. */
   readonly pushed: readonly string[];
+  /** What a mounted `docker.sock` would tell about the swarm. Null unless this machine is a manager. */
+  readonly swarmStore: StoreReader | null;
   /** The container's files, including mounts. Relative paths start at `config.workingDir`. */
   readonly files: ContainerFiles;
   /** Changes the working directory to an existing directory. */

@@ -33,7 +33,7 @@ describe('web servers', () => {
     ['mongo', ['mongod', '--replSet', 'rs0'], [27017]],
     ['python', ['python', '-m', 'http.server', '8123'], [8123]],
     ['php', ['php', '-S', '0.0.0.0:8000'], [8000]],
-    ['traefik', ['--entrypoints.web.address=:81', '--api.insecure=true'], [80, 81, 8080]],
+    ['traefik', ['--entrypoints.web.address=:81', '--api.insecure=true'], [81, 8080]],
     ['nobody/knows', [], [80]],
   ])('%s %j listens on %j', (image, command, ports) => {
     const server = new ProgramHarness().run('web', image, { command });
