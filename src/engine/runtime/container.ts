@@ -50,6 +50,8 @@ export interface ContainerConfig {
   }[];
   /** The TCP target ports of its service's routing mesh ports. */
   meshPorts?: readonly number[];
+  /** True for the task of a job, which is expected to end. */
+  isJob?: boolean;
   /** Ports exposed in addition to the image's, as `80/tcp`. */
   exposed?: readonly string[];
   autoRemove: boolean;
@@ -230,6 +232,8 @@ export interface Image {
   command: string[];
   /** The image's `VOLUME` directories. */
   volumes: string[];
+  /** The `name:tag` that it, or the image that it was built on, was pulled as. */
+  origin?: string;
   /** True if this name was given locally and exists in no registry. */
   isLocal?: boolean;
   /** The steps of a local build, newest first. */

@@ -10,6 +10,7 @@ import { type Container, type ContainerConfig, execAction, isUp, type Probe } fr
 import { failingProbe } from './defined-health.ts';
 import type { Processes } from './processes.ts';
 import { commandFor } from './programs/catalogue.ts';
+import { runsStandIn } from './programs/launch.ts';
 
 /** The prefix of health check tokens and timers. */
 export const PROBE = 'probe/';
@@ -90,7 +91,8 @@ export class HealthChecks {
   }
 
   /** Records the result of a check. */
-  probed(container: Container, exitCode: number): void {
+  probed(container: Container, code: number): void {
+    const exitCode = code > 0 && isExcused(container) ? 0 : code;
     if (container.state === 'paused') return this.scheduleNext(container);
     if (container.state !== 'running' || !container.config.health) return;
     const execID = container.probing?.execID ?? '';
@@ -112,6 +114,19 @@ export class HealthChecks {
     const { startedAt = this.kernel.now, output = '' } = probing ?? {};
     return { startedAt, endedAt: this.kernel.now, exitCode, output: output.slice(0, PROBE_OUTPUT) };
   }
+}
+
+/** A pipe, a command substitution, a process search or TLS. */
+const NEEDS_REAL_SERVER = /[^|]\|[^|]|\$\(|`|https:\/\/(localhost|127\.)|\b(pgrep|pidof)\b|\/dev\/tcp\//;
+
+/**
+ * Simplified: a listening stand-in passes a check that examines what only the real server could provide, such as the
+ * text of a response. A check whose tool is missing still fails.
+ */
+function isExcused(container: Container): boolean {
+  const { config, listening, probing } = container;
+  if (listening.length === 0 || !runsStandIn(container) || probing?.output.includes('not found')) return false;
+  return NEEDS_REAL_SERVER.test(config.health?.test.join(' ') ?? '');
 }
 
 /** Replaces zero values with Docker's defaults. */

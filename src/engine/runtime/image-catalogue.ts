@@ -16,7 +16,7 @@ export interface CatalogueEntry {
   ports?: string;
   volumes?: string;
   env?: string;
-  /** Executables in addition to the base's and those of `run`. A `?` marks one that the Alpine variant lacks. */
+  /** Executables in addition to the base's and those of `run`. A `?` marks one that `alpine` and `slim` tags lack. */
   tools?: string;
   /** Architectures, if it is not built for both `amd64` and `arm64`. */
   platforms?: string;
@@ -32,7 +32,7 @@ export interface CatalogueEntry {
 
 const ENTRY = 'docker-entrypoint.sh';
 const NGINX = "/docker-entrypoint.sh | nginx -g 'daemon off;'";
-const BUILD_TOOLS = 'curl? wget git? ps gcc? make? openssl? python3?';
+const BUILD_TOOLS = 'curl? wget? git? ps? gcc? make? openssl? python3?';
 const PHP = { base: 'debian', ports: '80', tools: 'curl php php-fpm openssl ps', memory: 48 } as const;
 const HAPROXY: CatalogueEntry = {
   base: 'debian',
@@ -71,15 +71,25 @@ const PORTAINER: CatalogueEntry = {
   startup: 1,
 };
 
-/** Images whose command runs a program that is written for them, and shell images. */
+/**
+ * Images whose command runs a program that is written for them, and shell images.
+ * Simplified: nginx and redis have `nslookup`, like the images in the recordings, because saved lessons use it there.
+ */
 export const MODELLED_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
-  nginx: { base: 'debian', run: NGINX, ports: '80', tools: 'curl envsubst openssl? nginx-debug', size: 192, memory: 4 },
+  nginx: {
+    base: 'debian',
+    run: NGINX,
+    ports: '80',
+    tools: 'curl envsubst openssl? nginx-debug nslookup',
+    size: 192,
+    memory: 4,
+  },
   httpd: {
     base: 'debian',
     run: 'httpd-foreground',
     ports: '80',
     env: 'HTTPD_PREFIX=/usr/local/apache2',
-    tools: 'httpd apachectl htpasswd ab openssl?',
+    tools: 'apachectl htpasswd ab openssl?',
     size: 148,
     memory: 6,
   },
@@ -88,7 +98,7 @@ export const MODELLED_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
     base: 'debian',
     run: `${ENTRY} | redis-server`,
     ports: '6379',
-    tools: 'redis-cli redis-sentinel redis-benchmark',
+    tools: 'redis-cli redis-sentinel redis-benchmark nslookup',
     size: 117,
     memory: 4,
   },

@@ -30,7 +30,31 @@ const KNOWN: ReadonlyMap<string, ImageMetadata> = new Map(
 
 /** Returns the metadata of a repository by its familiar name (`grafana/grafana`). */
 export function metadataOf(repository: string): ImageMetadata | undefined {
-  return KNOWN.get(repository);
+  return KNOWN.get(canonical(repository));
+}
+
+/** Prefixes under which an official image is also published: mirrors, and Docker Hub's per-architecture accounts. */
+const MIRROR =
+  /^(public\.ecr\.aws\/docker\/library|mirror\.gcr\.io(\/library)?|docker\.elastic\.co\/\w+|quay\.io|amd64|i386|arm64v8|arm32v[567]|ppc64le|s390x|riscv64)\//;
+
+function canonical(repository: string): string {
+  return repository.replace(MIRROR, '');
+}
+
+/** Returns the repository and tag that an image, or the base of a built image, was pulled as. */
+export function originOf({ origin = '' }: Image): { repository: string; tag: string } {
+  const colon = origin.lastIndexOf(':');
+  return { repository: canonical(origin.slice(0, colon)), tag: origin.slice(colon + 1) };
+}
+
+/** Returns the metadata of an image's origin, whatever it has been tagged as since. */
+export function metadataOfImage(image: Image): ImageMetadata | undefined {
+  return metadataOf(originOf(image).repository);
+}
+
+/** The names of all tools that catalogue entries list. */
+export function catalogueTools(): string[] {
+  return [...KNOWN.values()].flatMap(({ tools }) => tools.map((tool) => tool.replace('?', '')));
 }
 
 /** The name of an image without its tag. */
@@ -45,7 +69,7 @@ export function knownRepositories(): string[] {
 
 /** Returns true for a server that is known only by its catalogue entry. */
 export function isPlainServer(repository: string): boolean {
-  return Object.hasOwn(SERVER_IMAGES, repository);
+  return Object.hasOwn(SERVER_IMAGES, canonical(repository));
 }
 
 function expand(entry: CatalogueEntry): ImageMetadata {

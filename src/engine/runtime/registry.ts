@@ -3,8 +3,8 @@
  * they are the same on every host and in every run.
  *
  * Simplified: one registry serves all names, and a pushed image is pulled back unchanged. A repository outside the
- * catalogue exists as a generic web server, unless its name says otherwise (`nosuch`, `doesnotexist`, `missing` ...).
- * Any plausible tag exists.
+ * catalogue exists as a stand-in, unless its name says otherwise (`nosuch`, `doesnotexist`, `missing` ...).
+ * So does every tag. A registry in the cluster has only what was pushed to it.
  */
 import type { Micros } from '../../protocol/events.ts';
 import { hex32 } from '../kernel/ids.ts';
@@ -13,11 +13,25 @@ import type { Image } from './container.ts';
 import { metadataOf } from './image-metadata.ts';
 
 /** The metadata of an unknown image. */
-const UNKNOWN = { exposed: ['80/tcp'], entrypoint: [], command: ['serve'], volumes: [], sizeBytes: 60_000_000 };
+const UNKNOWN = {
+  exposed: ['80/tcp'],
+  entrypoint: [],
+  command: ['serve'],
+  volumes: [],
+  env: [],
+  sizeBytes: 60_000_000,
+};
 
-const TAG =
-  /^(latest|stable|mainline|edge|alpine|slim|bookworm|bullseye|jammy|noble|focal|lts|current|main|master|nightly|management|apache|fpm|dev|prod|java|dotnet|python|before|after|[a-z]*v?\d[\w.-]*|[0-9a-f]{7,40})$/i;
-const ABSENT = /nosuch|no-such|doesnotexist|does-not-exist|nonexist|missing|notfound|not-found|nowhere/i;
+const ABSENT = /no[-_]?such|does[-_]?n[o_-]*t[-_]?exist|no[nt][-_]?exist|missing|not[-_]?found|nowhere/i;
+/** Tags that a team may give to its own image, but that no well-known image has. */
+const UNPUBLISHED_TAG = /(^|[-_.])(bad|bogus|broken|fake|invalid|nope|oops|typo|unknown|wrong)(tag|version)?($|[-_.])/i;
+/** A registry on the loopback, on a host name without a domain, or on the hosts' network. */
+const CLUSTER_REGISTRY = /^(localhost|[^./]+:\d+|(127\.\d+\.\d+|192\.168\.99)\.\d+(:\d+)?)\//;
+
+/** Returns true if a name says that there is no such thing, as `nosuchimage` does. */
+export function saysAbsent(name: string): boolean {
+  return ABSENT.test(name);
+}
 
 /** A parsed image reference. `nginx` means `nginx:latest`. */
 export interface ImageReference {
@@ -60,7 +74,8 @@ export function findInRegistry(registry: Registry, reference: ImageReference): I
   const pushed = Object.hasOwn(registry.pushed, name) ? registry.pushed[name]! : null;
   if (pushed && (reference.digest === null || reference.digest === pushed.digest))
     return { ...pushed, isTagged: reference.digest === null };
-  return existsInRegistry(reference) && !Object.hasOwn(registry.own, name) ? imageOf(reference) : null;
+  const needsPush = Object.hasOwn(registry.own, name) || CLUSTER_REGISTRY.test(reference.repository);
+  return existsInRegistry(reference) && !needsPush ? imageOf(reference) : null;
 }
 
 /** Returns the short IDs of an image's layers. */
@@ -69,8 +84,8 @@ export function layersOf({ id, sizeBytes }: Image): string[] {
   return Array.from({ length: count }, (_, i) => hash64(`layer ${i} of ${id}`).slice(0, 12));
 }
 
-export function existsInRegistry(reference: ImageReference): boolean {
-  return TAG.test(reference.tag) && !ABSENT.test(reference.tag) && !ABSENT.test(reference.repository);
+export function existsInRegistry({ repository, tag }: ImageReference): boolean {
+  return !saysAbsent(repository) && !saysAbsent(tag) && !(metadataOf(repository) && UNPUBLISHED_TAG.test(tag));
 }
 
 /** The digest that the registry has for a reference: stable, derived from the name. */
@@ -81,6 +96,7 @@ export function digestOf(reference: ImageReference): string {
 /** Returns the image that a host stores after a pull. */
 export function imageOf(reference: ImageReference): Image {
   const entry = metadataOf(reference.repository) ?? UNKNOWN;
+  const isManaged = reference.repository === 'rabbitmq' && reference.tag.includes('management');
   return {
     id: `sha256:${hash64(`config of ${familiarName(reference)}`)}`,
     tags: [familiarName(reference)],
@@ -88,10 +104,12 @@ export function imageOf(reference: ImageReference): Image {
     digest: reference.digest ?? digestOf(reference),
     sizeBytes: entry.sizeBytes,
     createdAt: -builtBefore(familiarName(reference)),
-    exposed: [...entry.exposed],
+    exposed: [...entry.exposed, ...(isManaged ? ['15671/tcp', '15672/tcp'] : [])],
     entrypoint: [...entry.entrypoint],
     command: [...entry.command],
     volumes: [...entry.volumes],
+    ...(entry.env.length > 0 && { env: entry.env }),
+    origin: familiarName(reference),
   };
 }
 

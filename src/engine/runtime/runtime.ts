@@ -191,7 +191,7 @@ export class Runtime {
         ...withImageDefaults(config, image),
         hostname: config.hostname || id.slice(0, 12),
         mounts: this.mountsOf(config, image),
-        ...(image.env && { env: [...image.env, ...config.env] }),
+        ...(image.env && { env: mergedEnv(image.env, config.env) }),
         workingDir: config.workingDir || (image.workingDir ?? ''),
       },
       imageId: image.id,
@@ -735,6 +735,12 @@ const BEGIN = 'begin/';
 const WIRE = 'wire/';
 
 const STOPPED = 'container was stopped while it started';
+
+/** The container's variables override the image's. `moby: daemon/commit.go merge` */
+function mergedEnv(ofImage: readonly string[], own: readonly string[]): string[] {
+  const names = new Set(own.map((entry) => entry.split('=')[0]));
+  return [...ofImage.filter((entry) => !names.has(entry.split('=')[0])), ...own];
+}
 
 /** Names a container in the decision log: `web.2` for a task's. */
 function subjectOf(name: string, taskId: string | null): string {

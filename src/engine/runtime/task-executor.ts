@@ -362,6 +362,7 @@ export class TaskExecutor implements Executor {
         aliases: predefined === undefined ? aliases : [],
       })),
       ...meshPortsOf(task),
+      ...(task.jobIteration !== null && { isJob: true }),
       ports: (task.endpoint?.ports ?? [])
         .filter((port) => port.publishMode === 'host')
         .map((port) => ({

@@ -21,6 +21,8 @@ export interface ClientIo {
   write(stream: 'stdout' | 'stderr', text: string): void;
   readFile(path: string): string | null;
   writeFile(path: string, text: string): void;
+  /** Reports the packages that a package manager has installed. Hosts have every tool already. */
+  installed?(packages: readonly string[]): void;
   /** Opens a connection. The result goes to `answered(token, ...)`. */
   connect(token: string, call: Extract<NetworkCall, { kind: 'connect' }>): void;
   close(token: string): void;

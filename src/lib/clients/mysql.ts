@@ -10,6 +10,7 @@ interface MysqlState {
   host: string;
   port: number;
   user: string;
+  hasPassword: boolean;
   /** Tab-separated output, as when stdout is not a terminal. */
   batch: boolean;
   /** `-N`: no column headers. */
@@ -36,7 +37,7 @@ function readArguments(args: readonly string[]): { values: Record<string, string
     if (word.startsWith('--')) {
       const [name = '', value] = word.slice(2).split(/=(.*)/s);
       const key = long[name] ?? name;
-      values[key] = value ?? ('BtNp'.includes(key) ? '' : (args[++i] ?? ''));
+      values[key] = value ?? (/^[huPeD]$|^protocol$/.test(key) ? (args[++i] ?? '') : '');
     } else if (/^-[BtNsv]+$/.test(word)) for (const flag of word.slice(1)) values[flag] = '';
     else if (/^-p/.test(word)) values.p = word.slice(2);
     else if (/^-[huPeD]/.test(word)) values[word[1]!] = word.length > 2 ? word.slice(2) : (args[++i] ?? '');
@@ -50,56 +51,115 @@ export const mysql: Client<MysqlState | null> = {
   start(io, args) {
     const { values, operands } = readArguments(args);
     const query = values.e ?? io.stdin.trim();
-    const state: MysqlState = {
-      host: values.h ?? 'localhost',
-      port: Number(values.P ?? 3306),
-      user: values.u ?? 'root',
-      batch: values.t === undefined && (values.B !== undefined || !io.isTerminal),
-      headless: values.N !== undefined,
-    };
-    if (values.p !== undefined && values.p !== '')
-      io.write('stderr', 'mysql: [Warning] Using a password on the command line interface can be insecure.\n');
-    if (query === '') {
-      io.exit(0);
-      return null;
-    }
-    const database = values.D ?? operands[0] ?? '';
-    const password = values.p || (io.env.MYSQL_PWD ?? '');
-    io.connect('query', {
-      kind: 'connect',
-      target: { host: state.host, port: state.port, protocol: 'tcp' },
-      request: {
-        protocol: 'text',
-        method: '',
-        path: '',
-        host: '',
-        headers: {},
-        body: `startup user=${state.user} database=${database} password=${password}\n${query}`,
-      },
-      timeoutMs: 130_000,
-    });
-    return state;
+    if (query !== '') return ask(io, 'mysql', { D: operands[0] ?? '', ...values }, query);
+    return refuse(io, 'mysql: the interactive prompt is not simulated. Pass a statement with -e.', 1);
   },
   answered(io, state, _token, result) {
     if (state) print(io, state, result);
   },
 };
 
-function print(io: ClientIo, state: MysqlState, result: CallResult): void {
-  const { host, port, user } = state;
-  if (!result.ok) return void refuse(io, connectionError(state, result.reason), 1);
+/** Supports `ping`, `status`, `version`, `password NEW` and `create DATABASE`. */
+const mysqladmin: Client<(MysqlState & { verb: string }) | null> = {
+  name: 'mysqladmin',
+  start(io, args) {
+    const { values, operands } = readArguments(args);
+    const [verb = '', operand = ''] = operands;
+    const queries: Readonly<Record<string, string>> = {
+      ping: '',
+      status: '',
+      version: '',
+      password: `ALTER USER USER() IDENTIFIED BY '${operand.replaceAll("'", "''")}'`,
+      create: `CREATE DATABASE ${operand}`,
+    };
+    if (Object.hasOwn(queries, verb)) return { ...ask(io, 'mysqladmin', values, queries[verb]!), verb };
+    return refuse(io, `mysqladmin: only these commands are simulated: ${Object.keys(queries).join(', ')}`, 1);
+  },
+  answered(io, state, _token, result) {
+    if (!state) return;
+    const outcome = outcomeOf(state, result);
+    if (typeof outcome === 'string') {
+      const error = outcome.replace(/^.*?: /, '');
+      // A server that denies access is running, which is all that `ping` asks.
+      const code = state.verb === 'ping' && result.ok ? 0 : 1;
+      return void refuse(io, `mysqladmin: connect to server at '${state.host}' failed\nerror: '${error}'`, code);
+    }
+    if (state.verb === 'ping') io.write('stdout', 'mysqld is alive\n');
+    else if (state.verb === 'status' || state.verb === 'version') io.write('stdout', 'Threads: 2  Slow queries: 0\n');
+    io.exit(0);
+  },
+};
+
+/** MariaDB's `healthcheck.sh`. Simplified: each of its tests passes once the server accepts connections. */
+const healthcheck: Client<MysqlState> = {
+  name: 'healthcheck.sh',
+  start: (io) => ask(io, 'healthcheck.sh', {}, ''),
+  answered(io, state, _token, result) {
+    if (result.ok) io.exit(0);
+    else refuse(io, connectionError(state, result.reason), 1);
+  },
+};
+
+/** The other clients in the images of MySQL and MariaDB. */
+export const mysqlTools = [
+  mysqladmin,
+  healthcheck,
+  { ...mysql, name: 'mariadb' },
+  { ...mysqladmin, name: 'mariadb-admin' },
+] as readonly Client[];
+
+function ask(io: ClientIo, name: string, values: Readonly<Record<string, string>>, query: string): MysqlState {
+  const password = values.p || (io.env.MYSQL_PWD ?? '');
+  const state: MysqlState = {
+    host: values.h ?? 'localhost',
+    port: Number(values.P ?? io.env.MYSQL_TCP_PORT ?? 3306),
+    user: values.u ?? 'root',
+    hasPassword: password !== '',
+    batch: values.t === undefined && (values.B !== undefined || !io.isTerminal),
+    headless: values.N !== undefined,
+  };
+  if (values.p)
+    io.write('stderr', `${name}: [Warning] Using a password on the command line interface can be insecure.\n`);
+  const isSocket = state.host === 'localhost' && values.P === undefined;
+  io.connect('query', {
+    kind: 'connect',
+    target: {
+      host: state.host,
+      port: isSocket ? Number(io.readFile(MYSQL_SOCKET)) || state.port : state.port,
+      protocol: 'tcp',
+    },
+    request: {
+      protocol: 'text',
+      method: '',
+      path: '',
+      host: '',
+      headers: {},
+      body: `startup user=${state.user} database=${values.D ?? ''} password=${password}\n${query}`,
+    },
+    timeoutMs: 130_000,
+  });
+  return state;
+}
+
+/** A server on another port than the default writes that port to this file, which stands for its Unix socket. */
+export const MYSQL_SOCKET = '/tmp/mysql.sock';
+
+/** Returns the rows, or the text of the error. */
+function outcomeOf(state: MysqlState, result: CallResult): Rows | string {
+  const { host, port, user, hasPassword } = state;
+  if (!result.ok) return connectionError(state, result.reason);
   const { body } = result.response;
-  if (!body.startsWith('{"ok":'))
-    return void refuse(io, `ERROR 2013 (HY000): Lost connection to MySQL server at '${host}:${port}'`, 1);
+  if (!body.startsWith('{"ok":')) return `ERROR 2013 (HY000): Lost connection to MySQL server at '${host}:${port}'`;
   const answer = JSON.parse(body) as SqlAnswer;
-  if (!answer.ok) {
-    const from = result.local.address;
-    const text =
-      answer.severity === 'FATAL'
-        ? `ERROR 1045 (28000): Access denied for user '${user}'@'${from}' (using password: YES)`
-        : `ERROR 1064 (42000) at line 1: ${answer.message}`;
-    return void refuse(io, text, 1);
-  }
+  if (answer.ok) return answer;
+  if (answer.severity !== 'FATAL') return `ERROR 1064 (42000) at line 1: ${answer.message}`;
+  const from = host === 'localhost' ? host : result.local.address;
+  return `ERROR 1045 (28000): Access denied for user '${user}'@'${from}' (using password: ${hasPassword ? 'YES' : 'NO'})`;
+}
+
+function print(io: ClientIo, state: MysqlState, result: CallResult): void {
+  const answer = outcomeOf(state, result);
+  if (typeof answer === 'string') return void refuse(io, answer, 1);
   if (answer.columns.length > 0) io.write('stdout', state.batch ? batchText(answer, state) : tableText(answer, state));
   io.exit(0);
 }

@@ -2,8 +2,8 @@
  * `apk`, `apt-get` and `apt`, which tutorials run in a container before they use `curl` or `ping`. Like the real ones,
  * they need the internet.
  *
- * Simplified: every container already has all tools and every distribution's package manager, so nothing is installed.
- * Packages whose tools are not modelled do not exist.
+ * Simplified: installing a package only makes its tools available, and needs no `update` first. Packages whose tools are
+ * not modelled do not exist.
  */
 import { type Client, type ClientIo, refuse } from './client.ts';
 
@@ -16,19 +16,27 @@ interface PackagesState {
   readonly names: readonly string[];
 }
 
+/** The tools of the packages that are not named after their only tool. */
+export const PACKAGE_TOOLS: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
+  Object.entries({
+    'bind-tools bind9-dnsutils dnsutils': 'dig nslookup host',
+    busybox: 'wget ping nc nslookup ip ifconfig',
+    'default-mysql-client mysql-client mariadb-client': 'mysql mysqladmin mariadb mariadb-admin mysqldump',
+    iproute2: 'ip ss',
+    'iputils iputils-ping inetutils-ping': 'ping',
+    'net-tools': 'ifconfig route netstat',
+    'netcat netcat-openbsd netcat-traditional ncat': 'nc',
+    'postgresql-client': 'psql pg_isready pg_dump',
+    procps: 'ps top watch pgrep free',
+    'redis redis-tools': 'redis-cli',
+    'gettext gettext-base': 'envsubst',
+    'apache2-utils': 'ab htpasswd',
+  }).flatMap(([names, tools]) => names.split(' ').map((name) => [name, tools.split(' ')])),
+);
+
 const KNOWN = new Set([
-  ...[
-    'bash',
-    'bind-tools',
-    'bind9-dnsutils',
-    'busybox',
-    'ca-certificates',
-    'coreutils',
-    'curl',
-    'default-mysql-client',
-  ],
-  ...['dnsutils', 'iproute2', 'iputils', 'iputils-ping', 'mysql-client', 'net-tools', 'netcat', 'netcat-openbsd'],
-  ...['netcat-traditional', 'postgresql-client', 'procps', 'redis', 'redis-tools', 'wget'],
+  ...Object.keys(PACKAGE_TOOLS),
+  ...'bash ca-certificates coreutils curl openssl tzdata wget'.split(' '),
 ]);
 
 const PLACES: Readonly<Record<Manager, string>> = {
@@ -71,6 +79,7 @@ export const packageManagers: readonly Client<PackagesState | null>[] = (['apk',
       } else if (unknown !== undefined) missing(io, state.manager, unknown);
       else {
         io.write('stdout', state.manager === 'apk' ? added(state.names) : installed(state.names));
+        io.installed?.(state.names);
         io.wait(UNPACK_MS, 'installed');
       }
     },

@@ -20,8 +20,8 @@ interface PsqlState {
 }
 
 const OPTIONS = {
-  flags: 'tAqwWx',
-  valued: 'hpUdcf',
+  flags: 'tAqwWxl',
+  valued: 'hpUdcfv',
   long: {
     'host=': 'h',
     'port=': 'p',
@@ -30,6 +30,7 @@ const OPTIONS = {
     'command=': 'c',
     'tuples-only': 't',
     quiet: 'q',
+    list: 'l',
   },
 };
 
@@ -39,13 +40,13 @@ export const psql: Client<PsqlState | null> = {
     const read = readOptions(args, OPTIONS);
     if (!read.ok) return refuse(io, `psql: unrecognized option '${read.error.option}'`, 1);
     const { options } = read;
-    const user = options.value('U') ?? options.operands[1] ?? io.env.POSTGRES_USER ?? 'root';
+    const user = options.value('U') ?? options.operands[1] ?? io.env.PGUSER ?? io.env.POSTGRES_USER ?? 'root';
     const database = options.value('d') ?? options.operands[0] ?? user;
-    const query = options.values('c').join(';') || io.stdin.trim();
-    if (query === '') return refuse(io, 'psql: no query given', 1);
+    const query = options.has('l') ? '\\l' : options.values('c').join(';') || io.stdin.trim();
+    if (query === '') return refuse(io, 'psql: the interactive prompt is not simulated. Pass a statement with -c.', 1);
     const state: PsqlState = {
-      host: options.value('h') ?? 'localhost',
-      port: Number(options.value('p') ?? 5432),
+      host: options.value('h') ?? io.env.PGHOST ?? 'localhost',
+      port: Number(options.value('p') ?? io.env.PGPORT ?? 5432),
       tuplesOnly: options.has('t'),
     };
     const password = io.env.PGPASSWORD ?? '';
@@ -119,12 +120,16 @@ function centred(text: string, width: number): string {
 export const pgIsReady: Client<PsqlState | null> = {
   name: 'pg_isready',
   start(io, args) {
-    const read = readOptions(args, OPTIONS);
+    const read = readOptions(args, {
+      flags: 'q',
+      valued: 'hpUdt',
+      long: { ...OPTIONS.long, 'timeout=': 't', 'user=': 'U' },
+    });
     if (!read.ok) return refuse(io, `pg_isready: unrecognized option '${read.error.option}'`, 3);
     const { options } = read;
     const state: PsqlState = {
       host: options.value('h') ?? '127.0.0.1',
-      port: Number(options.value('p') ?? 5432),
+      port: Number(options.value('p') ?? io.env.PGPORT ?? 5432),
       tuplesOnly: options.has('q'),
     };
     ask(io, state, 'startup user=postgres database=postgres password=\n');

@@ -7,6 +7,8 @@ interface RedisState {
   host: string;
   port: number;
   raw: boolean;
+  /** `-e`: an error reply is a failure. */
+  isStrict: boolean;
 }
 
 export const redisCli: Client<RedisState | null> = {
@@ -15,9 +17,9 @@ export const redisCli: Client<RedisState | null> = {
     // Options end where the command begins.
     const begin = commandAt(args);
     const read = readOptions(args.slice(0, begin), {
-      flags: '',
+      flags: 'ec',
       valued: 'hpnau',
-      long: { raw: 'raw', 'no-raw': 'no-raw' },
+      long: { raw: 'raw', 'no-raw': 'no-raw', 'no-auth-warning': 'quiet', 'pass=': 'a', 'user=': 'user' },
     });
     if (!read.ok) return refuse(io, `Unrecognized option or bad number of args for: '${read.error.option}'`, 1);
     const { options } = read;
@@ -28,11 +30,19 @@ export const redisCli: Client<RedisState | null> = {
       host: options.value('h') ?? '127.0.0.1',
       port: Number(options.value('p') ?? 6379),
       raw: options.has('raw') || (!io.isTerminal && !options.has('no-raw')),
+      isStrict: options.has('e'),
     };
+    const password = options.value('a') ?? io.env.REDISCLI_AUTH;
+    if (options.has('a') && !options.has('quiet'))
+      io.write(
+        'stderr',
+        "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n",
+      );
+    const body = password ? `AUTH ${quoted(password)}\n${line}` : line;
     io.connect('command', {
       kind: 'connect',
       target: { host: state.host, port: state.port, protocol: 'tcp' },
-      request: { protocol: 'text', method: '', path: '', host: '', headers: {}, body: line },
+      request: { protocol: 'text', method: '', path: '', host: '', headers: {}, body },
       timeoutMs: 130_000,
     });
     return state;
@@ -44,7 +54,7 @@ export const redisCli: Client<RedisState | null> = {
 
 function commandAt(args: readonly string[]): number {
   let at = 0;
-  while (at < args.length && args[at]!.startsWith('-')) at += /^-[hpnau]$/.test(args[at]!) ? 2 : 1;
+  while (at < args.length && args[at]!.startsWith('-')) at += /^(-[hpnau]|--pass|--user)$/.test(args[at]!) ? 2 : 1;
   return at;
 }
 
@@ -52,7 +62,7 @@ function quoted(word: string): string {
   return /[\s"']/.test(word) || word === '' ? JSON.stringify(word) : word;
 }
 
-function print(io: ClientIo, { host, port, raw }: RedisState, result: CallResult): void {
+function print(io: ClientIo, { host, port, raw, isStrict }: RedisState, result: CallResult): void {
   if (!result.ok) {
     const problem =
       result.reason === 'name not found'
@@ -66,7 +76,7 @@ function print(io: ClientIo, { host, port, raw }: RedisState, result: CallResult
   }
   const value = parseResp(result.response.body);
   io.write('stdout', `${raw ? rawText(value) : wordedText(value)}\n`);
-  io.exit(value.kind === 'error' ? 1 : 0);
+  io.exit(value.kind === 'error' && isStrict ? 1 : 0);
 }
 
 export type RespValue =

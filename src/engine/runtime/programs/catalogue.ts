@@ -2,7 +2,8 @@
 
 import { ownValue } from '../../../lib/go-template/own-value.ts';
 import type { Image } from '../container.ts';
-import { isPlainServer, metadataOf, repositoryOf } from '../image-metadata.ts';
+import { isPlainServer, metadataOfImage, originOf, repositoryOf } from '../image-metadata.ts';
+import { saysAbsent } from '../registry.ts';
 import { runcFailed } from '../validate-config.ts';
 import { copiedCommand } from './copied-command.ts';
 import { mysql, postgres } from './database.ts';
@@ -13,15 +14,18 @@ import { drupal } from './drupal.ts';
 import { fileServer, isFileServer } from './file-server.ts';
 import { hello } from './hello.ts';
 import { hitCounter, isHitCounter } from './hit-counter.ts';
+import { baseName, imageLacks, imageLists } from './image-tools.ts';
+import { launching } from './launch.ts';
 import type { Program } from './program.ts';
 import { nginx } from './proxies/nginx/nginx.ts';
 import { PROXIES, proxyFor } from './proxies/proxy-for.ts';
 import { redis } from './redis.ts';
 import { isExecutable, script } from './script.ts';
 import { customers, gateway, invoices, products } from './shop.ts';
+import { standIn } from './stand-in.ts';
 import { result, vote, worker } from './voting-app.ts';
 import { isWaitForIt, waitingProgram } from './wait-for-it.ts';
-import { elasticsearch, httpd, plainWeb, registry, visualizer, whoami } from './web.ts';
+import { elasticsearch, httpd, registry, visualizer, whoami } from './web.ts';
 import { wordpress } from './wordpress.ts';
 
 const waitForIt = waitingProgram({
@@ -29,6 +33,10 @@ const waitForIt = waitingProgram({
   forImage: (image) => programFor(image, [], []),
   script: script as Program,
 }) as Program;
+
+const launches = { named: (name: string) => programNamed(name), serverFor, mayContain, isServer };
+const mainShell = launching(script as Program, launches, true) as Program;
+const shell = launching(script as Program, launches, false) as Program;
 
 const PROGRAMS: readonly Program[] = [
   customers,
@@ -44,7 +52,9 @@ const PROGRAMS: readonly Program[] = [
   invoices,
   mysql,
   nginx,
-  plainWeb,
+  mainShell,
+  shell,
+  standIn,
   postgres,
   products,
   ...PROXIES,
@@ -68,10 +78,11 @@ const SERVERS: Readonly<Record<string, Program>> = {
   'apache2-foreground': httpd,
   httpd,
   hello,
-  serve: plainWeb,
+  serve: standIn,
   elasticsearch,
   '/whoami': whoami,
   'redis-server': redis,
+  'valkey-server': redis,
   postgres,
   mysqld: mysql,
   mariadbd: mysql,
@@ -107,32 +118,74 @@ export function programFor(
 ): { program: Program; argv: string[]; missing: string | null } {
   const own = entrypoint.length === 0;
   const argv = [...(own ? image.entrypoint : entrypoint), ...(command.length > 0 || !own ? command : image.command)];
-  while (argv.length > 1 && WRAPPERS.test(argv[0]!)) argv.shift();
+  unwrap(argv, image);
+  const name = baseName(argv[0] ?? '');
+  const isDefault = own && command.length === 0;
+  if (!isDefault && argv.length > 0 && imageLacks(image, name))
+    return { program: mainShell, argv, missing: missingText(argv[0]!) };
   const proxy = proxyFor(image, argv);
   if (proxy) return { ...proxy, missing: null };
   if (isFileServer(argv)) return { program: fileServer as Program, argv, missing: null };
-  const name = (argv[0] ?? '').slice((argv[0] ?? '').lastIndexOf('/') + 1);
-  const app = own && command.length === 0 ? appOf(image) : undefined;
+  const app = isDefault || startsOwnServer(image, argv) ? appOf(image) : undefined;
   const isInterpreter = INTERPRETERS.test(name) && mayInterpret(image);
   if (isInterpreter && !image.history && argv.slice(1).every((word) => word.startsWith('-')))
-    return { program: script as Program, argv: ['sh'], missing: null };
+    return { program: mainShell, argv: ['sh'], missing: null };
   // A locally built image is taken to be the user's own server.
   const isOwnServer = own && command.length === 0 && image.history && !TOOLS.test(name);
   if (isHitCounter(image, argv)) return { program: hitCounter as Program, argv, missing: null };
   if (isWaitForIt(argv[0] ?? '') && hasFile(image, argv[0]!)) return { program: waitForIt, argv, missing: null };
   const copied = app ? null : copiedCommand(image, argv[0] ?? '');
-  if (copied?.isShellScript)
-    return { program: script as Program, argv: ['sh', copied.path, ...argv.slice(1)], missing: null };
+  if (copied?.isShellScript) return { program: mainShell, argv: ['sh', copied.path, ...argv.slice(1)], missing: null };
   const server =
     app ??
-    (own && isServing(image, command) ? plainWeb : undefined) ??
+    (own && isServing(image, command) ? standIn : undefined) ??
     ownValue(SERVERS, argv[0] ?? '') ??
     ownValue(SERVERS, name) ??
-    (isOwnServer || isInterpreter || copied ? plainWeb : undefined);
-  const program = (server ?? script) as Program;
+    (isOwnServer || isInterpreter || copied || isUnknownServer(image, argv) ? standIn : undefined);
+  const program = (server ?? mainShell) as Program;
   // An image's default executable always exists, even if it is not simulated.
-  const isThere = server !== undefined || (own && command.length === 0) || argv.length === 0 || isExecutable(argv[0]!);
+  const isThere =
+    server !== undefined || isDefault || argv.length === 0 || isExecutable(argv[0]!) || imageLists(image, name);
   return { program, argv, missing: isThere ? null : missingText(argv[0]!) };
+}
+
+/** Removes the entry point scripts. Like the real ones, they put the server's name before flags or a config file. */
+function unwrap(argv: string[], { command: [server] }: Image): void {
+  while (argv.length > 1 && WRAPPERS.test(argv[0]!)) {
+    argv.shift();
+    if (server !== undefined && server !== 'nginx' && /^-|\.conf$/.test(argv[0]!)) argv.unshift(server);
+  }
+}
+
+/** Returns true if a command line is the image's default one, or runs the same server with other arguments. */
+function startsOwnServer({ command }: Image, argv: readonly string[]): boolean {
+  const [first = ''] = argv;
+  return (
+    first === command[0] && (argv.join(' ') === command.join(' ') || !(INTERPRETERS.test(first) || TOOLS.test(first)))
+  );
+}
+
+function serverFor(image: Image, words: readonly string[]): { program: Program; argv: readonly string[] } | null {
+  const { program, argv, missing } = programFor(image, words, []);
+  return missing !== null || program === mainShell || program === standIn ? null : { program, argv };
+}
+
+/** Only the images with programs of their own are known well enough to say that an executable is not in them. */
+function mayContain(image: Image, path: string): boolean {
+  if (saysAbsent(path)) return false;
+  const isInstalledByBuild = image.history?.some(({ createdBy }) =>
+    /^RUN\b|^(\|\d.*)?\/bin\/sh -c (?!#\(nop\))/.test(createdBy),
+  );
+  return !metadataOfImage(image) || isPlainServer(originOf(image).repository) || Boolean(isInstalledByBuild);
+}
+
+function isServer(image: Image, [path = '']: readonly string[]): boolean {
+  return mayContain(image, path) || INTERPRETERS.test(baseName(path));
+}
+
+/** Returns true for arguments, or a command that the shell does not have, in an image that may understand them. */
+function isUnknownServer(image: Image, [path]: readonly string[]): boolean {
+  return path !== undefined && !isExecutable(path) && mayContain(image, path);
 }
 
 /** Returns true if a file of this name was copied into the image. */
@@ -154,20 +207,25 @@ function appOf(image: Image): Program | undefined {
 
 /** Returns true if the image is a known server and the command is its default, the same program, or only arguments. */
 function isServing(image: Image, [first]: readonly string[]): boolean {
-  if (!isPlainServer(repositoryOf(image))) return false;
+  if (!isPlainServer(originOf(image).repository)) return false;
   const hasProgram = image.entrypoint.length > 0 && !WRAPPERS.test(image.entrypoint[0]!);
-  return first === undefined || first.startsWith('-') || first === image.command[0] || hasProgram;
+  return (
+    first === undefined ||
+    first.startsWith('-') ||
+    first === image.command[0] ||
+    (hasProgram && !TOOLS.test(baseName(first)))
+  );
 }
 
 /** Well-known images of other software contain no interpreter. */
 function mayInterpret(image: Image): boolean {
-  const info = metadataOf(repositoryOf(image));
-  return info === undefined || INTERPRETERS.test(info.command[0] ?? '');
+  const info = metadataOfImage(image);
+  return info === undefined || image.history !== undefined || INTERPRETERS.test(info.command[0] ?? '');
 }
 
 /** Returns the program for an exec or a health check. */
 export function commandFor(argv: readonly string[]): { program: Program; argv: readonly string[] } {
-  return { program: script as Program, argv };
+  return { program: shell, argv };
 }
 
 const BY_NAME = new Map(PROGRAMS.map((program) => [program.name, program]));

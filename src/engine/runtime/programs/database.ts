@@ -3,79 +3,87 @@
  * tables outlive the container on the same machine and are missing on another.
  * A request is a line `startup user=U database=D password=P` followed by SQL. The response is JSON (`SqlAnswer`).
  */
+
+import { MYSQL_SOCKET } from '../../../lib/clients/mysql.ts';
 import type { SqlAnswer } from '../../../lib/clients/psql.ts';
+import { ownValue } from '../../../lib/go-template/own-value.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { milliseconds } from '../../kernel/time.ts';
+import { metadataOfImage } from '../image-metadata.ts';
 import { endsOnSignal, imageParts, jsonObject, secretVariable, variable } from './http-server.ts';
 import type { Program, ProgramContext } from './program.ts';
 import { type AppRequest, textRequest, textResponse } from './sockets.ts';
-import { runSql, type Tables } from './sql.ts';
+import { runSql } from './sql.ts';
+import { runServerStatement, type ServerData, type Session } from './sql-server.ts';
 
 /** A database's data on disk. */
-interface Files {
+interface Files extends Partial<ServerData> {
   initialised?: boolean;
-  user?: string;
-  password?: string;
   /** Connections need no password. */
   trust?: boolean;
-  /** A second account, for an application. */
-  application?: { user: string; password: string };
-  tables?: Tables;
 }
 
 interface DatabaseState {
-  ready: boolean;
+  port: number;
+  /** The server's flags, by name with underscores. */
+  settings: Record<string, string>;
 }
 
 const INITIALISE_TIME: Micros = milliseconds(1400);
 const START_TIME: Micros = milliseconds(250);
 
 interface Kind {
-  name: string;
+  name: 'postgres' | 'mysql';
   port: number;
+  portVariable: string;
   path: string;
-  /** Returns the initial user, or null and `problem` if required variables are missing. */
-  setUp(context: ProgramContext): Required<Pick<Files, 'user' | 'password' | 'trust'>> | { problem: string[] };
+  /** The version that a tag without a number stands for. */
+  newest: string;
+  /** Returns the superuser, or `problem` if required variables are missing. */
+  setUp(context: ProgramContext): { user: string; password: string; trust: boolean } | { problem: string[] };
   /** Returns the additional account that the environment requests. */
-  application?(context: ProgramContext): Files['application'];
+  application?(context: ProgramContext): Record<string, string>;
+  databases(context: ProgramContext): (string | undefined)[];
   begins(context: ProgramContext, isNew: boolean): string[];
-  ready(context: ProgramContext): string;
+  ready(port: number): string;
   stopped: string;
 }
 
 function database(kind: Kind): Program<DatabaseState> {
+  const versionOf = (context: ProgramContext): string =>
+    /^\d+(\.\d+)*/.exec(imageParts(context).tag)?.[0] ?? kind.newest;
   return {
     name: kind.name,
-    start(context) {
+    start(context, argv) {
+      const settings = settingsOf(argv);
+      const state = { settings, port: Number(settings.port ?? variable(context, kind.portVariable) ?? kind.port) };
+      if (argv[1] === '--version' || argv[1] === '-V') {
+        context.log('stdout', `${argv[0]} ${kind.name === 'mysql' ? ' Ver' : '(PostgreSQL)'} ${versionOf(context)}`);
+        context.exit(0);
+        return state;
+      }
       const files = context.storage(kind.path) as Files;
       const isNew = files.initialised !== true;
-      if (isNew) {
-        const access = kind.setUp(context);
-        if ('problem' in access) {
-          for (const line of access.problem) context.log('stderr', line);
-          context.exit(1);
-          return { ready: false };
-        }
-        Object.assign(files, { ...access, tables: {} });
-        const application = kind.application?.(context);
-        if (application) files.application = application;
-      }
+      if (isNew && !initialise(context, kind, files)) return state;
       for (const line of kind.begins(context, isNew)) context.log('stdout', line);
       context.schedule(isNew ? INITIALISE_TIME : START_TIME, 'ready');
-      return { ready: false };
+      return state;
     },
-    timer(context, state) {
+    timer(context, { port }) {
       const files = context.storage(kind.path) as Files;
       files.initialised = true;
-      state.ready = true;
-      context.log('stderr', kind.ready(context));
-      context.sockets.listen(kind.port);
+      context.log('stderr', kind.ready(port));
+      context.sockets.listen(port);
+      if (kind.name === 'mysql' && port !== kind.port) context.files.write(MYSQL_SOCKET, String(port));
     },
-    request(context, _state, { connection, request, peer }) {
-      const files = context.storage(kind.path) as Files;
-      // The images trust connections from inside the container.
-      const answer = answerTo(files, request.body, peer.address.startsWith('127.'));
-      if (!answer.ok) context.log('stderr', `${answer.severity}:  ${answer.message}`);
+    request(context, { port, settings }, { connection, request, peer }) {
+      const files = context.storage(kind.path) as unknown as Files & ServerData;
+      const all = { version: versionOf(context), hostname: context.hostname, ...settings, port: String(port) };
+      // Postgres trusts connections from inside the container.
+      const isTrusted = kind.name === 'postgres' && peer.address.startsWith('127.');
+      const answer = answerTo(files, request.body, isTrusted, { dialect: kind.name, settings: all });
+      // An empty query is a readiness check, which a real server does not log.
+      if (!answer.ok && !request.body.endsWith('\n')) context.log('stderr', `${answer.severity}:  ${answer.message}`);
       context.sockets.respond(connection, textResponse(JSON.stringify(answer)));
     },
     signal(context, state, signal) {
@@ -85,21 +93,52 @@ function database(kind: Kind): Program<DatabaseState> {
   };
 }
 
-function answerTo(files: Files, text: string, isLocal: boolean): SqlAnswer {
+/** Reads `--name=value`, `-c name=value` and `-p PORT`. */
+function settingsOf(argv: readonly string[]): Record<string, string> {
+  const pairs = argv.flatMap((word, i) => {
+    const [, name, value] = /^(?:--)?(\w[\w.-]*)=(.*)$/s.exec(word) ?? [];
+    if (name !== undefined) return [[name.replaceAll('-', '_'), value]];
+    return /^(-[pP]|--port)$/.test(argv[i - 1] ?? '') ? [['port', word]] : [];
+  });
+  return Object.fromEntries(pairs);
+}
+
+/** Fills an empty data directory. Returns false, and exits, if required variables are missing. */
+function initialise(context: ProgramContext, kind: Kind, files: Files): boolean {
+  let access = kind.setUp(context);
+  // An image outside the catalogue may read other variables.
+  if ('problem' in access && context.image && !metadataOfImage(context.image))
+    access = { user: kind.name === 'mysql' ? 'root' : 'postgres', password: '', trust: true };
+  if ('problem' in access) {
+    for (const line of access.problem) context.log('stderr', line);
+    context.exit(1);
+    return false;
+  }
+  files.trust = access.trust;
+  files.passwords = { ...kind.application?.(context), [access.user]: access.password };
+  files.databases = [...new Set(kind.databases(context).flatMap((name) => name || []))];
+  files.tables = {};
+  return true;
+}
+
+function answerTo(
+  files: Files & ServerData,
+  text: string,
+  isTrusted: boolean,
+  server: Pick<Session, 'dialect' | 'settings'>,
+): SqlAnswer {
   const newline = text.indexOf('\n');
   const first = newline < 0 ? text : text.slice(0, newline);
   const startup = /^startup user=(\S*) database=(\S*) password=(.*)$/.exec(first);
   if (!startup) return { ok: false, severity: 'FATAL', message: 'invalid length of startup packet' };
-  const [, user = '', , password = ''] = startup;
-  const { application } = files;
-  const isKnown =
-    (user === files.user && (password === files.password || files.password === '')) ||
-    (application !== undefined && user === application.user && password === application.password);
-  if (isLocal && user !== files.user && user !== application?.user)
+  const [, user = '', database = '', password = ''] = startup;
+  const expected = ownValue(files.passwords, user);
+  if (isTrusted && expected === undefined)
     return { ok: false, severity: 'FATAL', message: `role "${user}" does not exist` };
-  if (!files.trust && !isLocal && !isKnown)
+  if (!files.trust && !isTrusted && password !== expected)
     return { ok: false, severity: 'FATAL', message: `password authentication failed for user "${user}"` };
-  return runSql((files.tables ??= {}), text.slice(first.length + 1));
+  const session = { ...server, data: files, user, database };
+  return runSql(files.tables, text.slice(first.length + 1), (statement) => runServerStatement(session, statement));
 }
 
 /** Builds a request from the credentials and a query. */
@@ -116,9 +155,17 @@ export function sqlAnswerOf(body: string): SqlAnswer | null {
 export const postgres = database({
   name: 'postgres',
   port: 5432,
+  portVariable: 'PGPORT',
+  newest: '17.4',
+  databases: (context) => [
+    'postgres',
+    'template0',
+    'template1',
+    secretVariable(context, 'POSTGRES_DB') ?? secretVariable(context, 'POSTGRES_USER'),
+  ],
   path: '/var/lib/postgresql/data',
   setUp(context) {
-    const user = variable(context, 'POSTGRES_USER') ?? 'postgres';
+    const user = secretVariable(context, 'POSTGRES_USER') || 'postgres';
     const password = secretVariable(context, 'POSTGRES_PASSWORD') ?? '';
     const trust = variable(context, 'POSTGRES_HOST_AUTH_METHOD') === 'trust';
     if (password !== '' || trust) return { user, password, trust };
@@ -153,17 +200,27 @@ function mysqlSetting(context: ProgramContext, name: string): string | undefined
 export const mysql = database({
   name: 'mysql',
   port: 3306,
+  portVariable: 'MYSQL_TCP_PORT',
+  newest: '9.2.0',
+  databases: (context) => [
+    'information_schema',
+    'mysql',
+    'performance_schema',
+    'sys',
+    mysqlSetting(context, 'DATABASE'),
+  ],
   path: '/var/lib/mysql',
   application(context) {
     const user = mysqlSetting(context, 'USER');
-    return user ? { user, password: mysqlSetting(context, 'PASSWORD') ?? '' } : undefined;
+    return user ? { [user]: mysqlSetting(context, 'PASSWORD') ?? '' } : {};
   },
   setUp(context) {
     const prefix = prefixOf(context);
     const given = (name: string): string | undefined => mysqlSetting(context, name);
     const password = given('ROOT_PASSWORD');
-    if (password !== undefined) return { user: 'root', password, trust: false };
-    if (given('ALLOW_EMPTY_PASSWORD')) return { user: 'root', password: '', trust: true };
+    if (password) return { user: 'root', password, trust: false };
+    if (given('ALLOW_EMPTY_PASSWORD') || given('ALLOW_EMPTY_ROOT_PASSWORD'))
+      return { user: 'root', password: '', trust: true };
     if (given('RANDOM_ROOT_PASSWORD')) {
       const rng = context.random('passwords');
       const random = Array.from({ length: 4 }, () => rng.next().toString(36))
@@ -184,6 +241,6 @@ export const mysql = database({
   },
   begins: (_context, isNew) =>
     isNew ? ['[Note] [Entrypoint]: Initializing database files'] : ['[Note] [Entrypoint]: Starting server'],
-  ready: () => '[System] [Server] /usr/sbin/mysqld: ready for connections. port: 3306',
+  ready: (port) => `[System] [Server] /usr/sbin/mysqld: ready for connections. port: ${port}`,
   stopped: '[System] [Server] Received SHUTDOWN from user <via user signal>.',
 });

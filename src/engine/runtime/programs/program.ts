@@ -75,7 +75,27 @@ export interface ProgramContext {
   writeAsMain(stream: 'stdout' | 'stderr', text: string): void;
   /** Sends a signal to the container's main process. */
   signalMain(signal: string): void;
+  /** Given to the shell by `launch.ts`. Without it, the shell has all of its own commands and no others. */
+  readonly launcher?: {
+    /** Called before each command. Returns false if the container lacks this executable. */
+    admits(path: string): boolean;
+    /** Starts a command that the shell does not implement. */
+    start(launch: Launch): LaunchResult;
+  };
 }
+
+export interface Launch {
+  readonly words: readonly string[];
+  /** The command's environment, as `NAME=VALUE`. */
+  readonly env: readonly string[];
+  readonly isBackground: boolean;
+}
+
+/** After `foreground`, the shell waits for the timer `SERVER_EXITED`. `skipped` counts as success. */
+export type LaunchResult = 'foreground' | 'background' | 'skipped' | 'not found';
+
+/** The kind of the shell's timer that reports a server's exit. The exit code follows it. */
+export const SERVER_EXITED = 'server-exited/';
 
 export interface Program<State = unknown> {
   readonly name: string;

@@ -1,6 +1,7 @@
 /**
  * Redis, with lists, strings and counters in memory. A request is one inline command, and the response is RESP.
- * `BLPOP` and `BRPOP` block until an element arrives. Data is saved on shutdown, as redis does on SIGTERM.
+ * `BLPOP` and `BRPOP` block until an element arrives. Data is saved on shutdown, as redis does on SIGTERM,
+ * and with `appendonly yes` after every command. A first line `AUTH PASSWORD` logs the request in.
  */
 import { byId } from '../../kernel/by-id.ts';
 import { seconds } from '../../kernel/time.ts';
@@ -11,29 +12,39 @@ import { type FlowResult, type FlowTarget, textResponse } from './sockets.ts';
 type Value = string | string[];
 
 interface RedisState {
+  /** From its configuration file and flags, by name. */
+  settings: Record<string, string>;
   values: Record<string, Value>;
   /** Blocked clients, longest waiting first. */
   blocked: { connection: number; key: string; side: 'left' | 'right'; until: number }[];
 }
 
-const PORT = 6379;
+const DEFAULTS = { port: '6379', appendonly: 'no', requirepass: '', maxmemory: '0', 'maxmemory-policy': 'noeviction' };
 /** Where the image keeps its data. */
 const DATA = '/data';
 
 export const redis: Program<RedisState> = {
   name: 'redis',
-  start(context) {
+  start(context, argv) {
     const version = /^\d+(\.\d+)*/.exec(imageParts(context).tag)?.[0] ?? '7.4.2';
+    const settings = settingsOf(context, argv);
+    if (typeof settings === 'string' || argv[1] === '--version' || argv[1] === '-v') {
+      context.log('stdout', typeof settings === 'string' ? settings : `Redis server v=${version} bits=64`);
+      context.exit(typeof settings === 'string' ? 1 : 0);
+      return { settings: {}, values: {}, blocked: [] };
+    }
     const saved = context.storage(DATA) as { values?: Record<string, Value> };
     context.log('stdout', `1:M # Redis version=${version}, bits=64, just started`);
     context.log('stdout', '1:M * Ready to accept connections tcp');
-    context.sockets.listen(PORT);
-    return { values: structuredCopy(saved.values ?? {}), blocked: [] };
+    context.sockets.listen(Number(settings.port));
+    return { settings, values: structuredCopy(saved.values ?? {}), blocked: [] };
   },
   request(context, state, { connection, request }) {
-    const answer = run(context, state, wordsOf(request.body), connection);
+    const [, login, line = ''] = /^(?:AUTH ([^\n]*)\n)?(.*)$/s.exec(request.body) ?? [];
+    const answer = refusal(state, login) ?? run(context, state, wordsOf(line), connection);
     if (answer !== null) context.sockets.respond(connection, textResponse(answer));
     serveBlocked(context, state);
+    if (state.settings.appendonly === 'yes') save(context, state);
   },
   hungUp(_context, state, connection) {
     state.blocked = state.blocked.filter((one) => one.connection !== connection);
@@ -46,12 +57,38 @@ export const redis: Program<RedisState> = {
   signal(context, state, signal) {
     if (signal !== 'TERM' && signal !== 'INT') return false;
     context.log('stdout', '1:M # User requested shutdown...');
-    (context.storage(DATA) as { values?: Record<string, Value> }).values = structuredCopy(state.values);
+    save(context, state);
     context.log('stdout', '1:M # Redis is now ready to exit, bye bye...');
     context.exit(0);
     return true;
   },
 };
+
+/** Reads `redis-server [FILE] [--NAME VALUE...]...`. Returns the error if it cannot start. */
+function settingsOf({ files }: ProgramContext, [, ...args]: readonly string[]): Record<string, string> | string {
+  const path = args[0]?.startsWith('-') ? undefined : args.shift();
+  const text = path === undefined ? '' : files.read(path);
+  if (text === null) return `1:C # Fatal error, can't open config file '${path}': No such file or directory`;
+  const lines = text.split('\n').map(wordsOf);
+  for (const word of args)
+    if (word.startsWith('--')) lines.push(wordsOf(word.slice(2)));
+    else lines.at(-1)?.push(word);
+  const given = lines.flatMap(([name, ...value]) =>
+    name && !name.startsWith('#') ? [[name.toLowerCase(), value.join(' ')]] : [],
+  );
+  return { ...DEFAULTS, ...Object.fromEntries(given) };
+}
+
+function refusal({ settings }: RedisState, login: string | undefined): string | null {
+  if (!settings.requirepass || (login !== undefined && wordsOf(login)[0] === settings.requirepass)) return null;
+  return login === undefined
+    ? '-NOAUTH Authentication required.\r\n'
+    : '-WRONGPASS invalid username-password pair or user is disabled.\r\n';
+}
+
+function save(context: ProgramContext, { values }: RedisState): void {
+  context.storage(DATA).values = structuredCopy(values);
+}
 
 function structuredCopy(values: Record<string, Value>): Record<string, Value> {
   const copy = byId<Value>();
@@ -82,6 +119,17 @@ function run(context: ProgramContext, state: RedisState, words: readonly string[
     case 'SELECT':
     case 'AUTH':
       return OK;
+    case 'SAVE':
+    case 'BGSAVE':
+      save(context, state);
+      return command === 'SAVE' ? OK : '+Background saving started\r\n';
+    case 'CONFIG': {
+      const [, setting = '', value = ''] = args;
+      if (key.toUpperCase() !== 'SET')
+        return array(Object.hasOwn(state.settings, setting) ? [setting, state.settings[setting]!] : []);
+      state.settings = { ...state.settings, [setting]: value };
+      return OK;
+    }
     case 'SET':
       values[key] = args[1] ?? '';
       return OK;
@@ -113,13 +161,16 @@ function run(context: ProgramContext, state: RedisState, words: readonly string[
       state.values = byId();
       return OK;
     case 'INFO':
-      return bulk(`# Server\r\ntcp_port:${PORT}\r\n# Keyspace\r\ndb0:keys=${Object.keys(values).length},expires=0`);
+      return bulk(
+        `# Server\r\ntcp_port:${state.settings.port}\r\n# Keyspace\r\ndb0:keys=${Object.keys(values).length},expires=0`,
+      );
     default:
       return listCommand(context, state, command, name, args, connection);
   }
 }
 
 const LEAST_ARGUMENTS: Readonly<Record<string, number>> = {
+  CONFIG: 2,
   ECHO: 1,
   SET: 2,
   GET: 1,

@@ -5,7 +5,7 @@
  *
  * Stdin (`docker run -i`, `exec -it`) goes to the command that is reading: the prompt, `cat` or a filter.
  *
- * Simplified: any command that is not modelled is `not found` (127). Only `sleep` and `nc -l` run in the
+ * Commands that it does not implement go to `launch.ts`. Simplified: only those, `sleep` and `nc -l` run in the
  * background; `&` after another command has no effect.
  */
 
@@ -17,9 +17,10 @@ import { callRequestOf, callResultOf, lookUpResultOf } from './client-calls.ts';
 import { readFile } from './file-commands.ts';
 import { formatDate, shellDate } from './http-server.ts';
 import { distributionOf } from './image-files.ts';
+import { recordPackages } from './image-tools.ts';
 import { type Listener, listenerSettings, receivedText, sendReply, wantsToListen } from './netcat-listener.ts';
 import { globRegex } from './patterns.ts';
-import type { Program, ProgramContext } from './program.ts';
+import { type Program, type ProgramContext, SERVER_EXITED } from './program.ts';
 import {
   assign,
   assignLine,
@@ -102,6 +103,10 @@ export const script: Program<ScriptState> = {
   timer(context, state, kind) {
     if (kind === INPUT) return serve(context, state);
     if (kind === `${WAKE}${state.wakes}`) return run(context, state);
+    if (kind.startsWith(SERVER_EXITED)) {
+      state.status = Number(kind.slice(SERVER_EXITED.length));
+      return run(context, state);
+    }
     if (!kind.startsWith(CLIENT)) return;
     notifyClient(context, state, (client, io, inner) => client.woke?.(io, inner, kind.slice(CLIENT.length)));
   },
@@ -145,7 +150,7 @@ function wakeAfter(context: ProgramContext, state: ScriptState, delay: number): 
 /** `['sh', '-c', TEXT]` is a script; anything else is one command. */
 function initialState(context: ProgramContext, argv: readonly string[]): ScriptState {
   const [name = '', ...args] = argv;
-  const shell = isShell(name);
+  const shell = isShell(name) && context.launcher?.admits(name) !== false;
   const { options, operands } = shellOptions('', shell ? args : []);
   const [text = '', ...parameters] = operands;
   const isInline = options.includes('c');
@@ -452,6 +457,10 @@ function dispatch(call: Call, state: ScriptState, path: string): number | 'wait'
   if (body || builtin) return 0;
   if (name === 'read') return readLine(call, state);
   const context = childContext(call.context, state);
+  if (context.launcher?.admits(path) === false) {
+    give(context, state, notFound(state, path));
+    return 0;
+  }
   const scriptFile = path.includes('/') || !isExecutable(path) ? scriptArguments(context, path) : null;
   const source = inputSource(state, streams);
   const stdin = source?.input ?? '';
@@ -469,10 +478,7 @@ function dispatch(call: Call, state: ScriptState, path: string): number | 'wait'
     return 'wait';
   }
   const command = smallCommand(name);
-  if (!command) {
-    give(context, state, notFound(state, path));
-    return 0;
-  }
+  if (!command) return launch(context, state, [path, ...args]);
   const hasAllInput = state.reading === 'all';
   const output = command(context, args, hasAllInput ? state.input!.text : stdin);
   if (hasAllInput) {
@@ -483,6 +489,15 @@ function dispatch(call: Call, state: ScriptState, path: string): number | 'wait'
   else if (output.readInput && state.input) return startReading(context, state, 'all');
   give(context, state, output);
   return 0;
+}
+
+/** Runs a command that the shell does not implement, such as the image's server. */
+function launch(context: ProgramContext, state: ScriptState, words: readonly string[]): number | 'wait' {
+  const isBackground = Boolean(current(state).background);
+  const result = context.launcher?.start({ words, env: context.config.env, isBackground }) ?? 'not found';
+  if (result === 'not found') give(context, state, notFound(state, words[0]!));
+  if (result === 'background' && isBackground) sendToBackground(context, state, 'wait');
+  return result === 'foreground' ? 'wait' : 0;
 }
 
 function notFound(state: ScriptState, path: string): Output {
@@ -725,6 +740,7 @@ function clientIo(
       delete own.connections[token];
       if (connection !== undefined) context.sockets.hangUp(connection);
     },
+    installed: (packages) => recordPackages(context, packages),
     lookUp: (token, name) => context.sockets.resolve(token, name),
     wait: (ms, token) => context.schedule(milliseconds(ms), `${CLIENT}${token}`),
     exit: (code) => {

@@ -17,12 +17,13 @@ export type Tables = Record<string, Table>;
 
 type Cell = string | number | null;
 
-/** Runs statements separated by `;`. Returns the first error, or else the last result. */
-export function runSql(tables: Tables, text: string): SqlAnswer {
+/** Runs statements separated by `;`. Returns the first error, or else the last result. `first` may answer a statement before the tables do. */
+export function runSql(tables: Tables, text: string, first?: (statement: string) => SqlAnswer | null): SqlAnswer {
   let answer: SqlAnswer = { ok: true, tag: '', columns: [], rows: [] };
-  for (const statement of text.split(';').map((one) => one.trim())) {
+  for (const statement of (text.match(/(?:'[^']*'|[^;])+/g) ?? []).map((one) => one.trim())) {
     if (statement === '') continue;
-    answer = runStatement(tables, statement.replace(/\s+/g, ' '));
+    const line = statement.replace(/\s+/g, ' ');
+    answer = first?.(line) ?? runStatement(tables, line);
     if (!answer.ok) return answer;
   }
   return answer;
@@ -52,11 +53,11 @@ const STATEMENTS: readonly (readonly [RegExp, (tables: Tables, match: RegExpExec
   [/^\\dt$/i, listTables],
 ];
 
-function done(tag: string): SqlAnswer {
+export function done(tag: string): SqlAnswer {
   return { ok: true, tag, columns: [], rows: [] };
 }
 
-function failed(message: string): SqlAnswer {
+export function failed(message: string): SqlAnswer {
   return { ok: false, severity: 'ERROR', message };
 }
 

@@ -1,23 +1,10 @@
-/** Web servers: nginx, httpd, whoami, elasticsearch, the visualizer, and the stand-in for unknown images. */
+/** Web servers: nginx, httpd, whoami, elasticsearch and the visualizer. */
 
-import { metadataOf } from '../image-metadata.ts';
 import { hash64 } from '../registry.ts';
-import {
-  answering,
-  exposedPorts,
-  html,
-  httpDate,
-  imageName,
-  imageParts,
-  json,
-  logDate,
-  pathOf,
-  served,
-  variable,
-} from './http-server.ts';
+import { answering, html, httpDate, imageParts, json, logDate, pathOf, served, variable } from './http-server.ts';
 import { HTTPD_PAGES, NGINX_PAGES } from './image-files.ts';
 import type { ProgramContext } from './program.ts';
-import { type AppResponse, httpResponse, type IncomingRequest, textResponse } from './sockets.ts';
+import { type AppResponse, httpResponse, type IncomingRequest } from './sockets.ts';
 
 /** Maps alias tags to a version. Any other tag is used as it is. */
 function version(tag: string, newest: string): string {
@@ -142,65 +129,6 @@ export const httpd = answering(
   },
 );
 
-// ---- any other image
-
-/**
- * A generic web server on the image's exposed ports, which responds with its image, container and the request. An
- * unknown image also listens on its published target ports.
- */
-export const plainWeb = answering(
-  'web-server',
-  (context, argv) => {
-    const { config } = context;
-    const published = metadataOf(imageParts(context).repository)
-      ? []
-      : [
-          ...(config.meshPorts ?? []),
-          ...config.ports.flatMap(({ protocol, target }) => (protocol === 'tcp' ? target : [])),
-        ];
-    const ports = new Set([...exposedPorts(context), ...published, ...portsNamed(argv)]);
-    for (const port of ports.size > 0 ? ports : [80]) {
-      context.sockets.listen(port);
-      context.log('stdout', `${imageName(context)}: listening on port ${port}`);
-    }
-  },
-  (context, incoming) => {
-    const { tag, repository } = imageParts(context);
-    if (NOT_HTTP.has(repository)) return textResponse(repository === 'mongo' ? MONGO_WORDS : '');
-    const text = [
-      `${repository} ${tag}`,
-      `container: ${context.hostname}`,
-      ...context.network.interfaces.map(({ name, address }) => `${name}: ${address}`),
-      `request: ${incoming.request.method} ${incoming.request.path}`,
-      `from: ${incoming.peer.address}`,
-      '',
-    ].join('\n');
-    return served(context, repository, httpResponse(200, text));
-  },
-);
-
-/** `python -m http.server 8000`, `php -S 0.0.0.0:8000`, `traefik --entrypoints.web.address=:80` */
-function portsNamed(argv: readonly string[]): number[] {
-  if (argv.at(-1) === 'http.server') return [8000];
-  // Traefik's dashboard.
-  const isInsecure = argv.includes('--api.insecure') || argv.includes('--api.insecure=true');
-  const named = argv.slice(1).flatMap((word) => Number(/^(?:.*:)?(\d{2,5})$/.exec(word)?.[1] ?? 0) || []);
-  return isInsecure ? [...named, 8080] : named;
-}
-
-/** Servers with their own protocol close HTTP connections. MongoDB sends a message first. */
-const NOT_HTTP = new Set([
-  'apache/kafka',
-  'cassandra',
-  'eclipse-mosquitto',
-  'memcached',
-  'mongo',
-  'nats',
-  'rabbitmq',
-  'zookeeper',
-]);
-const MONGO_WORDS = 'It looks like you are trying to access MongoDB over HTTP on the native driver port.\n';
-
 // ---- registry
 
 /**
@@ -239,15 +167,15 @@ export const registry = answering(
 /** The response format follows `traefik/whoami: app.go`. */
 export const whoami = answering(
   'whoami',
-  (context) => {
-    const port = Number(variable(context, 'WHOAMI_PORT_NUMBER') ?? 80);
+  (context, argv) => {
+    const port = Number(/ --?port[ =](\d+)/.exec(argv.join(' '))?.[1] ?? variable(context, 'WHOAMI_PORT_NUMBER') ?? 80);
     context.log('stdout', `Starting up on port ${port}`);
     context.sockets.listen(port);
   },
   (context, incoming) => {
     const { request, peer } = incoming;
     const addresses = ['127.0.0.1', '::1', ...context.network.interfaces.map(({ address }) => address.split('/')[0]!)];
-    const name = variable(context, 'WHOAMI_NAME');
+    const name = /--?name[ =](\S+)/.exec(context.config.command.join(' '))?.[1] ?? variable(context, 'WHOAMI_NAME');
     const path = pathOf(incoming);
     if (path === '/health')
       return { status: 200, headers: { Date: httpDate(context.now), 'Content-Length': '0' }, body: '' };
