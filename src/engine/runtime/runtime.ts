@@ -268,7 +268,8 @@ export class Runtime {
     if (problem !== null) return this.failToRun(container, problem, 128, token);
     const usual = programFor(image, container.config.entrypoint, container.config.command);
     const { program, argv, missing } = withDefinedBehaviour(usual, container.config, image, programNamed);
-    if (missing !== null) return this.failToRun(container, missing, 127, token);
+    if (missing !== null && !this.hasExecutableFile(container, argv[0] ?? ''))
+      return this.failToRun(container, missing, 127, token);
     container.state = 'running';
     container.pid = this.state.nextPid++;
     container.startedAt = this.kernel.now;
@@ -287,6 +288,12 @@ export class Runtime {
     if (definesFailures(container.config.labels)) this.processes.start(container, programNamed(FAILURES), [], FAILURES);
     this.health.scheduleNext(container);
     this.host.operationDone(token, done());
+  }
+
+  /** Returns true for the path of a script that is mounted into the container, such as a config with mode 0555. */
+  private hasExecutableFile(container: Container, path: string): boolean {
+    const files = this.filesOf(container);
+    return path.includes('/') && files.read(path) !== null && ((files.stat(path)?.mode ?? 0) & 0o111) !== 0;
   }
 
   /** Fails a start whose program cannot run. The container stays in its created state. */

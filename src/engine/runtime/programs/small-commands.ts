@@ -21,6 +21,7 @@ import {
   touch,
 } from './file-commands.ts';
 import { grep } from './grep-command.ts';
+import { lacksTool } from './image-tools.ts';
 import { df, mount } from './mount-table.ts';
 import { compiled, globRegex, posixSource } from './patterns.ts';
 import type { ProgramContext } from './program.ts';
@@ -99,7 +100,10 @@ const COMMANDS: Readonly<Record<string, SmallCommand>> = {
           ? `${context.hostname}\n`
           : 'Linux\n',
     ),
-  which: (_, args) => good(args.map((name) => `/usr/bin/${name}\n`).join('')),
+  which: (context, args) => {
+    const found = args.filter((name) => !lacksTool(context, name));
+    return { ...good(found.map((name) => `/usr/bin/${name}\n`).join('')), code: found.length < args.length ? 1 : 0 };
+  },
   ps: (context) => good(`PID   USER     TIME  COMMAND\n    1 root      0:00 ${mainCommand(context)}\n`),
   top: (context) =>
     good(
