@@ -1,8 +1,10 @@
 /** Changes a container's main program according to its behaviour labels. */
+
 import { behaviourOf, definesApplication } from '../../../lib/behaviour/labels.ts';
 import { formatDuration } from '../../../lib/go-template/go-duration.ts';
 import type { ContainerConfig, Image } from '../container.ts';
 import { definedApplication, endsBySignal } from './defined-application.ts';
+import { MAIN_SHELL } from './launch.ts';
 import type { Program } from './program.ts';
 
 interface Launch {
@@ -46,6 +48,6 @@ export function withDefinedBehaviour(
 
 /** `docker run IMAGE ls` and `docker compose run SERVICE sh` run their command, and not the application. */
 function isOneOffCommand({ program }: Launch, { entrypoint, command, labels }: ContainerConfig, image: Image): boolean {
-  if (program.name !== 'script' || entrypoint.length + command.length === 0) return false;
+  if (program.name !== MAIN_SHELL || entrypoint.length + command.length === 0) return false;
   return labels['com.docker.compose.oneoff'] === 'True' || definesApplication(behaviourOf(image.labels ?? {}));
 }

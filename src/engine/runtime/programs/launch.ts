@@ -194,7 +194,7 @@ export function runsStandIn({ processes: [main] }: Container): boolean {
   return (main.program.state as LauncherState | null)?.launcher.server?.name === standIn.name;
 }
 
-const MAIN_SHELL = 'main-shell';
+export const MAIN_SHELL = 'main-shell';
 const CTRL_C = '\x03';
 
 /** Returns true for a server that puts itself in the background. */
