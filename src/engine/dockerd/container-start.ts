@@ -4,6 +4,7 @@
  */
 import type { AttachResult } from '../network/attachments.ts';
 import type { Container } from '../runtime/container.ts';
+import { NETWORKING_FAILED } from '../runtime/container-errors.ts';
 import type { Daemon } from './daemon.ts';
 import type { PendingStart } from './state.ts';
 
@@ -53,7 +54,8 @@ function attachNext(daemon: Daemon, starting: PendingStart): void {
 }
 
 /** Releases the attachments made so far and reports the failure. */
-function failed(daemon: Daemon, container: Container, { token }: PendingStart, message: string): void {
+function failed(daemon: Daemon, container: Container, { token }: PendingStart, why: string): void {
+  const message = `${NETWORKING_FAILED}: ${why}`;
   daemon.host.attachments.leave(container.id);
   container.swarmEndpoints = {};
   container.error = message;

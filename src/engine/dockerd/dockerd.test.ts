@@ -131,7 +131,7 @@ describe('/services', () => {
     expect(host.get<api.Service[]>('/services')[0]!.ServiceStatus).toBeUndefined();
     expect(host.get<api.Service[]>(`/services?${filters({ mode: { global: true } })}`)).toEqual([]);
     expect(host.get<api.Service[]>(`/services?${filters({ name: ['we'] })}`)).toHaveLength(1);
-    expect(host.refusal('GET', `/services?${filters({ bogus: ['1'] })}`)).toBe("400 Invalid filter 'bogus'");
+    expect(host.refusal('GET', `/services?${filters({ bogus: ['1'] })}`)).toBe("400 invalid filter 'bogus'");
   });
 
   it('generates a name if none is given', () => {
@@ -367,7 +367,7 @@ describe('/nodes', () => {
 
   it('rejects invalid filters', () => {
     expect(host.refusal('GET', `/nodes?${filters({ role: ['king'] })}`)).toBe("500 Invalid role filter: 'king'");
-    expect(host.refusal('GET', `/nodes?${filters({ x: ['1'] })}`)).toBe("400 Invalid filter 'x'");
+    expect(host.refusal('GET', `/nodes?${filters({ x: ['1'] })}`)).toBe("400 invalid filter 'x'");
   });
 
   it('does not remove a ready node', () => {
@@ -671,7 +671,9 @@ describe('/containers', () => {
     });
     host.pass(seconds(5));
     expect(host.get<api.ContainerSummary[]>('/containers/json')[0]!.Status).toMatch(/^Up \d seconds$/);
-    expect(host.refusal('DELETE', '/containers/web')).toContain('409 You cannot remove a running container');
+    expect(host.refusal('DELETE', '/containers/web')).toContain(
+      '409 cannot remove container "web": container is running',
+    );
     expect(host.ask('POST', `/containers/${id.slice(0, 12)}/kill`)).toEqual([204, null]);
     expect(host.get<api.ContainerInspect>('/containers/web/json').State).toMatchObject({
       Status: 'exited',
@@ -687,10 +689,10 @@ describe('/containers', () => {
   });
 
   it.each([
-    ['POST', '/containers/nosuch/kill', '404 Cannot kill container: nosuch: No such container: nosuch'],
+    ['POST', '/containers/nosuch/kill', '404 cannot kill container: nosuch: No such container: nosuch'],
     ['POST', '/containers/nosuch/stop', '404 No such container: nosuch'],
     ['GET', '/containers/nosuch/json', '404 No such container: nosuch'],
-    ['POST', '/containers/web/kill?signal=ODD', '400 Invalid signal: ODD'],
+    ['POST', '/containers/web/kill?signal=ODD', '400 cannot kill container: web: invalid signal: ODD'],
     ['GET', '/containers/web/logs', '400 Bad parameters: you must choose at least one stream'],
     ['GET', '/exec/nosuch/json', '404 No such exec instance: nosuch'],
   ] as const)('%s %s: %s', (method, path, expected) => {
@@ -751,7 +753,7 @@ describe('images and the registry', () => {
     const [image] = host.get<api.ImageSummary[]>('/images/json');
     expect(image).toMatchObject({ RepoTags: ['redis:7'], RepoDigests: [expect.stringMatching(/^redis@sha256:/)] });
     expect(host.ask('DELETE', '/images/redis:7')[0]).toBe(200);
-    expect(host.refusal('GET', '/images/redis:7/json')).toBe('404 no such image: redis:7: No such image: redis:7');
+    expect(host.refusal('GET', '/images/redis:7/json')).toBe('404 No such image: redis:7');
   });
 
   it('returns a stable digest for a name', () => {

@@ -1,7 +1,6 @@
 /**
  * Parses the `filters` parameter: JSON of `{key: [values]}`, or `{key: {value: true}}` from older clients.
- * Source: `moby: api/types/filters/parse.go`. The error for an unknown key is spelt as recorded with 20.10; newer
- * versions begin in lower case.
+ * Source: `moby: api/types/filters/parse.go`.
  */
 import type { Filters } from '../manager/controlapi/control-request.ts';
 import type { Failure } from './errors.ts';
@@ -16,7 +15,7 @@ export function parseFilters(text: string | undefined, accepted: readonly string
   if (!given) return refuse('invalid filter');
   const filters: Record<string, readonly string[]> = {};
   for (const [key, values] of Object.entries(given)) {
-    if (accepted !== 'any' && !accepted.includes(key)) return refuse(`Invalid filter '${key}'`);
+    if (accepted !== 'any' && !accepted.includes(key)) return refuse(`invalid filter '${key}'`);
     filters[key] = values;
   }
   return { ok: true, filters };
@@ -81,7 +80,7 @@ export function boolFilter(
     ['0', 'false'],
   ].map((words) => words.some((word) => values.includes(word)));
   if (isTrue !== isFalse) return { ok: true, value: isTrue! };
-  return { ok: false, failure: { status: 400, message: `Invalid filter '${key}=[${values.join(' ')}]'` } };
+  return { ok: false, failure: { status: 400, message: `invalid filter '${key}=[${values.join(' ')}]'` } };
 }
 
 /** Parses a query parameter like Go's `strconv.ParseBool`. Invalid values count as false. */

@@ -12,12 +12,12 @@ import { tokenDigestHex } from './ca/root-certificate.ts';
 import { issuerOf, ROTATION_INTERVAL, reconcileRotation } from './ca/root-rotation.ts';
 import { DEFAULT_CLUSTER_SPEC } from './controlapi/defaults.ts';
 import type { ManagerContext } from './manager-context.ts';
-import type { CertificateReply, CertificateRequest } from './messages.ts';
+import type { CertificateOutcome, CertificateRequest } from './messages.ts';
 import type { Subsystem } from './subsystem.ts';
 
 interface CaState {
-  /** The outcomes of turns in progress, by `origin`: a reply, or the node whose certificate is to be signed next. */
-  answers: Record<string, CertificateReply | { sign: string }>;
+  /** The outcomes of turns in progress, by request: a reply, or the node whose certificate is to be signed next. */
+  answers: Record<string, CertificateOutcome | { sign: string }>;
   /** True while a root rotation is in progress and its next step is scheduled. */
   rotating: boolean;
 }
@@ -26,7 +26,7 @@ export const BAD_TOKEN = 'A valid join token is necessary to join this cluster';
 /** The TLS error that a client with an expired certificate gets. */
 const EXPIRED = 'remote error: tls: expired certificate';
 
-const LOST: CertificateReply = {
+const LOST: CertificateOutcome = {
   ok: false,
   message: 'raft: failed to process the request: node lost leader status',
 };
@@ -72,11 +72,11 @@ export class CaServer implements Subsystem<CaState> {
     if (data === ROTATE) return this.takeRotationStep(transaction);
     if (data === LEFT_OVER) return this.signLeftOver(transaction);
     if (isSigning(data)) {
-      this.state.answers[data.request.origin] = this.sign(transaction, data);
+      this.state.answers[keyOf(data.request)] = this.sign(transaction, data);
       return;
     }
     const request = data as CertificateRequest;
-    this.state.answers[request.origin] = request.nodeId
+    this.state.answers[keyOf(request)] = request.nodeId
       ? this.renew(transaction, request)
       : this.admit(transaction, request);
   }
@@ -84,10 +84,10 @@ export class CaServer implements Subsystem<CaState> {
   written(data: unknown, ok: boolean): void {
     if (data === ROTATE || data === LEFT_OVER) return;
     const request = isSigning(data) ? data.request : (data as CertificateRequest);
-    const outcome = (ok && this.state.answers[request.origin]) || LOST;
-    delete this.state.answers[request.origin];
+    const outcome = (ok && this.state.answers[keyOf(request)]) || LOST;
+    delete this.state.answers[keyOf(request)];
     if ('sign' in outcome) this.context.requestWrite(this.name, { request, sign: outcome.sign });
-    else this.context.answer(request, 'ca.reply', outcome, { ok: outcome.ok });
+    else this.context.answer(request, 'ca.reply', { ...outcome, joinRequest: request.joinRequest }, { ok: outcome.ok });
   }
 
   // ---- root rotation
@@ -106,7 +106,7 @@ export class CaServer implements Subsystem<CaState> {
 
   // ---- certificates
 
-  private admit(transaction: Transaction, request: CertificateRequest): CertificateReply | { sign: string } {
+  private admit(transaction: Transaction, request: CertificateRequest): CertificateOutcome | { sign: string } {
     const cluster = this.cluster(transaction);
     if (request.token !== '' && request.token.split('-').at(-2) !== cluster.rootCa.digest)
       return {
@@ -136,7 +136,7 @@ export class CaServer implements Subsystem<CaState> {
     return { sign: id };
   }
 
-  private renew(transaction: Transaction, request: CertificateRequest): CertificateReply | { sign: string } {
+  private renew(transaction: Transaction, request: CertificateRequest): CertificateOutcome | { sign: string } {
     const node = transaction.get('node', request.nodeId);
     if (!node) return { ok: false, message: `node ${request.nodeId} not found when attempting to renew certificate` };
     if (node.certificate.expiresAt <= this.context.wallClock) return { ok: false, message: EXPIRED };
@@ -144,7 +144,7 @@ export class CaServer implements Subsystem<CaState> {
     return { sign: node.id };
   }
 
-  private sign(transaction: Transaction, { request, sign: id }: Signing): CertificateReply {
+  private sign(transaction: Transaction, { request, sign: id }: Signing): CertificateOutcome {
     const node = transaction.get('node', id);
     if (!node) return { ok: false, message: `node ${id} not found when attempting to renew certificate` };
     const cluster = this.cluster(transaction);
@@ -172,7 +172,7 @@ export class CaServer implements Subsystem<CaState> {
     return { role, issuedAt: now, expiresAt: now + expiry, state: 'issued' };
   }
 
-  private granted(node: Node, cluster: Cluster): CertificateReply {
+  private granted(node: Node, cluster: Cluster): CertificateOutcome {
     return {
       ok: true,
       nodeId: node.id,
@@ -189,6 +189,10 @@ export class CaServer implements Subsystem<CaState> {
     for (const cluster of reader.all('cluster')) return cluster;
     throw new Error('ca: no cluster object');
   }
+}
+
+function keyOf({ origin, joinRequest }: CertificateRequest): string {
+  return `${origin}/${joinRequest}`;
 }
 
 function isPending({ certificate }: Node): boolean {

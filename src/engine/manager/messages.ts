@@ -64,13 +64,17 @@ export type RaftJoinReply = RaftJoinOutcome & { readonly incarnation: string };
 
 /** Asks for a certificate: with a token to join, or with the node's own identity to renew. `swarmkit: ca/server.go IssueNodeCertificate` */
 export interface CertificateRequest extends Relayed {
+  /** Identifies a request to join. Empty for a renewal. */
+  readonly joinRequest: string;
   readonly token: string;
   /** Empty when joining. */
   readonly nodeId: string;
   readonly hostname: string;
   readonly availability: Node['spec']['availability'];
 }
-export type CertificateReply =
+/** A reply carries its request's `joinRequest`, so that a later request does not take it for its own. */
+export type CertificateReply = CertificateOutcome & Pick<CertificateRequest, 'joinRequest'>;
+export type CertificateOutcome =
   | {
       readonly ok: true;
       readonly nodeId: string;

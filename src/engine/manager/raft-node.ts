@@ -198,8 +198,9 @@ export class RaftNode {
 
   /**
    * Handles a member that was added but lost contact before it learned of its membership. It may have been removed
-   * since, but it never campaigns, so nobody tells it. It asks to join again, and keeps its promises until it has a new
-   * ID. SwarmKit leaves it waiting until its role is changed.
+   * since, but it never campaigns, so nobody tells it.
+   * Simplified: it asks to join again, and keeps its promises until it has a new ID. SwarmKit leaves it waiting until
+   * its role is changed.
    */
   private joinAnewIfForgotten(): void {
     const { configuration, electionElapsed } = this.raft.state;

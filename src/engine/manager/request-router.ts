@@ -108,8 +108,10 @@ export class RequestRouter {
     if (kind === 'raft.join') {
       const { incarnation } = request as ManagerMessages['raft.join'];
       this.transport.answerJoin({ ...to, incarnation }, { ok: false, message: NO_LEADER.message });
-    } else if (kind === 'ca.request') this.transport.answer(to, 'ca.reply', { ok: false, message: NO_LEADER.message });
-    else if (kind === 'logs.subscribe') {
+    } else if (kind === 'ca.request') {
+      const { joinRequest } = request as ManagerMessages['ca.request'];
+      this.transport.answer(to, 'ca.reply', { ok: false, message: NO_LEADER.message, joinRequest });
+    } else if (kind === 'logs.subscribe') {
       const { id } = request as ManagerMessages['logs.subscribe'];
       this.transport.answer(to, 'logs.end', { id, error: `rpc error: code = Unknown desc = ${NO_LEADER.message}` });
     } else if (kind === 'resource.attach' || kind === 'resource.detach') {

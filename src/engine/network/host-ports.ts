@@ -34,7 +34,8 @@ export class HostPorts {
     for (const port of config.ports) {
       if (port.published === 0) continue;
       const numbers = portNumbers(port);
-      const errors = numbers.map((number) => this.bindError(number, port.protocol, port.ip));
+      const destination = `${this.nextAddress(networks)}:${port.target}`;
+      const errors = numbers.map((number) => this.bindError(number, port.protocol, port.ip, destination));
       if (errors.includes(null)) continue;
       const why = numbers.length > 1 ? 'all ports are allocated' : errors[0]!;
       const endpoint = endpointId(GATEWAY_BRIDGE, config.name);
@@ -62,7 +63,7 @@ export class HostPorts {
   }
 
   /** Returns Docker's error if the port cannot be bound on this address, or null. */
-  private bindError(port: number, protocol: PortMapping['protocol'], ip: string): string | null {
+  private bindError(port: number, protocol: PortMapping['protocol'], ip: string, destination = ''): string | null {
     const wanted = ip || ANY_ADDRESS;
     const holders: PortMapping[] = [];
     for (const { hostPorts } of this.state.sandboxes.values())
@@ -73,9 +74,8 @@ export class HostPorts {
       holders.some((one) => addressOf(one) === ANY_ADDRESS || wanted === ANY_ADDRESS) ||
       this.isPublished(port, protocol) ||
       this.host.listensOn(port, protocol);
-    const family = `${protocol}4`;
     return isListening
-      ? `Error starting userland proxy: listen ${family} ${wanted}:${port}: bind: address already in use`
+      ? `failed to bind host port for ${wanted}:${port}:${destination}/${protocol}: address already in use`
       : null;
   }
 
@@ -83,6 +83,12 @@ export class HostPorts {
   private isPublished(port: number, protocol: string): boolean {
     const ingress = this.host.ingressId();
     return ingress !== null && byPublishedPort(this.state, ingress, port, protocol) !== null;
+  }
+
+  /** Returns the address that the container's published ports would lead to. */
+  private nextAddress(networks: Container['config']['networks']): string {
+    const local = networks.map(({ id, name }) => this.bridges.localNetwork(id, name));
+    return this.bridges.lease(local.find((one) => one?.driver === 'bridge')?.name ?? GATEWAY_BRIDGE) ?? '';
   }
 
   private hasExternalInterface(networks: Container['config']['networks']): boolean {

@@ -51,7 +51,7 @@ export class LocalBridges {
       if (!local.configured)
         return 'user specified IP address is supported only when connecting to networks with user configured subnets';
       if (!isWithin(address, local.subnet))
-        return `Invalid address ${address}: It does not belong to any of this network's subnets`;
+        return `invalid endpoint settings:\nno configured subnet or ip-range contain the IP address ${address}`;
       if (this.takenOn(local.name).has(withoutPrefix(address))) return 'Address already in use';
     }
     return null;

@@ -25,6 +25,7 @@ import {
   type ProcessState,
   type Volume,
 } from './container.ts';
+import { cannotRemove, NETWORKING_FAILED } from './container-errors.ts';
 import { ContainerFiles, type FileTree, type MountedFile } from './container-files.ts';
 import { finishLines, logText } from './container-log.ts';
 import { HealthChecks, PROBE } from './health-checks.ts';
@@ -253,9 +254,9 @@ export class Runtime {
       const left = this.between('runtime', START_TIME) - WIRE_TIME;
       return this.schedule(left, 'runtime.started', { id, run, token });
     }
-    container.error = problem;
+    container.error = `${NETWORKING_FAILED}: ${problem}`;
     container.exitCode = 128;
-    this.host.operationDone(token, failed('conflict', problem));
+    this.host.operationDone(token, failed('conflict', container.error));
   }
 
   started(id: string, run: number, token: string): void {
@@ -352,15 +353,7 @@ export class Runtime {
     const container = this.state.containers.get(id);
     if (!container) return this.host.operationDone(token, failed('not-found', `No such container: ${id}`));
     if (isUp(container)) {
-      if (!force) {
-        return this.host.operationDone(
-          token,
-          failed(
-            'conflict',
-            `You cannot remove a running container ${id}. Stop the container before attempting removal or force remove`,
-          ),
-        );
-      }
+      if (!force) return this.host.operationDone(token, failed('conflict', cannotRemove(container, id)));
       this.ended(container, 137);
     }
     container.state = 'removing';

@@ -6,5 +6,5 @@ test.each(['', 'SIGTERM', 'quit', 'SigUsr1', '15', '64', '65', 'SIGRTMIN+3'])('%
 });
 
 test.each(['SIGFOO', '0', 'SIGRTMIN+16', 'TERM 1'])("%j is rejected with Docker's error", (text) => {
-  expect(validateStopSignal(text)).toBe(`Invalid signal: ${text}`);
+  expect(validateStopSignal(text)).toBe(`invalid signal: ${text}`);
 });

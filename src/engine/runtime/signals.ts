@@ -19,5 +19,5 @@ export function isSignal(text: string): boolean {
 
 /** Returns an error for an invalid stop signal, or null. Empty means the default. Any number except 0 is accepted. */
 export function validateStopSignal(text: string): string | null {
-  return text === '' || isSignal(text) || /^[1-9]\d*$/.test(text) ? null : `Invalid signal: ${text}`;
+  return text === '' || isSignal(text) || /^[1-9]\d*$/.test(text) ? null : `invalid signal: ${text}`;
 }

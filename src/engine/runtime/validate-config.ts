@@ -64,7 +64,7 @@ function validateCapabilities(config: ContainerConfig, field: 'CapAdd' | 'CapDro
 function validateLimits({ memoryBytes, nanoCpus }: ContainerConfig, cpus: number): string | null {
   if (memoryBytes !== 0 && memoryBytes < LEAST_MEMORY_BYTES) return 'Minimum memory limit allowed is 6MB';
   if (nanoCpus >= 0 && nanoCpus <= cpus * 1e9) return null;
-  return `Range of CPUs is from 0.01 to ${cpus}.00, as there are only ${cpus} CPUs available`;
+  return `range of CPUs is from 0.01 to ${cpus}.00, as there are only ${cpus} CPUs available`;
 }
 
 function validateSysctls({ carried, mode }: ContainerConfig): string | null {

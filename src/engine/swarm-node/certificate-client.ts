@@ -5,6 +5,7 @@
 import type { Micros } from '../../protocol/events.ts';
 import type { SessionEnd } from '../../protocol/reasons.ts';
 import type { Envelope, Hardware } from '../hardware/hardware.ts';
+import { swarmId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
 import { type CertificateReply, type CertificateRequest, MANAGER_PORT } from '../manager/messages.ts';
@@ -64,8 +65,10 @@ export class CertificateClient {
     const address = joining && this.io.pick(joining.addresses);
     const to = joining ? this.io.at(address) : this.authority();
     const port = address ? portOf(address) : MANAGER_PORT;
+    if (joining) joining.request = swarmId(this.kernel.random('join-requests'));
     const request: CertificateRequest = {
       origin: this.machine,
+      joinRequest: joining?.request ?? '',
       token: joining?.token ?? '',
       nodeId: joining ? '' : (identity?.nodeId ?? ''),
       hostname: this.machine,
@@ -94,16 +97,16 @@ export class CertificateClient {
     } else this.io.schedule(RETRY, 'swarm.certificate', {});
   }
 
+  /** Ignores the reply to an earlier join or identity. In SwarmKit it would have ended with its connection. */
   handleReply(reply: CertificateReply): void {
+    const { joining, identity } = this.state;
+    if (reply.joinRequest !== (joining ? joining.request : '')) return;
+    if (!joining && reply.ok && reply.nodeId !== identity?.nodeId) return;
     this.state.certificateAttempt++;
     if (this.state.joining) this.admitted(reply);
     else if (this.state.renewing) this.renewed(reply);
   }
 
-  /**
-   * Simplified: a reply does not identify its request. A real reply to an earlier attempt would have ended with that
-   * attempt's connection.
-   */
   private admitted(reply: CertificateReply): void {
     const { joining } = this.state;
     if (!joining) return;

@@ -37,6 +37,8 @@ export interface SwarmNodeState {
     advertise: string;
     /** How often the request was rejected. */
     refusals: number;
+    /** The latest certificate request. Only its reply counts. */
+    request?: string;
   } | null;
   renewing: boolean;
   /** The role that the managers last reported for this node. */

@@ -77,3 +77,23 @@ test('a late reply to an earlier Raft join request does not make the node its fo
   until(world, () => swarm.manager !== null);
   expect(swarm.state.identity!.raftId).not.toBe((answer.payload as { raftId: string }).raftId);
 });
+
+test('a join ignores the reply to an earlier join, which had another role', () => {
+  const world = swarmOf(1, 1);
+  const { swarm } = world.machines.at(-1)!;
+  const received = vi.spyOn(swarm, 'receive');
+  const [cluster] = world.machines[0]!.swarm.manager!.store.all('cluster');
+  const rejoin = (role: 'manager' | 'worker'): void => {
+    timeToLeave(world, 'node2');
+    const body = { ListenAddr: '0.0.0.0:2377', RemoteAddrs: ['192.168.99.101'], JoinToken: cluster!.joinTokens[role] };
+    world.request('node2', { method: 'POST', path: '/swarm/join', body });
+  };
+  rejoin('worker');
+  until(world, () => swarm.state.identity !== null);
+  const [answer] = received.mock.calls.find(([{ kind }]) => kind === 'ca.reply')!;
+  rejoin('manager');
+  until(world, () => swarm.state.joining !== null);
+  swarm.receive(answer);
+  until(world, () => swarm.state.identity !== null);
+  expect(swarm.state.identity!.role).toBe('manager');
+});

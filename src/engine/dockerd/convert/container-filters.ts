@@ -27,8 +27,8 @@ const KEYS = [
   'status',
   'volume',
 ];
-const STATES = ['created', 'dead', 'exited', 'paused', 'removing', 'restarting', 'running'];
-const HEALTH = ['starting', 'healthy', 'unhealthy', 'none'];
+const STATES = ['created', 'running', 'paused', 'restarting', 'removing', 'exited', 'dead'];
+const HEALTH = ['none', 'starting', 'healthy', 'unhealthy'];
 
 /** Selects containers, and says whether stopped ones may match. */
 export interface ContainerFilter {
@@ -61,15 +61,20 @@ export function containerFilter(
 
 function invalidValue(filters: Filters, daemon: Daemon): string | null {
   const code = filters.exited?.find((text) => !/^[-+]?\d+$/.test(text));
-  if (code !== undefined) return `strconv.Atoi: parsing ${JSON.stringify(code)}: invalid syntax`;
+  if (code !== undefined)
+    return `invalid filter 'exited=${code}': strconv.Atoi: parsing ${JSON.stringify(code)}: invalid syntax`;
   const state = filters.status?.find((status) => !STATES.includes(status));
-  if (state !== undefined) return `Invalid filter 'status=${state}'`;
+  if (state !== undefined) return `invalid filter 'status=${state}': ${notOneOf('state', state, STATES)}`;
   const task = filters['is-task']?.find((text) => text !== 'true' && text !== 'false');
-  if (task !== undefined) return `Invalid filter 'is-task=[${task}]'`;
+  if (task !== undefined) return `invalid filter 'is-task=[${task}]'`;
   const health = filters.health?.find((text) => !HEALTH.includes(text));
-  if (health !== undefined) return `Unrecognised filter value for health: ${health}`;
+  if (health !== undefined) return `invalid filter 'health=${health}': ${notOneOf('health', health, HEALTH)}`;
   const unknown = [...(filters.before ?? []), ...(filters.since ?? [])].find((ref) => !daemon.host.runtime.find(ref));
-  return unknown === undefined ? null : `no such container ${unknown}`;
+  return unknown === undefined ? null : `No such container: ${unknown}`;
+}
+
+function notOneOf(what: string, value: string, known: readonly string[]): string {
+  return `invalid value for ${what} (${value}): must be one of ${known.join(', ')}`;
 }
 
 function isOfState(container: Container, filters: Filters): boolean {

@@ -34,6 +34,11 @@ export function sizesOf(container: Container, daemon: Daemon): { SizeRw: number;
   return { SizeRw: written, SizeRootFs: written + (imageOf(container, daemon)?.sizeBytes ?? 0) };
 }
 
+/** A container that is paused or waits for its restart counts too. `moby: container/state.go SetRestarting` */
+export function countsAsRunning({ state }: Container): boolean {
+  return state === 'running' || state === 'paused' || state === 'restarting';
+}
+
 /** Formats the STATUS column of `docker ps`. */
 export function statusText(container: Container, now: number): string {
   const { state, health, exitCode } = container;
@@ -296,7 +301,7 @@ function stateJson(container: Container, daemon: Daemon): api.ContainerInspect['
   const { state, health } = container;
   return struct({
     Status: state,
-    Running: state === 'running' || state === 'paused',
+    Running: countsAsRunning(container),
     Paused: state === 'paused',
     Restarting: state === 'restarting',
     OOMKilled: container.oomKilled,

@@ -81,7 +81,7 @@ describe('filters', () => {
     ['', { ok: true, filters: {} }],
     ['{"name":["a","b"]}', { ok: true, filters: { name: ['a', 'b'] } }],
     ['{"name":{"a":true,"b":false}}', { ok: true, filters: { name: ['a'] } }],
-    ['{"odd":["a"]}', { ok: false, failure: { status: 400, message: "Invalid filter 'odd'" } }],
+    ['{"odd":["a"]}', { ok: false, failure: { status: 400, message: "invalid filter 'odd'" } }],
     ['[1]', { ok: false, failure: { status: 400, message: 'invalid filter' } }],
     ['{', { ok: false, failure: { status: 400, message: 'invalid filter' } }],
   ])('%s', (text, expected) => {

@@ -5,9 +5,10 @@ import { containerCreateRequest, containerUpdateRequest } from '../../../lib/go-
 import type * as api from '../../../protocol/engine-api.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
 import { type Container, type ContainerConfig, isUp } from '../../runtime/container.ts';
+import { cannotRemove } from '../../runtime/container-errors.ts';
 import { isSignal, signalName } from '../../runtime/signals.ts';
 import { startContainer as begin } from '../container-start.ts';
-import { containerInspect, containerSummary, sizesOf } from '../convert/container.ts';
+import { containerInspect, containerSummary, countsAsRunning, sizesOf } from '../convert/container.ts';
 import { containerFilter } from '../convert/container-filters.ts';
 import { containerConfigFrom, type GivenContainer, RESTARTS } from '../convert/container-from.ts';
 import type { Daemon } from '../daemon.ts';
@@ -30,7 +31,7 @@ export const listContainers: Route = {
     const limit = Number(query.limit ?? 0);
     const all = isTrue(query.all) || limit > 0 || filter.asksState;
     const newestFirst = [...daemon.host.runtime.state.containers.values()].sort((a, b) => b.createdAt - a.createdAt);
-    const shown = newestFirst.filter((container) => all || isUp(container)).filter(filter.passes);
+    const shown = newestFirst.filter((container) => all || countsAsRunning(container)).filter(filter.passes);
     daemon.reply(
       call,
       shown.slice(0, limit > 0 ? limit : undefined).map((container) => ({
@@ -213,20 +214,22 @@ export const restartContainer: Route = {
   failed: { started: notStarted },
 };
 
-/** Spelt as recorded with 20.10; newer ones begin in lower case. */
-const KILL_PREFIX = 'Cannot kill container: ';
+const KILL_PREFIX = 'cannot kill container: ';
 
 export const killContainer: Route = {
   start(daemon, call) {
     const signal = signalName(call.request.query?.signal || 'SIGKILL');
     if (!isSignal(signal))
-      return daemon.refuse(call, { status: 400, message: `Invalid signal: ${call.request.query?.signal}` });
+      return daemon.refuse(call, {
+        status: 400,
+        message: `${KILL_PREFIX}${call.params.id}: invalid signal: ${call.request.query?.signal}`,
+      });
     const container = findContainer(daemon, call, `${KILL_PREFIX}${call.params.id}: `);
     if (!container) return;
     if (!isUp(container))
       return daemon.refuse(call, {
         status: 409,
-        message: `${KILL_PREFIX}${call.params.id}: Container ${container.id} is not running`,
+        message: `${KILL_PREFIX}${call.params.id}: container ${container.id} is not running`,
       });
     container.stoppedByUser = true;
     const killed = daemon.host.runtime.kill(container.id, signal);
@@ -256,6 +259,8 @@ export const removeContainer: Route = {
         status: 409,
         message: `removal of container ${call.params.id} is already in progress`,
       });
+    if (countsAsRunning(container) && !force)
+      return daemon.refuse(call, { status: 409, message: cannotRemove(container, call.params.id!) });
     daemon.host.runtime.remove(container.id, force, daemon.token(call, 'removed'), isTrue(call.request.query?.v));
   },
   stages: { removed: (daemon, call) => daemon.reply(call, null, 204) },

@@ -68,18 +68,18 @@ function matchesPath(pattern: string, name: string): boolean {
 
 export const inspectImage: Route = {
   start(daemon, call) {
-    const image = findImage(daemon, call, `no such image: ${call.params.name}: `);
+    const image = findImage(daemon, call);
     if (image) daemon.reply(call, imageInspect(image, daemon.host.epochMs));
   },
 };
 
 /** Finds an image by name, ID or ID prefix. Rejects the call if there is none. */
-function findImage(daemon: Daemon, call: Call, prefix = ''): NamedImage | undefined {
+function findImage(daemon: Daemon, call: Call): NamedImage | undefined {
   const ref = call.params.name!;
   const { runtime } = daemon.host;
   const found = runtime.images.find(ref);
   if (found) return namedImages(runtime).find(({ id }) => id === found.id);
-  daemon.refuse(call, { status: 404, message: `${prefix}No such image: ${withTag(ref)}` });
+  daemon.refuse(call, { status: 404, message: `No such image: ${withTag(ref)}` });
   return undefined;
 }
 

@@ -15,6 +15,7 @@ import { parseCidr } from '../../manager/controlapi/cidr.ts';
 import type { Filters } from '../../manager/controlapi/control-request.ts';
 import { hasLabels } from '../../manager/controlapi/list-filters.ts';
 import type { Container, ContainerConfig, SwarmEndpoint } from '../../runtime/container.ts';
+import { CONNECT_TO_HOST, DISCONNECT_FROM_HOST } from '../../runtime/container-errors.ts';
 import type { Network } from '../../store/objects.ts';
 import { attachmentsOf } from '../convert/endpoint.ts';
 import { localNetworkJson, presentNetworkJson } from '../convert/local-network.ts';
@@ -43,7 +44,7 @@ export const listNetworks: Route = {
   failed: { swarm: (daemon, call) => list(daemon, call, []) },
 };
 
-/** `moby: daemon/network/filter.go`. Spelt as recorded with 20.10. */
+/** `moby: daemon/network/filter.go`. */
 function listFilters(call: Call): ParsedFilters {
   const parsed = parseFilters(call.request.query?.filters, FILTERS);
   if (!parsed.ok) return parsed;
@@ -440,7 +441,7 @@ export const disconnectNetwork: Route = {
     }
     if (!local && !isHere(daemon, ref))
       return daemon.refuse(call, { status: 404, message: `network ${ref} not found` });
-    if (local?.driver === 'host') return refuseConnect(daemon, call, HOST_MODE);
+    if (local?.driver === 'host') return refuseConnect(daemon, call, DISCONNECT_FROM_HOST);
     if (isConnected(container, local?.id ?? ref, name)) return disconnect(daemon, call, container, name);
     refuseConnect(daemon, call, `container ${container.id} is not connected to network ${name}`);
   },
@@ -458,15 +459,13 @@ function containerOf(daemon: Daemon, call: Call): Container | null {
   return null;
 }
 
-const HOST_MODE = 'container cannot be disconnected from host network or connected to host network';
-
 /**
  * `host` and `none` cannot be combined with other networks. `moby: daemon/container_operations.go
  * updateNetworkSettings`
  */
 function modeConflict(container: Container, name: string): Failure | null {
   const others = attachmentsOf(container).map((one) => one.name);
-  if (name === 'host' || others.includes('host')) return { status: 403, message: HOST_MODE };
+  if (name === 'host' || others.includes('host')) return { status: 400, message: CONNECT_TO_HOST };
   if (!others.includes('none') && (name !== 'none' || others.length === 0)) return null;
   return {
     status: 403,

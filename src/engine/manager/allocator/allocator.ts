@@ -257,11 +257,7 @@ export class Allocator implements Subsystem<AllocatorState> {
     const configs: IpamConfig[] = [];
     for (const config of wanted.length > 0 ? wanted : [{ subnet: '', range: '', gateway: '' }]) {
       const subnet = config.subnet ? parseSubnet(config.subnet) : this.nextSubnet(transaction, used);
-      if (!subnet)
-        return blocked(
-          'could not find an available, non-overlapping IPv4 address pool among the defaults to assign to the network',
-          { code: 'no-free-subnet' },
-        );
+      if (!subnet) return blocked('all predefined address pools have been fully subnetted', { code: 'no-free-subnet' });
       if (used.some((other) => overlaps(other, subnet)))
         return blocked('Pool overlaps with other one on this address space', { code: 'subnet-overlaps' });
       used.push(subnet);

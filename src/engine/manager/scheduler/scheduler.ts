@@ -458,8 +458,8 @@ export class Scheduler implements Subsystem<SchedulerState> {
         if (service) this.shutDownStale(transaction, task, cause);
         continue;
       }
-      // SwarmKit drops waiting tasks of older spec versions here, which would leave those that are not dirty waiting
-      // forever.
+      // Simplified: waiting tasks of older spec versions are tried again. SwarmKit drops them here, which leaves those
+      // that are not dirty waiting forever.
       state.unassigned.set(task.id, 0);
       this.unfit(
         transaction,

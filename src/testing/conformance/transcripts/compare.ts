@@ -5,6 +5,7 @@
  */
 import type { Transcript, TranscriptStep } from '../../../protocol/transcript.ts';
 import { helpShape, isHelp } from '../client/help-text.ts';
+import { inDocker28 } from './docker-28.ts';
 
 /** A step whose replay differs. `step` is its index. */
 export interface StepFailure {
@@ -84,7 +85,9 @@ export function compareStep(want: TranscriptStep, got: TranscriptStep | undefine
     return `exit ${got.exit}, expected ${want.exit}; screen: ${JSON.stringify(screen.slice(0, 3))}`;
   if (want.compare === 'none') return null;
   const view = want.compare === 'shape' ? shapeOf : normaliseScreen;
-  const [expected, actual] = [want.screen ?? [], screen].map((lines) => (isHelp(lines) ? helpShape(lines) : lines));
+  const [expected, actual] = [(want.screen ?? []).map(inDocker28), screen].map((lines) =>
+    isHelp(lines) ? helpShape(lines) : lines,
+  );
   return firstDifference(view(expected!, want), view(actual!, want));
 }
 

@@ -108,8 +108,8 @@ export class RestartSupervisor {
     if (condition === 'none') return false;
     const finished = task.status.state === TaskState.complete;
     if (finished && (condition === 'on-failure' || isJob(service))) return false;
-    // A job's new iteration has its own task for each slot. SwarmKit also replaces the old task, which makes one too
-    // many.
+    // Simplified: a task of a job's earlier iteration is not replaced, because the new iteration has its own task for
+    // each slot. SwarmKit replaces it, which makes one too many.
     if (isJob(service) && task.jobIteration !== service.jobIteration) return false;
     if (maxAttempts === 0) return true;
     const history = this.state.history.get(task.serviceId)?.get(slotKey(service, task));
@@ -130,8 +130,8 @@ export class RestartSupervisor {
     const live = slot.filter((task) => task.desiredState <= TaskState.running);
     if (live.length > 0 || slot.length === 0) return live;
     if (service.updateStatus?.state === 'rollback_started') return [];
-    // A slot that is being scaled away does not count. SwarmKit counts it if it must not be restarted, and then removes
-    // another slot instead.
+    // Simplified: a slot that is being scaled away does not count. SwarmKit counts it if it must not be restarted, and
+    // then removes another slot instead.
     if (slot.every((task) => task.desiredState >= TaskState.remove)) return [];
     const newest = slot.reduce((a, b) => (taskTimestamp(a) < taskTimestamp(b) ? b : a));
     return this.shouldRestart(newest, service) ? [] : [newest];

@@ -37,6 +37,8 @@ interface Update {
   readonly dirtySlots: number;
   /** Slots that no worker has taken yet. */
   queue: string[];
+  /** The slots that had a task with the new spec from the start. */
+  readonly begun: ReadonlySet<string>;
   workers: (Work | null)[];
   /** `slots`: handing out; `draining`: the last workers; `monitoring`: one more period; `stopping`: paused or rolled back. */
   phase: 'slots' | 'draining' | 'monitoring' | 'monitored' | 'stopping';
@@ -117,6 +119,7 @@ export class UpdateSupervisor {
       config,
       dirtySlots: dirty.length,
       queue: this.shuffled(dirty, service.spec.annotations.name),
+      begun: new Set(dirty.filter((key) => slots.get(key)!.some((task) => !this.isDirty(transaction, service, task)))),
       workers: new Array<null>(workers).fill(null),
       phase: 'slots',
       updatedTasks: new Map(),
@@ -292,7 +295,16 @@ export class UpdateSupervisor {
     if (slot === undefined) return 'wait';
     // The slot as it is now: a restart may have changed it since the update began.
     const tasks = this.tasksInSlot(transaction, service, slot);
-    if (tasks.length === 0 || !this.isSlotDirty(transaction, service, tasks)) return null;
+    if (tasks.length === 0) return null;
+    if (!this.isSlotDirty(transaction, service, tasks)) {
+      // SwarmKit goes by the slot as it was at the start, so a slot that a drain or restart has renewed still takes its
+      // turn. Stop-first fails to stop the old task and only sleeps the delay; start-first starts one more task.
+      // Simplified: the renewed task stops as soon as that one runs. In SwarmKit both run until the update is over.
+      const startsAnother = update.config.order === 'start-first' && !update.begun.has(slot);
+      return startsAnother
+        ? this.replace(transaction, service, update, slot, tasks)
+        : this.pauseAfter(update, worker, slot);
+    }
     const clean = tasks.filter((task) => !this.isDirty(transaction, service, task));
     const existing =
       clean.find((task) => task.desiredState === TaskState.running) ??
@@ -331,7 +343,8 @@ export class UpdateSupervisor {
     createTask(this.context, transaction, { ...made, desiredState: TaskState.ready }, why, update.cause);
     update.updatedTasks.set(made.id, null);
     const startFirst = update.config.order === 'start-first';
-    // If an interrupted update left several tasks, only one stays until the new task runs. SwarmKit keeps them all.
+    // Simplified: if an interrupted update left several tasks, only one stays until the new task runs. SwarmKit keeps
+    // them all.
     const kept = startFirst ? (tasks.find((task) => task.status.state === TaskState.running) ?? first) : undefined;
     const others = tasks.filter((task) => task !== kept);
     const stopped = this.stopOld(
