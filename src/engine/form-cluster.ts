@@ -36,7 +36,11 @@ export type OnFormed = (share: number) => void;
 export function formCluster(cluster: Cluster, start: Start, onFormed: OnFormed = () => {}): void {
   const [first, ...rest] = start.hosts;
   if (!first || start.managers === 0) return;
-  must(cluster, first.name, 'POST', '/swarm/init', { ListenAddr: '0.0.0.0:2377', AdvertiseAddr: first.address });
+  must(cluster, first.name, 'POST', '/swarm/init', {
+    ListenAddr: '0.0.0.0:2377',
+    AdvertiseAddr: first.address,
+    DefaultAddrPool: [],
+  });
   const swarm = must(cluster, first.name, 'GET', '/swarm') as { JoinTokens: { Manager: string; Worker: string } };
   const { Manager, Worker } = swarm.JoinTokens;
   const joins = rest.slice(0, start.managers - 1 + start.workers).map((host, i): DaemonRequest => {

@@ -128,6 +128,7 @@ export type RuntimeHost = Pick<
   | 'exec'
   | 'execInput'
   | 'filesOf'
+  | 'systemFileOf'
   | 'writeHostFiles'
   | 'update'
   | 'containerInput'

@@ -61,6 +61,8 @@ export interface LocalNetwork {
   /** True if the user specified the subnet, and possibly an IP range within it. */
   readonly configured?: boolean;
   readonly range?: string;
+  /** Addresses that no container gets, by name. */
+  readonly auxiliary?: Readonly<Record<string, string>>;
   readonly internal: boolean;
   readonly attachable: boolean;
   readonly options: Readonly<Record<string, string>>;

@@ -9,13 +9,14 @@ export function addInterface(
   networkName: string,
   address: string,
   subnet: string,
+  mac: string = macOf(address),
 ): Interface {
   const used = new Set(sandbox.interfaces.map(({ device }) => device));
   let number = 0;
   while (used.has(`eth${number}`)) number++;
   const device = `eth${number}`;
   const endpoint = endpointId(network, sandbox.name);
-  const made: Interface = { device, kind, network, networkName, address, subnet, mac: macOf(address), endpoint };
+  const made: Interface = { device, kind, network, networkName, address, subnet, mac, endpoint };
   sandbox.interfaces.push(made);
   return made;
 }

@@ -17,6 +17,8 @@ export interface LocalNetworkInfo {
   readonly configured?: boolean;
   /** The part of the subnet that addresses are allocated from. Empty means the whole subnet. */
   readonly range?: string;
+  /** Addresses that no container gets, by name. */
+  readonly auxiliary?: Readonly<Record<string, string>>;
 }
 
 export const GATEWAY_BRIDGE = 'docker_gwbridge';
@@ -66,6 +68,7 @@ export class LocalBridges {
 
   private takenOn(bridge: string): Set<string> {
     const taken = new Set<string>([this.localNetwork(bridge, bridge)?.gateway ?? '172.18.0.1']);
+    for (const address of Object.values(this.bridgeOf(bridge)?.auxiliary ?? {})) taken.add(address);
     if (bridge === GATEWAY_BRIDGE && this.state.ingressGateway) taken.add(this.state.ingressGateway);
     for (const { interfaces } of this.state.sandboxes.values())
       for (const one of interfaces) if (one.networkName === bridge) taken.add(one.address);

@@ -376,11 +376,19 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
   // ---- interfaces
 
   private makeInterfaces(sandbox: Sandbox, networks: Container['config']['networks']): void {
-    for (const { id, name, address, aliases } of networks) {
+    for (const { id, name, address, aliases, mac } of networks) {
       const overlay = this.overlayOf(id, name);
       if (overlay && address !== '') {
         sandbox.aliases[overlay.id] = aliases;
-        const made = addInterface(sandbox, 'overlay', overlay.id, overlay.name, withoutPrefix(address), overlay.subnet);
+        const made = addInterface(
+          sandbox,
+          'overlay',
+          overlay.id,
+          overlay.name,
+          withoutPrefix(address),
+          overlay.subnet,
+          mac,
+        );
         this.db.putPeer(overlay.id, made.endpoint, {
           endpointIp: `${made.address}/${overlay.subnet.split('/')[1] ?? '24'}`,
           endpointMac: made.mac,
@@ -392,7 +400,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
       if (local?.driver !== 'bridge') continue;
       sandbox.aliases[local.id] = aliases;
       const given = address !== '' ? withoutPrefix(address) : this.bridges.lease(local.name);
-      if (given) addInterface(sandbox, 'bridge', local.id, local.name, given, local.subnet);
+      if (given) addInterface(sandbox, 'bridge', local.id, local.name, given, local.subnet, mac);
     }
     this.bridges.reconcileGateway(sandbox);
   }

@@ -305,7 +305,7 @@ export class ContainerFiles {
     if (!found || found.type === 'tmpfs') return { tree: files, path: full, readOnly: isReadOnly };
     const tree = found.type === 'bind' ? this.mounted.bound(found.source) : this.mounted.volume(found.source);
     const rest = full === found.target ? '' : below(found.target, full)!;
-    return { tree, path: `/${rest}`, readOnly: found.readOnly };
+    return { tree, path: `/${[found.subpath, rest].filter(Boolean).join('/')}`, readOnly: found.readOnly };
   }
 
   private writable(full: string): TreePath | null {

@@ -29,13 +29,23 @@ export interface ContainerConfig {
   init?: boolean;
   stopSignal: string;
   stopGrace: Micros;
+  /** `Config.StopTimeout` and the paths of `Config.Volumes`, if the client gave them. */
+  stopTimeout?: number;
+  volumes?: readonly string[];
   /** Once the container exists, this includes the image's check, and is null if none runs. */
   health: HealthCheck | null;
   mounts: readonly ContainerMount[];
   /** Its task's secrets and configs, set when it starts. */
   files?: readonly MountedFile[];
   /** Network IDs or names, with the addresses that the swarm allocated. */
-  networks: readonly { id: string; name: string; address: string; aliases: readonly string[] }[];
+  networks: readonly {
+    id: string;
+    name: string;
+    address: string;
+    aliases: readonly string[];
+    mac?: string;
+    driverOptions?: Readonly<Record<string, string>>;
+  }[];
   /** `HostConfig.NetworkMode`, regardless of its current networks. For tasks, only a predefined network. */
   mode?: string;
   /** True after it left its last network. An empty `networks` then means none, not the default bridge. */
@@ -86,6 +96,8 @@ export interface ContainerMount {
   options?: Readonly<Record<string, string>>;
   /** An empty volume is not populated from the image. */
   noCopy?: boolean;
+  /** The directory within the volume that is mounted, instead of its root. */
+  subpath?: string;
   /** A missing host path is created (`-v`) instead of rejected (`--mount`). */
   makesSource?: boolean;
 }
@@ -93,11 +105,12 @@ export interface ContainerMount {
 /** Reads a mount's `VolumeOptions`. */
 export function volumeOptionsOf(
   given: api.Mount['VolumeOptions'],
-): Pick<ContainerMount, 'labels' | 'options' | 'noCopy'> {
+): Pick<ContainerMount, 'labels' | 'options' | 'noCopy' | 'subpath'> {
   return {
     ...(given?.Labels && { labels: given.Labels }),
     ...(given?.DriverConfig?.Options && { options: given.DriverConfig.Options }),
     ...(given?.NoCopy && { noCopy: true }),
+    ...(given?.Subpath && { subpath: given.Subpath.replace(/^\.\/|\/+$/g, ''), noCopy: true }),
   };
 }
 

@@ -35,6 +35,7 @@ import { Processes } from './processes.ts';
 import { commandFor, programFor, programNamed } from './programs/catalogue.ts';
 import { definesFailures, FAILURES } from './programs/defined-failures.ts';
 import { withDefinedBehaviour } from './programs/defined-program.ts';
+import { systemFile } from './programs/file-commands.ts';
 import { filesOfImage } from './programs/image-files.ts';
 import type { ProcessMessage } from './programs/program.ts';
 import { fatalSignalNumber, signalName } from './programs/signals.ts';
@@ -42,6 +43,7 @@ import { initialRegistry } from './registry.ts';
 import { done, failed, type RuntimeHost, type RuntimeResult } from './runtime-host.ts';
 import { validateUser } from './users.ts';
 import { validateCreate, validateStart } from './validate-config.ts';
+import { validateSubpaths } from './validate-mounts.ts';
 import { ANONYMOUS_VOLUME, VolumeStore } from './volumes.ts';
 
 const ANONYMOUS_NAME = /^[0-9a-f]{64}$/;
@@ -265,7 +267,8 @@ export class Runtime {
       return this.host.operationDone(token, failed('conflict', STOPPED));
     const image = this.images.find(container.config.image);
     if (!image) return this.host.operationDone(token, failed('not-found', `No such image: ${container.config.image}`));
-    const problem = validateStart(container.config, image);
+    const problem =
+      validateSubpaths(container.config.mounts, this.state.volumes) ?? validateStart(container.config, image);
     if (problem !== null) return this.failToRun(container, problem, 128, token);
     const usual = programFor(image, container.config.entrypoint, container.config.command);
     const { program, argv, missing } = withDefinedBehaviour(usual, container.config, image, programNamed);
@@ -684,6 +687,13 @@ export class Runtime {
     );
   }
 
+  /** Returns `/etc/hosts`, `/etc/hostname` or `/etc/resolv.conf`, which are empty until the first start. Null for other paths. */
+  systemFileOf(container: Container, path: string): string | null {
+    const { config, startedAt } = container;
+    const text = systemFile({ config, hostname: config.hostname, network: this.host.network.info(container) }, path);
+    return text !== null && startedAt === null ? '' : text;
+  }
+
   /** Clears tmpfs mounts when the container stops. */
   private clearTmpfs({ config, files }: Container): void {
     for (const { type, target } of config.mounts)
@@ -702,7 +712,8 @@ export class Runtime {
       .sort((a, b) => b.target.length - a.target.length);
     if (!mount) return (container.layer[path] ??= {});
     const { content } = this.volumes.get(mount.source);
-    return (content[path.slice(mount.target.length) || '/'] ??= {}) as Record<string, unknown>;
+    return (content[(mount.subpath ? `/${mount.subpath}` : '') + path.slice(mount.target.length) || '/'] ??=
+      {}) as Record<string, unknown>;
   }
 
   private event(container: Container, action: string, more: Readonly<Record<string, string>> = {}): void {

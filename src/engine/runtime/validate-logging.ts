@@ -5,6 +5,18 @@
  */
 import { type ContainerConfig, logConfigOf } from './container.ts';
 
+export const LOG_DRIVERS: readonly string[] = [
+  'awslogs',
+  'fluentd',
+  'gcplogs',
+  'gelf',
+  'journald',
+  'json-file',
+  'local',
+  'splunk',
+  'syslog',
+];
+
 /** The options of the drivers that write files. */
 const FILE_OPTION = /^(max-(file|size|buffer-size)|compress|(labels|env)(-regex)?|tag|mode|cache-.+)$/;
 /** `go-units: size.go` */
@@ -16,6 +28,7 @@ export function validateLogOptions(config: ContainerConfig): string | null {
   const { mode } = options;
   if (driver === 'none') return null;
   if (mode && mode !== 'blocking' && mode !== 'non-blocking') return `logger: logging mode not supported: ${mode}`;
+  if (!LOG_DRIVERS.includes(driver)) return `error looking up logging plugin ${driver}: plugin "${driver}" not found`;
   if (driver === 'gelf' && !options['gelf-address']) return 'gelf-address is a required parameter';
   if (driver === 'awslogs' && !options['awslogs-group']) return "must specify a value for log opt 'awslogs-group'";
   const unknown = Object.keys(options).find((name) => !FILE_OPTION.test(name));

@@ -6,7 +6,7 @@
  * ...). That covers system paths, a scenario's own services and clients outside the simulation.
  */
 import type { HostFilesView } from '../../protocol/host-files.ts';
-import type { ContainerMount } from './container.ts';
+import type { ContainerMount, Volume } from './container.ts';
 
 const NAME = /^[a-zA-Z0-9][a-zA-Z0-9_.-]+$/;
 const ABSENT = /no[/_-]?such|does[/_-]?not[/_-]?exist|nonexist|missing|not[/_-]?found|nowhere/i;
@@ -46,7 +46,7 @@ function isMissing(source: string, sources: BindSources): boolean {
 /** Returns an error for the first invalid mount, or null. */
 export function validateMounts(mounts: readonly ContainerMount[], sources: BindSources): string | null {
   const targets = new Set<string>();
-  for (const { type, source, target, readOnly, options, makesSource } of mounts) {
+  for (const { type, source, target, readOnly, options, makesSource, subpath } of mounts) {
     const invalid = (why: string): string => `invalid mount config for type "${type}": ${why}`;
     if (target === '/') return invalid("invalid specification: destination can't be '/'");
     if (!target.startsWith('/')) return invalid(`invalid mount path: '${target}' mount path must be absolute`);
@@ -55,6 +55,9 @@ export function validateMounts(mounts: readonly ContainerMount[], sources: BindS
     if (type === 'npipe') return invalid('mount type unknown');
     if (type === 'volume' && source === '' && readOnly)
       return invalid('must not set ReadOnly mode when using anonymous volumes');
+    if (subpath && source === '') return invalid('must not set Subpath when using anonymous volumes');
+    if (subpath && /^\/|(^|\/)\.\.(\/|$)/.test(subpath))
+      return invalid('subpath must be a relative path within the volume');
     const place = target.replace(/\/+$/, '');
     if (targets.has(place)) return `Duplicate mount point: ${target}`;
     targets.add(place);
@@ -75,6 +78,20 @@ export function validateTaskMounts(mounts: readonly ContainerMount[]): string | 
     if (type === 'bind' && !isPath) return `invalid bind mount source, must be an absolute path: ${source}`;
     if (type === 'volume' && isPath) return `invalid volume mount source, must not be an absolute path: ${source}`;
     if (type === 'tmpfs' && source !== '') return 'invalid tmpfs source, source must be empty';
+  }
+  return null;
+}
+
+/** A mount's subpath must exist in its volume when the container starts. `moby: internal/safepath` */
+export function validateSubpaths(
+  mounts: readonly ContainerMount[],
+  volumes: ReadonlyMap<string, Volume>,
+): string | null {
+  for (const { source, subpath } of mounts) {
+    if (!subpath || Object.keys(volumes.get(source)?.files ?? {}).some((path) => `${path}/`.startsWith(`/${subpath}/`)))
+      continue;
+    const path = `/var/lib/docker/volumes/${source}/_data/${subpath}`;
+    return `cannot access path ${path}: lstat ${path}: no such file or directory`;
   }
   return null;
 }

@@ -130,6 +130,7 @@ export const containerType: GoType = struct('container.InspectResponse', {
       PublishAllPorts: goBool,
       ReadonlyRootfs: goBool,
       SecurityOpt: strings,
+      Tmpfs: omit(stringMap),
       UTSMode: goString,
       UsernsMode: goString,
       ShmSize: goInt64,
@@ -158,6 +159,7 @@ export const containerType: GoType = struct('container.InspectResponse', {
       Init: omit(goInterface),
     }),
   ),
+  GraphDriver: struct('storage.DriverData', { Data: stringMap, Name: goString }),
   Mounts: listOf(mountPoint),
   Config: pointerTo(
     struct('container.Config', {
@@ -181,6 +183,7 @@ export const containerType: GoType = struct('container.InspectResponse', {
       OnBuild: strings,
       Labels: stringMap,
       StopSignal: omit(goString),
+      StopTimeout: omit(pointerTo(goInt)),
     }),
   ),
   NetworkSettings: pointerTo(

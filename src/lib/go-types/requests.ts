@@ -105,7 +105,7 @@ const words: GoType = {
   },
 };
 
-const portSet = mapOf(struct('struct {}', {}));
+const stringSet = mapOf(struct('struct {}', {}));
 
 const any: GoType = { kind: 'interface' };
 
@@ -128,7 +128,10 @@ const resources = struct('container.Resources', {
   DeviceRequests: listOf(any),
   Devices: listOf(any),
   KernelMemory: goInt64,
+  CPUQuota: keyed('CpuQuota', goInt64),
+  MemoryReservation: goInt64,
   MemorySwap: goInt64,
+  OomKillDisable: optional(goBool),
   PidsLimit: optional(goInt64),
   Ulimits: listOf(any),
 });
@@ -155,7 +158,7 @@ export const containerCreateRequest = struct('container.CreateRequest', {
       AttachStdin: goBool,
       AttachStdout: goBool,
       AttachStderr: goBool,
-      ExposedPorts: portSet,
+      ExposedPorts: stringSet,
       Tty: goBool,
       OpenStdin: goBool,
       StdinOnce: goBool,
@@ -163,6 +166,8 @@ export const containerCreateRequest = struct('container.CreateRequest', {
       Cmd: words,
       Healthcheck: optional(healthConfig),
       Image: goString,
+      Volumes: stringSet,
+      MacAddress: goString,
       WorkingDir: goString,
       Entrypoint: words,
       Labels: stringMap,
@@ -196,6 +201,14 @@ export const containerCreateRequest = struct('container.CreateRequest', {
       Sysctls: stringMap,
       VolumesFrom: strings,
       Tmpfs: stringMap,
+      UTSMode: stringType('container.UTSMode'),
+      DNS: keyed('Dns', strings),
+      DNSOptions: keyed('DnsOptions', strings),
+      DNSSearch: keyed('DnsSearch', strings),
+      OomScoreAdj: goInt,
+      Privileged: goBool,
+      ShmSize: goInt64,
+      VolumeDriver: goString,
     }),
   ),
   NetworkingConfig: optional(

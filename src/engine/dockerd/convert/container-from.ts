@@ -8,6 +8,7 @@ import { seconds } from '../../kernel/time.ts';
 import { parseImageReference } from '../../manager/controlapi/image-reference.ts';
 import { type ContainerConfig, type ContainerMount, volumeOptionsOf } from '../../runtime/container.ts';
 import { type Conversion, converted, invalid } from './conversion.ts';
+import { endpointFrom, type GivenEndpoint } from './endpoint.ts';
 import { fromNanos } from './time.ts';
 
 type Words = string | readonly string[] | null;
@@ -26,21 +27,19 @@ export interface GivenContainer {
   Labels: Record<string, string> | null;
   WorkingDir: string;
   StopSignal: string;
-  StopTimeout: number;
+  StopTimeout: number | null;
+  Volumes: Record<string, object> | null;
+  /** Older clients give the first network's MAC address here. */
+  MacAddress: string;
   Healthcheck: api.HealthConfig | null;
   NetworkingConfig: {
-    EndpointsConfig?: Record<
-      string,
-      {
-        Aliases?: readonly string[] | null;
-        IPAMConfig?: { IPv4Address?: string } | null;
-        MacAddress?: string;
-      } | null
-    > | null;
+    EndpointsConfig?: Record<string, GivenEndpoint | null> | null;
   } | null;
   HostConfig: {
     Binds?: readonly string[] | null;
     Mounts?: readonly api.Mount[] | null;
+    Tmpfs?: Record<string, string> | null;
+    VolumesFrom?: readonly string[] | null;
     NetworkMode?: string;
     PortBindings?: Record<string, readonly { HostIp?: string; HostPort?: string }[] | null> | null;
     RestartPolicy?: { Name?: string; MaximumRetryCount?: number };
@@ -54,7 +53,7 @@ export interface GivenContainer {
   HostFiles: HostFiles;
 }
 
-/** Fields that inspect reports unchanged. */
+/** Fields that inspect reports unchanged. For a zero value it reports the default. */
 const CARRIED = [
   ...['Binds', 'Mounts', 'CapAdd', 'CapDrop', 'Dns', 'DnsOptions', 'DnsSearch', 'ExtraHosts', 'GroupAdd', 'Init'],
   ...[
@@ -69,7 +68,7 @@ const CARRIED = [
     'IpcMode',
   ],
   ...['UTSMode', 'UsernsMode', 'CpuShares', 'CpuPeriod', 'CpuQuota', 'CpusetCpus', 'MemoryReservation', 'MemorySwap'],
-  ...['OomKillDisable', 'OomScoreAdj', 'LogConfig', 'VolumeDriver', 'PublishAllPorts'],
+  ...['OomKillDisable', 'OomScoreAdj', 'LogConfig', 'VolumeDriver', 'PublishAllPorts', 'Tmpfs', 'VolumesFrom'],
 ];
 
 export const RESTARTS = ['no', 'always', 'on-failure', 'unless-stopped'] as const;
@@ -89,6 +88,7 @@ export function containerConfigFrom(given: Partial<GivenContainer>, name: string
   if (tooShort) return invalid(`${tooShort} in Healthcheck cannot be less than 1ms`);
   const network = host.NetworkMode ?? 'default';
   const exposed = Object.keys(given.ExposedPorts ?? {});
+  const volumes = Object.keys(given.Volumes ?? {});
   return converted({
     name,
     image,
@@ -105,9 +105,15 @@ export function containerConfigFrom(given: Partial<GivenContainer>, name: string
     ...(host.Init && { init: true }),
     stopSignal: given.StopSignal ?? '',
     stopGrace: seconds(given.StopTimeout ?? 10),
+    ...(typeof given.StopTimeout === 'number' && { stopTimeout: given.StopTimeout }),
+    ...(volumes.length > 0 && { volumes }),
     health: healthFrom(given.Healthcheck),
-    mounts: [...(host.Binds ?? []).map(bindFrom), ...(host.Mounts ?? []).map(mountFrom)],
-    networks: networksFrom(network, given.NetworkingConfig),
+    mounts: [
+      ...(host.Binds ?? []).map(bindFrom),
+      ...(host.Mounts ?? []).map(mountFrom),
+      ...Object.entries(host.Tmpfs ?? {}).map(tmpfsFrom),
+    ],
+    networks: networksFrom(network, given.NetworkingConfig, given.MacAddress),
     mode: network === 'default' || network === '' ? 'bridge' : network,
     ports: Object.entries(host.PortBindings ?? {}).flatMap(([port, bindings]) => portsFrom(port, bindings ?? [])),
     ...(exposed.length > 0 && { exposed }),
@@ -116,7 +122,7 @@ export function containerConfigFrom(given: Partial<GivenContainer>, name: string
     restartTries: host.RestartPolicy?.MaximumRetryCount ?? 0,
     memoryBytes: host.Memory ?? 0,
     nanoCpus: host.NanoCpus ?? 0,
-    carried: Object.fromEntries(Object.entries(host).filter(([key]) => CARRIED.includes(key))),
+    carried: Object.fromEntries(Object.entries(host).filter(([key, value]) => value && CARRIED.includes(key))),
   });
 }
 
@@ -124,16 +130,19 @@ export function containerConfigFrom(given: Partial<GivenContainer>, name: string
 function networksFrom(
   mode: string,
   given: GivenContainer['NetworkingConfig'] | undefined,
+  mac: string | undefined,
 ): ContainerConfig['networks'] {
-  const endpoints = given?.EndpointsConfig ?? {};
+  const endpoints = { ...given?.EndpointsConfig };
+  if (mac) endpoints[mode || 'default'] = { ...endpoints[mode || 'default'], MacAddress: mac };
   const names = new Set([...(DEFAULTS.includes(mode) ? [] : [mode]), ...Object.keys(endpoints)]);
   const isNews = (name: string): boolean =>
-    !DEFAULTS.includes(name) || names.size > 1 || Boolean(endpoints[name]?.IPAMConfig?.IPv4Address);
+    !DEFAULTS.includes(name) ||
+    names.size > 1 ||
+    Boolean(endpoints[name]?.IPAMConfig?.IPv4Address || endpoints[name]?.MacAddress);
   return [...names].filter(isNews).map((name) => ({
     id: name === 'default' ? 'bridge' : name,
     name: name === 'default' ? 'bridge' : name,
-    address: endpoints[name]?.IPAMConfig?.IPv4Address ?? '',
-    aliases: [...(endpoints[name]?.Aliases ?? [])],
+    ...endpointFrom(endpoints[name]),
   }));
 }
 
@@ -171,6 +180,10 @@ function bindFrom(text: string): ContainerMount {
   return source.startsWith('/')
     ? { ...mount, type: 'bind', makesSource: true }
     : { ...mount, type: 'volume', noCopy: modes.includes('nocopy') };
+}
+
+function tmpfsFrom([target, options]: [string, string]): ContainerMount {
+  return { type: 'tmpfs', source: '', target, readOnly: options.split(',').includes('ro') };
 }
 
 function mountFrom(mount: api.Mount): ContainerMount {

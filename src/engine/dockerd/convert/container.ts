@@ -2,6 +2,7 @@
 import type * as api from '../../../protocol/engine-api.ts';
 import { parseCidr } from '../../manager/controlapi/cidr.ts';
 import type { Container, ContainerConfig, Image } from '../../runtime/container.ts';
+import { DEFAULT_PATH } from '../../runtime/programs/copied-command.ts';
 import type { Daemon } from '../daemon.ts';
 import { filled, list, sortedMap, struct } from '../go-json.ts';
 import { humanDuration } from '../human-duration.ts';
@@ -127,7 +128,7 @@ function endpoints(container: Container, daemon: Daemon): Record<string, api.End
 
 function endpointSettings(
   container: Container,
-  { id, name, address, aliases }: ContainerConfig['networks'][number],
+  { id, name, address, aliases, mac, driverOptions }: ContainerConfig['networks'][number],
   daemon: Daemon,
 ): api.EndpointSettings {
   const { config, swarmEndpoints = {} } = container;
@@ -141,8 +142,8 @@ function endpointSettings(
     IPAMConfig: given === '' ? null : { IPv4Address: given.split('/')[0]! },
     Links: null,
     Aliases: aliases.length > 0 ? list(aliases) : null,
-    MacAddress: cidr ? macAddress(address) : '',
-    DriverOpts: null,
+    MacAddress: mac ?? (cidr ? macAddress(address) : ''),
+    DriverOpts: driverOptions ? sortedMap(driverOptions) : null,
     GwPriority: 0,
     NetworkID: local?.id ?? id,
     EndpointID: isUp ? derivedHex(`endpoint ${id} ${config.name}`) : '',
@@ -172,7 +173,9 @@ function defaultBridge(container: Container, daemon: Daemon): object {
 }
 
 function mounts({ config }: Container): api.MountPoint[] {
-  return config.mounts.map(({ type, source, target, readOnly }) =>
+  // `--tmpfs` shows only in `HostConfig`.
+  const listed = config.mounts.filter(({ target }) => !Object.hasOwn(config.carried?.Tmpfs ?? {}, target));
+  return listed.map(({ type, source, target, readOnly }) =>
     struct({
       Type: type as api.MountType,
       Name: type === 'volume' ? source : undefined,
@@ -212,6 +215,7 @@ export function containerInspect(container: Container, daemon: Daemon): api.Cont
     AppArmorProfile: 'docker-default',
     ExecIDs: null,
     HostConfig: hostConfig(container),
+    GraphDriver: graphDriver(container),
     Mounts: mounts(container),
     Config: configJson(container, image),
     NetworkSettings: {
@@ -230,10 +234,25 @@ export function containerInspect(container: Container, daemon: Daemon): api.Cont
   } as api.ContainerInspect;
 }
 
+/** Simplified: an image has one layer. */
+function graphDriver({ id, imageId }: Container): object {
+  const [own, image] = [id, imageId].map((of) => `/var/lib/docker/overlay2/${derivedHex(`layer ${of}`)}`);
+  return {
+    Data: {
+      ID: id,
+      LowerDir: `${own}-init/diff:${image}/diff`,
+      MergedDir: `${own}/merged`,
+      UpperDir: `${own}/diff`,
+      WorkDir: `${own}/work`,
+    },
+    Name: 'overlay2',
+  };
+}
+
 /** A task's container has no restart policy, because the swarm replaces it instead. */
 function hostConfig(container: Container): Record<string, unknown> {
   const { config, taskId } = container;
-  const { LogConfig, ...carried } = config.carried ?? {};
+  const { LogConfig, Tmpfs, ...carried } = config.carried ?? {};
   const log = LogConfig as { Type?: string; Config?: object | null } | undefined;
   return {
     Binds: null,
@@ -247,6 +266,7 @@ function hostConfig(container: Container): Record<string, unknown> {
     AutoRemove: config.autoRemove,
     ...UNSET_HOST_CONFIG,
     ...carried,
+    ...struct({ Tmpfs: filled(Tmpfs) }),
     LogConfig: { Type: log?.Type || 'json-file', Config: log?.Config ?? {} },
     Memory: config.memoryBytes,
     NanoCpus: config.nanoCpus,
@@ -330,6 +350,7 @@ function stateJson(container: Container, daemon: Daemon): api.ContainerInspect['
 function configJson({ config }: Container, image: Image | undefined): api.ContainerInspect['Config'] {
   const command = config.command.length > 0 ? config.command : (image?.command ?? []);
   const entrypoint = config.entrypoint.length > 0 ? config.entrypoint : (image?.entrypoint ?? []);
+  const volumes = [...(config.volumes ?? []), ...(image?.volumes ?? [])];
   return struct({
     Hostname: config.hostname,
     Domainname: '',
@@ -341,7 +362,7 @@ function configJson({ config }: Container, image: Image | undefined): api.Contai
     Tty: config.tty,
     OpenStdin: config.openStdin,
     StdinOnce: false,
-    Env: list(config.env),
+    Env: mergedEnv(config.env, image),
     Cmd: command.length > 0 ? list(command) : null,
     Healthcheck: config.health
       ? struct({
@@ -354,13 +375,24 @@ function configJson({ config }: Container, image: Image | undefined): api.Contai
         })
       : undefined,
     Image: config.image,
-    Volumes: null,
+    Volumes: volumes.length > 0 ? Object.fromEntries(volumes.sort().map((path) => [path, {}])) : null,
     WorkingDir: config.workingDir,
     Entrypoint: entrypoint.length > 0 ? list(entrypoint) : null,
     OnBuild: null,
     Labels: sortedMap(config.labels),
     StopSignal: filled(config.stopSignal),
+    StopTimeout: config.stopTimeout,
   }) as api.ContainerInspect['Config'];
+}
+
+/** Lists the container's own variables, then those of its image that it does not set. `moby: daemon/commit.go merge` */
+function mergedEnv(env: readonly string[], image: Image | undefined): string[] {
+  const ofImage = image?.env ?? [];
+  const nameOf = (entry: string): string => entry.split('=')[0]!;
+  const own = env.filter((entry, index) => entry !== ofImage[index]);
+  const inherited = new Map([`PATH=${DEFAULT_PATH}`, ...ofImage].map((entry) => [nameOf(entry), entry]));
+  for (const entry of own) inherited.delete(nameOf(entry));
+  return [...own, ...inherited.values()];
 }
 
 /** Returns the published ports. Given an image, also returns its exposed ports, unbound. */

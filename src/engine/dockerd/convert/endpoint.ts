@@ -1,7 +1,26 @@
-/** A container's network endpoints. IDs and MAC addresses are derived, so they need no state. */
+/** A container's network endpoints. IDs and default MAC addresses are derived, so they need no state. */
 import { parseAddress } from '../../manager/controlapi/cidr.ts';
 import type { Container } from '../../runtime/container.ts';
 import { hash64 } from '../../runtime/registry.ts';
+
+/** The settings that a client may choose for an endpoint. */
+export interface GivenEndpoint {
+  Aliases?: readonly string[] | null;
+  IPAMConfig?: { IPv4Address?: string } | null;
+  MacAddress?: string;
+  DriverOpts?: Readonly<Record<string, string>> | null;
+}
+
+export function endpointFrom(
+  given: GivenEndpoint | null | undefined,
+): Omit<Container['config']['networks'][number], 'id' | 'name'> {
+  return {
+    address: given?.IPAMConfig?.IPv4Address ?? '',
+    aliases: [...(given?.Aliases ?? [])],
+    ...(given?.MacAddress && { mac: given.MacAddress.toLowerCase() }),
+    ...(given?.DriverOpts && { driverOptions: { ...given.DriverOpts } }),
+  };
+}
 
 /** Returns a container's networks and its addresses on them. A container without networks is on the default bridge. */
 export function attachmentsOf(container: Container): Container['config']['networks'] {
@@ -15,7 +34,12 @@ export function attachmentsOf(container: Container): Container['config']['networ
   });
 }
 
-const DEFAULT_BRIDGE = { id: 'bridge', name: 'bridge', address: '', aliases: [] };
+const DEFAULT_BRIDGE: Container['config']['networks'][number] = {
+  id: 'bridge',
+  name: 'bridge',
+  address: '',
+  aliases: [],
+};
 
 /** Docker derives a MAC address from the IPv4 address. `moby: daemon/libnetwork/netutils GenerateMACFromIP` */
 export function macAddress(address: string): string {

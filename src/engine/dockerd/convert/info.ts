@@ -1,6 +1,7 @@
 /** `/info`. `moby: daemon/info.go`, `api/types/system/info.go` */
 import type * as api from '../../../protocol/engine-api.ts';
 import type { ControlInfo } from '../../manager/controlapi/control-request.ts';
+import { LOG_DRIVERS } from '../../runtime/validate-logging.ts';
 import type { Daemon } from '../daemon.ts';
 import { filled, struct } from '../go-json.ts';
 import type { DockerdHost } from '../host.ts';
@@ -58,7 +59,7 @@ export function infoJson({ host, state }: Daemon, swarm: api.SwarmInfo): api.Inf
       Volume: ['local'],
       Network: ['bridge', 'host', 'ipvlan', 'macvlan', 'null', 'overlay'],
       Authorization: null,
-      Log: ['awslogs', 'fluentd', 'gcplogs', 'gelf', 'journald', 'json-file', 'local', 'splunk', 'syslog'],
+      Log: [...LOG_DRIVERS],
     },
     MemoryLimit: true,
     SwapLimit: true,

@@ -6,7 +6,7 @@ import type * as api from '../../../protocol/engine-api.ts';
 import type { NetworkServiceInfo } from '../../network/network-inspect.ts';
 import type { Network } from '../../store/objects.ts';
 import type { Daemon } from '../daemon.ts';
-import { sortedMap, struct } from '../go-json.ts';
+import { filled, sortedMap, struct } from '../go-json.ts';
 import type { LocalNetwork } from '../state.ts';
 import { attachmentsOf, derivedHex, macAddress } from './endpoint.ts';
 import { networkJson } from './network.ts';
@@ -61,7 +61,16 @@ export function localNetworkJson(network: LocalNetwork, daemon: Daemon): api.Net
     IPAM: {
       Driver: 'default',
       Options: network.predefined || network.name === 'docker_gwbridge' ? null : {},
-      Config: subnet ? [struct({ Subnet: subnet, IPRange: network.range || undefined, Gateway: gateway })] : null,
+      Config: subnet
+        ? [
+            struct({
+              Subnet: subnet,
+              IPRange: network.range || undefined,
+              Gateway: gateway,
+              AuxiliaryAddresses: filled(sortedMap(network.auxiliary ?? {})),
+            }),
+          ]
+        : null,
     },
     Internal: network.internal,
     Attachable: network.attachable,
@@ -91,16 +100,17 @@ function containersOn(id: string, name: string, daemon: Daemon): Record<string, 
   for (const container of daemon.host.runtime.state.containers.values()) {
     if (container.state !== 'running' && container.state !== 'paused') continue;
     const attachment = attachmentsOf(container).find((one) => one.id === id || one.name === name);
-    if (attachment) attached[container.id] = endpointJson(id, container.config.name, attachment.address);
+    if (attachment)
+      attached[container.id] = endpointJson(id, container.config.name, attachment.address, attachment.mac);
   }
   return sortedMap(attached);
 }
 
-function endpointJson(network: string, name: string, address: string): api.NetworkContainer {
+function endpointJson(network: string, name: string, address: string, mac = macAddress(address)): api.NetworkContainer {
   return {
     Name: name,
     EndpointID: derivedHex(`endpoint ${network} ${name}`),
-    MacAddress: macAddress(address),
+    MacAddress: mac,
     IPv4Address: address,
     IPv6Address: '',
   };

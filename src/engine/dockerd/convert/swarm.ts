@@ -8,10 +8,11 @@ import { DEFAULT_CLUSTER_SPEC } from '../../manager/controlapi/defaults.ts';
 import type { Cluster, ClusterSpec, TlsInfo } from '../../store/objects.ts';
 import { filled, list, sortedMap, struct } from '../go-json.ts';
 import { annotationsJson, head } from './meta.ts';
-import { type EpochMs, fromNanos, nanos } from './time.ts';
+import { type EpochMs, nanos, wholeMicros } from './time.ts';
 
 /** The default address pool, which `docker info` does not show. */
-const BUILT_IN_POOL = '10.0.0.0/8';
+/** Shown if `swarm init` has no pool field. The client's empty list stays empty. `swarmkit: cluster.go redactClusters` */
+export const BUILT_IN_POOL = '10.0.0.0/8';
 
 export function swarmJson(cluster: Cluster, epochMs: EpochMs): api.Swarm {
   const { worker, manager } = cluster.joinTokens;
@@ -21,13 +22,12 @@ export function swarmJson(cluster: Cluster, epochMs: EpochMs): api.Swarm {
 /** The cluster without its tokens, as part of `/info`. */
 export function clusterInfoJson(cluster: Cluster, epochMs: EpochMs): api.ClusterInfo {
   const pool = cluster.defaultAddressPool;
-  const isBuiltIn = pool.length === 0 || (pool.length === 1 && pool[0] === BUILT_IN_POOL);
   return {
     ...head(cluster, epochMs),
     Spec: swarmSpecJson(cluster.spec),
     TLSInfo: tlsInfoJson({ trustRoot: cluster.rootCa.certificate, issuer: issuerOf(cluster) }),
     RootRotationInProgress: cluster.rootRotation !== null,
-    DefaultAddrPool: isBuiltIn ? null : list(pool),
+    DefaultAddrPool: pool.length === 0 ? null : list(pool),
     SubnetSize: cluster.subnetSize,
     DataPathPort: cluster.dataPathPort,
   };
@@ -108,8 +108,10 @@ export function mergeSwarmSpec(given: Partial<api.SwarmSpec>, base: ClusterSpec 
       heartbeatTick: raft?.HeartbeatTick || base.raft.heartbeatTick,
       electionTick: raft?.ElectionTick || base.raft.electionTick,
     },
-    dispatcherHeartbeat: dispatcher?.HeartbeatPeriod ? fromNanos(dispatcher.HeartbeatPeriod) : base.dispatcherHeartbeat,
-    certExpiry: ca?.NodeCertExpiry ? fromNanos(ca.NodeCertExpiry) : base.certExpiry,
+    dispatcherHeartbeat: dispatcher?.HeartbeatPeriod
+      ? wholeMicros(dispatcher.HeartbeatPeriod)
+      : base.dispatcherHeartbeat,
+    certExpiry: ca?.NodeCertExpiry ? wholeMicros(ca.NodeCertExpiry) : base.certExpiry,
     forceRotate: ca?.ForceRotate ?? base.forceRotate,
     signingCaCert: ca?.SigningCACert ?? '',
     signingCaKey: ca?.SigningCAKey ?? '',

@@ -27,14 +27,19 @@ export function rfc3339(epochMs: EpochMs, at: Micros): string {
 
 /** Converts a duration to nanoseconds. */
 export function nanos(span: Micros): number {
-  return span * 1000;
+  return Math.round(span * 1000);
+}
+
+/** Converts nanoseconds to a duration, which may be fractional. Timers round it. */
+export function fromNanos(span: number): Micros {
+  return span / 1000;
 }
 
 /**
- * Converts nanoseconds to a duration. A non-zero value never rounds to 0, because limits and signs are checked later.
- * Simplified: durations are stored in whole microseconds.
+ * Converts a duration that dates are computed from. A non-zero value never rounds to 0, because limits and signs are
+ * checked later. Simplified: dates are whole microseconds.
  */
-export function fromNanos(span: number): Micros {
+export function wholeMicros(span: number): Micros {
   return Math.trunc(span / 1000) || Math.sign(span);
 }
 

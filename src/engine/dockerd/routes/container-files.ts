@@ -50,7 +50,10 @@ export const getArchive: Route = {
     const found = findFiles(daemon, call);
     if (!found) return;
     const { files, path, container } = found;
-    const node = files.stat(path);
+    const stored = files.stat(path);
+    const text =
+      typeof stored?.text === 'string' ? null : daemon.host.runtime.systemFileOf(container, files.resolve(path));
+    const node = text === null ? stored : { text, mode: 0o644, writtenAt: container.createdAt };
     if (!node)
       return daemon.refuse(call, {
         status: 404,
@@ -67,7 +70,8 @@ export const getArchive: Route = {
     };
     const headers = { [PATH_STAT_HEADER]: encodeBase64(utf8Bytes(JSON.stringify(stat))) };
     if (call.request.method === 'HEAD') return daemon.reply(call, null, 200, headers);
-    const entries = entriesOf(files, files.resolve(path), name);
+    const entries =
+      text === null ? entriesOf(files, files.resolve(path), name) : [{ path: name, text, mode: node.mode }];
     daemon.event({
       type: 'container',
       action: 'archive-path',

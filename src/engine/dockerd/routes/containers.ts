@@ -15,6 +15,7 @@ import type { Daemon } from '../daemon.ts';
 import { type Failure, runtimeFailure } from '../errors.ts';
 import { containerAttributes, pruneEvent } from '../event-log.ts';
 import { isTrue } from '../filters.ts';
+import { withImpliedMounts } from '../implied-mounts.ts';
 import { pruneFilter } from '../prune-filters.ts';
 import { randomName } from '../random-name.ts';
 import type { Route } from '../route.ts';
@@ -66,7 +67,9 @@ export const createContainer: Route = {
         status: 400,
         message: `Invalid container name (${wanted}), only [a-zA-Z0-9][a-zA-Z0-9_.-] are allowed`,
       });
-    call.partial = withAllPorts(config.value, daemon.body<GivenContainer>(call), image.exposed);
+    const mounted = withImpliedMounts(config.value, daemon);
+    if (!mounted.ok) return daemon.refuse(call, { status: 400, message: mounted.message });
+    call.partial = withAllPorts(mounted.value, daemon.body<GivenContainer>(call), image.exposed);
     daemon.later(call, 'create', daemon.host.runtime.createTime());
   },
   stages: {
@@ -81,16 +84,11 @@ export const createContainer: Route = {
 };
 
 /** `moby: daemon/daemon_unix.go verifyPlatformContainerSettings` */
-function warningsOf({ HostConfig: host = {}, NetworkingConfig: networking = {} }: Partial<GivenContainer>): string[] {
+function warningsOf({ HostConfig: host = {} }: Partial<GivenContainer>): string[] {
   const discarded = Object.entries(NOT_MODELLED)
     .filter(([field]) => isGiven((host as Record<string, unknown>)[field]))
     .map(([, what]) => `${what} not modelled here. Discarded.`);
-  const chosen = Object.values(networking?.EndpointsConfig ?? {}).some((endpoint) => isGiven(endpoint?.MacAddress));
-  return [
-    ...portWarnings(host),
-    ...discarded,
-    ...(chosen ? ['Choosing a MAC address is not modelled here. Discarded.'] : []),
-  ];
+  return [...portWarnings(host), ...discarded];
 }
 
 /** `HostConfig` fields that the engine ignores, each with a description. */
@@ -115,7 +113,6 @@ const NOT_MODELLED: Readonly<Record<string, string>> = {
   Sysctls: 'Kernel settings are',
   Ulimits: 'Limits of processes are',
   UsernsMode: 'User namespaces are',
-  VolumesFrom: 'Taking over volumes is',
 };
 
 function isGiven(value: unknown): boolean {

@@ -47,11 +47,12 @@ export const startExec: Route = {
     if (!exec) return daemon.refuse(call, { status: 404, message: `No such exec instance: ${call.params.id}` });
     if (exec.exitCode !== null)
       return daemon.refuse(call, { status: 409, message: `exec command ${exec.id} has already run` });
-    const isDetached = daemon.body<{ Detach: boolean }>(call).Detach ?? false;
+    const { Detach: isDetached = false, Tty: isRaw } = daemon.body<{ Detach: boolean; Tty: boolean }>(call);
     call.partial = { exec: exec.id, isDetached };
     emitExecEvent(daemon, exec.id, execAction('exec_start', exec.argv));
     daemon.host.runtime.exec(exec.container, exec.argv, daemon.token(call, 'ended'), exec);
-    if (!isDetached) daemon.stream(call, exec.tty ? 'terminal' : 'streams');
+    // Framing depends on this request alone, not on whether the exec has a terminal.
+    if (!isDetached) daemon.stream(call, isRaw ? 'terminal' : 'streams');
   },
   stages: {
     ended(daemon, call, exitCode: number) {

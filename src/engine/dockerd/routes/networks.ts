@@ -17,7 +17,7 @@ import { hasLabels } from '../../manager/controlapi/list-filters.ts';
 import type { Container, ContainerConfig, SwarmEndpoint } from '../../runtime/container.ts';
 import { CONNECT_TO_HOST, DISCONNECT_FROM_HOST } from '../../runtime/container-errors.ts';
 import type { Network } from '../../store/objects.ts';
-import { attachmentsOf } from '../convert/endpoint.ts';
+import { attachmentsOf, endpointFrom, type GivenEndpoint } from '../convert/endpoint.ts';
 import { localNetworkJson, presentNetworkJson } from '../convert/local-network.ts';
 import { networkJson, networkSpecFrom } from '../convert/network.ts';
 import type { Daemon } from '../daemon.ts';
@@ -26,6 +26,7 @@ import { pruneEvent } from '../event-log.ts';
 import { exactly, isTrue, matches, type ParsedFilters, parseFilters } from '../filters.ts';
 import { pluginStages, seekPlugin } from '../plugin-search.ts';
 import { pruneFilter } from '../prune-filters.ts';
+import { validateBool } from '../request.ts';
 import type { Route } from '../route.ts';
 import type { Call, LocalNetwork } from '../state.ts';
 
@@ -116,7 +117,11 @@ function passes(network: api.Network, filters: Filters): boolean {
 export const inspectNetwork: Route = {
   start(daemon, call) {
     const ref = call.params.id!;
-    const verbose = /^(true|1)$/.test(call.request.query?.verbose ?? '');
+    const asked = call.request.query?.verbose;
+    const why = validateBool(asked);
+    if (why !== null)
+      return daemon.refuse(call, { status: 400, message: `invalid value for verbose: ${asked}: ${why}` });
+    const verbose = isTrue(asked);
     const scope = call.request.query?.scope ?? '';
     const networks = hostNetworks(daemon, verbose).filter(({ Scope }) => scope === '' || Scope === scope);
     const exact = networks.find(({ Id, Name }) => Id === ref || Name === ref);
@@ -125,7 +130,13 @@ export const inspectNetwork: Route = {
     byPrefix(daemon, call, `network ${ref} not found`);
   },
   stages: {
-    network: (daemon, call, network: Network) => daemon.reply(call, networkJson(network, daemon.host.epochMs)),
+    network(daemon, call, network: Network) {
+      const ref = call.params.id!;
+      // The scope does not apply to a swarm network that is asked for by its ID.
+      if ((call.request.query?.scope || 'swarm') === 'swarm' || network.id.startsWith(ref))
+        daemon.reply(call, networkJson(network, daemon.host.epochMs));
+      else byPrefix(daemon, call, `network ${ref} not found`);
+    },
   },
   failed: { network: (daemon, call, { message }) => byPrefix(daemon, call, message) },
 };
@@ -238,6 +249,7 @@ function localNetwork(daemon: Daemon, body: Partial<api.NetworkCreateRequest>): 
     gateway: given?.Gateway ?? firstAddress(subnet),
     configured: given?.Subnet !== undefined,
     range: given?.IPRange ?? '',
+    ...(given?.AuxiliaryAddresses && { auxiliary: { ...given.AuxiliaryAddresses } }),
     internal: body.Internal ?? false,
     attachable: body.Attachable ?? false,
     options: { ...body.Options },
@@ -385,7 +397,7 @@ function pruneNext(daemon: Daemon, call: Call, wasRemoved = false): void {
 
 interface ConnectRequest {
   Container: string;
-  EndpointConfig?: { Aliases?: readonly string[] | null; IPAMConfig?: { IPv4Address?: string } | null } | null;
+  EndpointConfig?: GivenEndpoint | null;
 }
 
 /** A running container is attached to a swarm network now, any other when it starts. */
@@ -491,9 +503,8 @@ function isHere(daemon: Daemon, ref: string): boolean {
   return daemon.host.swarm.networks.some(({ id, spec }) => id === ref || spec.annotations.name === ref);
 }
 
-function endpointOf(daemon: Daemon, call: Call): { address: string; aliases: string[] } {
-  const { Aliases, IPAMConfig } = daemon.body<ConnectRequest>(call).EndpointConfig ?? {};
-  return { address: IPAMConfig?.IPv4Address ?? '', aliases: [...(Aliases ?? [])] };
+function endpointOf(daemon: Daemon, call: Call): ReturnType<typeof endpointFrom> {
+  return endpointFrom(daemon.body<ConnectRequest>(call).EndpointConfig);
 }
 
 /** Returns the networks in a container's configuration, including the default bridge. */

@@ -6,7 +6,7 @@ import { isUnlockKey } from '../../manager/ca/unlock-key.ts';
 import type { NodeWithStatus } from '../../manager/controlapi/control-request.ts';
 import { DEFAULT_CLUSTER_SPEC } from '../../manager/controlapi/defaults.ts';
 import type { Availability, Cluster } from '../../store/objects.ts';
-import { mergeSwarmSpec, swarmJson } from '../convert/swarm.ts';
+import { BUILT_IN_POOL, mergeSwarmSpec, swarmJson } from '../convert/swarm.ts';
 import type { Daemon } from '../daemon.ts';
 import { LEAVE_LOCKED, NO_SWARM, NOT_LOCKED, noManager, SWARM_EXISTS } from '../errors.ts';
 import { isTrue } from '../filters.ts';
@@ -95,7 +95,7 @@ function readInit(body: Partial<api.SwarmInitRequest>, daemon: Daemon): Resolved
       forceNewCluster: body.ForceNewCluster ?? false,
       spec: { ...spec, autoLock: spec.autoLock || (body.AutoLockManagers ?? false) },
       availability: availability(body.Availability),
-      defaultAddressPool: [...(body.DefaultAddrPool ?? [])],
+      defaultAddressPool: [...(body.DefaultAddrPool ?? [BUILT_IN_POOL])],
       subnetSize: subnetSize.value,
     },
   };

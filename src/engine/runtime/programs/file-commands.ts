@@ -250,7 +250,10 @@ function resolvConf(nameserver: string, config: ContainerConfig): string {
   ].join('\n');
 }
 
-function systemFile(context: ProgramContext, path: string): string | null {
+export function systemFile(
+  context: Pick<ProgramContext, 'network' | 'hostname' | 'config'>,
+  path: string,
+): string | null {
   const { interfaces, nameserver } = context.network;
   switch (path) {
     case '/dev/null':
