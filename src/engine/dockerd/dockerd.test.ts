@@ -610,7 +610,7 @@ describe('/networks', () => {
     [{ Name: 'x', Driver: 'overlay', Scope: 'local' }, '403 cannot downgrade network scope for overlay networks'],
     [
       { Name: 'x', Driver: 'overlay', IPAM: { Config: [{ Subnet: '300.1.0.0/24' }] } },
-      '400 Invalid subnet 300.1.0.0/24 : invalid CIDR address: 300.1.0.0/24',
+      '400 invalid network config:\ninvalid subnet 300.1.0.0/24: invalid CIDR block notation',
     ],
   ])('refuses %o', (body, expected) => {
     host.leader.addNetwork('t', 'taken');

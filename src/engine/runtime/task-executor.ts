@@ -17,7 +17,7 @@ import { milliseconds, seconds } from '../kernel/time.ts';
 import { expandContainerSpec, expandPayload } from '../manager/template/expand.ts';
 import type { Mount, Task, TaskStatus } from '../store/objects.ts';
 import { type Container, type ContainerConfig, type ContainerMount, isUp, volumeOptionsOf } from './container.ts';
-import { CONNECT_TO_HOST, NETWORKING_FAILED } from './container-errors.ts';
+import { CONNECT_TO_HOST } from './container-errors.ts';
 import type { MountedFile } from './container-files.ts';
 import type { AttachmentController, TaskNetwork } from './container-network.ts';
 import { DEFAULT_STOP_GRACE, type Runtime } from './runtime.ts';
@@ -468,7 +468,7 @@ function hostNetworkConflict({ networks, endpoint }: Task): string | null {
   if (!networks.some(({ predefined }) => predefined === 'host')) return null;
   const isOnIngress = endpoint?.ports.some(({ publishMode }) => publishMode === 'ingress') ?? false;
   if (networks.length === 1 && !isOnIngress) return null;
-  return `${NETWORKING_FAILED}: ${CONNECT_TO_HOST}`;
+  return CONNECT_TO_HOST;
 }
 
 /** A Linux daemon rejects Windows credential specs. `moby: daemon/daemon_unix.go parseSecurityOpt` */

@@ -217,6 +217,19 @@ describe('a hijacked connection', () => {
     return { socket, text: () => text, until };
   }
 
+  test('sends the headers apart from output that is ready at once', async () => {
+    const client = await upgrade('/v1.50/exec/e1/start', '{"Tty":true}');
+    const one = await asked();
+    const headers = { 'Content-Type': 'application/vnd.docker.raw-stream' };
+    one.answer({ status: 200, headers, body: null, streaming: true });
+    one.chunk({ stream: 'stdout', text: 'early' });
+    one.end();
+    const [first] = await once(client.socket, 'data');
+    expect(String(first)).toMatch(/\r\n\r\n$/);
+    await client.until('early');
+    client.socket.end();
+  });
+
   test('carries data both ways until either side ends', async () => {
     const client = await upgrade('/v1.50/exec/e1/start', '{"Tty":true}');
     const one = await asked();

@@ -6,6 +6,7 @@
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
+import { setTimeout as delay } from 'node:timers/promises';
 import { ARCHIVE_TYPE, isArchive } from '../../lib/archive.ts';
 import type { ApiChunk, ApiClient, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import { ConnectionError, StreamError } from '../../protocol/api.ts';
@@ -16,6 +17,12 @@ import { encodeTar } from './tar.ts';
 
 /** The limit for a request body. Secrets and configs are at most 1 MB, and build contexts are read and discarded. */
 const MAX_BODY_BYTES = 64 * 1024 * 1024;
+
+/**
+ * The pause between a hijacked connection's headers and its output, at any speed of the simulation. docker-py loses
+ * output that arrives together with the headers, and relies on the time that a real process takes to start.
+ */
+const OUTPUT_DELAY_MS = 100;
 
 export interface EngineServerOptions {
   /** The daemon. */
@@ -177,8 +184,9 @@ async function attach(
     const head = await stream.response;
     if (!head.streaming) return endWith(socket, head);
     socket.write(headText('101 UPGRADED', { ...head.headers, Connection: 'Upgrade', Upgrade: 'tcp' }));
-    sink.open(framingOf(head.headers['Content-Type']));
     input.follow((text) => stream.send(text));
+    await delay(OUTPUT_DELAY_MS);
+    sink.open(framingOf(head.headers['Content-Type']));
     sink.fail(await endOf(stream.done));
     socket.end();
   } catch (error) {

@@ -168,7 +168,7 @@ export const createNetwork: Route = {
       if (Subnet && !parseCidr(Subnet))
         return daemon.refuse(call, {
           status: 400,
-          message: `Invalid subnet ${Subnet} : invalid CIDR address: ${Subnet}`,
+          message: `invalid network config:\ninvalid subnet ${Subnet}: invalid CIDR block notation`,
         });
     }
     if (daemon.host.swarm.controlAvailable && IN_EVERY_SWARM.includes(name)) return taken(daemon, call, name);
@@ -226,7 +226,7 @@ function create(daemon: Daemon, call: Call): void {
     return daemon.refuse(call, { status: 403, message: `only one instance of "${driver}" network is allowed` });
   const network = localNetwork(daemon, body);
   if (usedSubnets(daemon).some((subnet) => overlaps(subnet, parseSubnet(network.subnet))))
-    return daemon.refuse(call, { status: 403, message: 'Pool overlaps with other one on this address space' });
+    return daemon.refuse(call, { status: 403, message: 'invalid pool request: Pool overlaps with other one on this address space' });
   daemon.state.disk.networks.push(network);
   daemon.event({
     type: 'network',

@@ -85,7 +85,7 @@ export function compareStep(want: TranscriptStep, got: TranscriptStep | undefine
     return `exit ${got.exit}, expected ${want.exit}; screen: ${JSON.stringify(screen.slice(0, 3))}`;
   if (want.compare === 'none') return null;
   const view = want.compare === 'shape' ? shapeOf : normaliseScreen;
-  const [expected, actual] = [(want.screen ?? []).map(inDocker28), screen].map((lines) =>
+  const [expected, actual] = [(want.screen ?? []).flatMap(inDocker28), screen].map((lines) =>
     isHelp(lines) ? helpShape(lines) : lines,
   );
   return firstDifference(view(expected!, want), view(actual!, want));

@@ -23,6 +23,27 @@ const REWORDINGS: readonly Rewording[] = [
     now: 'cannot kill container: ',
     source: 'api/server/router/container/container_routes.go',
   },
+  {
+    recorded: /strconv.Atoi: parsing "(\w+)"/,
+    now: "invalid filter 'exited=$1': $&",
+    source: 'daemon/list.go',
+  },
+  {
+    recorded: /Unrecognised filter value for health: (\w+)/,
+    now: "invalid filter 'health=$1': invalid value for health ($1): must be one of none, starting, healthy, unhealthy",
+    source: 'daemon/list.go',
+  },
+  { recorded: /no such container (\w+)$/, now: 'No such container: $1', source: 'container/view.go' },
+  {
+    recorded: /You cannot remove a running container (\w{12}).*/,
+    now: 'cannot remove container "$1": container is running: stop the container before removing or force remove',
+    source: 'daemon/delete.go',
+  },
+  {
+    recorded: /Invalid subnet (\S+) : .*/,
+    now: 'invalid network config:\ninvalid subnet $1: invalid CIDR block notation',
+    source: 'api/types/network/ipam.go',
+  },
   { recorded: /Range of CPUs is/, now: 'range of CPUs is', source: 'daemon/daemon_unix.go' },
   { recorded: /no such image: \S+ No such image/, now: 'No such image', source: 'daemon/images/image.go' },
   {
@@ -38,7 +59,7 @@ const REWORDINGS: readonly Rewording[] = [
   },
 ];
 
-/** Returns a recorded line as Docker 28 words it. */
-export function inDocker28(line: string): string {
-  return REWORDINGS.reduce((text, { recorded, now }) => text.replace(recorded, now), line);
+/** Returns a recorded line as Docker 28 words it, which may take several lines. */
+export function inDocker28(line: string): string[] {
+  return REWORDINGS.reduce((text, { recorded, now }) => text.replace(recorded, now), line).split('\n');
 }

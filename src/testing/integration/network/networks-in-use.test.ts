@@ -213,7 +213,7 @@ describe("the host's own networks", () => {
     await world.all('node1', `docker service create -d --name web --network host ${what} nginx`);
     await world.pass(3);
     expect(await world.run('node1', "docker service ps web --no-trunc --format '{{.Error}}' | tail -1")).toBe(
-      '"container cannot be disconnected from host network or connected to host network"',
+      '"cannot connect container to host network - container must be created in host network mode"',
     );
   });
 

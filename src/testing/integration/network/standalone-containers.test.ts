@@ -213,7 +213,7 @@ describe('bridges of one host', () => {
     expect(
       await world.run('node1', "docker service ps --no-trunc --format '{{.CurrentState}} {{.Error}}' web"),
     ).toMatch(
-      /^Failed .*starting container failed: driver failed programming external connectivity on endpoint web\.1\.\w+ \(\w+\): Bind for 0\.0\.0\.0:8090 failed: port is already allocated/,
+      /^Failed .*starting container failed: failed to set up container networking: driver failed programming external connectivity on endpoint web\.1\.\w+ \(\w+\): Bind for 0\.0\.0\.0:8090 failed: port is already allocated/,
     );
   });
 
