@@ -226,7 +226,10 @@ function create(daemon: Daemon, call: Call): void {
     return daemon.refuse(call, { status: 403, message: `only one instance of "${driver}" network is allowed` });
   const network = localNetwork(daemon, body);
   if (usedSubnets(daemon).some((subnet) => overlaps(subnet, parseSubnet(network.subnet))))
-    return daemon.refuse(call, { status: 403, message: 'invalid pool request: Pool overlaps with other one on this address space' });
+    return daemon.refuse(call, {
+      status: 403,
+      message: 'invalid pool request: Pool overlaps with other one on this address space',
+    });
   daemon.state.disk.networks.push(network);
   daemon.event({
     type: 'network',

@@ -12,6 +12,8 @@ function steps(indexes: readonly number[], reason: string): Record<number, strin
 export const knownDifferences: Readonly<Record<string, Record<number, string>>> = {
   '01-init-join': steps([25, 26], RANDOM_ROOT),
   '07-worker-failure': { 10: 'two equal tasks are placed on two equal nodes in another order' },
+  '24-containers': { 19: 'Docker 28 names the container when it refuses a signal' },
+  '26-attachable-networks': { 59: 'Docker 28 says that a start failed to set up container networking' },
   '40-bad-day': {
     33: 'the election that the return of node2 causes happens at another time',
     40: 'the update has placed another number of tasks on the machine that loses power',
