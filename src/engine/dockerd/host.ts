@@ -128,7 +128,7 @@ export type RuntimeHost = Pick<
   | 'exec'
   | 'execInput'
   | 'filesOf'
-  | 'systemFileOf'
+  | 'networkFileOf'
   | 'writeHostFiles'
   | 'update'
   | 'containerInput'

@@ -35,7 +35,7 @@ import { Processes } from './processes.ts';
 import { commandFor, programFor, programNamed } from './programs/catalogue.ts';
 import { definesFailures, FAILURES } from './programs/defined-failures.ts';
 import { withDefinedBehaviour } from './programs/defined-program.ts';
-import { systemFile } from './programs/file-commands.ts';
+import { networkFile } from './programs/file-commands.ts';
 import { filesOfImage } from './programs/image-files.ts';
 import type { ProcessMessage } from './programs/program.ts';
 import { fatalSignalNumber, signalName } from './programs/signals.ts';
@@ -688,9 +688,9 @@ export class Runtime {
   }
 
   /** Returns `/etc/hosts`, `/etc/hostname` or `/etc/resolv.conf`, which are empty until the first start. Null for other paths. */
-  systemFileOf(container: Container, path: string): string | null {
+  networkFileOf(container: Container, path: string): string | null {
     const { config, startedAt } = container;
-    const text = systemFile({ config, hostname: config.hostname, network: this.host.network.info(container) }, path);
+    const text = networkFile({ config, hostname: config.hostname, network: this.host.network.info(container) }, path);
     return text !== null && startedAt === null ? '' : text;
   }
 

@@ -52,7 +52,7 @@ export const getArchive: Route = {
     const { files, path, container } = found;
     const stored = files.stat(path);
     const text =
-      typeof stored?.text === 'string' ? null : daemon.host.runtime.systemFileOf(container, files.resolve(path));
+      typeof stored?.text === 'string' ? null : daemon.host.runtime.networkFileOf(container, files.resolve(path));
     const node = text === null ? stored : { text, mode: 0o644, writtenAt: container.createdAt };
     if (!node)
       return daemon.refuse(call, {

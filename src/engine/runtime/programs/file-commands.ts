@@ -250,11 +250,7 @@ function resolvConf(nameserver: string, config: ContainerConfig): string {
   ].join('\n');
 }
 
-export function systemFile(
-  context: Pick<ProgramContext, 'network' | 'hostname' | 'config'>,
-  path: string,
-): string | null {
-  const { interfaces, nameserver } = context.network;
+function systemFile(context: ProgramContext, path: string): string | null {
   switch (path) {
     case '/dev/null':
       return '';
@@ -268,6 +264,18 @@ export function systemFile(
     case '/proc/self/mounts':
     case '/etc/mtab':
       return procMounts(context);
+    default:
+      return networkFile(context, path);
+  }
+}
+
+/** Returns one of the files that the daemon generates, or null for another path. */
+export function networkFile(
+  context: Pick<ProgramContext, 'network' | 'hostname' | 'config'>,
+  path: string,
+): string | null {
+  const { interfaces, nameserver } = context.network;
+  switch (path) {
     case '/etc/hostname':
       return `${context.hostname}\n`;
     case '/etc/resolv.conf':
