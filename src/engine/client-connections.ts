@@ -4,6 +4,7 @@
  * Each connection is a flow. Its result, and any data pushed on it, become replies with the id given when it was
  * opened.
  */
+
 import type {
   CallOrigin,
   CallResult,
@@ -11,12 +12,16 @@ import type {
   InterfaceInfo,
   NetworkCall,
   NetworkReply,
+  PortForward,
 } from '../protocol/network-call.ts';
 import type { FlowOrigin } from '../protocol/network-view.ts';
+import { ETHERNET_MTU } from './hardware/host-interfaces.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { milliseconds } from './kernel/time.ts';
 import type { Machine } from './machine.ts';
 import type { Fabric } from './network/flows/fabric.ts';
+import { addressOf } from './network/host-ports.ts';
+import { bridgeMtu } from './network/mtu.ts';
 import { callResultOf, lookUpResultOf } from './runtime/programs/client-calls.ts';
 import type { ResolveResult } from './runtime/programs/sockets.ts';
 
@@ -146,18 +151,19 @@ function flowOrigin(origin: CallOrigin): FlowOrigin {
 
 /** Returns a host's view of its own network. */
 export function hostNetworkInfo(machine: Machine): HostNetworkInfo {
-  const { address } = machine.hardwareState;
+  const { address, extraAddresses = [], mtu = ETHERNET_MTU } = machine.hardwareState;
   const router = address.replace(/\.\d+$/, '.1');
   const bridges = machine.state.dockerd.disk.networks
     .filter(({ driver }) => driver === 'bridge')
-    .map(({ id, name, subnet, gateway, options }): InterfaceInfo => {
+    .map(({ id, name, subnet, gateway, options, internal }): InterfaceInfo => {
       const device = options['com.docker.network.bridge.name'] ?? `br-${id.slice(0, 12)}`;
       return {
         name: name === 'bridge' ? 'docker0' : device,
         address: gateway ? `${gateway}/${subnet.split('/')[1]}` : '',
         mac: `02:42:${id.slice(0, 8).replace(/..(?=.)/g, '$&:')}`,
-        mtu: 1500,
+        mtu: bridgeMtu(options),
         gateway: null,
+        bridge: { internal, icc: options['com.docker.network.bridge.enable_icc'] !== 'false' },
       };
     });
   const mac = `52:54:00:${address
@@ -165,11 +171,42 @@ export function hostNetworkInfo(machine: Machine): HostNetworkInfo {
     .slice(1)
     .map((byte) => Number(byte).toString(16).padStart(2, '0'))
     .join(':')}`;
+  const cards: InterfaceInfo[] = [{ name: 'eth0', address: `${address}/24`, mac, mtu, gateway: router }];
+  for (const { device: name, address: extra } of extraAddresses) {
+    const card = cards.find((one) => one.name === name);
+    if (card) card.extraAddresses = [...(card.extraAddresses ?? []), extra];
+    else {
+      const ownMac = `52:54:${cards.length.toString(16).padStart(2, '0')}${mac.slice(8)}`;
+      cards.push({ name, address: extra, mac: ownMac, mtu: ETHERNET_MTU, gateway: null });
+    }
+  }
   return {
-    interfaces: [{ name: 'eth0', address: `${address}/24`, mac, mtu: 1500, gateway: router }, ...bridges],
+    interfaces: [...cards, ...bridges],
+    ...(machine.answers && { forwards: forwardsOf(machine) }),
     nameserver: router,
     listening: listening(machine),
   };
+}
+
+function forwardsOf({ network: { ingress, state } }: Machine): PortForward[] {
+  const forwards: PortForward[] = [];
+  for (const service of ingress ? (state.balancers.get(ingress.id)?.values() ?? []) : [])
+    for (const { protocol, published: port } of service.ports)
+      forwards.push({
+        mode: 'ingress',
+        protocol,
+        address: '0.0.0.0',
+        port,
+        to: { address: state.ingressGateway, port },
+      });
+  for (const { hostPorts, interfaces } of state.sandboxes.values()) {
+    const address = interfaces.find(({ kind }) => kind !== 'overlay')?.address ?? '';
+    for (const mapping of hostPorts) {
+      const { protocol, published: port, target } = mapping;
+      forwards.push({ mode: 'host', protocol, address: addressOf(mapping), port, to: { address, port: target } });
+    }
+  }
+  return forwards;
 }
 
 type HostSocket = HostNetworkInfo['listening'][number];

@@ -8,6 +8,7 @@ import type { Cluster } from './cluster.ts';
 import { isClockTrue, jumpClock, resetClock, setClockRate } from './hardware/clock.ts';
 import { SYNC_TIME } from './hardware/disk.ts';
 import { PROGRAM_EVENTS } from './hardware/hardware.ts';
+import { applyInterfaceFault, checkInterfaceFault } from './hardware/host-interfaces.ts';
 import { milliseconds, seconds } from './kernel/time.ts';
 import type { Machine } from './machine.ts';
 
@@ -154,6 +155,10 @@ function whyNot(cluster: Cluster, fault: FaultOfMachines, [machine]: Machine[]):
       if (!container) return `no container ${fault.container} on ${name}`;
       return container.state === 'running' ? null : `container ${fault.container} does not run`;
     }
+    case 'address-add':
+    case 'address-remove':
+    case 'mtu':
+      return checkInterfaceFault(hardwareState, fault);
     case 'port-close':
     case 'port-open':
       return null;
@@ -230,6 +235,10 @@ function perform(cluster: Cluster, fault: FaultOfMachines, machine: Machine): vo
         });
       }
       return;
+    case 'address-add':
+    case 'address-remove':
+    case 'mtu':
+      return applyInterfaceFault(machine.hardwareState, fault);
     case 'port-close':
     case 'port-open': {
       const others = machine.hardwareState.closedPorts.filter(

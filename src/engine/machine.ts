@@ -27,6 +27,7 @@ import { peersOf, servicesOn } from './network/network-inspect.ts';
 import { NodeNetwork } from './network/node-network.ts';
 import { initialNodeNetwork, type NodeNetworkState } from './network/node-state.ts';
 import { processNetwork } from './network/process-sockets.ts';
+import { addressOfHost } from './network/resolver.ts';
 import { type Container, isUp, type LogLine } from './runtime/container.ts';
 import { initialLogPublisher, LogPublisher, type LogPublisherState } from './runtime/log-publisher.ts';
 import { initialRuntime, Runtime, type RuntimeState } from './runtime/runtime.ts';
@@ -464,6 +465,10 @@ export class Machine {
       get address(): string {
         return hardware.machine(state.name).address;
       },
+      get extraAddresses() {
+        return hardware.machine(state.name).extraAddresses ?? [];
+      },
+      lookUp: (name) => addressOfHost(hardware, state.name, name),
       get cpus(): number {
         return hardware.machine(state.name).cpus;
       },

@@ -171,6 +171,8 @@ export class SnapshotBuilder {
       cable: hardware.cable,
       closedPorts: hardware.closedPorts.map(({ port, protocol }) => ({ port, protocol })),
       ...this.activeFaults(machine),
+      ...(hardware.extraAddresses && { extraAddresses: hardware.extraAddresses }),
+      ...(hardware.mtu && { mtu: hardware.mtu }),
       cpus: hardware.cpus,
       memoryBytes: hardware.memoryBytes,
       swarm: swarm.state.localState,

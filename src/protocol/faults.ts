@@ -11,6 +11,14 @@ export interface EngineSettings {
   resources: readonly { readonly kind: string; readonly value: number | string }[];
 }
 
+/** An address that a host has besides its main one. */
+export interface ExtraAddress {
+  /** With its prefix length. */
+  readonly address: string;
+  /** `eth0`, `lo`, or a further network card, which exists while it has an address. */
+  readonly device: string;
+}
+
 export type Fault =
   /** Everything on the machine stops at once; what was not synced to disk is gone. */
   | { kind: 'power-off'; machine: string }
@@ -73,6 +81,11 @@ export type Fault =
   /** Firewall: packets to this port of the machine vanish. */
   | { kind: 'port-close'; machine: string; port: number; protocol: 'tcp' | 'udp' }
   | { kind: 'port-open'; machine: string; port: number; protocol: 'tcp' | 'udp' }
+  /** Gives the host a further address, or takes it away. See `ExtraAddress`. */
+  | { kind: 'address-add'; machine: string; address: string; device: string }
+  | { kind: 'address-remove'; machine: string; address: string; device: string }
+  /** Sets the size in bytes of the largest packet that the host's `eth0` sends or receives. The default is 1500. */
+  | { kind: 'mtu'; machine: string; bytes: number }
   /** Not a fault, but the same kind of input: creates and powers on a machine with an empty disk, in no swarm. */
   | {
       kind: 'machine-create';

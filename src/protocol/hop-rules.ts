@@ -10,6 +10,12 @@ export type DropDetail =
   | LinkFailure
   | { code: 'daemon-down'; node: string }
   | { code: 'key-mismatch'; from: string; to: string; key: number; known: number[] }
+  /** `bytes` includes the tunnel's headers. `network` is the overlay, or null for a packet between hosts. */
+  | { code: 'mtu-exceeded'; node: string; mtu: number; bytes: number; network: string | null }
+  /** IPVS on `node` has forgotten a connection to `service`. */
+  | { code: 'idle-timeout'; node: string; service: string; idleSeconds: number }
+  /** `address` is outside the network, but within its subnet. */
+  | { code: 'subnet-overlap'; network: string; subnet: string; address: string; ingress: boolean }
   | { code: 'overlay-address' | 'no-reply' | 'not-sent' | 'server-closed' | 'server-silent' };
 
 export type HopRule =
@@ -29,6 +35,7 @@ export type HopRule =
   | { code: 'to-internet' | 'from-internet' | 'node-in' | 'node-out'; node: string }
   | { code: 'lost'; from: string; to: string; outside: 'client' | 'internet'; detail: DropDetail }
   | { code: 'retransmit'; attempt: number }
+  | { code: 'discarded'; detail: DropDetail }
   // Netfilter and bridges. `iptables` is a rule as iptables lists it.
   | { code: 'iptables'; rule: string }
   | { code: 'nat'; target: 'MASQUERADE' | 'SNAT' | 'REDIRECT'; from: string; to: string }

@@ -31,6 +31,9 @@ export interface TlsHello {
   nowMs: number;
 }
 
+/** The header of a ping's request that gives its number of data bytes, unless that is the usual 56. */
+export const PING_SIZE_HEADER = 'size';
+
 export interface CallTarget {
   /** A name or an address. */
   host: string;
@@ -142,7 +145,7 @@ export type LookUpResult =
       /** Reverse look-ups: the name. */
       pointer: string | null;
     }
-  | { ok: false; name: string; reason: 'name not found' | 'no answer' };
+  | { ok: false; name: string; reason: 'name not found' | 'no answer' | 'server failure' };
 
 /** A reply to the call with this id. */
 export type NetworkReply =
@@ -180,6 +183,20 @@ export interface InterfaceInfo {
   mtu: number;
   /** The gateway, if the default route uses this interface. */
   gateway: string | null;
+  /** Further addresses, with mask length. */
+  extraAddresses?: readonly string[];
+  /** Set for a Docker bridge. `icc` lets its containers talk to each other. */
+  bridge?: { internal: boolean; icc: boolean };
+}
+
+/** A port that a host forwards: to the ingress sandbox for the routing mesh, or to a container. */
+export interface PortForward {
+  mode: 'ingress' | 'host';
+  protocol: string;
+  /** The host's address; `0.0.0.0` means all. */
+  address: string;
+  port: number;
+  to: CallEnd;
 }
 
 /** The network configuration of a host or container. */
@@ -188,4 +205,6 @@ export interface HostNetworkInfo {
   nameserver: string;
   /** Ports on which something listens; `process` as `ss -p` names it. */
   listening: readonly { protocol: 'tcp' | 'udp'; address: string; port: number; process: string }[];
+  /** Oldest first. Absent in a container, and on a host whose daemon is down. */
+  forwards?: readonly PortForward[];
 }

@@ -5,6 +5,7 @@
  */
 
 import type { EventId, Micros } from './events.ts';
+import type { ExtraAddress } from './faults.ts';
 import type { NetworkView } from './network-view.ts';
 import type { LinkFailure, VoteRefusal } from './reasons.ts';
 import type { StoryView } from './story.ts';
@@ -84,6 +85,10 @@ export interface MachineView {
   /** True if the machine is connected to the network. */
   cable: boolean;
   closedPorts: { port: number; protocol: 'tcp' | 'udp' }[];
+  /** Absent if it has only its main address. */
+  extraAddresses?: readonly ExtraAddress[];
+  /** The MTU of `eth0`. Absent if it is 1500. */
+  mtu?: number;
   /**
    * Other active faults; absent if there are none. `clockOffset` is the seconds that its clock is ahead, and is left
    * out while the clock runs at a wrong rate. `diskSync` is the milliseconds that a write takes.

@@ -77,6 +77,9 @@ const FAULTS: { [Kind in FaultKind]: Record<Exclude<keyof Extract<Fault, { kind:
     'link-unclog': link,
     'port-close': firewall,
     'port-open': firewall,
+    'address-add': { ...machine, address: text, device: text },
+    'address-remove': { ...machine, address: text, device: text },
+    mtu: { ...machine, bytes: finite },
     'machine-create': {
       ...machine,
       address: text,

@@ -41,6 +41,11 @@ export function parseFault(kind: FaultKind, host: string, rest: readonly unknown
     case 'port-close':
     case 'port-open':
       return { kind, machine: host, port: Number(rest[0]), protocol: rest[1] === 'udp' ? 'udp' : 'tcp' };
+    case 'address-add':
+    case 'address-remove':
+      return { kind, machine: host, address: words(rest[0], kind, 'an address'), device: String(rest[1] ?? 'eth0') };
+    case 'mtu':
+      return { kind, machine: host, bytes: Number(rest[0]) };
     case 'container-crash':
       return { kind, machine: host, container: words(rest[0], kind, 'a container'), exitCode: Number(rest[1] ?? 137) };
     default:

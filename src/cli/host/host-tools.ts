@@ -2,7 +2,7 @@
 
 import type { Program } from '../../shell/process.ts';
 import { killall, pidof, pkill } from '../../shell/tools/daemon-signals.ts';
-import { iptables } from './iptables.ts';
+import { iptables, iptablesSave } from './iptables.ts';
 import { halt, poweroff, reboot, shutdown } from './power.ts';
 import { ssh } from './ssh.ts';
 import { tc } from './tc.ts';
@@ -10,6 +10,7 @@ import { tc } from './tc.ts';
 export const hostTools: readonly (readonly [string, Program])[] = Object.entries({
   halt,
   iptables,
+  'iptables-save': iptablesSave,
   killall,
   pidof,
   pkill,

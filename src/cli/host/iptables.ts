@@ -3,10 +3,13 @@
  * buttons share this state, so their effects are listed too. The output follows iptables 1.8.
  * Simplified: a rule that drops nothing is accepted and ignored, and `REJECT` acts like `DROP`.
  */
+
 import type { Fault } from '../../protocol/faults.ts';
 import type { Machine, Process, Program } from '../../shell/process.ts';
 import { localMachine, machineAt } from '../../shell/tools/local-machine.ts';
 import { fail } from '../../shell/tools/tool-input.ts';
+import { appendLines, chainListing, specificationLines } from './firewall-listing.ts';
+import { type FirewallChain, firewallTable } from './firewall-tables.ts';
 
 type Chain = 'INPUT' | 'OUTPUT';
 
@@ -20,25 +23,98 @@ interface Rule {
   target: string;
 }
 
+const VERSION = 'iptables v1.8.9 (nf_tables)';
+const NO_CHAIN = 'No chain/target/match by that name.';
+const LONG_OPTIONS: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    '--table': '-t',
+    '--list': '-L',
+    '--list-rules': '-S',
+    '--flush': '-F',
+    '--append': '-A',
+    '--insert': '-I',
+    '--delete': '-D',
+    '--numeric': '-n',
+    '--verbose': '-v',
+    '--exact': '-x',
+    '--wait': '-w',
+    '--version': '-V',
+  }),
+);
+
+/** Spells each option in its short form, and splits groups such as `-nvL` and `-tnat`. */
+function shortOptions(args: readonly string[]): string[] {
+  return args.flatMap((word) => {
+    if (/^-[nvxwLS]+$/.test(word)) return [...word.slice(1)].map((letter) => `-${letter}`);
+    const table = /^(?:-t|--table=)(\w+)$/.exec(word)?.[1];
+    return table ? ['-t', table] : [LONG_OPTIONS.get(word) ?? word];
+  });
+}
+
+function tableOf({ host }: Process, machine: Machine, name: string): FirewallChain[] | null {
+  return firewallTable(name, machine.network(), host.network.facts());
+}
+
 export const iptables: Program = async (process) => {
   const machine = localMachine(process, 'iptables');
   if (!machine) return 4;
-  const [command = '', ...rest] = process.args.filter(
-    (word, i, all) => word !== '-t' && all[i - 1] !== '-t' && word !== '-w',
-  );
-  if (/^-[nv]*L[nv]*$|^--list$|^-[nv]+$/.test(command)) return list(process, machine);
-  if (command === '-S' || command === '--list-rules') return listRules(process, machine);
-  if (command === '-F' || command === '--flush') return inject(process, machine, flushed(machine, rest[0]));
-  const isNew = /^(-A|--append|-I|--insert)$/.test(command);
-  if (!isNew && !/^(-D|--delete)$/.test(command))
+  const words = shortOptions(process.args);
+  if (words.includes('-V')) return print(process, [VERSION]);
+  const tableName = words.find((_, i) => words[i - 1] === '-t') ?? 'filter';
+  const table = tableOf(process, machine, tableName);
+  if (!table) return fail(process, VERSION, `table '${tableName}' does not exist`, 3);
+  const isModifier = (word: string): boolean => /^(-[tnvxw]|--line(-numbers?)?)$/.test(word);
+  const [command = '', ...rest] = words.filter((word, i) => !isModifier(word) && words[i - 1] !== '-t');
+  if (!/^-[LSFAID]$/.test(command))
     return fail(process, 'iptables', 'only -A, -I, -D, -F, -L and -S are modelled here', 2);
-  const rule = readRule(rest);
-  if (typeof rule === 'string') return fail(process, 'iptables v1.8.9 (nf_tables)', rule, 2);
+  const chains = table.filter(({ name }) => rest[0] === undefined || name === rest[0]);
+  if (/^-[LSF]$/.test(command) && chains.length === 0) return fail(process, 'iptables', NO_CHAIN);
+  if (command === '-S') return print(process, specificationLines(chains));
+  if (command === '-L') {
+    const lineNumbers = words.some((word) => word.startsWith('--line'));
+    const style = { numeric: words.includes('-n'), verbose: words.includes('-v'), lineNumbers };
+    process.stdout.write(chains.map((chain) => chainListing(chain, table, style)).join('\n'));
+    return 0;
+  }
+  if (tableName !== 'filter') return fail(process, 'iptables', `the ${tableName} table can only be listed here`, 2);
+  if (command === '-F') return inject(process, machine, flushed(machine, rest[0]));
+  if (command !== '-D' || rest.length !== 2 || !/^\d+$/.test(rest[1]!))
+    return change(process, machine, rest, command !== '-D');
+  const numbered = chains[0]?.rules[Number(rest[1]) - 1];
+  if (!numbered) return fail(process, 'iptables', 'Index of deletion too big.');
+  if (!chains[0]?.policy || rest[0] === 'FORWARD')
+    return fail(process, 'iptables', "Docker's rules cannot be changed here", 2);
+  return change(process, machine, [rest[0]!, ...numbered.split(' ')], false);
+};
+
+export const iptablesSave: Program = async (process) => {
+  const machine = localMachine(process, 'iptables-save');
+  if (!machine) return 4;
+  const words = shortOptions(process.args);
+  const only = words.find((_, i) => words[i - 1] === '-t');
+  for (const name of only ? [only] : ['filter', 'nat']) {
+    const table = tableOf(process, machine, name);
+    if (!table) return fail(process, 'iptables-save', `Table \`${name}' does not exist`);
+    const chains = table.map((chain) => `:${chain.name} ${chain.policy ?? '-'} [0:0]`);
+    print(process, [`*${name}`, ...chains, ...appendLines(table), 'COMMIT']);
+  }
+  return 0;
+};
+
+function print({ stdout }: Process, lines: readonly string[]): number {
+  stdout.write(`${lines.join('\n')}\n`);
+  return 0;
+}
+
+/** Adds or deletes a rule. */
+function change(process: Process, machine: Machine, words: readonly string[], isNew: boolean): number {
+  const rule = readRule(words);
+  if (typeof rule === 'string') return fail(process, VERSION, rule, 2);
   if (rule.target !== 'DROP' && rule.target !== 'REJECT') return 0;
   const faults = effectOf(process, machine, rule, isNew);
   if (faults) return inject(process, machine, faults);
   return fail(process, 'iptables', 'only rules for a port of this host, or for another machine, are modelled here', 2);
-};
+}
 
 function inject(process: Process, machine: Machine, faults: readonly Fault[]): number {
   for (const fault of faults) {
@@ -102,33 +178,4 @@ function flushed(machine: Machine, chain?: string): Fault[] {
     ...(isOf('INPUT') ? cutFrom : []).map(({ name }): Fault => ({ kind: 'link-mend', from: name, to: own })),
     ...(isOf('OUTPUT') ? cutTo : []).map(({ name }): Fault => ({ kind: 'link-mend', from: own, to: name })),
   ];
-}
-
-function listRules({ stdout }: Process, machine: Machine): number {
-  const { closedPorts, cutFrom, cutTo } = machine.network();
-  const lines = [
-    ...['-P INPUT ACCEPT', '-P FORWARD ACCEPT', '-P OUTPUT ACCEPT'],
-    ...closedPorts.map(({ port, protocol }) => `-A INPUT -p ${protocol} -m ${protocol} --dport ${port} -j DROP`),
-    ...cutFrom.map(({ address }) => `-A INPUT -s ${address}/32 -j DROP`),
-    ...cutTo.map(({ address }) => `-A OUTPUT -d ${address}/32 -j DROP`),
-  ];
-  stdout.write(`${lines.join('\n')}\n`);
-  return 0;
-}
-
-const ANYWHERE = '0.0.0.0/0';
-
-function list({ stdout }: Process, machine: Machine): number {
-  const { closedPorts, cutFrom, cutTo } = machine.network();
-  const row = (protocol: string, from: string, to: string, rest = ''): string =>
-    `DROP       ${protocol.padEnd(4)} --  ${from.padEnd(20)} ${to.padEnd(20)} ${rest}`.trimEnd();
-  const chain = (name: string, rows: readonly string[]): string =>
-    [`Chain ${name} (policy ACCEPT)`, 'target     prot opt source               destination', ...rows, ''].join('\n');
-  const input = [
-    ...closedPorts.map(({ port, protocol }) => row(protocol, ANYWHERE, ANYWHERE, `${protocol} dpt:${port}`)),
-    ...cutFrom.map(({ address }) => row('all', address, ANYWHERE)),
-  ];
-  const output = cutTo.map(({ address }) => row('all', ANYWHERE, address));
-  stdout.write([chain('INPUT', input), chain('FORWARD', []), chain('OUTPUT', output)].join('\n'));
-  return 0;
 }

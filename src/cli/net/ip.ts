@@ -1,10 +1,10 @@
 /**
- * `ip addr`, `ip link` and `ip route`. `ip link set eth0 down` disconnects the host's cable. The output follows
- * iproute2.
+ * `ip addr`, `ip link` and `ip route`. The output follows iproute2.
  */
+
 import type { InterfaceInfo } from '../../protocol/network-call.ts';
 import type { Process, Program } from '../../shell/process.ts';
-import { localMachine } from '../../shell/tools/local-machine.ts';
+import { changeAddress, setLink } from './ip-changes.ts';
 
 export const ip: Program = async (process) => {
   const brief = process.args.some((word) => word === '-br' || word === '-brief');
@@ -21,9 +21,13 @@ export const ip: Program = async (process) => {
     );
     return object === '' ? 255 : 1;
   }
-  if (isLink && rest[0] === 'set') return setLink(process, rest.slice(1));
+  const [verb = 'show'] = rest;
+  if (isLink && (verb === 'set' || (verb === 's' && rest.length > 2))) return setLink(process, rest.slice(1));
+  if (isAddress && 'add'.startsWith(verb)) return changeAddress(process, 'address-add', rest.slice(1));
+  if (isAddress && 'delete'.startsWith(verb)) return changeAddress(process, 'address-remove', rest.slice(1));
   const name = rest.find((word) => !['show', 'list', 'ls', 'dev', 's', 'l', 'sh'].includes(word));
-  const all = [LOOPBACK, ...info.interfaces];
+  const onLoopback = info.interfaces.filter((one) => one.name === 'lo').flatMap(addressesOf);
+  const all = [{ ...LOOPBACK, extraAddresses: onLoopback }, ...info.interfaces.filter((one) => one.name !== 'lo')];
   const shown = all.filter((one) => name === undefined || one.name === name);
   if (shown.length === 0) {
     process.stderr.write(`Device "${name}" does not exist.\n`);
@@ -33,22 +37,6 @@ export const ip: Program = async (process) => {
     brief ? briefText(one) : fullText(one, all.indexOf(one) + 1, isAddress);
   return reportError(process, shown.map(text).join(''));
 };
-
-function setLink(process: Process, words: readonly string[]): number {
-  const [device = '', state = ''] = words.filter((word) => word !== 'dev');
-  const reportError = (text: string): number => {
-    process.stderr.write(`${text}\n`);
-    return 1;
-  };
-  if (device !== 'eth0') return reportError(`Cannot find device "${device}"`);
-  if (state !== 'up' && state !== 'down')
-    return reportError(`Error: either "up" or "down" is modelled here, not "${state}".`);
-  const machine = localMachine(process, 'RTNETLINK answers');
-  if (!machine) return 2;
-  if (machine.state().cable === (state === 'up')) return 0;
-  const why = machine.inject({ kind: state === 'up' ? 'cable-mend' : 'cable-cut', machine: machine.name });
-  return why === null ? 0 : reportError(`RTNETLINK answers: ${why}`);
-}
 
 const LOOPBACK: InterfaceInfo = {
   name: 'lo',
@@ -63,13 +51,20 @@ function reportError(process: Process, text: string): number {
   return 0;
 }
 
-function briefText({ name, address }: InterfaceInfo): string {
+function addressesOf({ address, extraAddresses = [] }: InterfaceInfo): string[] {
+  return address === '' ? [] : [address, ...extraAddresses];
+}
+
+function briefText(info: InterfaceInfo): string {
+  const { name } = info;
+  const address = addressesOf(info).join(' ');
   return `${name.padEnd(16)} ${(name === 'lo' ? 'UNKNOWN' : 'UP').padEnd(14)} ${address} \n`;
 }
 
-function fullText({ name, address, mac, mtu }: InterfaceInfo, index: number, withAddress: boolean): string {
+function fullText(info: InterfaceInfo, index: number, withAddress: boolean): string {
+  const { name, mac, mtu } = info;
   const isLoopback = name === 'lo';
-  const isBridge = !isLoopback && name !== 'eth0';
+  const isBridge = info.bridge !== undefined;
   const flags = isLoopback ? 'LOOPBACK,UP,LOWER_UP' : 'BROADCAST,MULTICAST,UP,LOWER_UP';
   const queue = isLoopback || isBridge ? 'noqueue' : 'fq_codel';
   const state = isLoopback ? 'UNKNOWN' : 'UP';
@@ -77,8 +72,9 @@ function fullText({ name, address, mac, mtu }: InterfaceInfo, index: number, wit
     `${index}: ${name}: <${flags}> mtu ${mtu} qdisc ${queue} state ${state} group default${isBridge ? '' : ' qlen 1000'}`,
     `    link/${isLoopback ? 'loopback' : 'ether'} ${mac} brd ${isLoopback ? '00:00:00:00:00:00' : 'ff:ff:ff:ff:ff:ff'}`,
   ];
-  if (withAddress && address !== '') {
-    const scope = isLoopback ? 'scope host lo' : `brd ${broadcastOf(address)} scope global ${name}`;
+  for (const address of withAddress ? addressesOf(info) : []) {
+    const broadcast = address === info.address ? `brd ${broadcastOf(address)} ` : '';
+    const scope = address.startsWith('127.') ? `scope host ${name}` : `${broadcast}scope global ${name}`;
     lines.push(`    inet ${address} ${scope}`, '       valid_lft forever preferred_lft forever');
   }
   return `${lines.join('\n')}\n`;
@@ -89,7 +85,8 @@ function routes(interfaces: readonly InterfaceInfo[]): string {
     .filter(({ gateway }) => gateway !== null)
     .map(({ gateway, name }) => `default via ${gateway} dev ${name} `);
   const linked = interfaces
-    .filter(({ address }) => address !== '')
+    .filter(({ name }) => name !== 'lo')
+    .flatMap((one) => addressesOf(one).map((address) => ({ name: one.name, address })))
     .map(({ name, address }) => ({ subnet: subnetOf(address), name, own: address.split('/')[0] }))
     .sort((a, b) => toNumber(a.subnet) - toNumber(b.subnet));
   for (const { subnet, name, own } of linked) lines.push(`${subnet} dev ${name} proto kernel scope link src ${own} `);
@@ -113,7 +110,7 @@ function blockOf(cidr: string): { first: number; size: number; bits: string } {
   return { first: Math.floor(toNumber(cidr) / size) * size, size, bits };
 }
 
-function subnetOf(cidr: string): string {
+export function subnetOf(cidr: string): string {
   const { first, bits } = blockOf(cidr);
   return `${toText(first)}/${bits}`;
 }

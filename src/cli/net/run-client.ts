@@ -2,7 +2,9 @@
  * Runs a network client (`src/lib/clients`) as a shell program. It connects through the host's network, sleeps in
  * virtual time and ends on Ctrl-C.
  */
+
 import type { Client, ClientIo } from '../../lib/clients/client.ts';
+import { addressInHostsFile } from '../../shell/os/hosts-file.ts';
 import { resolvePath } from '../../shell/os/paths.ts';
 import type { Process, Program } from '../../shell/process.ts';
 
@@ -88,7 +90,8 @@ class ClientRun {
       readFile: (path) => host.files.read(resolvePath(cwd, path)),
       writeFile: (path, text) => host.files.write(resolvePath(cwd, path), text),
       connect: (token, call) => {
-        const connection = host.network.connect(call, (body) =>
+        const target = { ...call.target, host: addressInHostsFile(host, call.target.host) ?? call.target.host };
+        const connection = host.network.connect({ ...call, target }, (body) =>
           this.#act((io) => this.#client.pushed?.(io, this.#state, token, body)),
         );
         this.#connections.set(token, connection);
@@ -107,7 +110,8 @@ class ClientRun {
         this.#connections.delete(token);
       },
       lookUp: (token, name) => {
-        void host.network.lookUp(name).then((result) => {
+        const asksOnlyDns = ['dig', 'nslookup'].includes(this.#client.name);
+        void host.network.lookUp((!asksOnlyDns && addressInHostsFile(host, name)) || name).then((result) => {
           this.#act((io) => this.#client.resolved?.(io, this.#state, token, result));
         });
       },

@@ -34,6 +34,9 @@ const argumentsOf = {
   'links-mend': ['machines'],
   'port-close': ['machine', 'port'],
   'port-open': ['machine', 'port'],
+  'address-add': ['machine', 'address', 'device'],
+  'address-remove': ['machine', 'address', 'device'],
+  mtu: ['machine', 'bytes'],
   'machine-create': ['machine', 'address'],
   'machine-remove': ['machine'],
   'container-crash': ['machine', 'container', 'exitCode'],
@@ -44,6 +47,7 @@ type Fields = Readonly<Record<string, unknown>>;
 /** The parser of each argument. It returns null for invalid words. */
 const readers: Readonly<Record<string, (words: readonly string[]) => Fields | null>> = {
   syncMs: ([word]) => numberOf('syncMs', word),
+  bytes: ([word]) => numberOf('bytes', word),
   rate: ([word]) => numberOf('rate', word),
   seconds: ([word]) => numberOf('seconds', word),
   exitCode: ([word]) => numberOf('exitCode', word),
@@ -157,6 +161,17 @@ export function faultLabel(fault: Fault): string {
     case 'port-open': {
       const port = `${fault.port}/${fault.protocol}`;
       return fault.kind === 'port-close' ? t`Close port ${port} on ${node}` : t`Open port ${port} on ${node}`;
+    }
+    case 'address-add':
+    case 'address-remove': {
+      const { address } = fault;
+      return fault.kind === 'address-add'
+        ? t`Add the address ${address} to ${node}`
+        : t`Remove the address ${address} from ${node}`;
+    }
+    case 'mtu': {
+      const { bytes } = fault;
+      return t`Set the MTU of ${node} to ${bytes}`;
     }
     case 'machine-create':
       return t`Create the host ${node}`;

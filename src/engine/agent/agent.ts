@@ -402,7 +402,7 @@ export class Agent {
   }
 
   private machineOf({ address }: RemoteManager): string | null {
-    return this.hardware.machineAt(address.slice(0, address.lastIndexOf(':')))?.name ?? null;
+    return this.hardware.machineAt(address.slice(0, address.lastIndexOf(':')), this.machine)?.name ?? null;
   }
 
   /**

@@ -3,9 +3,11 @@
  * Asynchronous operations take a token and report back, possibly at once, through the daemon's `controlDone`,
  * `swarmDone`, `runtimeDone`, `logLine`, `logsEnd` or `timer`.
  */
+
 import type { ApiChunk, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type { LocalNodeState } from '../../protocol/engine-api.ts';
 import type { Micros } from '../../protocol/events.ts';
+import type { ExtraAddress } from '../../protocol/faults.ts';
 import type { Random } from '../kernel/random.ts';
 import type { ControlRequest } from '../manager/controlapi/control-request.ts';
 import type { LogOptions, LogSelector } from '../manager/messages.ts';
@@ -19,6 +21,9 @@ export interface DockerdHost {
   readonly machine: string;
   /** The machine's address, without a port. */
   readonly address: string;
+  readonly extraAddresses: readonly ExtraAddress[];
+  /** Resolves a host name as the machine does. Returns null if it is unknown. */
+  lookUp(name: string): string | null;
   readonly cpus: number;
   readonly memoryBytes: number;
   readonly now: Micros;

@@ -14,7 +14,7 @@
  */
 
 import type { EventId, Micros } from '../../protocol/events.ts';
-import type { EngineSettings } from '../../protocol/faults.ts';
+import type { EngineSettings, ExtraAddress } from '../../protocol/faults.ts';
 import type { LinkFailure } from '../../protocol/reasons.ts';
 import type { MessageView } from '../../protocol/snapshot.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -22,6 +22,7 @@ import { milliseconds, seconds } from '../kernel/time.ts';
 import type { Channel } from './channel.ts';
 import { type ClockState, monotonicTime, trueClock, wallTime } from './clock.ts';
 import { type DiskState, diskFlush, diskLosePower, diskSynced, diskWipe, emptyDisk } from './disk.ts';
+import { ownerOfExtraAddress } from './host-interfaces.ts';
 import { linkFailureText } from './link-failure.ts';
 import { endConnections, isStalled, restoreLink, type Stalls, stall } from './tcp-stalls.ts';
 
@@ -33,6 +34,10 @@ export interface MachineHardware {
   downSince: Micros | null;
   cable: boolean;
   closedPorts: { port: number; protocol: 'tcp' | 'udp' }[];
+  /** Absent if it has only its main address. */
+  extraAddresses?: readonly ExtraAddress[];
+  /** The MTU of `eth0`. Absent if it is the default. */
+  mtu?: number;
   /** The event that made the machine unreachable (power or daemon off, cable unplugged); 0 while it is reachable. */
   silencedBy: EventId;
   /** True while the daemon runs and listens on the machine's ports. */
@@ -163,7 +168,7 @@ export class Hardware {
   onDropped: (envelope: Envelope) => void = () => {};
   /** Recently delivered messages, for the snapshot. Not part of the state. */
   private passed: Envelope[] = [];
-  /** Caches machine names by `ip:port`. Addresses never change. */
+  /** Caches machine names by `ip:port`. Main addresses never change. */
   private readonly hosts = new Map<string, string>();
   private readonly byName = new Map<string, MachineHardware>();
   private readonly byAddress = new Map<string, MachineHardware>();
@@ -230,17 +235,19 @@ export class Hardware {
     return machine;
   }
 
-  /** The machine with this address, or undefined. */
-  machineAt(address: string): MachineHardware | undefined {
-    return this.byAddress.get(address);
+  /** The machine with this main address, or the one that the machine `from` reaches at an extra address. */
+  machineAt(address: string, from?: string): MachineHardware | undefined {
+    const machine = this.byAddress.get(address);
+    return machine || !from ? machine : ownerOfExtraAddress(address, this.machine(from), this.byName.values());
   }
 
   /** The name of the machine behind `ip:port`, or null. */
-  hostAt(endpoint: string): string | null {
+  hostAt(endpoint: string, from?: string): string | null {
     let name = this.hosts.get(endpoint);
     if (name === undefined) {
-      name = this.machineAt(endpoint.slice(0, endpoint.lastIndexOf(':')))?.name;
-      if (name !== undefined) this.hosts.set(endpoint, name);
+      const address = endpoint.slice(0, endpoint.lastIndexOf(':'));
+      name = this.machineAt(address, from)?.name;
+      if (name !== undefined && this.byAddress.has(address)) this.hosts.set(endpoint, name);
     }
     return name ?? null;
   }

@@ -321,7 +321,7 @@ export class RaftNode {
    * A node can join only if it is reachable at the address that it advertises. `swarmkit: raft.go Join, checkHealth`
    */
   checkJoiner(join: RaftJoinRequest): void {
-    const to = this.hardware.hostAt(join.address);
+    const to = this.hardware.hostAt(join.address, this.machine);
     if (to === null) return this.owner.joinerChecked(join, false);
     const check = this.state.nextCheck++;
     this.state.unchecked[check] = { of: to, message: null, join, until: this.kernel.now + JOIN_CHECK_TIMEOUT };
@@ -426,7 +426,7 @@ export class RaftNode {
   machineOf(raftId: RaftId): string | null {
     if (raftId === this.state.raftId) return this.machine;
     const context = this.raft.state.configuration.members.get(raftId) as MemberContext | undefined;
-    if (context) return this.hardware.hostAt(context.address);
+    if (context) return this.hardware.hostAt(context.address, this.machine);
     return this.state.peers[raftId]?.machine ?? null;
   }
 

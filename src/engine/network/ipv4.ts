@@ -1,11 +1,8 @@
 /** Functions on IPv4 address strings: subnet membership, MAC addresses, reverse lookup names and allocation. */
+import { withoutPrefix } from '../../lib/subnets.ts';
 import { formatAddress, parseAddress, parseSubnet } from '../manager/allocator/ipam.ts';
 
-/** Strips the prefix length from `10.0.1.5/24`. */
-export function withoutPrefix(address: string): string {
-  const slash = address.indexOf('/');
-  return slash < 0 ? address : address.slice(0, slash);
-}
+export { withoutPrefix };
 
 export function isAddress(text: string): boolean {
   return /^\d{1,3}(\.\d{1,3}){3}$/.test(text);

@@ -19,6 +19,7 @@ export interface LocalNetworkInfo {
   readonly range?: string;
   /** Addresses that no container gets, by name. */
   readonly auxiliary?: Readonly<Record<string, string>>;
+  readonly options?: Readonly<Record<string, string>>;
 }
 
 export const GATEWAY_BRIDGE = 'docker_gwbridge';

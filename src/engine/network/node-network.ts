@@ -7,20 +7,25 @@
  * a local task needs it. Records and balancers come only from the node's own gossip tables, so it cannot reach an
  * endpoint that it has not learned.
  */
+
 import type { EventId } from '../../protocol/events.ts';
 import type { Envelope, Hardware } from '../hardware/hardware.ts';
+import { ETHERNET_MTU, hasAddress, isOnLink } from '../hardware/host-interfaces.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { primaryOf } from '../manager/keymanager/key-manager.ts';
 import type { Container } from '../runtime/container.ts';
 import type { ContainerNetwork, TaskNetwork } from '../runtime/container-network.ts';
+import { extraHostsOf } from '../runtime/extra-hosts.ts';
 import type { Network, NetworkKey, Node, PortConfig, Task } from '../store/objects.ts';
 import { balance } from './balancer.ts';
+import { keepsConnectionsAlive } from './flows/idle-timeout.ts';
 import type { EndpointRecord, TableEntry } from './gossip/messages.ts';
 import { NetworkDb } from './gossip/network-db.ts';
 import { addressOf, HostPorts } from './host-ports.ts';
 import { addInterface } from './interfaces.ts';
 import { withoutPrefix } from './ipv4.ts';
 import { GATEWAY_BRIDGE, LocalBridges, type LocalNetworkInfo } from './local-bridges.ts';
+import { MTU_OPTION, overlayMtu } from './mtu.ts';
 import {
   DEFAULT_DATA_PATH_PORT,
   FIRST_EPHEMERAL_PORT,
@@ -53,10 +58,6 @@ export interface Revisions {
   balancers: number;
   pointers: number;
 }
-
-/** `moby: drivers/overlay/joinleave.go`: 50 bytes for VXLAN, then 26 for ESP, down to a multiple of 4. */
-const OVERLAY_MTU = 1450;
-const ENCRYPTED_MTU = 1424;
 
 export class NodeNetwork implements TaskNetwork, ContainerNetwork {
   readonly state: NodeNetworkState;
@@ -363,6 +364,9 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
       host: networks.some(({ id, name }) => id === 'host' || name === 'host'),
       binding: 'none',
     };
+    const extraHosts = extraHostsOf(config);
+    if (extraHosts.length > 0) sandbox.extraHosts = extraHosts;
+    if (keepsConnectionsAlive(config)) sandbox.keepsAlive = true;
     for (const { networkId, address } of task?.endpoint?.virtualIps ?? [])
       sandbox.virtualIps[networkId] = withoutPrefix(address);
     this.state.sandboxes.set(container.id, sandbox);
@@ -465,13 +469,18 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     return undefined;
   }
 
-  /** Returns true for the host's own addresses: its main address, loopback and its bridges' gateways. */
+  /** Returns true for the host's own addresses: those of its network cards, loopback and its bridges' gateways. */
   isOwnAddress(address: string): boolean {
     return (
-      address === this.address ||
+      hasAddress(this.hardware.machine(this.machine), address) ||
       address.startsWith('127.') ||
       this.host.localNetworks().some(({ driver, gateway }) => driver === 'bridge' && gateway === address)
     );
+  }
+
+  /** Returns true if the address is on a physical network of this host. */
+  isOnLan(address: string): boolean {
+    return isOnLink(this.hardware.machine(this.machine), address);
   }
 
   /** Returns the local container with this address on a network. */
@@ -579,7 +588,7 @@ function* endpointsAmong(rows: Iterable<TableEntry>): Generator<EndpointRecord> 
 function overlayOf(network: Network, balancer: string): HostOverlay {
   const { spec, allocated } = network;
   const encrypted = 'encrypted' in spec.driverOptions && spec.driverOptions.encrypted !== 'false';
-  const mtu = Number(spec.driverOptions['com.docker.network.driver.mtu'] ?? 0);
+  const mtu = Number(spec.driverOptions[MTU_OPTION] ?? 0);
   return {
     id: network.id,
     name: spec.annotations.name,
@@ -589,7 +598,7 @@ function overlayOf(network: Network, balancer: string): HostOverlay {
     ingress: spec.ingress,
     internal: spec.internal,
     encrypted,
-    mtu: mtu > 0 ? mtu - 50 : encrypted ? ENCRYPTED_MTU : OVERLAY_MTU,
+    mtu: overlayMtu(mtu > 0 ? mtu : ETHERNET_MTU, encrypted),
     balancer,
     swarmNetwork: network,
   };

@@ -57,6 +57,10 @@ export interface Sandbox {
   /** Shares the host's own namespace. */
   host: boolean;
   binding: 'none' | 'enabled' | 'disabled';
+  /** The entries that `--add-host` or `--host` put into its hosts file. */
+  extraHosts?: readonly { readonly name: string; readonly address: string }[];
+  /** True if its TCP keepalive probes come often enough to keep IPVS from forgetting an idle connection. */
+  keepsAlive?: boolean;
 }
 
 /** One destination of a virtual service. */

@@ -2,6 +2,7 @@
  * Implements the sockets of programs: their requests become flows, and flow results become messages to the container.
  * Listening ports are stored in the container, and pending requests in the flows.
  */
+
 import type { Micros } from '../../protocol/events.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Container } from '../runtime/container.ts';
@@ -9,6 +10,7 @@ import type { NetworkInfo, ProcessMessage, ProcessNetwork } from '../runtime/pro
 import type { ConnectOptions, FlowResult } from '../runtime/programs/sockets.ts';
 import type { ReplyHandler } from './fabric-api.ts';
 import { DEFAULT_TIMEOUT, type Fabric } from './flows/fabric.ts';
+import { bridgeMtu } from './mtu.ts';
 import type { NodeNetwork } from './node-network.ts';
 
 /** Kind of the replies that go to containers. */
@@ -105,7 +107,10 @@ function networkInfoOf(node: NodeNetwork, { id }: Container): NetworkInfo {
       name: device,
       address: `${address}/${subnet.split('/')[1] ?? '16'}`,
       mac,
-      mtu: kind === 'overlay' ? (node.state.present.get(network)?.mtu ?? 1450) : 1500,
+      mtu:
+        kind === 'overlay'
+          ? (node.state.present.get(network)?.mtu ?? 1450)
+          : bridgeMtu(node.bridges.bridgeOf(network)?.options),
       network: networkName,
       gateway: kind === 'overlay' ? null : firstOf(subnet),
     })),

@@ -72,7 +72,7 @@ describe('127.0.0.11', () => {
   });
 
   it('does not forward queries from an internal network', () => {
-    expect(lookUp(world, 'hidden', 'node2')).toBe('name not found');
+    expect(lookUp(world, 'hidden', 'node2')).toBe('server failure');
     expect(lookUp(world, 'hidden', 'hidden')).toMatch(/^10\./);
   });
 

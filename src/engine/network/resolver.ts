@@ -7,8 +7,10 @@
  * Simplified: the default bridge has no names. External servers know the machines' host names and the names in
  * `internet.ts`.
  */
+import type { Hardware } from '../hardware/hardware.ts';
 import type { Random } from '../kernel/random.ts';
 import type { ResolveResult } from '../runtime/programs/sockets.ts';
+import { publicAddress } from './internet.ts';
 import { addressOfPointer, isAddress } from './ipv4.ts';
 import type { NodeNetwork } from './node-network.ts';
 import type { Sandbox } from './node-state.ts';
@@ -27,20 +29,32 @@ export function resolveName(
   const name = asked.replace(/\.$/, '');
   if (isAddress(name)) return found(asked, [name], 'hosts', null);
   const fromFile = options.hosts ? hostsFile(node, sandbox, name) : null;
-  if (fromFile) return found(asked, [fromFile], 'hosts', null);
+  if (fromFile) return found(asked, [fromFile].flat(), 'hosts', null);
   if (sandbox && !sandbox.host) {
     const answer = onNetworks(node, sandbox, asked, name, options.rng);
     if (answer) return answer;
-    if (!sandbox.interfaces.some(({ kind }) => kind !== 'overlay'))
-      return { ok: false, name: asked, reason: 'name not found' };
+    // Queries from internal networks are not forwarded, and the server reports that as its own failure.
+    const isInternal = sandbox.interfaces.every(
+      ({ kind, network }) => kind === 'overlay' || (kind === 'bridge' && node.bridges.bridgeOf(network)?.internal),
+    );
+    if (isInternal) return { ok: false, name: asked, reason: 'server failure' };
   }
   const outside = options.outside(name);
   return outside ? found(asked, [outside], 'outside', null) : { ok: false, name: asked, reason: 'name not found' };
 }
 
-function hostsFile(node: NodeNetwork, sandbox: Sandbox | null, name: string): string | null {
+/** Resolves a name for the daemon of the machine `from`. Returns null if it is unknown. */
+export function addressOfHost(hardware: Hardware, from: string, name: string): string | null {
+  const key = (name === 'localhost' ? from : name).replace(/\.$/, '').toLowerCase();
+  const machine = Object.values(hardware.state.machines).find((one) => one.name.toLowerCase() === key);
+  return machine?.address ?? publicAddress(key);
+}
+
+function hostsFile(node: NodeNetwork, sandbox: Sandbox | null, name: string): string | string[] | null {
   const key = name.toLowerCase();
   if (key === 'localhost') return '127.0.0.1';
+  const extra = sandbox?.extraHosts?.filter((entry) => entry.name.toLowerCase() === key && isAddress(entry.address));
+  if (extra?.length) return extra.map(({ address }) => address);
   if (!sandbox || sandbox.host) return key === node.machine.toLowerCase() ? node.address : null;
   return key === sandbox.hostname.toLowerCase() ? (sandbox.interfaces[0]?.address ?? '127.0.0.1') : null;
 }

@@ -9,7 +9,7 @@ import { swarmId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
 import { type CertificateReply, type CertificateRequest, MANAGER_PORT } from '../manager/messages.ts';
-import { portOf } from '../manager/raft-node.ts';
+import { hostOf, portOf } from '../manager/raft-node.ts';
 import type { Node, RootCertificate } from '../store/objects.ts';
 import { backoff, certificateOf, renewalDelay } from './node-certificate.ts';
 import { type NodeIo, REQUEST_TIMEOUT, RETRY } from './node-io.ts';
@@ -90,7 +90,7 @@ export class CertificateClient {
   /** Handles a request that found nobody listening. */
   refused(envelope: Envelope): void {
     if (this.state.pending?.kind === 'join' && this.state.joining) {
-      const at = `${this.hardware.machine(envelope.to).address}:${envelope.port}`;
+      const at = `${hostOf(this.state.joining.addresses[0] ?? '')}:${envelope.port}`;
       this.joinRefused(
         `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing dial tcp ${at}: connect: connection refused"`,
       );

@@ -55,7 +55,7 @@ export class NodeIo {
 
   /** Returns the machine at `ip:port`, if there is one. */
   at(address: string | null): { name: string } | undefined {
-    return address === null ? undefined : this.hardware.machineAt(hostOf(address));
+    return address === null ? undefined : this.hardware.machineAt(hostOf(address), this.machine);
   }
 
   /** Sends a request to a manager on a new connection. */

@@ -1,7 +1,7 @@
 /** `dig` queries the resolver and prints the DNS message. Source of the layout: BIND 9.18. */
 import type { LookUpResult } from '../../protocol/network-call.ts';
 import { type Client, type ClientIo, refuse } from './client.ts';
-import { reverseName } from './nslookup.ts';
+import { failureCode, reverseName } from './nslookup.ts';
 
 interface DigState {
   name: string;
@@ -40,7 +40,7 @@ export const dig: Client<DigState | null> = {
     }
     const answers = answersOf(state, result);
     if (state.short) io.write('stdout', answers.map((value) => `${value}\n`).join(''));
-    else io.write('stdout', message(io, state, result.ok ? 'NOERROR' : 'NXDOMAIN', answers));
+    else io.write('stdout', message(io, state, result.ok ? 'NOERROR' : failureCode(result), answers));
     io.exit(0);
   },
 };

@@ -28,7 +28,10 @@ function print(io: ClientIo, name: string, result: LookUpResult): void {
   }
   io.write('stdout', `Server:\t\t${server}\nAddress:\t${server}${busybox ? ':53' : '#53'}\n\n`);
   if (!result.ok) {
-    io.write('stdout', `** server can't find ${isAddress(name) ? reverseName(name) : name}: NXDOMAIN\n\n`);
+    io.write(
+      'stdout',
+      `** server can't find ${isAddress(name) ? reverseName(name) : name}: ${failureCode(result)}\n\n`,
+    );
     return io.exit(1);
   }
   if (isAddress(name)) {
@@ -52,4 +55,9 @@ function print(io: ClientIo, name: string, result: LookUpResult): void {
 /** `4.1.0.10.in-addr.arpa` */
 export function reverseName(address: string): string {
   return `${address.split('.').reverse().join('.')}.in-addr.arpa`;
+}
+
+/** Returns the DNS response code of a failed look-up. */
+export function failureCode({ reason }: Extract<LookUpResult, { ok: false }>): string {
+  return reason === 'server failure' ? 'SERVFAIL' : 'NXDOMAIN';
 }

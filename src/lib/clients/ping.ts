@@ -1,5 +1,7 @@
 /** `ping` sends ICMP echo requests. Output follows busybox in containers and iputils on hosts. */
-import type { CallResult } from '../../protocol/network-call.ts';
+
+import { type CallResult, PING_SIZE_HEADER } from '../../protocol/network-call.ts';
+import { subnetsOverlap } from '../subnets.ts';
 import { type Client, type ClientIo, isAddress, refuse } from './client.ts';
 import { readOptions } from './options.ts';
 
@@ -9,6 +11,8 @@ interface PingState {
   /** Null means unlimited. */
   count: number | null;
   size: number;
+  /** Forbids fragmentation (`-M do`). */
+  unfragmented: boolean;
   intervalMs: number;
   waitMs: number;
   deadlineMs: number | null;
@@ -22,6 +26,10 @@ interface PingState {
 
 /** The round trip through one host's kernel, which takes no time in the simulation. */
 const LEAST_MS = 0.052;
+const USUAL_SIZE = 56;
+const MAX_SIZE = 65_507;
+/** The IP and ICMP headers. */
+const HEADER_BYTES = 28;
 
 export const ping: Client<PingState | null> = {
   name: 'ping',
@@ -36,12 +44,19 @@ export const ping: Client<PingState | null> = {
     const { options } = read;
     const [host] = options.operands;
     if (host === undefined) return refuse(io, 'ping: usage error: Destination address required', 2);
+    const size = Number(options.value('s') ?? USUAL_SIZE);
+    if (!Number.isInteger(size) || size < 0 || size > MAX_SIZE)
+      return refuse(io, `ping: invalid argument: '${options.value('s')}'`, 1);
+    const discovery = options.value('M') ?? 'want';
+    if (!['do', 'dont', 'want', 'probe'].includes(discovery))
+      return refuse(io, `ping: invalid -M argument: ${discovery}`, 2);
     const seconds = (name: string, otherwise: number): number => Number(options.value(name) ?? otherwise) * 1000;
     const state: PingState = {
       host,
       address: '',
       count: options.value('c') === null ? null : Number(options.value('c')),
-      size: Number(options.value('s') ?? 56),
+      size,
+      unfragmented: discovery === 'do' || discovery === 'probe',
       intervalMs: seconds('i', 1),
       waitMs: seconds('W', 10),
       deadlineMs: options.value('w') === null ? null : io.nowMs + seconds('w', 0),
@@ -86,21 +101,38 @@ function begin(io: ClientIo, state: PingState, address: string): void {
     'stdout',
     io.flavour === 'busybox'
       ? `PING ${host} (${address}): ${size} data bytes\n`
-      : `PING ${host} (${address}) ${size}(${size + 28}) bytes of data.\n`,
+      : `PING ${host} (${address}) ${size}(${size + HEADER_BYTES}) bytes of data.\n`,
   );
   send(io, state);
 }
 
 function send(io: ClientIo, state: PingState): void {
   state.sent++;
-  io.connect(String(state.sent), {
-    kind: 'connect',
-    target: { host: state.address, port: 0, protocol: 'icmp' },
-    request: { protocol: 'text', method: '', path: '', host: '', headers: {}, body: '' },
-    timeoutMs: state.waitMs,
-  });
   const isLast = state.count !== null && state.sent >= state.count;
+  const mtu = mtuTowards(io, state.address);
+  if (state.unfragmented && state.size + HEADER_BYTES > mtu) {
+    state.errors++;
+    io.write('stderr', `ping: local error: message too long, mtu=${mtu}\n`);
+    if (isLast) return statistics(io, state);
+  } else {
+    const headers: Record<string, string> = state.size === USUAL_SIZE ? {} : { [PING_SIZE_HEADER]: String(state.size) };
+    io.connect(String(state.sent), {
+      kind: 'connect',
+      target: { host: state.address, port: 0, protocol: 'icmp' },
+      request: { protocol: 'text', method: '', path: '', host: '', headers, body: '' },
+      timeoutMs: state.waitMs,
+    });
+  }
   if (!isLast) io.wait(state.intervalMs, `next-${state.sent}`);
+}
+
+/** Returns the MTU of the interface by which a packet to this address leaves. */
+function mtuTowards({ facts: { interfaces } }: ClientIo, address: string): number {
+  if (address.startsWith('127.') || interfaces.some((one) => one.address.startsWith(`${address}/`))) return 65_536;
+  const route =
+    interfaces.find((one) => subnetsOverlap(one.address, address)) ??
+    interfaces.find(({ gateway }) => gateway !== null);
+  return route?.mtu ?? 65_536;
 }
 
 function sendOrEnd(io: ClientIo, state: PingState): void {

@@ -85,6 +85,8 @@ export function hopRuleText(rule: HopRule): string {
     }
     case 'lost':
       return `${lostText(rule)} ${dropDetailText(rule.detail)}`;
+    case 'discarded':
+      return dropDetailText(rule.detail);
     case 'retransmit': {
       const { attempt } = rule;
       return t`TCP retransmits the packet (attempt ${attempt}).`;

@@ -201,6 +201,18 @@ export function dropDetailText(detail: DropDetail): string {
       const { from, to, key } = detail;
       return t`${from} encrypts with key ${key}, which ${to} does not have.`;
     }
+    case 'mtu-exceeded': {
+      const { bytes, node, mtu } = detail;
+      return t`A packet of ${bytes} bytes does not fit the MTU of ${node}, which is ${mtu}.`;
+    }
+    case 'idle-timeout': {
+      const { node, idleSeconds } = detail;
+      return t`The connection was idle for ${idleSeconds} s, and the load balancer on ${node} forgets it after 900 s.`;
+    }
+    case 'subnet-overlap': {
+      const { address, network, subnet } = detail;
+      return t`${address} is outside ${network} but within its subnet ${subnet}, so packets for it stay in ${network}.`;
+    }
     case 'overlay-address':
       return t`Overlay addresses are reachable only from inside their network.`;
     case 'no-reply':
@@ -226,6 +238,9 @@ const dropReasons: Record<DropReason | FlowFailureReason, string> = {
   'no such address': t`No such address`,
   'network not here': t`Network missing on the node`,
   'not decrypted': t`Decryption failed`,
+  'too large': t`Packet too large`,
+  'idle too long': t`Idle for too long`,
+  'subnets overlap': t`Subnets overlap`,
   'node unreachable': t`Node unreachable`,
   'port closed': t`Port blocked`,
   'lost on the way': t`Packet loss`,

@@ -1,5 +1,7 @@
 /** `docker swarm join`. Source: `docker/cli: cli/command/swarm/join.go`. */
+
 import type { Info } from '../../../protocol/engine-api.ts';
+import { addressInHostsFile } from '../../../shell/os/hosts-file.ts';
 import { stringFlag } from '../../flags/flag-types.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { availabilityFlag, chosenAvailability } from './availability.ts';
@@ -29,12 +31,14 @@ async function joinSwarm(context: CommandContext): Promise<number> {
   const { api, flags } = context;
   const availability = chosenAvailability(flags);
   if (!availability.ok) return context.fail(availability.line);
+  // Simplified: the client reads its own hosts file for the daemon, which cannot see the shell's files.
+  const manager = context.args[0]!.replace(/^[^:]+/, (name) => addressInHostsFile(context.process.host, name) ?? name);
   await api.post('/swarm/join', {
     body: {
       ListenAddr: flags.get(listenAddr),
       AdvertiseAddr: flags.get(advertiseAddr),
       DataPathAddr: flags.get(dataPathAddr),
-      RemoteAddrs: [context.args[0]!],
+      RemoteAddrs: [manager],
       JoinToken: flags.get(token),
       Availability: availability.value,
     },

@@ -5,6 +5,7 @@
  * Simplified: managers are reached on port 2377 whichever port they listen on, and container traffic always uses
  * `eth0`.
  */
+import { withoutPrefix } from '../../../lib/subnets.ts';
 import { parseAddress, parseCidr } from '../../manager/controlapi/cidr.ts';
 import type { Daemon } from '../daemon.ts';
 
@@ -18,6 +19,9 @@ const BAD_ADVERTISE_ADDRESS =
 const BAD_DATA_PATH_ADDRESS =
   'data path address must be a non-zero IP address or network interface (without a port number)';
 
+const NO_LOCAL_ADDRESS =
+  "must specify a listening address because the address to advertise is not recognized as a system address, and a system's IP address to use could not be uniquely identified";
+
 /** A resolved address, or an error. */
 export type Resolved<T = string> =
   | { readonly ok: true; readonly value: T }
@@ -26,36 +30,61 @@ export type Resolved<T = string> =
 /** Resolves the manager's listen address to `ip:port`. */
 export function resolveListenAddress(given: string | undefined, daemon: Daemon): Resolved {
   const [host, port] = splitPort(given || '0.0.0.0');
-  const ip = resolveHost(host, daemon);
-  return ip === null ? { ok: false, message: BAD_LISTEN_ADDRESS } : ok(`${ip}:${port || SWARM_PORT}`);
+  const ip = resolveHost(host, daemon, BAD_LISTEN_ADDRESS);
+  return ip.ok ? ok(`${ip.value}:${port || SWARM_PORT}`) : ip;
 }
 
-/** The listen address must belong to the host. */
-export function checkOwnAddress(listenAddress: string, daemon: Daemon): string | null {
+/** The listen address must belong to the host. Without one, the advertised address or the host's only one stands in. */
+export function checkOwnAddress(listenAddress: string, advertiseAddress: string, daemon: Daemon): string | null {
   const [host] = splitPort(listenAddress);
   const own = [
-    '0.0.0.0',
     '127.0.0.1',
-    daemon.host.address,
+    ...cardAddresses(daemon).map(({ address }) => address),
     ...daemon.state.disk.networks.map(({ gateway }) => gateway),
   ];
+  if (host === '0.0.0.0')
+    return own.includes(splitPort(advertiseAddress)[0]) || systemAddress(daemon).ok ? null : NO_LOCAL_ADDRESS;
   if (own.includes(host)) return null;
   return `manager stopped: failed to listen on remote API address: listen tcp ${listenAddress}: bind: cannot assign requested address`;
 }
 
-/** Resolves the advertised `ip:port`. It defaults to the machine's address and the listen port. */
+/** Resolves the advertised `ip:port`. It defaults to the machine's only address and the listen port. */
 export function resolveAdvertiseAddress(given: string | undefined, listenAddress: string, daemon: Daemon): Resolved {
-  const [host, port] = splitPort(given || daemon.host.address);
-  const ip = resolveHost(host, daemon);
-  if (ip === null || ip === '0.0.0.0') return { ok: false, message: BAD_ADVERTISE_ADDRESS };
-  return ok(`${ip}:${port || splitPort(listenAddress)[1]}`);
+  const [host, port] = splitPort(given ?? '');
+  const ip = given ? resolveHost(host, daemon, BAD_ADVERTISE_ADDRESS) : systemAddress(daemon);
+  if (!ip.ok) return ip;
+  if (ip.value === '0.0.0.0') return { ok: false, message: BAD_ADVERTISE_ADDRESS };
+  return ok(`${ip.value}:${port || splitPort(listenAddress)[1]}`);
+}
+
+/** Lists the addresses of the host's own devices in the kernel's order, without Docker's bridges. */
+function cardAddresses({ host }: Daemon): { device: string; address: string }[] {
+  const rank = (device: string): number => (device === 'lo' ? 0 : device === 'eth0' ? 1 : 2);
+  return [{ device: 'eth0', address: host.address }, ...host.extraAddresses]
+    .map(({ device, address }) => ({ device, address: withoutPrefix(address) }))
+    .sort((a, b) => rank(a.device) - rank(b.device));
+}
+
+/** Returns the host's address if it has only one. `moby: daemon/cluster/listen_addr_linux.go resolveSystemAddr` */
+function systemAddress(daemon: Daemon): Resolved {
+  const [first, second] = cardAddresses(daemon).filter(({ address }) => !/^(127|169\.254)\./.test(address));
+  if (!first || !second) return ok(daemon.host.address);
+  const where =
+    first.device === second.device
+      ? `interface ${first.device} (${first.address} and ${second.address})`
+      : `different interfaces (${first.address} on ${first.device} and ${second.address} on ${second.device})`;
+  return {
+    ok: false,
+    message: `could not choose an IP address to advertise since this system has multiple addresses on ${where}`,
+  };
 }
 
 /** Checks that container traffic can use this address. */
 export function checkDataPathAddress(given: string | undefined, daemon: Daemon): string | null {
   if (!given) return null;
-  const ip = resolveHost(given, daemon);
-  return ip === null || ip === '0.0.0.0' ? BAD_DATA_PATH_ADDRESS : null;
+  const ip = resolveHost(given, daemon, BAD_DATA_PATH_ADDRESS);
+  if (!ip.ok) return ip.message;
+  return ip.value === '0.0.0.0' ? BAD_DATA_PATH_ADDRESS : null;
 }
 
 export function resolveDataPathPort(given: number | undefined): Resolved<number> {
@@ -85,21 +114,36 @@ export function resolveSubnetSize(
   return ok(bits);
 }
 
-/** Adds the default swarm port to a manager's address that has none. */
-export function withSwarmPort(address: string): string {
-  const [host, port] = splitPort(address);
-  return `${host}:${port || SWARM_PORT}`;
+/**
+ * Resolves a manager's `HOST[:PORT]` to `ip:port`.
+ * Simplified: a name is resolved once, and an unknown one fails at once. Docker looks it up again at each attempt.
+ */
+export function resolveManagerAddress(given: string, daemon: Daemon): Resolved {
+  const [host, port] = splitPort(given);
+  const ip = /^[a-z\d][\w.-]*$/i.test(host) && parseAddress(host) === null ? daemon.host.lookUp(host) : host;
+  if (ip !== null) return ok(`${ip}:${port || SWARM_PORT}`);
+  const nameserver = daemon.host.address.replace(/\d+$/, '1');
+  return {
+    ok: false,
+    message: `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial tcp: lookup ${host} on ${nameserver}:53: no such host"`,
+  };
 }
 
-/** Resolves an interface name or IP address. Returns null for anything else. */
-function resolveHost(host: string, daemon: Daemon): string | null {
-  if (host === 'eth0') return daemon.host.address;
-  if (host === 'lo') return '127.0.0.1';
+/** Resolves an interface name or IP address. Anything else gets the error `invalid`. */
+function resolveHost(host: string, daemon: Daemon, invalid: string): Resolved {
+  if (host === 'lo') return ok('127.0.0.1');
+  const [first, second] = cardAddresses(daemon).filter(({ device }) => device === host);
+  if (first && second)
+    return {
+      ok: false,
+      message: `interface ${host} has more than one IPv4 address (${first.address} and ${second.address})`,
+    };
+  if (first) return ok(first.address);
   for (const { name, options, gateway } of daemon.state.disk.networks) {
     const bridge = options['com.docker.network.bridge.name'];
-    if (gateway && (host === bridge || (host === 'docker0' && name === 'bridge'))) return gateway;
+    if (gateway && (host === bridge || (host === 'docker0' && name === 'bridge'))) return ok(gateway);
   }
-  return parseAddress(host) === null ? null : host;
+  return parseAddress(host) === null ? { ok: false, message: invalid } : ok(host);
 }
 
 /** Splits host and port. A missing port is 0. */

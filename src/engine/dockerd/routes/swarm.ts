@@ -21,8 +21,8 @@ import {
   resolveAdvertiseAddress,
   resolveDataPathPort,
   resolveListenAddress,
+  resolveManagerAddress,
   resolveSubnetSize,
-  withSwarmPort,
 } from './swarm-addresses.ts';
 
 const JOIN_TOKEN = /^SWMTKN-(1|2-1)-[0-9a-z]{50}-[0-9a-z]{25}$/;
@@ -83,7 +83,7 @@ function readInit(body: Partial<api.SwarmInitRequest>, daemon: Daemon): Resolved
   if (!dataPathPort.ok) return dataPathPort;
   if (!AVAILABILITIES.includes(availability(body.Availability)))
     return { ok: false, message: `invalid Availability: ${JSON.stringify(body.Availability)}` };
-  const foreign = checkOwnAddress(listen.value, daemon);
+  const foreign = checkOwnAddress(listen.value, advertise.value, daemon);
   if (foreign !== null) return { ok: false, message: foreign };
   const spec = mergeSwarmSpec(body.Spec ?? {});
   return {
@@ -126,14 +126,16 @@ function readJoin(body: Partial<api.SwarmJoinRequest>, daemon: Daemon): Resolved
     return { ok: false, message: `invalid Availability: ${JSON.stringify(body.Availability)}` };
   // An unusable address is not an error, because the managers see the node's source address.
   const advertise = resolveAdvertiseAddress(body.AdvertiseAddr, listen.value, daemon);
-  const own = resolveAdvertiseAddress(undefined, listen.value, daemon);
+  const own = resolveAdvertiseAddress(daemon.host.address, listen.value, daemon);
+  // As in Docker, only the first address is tried.
+  const manager = resolveManagerAddress(remotes[0]!, daemon);
+  if (!manager.ok) return manager;
   return {
     ok: true,
     value: {
       listenAddress: listen.value,
       advertiseAddress: advertise.ok ? advertise.value : own.ok ? own.value : '',
-      // As in Docker, only the first address is tried.
-      remoteAddresses: remotes.slice(0, 1).map(withSwarmPort),
+      remoteAddresses: [manager.value],
       token,
       availability: availability(body.Availability),
     },

@@ -26,7 +26,7 @@ const addresses = (l: TestLeader, id: string): string[] =>
   l.store.get('task', id)!.networks.flatMap((network) => network.addresses);
 
 describe('networks', () => {
-  test('ingress gets the first subnet and VNI, later networks skip freed ones, and a new leader starts at the first free one', () => {
+  test('ingress gets the first subnet and VNI, and later networks reuse a freed subnet but not its VNI', () => {
     const l = leader().put(testNetwork('back')).run(seconds(1)).put(testNetwork('front')).run(seconds(1));
     expect(l.store.get('network', 'ingress')!.allocated).toEqual({
       configs: [{ subnet: '10.0.0.0/24', range: '', gateway: '10.0.0.1' }],
@@ -34,10 +34,10 @@ describe('networks', () => {
     });
     expect([subnet(l, 'back'), subnet(l, 'front')]).toEqual(['10.0.1.0/24', '10.0.2.0/24']);
     l.remove('network', 'back').put(testNetwork('third')).run(seconds(1));
-    expect(subnet(l, 'third')).toBe('10.0.3.0/24');
+    expect(subnet(l, 'third')).toBe('10.0.1.0/24');
     expect(l.store.get('network', 'third')!.allocated!.vni).toBe(4099);
     l.elect().put(testNetwork('fourth')).run(seconds(1));
-    expect(subnet(l, 'fourth')).toBe('10.0.1.0/24');
+    expect(subnet(l, 'fourth')).toBe('10.0.3.0/24');
   });
 
   test('a requested subnet is granted unless it overlaps, in which case it waits until the other is removed', () => {
@@ -69,7 +69,7 @@ describe('networks', () => {
       .put(testCluster({ defaultAddressPool: ['10.20.0.0/16'], subnetSize: 26 }))
       .put(testNetwork('back'))
       .run(seconds(1));
-    expect(subnet(l, 'back')).toBe('10.20.0.64/26');
+    expect(subnet(l, 'back')).toBe('10.20.0.0/26');
   });
 });
 

@@ -48,8 +48,6 @@ export interface AllocatorState {
   portCursors: PortCursors;
   /** The last VNI assigned. */
   vniCursor: number;
-  /** Where the next subnet search starts, counted from the start of the pools: just after the last subnet assigned. */
-  subnetCursor: number;
   /** The objects to check in the next turn, each with its cause. */
   dirty: Record<Allocated, Map<string, EventId>>;
   /** The objects whose allocation failed. */
@@ -76,7 +74,6 @@ export class Allocator implements Subsystem<AllocatorState> {
       cursors: new Map(),
       portCursors: { tcp: 0, udp: 0, sctp: 0 },
       vniCursor: FIRST_VNI - 1,
-      subnetCursor: 0,
       dirty: nothing(),
       waiting: nothing(),
       freed: false,
@@ -273,10 +270,7 @@ export class Allocator implements Subsystem<AllocatorState> {
   private nextSubnet(transaction: Transaction, used: readonly Subnet[]): Subnet | null {
     const [cluster] = transaction.all('cluster');
     const pools = cluster?.defaultAddressPool?.length ? cluster.defaultAddressPool : DEFAULT_POOLS;
-    const free = freeSubnet(pools, cluster?.subnetSize || DEFAULT_SUBNET_SIZE, used, this.state.subnetCursor);
-    if (!free) return null;
-    this.state.subnetCursor = free.index + 1;
-    return free.subnet;
+    return freeSubnet(pools, cluster?.subnetSize || DEFAULT_SUBNET_SIZE, used);
   }
 
   private nextVni(transaction: Transaction): number {

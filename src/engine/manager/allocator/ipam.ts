@@ -124,33 +124,17 @@ export function overlaps(a: Subnet, b: Subnet): boolean {
   return a.base < b.base + 2 ** (32 - b.bits) && b.base < a.base + 2 ** (32 - a.bits);
 }
 
-/** A subnet of the address pools, and how many come before it. */
-export interface PooledSubnet {
-  readonly subnet: Subnet;
-  readonly index: number;
-}
-
 /**
- * Returns the next free subnet of the address pools, starting at index `from` and wrapping around. `libnetwork:
- * ipam/allocator.go getPredefinedPool`
+ * Returns the lowest free subnet of the address pools, so that of a removed network is used again.
+ * `moby: daemon/libnetwork/ipams/defaultipam/address_space.go allocatePredefinedPool`
  */
-export function freeSubnet(
-  pools: readonly string[],
-  bits: number,
-  used: readonly Subnet[],
-  from: number,
-): PooledSubnet | null {
+export function freeSubnet(pools: readonly string[], bits: number, used: readonly Subnet[]): Subnet | null {
   const size = 2 ** (32 - bits);
-  const blocks = pools.map(parseSubnet);
-  const counts = blocks.map((block) => 2 ** (bits - block.bits));
-  const total = counts.reduce((sum, count) => sum + count, 0);
-  for (let step = 0; step < total; step++) {
-    const index = (from + step) % total;
-    let inBlock = index;
-    let block = 0;
-    while (inBlock >= counts[block]!) inBlock -= counts[block++]!;
-    const subnet = { base: blocks[block]!.base + inBlock * size, bits };
-    if (!used.some((other) => overlaps(other, subnet))) return { subnet, index };
+  for (const pool of pools.map(parseSubnet).sort((a, b) => a.base - b.base)) {
+    for (let base = pool.base; base + size <= pool.base + 2 ** (32 - pool.bits); base += size) {
+      const subnet = { base, bits };
+      if (!used.some((other) => overlaps(other, subnet))) return subnet;
+    }
   }
   return null;
 }

@@ -45,8 +45,9 @@ import {
   type Wire,
 } from './flow-state.ts';
 import { flowRefs, HopRecorder, noteDrop } from './hop-recorder.ts';
+import { refreshEntry } from './idle-timeout.ts';
 import { type ClientTargets, LoadGenerators } from './load-generators.ts';
-import { originMachine, pathFrom, startTransit } from './packets.ts';
+import { EMPTY_HEADER, originMachine, pathFrom, startTransit } from './packets.ts';
 import { RequestTraces } from './request-traces.ts';
 import { type HopInfo, type RoutingContext, routeStep, type StepResult } from './routing.ts';
 import { Wires } from './wires.ts';
@@ -81,6 +82,7 @@ export class Fabric implements FabricApi, RoutingContext {
   readonly connections: ConnectionLog;
   readonly traces: RequestTraces;
   private readonly kernel: Kernel;
+  private readonly hardware: Hardware;
   private readonly host: FabricHost;
   private readonly handlers = new Map<string, ReplyHandler>();
   private readonly loadGenerators: LoadGenerators;
@@ -93,6 +95,7 @@ export class Fabric implements FabricApi, RoutingContext {
 
   constructor(kernel: Kernel, hardware: Hardware, state: FabricState, host: FabricHost) {
     this.kernel = kernel;
+    this.hardware = hardware;
     this.state = state;
     this.host = host;
     this.connections = new ConnectionLog(state.connections);
@@ -156,6 +159,7 @@ export class Fabric implements FabricApi, RoutingContext {
       choice: null,
       firstAddressOnly: request.firstAddressOnly ?? false,
       legs: [],
+      ipvs: null,
       server: null,
       hops: [],
       steps: 0,
@@ -335,6 +339,8 @@ export class Fabric implements FabricApi, RoutingContext {
 
   /** Advances a packet by one leg of the connection's established route. */
   private follow(flow: Flow, transit: Transit): StepResult {
+    const expired = refreshEntry(flow, this.now, (machine) => this.node(machine));
+    if (expired) return this.discardIdle(flow, transit, expired);
     const leg = flow.legs[transit.at];
     if (!leg) return transit.way === 'out' ? this.arrivedAgain(flow, transit) : this.arrivedBack(flow, transit);
     const wire = leg.wire && this.wires.directed(leg.wire, transit.way);
@@ -342,6 +348,24 @@ export class Fabric implements FabricApi, RoutingContext {
     if (wire) return this.transmit(flow, transit, wire);
     transit.at += transit.way === 'out' ? 1 : -1;
     return 'on';
+  }
+
+  /** Ends a packet of a connection that IPVS has forgotten. Only a client gets a reset. */
+  private discardIdle(flow: Flow, transit: Transit, detail: DropDetail & { node: string }): StepResult {
+    const reason = 'idle too long';
+    noteDrop(flow, detail.node, 'ipvs', reason, detail);
+    if (flow.recorded) {
+      const header = flow.hops.find(({ room }) => room === 'ipvs')?.before ?? EMPTY_HEADER;
+      const rule: HopRule = { code: 'discarded', detail };
+      this.hops.record(flow, transit, detail.node, header, header, {
+        room: 'ipvs',
+        rule,
+        result: 'dropped',
+        reason,
+        detail,
+      });
+    }
+    return transit.way === 'out' ? this.fail(flow, transit, 0, 'connection reset') : 'end';
   }
 
   // ---- delivery and completion
@@ -562,13 +586,16 @@ export class Fabric implements FabricApi, RoutingContext {
     this.directory.clear();
   }
 
-  machineNamed(nameOrAddress: string): { name: string; address: string } | null {
+  machineNamed(nameOrAddress: string, from?: string): { name: string; address: string } | null {
     if (this.directory.size === 0)
       for (const { name, address } of this.host.machines()) {
         this.directory.set(name.toLowerCase(), { name, address });
         this.directory.set(address, { name, address });
       }
-    return this.directory.get(nameOrAddress.toLowerCase()) ?? null;
+    const known = this.directory.get(nameOrAddress.toLowerCase());
+    if (known || !from) return known ?? null;
+    const owner = this.hardware.machineAt(nameOrAddress, from);
+    return owner && owner.address !== nameOrAddress ? owner : null;
   }
 
   isListening(machine: string, container: string, port: number, protocol: Transport): boolean {

@@ -148,6 +148,8 @@ export interface Flow {
   /** The client tries only the first address of a name. */
   readonly firstAddressOnly: boolean;
   legs: Leg[];
+  /** The connection's entry in IPVS, if a load balancer chose its server. `service` is a name. */
+  ipvs: { readonly machine: string; readonly service: string; lastPacketAt: Micros } | null;
   /** The container that accepted the connection, and the peer address it sees. */
   server: {
     machine: string;

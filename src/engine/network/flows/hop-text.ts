@@ -10,6 +10,8 @@ export function hopRuleText(rule: HopRule): string {
       return `127.0.0.11: ${rule.name} is no name of docker's; asked outside: ${rule.address}`;
     case 'dns-answer':
       return `127.0.0.11: ${rule.name} on ${rule.network} is ${rule.addresses.join(', ')}${rule.addresses.length > 1 ? ' (shuffled at every query)' : ''}`;
+    case 'discarded':
+      return dropDetailText(rule.detail);
     case 'loopback':
       return `${rule.container} talks to itself`;
     case 'reply-arrives':
@@ -155,6 +157,12 @@ function dropDetailText(detail: DropDetail): string {
       return `the daemon of ${detail.node} does not run`;
     case 'key-mismatch':
       return `${detail.from} sends with key ${detail.key}, ${detail.to} knows ${detail.known.join(', ')}`;
+    case 'mtu-exceeded':
+      return `a packet of ${detail.bytes} bytes exceeds the MTU of ${detail.node}, ${detail.mtu}`;
+    case 'idle-timeout':
+      return `IPVS on ${detail.node} has forgotten the connection, which was idle for ${detail.idleSeconds} s`;
+    case 'subnet-overlap':
+      return `${detail.address} is not on ${detail.network}, but lies within its subnet ${detail.subnet}`;
     case 'overlay-address':
       return 'addresses of overlays mean nothing outside of them';
     case 'no-reply':

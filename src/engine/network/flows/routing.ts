@@ -29,8 +29,8 @@ export interface RoutingContext {
   readonly now: Micros;
   readonly rng: Random;
   node(machine: string): NodeNetwork;
-  /** Finds a machine by name or address. */
-  machineNamed(nameOrAddress: string): { name: string; address: string } | null;
+  /** Finds a machine by name or main address, or by an extra address that the machine `from` can reach. */
+  machineNamed(nameOrAddress: string, from?: string): { name: string; address: string } | null;
   /** Returns true if a process in the container listens on the port. */
   isListening(machine: string, container: string, port: number, protocol: Transport): boolean;
   isPaused(machine: string, container: string): boolean;
@@ -147,7 +147,9 @@ function resolve(context: RoutingContext, flow: Flow, transit: Transit, path: Pa
   }
   flow.remote = { address: answer.addresses[0]!, port: flow.target.port };
   context.resolved(flow, transit, answer.addresses);
-  path.packet = { ...path.packet, dst: answer.addresses[0]! };
+  // Linux takes the wildcard address to mean the sender itself.
+  path.packet = { ...path.packet, dst: answer.addresses[0] === '0.0.0.0' ? '127.0.0.1' : answer.addresses[0]! };
+  flow.ipvs = null;
   return next(path, 'leave');
 }
 
@@ -194,7 +196,7 @@ function leave(context: RoutingContext, flow: Flow, transit: Transit, path: Path
     return next(path, 'app');
   }
   const route = sandbox.interfaces.find(({ subnet }) => isWithin(dst, subnet));
-  if (route && route.kind !== 'gateway' && !node.isOwnAddress(dst)) {
+  if (route && route.kind !== 'gateway' && (route.kind === 'overlay' || !node.isOwnAddress(dst))) {
     start(route.address);
     path.network = route.network;
     context.hop(flow, transit, path, {
@@ -259,7 +261,7 @@ function routeFromHost(context: RoutingContext, flow: Flow, transit: Transit, pa
     return next(path, 'published-bridge');
   }
   if (node.isOwnAddress(dst)) return next(path, 'nat');
-  if (context.machineNamed(dst)) return next(path, 'send-plain');
+  if (context.machineNamed(dst, path.machine)) return next(path, 'send-plain');
   if (isPublic(dst)) return sendOutside(context, flow, transit, path);
   return context.drop(
     flow,
@@ -342,7 +344,7 @@ function bridgeNameOf(node: NodeNetwork, address: string): string | null {
 
 function sendPlain(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   const { dst, dstPort, protocol } = path.packet;
-  const to = context.machineNamed(dst)!;
+  const to = context.machineNamed(dst, path.machine)!;
   const from = flow.origin.kind === 'outside' ? '' : path.machine;
   const wire: Wire = {
     from,
@@ -503,6 +505,15 @@ function publishedBridge(context: RoutingContext, flow: Flow, transit: Transit, 
 
 function ingressSandbox(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
   path.mesh = true;
+  const node = context.node(path.machine);
+  const { ingress } = node;
+  const { src } = path.packet;
+  // The sandbox would send its replies into the overlay. The host's own packets are masqueraded, so they are spared.
+  if (ingress && isWithin(src, ingress.subnet) && !node.isOwnAddress(src)) {
+    const { name: network, subnet } = ingress;
+    const detail: DropDetail = { code: 'subnet-overlap', network, subnet, address: src, ingress: true };
+    return context.drop(flow, transit, path, 'ingress_sbox', { code: 'discarded', detail }, 'subnets overlap', detail);
+  }
   context.hop(flow, transit, path, {
     room: 'ingress_sbox',
     rule: { code: 'ingress-in' },
@@ -550,7 +561,8 @@ function ipvs(context: RoutingContext, flow: Flow, transit: Transit, path: Path)
   const chosen = service ? choose(service) : null;
   if (chosen) context.node(path.machine).revisions.pointers++;
   if (!service || !chosen) return noBackend(context, flow, transit, path);
-  const { dst } = path.packet;
+  const { dst, protocol } = path.packet;
+  if (protocol === 'tcp') flow.ipvs = { machine: path.machine, service: service.name, lastPacketAt: context.now };
   context.hop(flow, transit, path, {
     room: 'ipvs',
     rule: {
@@ -614,11 +626,18 @@ function bridge(context: RoutingContext, flow: Flow, transit: Transit, path: Pat
   if (overlay && (dst === overlay.balancer || dst === overlay.gateway) && path.packet.protocol === 'icmp')
     return context.deliver(flow, transit, path, null);
   if (!overlay || node.tunnelTo(network, dst) === null) {
+    const local = overlay ?? node.bridges.bridgeOf(network);
+    const isOutside = node.isOnLan(dst) || context.machineNamed(dst) !== null;
+    const detail: DropDetail | undefined =
+      local && isOutside
+        ? { code: 'subnet-overlap', network: local.name, subnet: local.subnet, address: dst, ingress: false }
+        : undefined;
     context.hop(flow, transit, path, {
       room: 'bridge',
       rule: { code: 'address-unknown', address: dst },
       result: 'dropped',
-      reason: 'no such address',
+      reason: detail ? 'subnets overlap' : 'no such address',
+      detail,
     });
     return context.fail(flow, transit, ARP_TIME, 'host unreachable');
   }

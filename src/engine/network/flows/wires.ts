@@ -2,6 +2,7 @@
  * Carries packets between machines, and between a machine and the outside. Links between machines belong to `Hardware`, so
  * partitions, closed ports and packet loss apply. Lost TCP packets are retransmitted with exponential backoff.
  */
+
 import type { Micros } from '../../../protocol/events.ts';
 import type { DropDetail } from '../../../protocol/hop-rules.ts';
 import type { DropReason } from '../../../protocol/network-view.ts';
@@ -13,6 +14,7 @@ import type { NodeNetwork } from '../node-network.ts';
 import { espSpi } from './esp.ts';
 import type { FabricState, Flow, Transit, Wire } from './flow-state.ts';
 import { type HopRecorder, noteDrop } from './hop-recorder.ts';
+import { oversize } from './packet-size.ts';
 import { EMPTY_HEADER, headerOf, replyPacket } from './packets.ts';
 import type { StepResult } from './routing.ts';
 
@@ -55,6 +57,12 @@ export class Wires {
           ? OUTSIDE_DELAY
           : INTERNET_DELAY + this.kernel.random('packets').int(INTERNET_JITTER);
       this.kernel.schedule(delay, 'flow.outside', 'world', transit.id, transit.cause);
+      return 'wait';
+    }
+    const [sender, receiver] = [this.hardware.machine(wire.from), this.hardware.machine(wire.to)];
+    const tooLarge = oversize(flow.target.protocol, transit.content, wire, sender, receiver);
+    if (tooLarge) {
+      this.lost(flow, transit, wire, 'too large', tooLarge);
       return 'wait';
     }
     // The ID must be stored first, because a broken link drops the message synchronously.

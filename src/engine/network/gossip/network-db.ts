@@ -357,7 +357,7 @@ export class NetworkDb {
   private bootstrap(): void {
     const own = this.hardware.machine(this.machine).address;
     for (const address of this.host.bootstrap()) {
-      const other = address === own ? undefined : this.hardware.machineAt(address);
+      const other = address === own ? undefined : this.hardware.machineAt(address, this.machine);
       if (other) this.pushPull(other.name, true);
     }
   }

@@ -11,7 +11,9 @@ export function callResultOf(result: FlowResult): CallResult {
   if (!result.ok) {
     const { flow, reason, remote, dropped } = result;
     // A request that was not dropped has arrived, so only the response is missing.
-    const connected = remote !== null && dropped === null;
+    // The handshake of a connection is small and comes first, so size and idleness only strike later.
+    const connected =
+      remote !== null && (!dropped || dropped.reason === 'too large' || dropped.reason === 'idle too long');
     return { ok: false, reason, remote, connected, flow, tookMs, ...triedOf(result) };
   }
   const { flow, response, remote, local, servedBy } = result;

@@ -2,8 +2,10 @@
  * Busybox's file commands for containers, such as `ls`, `cat`, `cp` and `rm`. They also see mounted volumes, secrets
  * and configs.
  */
+
 import { type ContainerConfig, carriedList } from '../container.ts';
 import type { ContainerFiles, FileNode } from '../container-files.ts';
+import { extraHostsOf } from '../extra-hosts.ts';
 import { listingDate } from './http-server.ts';
 import { procMounts } from './mount-table.ts';
 import type { ProgramContext } from './program.ts';
@@ -288,11 +290,7 @@ export function networkFile(
         'ff00::0\tip6-mcastprefix',
         'ff02::1\tip6-allnodes',
         'ff02::2\tip6-allrouters',
-        // `NAME:ADDRESS`
-        ...carriedList(context.config, 'ExtraHosts').map((entry) => {
-          const at = entry.indexOf(':');
-          return `${entry.slice(at + 1)}\t${entry.slice(0, at)}`;
-        }),
+        ...extraHostsOf(context.config).map(({ name, address }) => `${address}\t${name}`),
         // The gateway bridge adds no hosts entry.
         ...interfaces
           .filter(({ network }) => network !== 'docker_gwbridge')

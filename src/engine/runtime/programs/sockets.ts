@@ -108,7 +108,7 @@ export type ResolveResult =
       /** Reverse look-ups: the name. */
       readonly pointer: string | null;
     }
-  | { readonly ok: false; readonly name: string; readonly reason: 'name not found' | 'no answer' };
+  | { readonly ok: false; readonly name: string; readonly reason: 'name not found' | 'no answer' | 'server failure' };
 
 /** A request that has reached a listening program. It answers with `respond(connection, ...)`, now or later. */
 export interface IncomingRequest {

@@ -116,6 +116,12 @@ function packetCondition(
   { id, data: { why, where = '', detailCode } }: EventOf<'packet.failed'>,
   events: Events,
 ): TraceEvent | undefined {
+  if (detailCode?.code === 'mtu-exceeded')
+    return events.findLast(
+      (one) =>
+        one.id < id && one.kind === 'input.fault' && one.data.kind === 'mtu' && one.data.machine === detailCode.node,
+    );
+  if (why === 'idle too long' || why === 'subnets overlap') return undefined;
   if (why === 'no backend') return lastLossOfBackend(events, id);
   if (why === 'port not published')
     return events.findLast(

@@ -1,10 +1,13 @@
 /** Lists the questions that can be answered about the selected object, the most pressing first. */
+
 import { t } from '@lingui/core/macro';
 import { isKind, type TraceEvent } from '../../../protocol/events.ts';
 import type { FlowView } from '../../../protocol/network-view.ts';
 import type { SwarmNetworkView } from '../../../protocol/snapshot.ts';
 import { shortContainerName } from '../../narration/docker-terms.ts';
+import { dropRemedy } from '../../narration/network-remedies.ts';
 import { allocationQuestion } from './questions/allocation.ts';
+import { underlayQuestions } from './questions/host-network.ts';
 import { nodeQuestions } from './questions/nodes.ts';
 import { asked, type Known, newestOwn, type Question } from './questions/question.ts';
 import { leadership, noLeader, refusalQuestion } from './questions/raft.ts';
@@ -23,11 +26,11 @@ export function questionsOf(inspected: Inspected, known: Known): Question[] {
     case 'service':
       return serviceQuestions(inspected.service, known);
     case 'network':
-      return networkQuestions(inspected.network, known);
+      return [...underlayQuestions(inspected.network, known), ...networkQuestions(inspected.network, known)];
     case 'swarm':
       return [...noLeader(known), ...leadership(known)];
     case 'event':
-      return asked(known, eventQuestion(inspected.event), inspected.event);
+      return asked(known, eventQuestion(inspected.event), inspected.event, ...remedyOf(inspected.event));
     case 'container': {
       const container = shortContainerName(inspected.container.name);
       return asked(known, t`What happened to ${container} most recently?`, newestOwn(known));
@@ -37,10 +40,18 @@ export function questionsOf(inspected: Inspected, known: Known): Question[] {
   }
 }
 
-/** Explains a failed request. Returns null if it has not failed, or its events have left the log. */
+/** Explains a request that failed, or hangs for a known reason. Returns null for others, or if its events have left the log. */
 export function requestQuestion({ id }: Pick<FlowView, 'id'>, known: Omit<Known, 'own'>): Question | null {
   const event = known.events.findLast(({ kind, data }) => kind === 'packet.failed' && data.flow === id);
-  return asked(known, t`Why did this request fail?`, event)[0] ?? null;
+  if (event) return asked(known, t`Why did this request fail?`, event, ...remedyOf(event))[0] ?? null;
+  const drop = known.events.findLast(
+    (one) => one.kind === 'packet.hop' && one.data.flow === id && remedyOf(one).length > 0,
+  );
+  return drop ? (asked(known, t`Why is there no answer?`, drop, ...remedyOf(drop))[0] ?? null) : null;
+}
+
+function remedyOf(event: TraceEvent): string[] {
+  return event.kind === 'packet.failed' || event.kind === 'packet.hop' ? dropRemedy(event.data.detailCode) : [];
 }
 
 function eventQuestion(event: TraceEvent): string {

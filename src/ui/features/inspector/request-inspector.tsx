@@ -20,7 +20,8 @@ export function RequestInspector(): JSX.Element | null {
   const { snapshot } = world;
   if (!snapshot) return null;
   const text = flow && routeText(snapshot, routeOf(snapshot, flow));
-  const question = flow?.state === 'failed' && requestQuestion(flow, { snapshot, events: eventsShown(world) });
+  const isTroubled = flow && (flow.state === 'failed' || flow.hops.at(-1)?.result === 'dropped');
+  const question = isTroubled && requestQuestion(flow, { snapshot, events: eventsShown(world) });
   return (
     <div
       className="flex min-h-0 flex-1 flex-col gap-3 overflow-y-auto px-5 py-4 *:flex-none"

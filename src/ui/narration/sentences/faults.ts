@@ -42,6 +42,22 @@ export function faultSentence(fault: Fault, names: Names): Sentence {
         ? say(t`You unblocked port ${port} on ${node}.`)
         : say(t`You blocked port ${port} on ${node}.`, blockedPorts[port] ?? '');
     }
+    case 'address-add':
+    case 'address-remove': {
+      const { address } = fault;
+      return say(
+        fault.kind === 'address-add'
+          ? t`You added the address ${address} to ${node}.`
+          : t`You removed the address ${address} from ${node}.`,
+      );
+    }
+    case 'mtu': {
+      const { bytes } = fault;
+      return say(
+        t`You set the MTU of ${node} to ${bytes} bytes.`,
+        t`Larger packets do not fit through its network card.`,
+      );
+    }
     case 'clock-rate': {
       const { rate } = fault;
       return say(

@@ -66,6 +66,9 @@ export function explainFailure(
     if (isStopped) return t`The name ${host} was not found, because ${name} has no running task.`;
     return to ? t`The name ${host} was not found at the last attempt.` : t`No service or container is named ${host}.`;
   }
+  if (drop === 'too large') return t`The request timed out, because its packets were larger than a node's MTU.`;
+  if (drop === 'idle too long') return t`The load balancer forgot the connection after 900 s without traffic.`;
+  if (drop === 'subnets overlap') return t`The request failed, because a network's subnet overlaps that of the hosts.`;
   if (reason === 'connection reset') return t`The connection was reset: ${name} stopped before it answered.`;
   if (reason === 'connection refused') {
     if (isStopped) return t`The connection was refused, because ${name} has no running task.`;

@@ -83,6 +83,9 @@ export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: 
     case 'network not here':
       return cause || t`${node} is no longer attached to this overlay network.`;
     case 'not decrypted':
+    case 'too large':
+    case 'idle too long':
+    case 'subnets overlap':
       return cause;
     case 'node unreachable':
     case 'port closed':

@@ -1,9 +1,11 @@
 /** Questions about a node, with anything abnormal first. */
+
 import { t } from '@lingui/core/macro';
 import { type EventKind, type EventLane, isKind } from '../../../../protocol/events.ts';
 import type { MachineView, NodeView } from '../../../../protocol/snapshot.ts';
 import { nodeStateText, withoutPrefixLength } from '../../../narration/docker-terms.ts';
 import { laneOf } from '../../../narration/lanes.ts';
+import { addressQuestions } from './host-network.ts';
 import { asked, type Known, newestOwn, problem, type Question } from './question.ts';
 import { behind, leadership, noLeader, refusedVote } from './raft.ts';
 
@@ -17,6 +19,7 @@ export function nodeQuestions(machine: MachineView, row: NodeView | undefined, k
   const address = withoutPrefixLength(attached?.data.addresses[0] ?? '');
   return [
     ...(machine.role === 'manager' && machine.power ? noLeader(known) : []),
+    ...addressQuestions(machine, known),
     ...state,
     ...behind(machine, known),
     ...(state.length > 0

@@ -1,0 +1,44 @@
+/** Explains the classic network puzzles: what lies behind a dropped packet, and how to fix it. */
+import { t } from '@lingui/core/macro';
+import type { DropDetail } from '../../protocol/hop-rules.ts';
+
+/** Returns no sentences for a drop that explains itself. */
+export function dropRemedy(detail: DropDetail | undefined): string[] {
+  switch (detail?.code) {
+    case 'mtu-exceeded': {
+      const { network, mtu } = detail;
+      return network === null ? [t`Give all hosts on a network the same MTU.`] : mtuRemedy(network, mtu);
+    }
+    case 'idle-timeout': {
+      const { service } = detail;
+      return [
+        t`IPVS, the load balancer behind a virtual IP, forgets an idle connection without telling either end.`,
+        t`Send TCP keepalives sooner with --sysctl net.ipv4.tcp_keepalive_time=600, or bypass the virtual IP of ${service} with --endpoint-mode dnsrr.`,
+      ];
+    }
+    case 'subnet-overlap':
+      return overlapRemedy(detail.network, detail.ingress);
+    default:
+      return [];
+  }
+}
+
+export function mtuRemedy(network: string, mtu: number): string[] {
+  const option = `--opt com.docker.network.driver.mtu=${mtu}`;
+  return [
+    t`Docker does not adapt an overlay network to the hosts' MTU, and VXLAN adds 50 bytes to each packet. Small requests work, while large ones hang.`,
+    t`Remove ${network} and create it again with ${option}.`,
+  ];
+}
+
+export function overlapRemedy(network: string, isIngress: boolean): string[] {
+  return isIngress
+    ? [
+        t`The routing mesh takes a client in that subnet for a container, so its replies never leave the node.`,
+        t`Remove ${network} and create it again with --ingress and a --subnet that your hosts and clients do not use.`,
+      ]
+    : [
+        t`A container looks for every address of that subnet on its own network, so it cannot reach the hosts there.`,
+        t`Remove ${network} and create it again with a --subnet that your hosts do not use.`,
+      ];
+}
