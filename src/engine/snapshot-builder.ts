@@ -39,8 +39,9 @@ import type { Fabric } from './network/flows/fabric.ts';
 import { NetworkViewBuilder } from './network/view-builder.ts';
 import type { Entry } from './raft/types.ts';
 import { referenceManager } from './reference-manager.ts';
-import { behaviourView, runsStandIn } from './runtime/behaviour-view.ts';
+import { behaviourView } from './runtime/behaviour-view.ts';
 import type { Container, Volume } from './runtime/container.ts';
+import { runsStandIn } from './runtime/programs/launch.ts';
 import { ANONYMOUS_VOLUME } from './runtime/volumes.ts';
 import {
   type Config,
