@@ -11,7 +11,11 @@ test('the dialog creates the scenarios that it names, and any size from 1 to 50 
   await expect(dialog.getByRole('list', { name: 'Scenarios' }).getByRole('listitem')).toHaveText([
     /^A first swarm/,
     /^Voting app/,
+    /^Drupal/,
+    /^Blog/,
+    /^Microservices/,
     /^Blank hosts/,
+    /^No machines/,
     /^1 manager, 2 workers/,
     /^3 managers, 2 workers/,
     /^5 managers, 5 workers/,

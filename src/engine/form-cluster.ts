@@ -2,10 +2,12 @@
  * Sets up a new simulation from its scenario: forms the swarm and creates the services with the requests a user would
  * send, and advances virtual time until everything runs.
  */
+
 import type { ApiResponse } from '../protocol/api.ts';
 import type { Node, ServiceSpec } from '../protocol/engine-api.ts';
 import type { Start, StartHost, StartRequest, StartService } from '../protocol/start.ts';
 import type { Cluster } from './cluster.ts';
+import { exampleRequests } from './example-requests.ts';
 import { milliseconds, seconds } from './kernel/time.ts';
 import { TaskState } from './store/objects.ts';
 
@@ -14,6 +16,8 @@ const FORMATION_TIMEOUT = seconds(300);
 const POLL = milliseconds(100);
 /** The time that services imported from another swarm get to come up. */
 const SETTLING_TIME = seconds(15);
+/** The time that an example's running servers get to open their ports. */
+const WARM_UP_TIME = seconds(5);
 /**
  * Up to this many workers join one by one. More join in groups, because gossip would otherwise announce each to
  * everyone separately.
@@ -60,6 +64,10 @@ export function formCluster(cluster: Cluster, start: Start, onFormed: OnFormed =
   }
   for (const host of start.hosts) if (host.labels || host.availability) describeNode(cluster, first.name, host);
   for (const service of start.services) must(cluster, first.name, 'POST', '/services/create', serviceBody(service));
+  if (start.example) {
+    const requests = exampleRequests(start.example).map((request) => withPinnedImage(cluster, first.name, request));
+    makeObjects(cluster, first.name, requests);
+  }
   if (start.requests) makeObjects(cluster, first.name, start.requests);
   // Imported services may stay pending forever, as they did in their own swarm.
   if (start.requests) cluster.advance(cluster.now + SETTLING_TIME);
@@ -69,6 +77,7 @@ export function formCluster(cluster: Cluster, start: Start, onFormed: OnFormed =
       onFormed((1 + running) / 2);
       return running === 1;
     });
+  if (start.example) cluster.advance(cluster.now + WARM_UP_TIME);
 }
 
 /** Gives a node its initial labels and availability. */
@@ -114,6 +123,28 @@ function makeObjects(cluster: Cluster, manager: string, requests: readonly Start
       );
     else if (typeof name === 'string' && made?.ID) ids.set(`${path} ${name}`, made.ID);
   }
+}
+
+/** Adds an image's digest and platforms as the client does. Otherwise the next `stack deploy` would replace every task. */
+function withPinnedImage(cluster: Cluster, manager: string, request: StartRequest): StartRequest {
+  const spec = request.body as ServiceSpec;
+  const task = spec.TaskTemplate;
+  const image = task?.ContainerSpec?.Image;
+  if (image === undefined) return request;
+  const found = must(cluster, manager, 'GET', `/distribution/${image}/json`) as {
+    Descriptor: { digest: string };
+    Platforms: { architecture: string; os: string }[];
+  };
+  const Platforms = found.Platforms.map(({ architecture, os }) => ({
+    Architecture: architecture === 'arm' ? '' : architecture,
+    OS: os,
+  }));
+  const TaskTemplate = {
+    ...task,
+    ContainerSpec: { ...task?.ContainerSpec, Image: `${image}@${found.Descriptor.digest}` },
+    Placement: { ...task?.Placement, Platforms },
+  };
+  return { ...request, body: { ...spec, TaskTemplate } };
 }
 
 /** Returns a service's spec with the ids that its secrets and configs have in this swarm. */

@@ -36,6 +36,17 @@ export interface StartRequest {
   body: unknown;
 }
 
+/** The example projects that a scenario can deploy by name. */
+export const EXAMPLE_NAMES = ['drupal', 'blog', 'microservices'] as const;
+export type ExampleName = (typeof EXAMPLE_NAMES)[number];
+
+/** The user's own computer. It runs Docker, but `docker-machine` does not manage it. */
+export const LAPTOP: StartHost = { name: 'laptop', address: '192.168.99.2' };
+
+export function isLaptop({ name, address }: Pick<StartHost, 'name' | 'address'>): boolean {
+  return name === LAPTOP.name && address === LAPTOP.address;
+}
+
 /** A scenario: its hosts, which of them form a swarm, and what runs on it. */
 export interface Start {
   name: string;
@@ -52,6 +63,8 @@ export interface Start {
    * Specs refer to secrets and configs by name.
    */
   requests?: readonly StartRequest[];
+  /** An example project that is running from the beginning. */
+  example?: ExampleName;
   /** Managers ask before an election whether it can be won (pre-vote, Raft thesis 9.6). Absent: off, as in Swarm. */
   preVote?: boolean;
   /**

@@ -1,5 +1,6 @@
 /** Shared by the `docker-machine` commands: the call context and machine lookup. */
 
+import { isLaptop } from '../../protocol/start.ts';
 import type { Machine, Process } from '../../shell/process.ts';
 import type { ParsedOptions } from '../../shell/text/getopt.ts';
 import { compareNaturally } from '../table/natural-order.ts';
@@ -15,9 +16,11 @@ export interface MachineCall {
   fail(line: string): number;
 }
 
-/** All machines, in the order of their names. */
+/** All machines except the user's laptop, in the order of their names. */
 export function machinesOf({ host }: Process): Machine[] {
-  return (host.machines ?? []).filter((machine) => machine.exists()).sort((a, b) => compareNaturally(a.name, b.name));
+  return (host.machines ?? [])
+    .filter((machine) => machine.exists() && !isLaptop(machine))
+    .sort((a, b) => compareNaturally(a.name, b.name));
 }
 
 export function findMachine(process: Process, name: string): Machine | undefined {

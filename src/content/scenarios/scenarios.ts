@@ -3,7 +3,14 @@
  * (`50x1000` is 50 nodes with 1,000 tasks; `5+5` is 5 managers and 5 workers).
  */
 import { plural, t } from '@lingui/core/macro';
-import type { Start, StartRequest, StartService } from '../../protocol/start.ts';
+import {
+  type ExampleName,
+  LAPTOP,
+  type Start,
+  type StartHost,
+  type StartRequest,
+  type StartService,
+} from '../../protocol/start.ts';
 import { votingAppRequests } from './voting-app-requests.ts';
 
 /** The scenario that the page opens with. */
@@ -51,6 +58,13 @@ function createScenario(shape: Shape): Start {
   };
 }
 
+/** One manager and two workers that run an example project. The first worker has these labels. */
+function exampleScenario(example: ExampleName, title: string, labels?: StartHost['labels']): Start {
+  const start = createScenario({ name: example, title, managers: 1, workers: 2 });
+  if (labels) start.hosts[1]!.labels = labels;
+  return { ...start, example };
+}
+
 /** The named scenarios, in the order of the dialog. */
 export const scenarios: readonly Start[] = [
   createScenario({
@@ -69,7 +83,11 @@ export const scenarios: readonly Start[] = [
     ],
   }),
   createScenario({ name: 'voting-app', title: t`Voting app`, managers: 3, workers: 2, requests: votingAppRequests }),
+  exampleScenario('drupal', 'Drupal'),
+  exampleScenario('blog', t`Blog`, { storage: 'fast' }),
+  exampleScenario('microservices', t`Microservices`),
   createScenario({ name: 'blank', title: t`Blank hosts`, managers: 0, workers: 0, blank: 5 }),
+  { ...createScenario({ name: 'laptop', title: t`No machines`, managers: 0, workers: 0 }), hosts: [LAPTOP] },
   createScenario({ name: '1+2', title: t`1 manager, 2 workers`, managers: 1, workers: 2 }),
   createScenario({ name: '3+2', title: t`3 managers, 2 workers`, managers: 3, workers: 2 }),
   createScenario({ name: '5+5', title: t`5 managers, 5 workers`, managers: 5, workers: 5 }),

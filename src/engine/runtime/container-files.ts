@@ -332,9 +332,9 @@ export class ContainerFiles {
   }
 }
 
-/** Folders that images are likely to have. */
+/** Folders that images are likely to have. A name with an extension, or one in `bin`, is a file. */
 const IMAGE_FOLDERS =
-  /^\/(?:bin|dev|etc|home|lib|media|mnt|opt|proc|root|run|sbin|srv|sys|tmp|usr|var|etc\/[a-z-]+(?:\.d)?|usr\/(?:bin|sbin|lib|local|share)(?:\/[a-z.-]+)*|var\/(?:cache|lib|log|run|tmp|www)(?:\/[a-z.-]+)?)$/;
+  /^\/(?:bin|dev|etc|home|lib|media|mnt|opt|proc|root|run|sbin|srv|sys|tmp|usr|var|etc\/[a-z-]+(?:\.d)?|usr\/s?bin|usr\/(?:lib|local|share)(?:\/(?!s?bin\/)[a-z-]+(?:\.d)?)*|var\/(?:cache|lib|log|run|tmp|www)(?:\/[a-z-]+)?)$/;
 
 /** Those of them that cannot be meant as the name of a new file. */
 const CERTAIN_FOLDERS =

@@ -84,6 +84,8 @@ export const MODELLED_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
     size: 192,
     memory: 4,
   },
+  'embair/swarm-demo': { base: 'alpine', run: 'node server.js', ports: '8080', tools: 'npm', size: 96, memory: 24 },
+  'student/blog-app': { base: 'alpine', run: 'node server.js', ports: '3000', tools: 'npm', size: 164, memory: 24 },
   httpd: {
     base: 'debian',
     run: 'httpd-foreground',

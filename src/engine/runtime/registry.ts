@@ -6,10 +6,12 @@
  * catalogue exists as a stand-in, unless its name says otherwise (`nosuch`, `doesnotexist`, `missing` ...).
  * So does every tag. A registry in the cluster has only what was pushed to it.
  */
+
 import type { Micros } from '../../protocol/events.ts';
 import { hex32 } from '../kernel/ids.ts';
 import { seconds } from '../kernel/time.ts';
 import type { Image } from './container.ts';
+import { exampleImage } from './example-images.ts';
 import { metadataOf } from './image-metadata.ts';
 
 /** The metadata of an unknown image. */
@@ -110,6 +112,7 @@ export function imageOf(reference: ImageReference): Image {
     volumes: [...entry.volumes],
     ...(entry.env.length > 0 && { env: entry.env }),
     origin: familiarName(reference),
+    ...exampleImage(familiarName(reference)),
   };
 }
 

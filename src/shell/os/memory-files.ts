@@ -17,6 +17,8 @@ export interface MemoryFilesData {
   files: Record<string, MemoryFile>;
   /** Path to the time it was made. */
   directories: Record<string, number>;
+  /** Only in saved work, which leaves out unchanged example files: the examples that the user has deleted. */
+  removed?: string[];
 }
 
 const EMPTY_DIRECTORIES = ['/mnt', '/opt', '/srv', '/var/lib/docker', '/var/log'];

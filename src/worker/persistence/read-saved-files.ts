@@ -14,7 +14,9 @@ export function readSavedFiles(value: unknown): SavedFiles {
     const files = validEntries(fileEntry, fieldsOf(disk).files);
     const directories = validEntries(directoryEntry, fieldsOf(disk).directories);
     if (files.length + directories.length === 0) return [];
-    return [[host, { files: Object.fromEntries(files), directories: Object.fromEntries(directories) }]];
+    const { removed } = fieldsOf(disk);
+    const kept = { files: Object.fromEntries(files), directories: Object.fromEntries(directories) };
+    return [[host, { ...kept, ...(v.is(v.array(path), removed) && { removed }) }]];
   });
   return Object.fromEntries(disks) as SavedFiles;
 }

@@ -7,6 +7,7 @@ import * as v from 'valibot';
 import type { Micros } from '../../protocol/events.ts';
 import { SWARM_PARTS } from '../../protocol/host-files.ts';
 import { MAX_DECISIONS, MAX_DRAW_POSITION } from '../../protocol/replay.ts';
+import { EXAMPLE_NAMES } from '../../protocol/start.ts';
 import { jsonObject } from '../../protocol/untrusted.ts';
 import { MAX_BRANCHES } from './saved-session.ts';
 
@@ -82,6 +83,7 @@ const start = v.pipe(
     workers: upTo(),
     services: list(service, 200),
     requests: v.optional(list(v.object({ method: v.literal('POST'), path: text(200), body: jsonObject }), 1000)),
+    example: v.optional(v.picklist(EXAMPLE_NAMES)),
     files: v.optional(valuesOf(v.array(text(1_000_000)))),
     decisions: v.optional(decisions),
     watched: v.optional(v.never()),

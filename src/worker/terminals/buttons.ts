@@ -6,6 +6,7 @@
 import { t } from '@lingui/core/macro';
 import type { ButtonRequest, ButtonResult } from '../../protocol/buttons.ts';
 import type { MachineView } from '../../protocol/snapshot.ts';
+import { isLaptop } from '../../protocol/start.ts';
 import { CancelSource } from '../../shell/os/cancel.ts';
 import { Capture, TextInput } from '../../shell/os/streams.ts';
 import type { CommandRunner } from './command-runner.ts';
@@ -93,7 +94,9 @@ export class Buttons {
     if (!manager) {
       if (this.#machines.some(({ swarm }) => swarm !== 'inactive'))
         return this.#fail(terminal, `${name} cannot join the swarm: no manager is running.`);
-      const others = this.#machines.filter((other) => other.name !== name && other.daemon === 'running');
+      const others = this.#machines.filter(
+        (other) => other.name !== name && other.daemon === 'running' && !isLaptop(other),
+      );
       const first = role === 'worker' ? (others.find((other) => other.name === terminal) ?? others[0]) : undefined;
       manager = first ?? this.#machine(name);
       if (!manager) return this.#fail(terminal, `Docker machine "${name}" does not exist`);
@@ -135,7 +138,7 @@ export class Buttons {
 
   /** Skips the names of removed nodes too, because the swarm may still list them. */
   #freeName(): string {
-    let number = this.#machines.length + 1;
+    let number = this.#machines.filter((machine) => !isLaptop(machine)).length + 1;
     while (this.#runner.host(`node${number}`) || this.#machine(`node${number}`)) number++;
     return `node${number}`;
   }

@@ -30,6 +30,8 @@ import { Screen } from '../../shell/text/screen.ts';
 import { DAEMON_JSON } from '../../shell/tools/daemon-json.ts';
 import type { WorldDriver } from '../simulation/world-driver.ts';
 import { type BindSources, shareSources } from './bind-sources.ts';
+import { withExamples, withoutExamples } from './example-disk.ts';
+import { git } from './git-command.ts';
 import { help } from './help-command.ts';
 import { SharedFiles } from './shared-files.ts';
 
@@ -38,6 +40,7 @@ export const programs: ReadonlyMap<string, Program> = new Map([
   ['docker', docker],
   ['docker-compose', dockerCompose],
   ['docker-machine', dockerMachine],
+  ['git', git],
   ['help', help],
   ...editors,
   ...netTools,
@@ -100,7 +103,8 @@ export class CommandRunner {
   #addHost(name: string, address: string, kept?: MemoryFilesData): void {
     const { driver } = this;
     const clock = driver.clockOf(name);
-    const files = new SharedFiles(kept ?? createHostFiles(name, address, clock.now()), () => clock.now(), driver, name);
+    const disk = withExamples(kept ?? createHostFiles(name, address, clock.now()), clock.now());
+    const files = new SharedFiles(disk, () => clock.now(), driver, name);
     this.#bindSources.set(name, files.bindSources);
     if (!kept) this.#fillHome(files);
     this.#machines.push(this.#machine(name, address));
@@ -127,7 +131,11 @@ export class CommandRunner {
   }
 
   #fillHome(files: FileSystem): void {
-    for (const [file, text] of Object.entries(this.#homeFiles)) files.write(`${HOME}/${file}`, text);
+    for (const [file, text] of Object.entries(this.#homeFiles)) {
+      // A scenario's file may have the name of an example's directory.
+      files.remove(`${HOME}/${file}`);
+      files.write(`${HOME}/${file}`, text);
+    }
   }
 
   /**
@@ -154,15 +162,18 @@ export class CommandRunner {
 
   #renew(name: string, address: string): void {
     const files = this.#hosts.get(name)!.files as MemoryFiles;
-    files.changeDisk(createHostFiles(name, address, this.driver.clockOf(name).now()));
+    const now = this.driver.clockOf(name).now();
+    files.changeDisk(withExamples(createHostFiles(name, address, now), now));
     this.#fillHome(files);
     // Its shell's variables are gone too.
     this.#shells.delete(name);
   }
 
-  /** All files of all hosts. */
+  /** The disks of all hosts, without the unchanged example projects. */
   files(): Record<string, MemoryFilesData> {
-    return Object.fromEntries([...this.#hosts].map(([host, { files }]) => [host, (files as MemoryFiles).data]));
+    return Object.fromEntries(
+      [...this.#hosts].map(([host, { files }]) => [host, withoutExamples((files as MemoryFiles).data)]),
+    );
   }
 
   /** The disks that differ from a fresh host's, which is all that saved work needs. */
@@ -172,7 +183,8 @@ export class CommandRunner {
     return Object.fromEntries([...changed, ...spare]);
   }
 
-  #isFresh(host: string, { files, directories }: MemoryFilesData): boolean {
+  #isFresh(host: string, { files, directories, removed }: MemoryFilesData): boolean {
+    if (removed) return false;
     const fresh = new MemoryFiles(createHostFiles(host, this.#hosts.get(host)!.address, 0), () => 0);
     this.#fillHome(fresh);
     const { data } = fresh;

@@ -9,6 +9,7 @@ import { utf8Bytes } from '../../../lib/base64.ts';
 import { type ApiChunk, type CancelSignal, StreamError } from '../../../protocol/api.ts';
 import { resolvePath } from '../../../shell/os/paths.ts';
 import type { FileSystem, OutputStream, Process } from '../../../shell/process.ts';
+import { HOME } from '../../../shell/shell.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import { formatDecimalSize } from '../../opts/memory-bytes.ts';
 import { type DockerClient, Interrupted } from '../client.ts';
@@ -39,6 +40,8 @@ export function readBuildContext(process: Process, path: string, dockerfile: str
     .split('\n')
     .map((line) => line.trim().replace(/^\/|\/$/g, ''))
     .filter((line) => line !== '' && !line.startsWith('#'));
+  // Simplified: a build in the home directory leaves out `~/examples`, which would be stored in every link.
+  if (folder === HOME && !`${full}\n${files.read(full)}`.includes('examples')) skipped.push('examples');
   return parsed({
     entries: entriesOf(files, folder, '', new Set(skipped)),
     dockerfile: full.slice(folder === '/' ? 1 : folder.length + 1),

@@ -11,6 +11,7 @@ import { definedApplication } from './defined-application.ts';
 import { definedFailures } from './defined-failures.ts';
 import { slowStart } from './defined-program.ts';
 import { drupal } from './drupal.ts';
+import { EXAMPLE_PROGRAMS, exampleProgramFor } from './examples/example-programs.ts';
 import { fileServer, isFileServer } from './file-server.ts';
 import { hello } from './hello.ts';
 import { hitCounter, isHitCounter } from './hit-counter.ts';
@@ -23,9 +24,10 @@ import { redis } from './redis.ts';
 import { isExecutable, script } from './script.ts';
 import { customers, gateway, invoices, products } from './shop.ts';
 import { standIn } from './stand-in.ts';
+import { visualizer } from './visualizer.ts';
 import { result, vote, worker } from './voting-app.ts';
 import { isWaitForIt, waitingProgram } from './wait-for-it.ts';
-import { elasticsearch, httpd, registry, visualizer, whoami } from './web.ts';
+import { elasticsearch, httpd, registry, whoami } from './web.ts';
 import { wordpress } from './wordpress.ts';
 
 const waitForIt = waitingProgram({
@@ -39,6 +41,7 @@ const mainShell = launching(script as Program, launches, true) as Program;
 const shell = launching(script as Program, launches, false) as Program;
 
 const PROGRAMS: readonly Program[] = [
+  ...EXAMPLE_PROGRAMS,
   customers,
   definedApplication,
   definedFailures,
@@ -132,6 +135,8 @@ export function programFor(
     return { program: mainShell, argv: ['sh'], missing: null };
   // A locally built image is taken to be the user's own server.
   const isOwnServer = own && command.length === 0 && image.history && !TOOLS.test(name);
+  const example = exampleProgramFor(image, argv);
+  if (example) return { program: example, argv, missing: null };
   if (isHitCounter(image, argv)) return { program: hitCounter as Program, argv, missing: null };
   if (isWaitForIt(argv[0] ?? '') && hasFile(image, argv[0]!)) return { program: waitForIt, argv, missing: null };
   const copied = app ? null : copiedCommand(image, argv[0] ?? '');

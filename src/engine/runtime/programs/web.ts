@@ -1,7 +1,7 @@
-/** Web servers: nginx, httpd, whoami, elasticsearch and the visualizer. */
+/** Web servers: nginx, httpd, whoami and elasticsearch. */
 
 import { hash64 } from '../registry.ts';
-import { answering, html, httpDate, imageParts, json, logDate, pathOf, served, variable } from './http-server.ts';
+import { answering, httpDate, imageParts, json, logDate, pathOf, served, variable } from './http-server.ts';
 import { HTTPD_PAGES, NGINX_PAGES } from './image-files.ts';
 import type { ProgramContext } from './program.ts';
 import { type AppResponse, httpResponse, type IncomingRequest } from './sockets.ts';
@@ -278,25 +278,3 @@ function nodeName(context: ProgramContext): string {
 }
 
 // ---- visualizer
-
-/**
- * `dockersamples/visualizer`, which queries the daemon through its socket. Simplified: programs cannot do that here, so
- * the page's viewer draws the cluster into the element marked `data-swarm`.
- */
-export const visualizer = answering(
-  'visualizer',
-  (context) => {
-    context.log('stdout', 'Listening on 8080');
-    context.sockets.listen(8080);
-  },
-  (context) => {
-    const hasSocket = context.config.mounts.some(({ target }) => target === '/var/run/docker.sock');
-    const inside = hasSocket
-      ? '<main data-swarm="cluster"></main>'
-      : '<p class="error">connect ENOENT /var/run/docker.sock</p>';
-    return html(
-      200,
-      `<!DOCTYPE html>\n<html>\n<head><title>Visualizer</title></head>\n<body>\n<h1>Docker Swarm Visualizer</h1>\n${inside}\n</body>\n</html>\n`,
-    );
-  },
-);

@@ -15,6 +15,10 @@ import { SizeForm } from './size-form.tsx';
 const descriptions: Readonly<Record<string, string>> = {
   'first-swarm': t`Five nodes run six replicas of a web server. Start here.`,
   'voting-app': t`Five services call each other over two networks.`,
+  drupal: t`A web site finds its database by name.`,
+  blog: t`A stack with MySQL, health checks and constraints.`,
+  microservices: t`A shop of nine services behind a gateway.`,
+  laptop: t`Only your laptop. Create machines with docker-machine.`,
   blank: t`Five hosts with Docker. You create the swarm yourself.`,
   '1+2': t`No services yet. Without its one manager, nothing can be changed.`,
   '3+2': t`No services yet. Tolerates one manager failure.`,
@@ -33,14 +37,17 @@ export default function NewClusterDialog(): JSX.Element {
     loadScenario(start, { clients: true }).then(finish, (error: Error) => setFailure(error.message));
   };
   return (
-    <Dialog title={t`New cluster`} onClose={close} width="w-[760px]">
+    <Dialog title={t`New cluster`} onClose={close} width="w-[760px] min-[1200px]:w-[1160px]">
       {failure && (
         <p role="alert" className="mb-3 rounded-control bg-danger-soft px-3 py-2 font-semibold text-danger">
           {failure}
         </p>
       )}
       <p className="mb-3 text-t2">{t`Choose a scenario. It replaces the cluster that is running now.`}</p>
-      <ul aria-label={t`Scenarios`} className="grid gap-2 min-[480px]:grid-cols-2 min-[720px]:grid-cols-3">
+      <ul
+        aria-label={t`Scenarios`}
+        className="grid gap-2 min-[480px]:grid-cols-2 min-[720px]:grid-cols-3 min-[1200px]:grid-cols-5"
+      >
         {scenarios.map((start) => (
           <li key={start.name} className="flex">
             <button

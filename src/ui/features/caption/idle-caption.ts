@@ -2,9 +2,11 @@
  * Describes the cluster while no story is being told. It needs nothing but a snapshot, so it also serves a watched swarm and a session
  * that was opened in the middle of a failure. Problems come first; a healthy cluster is described as the current view shows it.
  */
+
 import { plural, t } from '@lingui/core/macro';
 import { outageOf, type Reachability, reachabilityOf, runningContainers } from '../../../protocol/reachability.ts';
 import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
+import { isLaptop } from '../../../protocol/start.ts';
 import type { ViewId } from '../../state/cluster-store.ts';
 import { type CaptionText, listOf, say } from './wording.ts';
 
@@ -34,7 +36,11 @@ function describeControlPlane(cluster: Cluster, reach: Reachability, invites: bo
   if (stale) return say(t`The watched swarm does not answer.`, t`This is its last known state.`, stale.reason);
   const locked = machines.find(({ swarm, power }) => power && swarm === 'locked')?.name;
   if (locked) return say(t`${locked} is locked.`, t`It rejoins the swarm when you run docker swarm unlock on it.`);
-  const first = machines[0];
+  const first = machines.find((machine) => !isLaptop(machine) || reach.total > 0);
+  if (!first && machines.length > 0) {
+    const command = 'docker-machine create m1';
+    return say(t`There are no machines yet.`, invites ? t`Create one: ${command}` : '');
+  }
   if (!first) return say(t`This cluster has no nodes.`, invites ? t`Add a node to begin.` : '');
   if (reach.total === 0) {
     const command = `docker swarm init --advertise-addr ${first.address}`;

@@ -1,6 +1,8 @@
 /** Suggests the commands that are most useful on a host in the cluster's current state. */
+
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
+import { isLaptop } from '../../../protocol/start.ts';
 import { machineNamed, serviceWithId, splitRef, taskWithId } from '../../state/rows.ts';
 
 /** Returns commands for the terminal of `hostName`, the most useful first. None of them removes anything. */
@@ -13,6 +15,7 @@ export function suggestions(snapshot: Snapshot, hostName: string | null, selecti
   if (!host.power) return [];
   if (host.daemon === 'stopped') return ['sudo systemctl start docker'];
   if (host.swarm === 'locked') return ['docker swarm unlock', 'docker info'];
+  if (host.swarm === 'inactive' && isLaptop(host)) return laptopSuggestions(snapshot);
   if (host.swarm === 'inactive')
     return [
       snapshot.quorum ? 'docker-machine ls' : `docker swarm init --advertise-addr ${host.address}`,
@@ -35,6 +38,16 @@ export function suggestions(snapshot: Snapshot, hostName: string | null, selecti
         : 'docker node ls';
   const scale = service.mode === 'replicated' ? `docker service scale ${service.name}=${service.desired + 4}` : inspect;
   return [...new Set([first, scale, ...request])];
+}
+
+/** Leads from the first machine to a client that is connected to its swarm. */
+function laptopSuggestions({ machines, quorum }: Snapshot): string[] {
+  const others = machines.filter((machine) => !isLaptop(machine));
+  const name = (others.find(({ role }) => role === 'manager') ?? others[0])?.name;
+  if (name === undefined) return ['docker-machine create m1', 'ls examples'];
+  const connect = `eval $(docker-machine env ${name})`;
+  const init = `docker-machine ssh ${name} docker swarm init --advertise-addr $(docker-machine ip ${name})`;
+  return quorum ? ['docker-machine ls', connect] : [connect, init, 'docker-machine ls'];
 }
 
 /** The selected service; otherwise one in trouble; otherwise the first that publishes a port. */

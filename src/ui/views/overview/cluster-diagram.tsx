@@ -1,7 +1,9 @@
 /** Draws a layout. From back to front: Raft band, cards, lines, tiles and labels, flights. */
+
 import { plural, t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { type CSSProperties, type JSX, useLayoutEffect, useRef } from 'react';
+import { isLaptop } from '../../../protocol/start.ts';
 import { useCanFault } from '../../actions/quick-actions.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { usePanels } from '../../state/panels.ts';
@@ -116,8 +118,10 @@ function PendingTray({ tray: { box, title, tiles, more, density } }: { tray: Tra
   );
 }
 
-function NoSwarmHint({ layout: { left, rows, density, model } }: { layout: Layout }): JSX.Element {
-  const [first] = model.nodes;
+function NoSwarmHint({ layout: { left, rows, density, model } }: { layout: Layout }): JSX.Element | null {
+  const first = model.nodes.find((node) => !isLaptop(node));
+  // The caption says how to create the first machine.
+  if (!first && model.nodes.length > 0) return null;
   const node = first?.name ?? '';
   const command = `docker swarm init --advertise-addr ${first?.address}`;
   return (

@@ -55,7 +55,7 @@ describe("the shell's files", () => {
     expect(JSON.parse((await share(tab)).file).files).toBeUndefined();
     await run(tab, 'rm stack.yml');
     const { tab: other } = await reopen(new Disk(), { link: (await share(tab)).link });
-    expect(await run(other, 'ls')).toBe('');
+    expect(await run(other, 'ls')).toBe('examples');
   });
 
   test('of a host that the cluster does not have are saved again, and a damaged entry costs no other', async () => {

@@ -38,7 +38,7 @@ const tagClasses: Readonly<Record<string, string>> = {
   label: 'mr-3 my-1 inline-flex items-center gap-1.5',
   section: 'my-1.5',
   // Sections stand in columns, so that a short window shows them all.
-  main: 'flex flex-wrap gap-x-8 [&>p]:w-full [&>section]:max-w-110 [&>section]:min-w-40 [&>section]:flex-1',
+  main: 'flex flex-wrap gap-x-8 [&>p]:w-full [&>section]:max-w-110 [&>section]:min-w-40 [&>section]:flex-1 [&_h2]:mt-0',
   div: '',
   span: '',
   center: 'text-center',
@@ -107,7 +107,11 @@ function elementOf(element: Element, fields: Fields, key: number): ReactNode {
       );
     case 'form':
       return (
-        <form key={key} onSubmit={(event) => submit(event, element)} className="my-2 flex flex-wrap items-center gap-2">
+        <form
+          key={key}
+          onSubmit={(event) => submit(event, element)}
+          className="my-2 flex flex-wrap items-center gap-2 first:mt-0"
+        >
           {children()}
         </form>
       );
@@ -172,8 +176,9 @@ function inputOf(element: Element, key: number): ReactNode {
       type={given}
       name={element.getAttribute('name') ?? undefined}
       autoComplete="off"
+      size={Math.min(60, Number(element.getAttribute('size'))) || undefined}
       {...(isTick ? { value, defaultChecked: element.hasAttribute('checked') } : { defaultValue: value })}
-      className={isTick ? '' : `${control} w-40`}
+      className={isTick ? '' : `${control} ${element.hasAttribute('size') ? '' : 'w-40'}`}
     />
   );
 }

@@ -102,13 +102,27 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact }: Props
 function CardLabel({ name, image }: { name: string; image: string }): JSX.Element {
   return (
     <span className="flex min-w-0 grow items-baseline justify-between gap-2">
-      <span className="min-w-0 text-lens leading-tight font-bold wrap-anywhere">{name}</span>{' '}
+      <span className="min-w-0 text-lens leading-tight font-bold wrap-anywhere">
+        <BreakableName name={name} />
+      </span>{' '}
       <span className="flex-none text-caption text-t2">{imageLabel(image, CARD_CHARACTERS - name.length)}</span>
     </span>
   );
 }
 
-/** A long name takes both lines, and breaks after its stack if it has one. */
+/** A name that does not fit breaks after its stack, if it has one. */
+function BreakableName({ name }: { name: string }): JSX.Element {
+  const split = name.indexOf('_') + 1;
+  return (
+    <>
+      {name.slice(0, split)}
+      <wbr />
+      {name.slice(split)}
+    </>
+  );
+}
+
+/** A long name takes both lines. */
 function RowLabel({
   name,
   image,
@@ -116,12 +130,9 @@ function RowLabel({
   noteColour,
 }: Record<'name' | 'image' | 'note' | 'noteColour', string>): JSX.Element {
   if (name.length > ROW_NAME_CHARACTERS) {
-    const split = name.indexOf('_') + 1;
     return (
       <span className="line-clamp-2 text-caption leading-[15px] font-bold wrap-anywhere">
-        {name.slice(0, split)}
-        <wbr />
-        {name.slice(split)}
+        <BreakableName name={name} />
       </span>
     );
   }

@@ -1,0 +1,20 @@
+/** Pages and forms of the example applications. */
+import { escapeHtml, formFields, jsonObject } from '../http-server.ts';
+import type { AppRequest } from '../sockets.ts';
+
+export function page(title: string, body: readonly string[]): string {
+  const head = `<head><title>${escapeHtml(title)}</title></head>`;
+  return ['<!DOCTYPE html>', '<html>', head, '<body>', ...body, '</body>', '</html>', ''].join('\n');
+}
+
+export function errorLine(text: string): string {
+  return `<p class="error">${escapeHtml(text)}</p>`;
+}
+
+/** Parses a form or a JSON body. Values are trimmed. */
+export function submittedFields({ body }: AppRequest): Record<string, string | undefined> {
+  const fields = Object.entries(jsonObject(body) ?? formFields(body));
+  return Object.fromEntries(
+    fields.flatMap(([name, value]) => (typeof value === 'object' ? [] : [[name, String(value).trim()]])),
+  );
+}

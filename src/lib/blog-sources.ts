@@ -1,0 +1,66 @@
+/** The example blog's programs, which are both in `~/examples/blog` and in its published image. */
+
+export const waitForItSource = `#!/bin/sh
+# Usage: wait-for-it.sh HOST:PORT [-t SECONDS] -- COMMAND
+# Runs COMMAND once the port is open or the time is up. -t 0 waits forever.
+host=\${1%:*}
+port=\${1#*:}
+limit=15
+shift
+if [ "$1" = -t ]; then limit=$2; shift 2; fi
+if [ "$1" = -- ]; then shift; fi
+
+waited=0
+until nc -z -w 1 "$host" "$port"; do
+  waited=$((waited + 1))
+  if [ "$waited" -eq "$limit" ]; then break; fi
+  sleep 1
+done
+exec "$@"
+`;
+
+export const blogServerSource = (
+  version: string,
+): string => `// The simulator does not run JavaScript. It reads TITLE and VERSION from this file.
+const TITLE = 'My blog';
+const VERSION = '${version}';
+
+const escapeHtml = require('escape-html');
+const express = require('express');
+const mysql = require('mysql2/promise');
+
+const { DB_HOST = 'db', DB_USER = 'root', DB_PASSWORD, DB_NAME = 'blog', PORT = 3000 } = process.env;
+const pool = mysql.createPool({ host: DB_HOST, user: DB_USER, password: DB_PASSWORD, database: DB_NAME });
+
+async function query(sql, values) {
+  await pool.query('CREATE TABLE IF NOT EXISTS posts (title TEXT, body TEXT)');
+  const [rows] = await pool.query(sql, values);
+  return rows;
+}
+
+const app = express().use(express.urlencoded(), express.json());
+
+app.get('/health', (request, response) => response.json({ status: 'ok' }));
+
+app.get('/posts', async (request, response) => response.json(await query('SELECT title, body FROM posts')));
+
+app.post('/posts', async ({ body: { title, body = '' } }, response) => {
+  if (!title) return response.status(400).send('A post needs a title.');
+  await query('INSERT INTO posts (title, body) VALUES (?, ?)', [title, body]);
+  response.redirect(303, '/');
+});
+
+app.get('/', async (request, response) => {
+  const posts = (await query('SELECT title, body FROM posts')).reverse();
+  response.send(\`<h1>\${TITLE} <small>\${VERSION}</small></h1>
+    <form method="POST" action="/posts">
+      <label>Title <input name="title"></label>
+      <label>Text <input name="body"></label>
+      <button>Publish</button>
+    </form>
+    \${posts.map(({ title, body }) => \`<h3>\${escapeHtml(title)}</h3><p>\${escapeHtml(body)}</p>\`).join('')}\`);
+});
+
+app.listen(PORT, () => console.log(\`\${TITLE} \${VERSION} is listening on port \${PORT}\`));
+process.on('SIGTERM', () => process.exit(0));
+`;
