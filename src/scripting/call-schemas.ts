@@ -178,6 +178,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
         host: text,
         headers: texts,
         body: text,
+        tls: v.optional(v.looseObject({ serverName: text, trusted: v.nullable(text), nowMs: finite })),
       }),
       timeoutMs: timeout,
       hold: v.optional(flag),

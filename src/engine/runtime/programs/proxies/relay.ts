@@ -26,6 +26,13 @@ export interface Endpoint {
 
 const TOKEN = 'relay/';
 
+/** nginx's default `worker_connections`. The limit also ends a loop in which a proxy passes requests to itself. */
+export const MAX_WAITING = 512;
+
+export function isFull({ waiting }: RelayState<Exchange>): boolean {
+  return Object.keys(waiting).length >= MAX_WAITING;
+}
+
 export function forward<Waiting extends Exchange>(
   { sockets }: ProgramContext,
   state: RelayState<Waiting>,

@@ -163,10 +163,9 @@ function redirectOf(from: HttpUrl, result: CallResult): HttpUrl | null {
 
 function keepCookie({ host }: HttpUrl, result: CallResult): void {
   const given = result.ok ? headerOf(result.response.headers, 'set-cookie') : undefined;
-  const cookie = given === undefined ? null : cookieFrom(given);
-  if (!cookie) return;
-  const jar = cookies.get(host) ?? new Map<string, string>();
-  cookies.set(host, jar.set(...cookie));
+  // A proxy's sticky cookie comes as a second line.
+  for (const cookie of (given?.split('\n') ?? []).map((line) => cookieFrom(line)))
+    if (cookie) cookies.set(host, (cookies.get(host) ?? new Map<string, string>()).set(...cookie));
 }
 
 function callTo({ host, port, path }: HttpUrl, sent: Sent): ConnectCall {

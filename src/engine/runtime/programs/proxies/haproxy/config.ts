@@ -207,6 +207,8 @@ function checkReferences(
   }
   for (const address of first.split(',')) {
     const port = Number(/:(\d+)$/.exec(address)?.[1]);
+    if (/^(127\.|localhost)/.test(address))
+      config.warnings.push(notModelled(`the address of 'bind ${address}' in ${place}`));
     if (port > 0 && port < 65_536)
       listeners.push({ port, frontend: section, certificate: words.includes('ssl') ? chainOf(pem) : null });
     else if (/^(\/|unix@)|\d-\d+$/.test(address)) config.warnings.push(notModelled(`'bind ${address}' in ${place}`));

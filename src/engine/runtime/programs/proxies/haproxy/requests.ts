@@ -24,7 +24,7 @@ import {
   withHeader,
   withRequestHeader,
 } from '../messages.ts';
-import { forward, neverConnected, type RelayState } from '../relay.ts';
+import { forward, isFull, neverConnected, type RelayState } from '../relay.ts';
 import { reencrypted, respond, shakeHands } from '../tls.ts';
 import { formatted, ifApplies, sampleOf } from './conditions.ts';
 import {
@@ -237,7 +237,7 @@ function balance(
 
 function connect(context: ProgramContext, balancer: Balancer, session: Session): void {
   const { server, incoming, listener } = session;
-  if (!server?.address) return fail(context, session, 503);
+  if (!server?.address || isFull(balancer)) return fail(context, session, 503);
   const { backend, options } = server;
   let { request } = incoming;
   if (isHttp(backend) && [listener.frontend, backend].some((section) => settingOf(section, 'option', 'forwardfor')))

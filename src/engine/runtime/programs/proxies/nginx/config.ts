@@ -16,6 +16,7 @@ import {
   setting,
   unreadable,
 } from './syntax.ts';
+import { isBuiltIn } from './variables.ts';
 
 export const MAIN_FILE = '/etc/nginx/nginx.conf';
 
@@ -70,13 +71,39 @@ export function loadConfig(
   return {
     servers,
     upstreams: sections.flatMap(upstreamsOf),
-    warnings: ignored.map(({ name, place }) => notModelled(`the "${name}" directive in ${place}`)),
+    warnings: [
+      ...ignored.map(({ name, place }) => `the "${name}" directive in ${place}`),
+      ...ignoredArguments(sections.flatMap(descendants)),
+    ].map(notModelled),
     staysInForeground: setting([main], 'daemon')[0] === 'off',
   };
 }
 
 function descendants(parent: Directive): Directive[] {
   return parent.name === 'map' ? [] : (parent.block ?? []).flatMap((child) => [child, ...descendants(child)]);
+}
+
+/** Names the addresses and variables that are not modelled. */
+function ignoredArguments(directives: readonly Directive[]): string[] {
+  const defined = directives.flatMap(({ name, args }) =>
+    name === 'set'
+      ? args[0]!
+      : name === 'map'
+        ? args[1]!
+        : (args.join(' ').match(/(?<=\(\?P?<)\w+/g) ?? []).map((group) => `$${group}`),
+  );
+  const variables = directives.flatMap(({ name, args }) =>
+    name === 'location' ? [] : (args.join(' ').match(/\$[a-z_]\w*/gi) ?? []),
+  );
+  const listens = directives.filter(
+    ({ name, args }) => name === 'listen' && !/^((\*|0\.0\.0\.0|\[::\]):)?\d+$/.test(args[0]!),
+  );
+  return [
+    ...[...new Set(variables)]
+      .filter((name) => !defined.includes(name) && !isBuiltIn(name.slice(1)))
+      .map((name) => `the variable ${name}`),
+    ...listens.map(({ args, place }) => `the address of "listen ${args[0]}" in ${place}`),
+  ];
 }
 
 function checkArguments({ name, args, place }: Directive): void {

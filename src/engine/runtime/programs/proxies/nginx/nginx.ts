@@ -186,7 +186,11 @@ function finishLoading(context: ProgramContext, state: NginxState): void {
   }
   for (const text of config.warnings) logLine(context, 'warn', text);
   if (!config.staysInForeground)
-    logLine(context, 'warn', 'swarmscope: running in the background is not modelled, so nginx stays in the foreground');
+    logLine(
+      context,
+      'warn',
+      'swarmscope: without "daemon off;" the real nginx goes to the background, so as the main process it would end the container',
+    );
   if (purpose.kind === 'start') logLine(context, 'notice', nginxVersion(context));
   logLine(context, 'notice', 'start worker processes');
   apply(

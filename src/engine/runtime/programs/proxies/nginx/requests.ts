@@ -24,7 +24,7 @@ import {
   withHeader,
   withRequestHeader,
 } from '../messages.ts';
-import { endpointOf, forward, neverConnected, type RelayState } from '../relay.ts';
+import { endpointOf, forward, isFull, MAX_WAITING, neverConnected, type RelayState } from '../relay.ts';
 import { reencrypted, respond, shakeHands } from '../tls.ts';
 import { type NginxConfig, parsePass, serversOn } from './config.ts';
 import { isDenied, locationOf, type Outcome, route, serverFor } from './routing.ts';
@@ -209,6 +209,12 @@ function proxy(
   port: number,
   upstreamRequest: AppRequest,
 ): void {
+  if (isFull(site))
+    return act(context, site, visit, {
+      kind: 'status',
+      status: 500,
+      error: `${MAX_WAITING} worker_connections are not enough`,
+    });
   const endpoint = endpointOf(authority, port);
   const isConfigured = (name: string): boolean => site.config.upstreams.some(({ group }) => group === name);
   const group = isConfigured(authority) ? authority : addressOf(endpoint);
@@ -220,6 +226,16 @@ function proxy(
           kind: 'status',
           status: 502,
           error: `no resolver defined to resolve ${endpoint.host}`,
+        });
+      // Only Docker's own DNS server knows the names of services.
+      if (
+        !endpoint.host.includes('.') &&
+        !resolver.some((word) => endpointOf(word, 53).host === context.network.nameserver)
+      )
+        return act(context, site, visit, {
+          kind: 'status',
+          status: 502,
+          error: `${endpoint.host} could not be resolved (3: Host not found)`,
         });
       context.sockets.resolve(`${DYNAMIC}${group}`, endpoint.host);
     }

@@ -29,38 +29,48 @@ export function expand(context: ProgramContext, visit: Visit, text: string, empt
   });
 }
 
+const FAMILY = /^(http|cookie|arg)_(.+)$/;
+
+const BUILT_IN = new Map<string, (visit: Visit, context: ProgramContext) => string | undefined>([
+  ['args', ({ query }) => query],
+  ['binary_remote_addr', ({ incoming }) => incoming.peer.address],
+  ['document_uri', ({ uri }) => uri],
+  ['host', ({ incoming }) => hostName(incoming.request)],
+  ['hostname', (_, { hostname }) => hostname],
+  ['https', ({ certificate }) => (certificate === null ? '' : 'on')],
+  ['is_args', ({ query }) => (query === '' ? '' : '?')],
+  [
+    'proxy_add_x_forwarded_for',
+    ({ incoming: { request, peer } }) =>
+      [requestHeader(request, 'X-Forwarded-For') ?? [], peer.address].flat().join(', '),
+  ],
+  ['query_string', ({ query }) => query],
+  ['remote_addr', ({ incoming }) => incoming.peer.address],
+  ['remote_port', ({ incoming }) => String(incoming.peer.port)],
+  ['request', ({ incoming: { request } }) => `${request.method} ${request.path} HTTP/1.1`],
+  ['request_method', ({ incoming }) => incoming.request.method],
+  ['request_uri', ({ incoming }) => incoming.request.path],
+  ['scheme', ({ certificate }) => (certificate === null ? 'http' : 'https')],
+  ['server_addr', (_, { network }) => network.interfaces[0]?.address.split('/')[0]],
+  ['server_name', ({ scope }) => setting(scope, 'server_name')[0]],
+  ['server_port', ({ incoming }) => String(incoming.port)],
+  ['server_protocol', () => 'HTTP/1.1'],
+  ['time_local', (_, { now }) => logDate(now)],
+  ['uri', ({ uri }) => uri],
+]);
+
+/** Variables that get their value while a request is served. `remote_user` stays empty without authentication. */
+const LATER = ['status', 'body_bytes_sent', 'proxy_host', 'upstream_addr', 'upstream_status', 'remote_user'];
+
+export function isBuiltIn(name: string): boolean {
+  return BUILT_IN.has(name) || LATER.includes(name) || FAMILY.test(name);
+}
+
 function builtIn(context: ProgramContext, visit: Visit, name: string): string | undefined {
-  const { incoming, uri, query, certificate, scope } = visit;
-  const { request, peer, port } = incoming;
-  const [, family, member = ''] = /^(http|cookie|arg)_(.+)$/.exec(name) ?? [];
-  if (family === 'http') return requestHeader(request, member.replaceAll('_', '-'));
-  if (family === 'cookie') return cookieOf(incoming, member) ?? undefined;
-  if (family === 'arg') return queryValue(query, member);
-  if (name === 'server_addr') return context.network.interfaces[0]?.address.split('/')[0];
-  const forwarded = requestHeader(request, 'X-Forwarded-For');
-  const values: Readonly<Record<string, string>> = {
-    args: query,
-    binary_remote_addr: peer.address,
-    document_uri: uri,
-    host: hostName(request),
-    hostname: context.hostname,
-    https: certificate === null ? '' : 'on',
-    is_args: query === '' ? '' : '?',
-    proxy_add_x_forwarded_for: forwarded ? `${forwarded}, ${peer.address}` : peer.address,
-    query_string: query,
-    remote_addr: peer.address,
-    remote_port: String(peer.port),
-    request: `${request.method} ${request.path} HTTP/1.1`,
-    request_method: request.method,
-    request_uri: request.path,
-    scheme: certificate === null ? 'http' : 'https',
-    server_name: setting(scope, 'server_name')[0] ?? '',
-    server_port: String(port),
-    server_protocol: 'HTTP/1.1',
-    time_local: logDate(context.now),
-    uri,
-  };
-  return Object.hasOwn(values, name) ? values[name] : undefined;
+  const [, family, member = ''] = FAMILY.exec(name) ?? [];
+  if (family === 'http') return requestHeader(visit.incoming.request, member.replaceAll('_', '-'));
+  if (family === 'cookie') return cookieOf(visit.incoming, member) ?? undefined;
+  return family === 'arg' ? queryValue(visit.query, member) : BUILT_IN.get(name)?.(visit, context);
 }
 
 /** Maps may refer to each other, but not in a cycle. */

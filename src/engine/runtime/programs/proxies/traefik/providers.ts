@@ -10,6 +10,7 @@ import { chainOf, keyPairProblem } from '../tls.ts';
 import { addRouters, qualified, type Routes } from './routes.ts';
 import { matchesLabels, parseRule } from './rules.ts';
 import { below, isOn, parseFile, type Settings, tables } from './settings.ts';
+import { labelsFromVersion1 } from './version-1.ts';
 
 type SwarmStore = NonNullable<ProgramContext['swarmStore']>;
 
@@ -30,28 +31,29 @@ export function connectToDocker(
   );
 }
 
-/** `options` holds the provider's static settings. */
+/** `options` holds the provider's static settings, and `version` is that of the labels' syntax. */
 export function addSwarmRoutes(
   context: ProgramContext,
   routes: Routes,
   store: SwarmStore,
   options: Settings,
+  provider: string,
   version: number,
 ): void {
-  const provider = version >= 3 ? 'swarm' : 'docker';
   const constraint = options.constraints ? parseRule(options.constraints, version) : null;
   if (typeof constraint === 'string') return void routes.errors.push(constraint);
   for (const service of store.all('service')) {
     const { name, labels } = service.spec.annotations;
-    const settings = below(
+    const plainName = name.replace(/[^a-z\d]+/gi, '-').toLowerCase();
+    const given = below(
       Object.fromEntries(Object.entries(labels).map(([key, value]) => [key.toLowerCase(), value])),
       'traefik',
     );
+    const settings = version < 2 ? labelsFromVersion1(given, plainName, options.domain) : given;
     if (!/^(true|1)$/i.test(settings.enable ?? options.exposedbydefault ?? 'true')) continue;
     if (constraint && !matchesLabels(constraint, labels)) continue;
     const addresses = addressesOf(context, routes, store, service, settings, options);
     if (addresses.length === 0) continue;
-    const plainName = name.replace(/[^a-z\d]+/gi, '-').toLowerCase();
     const backends = tables(settings, 'http.services');
     if (backends.length === 0 && (isOn(settings, 'tcp') || isOn(settings, 'udp'))) {
       routes.warnings.push(notModelled(`TCP and UDP routing for the service ${name}`));

@@ -8,7 +8,7 @@ import { cookieOf, httpDate, logDate } from '../../http-server.ts';
 import type { ProgramContext } from '../../program.ts';
 import { type AppResponse, type FlowResult, httpResponse, type IncomingRequest } from '../../sockets.ts';
 import { type Headers, splitTarget, withAddedHeader, withHeader, withRequestHeader } from '../messages.ts';
-import { endpointOf, forward, type RelayState } from '../relay.ts';
+import { endpointOf, forward, isFull, type RelayState } from '../relay.ts';
 import { reencrypted, respond, shakeHands } from '../tls.ts';
 import { apiResponse, NOT_FOUND } from './api.ts';
 import { type Passage, plainStatus, redirection, runMiddlewares } from './middlewares.ts';
@@ -74,7 +74,7 @@ export function serve(context: ProgramContext, proxy: TraefikState, incoming: In
   if (!backend)
     return answer(isOn(settings, 'api') ? apiResponse(routes, splitTarget(passage.request.path)[0]) : NOT_FOUND);
   const url = parseUrl(chooseServer(proxy, delivery, router.service, backend) ?? '');
-  if (!url) return answer(httpResponse(503, 'no available server\n'));
+  if (!url || isFull(proxy)) return answer(httpResponse(503, 'no available server\n'));
   delivery.url = `${url.scheme}://${url.host}:${url.port}`;
   const host = backend.settings.passhostheader === 'false' ? url.authority : passage.request.host;
   forward(

@@ -37,7 +37,7 @@ export function noRoutes(): Routes {
 }
 
 const MODELLED =
-  /^(enable|(docker|swarm)\.(network|lbswarm)|tls\.(certificates\.\d+|stores\.default\.defaultcertificate)\.(cert|key)file|http\.routers\.[^.]+\.(rule|entrypoints|middlewares|service|priority|tls)|http\.services\.[^.]+\.loadbalancer\.(server\.(port|scheme)|servers\.\d+\.url|passhostheader|sticky(\.cookie(\.(name|secure|httponly))?)?)|http\.middlewares\.[^.]+\.(stripprefix\.prefixes|addprefix\.prefix|replacepath\.path|(replacepath|redirect)regex\.\w+|redirectscheme\.\w+|headers\.custom(request|response)headers\..+|chain\.middlewares|ip(allow|white)list\.sourcerange|basicauth\.users))$/;
+  /^(enable|(docker|swarm)\.(network|lbswarm)|tls\.(certificates\.\d+|stores\.default\.defaultcertificate)\.(cert|key)file|http\.routers\.[^.]+\.(rule|rulesyntax|entrypoints|middlewares|service|priority|tls)|http\.services\.[^.]+\.loadbalancer\.(server\.(port|scheme)|servers\.\d+\.url|passhostheader|sticky(\.cookie(\.(name|secure|httponly))?)?)|http\.middlewares\.[^.]+\.(stripprefix\.prefixes|addprefix\.prefix|replacepath\.path|(replacepath|redirect)regex\.\w+|redirectscheme\.\w+|headers\.custom(request|response)headers\..+|chain\.middlewares|ip(allow|white)list\.sourcerange|basicauth\.users))$/;
 
 export function qualified(name: string, provider: string): string {
   return (name.includes('@') ? name : `${name}@${provider}`).toLowerCase();
@@ -54,7 +54,7 @@ export function addRouters(routes: Routes, settings: Settings, provider: string,
   for (const [own, router] of tables(settings, 'http.routers')) {
     const name = qualified(own, provider);
     const { rule: text = '', service = '', priority } = router;
-    const rule = parseRule(text, version);
+    const rule = parseRule(text, router.rulesyntax === 'v2' ? 2 : version);
     if (typeof rule === 'string') routes.errors.push(`${rule} routerName=${name}`);
     else
       routes.routers.push({

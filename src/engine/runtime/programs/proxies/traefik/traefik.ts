@@ -9,17 +9,19 @@ import { addFileRoutes, addSwarmRoutes, connectToDocker } from './providers.ts';
 import { type EntryPoint, OWN_ENTRY_POINT, serve, serverAnswered, type TraefikState } from './requests.ts';
 import { finishRoutes, noRoutes } from './routes.ts';
 import { below, isOn, keysOutside, type Settings, staticSettings, tables } from './settings.ts';
+import { optionsFromVersion1 } from './version-1.ts';
 
 const NEWEST = '3.4.1';
 const HEALTH_CHECK = 'healthcheck';
 
 const MODELLED =
-  /^(configfile|accesslog|api(\.(insecure|dashboard))?|ping(\.entrypoint)?|(http|tls)\..*|entrypoints\.[^.]+\.(address|http\.(tls|middlewares|redirections\.entrypoint\.(to|scheme|permanent)))|providers\.file\.(filename|directory|watch)|providers\.(docker|swarm)(\.(endpoint|swarmmode|exposedbydefault|network|constraints|defaultrule|watch|(swarmmode)?refreshseconds))?)$/;
+  /^(configfile|core\.defaultrulesyntax|accesslog|api(\.(insecure|dashboard))?|ping(\.entrypoint)?|(http|tls)\..*|entrypoints\.[^.]+\.(address|http\.(tls|middlewares|redirections\.entrypoint\.(to|scheme|permanent)))|providers\.file\.(filename|directory|watch)|providers\.(docker|swarm)(\.(endpoint|swarmmode|exposedbydefault|network|constraints|defaultrule|domain|watch|(swarmmode)?refreshseconds))?)$/;
 
 export const traefik: Program<TraefikState> = {
   name: 'traefik',
   start(context, argv) {
-    const { settings, skipped, source } = staticSettings(context, argv.slice(1));
+    const { settings: given, skipped, source } = staticSettings(context, argv.slice(1));
+    const settings = majorVersion(context, given) < 2 ? optionsFromVersion1(given) : given;
     const proxy: TraefikState = {
       settings,
       entryPoints: entryPointsOf(settings),
@@ -47,8 +49,7 @@ export const traefik: Program<TraefikState> = {
         ...keysOutside(settings, MODELLED).map((key) => `the option "${key}"`),
         ...skipped.map((line) => `the syntax of line ${line}`),
       ];
-      if (version < 2) ignored.push('the configuration of Traefik 1');
-      else if (isOn(settings, 'providers.docker') && !isOn(settings, 'providers.docker.swarmmode'))
+      if (isOn(settings, 'providers.docker') && !isOn(settings, 'providers.docker.swarmmode'))
         ignored.push('the Docker provider, which reads the labels of containers and not those of services,');
       for (const what of ignored) log(context, 'WRN', notModelled(what));
       for (const port of new Set(proxy.entryPoints.map((entryPoint) => entryPoint.port))) context.sockets.listen(port);
@@ -132,12 +133,13 @@ function poll(context: ProgramContext, proxy: TraefikState): void {
   if (!followsSwarm && !isOn(settings, 'providers.file')) return;
   context.schedule(durationOf(options.refreshseconds ?? options.swarmmoderefreshseconds, 's') ?? seconds(15), 'poll');
   const routes = noRoutes();
+  const syntax = settings['core.defaultrulesyntax'] === 'v2' ? 2 : version;
   const store = followsSwarm ? connectToDocker(context, options.endpoint) : null;
   if (typeof store === 'string') {
     log(context, 'ERR', `Provider connection error, retrying: ${store}`);
     if (before.routers.length > 0) return;
-  } else if (store) addSwarmRoutes(context, routes, store, options, version);
-  addFileRoutes(context, routes, below(settings, 'providers.file'), version);
+  } else if (store) addSwarmRoutes(context, routes, store, options, provider.slice('providers.'.length), syntax);
+  addFileRoutes(context, routes, below(settings, 'providers.file'), syntax);
   finishRoutes(
     routes,
     proxy.entryPoints.map(({ name }) => name),
