@@ -60,6 +60,7 @@ const POSTGRES: CatalogueEntry = {
   size: 438,
   memory: 24,
 };
+const RED_HAT: CatalogueEntry = { base: 'rhel', run: '/bin/bash', size: 180 };
 const WHOAMI: CatalogueEntry = { base: 'scratch', run: '/whoami |', ports: '80', size: 7, memory: 3 };
 const PORTAINER: CatalogueEntry = {
   base: 'scratch',
@@ -196,6 +197,17 @@ export const MODELLED_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
   debian: { base: 'debian', run: 'bash', size: 117 },
   ubuntu: { base: 'ubuntu', run: '/bin/bash', size: 78 },
   centos: { base: 'rhel', run: '/bin/bash', tools: 'ping ps top', size: 231 },
+  fedora: RED_HAT,
+  rockylinux: RED_HAT,
+  almalinux: RED_HAT,
+  amazonlinux: RED_HAT,
+  'curlimages/curl': { base: 'alpine', run: 'docker-entrypoint.sh | curl', size: 21 },
+  'nicolaka/netshoot': {
+    base: 'alpine',
+    run: 'bash',
+    tools: 'curl dig drill host ss tcpdump iperf iperf3 nmap mtr socat ab jq openssl',
+    size: 550,
+  },
   python: { base: 'debian', run: 'python3', env: 'LANG=C.UTF-8', tools: `python pip ${BUILD_TOOLS}`, size: 1000 },
   node: { base: 'debian', run: `${ENTRY} | node`, tools: `npm npx yarn ${BUILD_TOOLS}`, size: 1100 },
   php: { base: 'debian', run: 'docker-php-entrypoint | php -a', tools: `apache2-foreground ${PHP.tools}`, size: 500 },
@@ -575,3 +587,10 @@ export const SERVER_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
     http: false,
   },
 };
+
+/** Tags that differ from their repository's entry: the repository, a part of the tag, and the fields that differ. */
+export const TAG_VARIANTS: readonly (readonly [string, string, Partial<CatalogueEntry>])[] = [
+  ['php', 'apache', { run: 'docker-php-entrypoint | apache2-foreground', ports: '80' }],
+  ['php', 'fpm', { run: 'docker-php-entrypoint | php-fpm', ports: '9000', http: false }],
+  ['rabbitmq', 'management', { ports: '4369 5671 5672 15671 15672 15691 15692 25672' }],
+];

@@ -2,7 +2,13 @@
 import type { Micros } from '../../protocol/events.ts';
 import { seconds } from '../kernel/time.ts';
 import type { Image } from './container.ts';
-import { type CatalogueEntry, type ImageBase, MODELLED_IMAGES, SERVER_IMAGES } from './image-catalogue.ts';
+import {
+  type CatalogueEntry,
+  type ImageBase,
+  MODELLED_IMAGES,
+  SERVER_IMAGES,
+  TAG_VARIANTS,
+} from './image-catalogue.ts';
 
 /** A `CatalogueEntry` with its lists split and its defaults filled in. */
 export interface ImageMetadata {
@@ -28,9 +34,16 @@ const KNOWN: ReadonlyMap<string, ImageMetadata> = new Map(
   Object.entries({ ...MODELLED_IMAGES, ...SERVER_IMAGES }).map(([name, entry]) => [name, expand(entry)]),
 );
 
+const VARIANTS = TAG_VARIANTS.map(([name, part, fields]) => ({
+  name,
+  part,
+  metadata: expand({ ...(MODELLED_IMAGES[name] ?? SERVER_IMAGES[name]!), ...fields }),
+}));
+
 /** Returns the metadata of a repository by its familiar name (`grafana/grafana`). */
-export function metadataOf(repository: string): ImageMetadata | undefined {
-  return KNOWN.get(canonical(repository));
+export function metadataOf(repository: string, tag = ''): ImageMetadata | undefined {
+  const name = canonical(repository);
+  return VARIANTS.find((one) => one.name === name && tag.includes(one.part))?.metadata ?? KNOWN.get(name);
 }
 
 /** Prefixes under which an official image is also published: mirrors, and Docker Hub's per-architecture accounts. */
@@ -49,7 +62,8 @@ export function originOf({ origin = '' }: Image): { repository: string; tag: str
 
 /** Returns the metadata of an image's origin, whatever it has been tagged as since. */
 export function metadataOfImage(image: Image): ImageMetadata | undefined {
-  return metadataOf(originOf(image).repository);
+  const { repository, tag } = originOf(image);
+  return metadataOf(repository, tag);
 }
 
 /** The names of all tools that catalogue entries list. */

@@ -97,8 +97,7 @@ export function digestOf(reference: ImageReference): string {
 
 /** Returns the image that a host stores after a pull. */
 export function imageOf(reference: ImageReference): Image {
-  const entry = metadataOf(reference.repository) ?? UNKNOWN;
-  const isManaged = reference.repository === 'rabbitmq' && reference.tag.includes('management');
+  const entry = metadataOf(reference.repository, reference.tag) ?? UNKNOWN;
   return {
     id: `sha256:${hash64(`config of ${familiarName(reference)}`)}`,
     tags: [familiarName(reference)],
@@ -106,7 +105,7 @@ export function imageOf(reference: ImageReference): Image {
     digest: reference.digest ?? digestOf(reference),
     sizeBytes: entry.sizeBytes,
     createdAt: -builtBefore(familiarName(reference)),
-    exposed: [...entry.exposed, ...(isManaged ? ['15671/tcp', '15672/tcp'] : [])],
+    exposed: [...entry.exposed],
     entrypoint: [...entry.entrypoint],
     command: [...entry.command],
     volumes: [...entry.volumes],

@@ -22,6 +22,7 @@ export const PACKAGE_TOOLS: Readonly<Record<string, readonly string[]>> = Object
     'bind-tools bind9-dnsutils dnsutils': 'dig nslookup host',
     busybox: 'wget ping nc nslookup ip ifconfig',
     'default-mysql-client mysql-client mariadb-client': 'mysql mysqladmin mariadb mariadb-admin mysqldump',
+    cron: 'cron crontab',
     iproute2: 'ip ss',
     'iputils iputils-ping inetutils-ping': 'ping',
     'net-tools': 'ifconfig route netstat',

@@ -33,7 +33,7 @@ export const wget: Client<WgetState | null> = {
   start(io, args) {
     const read = readOptions(args, {
       flags: 'qScv46',
-      valued: 'OTtUPo',
+      valued: 'OTtUPoY',
       long: {
         quiet: 'q',
         spider: 'spider',
@@ -44,6 +44,8 @@ export const wget: Client<WgetState | null> = {
         'output-document=': 'O',
         'timeout=': 'T',
         'tries=': 't',
+        'proxy=': 'Y',
+        'no-proxy': 'no-proxy',
         'header=': 'header',
         'post-data=': 'post',
         'user-agent=': 'U',

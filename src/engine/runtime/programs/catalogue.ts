@@ -78,7 +78,7 @@ const PROGRAMS: readonly Program[] = [
 const SERVERS: Readonly<Record<string, Program>> = {
   nginx,
   'httpd-foreground': httpd,
-  'apache2-foreground': httpd,
+  'apache2-foreground': standIn,
   httpd,
   hello,
   serve: standIn,
@@ -110,6 +110,8 @@ const APPS: readonly (readonly [RegExp, Program])[] = [
 const WRAPPERS = /(^|\/)(docker-entrypoint\.sh|docker-php-entrypoint)$/;
 /** Interpreters run the user's own server. Without a script or stdin they exit at once, as a shell does. */
 const INTERPRETERS = /^(python3?|node|php|ruby|irb|java|npm|npx|yarn|flask|gunicorn|uvicorn|rails)$/;
+/** Servers in shell images that are not simulated. */
+const DAEMONS = /^(crond?|php-fpm|apache2-foreground|apachectl)$/;
 /** Commands that the script program implements. */
 const TOOLS = /^(sh|bash|ash|dash|sleep|tail|ping|echo|true|false|cat|curl|wget)$/;
 
@@ -146,7 +148,9 @@ export function programFor(
     (own && isServing(image, command) ? standIn : undefined) ??
     ownValue(SERVERS, argv[0] ?? '') ??
     ownValue(SERVERS, name) ??
-    (isOwnServer || isInterpreter || copied || isUnknownServer(image, argv) ? standIn : undefined);
+    (isOwnServer || isInterpreter || copied || DAEMONS.test(name) || isUnknownServer(image, argv)
+      ? standIn
+      : undefined);
   const program = (server ?? mainShell) as Program;
   // An image's default executable always exists, even if it is not simulated.
   const isThere =
@@ -185,7 +189,7 @@ function mayContain(image: Image, path: string): boolean {
 }
 
 function isServer(image: Image, [path = '']: readonly string[]): boolean {
-  return mayContain(image, path) || INTERPRETERS.test(baseName(path));
+  return mayContain(image, path) || INTERPRETERS.test(baseName(path)) || DAEMONS.test(baseName(path));
 }
 
 /** Returns true for arguments, or a command that the shell does not have, in an image that may understand them. */

@@ -10,14 +10,15 @@ import type { ImageBase } from '../image-catalogue.ts';
 import { catalogueTools, metadataOfImage, originOf } from '../image-metadata.ts';
 import type { ProgramContext } from './program.ts';
 
-const BUSYBOX = 'ash wget ping nc nslookup ip ifconfig route netstat traceroute ps top watch pgrep free vi';
+const BUSYBOX =
+  'ash wget ping nc nslookup ip ifconfig route netstat traceroute ps top watch pgrep free vi crond crontab';
 const BASE_TOOLS: Readonly<Record<ImageBase, readonly string[]>> = {
   scratch: [],
   busybox: BUSYBOX.split(' '),
   alpine: `${BUSYBOX} apk getent`.split(' '),
-  debian: 'bash dash apt apt-get getent'.split(' '),
-  ubuntu: 'bash dash apt apt-get getent ps top watch pgrep free'.split(' '),
-  rhel: 'bash curl getent yum microdnf'.split(' '),
+  debian: 'bash dash apt apt-get getent service'.split(' '),
+  ubuntu: 'bash dash apt apt-get getent service ps top watch pgrep free'.split(' '),
+  rhel: 'bash curl getent yum dnf microdnf'.split(' '),
 };
 
 /** Tools that only some images have. Every image with a shell has all others, such as `ls` and `cat`. */

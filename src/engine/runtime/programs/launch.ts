@@ -4,9 +4,11 @@
  *
  * Simplified: a shell starts one server at a time. The server gets the shell's signals, as after `exec`, and its output
  * ignores redirections. A command that is not simulated succeeds with a note; if the main script ends with one, it is
- * taken to be the server, and the stand-in plays it.
+ * taken to be the server, and the stand-in plays it. So it does if the script fails for a file of an unknown image.
  */
 import type { Container, Image } from '../container.ts';
+import { isPlainServer, metadataOfImage, originOf } from '../image-metadata.ts';
+import { saysAbsent } from '../registry.ts';
 import { baseName, imageLists, isInstalled, lacksTool } from './image-tools.ts';
 import { type Launch, type LaunchResult, type Program, type ProgramContext, SERVER_EXITED } from './program.ts';
 import { standIn } from './stand-in.ts';
@@ -38,6 +40,8 @@ interface Launches {
   started: number;
   /** The last command, if it was not simulated. */
   skipped: Launch | null;
+  /** True if the last command failed for a file that the real image may well contain. */
+  missedFile: boolean;
 }
 
 interface LauncherState {
@@ -80,7 +84,7 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
     context: ProgramContext,
     launcher: Launches,
     program: Program,
-    { words, env }: Launch,
+    { words, env }: Pick<Launch, 'words' | 'env'>,
     mode: Server['mode'],
   ): void => {
     const server: Server = { name: program.name, state: null, env, mode, ports: [] };
@@ -119,12 +123,21 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
       launcher: {
         admits(path) {
           launcher.skipped = null;
+          launcher.missedFile = false;
           return !lacksTool(context, path);
         },
         start: (launch) => start(context, launcher, launch),
       },
+      write(stream, text) {
+        if (stream === 'stderr' && isMain) launcher.missedFile = missesUnknownFile(context, text);
+        context.write(stream, text);
+      },
       exit(code) {
         const { skipped } = launcher;
+        if (launcher.missedFile && code !== 0) {
+          const words = context.config.command.flatMap((text) => text.split(/\s+/));
+          return startServer(context, launcher, standIn as Program, { words, env: context.config.env }, 'last');
+        }
         const isServer =
           skipped &&
           isMain &&
@@ -155,7 +168,7 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
   return {
     name: isMain ? MAIN_SHELL : 'shell',
     start(context, argv) {
-      const launcher: Launches = { server: null, started: 0, skipped: null };
+      const launcher: Launches = { server: null, started: 0, skipped: null, missedFile: false };
       return { shell: shell.start(shellContext(context, launcher), argv), launcher };
     },
     timer: (context, state, kind) => route(context, state, kind, (own) => (p, c, s) => p.timer?.(c, s, own)),
@@ -196,6 +209,15 @@ export function runsStandIn({ processes: [main] }: Container): boolean {
 
 export const MAIN_SHELL = 'main-shell';
 const CTRL_C = '\x03';
+
+/** Returns true for a start-up script's error about a file, in an image whose files the simulator does not know. */
+function missesUnknownFile({ image, config, stdin }: ProgramContext, error: string): boolean {
+  if (!/no such file|nonexistent directory/i.test(error) || stdin || !image || image.history) return false;
+  const isSupplied = error.includes('/run/secrets') || config.mounts.some(({ target }) => error.includes(target));
+  const isScript = [...config.entrypoint, ...config.command].some((word) => /^-[a-z]*c$/.test(word));
+  const isKnown = metadataOfImage(image) !== undefined && !isPlainServer(originOf(image).repository);
+  return isScript && !isKnown && !isSupplied && !saysAbsent(error);
+}
 
 /** Returns true for a server that puts itself in the background. */
 function daemonizes(argv: readonly string[]): boolean {

@@ -106,7 +106,14 @@ export function logTime(context: ProgramContext): string {
 
 export const httpd = answering(
   'httpd',
-  (context) => {
+  (context, argv) => {
+    if (argv[1] === '-t' || argv[1] === '-v') {
+      context.log(
+        'stderr',
+        argv[1] === '-t' ? 'Syntax OK' : `Server version: Apache/${version(imageParts(context).tag, '2.4.65')} (Unix)`,
+      );
+      return context.exit(0);
+    }
     context.log(
       'stderr',
       `AH00558: httpd: Could not reliably determine the server's fully qualified domain name, using ${context.hostname}`,
@@ -250,6 +257,9 @@ export const elasticsearch = answering(
   (context, incoming) => {
     const { tag } = imageParts(context);
     const number = tag === '2' || tag === 'latest' ? '2.4.6' : version(tag, '2.4.6');
+    if (pathOf(incoming) === '/_cluster/health')
+      return json(200, { cluster_name: 'elasticsearch', status: 'green', timed_out: false, number_of_nodes: 1 });
+    if (pathOf(incoming) === '/_cat/health') return httpResponse(200, 'elasticsearch green 1 1\n');
     if (pathOf(incoming) !== '/') return httpResponse(404, '{"error":"no handler found","status":404}\n', JSON_TYPE);
     const body = {
       name: nodeName(context),
