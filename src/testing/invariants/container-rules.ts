@@ -4,7 +4,7 @@
  * Source: `docker service create --help`.
  */
 import { Buffer } from 'node:buffer';
-import type { ContainerConfig } from '../../engine/runtime/container.ts';
+import type { ContainerConfig, Image } from '../../engine/runtime/container.ts';
 import type { FileReference, Task } from '../../engine/store/objects.ts';
 
 const DEFAULT_GRACE = 10_000_000;
@@ -13,7 +13,13 @@ const DEFAULT_GRACE = 10_000_000;
 export type FileData = ReadonlyMap<string, string | null>;
 
 /** Describes how a container differs from its task's spec, or returns null. Call when the container starts. */
-export function containerMismatch(task: Task, config: ContainerConfig, machine: string, data: FileData): string | null {
+export function containerMismatch(
+  task: Task,
+  config: ContainerConfig,
+  image: Image | undefined,
+  machine: string,
+  data: FileData,
+): string | null {
   // Expands only the templates that simulated users write.
   const filled = (text: string): string =>
     text
@@ -31,9 +37,9 @@ export function containerMismatch(task: Task, config: ContainerConfig, machine: 
       [config.entrypoint, config.command],
       [spec.command, spec.args],
     ],
-    environment: [config.env, [...spec.env.map(filled), ...resourcesOf(task)]],
+    environment: [config.env, [...(image?.env ?? []), ...spec.env.map(filled), ...resourcesOf(task)]],
     'host name': [spec.hostname && config.hostname, filled(spec.hostname)],
-    'stop signal': [config.stopSignal, spec.stopSignal],
+    'stop signal': [config.stopSignal, spec.stopSignal || (image?.stopSignal ?? '')],
     mounts: [
       config.mounts
         .map(({ type, source, target, readOnly }) => [type, source.replace(/^[0-9a-f]{64}$/, ''), target, readOnly])
@@ -42,7 +48,7 @@ export function containerMismatch(task: Task, config: ContainerConfig, machine: 
     ],
     user: [
       [config.user, config.workingDir],
-      [spec.user, spec.dir],
+      [spec.user || (image?.user ?? ''), spec.dir || (image?.workingDir ?? '')],
     ],
     limits: [
       [config.memoryBytes, config.nanoCpus],

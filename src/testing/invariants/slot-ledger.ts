@@ -133,16 +133,19 @@ export class SlotLedger implements HistoryListener {
     const forOlder = older && live.some((other) => this.wasLost(other, entry.at)) ? 'replacement' : 'update';
     const replaces = ended ?? older ?? null;
     const node = replaces && tables.node.get(replaces.nodeId);
+    const stopsPredecessor = entry.changes.some(
+      ({ object }) => object.id === replaces?.id && (object as Task).desiredState > COMPLETE,
+    );
+    // A start-first update also starts a task in a slot that already has the new spec. Unlike a restart, it stops nothing yet.
+    const isRestart = ended?.specVersion === task.specVersion && (stopsPredecessor || !this.mayOverlap(task.serviceId));
     this.records.set(task.id, {
       id: task.id,
       serviceId: task.serviceId,
       created: { index: entry.index, at: task.meta.createdAt, trueTime: entry.at },
       term: entry.term,
-      how: ended ? (ended.specVersion === task.specVersion ? 'restart' : 'replacement') : older ? forOlder : 'new',
+      how: ended ? (isRestart ? 'restart' : 'replacement') : older ? forOlder : 'new',
       replaces,
-      stopsPredecessor: entry.changes.some(
-        ({ object }) => object.id === replaces?.id && (object as Task).desiredState > COMPLETE,
-      ),
+      stopsPredecessor,
       fromDrained: node?.spec.availability === 'drain',
       fromDown: replaces !== null && replaces.nodeId !== '' && this.isDown(replaces.nodeId),
       stopped: null,
