@@ -2,7 +2,7 @@
  * `POST /build`: builds an image from a Dockerfile and reports each step. `moby: builder/dockerfile` (the classic
  * builder).
  * Simplified: a build records the image's metadata (commands, ports, variables, working directory, labels, volumes,
- * user, stop signal, health check) and the copied files. `RUN` takes time and prints nothing. The build cache is never evicted.
+ * user, stop signal, health check) and the copied files. `RUN` only changes files. The build cache is never evicted.
  */
 import { type ArchiveEntry, isArchive } from '../../../lib/archive.ts';
 import { validateBehaviourLabels } from '../../../lib/behaviour/labels.ts';
@@ -19,6 +19,7 @@ import { isTrue } from '../filters.ts';
 import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
 import { withCopied } from './copied-files.ts';
+import { filesAfterRun } from './run-step.ts';
 
 /** The state of a build between two steps, as plain data. */
 interface Build {
@@ -280,7 +281,11 @@ function changed(daemon: Daemon, build: Build, instruction: Instruction, place: 
   const image = build.image!;
   const { now } = daemon.host;
   const isCopy = instruction.name === 'COPY' || instruction.name === 'ADD';
-  const files = isCopy ? copied(build, instruction, now) : image.files;
+  const files = isCopy
+    ? copied(build, instruction, now)
+    : instruction.name === 'RUN'
+      ? filesAfterRun({ image, instruction, variables: build.variables, now, random: daemon.host.random('build-steps') })
+      : image.files;
   const content = isCopy
     ? Object.entries(files ?? {})
         .map(([path, { text }]) => `${path}\n${text}`)
@@ -302,7 +307,7 @@ function copied(build: Build, { words, list, documents }: Instruction, now: numb
   const names = (list ?? words.filter((word) => !word.startsWith('--'))).map((word) => expand(word, build.variables));
   const stage = from === undefined ? null : build.stages[from];
   const entries = stage
-    ? Object.entries(stage.files ?? {}).map(([path, { text, mode }]) => ({ path: path.slice(1), text, mode }))
+    ? Object.entries(stage.files ?? {}).filter(([, { gone }]) => !gone).map(([path, { text, mode }]) => ({ path: path.slice(1), text, mode }))
     : from === undefined
       ? build.files
       : [];

@@ -1,0 +1,103 @@
+/**
+ * Computes the files that a Dockerfile's `RUN` leaves in an image, by running it in the simulated shell.
+ * Simplified: the step has no network, prints nothing and never fails the build. Commands that are not simulated are
+ * assumed to succeed.
+ */
+import type { Micros } from '../../../protocol/events.ts';
+import type { Random } from '../../kernel/random.ts';
+import type { ContainerConfig, Image } from '../../runtime/container.ts';
+import { ContainerFiles, type FileTree } from '../../runtime/container-files.ts';
+import { filesOfImage } from '../../runtime/programs/image-files.ts';
+import type { ProgramContext } from '../../runtime/programs/program.ts';
+import { script } from '../../runtime/programs/script.ts';
+import type { Instruction } from '../dockerfile.ts';
+
+export interface RunStep {
+  readonly image: Image;
+  readonly instruction: Instruction;
+  readonly variables: Readonly<Record<string, string>>;
+  readonly now: Micros;
+  readonly random: Random;
+}
+
+const WRITES_FILES = />|\b(cp|ln|mkdir|mv|rm|sed|tee|touch)\b/;
+/** Ends an endless loop. */
+const MOST_TIMERS = 50;
+
+/** Returns the image's files after the step. */
+export function filesAfterRun(step: RunStep): Image['files'] {
+  const argv = commandOf(step.instruction);
+  const before = step.image.files;
+  if (!WRITES_FILES.test(argv.join(' '))) return before;
+  const tree: FileTree = { ...before };
+  const run: Progress = { timers: [], hasExited: false, hasSkipped: false };
+  const context = contextOf(step, tree, run);
+  const state = script.start(context, argv);
+  for (let i = 0; i < MOST_TIMERS && run.timers.length > 0 && !run.hasExited; i++)
+    script.timer?.(context, state, run.timers.shift()!);
+  if (run.hasExited && !run.hasSkipped) return tree;
+  // The output of a command that did not run is unknown, which is not the same as empty.
+  return { ...before, ...Object.fromEntries(Object.entries(tree).filter(([, { text }]) => text !== '')) };
+}
+
+/** A here-document on its own is the script. Otherwise the shell reads the here-documents. */
+function commandOf({ list, rest, documents }: Instruction): readonly string[] {
+  const line = rest.replace(/^(--\S+\s+)+/, '');
+  const isScript = documents.length === 1 && /^<<\S+$/.test(line);
+  const bodies = documents.map(({ name, text }) => `\n${text}${name}`).join('');
+  return list ?? ['/bin/sh', '-c', isScript ? documents[0]!.text : `${line}${bodies}\n`];
+}
+
+interface Progress {
+  /** The kinds of the pending timers, which fire without delay. */
+  timers: string[];
+  hasExited: boolean;
+  /** True if a command was not simulated. */
+  hasSkipped: boolean;
+}
+
+function contextOf({ image, variables, now, random }: RunStep, tree: FileTree, run: Progress): ProgramContext {
+  const config = configOf(image, variables);
+  const noMounts = { volume: () => ({}), bound: () => ({}) };
+  const files = new ContainerFiles({ config, files: tree, createdAt: now }, noMounts, now, () =>
+    filesOfImage(config, image),
+  );
+  files.makeFolder('.', true);
+  const ignore = (): void => undefined;
+  return {
+    ...{ config, containerId: '', hostname: config.hostname, image, now, tty: false, stdin: false, files, pushed: [] },
+    ...{ write: ignore, log: ignore, writeAsMain: ignore, signalMain: ignore, exec: ignore },
+    sockets: {
+      ...{ listen: ignore, unlisten: ignore, respond: ignore, push: ignore, hangUp: ignore },
+      ...{ connect: () => 0, send: ignore, resolve: ignore },
+    },
+    network: { interfaces: [], nameserver: '' },
+    random: () => random,
+    storage: () => ({}),
+    schedule: (_delay, kind) => void run.timers.push(kind),
+    exit() {
+      run.hasExited = true;
+    },
+    enter(path) {
+      config.workingDir = files.resolve(path);
+    },
+    launcher: {
+      admits: () => true,
+      start() {
+        run.hasSkipped = true;
+        return 'skipped';
+      },
+    },
+  };
+}
+
+function configOf(image: Image, variables: RunStep['variables']): ContainerConfig {
+  return {
+    ...{ name: '', image: image.tags[0] ?? '', entrypoint: [], command: [], hostname: 'buildkitsandbox', labels: {} },
+    env: [...(image.env ?? []), ...Object.entries(variables).map(([name, value]) => `${name}=${value}`)],
+    workingDir: image.workingDir ?? '',
+    user: image.user ?? '',
+    ...{ tty: false, openStdin: false, stopSignal: '', stopGrace: 0, health: null, mounts: [], networks: [], ports: [] },
+    ...{ autoRemove: true, restart: 'no', memoryBytes: 0, nanoCpus: 0 },
+  };
+}
