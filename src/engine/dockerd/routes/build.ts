@@ -284,7 +284,13 @@ function changed(daemon: Daemon, build: Build, instruction: Instruction, place: 
   const files = isCopy
     ? copied(build, instruction, now)
     : instruction.name === 'RUN'
-      ? filesAfterRun({ image, instruction, variables: build.variables, now, random: daemon.host.random('build-steps') })
+      ? filesAfterRun({
+          image,
+          instruction,
+          variables: build.variables,
+          now,
+          random: daemon.host.random('build-steps'),
+        })
       : image.files;
   const content = isCopy
     ? Object.entries(files ?? {})
@@ -307,7 +313,9 @@ function copied(build: Build, { words, list, documents }: Instruction, now: numb
   const names = (list ?? words.filter((word) => !word.startsWith('--'))).map((word) => expand(word, build.variables));
   const stage = from === undefined ? null : build.stages[from];
   const entries = stage
-    ? Object.entries(stage.files ?? {}).filter(([, { gone }]) => !gone).map(([path, { text, mode }]) => ({ path: path.slice(1), text, mode }))
+    ? Object.entries(stage.files ?? {})
+        .filter(([, { gone }]) => !gone)
+        .map(([path, { text, mode }]) => ({ path: path.slice(1), text, mode }))
     : from === undefined
       ? build.files
       : [];

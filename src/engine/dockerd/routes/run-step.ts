@@ -97,7 +97,16 @@ function configOf(image: Image, variables: RunStep['variables']): ContainerConfi
     env: [...(image.env ?? []), ...Object.entries(variables).map(([name, value]) => `${name}=${value}`)],
     workingDir: image.workingDir ?? '',
     user: image.user ?? '',
-    ...{ tty: false, openStdin: false, stopSignal: '', stopGrace: 0, health: null, mounts: [], networks: [], ports: [] },
+    ...{
+      tty: false,
+      openStdin: false,
+      stopSignal: '',
+      stopGrace: 0,
+      health: null,
+      mounts: [],
+      networks: [],
+      ports: [],
+    },
     ...{ autoRemove: true, restart: 'no', memoryBytes: 0, nanoCpus: 0 },
   };
 }

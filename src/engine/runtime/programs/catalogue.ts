@@ -159,8 +159,9 @@ export function programFor(
 }
 
 /** Removes the entry point scripts. Like the real ones, they put the server's name before flags or a config file. */
-function unwrap(argv: string[], { command: [server] }: Image): void {
-  while (argv.length > 1 && WRAPPERS.test(argv[0]!)) {
+function unwrap(argv: string[], image: Image): void {
+  const [server] = image.command;
+  while (argv.length > 1 && WRAPPERS.test(argv[0]!) && !copiedCommand(image, argv[0]!)) {
     argv.shift();
     if (server !== undefined && server !== 'nginx' && /^-|\.conf$/.test(argv[0]!)) argv.unshift(server);
   }

@@ -39,10 +39,12 @@ it('the snapshot tells stand-ins and defined images from modelled ones', async (
   await swarm.run('node1', 'docker run -d --name modelled nginx; docker run -d --name unknown acme/till');
   await swarm.run('node1', 'docker run -d --name slow -l swarmscope.startup=1s acme/till');
   await swarm.run('node1', 'docker run -d --name defined -l swarmscope.ports=81 acme/till');
+  await swarm.run('node1', "docker run -d --name shell acme/till sh -c 'till --serve'");
   await swarm.time.advance(3);
   const { containers } = (await swarm.snapshot()).machines[0]!;
   expect(Object.fromEntries(containers.map(({ name, standIn, behaviour }) => [name, { standIn, behaviour }]))).toEqual({
     modelled: {},
+    shell: { standIn: true },
     unknown: { standIn: true },
     slow: { standIn: true, behaviour: ['startup: 1s'] },
     defined: { behaviour: ['ports: 81'] },
