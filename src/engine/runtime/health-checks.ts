@@ -92,7 +92,7 @@ export class HealthChecks {
 
   /** Records the result of a check. */
   probed(container: Container, code: number): void {
-    const exitCode = code > 0 && isExcused(container) ? 0 : code;
+    const exitCode = code > 0 && isExcused(container) && !failingProbe(container, this.kernel.now) ? 0 : code;
     if (container.state === 'paused') return this.scheduleNext(container);
     if (container.state !== 'running' || !container.config.health) return;
     const execID = container.probing?.execID ?? '';

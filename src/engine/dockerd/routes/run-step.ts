@@ -3,6 +3,7 @@
  * Simplified: the step has no network, prints nothing and never fails the build. Commands that are not simulated are
  * assumed to succeed.
  */
+import { clientNames } from '../../../lib/clients/catalogue.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Random } from '../../kernel/random.ts';
 import type { ContainerConfig, Image } from '../../runtime/container.ts';
@@ -21,6 +22,8 @@ export interface RunStep {
 }
 
 const WRITES_FILES = />|\b(cp|ln|mkdir|mv|rm|sed|tee|touch)\b/;
+/** Shell functions that turn the network clients into commands that are not simulated. */
+const OFFLINE = clientNames.map((name) => `${name}() { offline; }\n`).join('');
 /** Ends an endless loop. */
 const MOST_TIMERS = 50;
 
@@ -45,7 +48,7 @@ function commandOf({ list, rest, documents }: Instruction): readonly string[] {
   const line = rest.replace(/^(--\S+\s+)+/, '');
   const isScript = documents.length === 1 && /^<<\S+$/.test(line);
   const bodies = documents.map(({ name, text }) => `\n${text}${name}`).join('');
-  return list ?? ['/bin/sh', '-c', isScript ? documents[0]!.text : `${line}${bodies}\n`];
+  return list ?? ['/bin/sh', '-c', OFFLINE + (isScript ? documents[0]!.text : `${line}${bodies}\n`)];
 }
 
 interface Progress {
@@ -72,6 +75,7 @@ function contextOf({ image, variables, now, random }: RunStep, tree: FileTree, r
       ...{ connect: () => 0, send: ignore, resolve: ignore },
     },
     network: { interfaces: [], nameserver: '' },
+    swarmStore: null,
     random: () => random,
     storage: () => ({}),
     schedule: (_delay, kind) => void run.timers.push(kind),
