@@ -5,5 +5,5 @@ import type { CommandContext } from './command.ts';
 export async function confirm({ process, out }: CommandContext, question: string): Promise<boolean> {
   out(`${question} [y/N] `);
   const answer = await process.stdin.read(process.signal);
-  return (answer ?? '').trim().toLowerCase() === 'y';
+  return (answer ?? '').split('\n')[0]!.trim().toLowerCase() === 'y';
 }

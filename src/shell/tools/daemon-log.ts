@@ -21,10 +21,11 @@ const DOCKERD = 'dockerd[612]';
 const SYSTEMD = 'systemd[1]';
 const UNIT = 'docker.service - Docker Application Container Engine';
 
+/** The time is rounded up, so that the entry follows the events of the same millisecond. */
 export function recordFailedStart({ files, clock }: HostContext, message: string): void {
   files.write(
     FAILED_STARTS,
-    `${files.read(FAILED_STARTS) ?? ''}${Math.floor(clock.now())} ${message.replaceAll('\n', ' ')}\n`,
+    `${files.read(FAILED_STARTS) ?? ''}${Math.floor(clock.now()) + 1} ${message.replaceAll('\n', ' ')}\n`,
   );
 }
 

@@ -2,6 +2,7 @@
 import { boolFlag, filterFlag } from '../../flags/flag-types.ts';
 import { filtersQuery } from '../client.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';
+import { confirm } from '../prompt.ts';
 
 const filter = filterFlag({
   shorthand: undefined,
@@ -23,12 +24,8 @@ export const networkPrune: Command = {
 };
 
 async function prune(context: CommandContext): Promise<number> {
-  const { flags, api, out, process } = context;
-  if (!flags.get(force)) {
-    out(`${WARNING} [y/N] `);
-    const answer = await process.stdin.read(process.signal);
-    if ((answer ?? '').trim().toLowerCase() !== 'y') return 0;
-  }
+  const { flags, api, out } = context;
+  if (!flags.get(force) && !(await confirm(context, WARNING))) return 0;
   const query = { filters: filtersQuery(flags.get(filter)) };
   const { NetworksDeleted } = await api.post<{ NetworksDeleted: string[] | null }>('/networks/prune', { query });
   if (NetworksDeleted?.length) out(`Deleted Networks:\n${NetworksDeleted.map((name) => `${name}\n`).join('')}\n`);

@@ -4,6 +4,7 @@ import { boolFlag } from '../../flags/flag-types.ts';
 import { describeError, isNotFound } from '../client.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
 import { completeNetworks } from '../completion.ts';
+import { confirm } from '../prompt.ts';
 
 const force = boolFlag({ name: 'force', shorthand: 'f', description: 'A network that is not there is no error' });
 
@@ -25,7 +26,7 @@ export const networkRm: Command = {
 async function removeNetworks(context: CommandContext): Promise<number> {
   let failed = false;
   for (const name of context.args) {
-    if ((await isIngress(context, name)) && !(await confirm(context))) continue;
+    if ((await isIngress(context, name)) && !(await confirm(context, ingressWarning))) continue;
     failed = !(await removeNetwork(context, name)) || failed;
   }
   return failed ? context.fail('exit status 1') : 0;
@@ -53,10 +54,4 @@ async function isIngress({ api }: CommandContext, name: string): Promise<boolean
     if (describeError(error) === null) throw error;
     return false;
   }
-}
-
-async function confirm({ process, out }: CommandContext): Promise<boolean> {
-  out(`${ingressWarning} [y/N] `);
-  const answer = await process.stdin.read(process.signal);
-  return (answer ?? '').trim().toLowerCase() === 'y';
 }

@@ -73,6 +73,15 @@ describe('the shell in a container', () => {
     expect(sh(text)).toEqual({ out: '', err, exit: 2 });
   });
 
+  it('exits from a trap that fires during a command substitution', () => {
+    const harness = new ProgramHarness();
+    const process = harness.exec(['sh', '-c', 'trap "exit 7" TERM; while true; do x=$(sleep 5); done']);
+    harness.pass(1);
+    process.signal('TERM');
+    harness.pass(10);
+    expect(process.exit).toBe(7);
+  });
+
   it('substitutes the output of a network client', () => {
     const harness = new ProgramHarness();
     harness.run('web', 'nginx');

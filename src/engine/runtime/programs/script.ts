@@ -223,11 +223,17 @@ function step(context: ProgramContext, state: ScriptState): number | 'wait' {
 /** Runs the trap of a pending signal before the next command. */
 function obeySignal(context: ProgramContext, state: ScriptState): void {
   const action = state.pending.shift();
-  if (action !== undefined) pushFrame(context, state, 'trap', compileScript(action), { statusBefore: state.status });
+  if (action === undefined) return;
+  const owner = state.frames.findLastIndex(
+    ({ kind, parent }) => kind === 'subshell' && !Object.values(parent?.scope.traps ?? {}).includes(action),
+  );
+  pushFrame(context, state, 'trap', compileScript(action), { statusBefore: state.status, owner });
 }
 
 /** Exits the innermost shell. If it has an EXIT trap, it continues with that first. */
 function leave(context: ProgramContext, state: ScriptState, code: number): 0 | 'wait' {
+  const { owner } = state.frames.findLast(({ kind }) => kind === 'trap' || kind === 'subshell')!;
+  while (owner !== undefined && state.frames.length > owner + 1) popFrame(context, state);
   const frame = unwindTo(context, state, 'subshell')!;
   const last = state.scope.traps.EXIT;
   state.status = code;
@@ -300,6 +306,13 @@ function stopReading(context: ProgramContext, state: ScriptState): void {
   state.reading = null;
   // At a terminal Ctrl-D ends one reader; another may follow.
   if (context.tty && state.input) state.input.ended = false;
+}
+
+function takeAllInput(context: ProgramContext, state: ScriptState): string {
+  const { text } = state.input!;
+  state.input!.text = '';
+  stopReading(context, state);
+  return text;
 }
 
 /** Handles Ctrl-C. */
@@ -404,6 +417,7 @@ function execute(context: ProgramContext, state: ScriptState, instruction: Simpl
   state.checksStatus = !tested;
   if (state.scope.options.includes('x') && words.length > 0)
     writeTo(context, state, topFrame(state).stderr, `+ ${words.join(' ')}\n`);
+  if (probesPort(context, state, instruction)) return 'wait';
   const streams = openStreams(context, state, instruction);
   if (!streams) return 0;
   state.sinks = { stdout: streams.stdout, stderr: streams.stderr };
@@ -427,6 +441,18 @@ function execute(context: ProgramContext, state: ScriptState, instruction: Simpl
   const [path, ...args] = withoutWrappers(state, words);
   if (path === undefined) return 0;
   return dispatch({ context, state, args, streams: { ...streams, tested } }, state, path);
+}
+
+/** Simplified: a command with bash's `/dev/tcp/HOST/PORT` in a redirection only tests whether the port is open. */
+function probesPort(context: ProgramContext, state: ScriptState, { redirections }: SimpleCommand): boolean {
+  for (const { target } of redirections) {
+    const [first] = target;
+    if (first?.kind !== 'text' || !first.text.startsWith('/dev/tcp/')) continue;
+    state.sinks = { stdout: 'none', stderr: 'none' };
+    begin(context, state, clientNamed('nc')!, ['-z', ...expandText(context, state, target).split('/').slice(3)], '');
+    return true;
+  }
+  return false;
 }
 
 /** Removes commands that only run their arguments. The assignments of `env` join the command's own. */
@@ -463,13 +489,18 @@ function dispatch(call: Call, state: ScriptState, path: string): number | 'wait'
   }
   const scriptFile = path.includes('/') || !isExecutable(path) ? scriptArguments(context, path) : null;
   const source = inputSource(state, streams);
-  const stdin = source?.input ?? '';
+  let stdin = source?.input ?? '';
   if (scriptFile) startShell({ ...call, args: [...scriptFile, ...args] }, 'sh', '');
   else if (isShell(name)) startShell(call, name, streams.input ?? '');
   if (scriptFile || isShell(name)) return 0;
   if (name === 'cat' && !source && args.every((word) => word.startsWith('-')) && (state.input || context.tty))
     return state.input ? startReading(context, state, 'stream') : 'wait';
   if (name === 'nc' && wantsToListen(args)) return listen(context, state, args, stdin);
+  if (name === 'nc' && !source && state.input && state.direct && !args.some((word) => /^-\w*z/.test(word))) {
+    // It sends what is typed or piped into the container, once that has ended.
+    if (state.reading !== 'all') return startReading(context, state, 'all');
+    stdin = takeAllInput(context, state);
+  }
   const special = executeSpecial(context, state, name, args);
   if (special !== null) return special;
   const client = clientNamed(name);
@@ -480,13 +511,10 @@ function dispatch(call: Call, state: ScriptState, path: string): number | 'wait'
   const command = smallCommand(name);
   if (!command) return launch(context, state, [path, ...args]);
   const hasAllInput = state.reading === 'all';
-  const output = command(context, args, hasAllInput ? state.input!.text : stdin);
-  if (hasAllInput) {
-    state.input!.text = '';
-    stopReading(context, state);
-  } else if (output.readInput && source) source.input = '';
+  const output = command(context, args, hasAllInput ? takeAllInput(context, state) : stdin);
+  if (output.readInput && source) source.input = '';
   // The command runs again when the process's own stdin has ended.
-  else if (output.readInput && state.input) return startReading(context, state, 'all');
+  else if (output.readInput && state.input && !hasAllInput) return startReading(context, state, 'all');
   give(context, state, output);
   return 0;
 }

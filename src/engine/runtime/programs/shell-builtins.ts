@@ -63,6 +63,9 @@ export const BUILTINS: Readonly<Record<string, (call: Call) => void>> = {
       else scope.traps[name] = action;
     }
   },
+  // Simplified: permissions of new files and resource limits are not modelled.
+  ulimit: () => undefined,
+  umask: () => undefined,
   unset: ({ state, args }) => {
     for (const name of namesIn(args)) state.scope.variables[name] = null;
   },

@@ -53,6 +53,8 @@ export interface Frame extends Streams {
   caller?: { parameters: string[]; variables: Scope['variables'] };
   /** For a trap or a command substitution, the status to restore. */
   statusBefore?: number;
+  /** For a trap, the index of the shell that set it. That is the one that `exit` ends. */
+  owner?: number;
 }
 
 export interface ShellState {

@@ -18,7 +18,7 @@ export type Token = { kind: 'word'; word: Word } | { kind: 'operator'; text: str
 /** The script ends inside a quote or a compound command. At a prompt, the next line continues it. */
 export class IncompleteScript extends Error {}
 
-const OPERATOR = /\d?<<<|\d?<<-?|\d?[<>]&|&>>?|\d?>[>|]?|\d?<|&&|\|\||;;|[;|&\n()]/y;
+const OPERATOR = /\d?<<<|\d?<<-?|\d?[<>]&|\d?<>|&>>?|\d?>[>|]?|\d?<|&&|\|\||;;|[;|&\n()]/y;
 const PARAMETER = /[A-Za-z_]\w*|[\d?$#@*!-]/y;
 const BRACED = /(#(?=\w))?(\w+|[?$#@*!-])(:?[-=+?]|##?|%%?|\/\/?|:)?/y;
 
