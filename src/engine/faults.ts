@@ -39,6 +39,8 @@ type FaultOfMachines = Exclude<Fault, { kind: 'machine-create' }>;
 /** Each machine is costly to simulate and draw, so their number is limited. */
 const MAX_MACHINES = 200;
 
+const ARCHITECTURES: readonly string[] = ['x86_64', 'aarch64', 'armv7l', 'ppc64le', 's390x', 'riscv64'];
+
 function createMachine(cluster: Cluster, order: Extract<Fault, { kind: 'machine-create' }>): FaultResult {
   const { machine: name, address, cpus = 2, memoryBytes = 25_275_801_600, engine } = order;
   // Machines are kept in plain objects by name, where `constructor` and the like are taken.
@@ -47,6 +49,8 @@ function createMachine(cluster: Cluster, order: Extract<Fault, { kind: 'machine-
   if (!/^(\d{1,3}\.){3}\d{1,3}$/.test(address)) return refused('invalid', `${address} is no address`);
   if (!(cpus >= 1 && cpus <= 256) || !(memoryBytes >= 64 * 2 ** 20 && memoryBytes <= 2 ** 45))
     return refused('invalid', 'a machine has 1 to 256 CPUs and 64 MiB to 32 TiB of memory');
+  if (order.architecture !== undefined && !ARCHITECTURES.includes(order.architecture))
+    return refused('invalid', `a machine's architecture is one of ${ARCHITECTURES.join(', ')}`);
   const former = cluster.machine(name);
   if (former && !former.hardwareState.removed) return refused('invalid', `there is a machine named ${name} already`);
   if (former && former.hardwareState.address !== address)
@@ -61,6 +65,7 @@ function createMachine(cluster: Cluster, order: Extract<Fault, { kind: 'machine-
     former.powerOn();
   } else cluster.addMachine(name, address, cpus, memoryBytes);
   if (order.reachable !== false) cluster.fabric.forgetMachines();
+  cluster.hardware.machine(name).architecture = order.architecture;
   if (engine) cluster.hardware.machine(name).engine = engine;
   kernel.cause = 0;
   return { ok: true };

@@ -30,6 +30,7 @@ import { processNetwork } from './network/process-sockets.ts';
 import { addressOfHost } from './network/resolver.ts';
 import { type Container, isUp, type LogLine } from './runtime/container.ts';
 import { initialLogPublisher, LogPublisher, type LogPublisherState } from './runtime/log-publisher.ts';
+import type { RegistryUsers } from './runtime/registry-access.ts';
 import { initialRuntime, Runtime, type RuntimeState } from './runtime/runtime.ts';
 import type { RuntimeResult } from './runtime/runtime-host.ts';
 import { initialTaskExecutor, TaskExecutor, type TaskExecutorState } from './runtime/task-executor.ts';
@@ -56,6 +57,7 @@ export interface MachineState {
 export interface MachineOutlet {
   readonly epochMs: number;
   readonly preVote: boolean;
+  registryUsers: RegistryUsers;
   reply(id: number, response: ApiResponse): void;
   chunk(id: number, chunk: ApiChunk): void;
   end(id: number, error?: string): void;
@@ -152,6 +154,9 @@ export class Machine {
       wrote: (container, stream, text) => this.dockerd.containerWrote(container.id, stream, text),
       output: (token, stream, text) => this.dockerd.commandOutput(token, stream, text),
       cpus: () => hardware.machine(name).cpus,
+      memoryBytes: () => hardware.machine(name).memoryBytes,
+      architecture: () => this.architecture,
+      registryUsers: (port) => outlet.registryUsers(port),
       isDiskFull: () => hardware.machine(name).disk.full,
       swarmStore: () => this.swarm.manager?.store ?? null,
       operationDone: (token, result) => this.operationDone(token, result),
@@ -211,6 +216,11 @@ export class Machine {
 
   get hardwareState(): MachineHardware {
     return this.hardware.machine(this.name);
+  }
+
+  /** As `uname -m` prints it. */
+  get architecture(): string {
+    return this.hardwareState.architecture ?? 'x86_64';
   }
 
   get swarmDirectory(): SwarmDirectory {
@@ -445,10 +455,10 @@ export class Machine {
   }
 
   private describe(): NodeDescription {
-    const { cpus, memoryBytes, engine, architecture = 'x86_64' } = this.hardwareState;
+    const { cpus, memoryBytes, engine } = this.hardwareState;
     return {
       hostname: this.name,
-      platform: { architecture, os: 'linux' },
+      platform: { architecture: this.architecture, os: 'linux' },
       resources: { nanoCpus: cpus * 1_000_000_000, memoryBytes, generic: engine?.resources ?? [] },
       engineVersion: ENGINE_VERSION,
       engineLabels: engine?.labels ?? {},
@@ -465,6 +475,7 @@ export class Machine {
       get address(): string {
         return hardware.machine(state.name).address;
       },
+      architecture: () => this.architecture,
       get extraAddresses() {
         return hardware.machine(state.name).extraAddresses ?? [];
       },

@@ -176,6 +176,7 @@ export class SnapshotBuilder {
       ...(hardware.mtu && { mtu: hardware.mtu }),
       cpus: hardware.cpus,
       memoryBytes: hardware.memoryBytes,
+      ...(hardware.architecture && { architecture: hardware.architecture }),
       swarm: swarm.state.localState,
       nodeId: swarm.state.identity?.nodeId ?? null,
       role: swarm.state.identity?.role ?? null,

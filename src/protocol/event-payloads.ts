@@ -244,12 +244,20 @@ export interface TaskPayloads {
   'scheduler.dropped': Empty;
 }
 
+export type PullRefusal = 'no-login' | 'wrong-login' | 'platform';
+
 /** The container runtime of one host. `name` is the container's full name. */
 export interface RuntimePayloads {
   'container.started': { name: string; image: string };
   'container.exited': { name: string; exitCode: number };
   'container.health': { name: string; status: 'none' | 'starting' | 'healthy' | 'unhealthy' };
   'container.removed': Named;
+  /** `neededBytes` is null for a program that allocates without end. Without a limit, `limitBytes` is 0. */
+  'container.out-of-memory': { name: string; limitBytes: number; neededBytes: number | null };
+  /** `platform` is the image's and `architecture` is the host's. */
+  'container.wrong-platform': { name: string; platform: string; architecture: string };
+  /** `platform` is the host's. */
+  'image.refused': { image: string; reason: PullRefusal; platform: string };
   'image.pulling': { image: string };
   'image.pulled': { image: string };
   'volume.created': { volume: string; empty: boolean; anonymous: boolean };

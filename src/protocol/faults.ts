@@ -93,6 +93,8 @@ export type Fault =
       address: string;
       cpus?: number;
       memoryBytes?: number;
+      /** As `uname -m` prints it. Absent: `x86_64`. */
+      architecture?: string;
       engine?: EngineSettings;
       /**
        * Defaults to true. The first release did not make a new machine known to the network once a packet had been sent. Its recordings

@@ -96,6 +96,8 @@ export interface MachineView {
   troubles?: { paused?: boolean; diskFull?: boolean; diskSync?: number; clockRate?: number; clockOffset?: number };
   cpus: number;
   memoryBytes: number;
+  /** As `uname -m` prints it. Absent means `x86_64`. */
+  architecture?: string;
   /** Swarm membership as the daemon itself sees it. */
   swarm: 'inactive' | 'pending' | 'active' | 'error' | 'locked';
   nodeId: string | null;

@@ -85,6 +85,7 @@ const FAULTS: { [Kind in FaultKind]: Record<Exclude<keyof Extract<Fault, { kind:
       address: text,
       cpus: amount,
       memoryBytes: amount,
+      architecture: v.optional(text),
       engine,
       reachable: v.optional(flag),
     },

@@ -19,7 +19,12 @@ export function parseFault(kind: FaultKind, host: string, rest: readonly unknown
     case 'machine-remove':
       return { kind, machine: host };
     case 'machine-create':
-      return { kind, machine: host, address: words(rest[0], kind, 'an address') };
+      return {
+        kind,
+        machine: host,
+        address: words(rest[0], kind, 'an address'),
+        ...(rest[1] !== undefined && { architecture: words(rest[1], kind, 'an architecture') }),
+      };
     case 'clock-rate':
       return { kind, machine: host, rate: Number(rest[0]) };
     case 'clock-jump':

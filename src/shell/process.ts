@@ -70,6 +70,8 @@ export interface HostContext {
   clock: VirtualClock;
   files: FileSystem;
   network: NetworkClient;
+  /** As `uname -m` prints it. Absent means `x86_64`. */
+  architecture?(): string | undefined;
   /** All simulated machines, including this one, for `docker-machine`. Absent for a standalone host. */
   machines?: readonly Machine[];
   /** Creates a machine. Returns the error, or null. Absent for a standalone host. */
@@ -81,6 +83,8 @@ export interface MachineRequest {
   name: string;
   cpus: number;
   memoryBytes: number;
+  /** As `uname -m` prints it. */
+  architecture?: string;
   /** The daemon's settings, and the text of the `daemon.json` that holds them. */
   engine?: { settings: EngineSettings; file: string };
 }

@@ -2,6 +2,7 @@
 
 import type { Program } from '../../shell/process.ts';
 import { killall, pidof, pkill } from '../../shell/tools/daemon-signals.ts';
+import { htpasswd } from './htpasswd.ts';
 import { iptables, iptablesSave } from './iptables.ts';
 import { halt, poweroff, reboot, shutdown } from './power.ts';
 import { ssh } from './ssh.ts';
@@ -9,6 +10,7 @@ import { tc } from './tc.ts';
 
 export const hostTools: readonly (readonly [string, Program])[] = Object.entries({
   halt,
+  htpasswd,
   iptables,
   'iptables-save': iptablesSave,
   killall,

@@ -1,6 +1,6 @@
 /**
  * `docker-machine create` adds a machine with an empty disk and a daemon that is in no swarm.
- * Simplified: it takes about 15 seconds instead of minutes. The only driver flags with an effect are CPUs and memory,
+ * Simplified: it takes about 15 seconds instead of minutes. The only driver flags with an effect are CPUs, memory and architecture,
  * and the only engine flags are labels and generic resources.
  * Source: `docker/machine: commands/create.go`, `drivers/virtualbox/virtualbox.go`,
  * `libmachine/provision/boot2docker.go`.
@@ -61,7 +61,12 @@ export async function create(call: MachineCall): Promise<number> {
   if (findMachine(process, name)) return call.fail(`Docker machine "${name}" already exists`);
   const engine = engineIn(process.args);
   if (!engine.ok) return call.fail(`Error creating machine: ${engine.message}`);
-  return make(call, { name, ...sizeIn(process.args), ...(engine.value && { engine: engine.value }) });
+  return make(call, {
+    name,
+    ...sizeIn(process.args),
+    ...architectureIn(process.args),
+    ...(engine.value && { engine: engine.value }),
+  });
 }
 
 async function make(call: MachineCall, order: MachineRequest): Promise<number> {
@@ -111,6 +116,20 @@ function sizeIn(args: readonly string[]): { cpus: number; memoryBytes: number } 
     cpus: value(/^--\w+-cpu(?:-count|s)?(?:=|$)/, 1),
     memoryBytes: value(/^--\w+-memory(?:-size)?(?:=|$)/, 1024) * MEBIBYTE,
   };
+}
+
+const KERNEL_NAMES: ReadonlyMap<string, string> = new Map([
+  ['amd64', 'x86_64'],
+  ['arm64', 'aarch64'],
+  ['arm', 'armv7l'],
+]);
+
+/** Simplified: `--virtualbox-arch arm64` is this simulator's own flag. A real VM has its host's architecture. */
+function architectureIn(args: readonly string[]): Pick<MachineRequest, 'architecture'> {
+  const at = args.findIndex((word) => /^--\w+-arch(?:=|$)/.test(word));
+  if (at < 0) return {};
+  const name = args[at]!.split('=')[1] ?? args[at + 1] ?? '';
+  return { architecture: KERNEL_NAMES.get(name) ?? name };
 }
 
 /** `--engine-label disk=ssd`, `--engine-opt node-generic-resource=gpu=2`: what is written into the new machine's `daemon.json`. */

@@ -21,6 +21,8 @@ export interface DockerdHost {
   readonly machine: string;
   /** The machine's address, without a port. */
   readonly address: string;
+  /** As `uname -m` prints it. */
+  architecture(): string;
   readonly extraAddresses: readonly ExtraAddress[];
   /** Resolves a host name as the machine does. Returns null if it is unknown. */
   lookUp(name: string): string | null;

@@ -247,6 +247,8 @@ export interface Image {
   volumes: string[];
   /** The `name:tag` that it, or the image that it was built on, was pulled as. */
   origin?: string;
+  /** Such as `linux/arm64`. Absent until a pull has chosen one; a host then takes it to be `linux/amd64`. */
+  platform?: string;
   /** True if this name was given locally and exists in no registry. */
   isLocal?: boolean;
   /** The steps of a local build, newest first. */

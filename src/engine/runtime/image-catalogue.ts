@@ -183,6 +183,8 @@ export const MODELLED_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
     size: 250,
     memory: 32,
   },
+  'polinux/stress': { base: 'alpine', run: '/bin/bash', tools: 'stress', platforms: 'amd64', size: 10 },
+  'progrium/stress': { base: 'ubuntu', run: '/usr/bin/stress --verbose |', platforms: 'amd64', size: 282 },
   registry: {
     base: 'alpine',
     run: '/entrypoint.sh | /etc/docker/registry/config.yml',

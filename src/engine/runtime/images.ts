@@ -2,11 +2,14 @@
  * One machine's image store, by `name:tag`: pull, build, tag and push.
  * Simplified: pull time does not depend on image size.
  */
+import type { PullRefusal } from '../../protocol/event-payloads.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds } from '../kernel/time.ts';
 import type { Image } from './container.ts';
 import { metadataOf } from './image-metadata.ts';
+import { choosePlatform, noManifestText, platformOfHost, platformOfImage } from './platforms.ts';
 import { familiarName, findInRegistry, type ImageReference, parseReference, type Registry } from './registry.ts';
+import { type Denial, denialOf, deniedPullText, type Login } from './registry-access.ts';
 import { done, failed, type RuntimeHost } from './runtime-host.ts';
 
 const PULL_TIME = { least: milliseconds(250), most: milliseconds(750) };
@@ -48,12 +51,38 @@ export class ImageStore {
     return [...this.state.images.values()].some((image) => image.digest === digest);
   }
 
-  /** Pulls an image. Completes at once if the host already has it. */
-  pull(reference: string, token: string): void {
+  /** The platform that this host asks for unless a request names another. */
+  get platform(): string {
+    return platformOfHost(this.host.architecture());
+  }
+
+  /** Returns why a registry refuses this login for a repository, or null. */
+  denial(repository: string, login: Login | null): Denial | null {
+    return denialOf(repository, login, this.host.registryUsers);
+  }
+
+  /** Returns why the registry would not hand out an image, apart from its absence, or null. */
+  refusal(
+    text: string,
+    login: Login | null,
+    platform = this.platform,
+  ): { reason: PullRefusal; message: string } | null {
+    const reference = parseReference(text);
+    if (!reference) return null;
+    const denial = this.denial(reference.repository, login);
+    if (denial) return { reason: denial, message: deniedPullText(reference.repository, reference.tag, denial) };
+    const image = findInRegistry(this.state.registry, reference);
+    const isOffered = !image || choosePlatform(reference, image, platform) !== null;
+    return isOffered ? null : { reason: 'platform', message: noManifestText(platform) };
+  }
+
+  /** Pulls an image. Completes at once if the host already has it, for `platform` if that is given. */
+  pull(reference: string, token: string, platform?: string): void {
     const parsed = parseReference(reference);
     if (!parsed) return this.host.operationDone(token, failed('invalid', 'invalid reference format'));
     const name = familiarName(parsed);
-    if (this.find(reference)) return this.host.operationDone(token, done());
+    const present = this.find(reference);
+    if (present && (!platform || platformOfImage(present) === platform)) return this.host.operationDone(token, done());
     const key = pullKey(name, parsed);
     const waiting = this.state.pulls[key];
     if (waiting) {
@@ -63,11 +92,11 @@ export class ImageStore {
     this.state.pulls[key] = [token];
     this.kernel.emit('image.pulling', this.machine, [`machine:${this.machine}`], { image: name });
     const takes = this.kernel.random('runtime', `${this.machine} pull`).between(PULL_TIME.least, PULL_TIME.most);
-    const data = { machine: this.machine, name, reference: parsed };
+    const data = { machine: this.machine, name, reference: { ...parsed, platform } };
     this.kernel.schedule(takes, 'runtime.pulled', this.machine, data);
   }
 
-  pulled(name: string, reference: ImageReference): void {
+  pulled(name: string, reference: ImageReference & { platform?: string }): void {
     const key = pullKey(name, reference);
     const waiting = this.state.pulls[key] ?? [];
     delete this.state.pulls[key];
@@ -77,7 +106,9 @@ export class ImageStore {
       for (const token of waiting) this.host.operationDone(token, result);
       return;
     }
-    const image = findInRegistry(this.state.registry, reference);
+    const found = findInRegistry(this.state.registry, reference);
+    const platform = found && choosePlatform(reference, found, reference.platform ?? this.platform);
+    const image = found && platform ? { ...found, platform } : null;
     if (image) {
       this.state.images.set(name, {
         ...image,

@@ -28,6 +28,8 @@ export interface ProcessesHost {
   /** Returns the images pushed to the registry, as `name:tag`. */
   pushed(): readonly string[];
   swarmStore(): ProgramContext['swarmStore'];
+  allocate(container: Container, bytes: number): boolean;
+  architecture(): string;
   written(container: Container, process: ProcessState, stream: 'stdout' | 'stderr', text: string): void;
   ended(container: Container, process: ProcessState, code: number): void;
 }
@@ -251,6 +253,14 @@ class LazyContext {
 
   get network(): ProgramContext['network'] {
     return this.wires.info(this.container);
+  }
+
+  get architecture(): string {
+    return this.host.architecture();
+  }
+
+  allocate(bytes: number): boolean {
+    return this.host.allocate(this.container, bytes);
   }
 
   get pushed(): readonly string[] {

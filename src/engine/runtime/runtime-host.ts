@@ -1,8 +1,10 @@
 /** The runtime's callbacks to its machine, and the results of its operations. */
+
 import type { StoreReader } from '../store/store.ts';
 import type { Container, LogLine } from './container.ts';
 import type { ContainerNetwork } from './container-network.ts';
 import type { ProcessNetwork } from './programs/program.ts';
+import type { RegistryUsers } from './registry-access.ts';
 
 export type RuntimeError = { kind: 'not-found' | 'conflict' | 'invalid' | 'no-space'; message: string };
 export type RuntimeResult<T = null> = { ok: true; value: T } | { ok: false; error: RuntimeError };
@@ -24,6 +26,10 @@ export interface RuntimeHost {
   swarmStore?(): StoreReader | null;
   /** Returns the machine's CPU count. */
   cpus(): number;
+  memoryBytes(): number;
+  /** Returns the machine's architecture, as `uname -m` prints it. */
+  architecture(): string;
+  registryUsers: RegistryUsers;
   /** Returns true if the disk is full, so that images and containers cannot be created. */
   isDiskFull?(): boolean;
   /** Reports the result of the operation started with `token`. For an exec, the value is its exit code. */

@@ -31,14 +31,19 @@ import { finishLines, logText } from './container-log.ts';
 import { HealthChecks, PROBE } from './health-checks.ts';
 import { withImageDefaults } from './image-defaults.ts';
 import { type ImageState, ImageStore } from './images.ts';
+import { memoryNeedOf, OUTGROW_TIME } from './memory-need.ts';
+import { canRun, platformOfImage } from './platforms.ts';
 import { Processes } from './processes.ts';
 import { commandFor, programFor, programNamed } from './programs/catalogue.ts';
 import { definesFailures, FAILURES } from './programs/defined-failures.ts';
 import { withDefinedBehaviour } from './programs/defined-program.ts';
 import { networkFile } from './programs/file-commands.ts';
 import { filesOfImage } from './programs/image-files.ts';
-import type { ProcessMessage } from './programs/program.ts';
+import { runsServer } from './programs/launch.ts';
+import { memoryDemandOf, memoryHog } from './programs/memory-hog.ts';
+import type { ProcessMessage, Program } from './programs/program.ts';
 import { fatalSignalNumber, signalName } from './programs/signals.ts';
+import { wrongPlatform } from './programs/wrong-platform.ts';
 import { initialRegistry } from './registry.ts';
 import { done, failed, type RuntimeHost, type RuntimeResult } from './runtime-host.ts';
 import { validateUser } from './users.ts';
@@ -128,6 +133,8 @@ export class Runtime {
       image: (container) => this.images.find(container.config.image) ?? null,
       storage: (container, path) => this.storage(container, path),
       files: (container) => this.filesOf(container),
+      allocate: (container, bytes) => this.allocate(container, bytes),
+      architecture: () => host.architecture(),
       pushed: () => Object.keys(state.registry.pushed),
       swarmStore: () => host.swarmStore?.() ?? null,
       written: (container, process, stream, text) => this.written(container, process, stream, text),
@@ -279,6 +286,7 @@ export class Runtime {
     container.startedAt = this.kernel.now;
     container.finishedAt = null;
     container.exitCode = 0;
+    container.oomKilled = false;
     container.health = { status: container.config.health ? 'starting' : 'none', failingStreak: 0 };
     this.kernel.begin('container.started', this.machine, this.objectsOf(container), {
       name: container.config.name,
@@ -287,11 +295,55 @@ export class Runtime {
     this.clearTmpfs(container);
     this.mountEvents(container, 'mount');
     this.event(container, 'start');
-    const process = this.processes.start(container, program, argv, null);
+    const process = this.runsHere(container, image)
+      ? this.processes.start(container, memoryDemandOf(argv) ? (memoryHog as Program) : program, argv, null)
+      : this.processes.start(
+          container,
+          wrongPlatform as Program,
+          [...(container.config.entrypoint.length > 0 ? [] : image.entrypoint), ...argv],
+          null,
+        );
+    if (this.unmetNeed(container, true) > 0) this.schedule(OUTGROW_TIME, 'runtime.timer', { id, run, kind: OUTGROWN });
     for (const text of container.early?.splice(0) ?? []) this.processes.input(container, process, text);
     if (definesFailures(container.config.labels)) this.processes.start(container, programNamed(FAILURES), [], FAILURES);
     this.health.scheduleNext(container);
     this.host.operationDone(token, done());
+  }
+
+  /** Returns false, and traces why, if the image is for another architecture. */
+  private runsHere(container: Container, image: Image): boolean {
+    const architecture = this.host.architecture();
+    if (canRun(architecture, image)) return true;
+    const data = { name: container.config.name, platform: platformOfImage(image), architecture };
+    this.kernel.begin('container.wrong-platform', this.machine, this.objectsOf(container), data);
+    return false;
+  }
+
+  /** Returns the memory that the image's server needs if the container's limit is below it, and otherwise 0. */
+  private unmetNeed({ config }: Container, isServer: boolean): number {
+    const image = config.memoryBytes > 0 && this.images.find(config.image);
+    const need = image ? memoryNeedOf(config, image, isServer) : 0;
+    return need > config.memoryBytes ? need : 0;
+  }
+
+  /** Kills a server that has outgrown its limit. */
+  private outgrown(id: string, run: number): void {
+    const container = this.state.containers.get(id);
+    const main = container?.run === run ? container.processes[0] : undefined;
+    if (!container || !main || main.ending) return;
+    const need = this.unmetNeed(container, runsServer(main));
+    if (need > 0 && !this.allocate(container, need)) this.ended(container, 137);
+  }
+
+  /** Returns false if the kernel kills the process that asks for this much memory. `moby: daemon/monitor.go` */
+  private allocate(container: Container, bytes: number): boolean {
+    const { name, memoryBytes: limitBytes } = container.config;
+    if (bytes <= Math.min(limitBytes || Number.POSITIVE_INFINITY, this.host.memoryBytes())) return true;
+    container.oomKilled = true;
+    const data = { name, limitBytes, neededBytes: Number.isFinite(bytes) ? bytes : null };
+    this.kernel.begin('container.out-of-memory', this.machine, this.objectsOf(container), data);
+    this.event(container, 'oom');
+    return false;
   }
 
   /** Returns true for the path of a script that is mounted into the container, such as a config with mode 0555. */
@@ -494,6 +546,7 @@ export class Runtime {
   /** Handles a timer of a process, an exec or a health check. */
   timer(id: string, run: number, kind: string): void {
     if (kind.startsWith(BEGIN)) this.beginExec(kind.slice(BEGIN.length));
+    else if (kind === OUTGROWN) this.outgrown(id, run);
     else if (kind.startsWith(WIRE)) this.wire(id, run, kind.slice(WIRE.length));
     else if (kind.startsWith(PROBE)) this.health.timedOut(kind);
     else this.processes.timer(id, run, kind);
@@ -744,6 +797,7 @@ export class Runtime {
 /** Prefixes of the timers and tokens that do not belong to a process. */
 const BEGIN = 'begin/';
 const WIRE = 'wire/';
+const OUTGROWN = 'outgrown';
 
 const STOPPED = 'container was stopped while it started';
 

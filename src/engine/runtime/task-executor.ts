@@ -20,6 +20,7 @@ import { type Container, type ContainerConfig, type ContainerMount, isUp, volume
 import { CONNECT_TO_HOST } from './container-errors.ts';
 import type { MountedFile } from './container-files.ts';
 import type { AttachmentController, TaskNetwork } from './container-network.ts';
+import { readLogin } from './registry-access.ts';
 import { DEFAULT_STOP_GRACE, type Runtime } from './runtime.ts';
 import type { RuntimeResult } from './runtime-host.ts';
 import { validateTaskMounts } from './validate-mounts.ts';
@@ -89,7 +90,14 @@ export class TaskExecutor implements Executor {
     if (task.spec.attachment) return this.create(task.id, token);
     if (this.runtime.ofTask(task.id)) return this.end(task.id, this.success(task.id));
     this.network?.prepare(task);
-    this.runtime.images.pull(task.spec.container.image, token);
+    const { images } = this.runtime;
+    const { image, registryAuth } = task.spec.container;
+    const refusal = images.find(image) ? null : images.refusal(image, readLogin(registryAuth));
+    if (!refusal) return images.pull(image, token);
+    // A failed pull is only logged, and the task then fails for want of the image (moby #31534).
+    const data = { image, reason: refusal.reason, platform: images.platform };
+    this.kernel.begin('image.refused', this.machine, [`machine:${this.machine}`, `task:${task.id}`], data);
+    this.proceed(task.id, { operation: 'prepare', token, task });
   }
 
   start(task: Task): void {

@@ -188,6 +188,8 @@ export interface ContainerSpec {
   readonly secrets: readonly FileReference[];
   readonly configs: readonly FileReference[];
   readonly isolation: string;
+  /** The `X-Registry-Auth` that nodes pull with. The API never returns it. */
+  readonly registryAuth?: string;
   /** Fields that the engine carries but does not act on, in Docker's spelling (dns, sysctls, ulimits, capabilities, privileges ...). */
   readonly carried: Readonly<Record<string, unknown>>;
 }

@@ -101,9 +101,10 @@ export const clear: Program = async (process) => {
 
 export const uname: Program = async (process) => {
   const all = process.args.includes('-a');
+  const architecture = process.host.architecture?.() ?? 'x86_64';
   const parts = all
-    ? ['Linux', process.host.name, 'x86_64', 'GNU/Linux']
-    : [process.args[0] === '-n' ? process.host.name : process.args[0] === '-m' ? 'x86_64' : 'Linux'];
+    ? ['Linux', process.host.name, architecture, 'GNU/Linux']
+    : [process.args[0] === '-n' ? process.host.name : process.args[0] === '-m' ? architecture : 'Linux'];
   process.stdout.write(`${parts.join(' ')}\n`);
   return 0;
 };

@@ -115,6 +115,7 @@ export class CommandRunner {
       clock,
       files,
       network: driver.network({ machine: name }),
+      architecture: () => driver.world.snapshot().machines.find((view) => view.name === name)?.architecture,
       machines: this.#machines,
       createMachine: (order) => this.createMachine(order),
     });
@@ -141,7 +142,13 @@ export class CommandRunner {
   /**
    * Gives the node the next free address. A node that is removed and created again gets its old address and a new disk.
    */
-  createMachine({ name, cpus, memoryBytes, engine }: Partial<MachineRequest> & { name: string }): string | null {
+  createMachine({
+    name,
+    cpus,
+    memoryBytes,
+    architecture,
+    engine,
+  }: Partial<MachineRequest> & { name: string }): string | null {
     const known = this.#hosts.get(name)?.address;
     const address = known ?? nextAddress([...this.#hosts.values()].map((host) => host.address));
     const result = this.driver.fault({
@@ -150,6 +157,7 @@ export class CommandRunner {
       address,
       cpus,
       memoryBytes,
+      ...(architecture && { architecture }),
       ...(engine && { engine: engine.settings }),
     });
     if (!result.ok) return result.error.message;

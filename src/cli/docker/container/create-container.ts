@@ -2,6 +2,7 @@
  * Creates the container for `docker run` and `docker create`, pulling the image if the host lacks it.
  * Source: `cli: cli/command/container/create.go`, `cli/command/image/pull.go`.
  */
+
 import { StreamError } from '../../../protocol/api.ts';
 import { type ParseResult, parsed } from '../../flags/flag.ts';
 import { parseImageReference, withDefaultTag } from '../../opts/image-reference.ts';
@@ -9,6 +10,7 @@ import { parsePlatform } from '../../opts/platform.ts';
 import { ApiError, describeError, isNotFound } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 import { jsonMessages } from '../progress/json-messages.ts';
+import { pullHeadersFor } from '../registry/credentials.ts';
 import { containerFlags, createBody } from './container-flags.ts';
 import { withHostFiles } from './host-files.ts';
 
@@ -63,7 +65,7 @@ export function reportCreateError(error: unknown): { ok: false; line: string } {
 }
 
 function isMissingImage(error: unknown): boolean {
-  return isNotFound(error) && (error as Error).message.startsWith('No such image');
+  return isNotFound(error) && /^(No such image|image with reference)/.test((error as Error).message);
 }
 
 async function post(
@@ -83,7 +85,12 @@ export async function pullImage(context: CommandContext, image: string): Promise
   const { fromImage, tag } = nameAndTag(withDefaultTag(image));
   const platform = context.flags.get(containerFlags.platform) || undefined;
   const show = isQuiet ? () => undefined : jsonMessages(context.process.stderr);
-  const stream = await context.api.stream('POST', '/images/create', { query: { fromImage, tag, platform } }, show);
+  const stream = await context.api.stream(
+    'POST',
+    '/images/create',
+    { query: { fromImage, tag, platform }, headers: pullHeadersFor(context.process, image) },
+    show,
+  );
   try {
     await stream.done;
   } catch (error) {

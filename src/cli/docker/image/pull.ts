@@ -1,4 +1,5 @@
 /** `docker pull`. Source: `cli: cli/command/image/pull.go`. */
+
 import { StreamError } from '../../../protocol/api.ts';
 import { boolFlag, stringFlag } from '../../flags/flag-types.ts';
 import { parseImageReference, validateImage } from '../../opts/image-reference.ts';
@@ -6,6 +7,7 @@ import { Interrupted } from '../client.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { completeImages } from '../completion.ts';
 import { jsonMessages } from '../progress/json-messages.ts';
+import { pullHeadersFor } from '../registry/credentials.ts';
 
 const allTags = boolFlag({ name: 'all-tags', shorthand: 'a', description: 'Download all tags of the repository' });
 const trust = boolFlag({ name: 'disable-content-trust', default: true, description: 'Do not check signatures' });
@@ -43,7 +45,7 @@ async function pullImage(context: CommandContext): Promise<number> {
     tag: reference.digest ?? reference.tag ?? 'latest',
     platform: flags.get(platform).toLowerCase() || undefined,
   };
-  const stream = await api.stream('POST', '/images/create', { query }, show);
+  const stream = await api.stream('POST', '/images/create', { query, headers: pullHeadersFor(process, name) }, show);
   const cancel = (): void => stream.cancel();
   process.signal.addEventListener('abort', cancel);
   try {

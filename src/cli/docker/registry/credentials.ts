@@ -2,8 +2,10 @@
  * Registry credentials in `~/.docker/config.json`, as docker stores them without a credential helper.
  * Source: `cli: cli/config/configfile/file.go`, `cli/config/credentials/file_store.go`.
  */
+
 import { decodeBase64Text, encodeBase64, utf8Bytes } from '../../../lib/base64.ts';
 import type { Process } from '../../../shell/process.ts';
+import { parseImageReference } from '../../opts/image-reference.ts';
 
 /** The key for Docker Hub's credentials. */
 export const HUB = 'https://index.docker.io/v1/';
@@ -71,4 +73,14 @@ export function authHeader(process: Process, server: string): string {
   const credentials = credentialsFor(process, server);
   const json = JSON.stringify(credentials ? { ...credentials, serveraddress: serverKey(server) } : {});
   return encodeBase64(utf8Bytes(json)).replaceAll('+', '-').replaceAll('/', '_');
+}
+
+/** The headers that pass on the login for an image's registry. */
+export function authHeadersFor(process: Process, image = ''): Record<string, string> {
+  return { 'X-Registry-Auth': authHeader(process, parseImageReference(image)?.domain ?? '') };
+}
+
+/** The same for a pull, which needs no header without a login. */
+export function pullHeadersFor(process: Process, image: string): Record<string, string> | undefined {
+  return credentialsFor(process, parseImageReference(image)?.domain ?? '') ? authHeadersFor(process, image) : undefined;
 }

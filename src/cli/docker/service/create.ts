@@ -28,7 +28,7 @@ async function runCreate(context: CommandContext): Promise<number> {
   if (!spec.ok) return context.fail(spec.message);
   const { id, warnings } = await createService(api, spec.value, {
     queryRegistry: !flags.get(shared.noResolveImage),
-    registryAuth: flags.get(shared.registryAuth),
+    registryAuth: flags.get(shared.registryAuth) && context.process,
   });
   for (const warning of warnings) context.err(`${warning}\n`);
   context.out(`${id}\n`);

@@ -2,24 +2,24 @@
  * Sends a service's spec to the daemon, for creation or update, the way the real client does: image tagged and pinned first.
  * Source: `moby: client/service_create.go`, `service_update.go`.
  */
+
 import type {
   Service,
   ServiceCreateResponse,
   ServiceSpec,
   ServiceUpdateResponse,
 } from '../../../protocol/engine-api.ts';
+import type { Process } from '../../../shell/process.ts';
 import type { DockerClient } from '../client.ts';
+import { authHeadersFor } from '../registry/credentials.ts';
 import { pinImage, tagImage } from './pin-image.ts';
 
 export interface SendOptions {
   /** Ask the registry for the image's digest. */
   queryRegistry?: boolean;
-  /** Forwards the user's registry credentials. */
-  registryAuth?: boolean;
+  /** Forwards the registry credentials of this process's user. */
+  registryAuth?: Process | false;
 }
-
-/** Empty credentials, as the real client encodes them. */
-const noCredentials = { 'X-Registry-Auth': 'e30=' };
 
 /** Creates a service and returns its ID and any warnings. */
 export async function createService(
@@ -50,7 +50,9 @@ export async function updateService(
 }
 
 async function prepare(api: DockerClient, spec: ServiceSpec, options: SendOptions) {
-  const headers = options.registryAuth ? noCredentials : undefined;
+  const headers = options.registryAuth
+    ? authHeadersFor(options.registryAuth, spec.TaskTemplate.ContainerSpec?.Image)
+    : undefined;
   const task = tagImage(spec.TaskTemplate);
   const pinned = options.queryRegistry ? await pinImage(api, task, headers) : { task, warning: null };
   return { body: { ...spec, TaskTemplate: pinned.task }, headers, warning: pinned.warning };

@@ -39,7 +39,7 @@ async function runUpdate(context: CommandContext): Promise<number> {
   const service = await api.get<Service>(`/services/${name}`, { insertDefaults: 'false' });
   const spec = await changedSpec(context, service.Spec);
   if (!spec.ok) return context.fail(spec.message);
-  const registryAuth = flags.get(shared.registryAuth);
+  const registryAuth = flags.get(shared.registryAuth) && context.process;
   const query = {
     ...(!registryAuth && { registryAuthFrom: 'spec' }),
     ...(flags.get(only.rollback) && { rollback: 'previous' }),

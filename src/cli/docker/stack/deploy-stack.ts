@@ -168,7 +168,7 @@ async function deployServices(
 }
 
 async function createStackService(
-  { api, out, flags }: CommandContext,
+  { api, out, flags, process }: CommandContext,
   spec: ServiceSpec,
   resolve: ResolveImage,
 ): Promise<ParseResult<string>> {
@@ -176,7 +176,7 @@ async function createStackService(
   const made = await attempt(`failed to create service ${spec.Name}`, () =>
     createService(api, spec, {
       queryRegistry: resolve !== 'never',
-      registryAuth: flags.get(deployFlags.registryAuth),
+      registryAuth: flags.get(deployFlags.registryAuth) && process,
     }),
   );
   return made.ok ? parsed(made.value.id) : made;
@@ -184,7 +184,7 @@ async function createStackService(
 
 /** An unchanged image keeps its pinned digest, unless `--resolve-image` is `always`. */
 async function updateStackService(
-  { api, out, err, flags }: CommandContext,
+  { api, out, err, flags, process }: CommandContext,
   service: Service,
   spec: ServiceSpec,
   resolve: ResolveImage,
@@ -202,7 +202,7 @@ async function updateStackService(
   };
   const options = {
     queryRegistry: resolve === 'always' || (resolve === 'changed' && !isSameImage),
-    registryAuth: flags.get(deployFlags.registryAuth),
+    registryAuth: flags.get(deployFlags.registryAuth) && process,
   };
   const changed = await attempt(`failed to update service ${spec.Name}`, () =>
     updateService(api, service, { ...spec, TaskTemplate: task }, {}, options),

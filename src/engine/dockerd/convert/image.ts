@@ -1,6 +1,8 @@
 /** Images of a host as Docker's JSON. `moby: api/types/image` */
+
 import type * as api from '../../../protocol/engine-api.ts';
 import type { Image } from '../../runtime/container.ts';
+import { architectureIn, platformOfImage } from '../../runtime/platforms.ts';
 import { filled, list, struct } from '../go-json.ts';
 import type { RuntimeHost } from '../host.ts';
 import { healthJson } from './container-spec.ts';
@@ -42,7 +44,7 @@ export function imageInspect(image: NamedImage, epochMs: EpochMs): Record<string
       Labels: image.labels && { ...image.labels },
       StopSignal: filled(image.stopSignal ?? ''),
     }),
-    Architecture: 'amd64',
+    Architecture: architectureIn(platformOfImage(image)),
     Os: 'linux',
     Size: image.sizeBytes,
     GraphDriver: { Data: null, Name: 'overlay2' },

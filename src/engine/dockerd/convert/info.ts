@@ -82,7 +82,7 @@ export function infoJson({ host, state }: Daemon, swarm: api.SwarmInfo): api.Inf
     OperatingSystem: OPERATING_SYSTEM,
     OSVersion: '12',
     OSType: 'linux',
-    Architecture: 'x86_64',
+    Architecture: host.architecture(),
     IndexServerAddress: 'https://index.docker.io/v1/',
     RegistryConfig: {
       InsecureRegistryCIDRs: ['::1/128', '127.0.0.0/8'],

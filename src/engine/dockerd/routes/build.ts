@@ -4,12 +4,14 @@
  * Simplified: a build records the image's metadata (commands, ports, variables, working directory, labels, volumes,
  * user, stop signal, health check) and the copied files. `RUN` only changes files. The build cache is never evicted.
  */
+
 import { type ArchiveEntry, isArchive } from '../../../lib/archive.ts';
 import { validateBehaviourLabels } from '../../../lib/behaviour/labels.ts';
 import { hexId } from '../../kernel/ids.ts';
 import { milliseconds } from '../../kernel/time.ts';
 import { familiarString, parseImageReference } from '../../manager/controlapi/image-reference.ts';
 import type { Image, ImageStep } from '../../runtime/container.ts';
+import { parsePlatform } from '../../runtime/platforms.ts';
 import { DEFAULT_PATH } from '../../runtime/programs/copied-command.ts';
 import { existsInRegistry, hash64, parseReference } from '../../runtime/registry.ts';
 import { validateStopSignal } from '../../runtime/signals.ts';
@@ -424,7 +426,8 @@ function finish(daemon: Daemon, call: Call, build: Build): void {
   const problem = validateBehaviourLabels(image.labels ?? {});
   if (problem !== null) return daemon.endStream(call, problem);
   const { runtime } = daemon.host;
-  runtime.images.storeBuilt({ ...image, digest: `sha256:${hash64(`manifest of ${image.id}`)}` }, tags);
+  const platform = parsePlatform(call.request.query?.platform) ?? image.platform ?? runtime.images.platform;
+  runtime.images.storeBuilt({ ...image, platform, digest: `sha256:${hash64(`manifest of ${image.id}`)}` }, tags);
   daemon.host.chunk(call.id, { json: { aux: { ID: image.id } } });
   if (build.isQuiet) daemon.host.chunk(call.id, { json: { stream: `${image.id}\n` } });
   writeOutput(daemon, call, `Successfully built ${image.id.slice(7, 19)}\n`);

@@ -6,6 +6,7 @@ import type * as api from '../../../protocol/engine-api.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
 import { type Container, type ContainerConfig, isUp } from '../../runtime/container.ts';
 import { cannotRemove } from '../../runtime/container-errors.ts';
+import { mismatchWarning, parsePlatform, platformOfImage } from '../../runtime/platforms.ts';
 import { isSignal, signalName } from '../../runtime/signals.ts';
 import { startContainer as begin } from '../container-start.ts';
 import { containerInspect, containerSummary, countsAsRunning, sizesOf } from '../convert/container.ts';
@@ -62,6 +63,11 @@ export const createContainer: Route = {
     const image = daemon.host.runtime.images.find(config.value.image);
     // This is not recorded as a rejection, because the client pulls the image and retries.
     if (!image) return daemon.reply(call, { message: `No such image: ${withTag(config.value.image)}` }, 404);
+    const platform = parsePlatform(call.request.query?.platform);
+    if (platform && platform !== platformOfImage(image)) {
+      const message = `image with reference ${config.value.image} was found but its platform (${platformOfImage(image)}) does not match the specified platform (${platform})`;
+      return daemon.reply(call, { message }, 404);
+    }
     if (wanted && !NAME.test(wanted))
       return daemon.refuse(call, {
         status: 400,
@@ -78,7 +84,10 @@ export const createContainer: Route = {
       if (!created.ok) return daemon.refuse(call, runtimeFailure(created.error));
       for (const [source, entries] of Object.entries(daemon.body<GivenContainer>(call).HostFiles ?? {}))
         if (source.startsWith('/') && isArchive({ entries })) daemon.host.runtime.writeHostFiles(source, entries);
-      daemon.reply(call, { Id: created.value.id, Warnings: warningsOf(daemon.body<GivenContainer>(call)) }, 201);
+      const image = daemon.host.runtime.images.find(created.value.config.image)!;
+      const mismatch = call.request.query?.platform ? [] : mismatchWarning(daemon.host.architecture(), image);
+      const Warnings = [...mismatch, ...warningsOf(daemon.body<GivenContainer>(call))];
+      daemon.reply(call, { Id: created.value.id, Warnings }, 201);
     },
   },
 };

@@ -1,13 +1,14 @@
 /** `/images` and `/distribution`. `moby: daemon/server/router/image`, `daemon/server/router/distribution` */
 
-import { decodeBase64Text } from '../../../lib/base64.ts';
 import { authRequest } from '../../../lib/go-types/requests.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { milliseconds } from '../../kernel/time.ts';
 import type { Filters } from '../../manager/controlapi/control-request.ts';
 import { familiarString, parseImageReference } from '../../manager/controlapi/image-reference.ts';
 import { hasLabels } from '../../manager/controlapi/list-filters.ts';
+import { parsePlatform, platformsOf } from '../../runtime/platforms.ts';
 import { existsInRegistry, familiarName, findInRegistry, layersOf, parseReference } from '../../runtime/registry.ts';
+import { DENIAL_TEXT, type Login, readLogin, registryUrl } from '../../runtime/registry-access.ts';
 import { imageInspect, imageSummary, type NamedImage, namedImages } from '../convert/image.ts';
 import { unixSeconds } from '../convert/time.ts';
 import type { Daemon } from '../daemon.ts';
@@ -98,6 +99,10 @@ export const pullImage: Route = {
     if (!reference) return daemon.refuse(call, { status: 400, message: 'invalid reference format' });
     const named = familiarString({ ...reference, tag: reference.tag || (reference.digest ? '' : 'latest') });
     const { runtime } = daemon.host;
+    const platform = parsePlatform(call.request.query?.platform);
+    const refusal = runtime.images.refusal(named, loginOf(call), platform);
+    if (refusal)
+      return daemon.refuse(call, { status: refusal.reason === 'platform' ? 404 : 500, message: refusal.message });
     const wanted = parseReference(named);
     const image = wanted && findInRegistry(runtime.state.registry, wanted);
     const isPresent = Boolean(runtime.images.find(named));
@@ -112,7 +117,7 @@ export const pullImage: Route = {
       daemon.host.chunk(call.id, { json: { status: `Pulling from ${reference.path}`, id } });
       reportLayers(daemon, call, 'Pulling fs layer');
     }
-    runtime.images.pull(named, daemon.token(call, 'pulled'));
+    runtime.images.pull(named, daemon.token(call, 'pulled'), platform);
   },
   stages: {
     pulled(daemon, call) {
@@ -288,6 +293,8 @@ export const pushImage: Route = {
       );
     call.partial = { named, isPresent: false, layers: layersOf(image) };
     reportLayers(daemon, call, 'Preparing');
+    const denial = daemon.host.runtime.images.denial(`${reference.domain}/${reference.path}`, loginOf(call));
+    if (denial && reference.domain !== 'docker.io') return daemon.endStream(call, DENIAL_TEXT[denial]);
     daemon.later(call, mayPush(call, reference) ? 'sent' : 'denied', PUSH_TIME);
   },
   stages: {
@@ -309,23 +316,16 @@ export const pushImage: Route = {
   },
 };
 
-/** Docker Hub accepts a push only into the logged-in user's namespace. Other registries accept any push. */
+/** Docker Hub accepts a push only into the logged-in user's namespace. */
 function mayPush(call: Call, { domain, path }: { domain: string; path: string }): boolean {
   if (domain !== 'docker.io') return true;
-  const auth = readAuth(call.request.headers?.['X-Registry-Auth']);
+  const auth = loginOf(call);
   return !path.startsWith('library/') && auth?.username === path.split('/')[0];
 }
 
-/** The header is JSON in URL-safe base64; a client that is not logged in sends an empty object. */
-function readAuth(header: string | undefined): { username?: string } | null {
-  try {
-    return header ? JSON.parse(decodeBase64Text(header.replaceAll('-', '+').replaceAll('_', '/'))) : null;
-  } catch {
-    return null; // An invalid header counts as not logged in.
-  }
-}
+const loginOf = ({ request }: Call): Login | null => readLogin(request.headers?.['X-Registry-Auth']);
 
-/** `docker login`. Simplified: any user name and password are accepted. */
+/** `docker login`. Simplified: a registry outside the cluster accepts any user name and password. */
 export const login: Route = {
   body: authRequest,
   start(daemon, call) {
@@ -335,6 +335,11 @@ export const login: Route = {
         status: 401,
         message: `Get "https://${serveraddress.includes('docker.io') || serveraddress === '' ? 'registry-1.docker.io' : serveraddress}/v2/": unauthorized: incorrect username or password`,
       });
+    const domain = serveraddress.replace(/^https?:\/\/|\/.*$/g, '');
+    if (daemon.host.runtime.images.denial(`${domain}/`, { username, password })) {
+      const message = `login attempt to ${registryUrl(domain)} failed with status: 401 Unauthorized`;
+      return daemon.refuse(call, { status: 401, message });
+    }
     daemon.reply(call, { IdentityToken: '', Status: 'Login Succeeded' });
   },
 };
@@ -357,6 +362,8 @@ export const distribution: Route = {
           : 'invalid reference format',
       });
     const reference = parseReference(text);
+    const denial = reference && daemon.host.runtime.images.denial(reference.repository, loginOf(call));
+    if (denial) return daemon.refuse(call, { status: 401, message: DENIAL_TEXT[denial] });
     const image = reference && findInRegistry(daemon.host.runtime.state.registry, reference);
     if (!reference || !image)
       return daemon.refuse(call, { status: 404, message: reference ? absent(reference) : 'invalid reference format' });
@@ -366,7 +373,10 @@ export const distribution: Route = {
         digest: image.digest,
         size: 10_229,
       },
-      Platforms: [{ architecture: 'amd64', os: 'linux' }],
+      Platforms: platformsOf(reference, image).map((platform) => {
+        const [os, architecture, variant] = platform.split('/');
+        return { architecture, os, ...(variant && { variant }) };
+      }),
     });
   },
 };

@@ -2,10 +2,12 @@
  * `/services`. `moby: daemon/cluster/services.go`. As in Docker, network names are resolved to IDs before the spec is
  * converted.
  */
+
 import { serviceSpec } from '../../../lib/go-types/swarm.ts';
 import type * as api from '../../../protocol/engine-api.ts';
 import type { ServiceWithCounts } from '../../manager/controlapi/control-request.ts';
 import type { Network } from '../../store/objects.ts';
+import { withRegistryAuth } from '../../store/registry-auth.ts';
 import { serviceJson } from '../convert/service.ts';
 import { type GivenServiceSpec, serviceSpecFrom } from '../convert/service-from.ts';
 import type { Daemon } from '../daemon.ts';
@@ -17,6 +19,8 @@ import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
 
 const FILTERS = ['id', 'label', 'mode', 'name', 'runtime'];
+
+const registryAuthOf = ({ request }: Call): string | undefined => request.headers?.['X-Registry-Auth'];
 
 function invalidBoolParam({ request }: Call, name: string): Failure | null {
   const text = request.query?.[name];
@@ -73,7 +77,7 @@ export const createService: Route = {
 function create(daemon: Daemon, call: Call, given: GivenServiceSpec): void {
   const spec = serviceSpecFrom(given, randomName(daemon.host.random('names')));
   if (!spec.ok) return daemon.refuse(call, { status: 400, message: spec.message });
-  daemon.control(call, 'created', { op: 'service.create', spec: spec.value });
+  daemon.control(call, 'created', { op: 'service.create', spec: withRegistryAuth(spec.value, registryAuthOf(call)) });
 }
 
 export const updateService: Route = {
@@ -104,8 +108,9 @@ function update(daemon: Daemon, call: Call, given: GivenServiceSpec): void {
     op: 'service.update',
     ref: call.params.id!,
     version: parseUint(version)!,
-    spec: spec.value,
+    spec: withRegistryAuth(spec.value, registryAuthOf(call)),
     rollback: rollback === 'previous',
+    ...(call.request.query?.registryAuthFrom === 'previous-spec' && { keepsPreviousAuth: true }),
   });
 }
 

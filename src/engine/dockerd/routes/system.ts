@@ -1,5 +1,7 @@
 /** `/_ping`, `/version`, `/info`, `/system/df`. `moby: daemon/info.go`, `daemon/cluster/swarm.go Info` */
+
 import type { ControlInfo } from '../../manager/controlapi/control-request.ts';
+import { architectureIn } from '../../runtime/platforms.ts';
 import { containerSummary, sizesOf } from '../convert/container.ts';
 import { imageSummary, namedImages } from '../convert/image.ts';
 import { infoJson, swarmInfoJson } from '../convert/info.ts';
@@ -24,6 +26,7 @@ export const ping: Route = {
 
 export const version: Route = {
   start(daemon, call) {
+    const Arch = architectureIn(daemon.host.runtime.images.platform);
     const built = '2025-05-30T12:07:16.000000000+00:00';
     daemon.reply(call, {
       Platform: { Name: 'Docker Engine - Community' },
@@ -33,7 +36,7 @@ export const version: Route = {
           Version: ENGINE_VERSION,
           Details: {
             ApiVersion: API_VERSION,
-            Arch: 'amd64',
+            Arch,
             BuildTime: built,
             Experimental: 'false',
             GitCommit: '45873be',
@@ -50,7 +53,7 @@ export const version: Route = {
       GitCommit: '45873be',
       GoVersion: 'go1.24.3',
       Os: 'linux',
-      Arch: 'amd64',
+      Arch,
       KernelVersion: KERNEL_VERSION,
       BuildTime: built,
     });

@@ -36,6 +36,8 @@ export type ControlRequest =
       readonly version: number;
       readonly spec: ServiceSpec;
       readonly rollback: boolean;
+      /** A spec without a registry login gets that of the previous spec instead of the current one's. */
+      readonly keepsPreviousAuth?: boolean;
     }
   | { readonly op: 'service.remove'; readonly ref: Reference }
   | { readonly op: 'task.list'; readonly filters: Filters }

@@ -4,8 +4,10 @@
  * The spec that an update replaces is kept as `previousSpec`, so that a rollback can swap the two. `specVersion` is the
  * version the client had read; it names the version of the spec, and tasks copy it. It is not the object's own version.
  */
+
 import type { SpecChanges } from '../../../protocol/event-payloads.ts';
 import { type Service, type ServiceSpec, type Task, TaskState } from '../../store/objects.ts';
+import { withRegistryAuth } from '../../store/registry-auth.ts';
 import type { StoreReader } from '../../store/store.ts';
 import { type ControlFailure, outOfSequence, refuse } from './control-errors.ts';
 import type { ControlRequest, ControlResult, Filters, ServiceWithCounts } from './control-request.ts';
@@ -107,7 +109,9 @@ export function updateService(context: WriteContext, request: Update): ControlRe
     checkFiles(tx, spec) ??
     checkIdentity(old, spec);
   if (error) return error;
-  const changed = request.rollback ? rolledBack(context, old) : withSpec(old, spec, request.version);
+  const kept = (request.keepsPreviousAuth ? old.previousSpec : old.spec)?.task.container.registryAuth;
+  const wanted = withRegistryAuth(spec, spec.task.container.registryAuth ?? kept);
+  const changed = request.rollback ? rolledBack(context, old) : withSpec(old, wanted, request.version);
   if ('error' in changed) return changed;
   const misfit = checkIngress(tx, changed.spec) ?? checkTaskLimit(tx, changed.spec, old.id);
   if (misfit) return misfit;

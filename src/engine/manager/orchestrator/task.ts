@@ -8,6 +8,7 @@ import type { EventId, Micros, ObjectRef } from '../../../protocol/events.ts';
 import type { TaskReason } from '../../../protocol/reasons.ts';
 import type { EndpointSpec, Node, Service, Task, TaskSpec, TaskStateValue } from '../../store/objects.ts';
 import { TaskState, taskStateName } from '../../store/objects.ts';
+import { taskWithRegistryAuth } from '../../store/registry-auth.ts';
 import type { Transaction } from '../../store/store.ts';
 import { acceptedConstraints, nodeMatches } from '../constraint/constraint.ts';
 import type { LeaderContext } from '../subsystem.ts';
@@ -104,14 +105,16 @@ export function taskRefs(task: Task): ObjectRef[] {
 /**
  * Returns true if the task differs from its service's current spec. It is not dirty if only the placement changed and
  * its node still satisfies it.
- * Simplified: SwarmKit also ignores changed pull options once the image is pulled; our specs have none.
+ * A new registry login matters only to a task that has not pulled its image.
  */
 export function isTaskDirty(service: Service, task: Task, node: Node | undefined): boolean {
   if (service.specVersion === task.specVersion) return false;
   const wanted = service.spec.task;
   if (placementAloneChanged(wanted, task.spec) && node && fitsNode(service, node)) return false;
+  const { state } = task.status;
+  const hasImage = task.desiredState <= TaskState.running && state >= TaskState.ready && state <= TaskState.running;
   return (
-    !sameTaskSpec(wanted, task.spec) ||
+    !sameTaskSpec(hasImage ? taskWithRegistryAuth(wanted, task.spec.container.registryAuth) : wanted, task.spec) ||
     (task.endpoint !== null && !deepEqual(service.spec.endpoint ?? DEFAULT_ENDPOINT, task.endpoint.spec))
   );
 }

@@ -17,18 +17,21 @@ import { hello } from './hello.ts';
 import { hitCounter, isHitCounter } from './hit-counter.ts';
 import { baseName, imageLacks, imageLists } from './image-tools.ts';
 import { launching } from './launch.ts';
+import { memoryHog } from './memory-hog.ts';
 import type { Program } from './program.ts';
 import { nginx } from './proxies/nginx/nginx.ts';
 import { PROXIES, proxyFor } from './proxies/proxy-for.ts';
 import { redis } from './redis.ts';
+import { registry } from './registry-server.ts';
 import { isExecutable, script } from './script.ts';
 import { customers, gateway, invoices, products } from './shop.ts';
 import { standIn } from './stand-in.ts';
 import { visualizer } from './visualizer.ts';
 import { result, vote, worker } from './voting-app.ts';
 import { isWaitForIt, waitingProgram } from './wait-for-it.ts';
-import { elasticsearch, httpd, registry, whoami } from './web.ts';
+import { elasticsearch, httpd, whoami } from './web.ts';
 import { wordpress } from './wordpress.ts';
+import { wrongPlatform } from './wrong-platform.ts';
 
 const waitForIt = waitingProgram({
   named: (name) => programNamed(name),
@@ -72,6 +75,8 @@ const PROGRAMS: readonly Program[] = [
   whoami,
   wordpress,
   worker,
+  wrongPlatform,
+  memoryHog,
 ] as readonly Program[];
 
 /** Servers by executable name, or by path where other images have a different program of that name. */

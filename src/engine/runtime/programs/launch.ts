@@ -6,7 +6,7 @@
  * ignores redirections. A command that is not simulated succeeds with a note; if the main script ends with one, it is
  * taken to be the server, and the stand-in plays it. So it does if the script fails for a file of an unknown image.
  */
-import type { Container, Image } from '../container.ts';
+import type { Container, Image, ProcessState } from '../container.ts';
 import { isPlainServer, metadataOfImage, originOf } from '../image-metadata.ts';
 import { saysAbsent } from '../registry.ts';
 import { baseName, imageLists, isInstalled, lacksTool } from './image-tools.ts';
@@ -228,4 +228,10 @@ function daemonizes(argv: readonly string[]): boolean {
 /** Returns a context with some members replaced. The others stay lazy. */
 function derived(context: ProgramContext, members: Partial<ProgramContext>): ProgramContext {
   return Object.create(context, Object.getOwnPropertyDescriptors(members));
+}
+
+/** Returns false while a container's main process is a shell that has started no server. */
+export function runsServer({ program }: ProcessState): boolean {
+  if (program.name !== MAIN_SHELL) return program.name !== 'script';
+  return Boolean((program.state as LauncherState | null)?.launcher.server);
 }

@@ -63,6 +63,10 @@ export interface ProgramContext {
    * data outlives the container on this machine. Otherwise it is in the container's layer.
    */
   storage(path: string): Record<string, unknown>;
+  /** The host's, as `uname -m` prints it. */
+  readonly architecture: string;
+  /** Asks for this much memory. Returns false if the kernel kills the caller instead, which must then end with 137. */
+  allocate(bytes: number): boolean;
   /** The images pushed to the registry, as `name:tag`. */
   readonly pushed: readonly string[];
   /** What a mounted `docker.sock` would tell about the swarm. Null unless this machine is a manager. */

@@ -18,6 +18,7 @@ import { readFile } from './file-commands.ts';
 import { formatDate, shellDate } from './http-server.ts';
 import { distributionOf } from './image-files.ts';
 import { recordPackages } from './image-tools.ts';
+import { type MemoryDemand, memoryDemandOf, pipedDemandOf, STRESS_FAILURE, type ZeroStream } from './memory-hog.ts';
 import { type Listener, listenerSettings, receivedText, sendReply, wantsToListen } from './netcat-listener.ts';
 import { globRegex } from './patterns.ts';
 import { type Program, type ProgramContext, SERVER_EXITED } from './program.ts';
@@ -49,7 +50,7 @@ import { type Output, smallCommand } from './small-commands.ts';
 import type { IncomingRequest } from './sockets.ts';
 import { type InputState, initialInput, takeKeys, takeLine } from './terminal-input.ts';
 
-interface ScriptState extends ShellState {
+interface ScriptState extends ShellState, ZeroStream {
   /** Trap actions for signals that arrived while a command ran. */
   pending: string[];
   /** When the last background command ends. Null if there is none. */
@@ -410,6 +411,10 @@ function execute(context: ProgramContext, state: ScriptState, instruction: Simpl
   state.prefix = [];
   for (const { name, value } of instruction.assignments) {
     const entry = `${name}=${expandText(context, state, value)}`;
+    if (entry.length > LONGEST_VARIABLE && !context.allocate(Number.POSITIVE_INFINITY)) {
+      context.exit(137);
+      return 'wait';
+    }
     if (words.length > 0) state.prefix.push(entry);
     else assign(state, [entry]);
   }
@@ -501,6 +506,9 @@ function dispatch(call: Call, state: ScriptState, path: string): number | 'wait'
     if (state.reading !== 'all') return startReading(context, state, 'all');
     stdin = takeAllInput(context, state);
   }
+  const isPiped = typeof streams.stdout === 'object' && 'buffer' in streams.stdout;
+  const demand = memoryDemandOf([name, ...args]) ?? pipedDemandOf(state, [name, ...args], isPiped);
+  if (demand) return takeMemory(context, state, demand);
   const special = executeSpecial(context, state, name, args);
   if (special !== null) return special;
   const client = clientNamed(name);
@@ -527,6 +535,21 @@ function launch(context: ProgramContext, state: ScriptState, words: readonly str
   if (result === 'background' && isBackground) sendToBackground(context, state, 'wait');
   return result === 'foreground' ? 'wait' : 0;
 }
+
+/** Runs a command that allocates memory. The kernel kills that command, and the shell goes on. */
+function takeMemory(
+  context: ProgramContext,
+  state: ScriptState,
+  { bytes, holds, parent }: MemoryDemand,
+): number | 'wait' {
+  if (context.allocate(bytes) || parent === 'stress-ng') return holds ?? 'wait';
+  const killed = { code: 137, out: '', err: state.direct ? '' : 'Killed\n' };
+  give(context, state, parent ? { code: 1, out: '', err: STRESS_FAILURE } : killed);
+  return 0;
+}
+
+/** Simplified: a variable that has grown this long is taken to grow without end. */
+const LONGEST_VARIABLE = 2 ** 21;
 
 function notFound(state: ScriptState, path: string): Output {
   if (!state.direct || state.frames.length > 1) return { code: 127, out: '', err: `sh: ${path}: not found\n` };

@@ -3,6 +3,7 @@
  *
  * Simplified: every image has all of them, even if the real one has no shell.
  */
+import { htpasswd } from '../../../lib/htpasswd.ts';
 import { carriedList } from '../container.ts';
 import { type Account, accountOf, homeOf, identityOf } from '../users.ts';
 import {
@@ -95,11 +96,14 @@ const COMMANDS: Readonly<Record<string, SmallCommand>> = {
   uname: (context, args) =>
     good(
       args.includes('-a')
-        ? `Linux ${context.hostname} x86_64 GNU/Linux\n`
+        ? `Linux ${context.hostname} ${context.architecture} GNU/Linux\n`
         : args[0] === '-n'
           ? `${context.hostname}\n`
-          : 'Linux\n',
+          : `${args[0] === '-m' ? context.architecture : 'Linux'}\n`,
     ),
+  arch: (context) => good(`${context.architecture}\n`),
+  htpasswd: ({ files }, args, stdin) =>
+    htpasswd(args, stdin, { read: (path) => files.read(path), write: (path, text) => files.write(path, text).ok }),
   which: (context, args) => {
     const found = args.filter((name) => !lacksTool(context, name));
     return { ...good(found.map((name) => `/usr/bin/${name}\n`).join('')), code: found.length < args.length ? 1 : 0 };

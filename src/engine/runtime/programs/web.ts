@@ -136,39 +136,6 @@ export const httpd = answering(
   },
 );
 
-// ---- registry
-
-/**
- * An image registry. It lists the images pushed to any registry named by address. Source: `distribution:
- * docs/spec/api.md`.
- */
-export const registry = answering(
-  'registry',
-  (context) => {
-    context.log('stderr', 'level=info msg="listening on [::]:5000"');
-    context.sockets.listen(5000);
-  },
-  (context, incoming) => {
-    const headers = { 'Docker-Distribution-Api-Version': 'registry/2.0' };
-    const path = pathOf(incoming);
-    const images = context.pushed.flatMap((name) => {
-      const [, repository, tag] = /^(?:localhost|[^/]*[.:][^/]*)\/(.+):([^:]+)$/.exec(name) ?? [];
-      return repository !== undefined && tag !== undefined ? [{ repository, tag }] : [];
-    });
-    if (path === '/') return httpResponse(200, '');
-    if (path === '/v2/') return json(200, {}, headers);
-    if (path === '/v2/_catalog')
-      return json(200, { repositories: [...new Set(images.map(({ repository }) => repository))].sort() }, headers);
-    const [, name] = /^\/v2\/(.+)\/tags\/list$/.exec(path) ?? [];
-    const tags = images.filter(({ repository }) => repository === name).map(({ tag }) => tag);
-    if (tags.length > 0) return json(200, { name, tags: tags.sort() }, headers);
-    if (name === undefined)
-      return httpResponse(404, '404 page not found\n', { 'Content-Type': 'text/plain; charset=utf-8' });
-    const error = { code: 'NAME_UNKNOWN', message: 'repository name not known to registry', detail: { name } };
-    return json(404, { errors: [error] }, headers);
-  },
-);
-
 // ---- traefik/whoami
 
 /** The response format follows `traefik/whoami: app.go`. */

@@ -50,6 +50,8 @@ const placeholders: readonly (readonly [RegExp, string])[] = [
   [age, 'AGE'],
   [/(?<![\d.])\d+\.\d+\.\d+(?:\+dfsg1)?(?![\d.])/g, 'VERSION'],
   [/(?:[0-9a-f]{2}:){5}[0-9a-f]{2}/g, 'MAC'],
+  // The recorded registry has its images for amd64 alone. Docker Hub and the simulator also have them for ARM.
+  [/(?<="Architecture":"amd64","OS":"linux"}),{"Architecture":"arm64","OS":"linux"}(?:,{"OS":"linux"})?/g, ''],
   [/\s+$/, ''],
   [/ {2,}/g, '  '],
 ];

@@ -124,6 +124,7 @@ function nodeRows({ now, tasks }: Snapshot, machine: MachineView, node: NodeView
       ...(machine.known === 'node' ? [] : hostRows(machine)),
       links(t`Session with`, machine.sessionWith ? [nodeLink(machine.sessionWith)] : []),
       row(t`Certificate`, node?.certificate && certificateText(node.certificate, now)),
+      mono(t`Architecture`, ...(machine.architecture ? [machine.architecture] : [])),
       mono(t`Engine labels`, ...pairs(node?.engineLabels)),
       mono(t`Generic resources`, ...(node?.genericResources ?? []).map(({ kind, value }) => `${kind}=${value}`)),
       row(t`Commit index`, raft && String(raft.commitIndex)),

@@ -9,6 +9,7 @@ import { dropRemedy } from '../../narration/network-remedies.ts';
 import { allocationQuestion } from './questions/allocation.ts';
 import { underlayQuestions } from './questions/host-network.ts';
 import { nodeQuestions } from './questions/nodes.ts';
+import { adviceFor, containerPuzzle, immutablePuzzle } from './questions/puzzles.ts';
 import { asked, type Known, newestOwn, type Question } from './questions/question.ts';
 import { leadership, noLeader, refusalQuestion } from './questions/raft.ts';
 import { serviceQuestions } from './questions/services.ts';
@@ -28,12 +29,21 @@ export function questionsOf(inspected: Inspected, known: Known): Question[] {
     case 'network':
       return [...underlayQuestions(inspected.network, known), ...networkQuestions(inspected.network, known)];
     case 'swarm':
-      return [...noLeader(known), ...leadership(known)];
+      return [...noLeader(known), ...leadership(known), ...immutablePuzzle(known.events, known)];
     case 'event':
-      return asked(known, eventQuestion(inspected.event), inspected.event, ...remedyOf(inspected.event));
+      return asked(
+        known,
+        eventQuestion(inspected.event),
+        inspected.event,
+        ...remedyOf(inspected.event),
+        ...adviceFor(inspected.event),
+      );
     case 'container': {
       const container = shortContainerName(inspected.container.name);
-      return asked(known, t`What happened to ${container} most recently?`, newestOwn(known));
+      return [
+        ...containerPuzzle(container, known),
+        ...asked(known, t`What happened to ${container} most recently?`, newestOwn(known)),
+      ];
     }
     case 'gone':
       return [];

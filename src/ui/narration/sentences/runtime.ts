@@ -22,6 +22,30 @@ export const runtimeSentences: SentenceTable<RuntimePayloads> = {
     const container = shortContainerName(name);
     return say(t`The container ${container} was removed from ${host}.`);
   },
+  'container.out-of-memory': ({ name, limitBytes }, { host }) => {
+    const container = shortContainerName(name);
+    const limit = Math.round(limitBytes / 2 ** 20);
+    return say(
+      t`The kernel of ${host} killed a process in ${container}.`,
+      limitBytes > 0 ? t`It exceeded the memory limit of ${limit} MiB.` : t`The host ran out of memory.`,
+    );
+  },
+  'container.wrong-platform': ({ name, platform, architecture }, { host }) => {
+    const container = shortContainerName(name);
+    return say(
+      t`${host} cannot execute the program in ${container}.`,
+      t`The image is built for ${platform}, but the host is ${architecture}.`,
+    );
+  },
+  'image.refused': ({ reason, platform, ...pull }, { host }) => {
+    const image = shortImageName(pull.image);
+    const why = {
+      'no-login': t`The registry requires a login, and the node has none.`,
+      'wrong-login': t`The registry rejected the login.`,
+      platform: t`The registry has no variant of it for ${platform}.`,
+    };
+    return say(t`${host} could not pull ${image}.`, why[reason]);
+  },
   'image.pulling': (pull, { host }) => {
     const image = shortImageName(pull.image);
     return say(t`${host} is pulling ${image}.`);

@@ -6,6 +6,7 @@ import type { MachineView, NodeView } from '../../../../protocol/snapshot.ts';
 import { nodeStateText, withoutPrefixLength } from '../../../narration/docker-terms.ts';
 import { laneOf } from '../../../narration/lanes.ts';
 import { addressQuestions } from './host-network.ts';
+import { backupPuzzle, immutablePuzzle } from './puzzles.ts';
 import { asked, type Known, newestOwn, problem, type Question } from './question.ts';
 import { behind, leadership, noLeader, refusedVote } from './raft.ts';
 
@@ -17,7 +18,9 @@ export function nodeQuestions(machine: MachineView, row: NodeView | undefined, k
   const state = stateQuestions(machine, row, known);
   const attached = known.own.findLast(isKind('node.attached'));
   const address = withoutPrefixLength(attached?.data.addresses[0] ?? '');
+  const backup = backupPuzzle(machine, known);
   return [
+    ...backup.filter(({ isProblem }) => isProblem),
     ...(machine.role === 'manager' && machine.power ? noLeader(known) : []),
     ...addressQuestions(machine, known),
     ...state,
@@ -29,6 +32,8 @@ export function nodeQuestions(machine: MachineView, row: NodeView | undefined, k
           t`What happened to ${node} most recently?`,
           newestOwn(known, ({ kind }) => nodeLanes.includes(laneOf(kind))),
         )),
+    ...backup.filter(({ isProblem }) => !isProblem),
+    ...immutablePuzzle(known.own, known),
     ...refusedVote(machine, known),
     ...asked(
       known,

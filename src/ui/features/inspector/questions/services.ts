@@ -1,10 +1,12 @@
 /** Questions about a service, with anything abnormal first. */
+
 import { plural, t } from '@lingui/core/macro';
 import { isKind } from '../../../../protocol/events.ts';
 import type { ServiceView, TaskStateName, TaskView } from '../../../../protocol/snapshot.ts';
 import { withoutPrefixLength } from '../../../narration/docker-terms.ts';
 import { lastLossOfBackend } from '../conditions.ts';
 import { allocationQuestion } from './allocation.ts';
+import { adviceFor, servicePuzzle } from './puzzles.ts';
 import { asked, type Known, newestOwn, problem, type Question } from './question.ts';
 
 export function serviceQuestions(row: ServiceView, known: Known): Question[] {
@@ -13,6 +15,7 @@ export function serviceQuestions(row: ServiceView, known: Known): Question[] {
   const address = withoutPrefixLength(allocated?.data.addresses[0] ?? '');
   return [
     ...pausedUpdate(row, known),
+    ...servicePuzzle(row, known),
     ...problem(
       known,
       t`Why is a task of ${service} not restarted?`,
@@ -78,6 +81,7 @@ function unscheduled({ id, name: service }: ServiceView, known: Known): Question
       other: `Why are # tasks of ${service} still Pending?`,
     }),
     event,
+    ...(event ? adviceFor(event) : []),
   );
 }
 

@@ -1,4 +1,5 @@
 /** Questions about a task. */
+
 import { t } from '@lingui/core/macro';
 import { isKind } from '../../../../protocol/events.ts';
 import type { TaskView } from '../../../../protocol/snapshot.ts';
@@ -6,6 +7,7 @@ import { laneOf } from '../../../narration/lanes.ts';
 import { machineNamed } from '../../../state/rows.ts';
 import { faultBehind } from '../conditions.ts';
 import { allocationQuestion } from './allocation.ts';
+import { adviceFor, taskPuzzle } from './puzzles.ts';
 import { asked, type Known, newestOwn, problem, type Question } from './question.ts';
 
 export function taskQuestions(row: TaskView, known: Known): Question[] {
@@ -13,6 +15,7 @@ export function taskQuestions(row: TaskView, known: Known): Question[] {
   const created = known.own.find(isKind('task.created'));
   const isReplacement = created?.data.reasonCode?.code === 'replaces';
   return [
+    ...taskPuzzle(row, t`Why did ${task} fail?`, known),
     ...stateQuestions(row, task, known),
     ...asked(
       known,
@@ -42,7 +45,8 @@ function stateQuestions(
     state === 'new' ? allocationQuestion(known, t`Why is ${task} still New?`, `task:${id}`, serviceId) : [];
   if (waiting.length > 0) return waiting;
   // Details already shows the scheduler's error, so the answer needs no preview.
-  if (!node) return asked(known, t`Why is ${task} not assigned to a node?`, latest);
+  if (!node)
+    return asked(known, t`Why is ${task} not assigned to a node?`, latest, ...(latest ? adviceFor(latest) : []));
   const isUnnoticed = state === 'running' && machineNamed(known.snapshot, node)?.power === false;
   return [
     ...problem(

@@ -1,0 +1,32 @@
+/**
+ * How much memory a container's server needs, which decides whether its limit gets it killed.
+ * Simplified: the need is a constant of the image, and hosts have no swap. Containers do not compete for a host's memory.
+ */
+import { behaviourOf } from '../../lib/behaviour/labels.ts';
+import type { Micros } from '../../protocol/events.ts';
+import { milliseconds } from '../kernel/time.ts';
+import type { ContainerConfig, Image } from './container.ts';
+import { metadataOf, repositoryOf } from './image-metadata.ts';
+
+/** The time from a server's start until it has outgrown a limit that is too small. */
+export const OUTGROW_TIME: Micros = milliseconds(700);
+
+const JVM_OVERHEAD = 64 * 2 ** 20;
+
+/**
+ * Returns 0 if the need is not known, and for a shell command that runs instead of the image's server. A Java server with
+ * a small heap (`-Xmx256m`) needs less than by default.
+ */
+export function memoryNeedOf(config: ContainerConfig, image: Image, isServer: boolean): number {
+  const defined = behaviourOf(config.labels).memory;
+  if (defined !== undefined || !isServer) return defined ?? 0;
+  const usual = metadataOf(repositoryOf(image))?.memoryBytes ?? 0;
+  const heap = parseSize(/-Xmx(\w+)/.exec(config.env.join(' '))?.[1]);
+  return heap === null ? usual : Math.min(usual, heap + JVM_OVERHEAD);
+}
+
+/** Reads `512`, `64k`, `256M` or `1GB` as bytes. */
+export function parseSize(text = ''): number | null {
+  const [, number, unit = ''] = /^(\d+(?:\.\d+)?)([kmgt]?)i?b?$/i.exec(text) ?? [];
+  return number === undefined ? null : Number(number) * 1024 ** (unit ? 'kmgt'.indexOf(unit.toLowerCase()) + 1 : 0);
+}

@@ -1,0 +1,76 @@
+/**
+ * Which pulls and pushes need a login. `distribution: registry/auth/htpasswd`, `moby: registry/auth.go`
+ *
+ * A registry in the cluster checks its `htpasswd` file. It is found by its published port, and the daemon's requests to
+ * it do not cross the simulated network.
+ * Simplified: outside the cluster, a repository needs a login if its name contains `private`, and any login is accepted.
+ */
+import { decodeBase64Text } from '../../lib/base64.ts';
+import { acceptsLogin } from '../../lib/htpasswd.ts';
+import type { ContainerConfig } from './container.ts';
+
+export interface Login {
+  username: string;
+  password: string;
+}
+
+export type Denial = 'no-login' | 'wrong-login';
+
+/** Returns the `htpasswd` file of the registry that is published on this port, or null if none asks for a login. */
+export type RegistryUsers = (port: number) => string | null;
+
+const PUBLIC_REGISTRY =
+  /(^|\.)(docker\.io|ghcr\.io|gcr\.io|quay\.io|k8s\.io|gitlab\.com|elastic\.co|microsoft\.com|lscr\.io|ecr\.aws)$/;
+
+/** Reads `X-Registry-Auth`: JSON in URL-safe base64. A client that is not logged in sends no user name. */
+export function readLogin(header: string | undefined): Login | null {
+  try {
+    const given = header ? JSON.parse(decodeBase64Text(header.replaceAll('-', '+').replaceAll('_', '/'))) : null;
+    return given?.username ? { username: String(given.username), password: String(given.password ?? '') } : null;
+  } catch {
+    return null; // An invalid header counts as not logged in.
+  }
+}
+
+/** The registry's `host[:port]` in a repository name. Null for Docker Hub. */
+export function domainOf(repository: string): string | null {
+  return /^(localhost|[^/]*[.:][^/]*)\//.exec(repository)?.[1] ?? null;
+}
+
+/** The path of the file with a registry's users, or null if it asks for no login. */
+export function usersPathOf({ env }: Pick<ContainerConfig, 'env'>): string | null {
+  const prefix = 'REGISTRY_AUTH_HTPASSWD_PATH=';
+  return env.findLast((entry) => entry.startsWith(prefix))?.slice(prefix.length) || null;
+}
+
+function usersAt(domain: string | null, users: RegistryUsers): string | null {
+  if (domain === null || PUBLIC_REGISTRY.test(domain)) return null;
+  const port = domain.split(':')[1];
+  return port ? users(Number(port)) : (users(443) ?? users(80));
+}
+
+/** Returns why a registry refuses this login for a repository, or null. */
+export function denialOf(repository: string, login: Login | null, users: RegistryUsers): Denial | null {
+  const file = usersAt(domainOf(repository), users);
+  if (file === null) return /(^|[/._-])private/.test(repository) && !login ? 'no-login' : null;
+  if (!login) return 'no-login';
+  return acceptsLogin(file, login.username, login.password) ? null : 'wrong-login';
+}
+
+/** The daemon tries plain HTTP only for the loopback addresses. */
+export function registryUrl(domain: string): string {
+  return `${/^(localhost|127\.)/.test(domain) ? 'http' : 'https'}://${domain}/v2/`;
+}
+
+export const DENIAL_TEXT: Readonly<Record<Denial, string>> = {
+  'no-login': 'no basic auth credentials',
+  'wrong-login': 'unauthorized: authentication required',
+};
+
+/** The daemon's error for a refused pull. */
+export function deniedPullText(repository: string, tag: string, denial: Denial): string {
+  const domain = domainOf(repository);
+  if (domain === null)
+    return `pull access denied for ${repository}, repository does not exist or may require 'docker login': denied: requested access to the resource is denied`;
+  return `Head "${registryUrl(domain)}${repository.slice(domain.length + 1)}/manifests/${tag}": ${DENIAL_TEXT[denial]}`;
+}

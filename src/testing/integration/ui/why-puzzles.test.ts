@@ -1,0 +1,44 @@
+import { describe, expect, it } from 'vitest';
+import { questionsOf } from '../../../ui/features/inspector/questions.ts';
+import { swarmOf } from '../../fixtures/cli-user.ts';
+
+async function whyAfter(...commands) {
+  const swarm = swarmOf(1, 0);
+  for (const command of commands) await swarm.run('node1', command);
+  await swarm.wait(12);
+  const snapshot = swarm.world.snapshot();
+  const events = [...swarm.world.events()];
+  const answers = (inspected, ref) => {
+    const own = events.filter(({ objects }) => objects.includes(ref));
+    return questionsOf(inspected, { snapshot, events, own }).map(({ question, facts }) =>
+      [question, ...facts].join(' '),
+    );
+  };
+  return { snapshot, answers };
+}
+
+describe('Why', () => {
+  it.each([
+    ['--mount type=bind,src=/srv/books,dst=/b nginx', /node1 has no \/srv\/books.*Create it on every node/],
+    ['--limit-memory 16M -e MYSQL_ROOT_PASSWORD=x mysql', /limit is 16 MiB.*--limit-memory/],
+    ['--limit-memory 16M debian tail /dev/zero', /more and more memory.*only delays/],
+    ['arm64v8/nginx', /still Pending.*not built for the platform/],
+    ['--no-resolve-image arm64v8/nginx', /linux\/arm64.*x86_64.*node.platform.arch/],
+    ['acme/private-shop', /requires a login.*--with-registry-auth/],
+  ])('gives the cause and remedy for a service with %s', async (rest, answer) => {
+    const { snapshot, answers } = await whyAfter(`docker service create -d --name s ${rest}`);
+    const [service] = snapshot.services;
+    expect(answers({ kind: 'service', service }, `service:${service.id}`)[0]).toMatch(answer);
+  });
+
+  it('explains a refused config and a deleted swarm directory on the node', async () => {
+    const { snapshot, answers } = await whyAfter(
+      "printf 'services:\\n  w:\\n    image: nginx\\n    configs: [c]\\nconfigs:\\n  c:\\n    file: c\\n' > s.yml",
+      'for text in a b; do echo $text > c; docker stack deploy -d -c s.yml s; done',
+      'rm -rf /var/lib/docker/swarm; systemctl restart docker',
+    );
+    const all = answers({ kind: 'machine', machine: snapshot.machines[0] }, 'machine:node1');
+    expect(all[0]).toMatch(/no longer in the swarm.*restore a backup/);
+    expect(all.join('\n')).toMatch(/not be changed.*new name/);
+  });
+});

@@ -1,0 +1,143 @@
+/** The cause and remedy of the well-known ways in which a container does not run, a config does not change or a restore stalls. */
+import { t } from '@lingui/core/macro';
+import { isKind, type TraceEvent } from '../../../../protocol/events.ts';
+import type { MachineView, ServiceView, TaskView } from '../../../../protocol/snapshot.ts';
+import { asked, type Known, problem, type Question } from './question.ts';
+
+const MEBIBYTE = 2 ** 20;
+/** A service that keeps crashing is briefly complete after each restart, so its failures count for this long. */
+const RECENT = 30_000_000;
+
+const isSetback = isKind('container.out-of-memory', 'container.wrong-platform', 'image.refused');
+
+/** Returns no sentences for an event that is none of these puzzles. */
+export function adviceFor(event: TraceEvent): string[] {
+  const node = event.machine ?? '';
+  switch (event.kind) {
+    case 'container.out-of-memory':
+      return memoryAdvice(event.data);
+    case 'container.wrong-platform': {
+      const { platform, architecture } = event.data;
+      return [
+        t`The image is built for ${platform}, which the ${architecture} processor of ${node} cannot execute.`,
+        t`Use an image for both platforms, or keep the service on matching nodes with a node.platform.arch constraint.`,
+      ];
+    }
+    case 'image.refused':
+      if (event.data.reason === 'platform') return platformAdvice();
+      return [
+        event.data.reason === 'no-login'
+          ? t`The registry requires a login. Each node pulls for itself, and docker login applies only to the client that ran it.`
+          : t`The registry rejected the login that is stored with the service.`,
+        t`Run docker login, then create, update or deploy the service with --with-registry-auth.`,
+      ];
+    case 'scheduler.unfit':
+      return event.data.explanation.includes('unsupported platform') ? platformAdvice() : [];
+    case 'task.state':
+      return bindAdvice(event.data.err, event.data.hostname ?? node);
+    case 'request.refused':
+      return isImmutable(event)
+        ? [
+            t`The content of a config or secret never changes, so all tasks of a service see the same file.`,
+            t`Create one with a new name, switch the service to it, and then remove the old one.`,
+          ]
+        : [];
+    default:
+      return [];
+  }
+}
+
+function memoryAdvice({ limitBytes, neededBytes }: { limitBytes: number; neededBytes: number | null }): string[] {
+  const limit = Math.round(limitBytes / MEBIBYTE);
+  const need = Math.ceil((neededBytes ?? 0) / MEBIBYTE);
+  const exitCode = t`Exit code 137 is 128 plus 9, the number of SIGKILL.`;
+  if (neededBytes === null || limitBytes === 0)
+    return [
+      t`The program took more and more memory, until the kernel killed it.`,
+      exitCode,
+      t`A higher limit only delays this. Make the program use less memory.`,
+    ];
+  return [
+    t`The program needs about ${need} MiB, but its limit is ${limit} MiB, so the kernel killed it.`,
+    exitCode,
+    t`Raise the limit with --limit-memory for a service, or with --memory for a container.`,
+  ];
+}
+
+const platformAdvice = (): string[] => [
+  t`The image is not built for the platform of these nodes.`,
+  t`Use an image or tag for their platform, or add a node that matches the image.`,
+];
+
+function bindAdvice(error: string, node: string): string[] {
+  const path = /bind source path does not exist: (.*)/.exec(error)?.[1];
+  if (path === undefined) return [];
+  return [
+    t`A bind mount uses a path of the node that runs the task, and ${node} has no ${path}. Swarm neither creates nor copies it.`,
+    t`Create it on every node, limit the service to nodes that have it with a constraint, or use a volume or config.`,
+  ];
+}
+
+const isImmutable = ({ kind, data }: TraceEvent): boolean =>
+  kind === 'request.refused' && data.message.includes('only updates to Labels are allowed');
+
+/** Explains a task that failed or was rejected for one of these reasons. */
+export function taskPuzzle({ id, state, err }: TaskView, question: string, known: Known): Question[] {
+  if (state !== 'failed' && state !== 'rejected') return [];
+  const isCause = (event: TraceEvent): boolean => event.objects.includes(`task:${id}`) && adviceFor(event).length > 0;
+  // A task survives the kill of an exec, and may have waited for a matching node before it failed for another reason.
+  const explains = (event: TraceEvent): boolean =>
+    event.kind !== 'scheduler.unfit' && (event.kind !== 'container.out-of-memory' || /exit \((137|1)\)/.test(err));
+  const event = [known.own, known.events]
+    .map((events) => events.findLast((one) => isCause(one) && explains(one)))
+    .find(Boolean);
+  return event ? problem(known, question, event, ...adviceFor(event)) : [];
+}
+
+export function servicePuzzle({ id, name: service, running, desired }: ServiceView, known: Known): Question[] {
+  const { tasks, now } = known.snapshot;
+  const [newest] = tasks
+    .filter(({ serviceId, state }) => serviceId === id && (state === 'failed' || state === 'rejected'))
+    .sort((a, b) => b.since - a.since);
+  const isCurrent = newest && (running < desired || now - newest.since < RECENT);
+  return isCurrent ? taskPuzzle(newest, t`Why do tasks of ${service} fail?`, known) : [];
+}
+
+export function containerPuzzle(container: string, known: Known): Question[] {
+  const event = known.own.findLast(isSetback);
+  return event ? problem(known, t`What went wrong in ${container}?`, event, ...adviceFor(event)) : [];
+}
+
+/** Explains the newest refused change of a config or secret among these events. */
+export function immutablePuzzle(events: readonly TraceEvent[], known: Known): Question[] {
+  const event = events.findLast(isImmutable);
+  return event ? asked(known, t`Why can a config or secret not be changed?`, event, ...adviceFor(event)) : [];
+}
+
+export function backupPuzzle({ name: node, swarm, raft }: MachineView, known: Known): Question[] {
+  const event = known.own.findLast(isKind('disk.swarm-restored', 'disk.swarm-deleted', 'swarm.init', 'swarm.join'));
+  if (event?.kind === 'disk.swarm-deleted')
+    return problem(
+      known,
+      t`Why is ${node} no longer in the swarm?`,
+      swarm === 'inactive' ? event : undefined,
+      t`A node keeps its identity, and a manager also the swarm's state, in /var/lib/docker/swarm.`,
+      t`Stop the daemon and restore a backup of that directory, or join the swarm as a new node.`,
+    );
+  if (event?.kind !== 'disk.swarm-restored') return [];
+  if (raft && !raft.leader && raft.memberIds.length > 1)
+    return problem(
+      known,
+      t`Why has the restore not brought the swarm back?`,
+      event,
+      t`The backup lists the old managers, and ${node} cannot reach a majority of them.`,
+      t`Run docker swarm init --force-new-cluster on ${node}, and then add managers again.`,
+    );
+  return asked(
+    known,
+    t`What did the restore on ${node} bring back?`,
+    event,
+    t`A manager's backup holds services, networks, configs and secrets as they were, but no images or volume data.`,
+    t`If the other managers still have a quorum, their newer state wins.`,
+  );
+}
