@@ -339,7 +339,9 @@ export function portTaken({ tables }: CommittedHistory, serviceId: string): bool
 function isBoundToFail({ tables }: CommittedHistory, { container }: Task['spec']): boolean {
   if ([...container.secrets, ...container.configs].some(({ id }) => !tables.secret.has(id) && !tables.config.has(id)))
     return true;
-  const fails = container.health?.test.join(' ').includes('exit 1') ?? false;
+  const check = container.health?.test.join(' ') ?? '';
+  // Of the images that simulated users run, only nginx has curl.
+  const fails = check.includes('exit 1') || (check.includes('curl') && !container.image.startsWith('nginx'));
   return container.image.startsWith('nosuch/') || container.command.length > 0 || fails;
 }
 

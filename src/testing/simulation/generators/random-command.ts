@@ -211,7 +211,7 @@ function program(rng: Random, roll: number): Record<string, unknown> {
     return {
       Image: 'nginx:1.26',
       Healthcheck: {
-        Test: ['CMD', 'wget', '-q', '-O-', 'http://localhost/'],
+        Test: ['CMD', 'curl', '-fs', 'http://localhost/'],
         Interval: 3 * SECOND,
         Timeout: SECOND,
         Retries: 2,
