@@ -5,6 +5,7 @@ import { bytesOf, textOf } from '../text/bytes.ts';
 import { parseOptions } from '../text/getopt.ts';
 import { md5, sha1, sha256, sha512 } from './checksums.ts';
 import { certificateCommand } from './openssl-certificates.ts';
+import { sClient } from './openssl-client.ts';
 import { fail, openInputs } from './tool-input.ts';
 
 export const base64: Program = async (process) => {
@@ -59,6 +60,7 @@ const OPENSSL_WIDTH = 64;
 
 export const openssl: Program = async (process) => {
   const [command, ...args] = process.args;
+  if (command === 's_client') return sClient(process, args);
   if (command === 'rand') return rand(process, args);
   if (command === 'base64' || (command === 'enc' && (args[0] === '-base64' || args[0] === '-a')))
     return enc(process, args);
@@ -72,7 +74,7 @@ export const openssl: Program = async (process) => {
   }
   process.stderr.write(
     command === undefined
-      ? 'openssl: here it knows rand, base64, dgst, genrsa, genpkey, ecparam, req, x509, verify and version\n'
+      ? 'openssl: here it knows rand, base64, dgst, genrsa, genpkey, ecparam, req, x509, verify, s_client and version\n'
       : `Invalid command '${command}'; type "help" for a list.\n`,
   );
   return 1;

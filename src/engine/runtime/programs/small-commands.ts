@@ -41,6 +41,16 @@ type SmallCommand = (context: ProgramContext, args: readonly string[], stdin: st
 const good = (out = ''): Output => ({ code: 0, out, err: '' });
 const bad = (code: number, err = ''): Output => ({ code, out: '', err });
 
+/** With an argument, it replaces only the variables that the argument names. */
+function envsubst(context: ProgramContext, [only]: readonly string[], stdin: string): Output {
+  const variables = variablesOf(context);
+  const names: readonly string[] | undefined = only?.match(/\w+/g) ?? undefined;
+  const text = stdin.replace(/\$\{([a-z_]\w*)\}|\$([a-z_]\w*)/gi, (whole, braced?: string, bare?: string) =>
+    names && !names.includes(braced ?? bare!) ? whole : (variables.get(braced ?? bare!) ?? ''),
+  );
+  return { ...good(text), readInput: true };
+}
+
 /** Returns the command with this name, or undefined. */
 export function smallCommand(name: string): SmallCommand | undefined {
   return Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
@@ -66,6 +76,7 @@ const COMMANDS: Readonly<Record<string, SmallCommand>> = {
   echo,
   printf,
   sed,
+  envsubst,
   tr: (_, args, stdin) => ({ ...tr(args, stdin), readInput: true }),
   base64: filter('base64', base64, { valued: 'w' }),
   basename: (_, [path = '', suffix = '']) => {
