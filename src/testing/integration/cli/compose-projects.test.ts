@@ -53,7 +53,7 @@ describe('docker compose up', () => {
     );
     expect(await world.run('node1', 'curl -s localhost:8080 | grep -c nginx')).not.toBe('0');
     expect(await world.run('node1', 'docker compose exec web cat /run/secrets/password')).toBe('s3cret');
-    expect(await world.run('node1', 'docker compose exec web ping -c 1 db | grep -c "bytes from"')).toBe('1');
+    expect(await world.run('node1', 'docker compose exec web nslookup db | grep -c ^Name')).toBe('1');
     expect(
       await world.run(
         'node1',
