@@ -1,7 +1,7 @@
-/** The forms of `ip` that change a host: `link set` (up, down, mtu), `addr add` and `addr del`. Errors follow iproute2. */
+/** The forms of `ip` that change a host: `link set` (up, down, mtu), `link del`, `addr add` and `addr del`. Errors follow iproute2. */
 import { isPrefixedAddress, withoutPrefix } from '../../lib/subnets.ts';
 import type { Fault } from '../../protocol/faults.ts';
-import type { Process } from '../../shell/process.ts';
+import type { Machine, Process } from '../../shell/process.ts';
 import { localMachine } from '../../shell/tools/local-machine.ts';
 
 export function setLink(process: Process, words: readonly string[]): number {
@@ -24,12 +24,33 @@ export function setLink(process: Process, words: readonly string[]): number {
   }
   if (device === '') return refuse(process, 'Not enough information: "dev" argument is required.', 255);
   if (!hasDevice(process, device)) return refuse(process, `Cannot find device "${device}"`, 1);
+  if (device !== 'eth0' && !words.includes('mtu') && isBridge(process, device)) return changeBridge(process, machine);
   if (device !== 'eth0') return refuse(process, 'Error: only the settings of eth0 are modelled here.', 1);
   for (const fault of faults) {
     const error = machine.inject(fault);
     if (error !== null) return refuse(process, `Error: ${error}.`, 2);
   }
   return 0;
+}
+
+export function deleteLink(process: Process, words: readonly string[]): number {
+  const machine = localMachine(process, 'RTNETLINK answers');
+  if (!machine) return 2;
+  const device = words.find((word) => word !== 'dev');
+  if (!device) return refuse(process, 'Not enough information: "dev" argument is required.', 255);
+  if (!hasDevice(process, device)) return refuse(process, `Cannot find device "${device}"`, 1);
+  if (isBridge(process, device)) return changeBridge(process, machine);
+  return refuse(process, 'RTNETLINK answers: Operation not supported', 2);
+}
+
+/** Simplified: the bridge stays listed. Docker would create it again from its own records when it starts. */
+function changeBridge(process: Process, machine: Machine): number {
+  if (machine.state().daemon === 'stopped') return 0;
+  return refuse(process, "Error: Docker's bridges can be changed here only while the daemon is stopped.", 2);
+}
+
+function isBridge({ host }: Process, device: string): boolean {
+  return host.network.facts().interfaces.some(({ name, bridge }) => name === device && bridge);
 }
 
 /** The options of `ip addr add` that take a value. */

@@ -4,7 +4,7 @@
 
 import type { InterfaceInfo } from '../../protocol/network-call.ts';
 import type { Process, Program } from '../../shell/process.ts';
-import { changeAddress, setLink } from './ip-changes.ts';
+import { changeAddress, deleteLink, setLink } from './ip-changes.ts';
 
 export const ip: Program = async (process) => {
   const brief = process.args.some((word) => word === '-br' || word === '-brief');
@@ -23,6 +23,7 @@ export const ip: Program = async (process) => {
   }
   const [verb = 'show'] = rest;
   if (isLink && (verb === 'set' || (verb === 's' && rest.length > 2))) return setLink(process, rest.slice(1));
+  if (isLink && 'delete'.startsWith(verb)) return deleteLink(process, rest.slice(1));
   if (isAddress && 'add'.startsWith(verb)) return changeAddress(process, 'address-add', rest.slice(1));
   if (isAddress && 'delete'.startsWith(verb)) return changeAddress(process, 'address-remove', rest.slice(1));
   const name = rest.find((word) => !['show', 'list', 'ls', 'dev', 's', 'l', 'sh'].includes(word));

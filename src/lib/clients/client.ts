@@ -3,7 +3,13 @@
  * code runs in a host's shell and in a simulated container. The caller provides a `ClientIo` and calls the handlers as
  * results arrive.
  */
-import type { CallResult, HostNetworkInfo, LookUpResult, NetworkCall } from '../../protocol/network-call.ts';
+import type {
+  CallRequest,
+  CallResult,
+  HostNetworkInfo,
+  LookUpResult,
+  NetworkCall,
+} from '../../protocol/network-call.ts';
 
 /** The operations available to a client. Valid only during the call. */
 export interface ClientIo {
@@ -26,6 +32,8 @@ export interface ClientIo {
   /** Opens a connection. The result goes to `answered(token, ...)`. */
   connect(token: string, call: Extract<NetworkCall, { kind: 'connect' }>): void;
   close(token: string): void;
+  /** Sends a further request on a held connection. Absent where only the first request can be sent. */
+  send?(token: string, request: CallRequest): void;
   /** Resolves a name. The result goes to `resolved(token, ...)`. */
   lookUp(token: string, name: string): void;
   /** Calls `woke(token)` after `ms`. */

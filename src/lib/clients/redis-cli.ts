@@ -1,4 +1,4 @@
-/** `redis-cli` sends one command and prints the RESP reply in readable form. Source: `redis: src/redis-cli.c`. */
+/** `redis-cli` sends one command, or repeats it with `-r`, and prints the RESP reply in readable form. Source: `redis: src/redis-cli.c`. */
 import type { CallResult } from '../../protocol/network-call.ts';
 import { type Client, type ClientIo, refuse } from './client.ts';
 import { readOptions } from './options.ts';
@@ -9,7 +9,19 @@ interface RedisState {
   raw: boolean;
   /** `-e`: an error reply is a failure. */
   isStrict: boolean;
+  body: string;
+  timeoutMs: number;
+  /** How often the command is still to be sent. A negative number means for ever. */
+  repeats: number;
+  intervalMs: number;
+  isConnected: boolean;
 }
+
+const TIMEOUT_MS = 130_000;
+/** Simplified: a blocking pop gives up after a day. The real client waits for ever. */
+const BLOCKING_TIMEOUT_MS = 86_400_000;
+/** Keeps an endless repetition from stopping the clock. */
+const LEAST_INTERVAL_MS = 1;
 
 export const redisCli: Client<RedisState | null> = {
   name: 'redis-cli',
@@ -18,7 +30,7 @@ export const redisCli: Client<RedisState | null> = {
     const begin = commandAt(args);
     const read = readOptions(args.slice(0, begin), {
       flags: 'ec',
-      valued: 'hpnau',
+      valued: 'hpnauri',
       long: { raw: 'raw', 'no-raw': 'no-raw', 'no-auth-warning': 'quiet', 'pass=': 'a', 'user=': 'user' },
     });
     if (!read.ok) return refuse(io, `Unrecognized option or bad number of args for: '${read.error.option}'`, 1);
@@ -26,12 +38,6 @@ export const redisCli: Client<RedisState | null> = {
     const words = args.slice(begin);
     const line = words.length > 0 ? words.map(quoted).join(' ') : io.stdin.trim();
     if (line === '') return refuse(io, 'redis-cli: no command given', 1);
-    const state: RedisState = {
-      host: options.value('h') ?? '127.0.0.1',
-      port: Number(options.value('p') ?? 6379),
-      raw: options.has('raw') || (!io.isTerminal && !options.has('no-raw')),
-      isStrict: options.has('e'),
-    };
     const password = options.value('a') ?? io.env.REDISCLI_AUTH;
     if (options.has('a') && !options.has('quiet'))
       io.write(
@@ -39,22 +45,51 @@ export const redisCli: Client<RedisState | null> = {
         "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n",
       );
     const body = password ? `AUTH ${quoted(password)}\n${line}` : line;
-    io.connect('command', {
-      kind: 'connect',
-      target: { host: state.host, port: state.port, protocol: 'tcp' },
-      request: { protocol: 'text', method: '', path: '', host: '', headers: {}, body },
-      timeoutMs: 130_000,
-    });
+    const state: RedisState = {
+      host: options.value('h') ?? '127.0.0.1',
+      port: Number(options.value('p') ?? 6379),
+      raw: options.has('raw') || (!io.isTerminal && !options.has('no-raw')),
+      isStrict: options.has('e'),
+      body,
+      timeoutMs: /^b[lr]pop /i.test(line) ? BLOCKING_TIMEOUT_MS : TIMEOUT_MS,
+      repeats: Math.trunc(Number(options.value('r') ?? 1)) || 0,
+      intervalMs: Math.max(LEAST_INTERVAL_MS, Number(options.value('i')) * 1000 || 0),
+      isConnected: false,
+    };
+    sendNext(io, state);
     return state;
   },
   answered(io, state, _token, result) {
     if (state) print(io, state, result);
   },
+  woke(io, state) {
+    if (state) sendNext(io, state);
+  },
+  closed(io) {
+    refuse(io, 'Error: Server closed the connection', 1);
+  },
 };
+
+/** Simplified: on a host, each repetition opens a new connection. */
+function sendNext(io: ClientIo, state: RedisState): void {
+  if (state.repeats === 0) return io.exit(0);
+  state.repeats--;
+  const { host, port, body, timeoutMs } = state;
+  const request = { protocol: 'text' as const, method: '', path: '', host: '', headers: {}, body };
+  if (state.isConnected && io.send) return io.send('command', request);
+  const isKept = state.repeats !== 0 && io.send !== undefined;
+  io.connect('command', {
+    kind: 'connect',
+    target: { host, port, protocol: 'tcp' },
+    request,
+    timeoutMs,
+    ...(isKept && { hold: true }),
+  });
+}
 
 function commandAt(args: readonly string[]): number {
   let at = 0;
-  while (at < args.length && args[at]!.startsWith('-')) at += /^(-[hpnau]|--pass|--user)$/.test(args[at]!) ? 2 : 1;
+  while (at < args.length && args[at]!.startsWith('-')) at += /^(-[hpnauri]|--pass|--user)$/.test(args[at]!) ? 2 : 1;
   return at;
 }
 
@@ -62,8 +97,10 @@ function quoted(word: string): string {
   return /[\s"']/.test(word) || word === '' ? JSON.stringify(word) : word;
 }
 
-function print(io: ClientIo, { host, port, raw, isStrict }: RedisState, result: CallResult): void {
+function print(io: ClientIo, state: RedisState, result: CallResult): void {
+  const { host, port, raw, isStrict } = state;
   if (!result.ok) {
+    if (result.reason === 'connection reset') return void refuse(io, 'Error: Connection reset by peer', 1);
     const problem =
       result.reason === 'name not found'
         ? 'Name or service not known'
@@ -76,7 +113,10 @@ function print(io: ClientIo, { host, port, raw, isStrict }: RedisState, result: 
   }
   const value = parseResp(result.response.body);
   io.write('stdout', `${raw ? rawText(value) : wordedText(value)}\n`);
-  io.exit(value.kind === 'error' && isStrict ? 1 : 0);
+  state.isConnected = true;
+  if (value.kind === 'error' && isStrict) io.exit(1);
+  else if (state.repeats === 0) io.exit(0);
+  else io.wait(state.intervalMs, 'repeat');
 }
 
 export type RespValue =

@@ -786,6 +786,10 @@ function clientIo(
       const options = { timeout: milliseconds(timeoutMs), hold, firstAddressOnly };
       own.connections[token] = context.sockets.connect(token, target, callRequestOf(call), options);
     },
+    send: (token, request) => {
+      const connection = own.connections[token];
+      if (connection !== undefined) context.sockets.send(connection, token, request);
+    },
     close: (token) => {
       const connection = own.connections[token];
       delete own.connections[token];
