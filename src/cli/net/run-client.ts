@@ -109,9 +109,8 @@ class ClientRun {
         this.#connections.get(token)?.close();
         this.#connections.delete(token);
       },
-      lookUp: (token, name) => {
-        const asksOnlyDns = ['dig', 'nslookup'].includes(this.#client.name);
-        void host.network.lookUp((!asksOnlyDns && addressInHostsFile(host, name)) || name).then((result) => {
+      lookUp: (token, name, dnsOnly) => {
+        void host.network.lookUp((!dnsOnly && addressInHostsFile(host, name)) || name).then((result) => {
           this.#act((io) => this.#client.resolved?.(io, this.#state, token, result));
         });
       },

@@ -5,8 +5,20 @@
  * chosen destination, and the next one with a non-zero weight is chosen. New destinations go to the head of the list.
  * Each node has its own pointers, so an even spread across the cluster is not guaranteed.
  */
+import type { ContainerConfig } from '../runtime/container.ts';
 import type { EndpointRecord } from './gossip/messages.ts';
 import type { Destination, NodeNetworkState, PortMapping, VirtualService } from './node-state.ts';
+
+/** IPVS forgets a TCP connection that has been silent for this long. */
+export const IDLE_SECONDS = 900;
+/** The default of Linux. */
+const KEEPALIVE_SECONDS = 7200;
+
+/** Returns true if a container's keepalive probes come before IPVS forgets a connection. */
+export function keepsConnectionsAlive({ carried }: Pick<ContainerConfig, 'carried'>): boolean {
+  const sysctls = carried?.Sysctls as Readonly<Record<string, string>> | undefined;
+  return Number(sysctls?.['net.ipv4.tcp_keepalive_time'] ?? KEEPALIVE_SECONDS) < IDLE_SECONDS;
+}
 
 /** Applies an added, changed or removed (`record` is null) row of the endpoint table. */
 export function balance(

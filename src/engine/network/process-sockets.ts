@@ -35,9 +35,9 @@ export function registerContainerReplies(kernel: Kernel, fabric: Fabric, notify:
   };
   fabric.onReply(KIND, handler);
   kernel.on('flow.resolved', (data) => {
-    const { machine, token, name } = data as { machine: string; token: string; name: string };
+    const { machine, token, name, hosts } = data as { machine: string; token: string; name: string; hosts: boolean };
     const { container, own } = splitToken(token);
-    const answer = fabric.resolve(machine, container, name, { hosts: true });
+    const answer = fabric.resolve(machine, container, name, { hosts });
     notify(machine, container, { kind: 'resolved', token: own, answer });
   });
 }
@@ -79,10 +79,11 @@ function socketsOf(
         reply: { kind: KIND, machine, token: `${container}|${token}` },
       }),
     send: (connection, token, request) => fabric.send(connection, request, `${container}|${token}`),
-    resolve: (token, name) => {
-      const known = fabric.resolve(machine, container, name, { hosts: true });
+    resolve: (token, name, dnsOnly) => {
+      const hosts = !dnsOnly;
+      const known = fabric.resolve(machine, container, name, { hosts });
       const delay = known.ok && known.source !== 'outside' ? RESOLVE_TIME : OUTSIDE_RESOLVE_TIME;
-      kernel.schedule(delay, 'flow.resolved', machine, { machine, token: `${container}|${token}`, name });
+      kernel.schedule(delay, 'flow.resolved', machine, { machine, token: `${container}|${token}`, name, hosts });
     },
   };
 }

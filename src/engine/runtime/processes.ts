@@ -222,7 +222,7 @@ export class Processes {
         return connection;
       },
       send: (connection, token, request) => network.sockets(container).send(connection, own(token), request),
-      resolve: (token, name) => network.sockets(container).resolve(own(token), name),
+      resolve: (token, name, dnsOnly) => network.sockets(container).resolve(own(token), name, dnsOnly),
     };
   }
 }

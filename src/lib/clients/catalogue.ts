@@ -1,7 +1,9 @@
 /** Looks up the network clients by command name. */
+
 import type { Client } from './client.ts';
 import { curl } from './curl.ts';
 import { dig } from './dig.ts';
+import { getent } from './getent.ts';
 import { mysql, mysqlTools } from './mysql.ts';
 import { nc } from './nc.ts';
 import { nslookup } from './nslookup.ts';
@@ -14,7 +16,20 @@ import { wget } from './wget.ts';
 
 const CLIENTS = new Map<string, Client>(
   (
-    [curl, dig, mysql, nc, nslookup, pgIsReady, ping, psql, redisCli, wget, ...packageManagers] as readonly Client[]
+    [
+      curl,
+      dig,
+      getent,
+      mysql,
+      nc,
+      nslookup,
+      pgIsReady,
+      ping,
+      psql,
+      redisCli,
+      wget,
+      ...packageManagers,
+    ] as readonly Client[]
   ).map((client) => [client.name, client]),
 );
 

@@ -34,8 +34,8 @@ export interface ClientIo {
   close(token: string): void;
   /** Sends a further request on a held connection. Absent where only the first request can be sent. */
   send?(token: string, request: CallRequest): void;
-  /** Resolves a name. The result goes to `resolved(token, ...)`. */
-  lookUp(token: string, name: string): void;
+  /** Resolves a name. The result goes to `resolved(token, ...)`. `dnsOnly` skips the hosts file. */
+  lookUp(token: string, name: string, dnsOnly?: boolean): void;
   /** Calls `woke(token)` after `ms`. */
   wait(ms: number, token: string): void;
   /** Exits the program. No handler is called afterwards. */

@@ -28,7 +28,7 @@ export const dig: Client<DigState | null> = {
       else if (!/^[+@-]/.test(word)) state.name = word;
     }
     if (state.name === '') return refuse(io, 'dig: no name given', 1);
-    io.lookUp('name', state.name);
+    io.lookUp('name', state.name, true);
     return state;
   },
   resolved(io, state, _token, result) {

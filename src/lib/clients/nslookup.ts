@@ -11,7 +11,7 @@ export const nslookup: Client<LookUpState | null> = {
   start(io, args) {
     const [name] = args.filter((word) => !word.startsWith('-'));
     if (name === undefined) return refuse(io, 'Usage: nslookup [-type=QUERY_TYPE] [-debug] HOST [DNS_SERVER]', 1);
-    io.lookUp('name', name);
+    io.lookUp('name', name, true);
     return { name };
   },
   resolved(io, state, _token, result) {

@@ -6,18 +6,9 @@
  */
 import type { Micros } from '../../../protocol/events.ts';
 import type { DropDetail } from '../../../protocol/hop-rules.ts';
-import type { ContainerConfig } from '../../runtime/container.ts';
+import { IDLE_SECONDS } from '../balancer.ts';
 import type { NodeNetwork } from '../node-network.ts';
 import type { Flow } from './flow-state.ts';
-
-const IDLE_SECONDS = 900;
-/** The default of Linux. */
-const KEEPALIVE_SECONDS = 7200;
-
-export function keepsConnectionsAlive({ carried }: Pick<ContainerConfig, 'carried'>): boolean {
-  const sysctls = carried?.Sysctls as Readonly<Record<string, string>> | undefined;
-  return Number(sysctls?.['net.ipv4.tcp_keepalive_time'] ?? KEEPALIVE_SECONDS) < IDLE_SECONDS;
-}
 
 /** Refreshes the connection's IPVS entry for a new packet. Returns the reason instead if the entry has expired. */
 export function refreshEntry(

@@ -796,7 +796,7 @@ function clientIo(
       if (connection !== undefined) context.sockets.hangUp(connection);
     },
     installed: (packages) => recordPackages(context, packages),
-    lookUp: (token, name) => context.sockets.resolve(token, name),
+    lookUp: (token, name, dnsOnly) => context.sockets.resolve(token, name, dnsOnly),
     wait: (ms, token) => context.schedule(milliseconds(ms), `${CLIENT}${token}`),
     exit: (code) => {
       if (own.done) return;

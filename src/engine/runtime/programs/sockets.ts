@@ -148,8 +148,8 @@ export interface Sockets {
   connect(token: string, target: FlowTarget, request: AppRequest, options?: ConnectOptions): number;
   /** Sends another request on a held connection, to the same task. */
   send(connection: number, token: string, request: AppRequest): void;
-  /** Resolves a name. The result goes to `resolved(token, answer)`. */
-  resolve(token: string, name: string): void;
+  /** Resolves a name. The result goes to `resolved(token, answer)`. `dnsOnly` skips the hosts file. */
+  resolve(token: string, name: string, dnsOnly?: boolean): void;
 }
 
 /** A plain GET. */
