@@ -89,7 +89,12 @@ export function formFields(body: string): Record<string, string> {
 
 function unescapeField(text: string): string {
   const spaced = text.replace(/\+/g, ' ');
-  return /%(?![0-9A-Fa-f]{2})/.test(spaced) ? spaced : decodeURIComponent(spaced);
+  try {
+    return decodeURIComponent(spaced);
+  } catch {
+    // Clients may send escapes that are incomplete or not UTF-8. Such a field is taken literally.
+    return spaced;
+  }
 }
 
 /** Parses untrusted JSON. Returns null unless it is an object. */

@@ -42,7 +42,10 @@ const NAME = '"?([\\w.]+)"?';
 const STATEMENTS: readonly (readonly [RegExp, (tables: Tables, match: RegExpExecArray) => SqlAnswer])[] = [
   [new RegExp(`^CREATE TABLE (IF NOT EXISTS )?${NAME} ?\\((.*)\\)$`, 'i'), createTable],
   [new RegExp(`^DROP TABLE (?:IF EXISTS )?${NAME}$`, 'i'), dropTable],
-  [new RegExp(`^INSERT INTO ${NAME} ?(?:\\(([^)]*)\\))? ?VALUES ?\\((.*?)\\)( ON CONFLICT.*)?$`, 'i'), insert],
+  [
+    new RegExp(`^INSERT INTO ${NAME} ?(?:\\(([^)]*)\\))? ?VALUES ?\\(((?:'[^']*'|[^'])*?)\\)( ON CONFLICT.*)?$`, 'i'),
+    insert,
+  ],
   [new RegExp(`^UPDATE ${NAME} SET (.+?)(?: WHERE (.+))?$`, 'i'), update],
   [new RegExp(`^DELETE FROM ${NAME}(?: WHERE (.+))?$`, 'i'), remove],
   [
