@@ -130,3 +130,17 @@ test('the load generator counts answers by container, and stops @long', async ({
   await swarm.advance(1);
   await expect(load.getByRole('button', { name: 'Start load' })).toBeVisible();
 });
+
+test('the shop creates an invoice and shows when a service runs v2', async ({ swarm }) => {
+  await swarm.open('./?start=microservices');
+  const browser = await openBrowser(swarm);
+  await browser.visit('http://node2/');
+  await browser.window.getByRole('combobox', { name: 'Product' }).selectOption('Slide rule');
+  await browser.press('Create invoice');
+  await expect(browser.window.getByRole('row', { name: '1 Ada Lovelace Slide rule × 1' })).toBeInViewport();
+  await expect(browser.window.getByRole('heading', { name: 'Customers v1' })).toBeVisible();
+
+  await run(swarm.page, 'docker service update --image embair/swarm-demo:customers-v2 demo_customers');
+  await browser.press('Reload');
+  await expect(browser.window.getByRole('heading', { name: 'Customers v2' })).toBeVisible();
+});

@@ -136,7 +136,7 @@ const rows: [line: string, ...offered: string[]][] = [
   ['docker swarm init --advertise-addr 192', '192.168.99.101'],
   // Files.
   ['docker stack deploy -c c', 'compose.yaml'],
-  ['docker stack deploy -c ', '-', 'app/', 'compose.yaml'],
+  ['docker stack deploy -c ', '-', 'app/', 'compose.yaml', 'examples/'],
   ['docker stack deploy -c app/', 'app/deploy.yml'],
   ['docker service create --env-file w', 'web.env'],
   ['docker secret create new n', 'notes.txt'],
@@ -146,7 +146,7 @@ const rows: [line: string, ...offered: string[]][] = [
   ['docker build a', 'app/'],
   ['cat n', 'notes.txt'],
   ['cat ~/n', '~/notes.txt'],
-  ['cd ', 'app/'],
+  ['cd ', 'app/', 'examples/'],
   ['nano compose.yaml > no', 'notes.txt'],
   // Later commands of a line.
   ['docker service ls | gre', 'grep'],

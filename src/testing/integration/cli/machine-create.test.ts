@@ -62,7 +62,7 @@ describe('docker-machine create', () => {
     expect(await world.run('node1', 'docker-machine ip node3')).toBe('192.168.99.103');
     expect(await world.run('node3', "docker info --format '{{.Swarm.LocalNodeState}}'")).toBe('inactive');
     expect(await world.run('node3', 'pwd; ls ~ /tmp; cat /etc/hostname; echo "$WHERE"')).toBe(
-      '/home/docker\n/home/docker:\n\n/tmp:\nnode3',
+      '/home/docker\n/home/docker:\nexamples\n\n/tmp:\nnode3',
     );
   });
 

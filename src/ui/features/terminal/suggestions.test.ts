@@ -1,10 +1,13 @@
 import { describe, expect, it } from 'vitest';
+import type { MachineView } from '../../../protocol/snapshot.ts';
+import { LAPTOP } from '../../../protocol/start.ts';
 import { steadySwarm, withMachine } from '../../../testing/fixtures/ui/snapshots.ts';
 import { suggestions } from './suggestions.ts';
 import { liveHost } from './terminal-host.ts';
 
 const steady = steadySwarm({ managers: 3, workers: 2, services: [{ name: 'web', replicas: 6 }] });
 const [web] = steady.services;
+const laptop = { ...steady.machines[0]!, ...LAPTOP, role: null, swarm: 'inactive' } as MachineView;
 const oneDead = withMachine(steady, 'node1', { power: false });
 
 describe('suggested commands', () => {
@@ -15,6 +18,20 @@ describe('suggested commands', () => {
       'node1',
       null,
       'docker swarm init --advertise-addr',
+    ],
+    [
+      'create the first machine from the laptop',
+      { ...steady, machines: [laptop], quorum: null },
+      'laptop',
+      null,
+      'docker-machine create m1',
+    ],
+    [
+      'connect the laptop to a manager',
+      { ...steady, machines: [laptop, ...steady.machines] },
+      'laptop',
+      null,
+      'eval $(docker-machine env node1)',
     ],
     ['create the first service', { ...steady, services: [] }, 'node1', null, 'docker service create'],
     ['scale a service', steady, 'node1', null, 'docker service scale web=10'],

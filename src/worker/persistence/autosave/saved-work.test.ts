@@ -1,7 +1,9 @@
 /**
  * Checks the contents of links, files and autosaves, and that nothing is lost when a cluster cannot be opened or saved.
  */
+
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import type { SessionSource } from '../../../protocol/worker-messages.ts';
 import { Disk, start, Tab } from '../../../testing/fixtures/worker/fake-tab.ts';
 import { SessionRecording } from '../../history/recording.ts';
@@ -46,6 +48,16 @@ describe("the shell's files", () => {
     const { tab } = await reopen(disk, way === 'download' ? { file: text! } : sources[way]);
     expect(JSON.parse((await share(tab)).file).files).toEqual(JSON.parse(file).files);
     expect(await run(tab, 'cat note')).toBe('remember');
+  });
+
+  test('include a deleted example, in a scenario that deploys one', async () => {
+    const tab = new Tab(new Disk());
+    await tab.call({ call: 'load', start: scenarioNamed('drupal')!, paused: true });
+    await run(tab, 'rm -r examples/blog');
+    const { tab: other } = await reopen(new Disk(), { link: (await share(tab)).link });
+    expect(await run(other, "echo examples/* $(docker service ls --format '{{.Name}}')")).toBe(
+      'examples/drupal examples/microservices examples/voting-app drupal psql',
+    );
   });
 
   test('take no room while they are as the scenario made them', async () => {
