@@ -60,6 +60,13 @@ describe('the shell in a container', () => {
       'echo a > /etc/motd; ln -s /etc/motd /var/log/x.log; cp /var/log/x.log /usr/local/bin; cat /usr/local/bin/*',
       'a\n',
     ],
+    [`${FILES} find . -name '*.log'; find /tmp/t -maxdepth 1 -type d`, './sub/c.log\n/tmp/t\n/tmp/t/sub\n'],
+    [`${FILES} ls *.txt | xargs cat; echo 1 2 3 | xargs -n2; echo a | xargs -I{} echo [{}]`, 'oak\nelm\n1 2\n3\n[a]\n'],
+    [
+      'timeout 9 sleep 1; echo $?; timeout 2 sh -c "while :; do sleep 1; done"; echo $?; sleep 9; echo end',
+      '0\n143\nend\n',
+    ],
+    ['printf abc | sha256sum | cut -c1-8', 'ba7816bf\n'],
   ])('runs %s', (text, out) => {
     expect(sh(text)).toMatchObject({ out, err: '' });
   });

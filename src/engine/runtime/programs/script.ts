@@ -31,6 +31,7 @@ import {
   scriptArguments,
   shellOptions,
   startShell,
+  xargs,
 } from './shell-builtins.ts';
 import { expandPattern, expandText, expandWord } from './shell-expansion.ts';
 import {
@@ -103,6 +104,7 @@ export const script: Program<ScriptState> = {
   },
   timer(context, state, kind) {
     if (kind === INPUT) return serve(context, state);
+    if (kind === TIMEOUT) return expire(context, state);
     if (kind === `${WAKE}${state.wakes}`) return run(context, state);
     if (kind.startsWith(SERVER_EXITED)) {
       state.status = Number(kind.slice(SERVER_EXITED.length));
@@ -141,6 +143,7 @@ export const script: Program<ScriptState> = {
 const CLIENT = 'client/';
 const WAKE = 'wake/';
 const INPUT = 'input';
+const TIMEOUT = 'timeout';
 
 /** Resumes the script after a delay. */
 function wakeAfter(context: ProgramContext, state: ScriptState, delay: number): void {
@@ -318,18 +321,23 @@ function takeAllInput(context: ProgramContext, state: ScriptState): string {
 
 /** Handles Ctrl-C. */
 function interrupt(context: ProgramContext, state: ScriptState): void {
+  notifyClient(context, state, (client, io, inner) => client.interrupted?.(io, inner));
+  stopCommand(context, state);
+  if (!state.interactive) return context.exit(130);
+  abandonCommand(context, state, 130);
+  prompt(context, state);
+}
+
+/** Stops whatever the script is waiting for. */
+function stopCommand(context: ProgramContext, state: ScriptState): void {
   const own = state.client;
   if (own && !own.done) {
-    const client = clientNamed(own.name);
-    if (client?.interrupted) client.interrupted(clientIo(context, state, own, ''), own.state);
     for (const connection of Object.values(own.connections)) context.sockets.hangUp(connection);
     own.done = true;
   }
   for (const listener of state.listeners) if (!listener.background) stopListening(context, state, listener);
   state.wakes++;
-  if (!state.interactive) return context.exit(130);
-  abandonCommand(context, state, 130);
-  prompt(context, state);
+  state.reading = null;
 }
 
 /** A new reader handles buffered input in a separate step, because it may finish at once. */
@@ -500,6 +508,9 @@ function dispatch(call: Call, state: ScriptState, path: string): number | 'wait'
   if (scriptFile || isShell(name)) return 0;
   if (name === 'cat' && !source && args.every((word) => word.startsWith('-')) && (state.input || context.tty))
     return state.input ? startReading(context, state, 'stream') : 'wait';
+  if (name === 'xargs') xargs(call, stdin);
+  if (name === 'timeout') startTimeout(call);
+  if (name === 'xargs' || name === 'timeout') return 0;
   if (name === 'nc' && wantsToListen(args)) return listen(context, state, args, stdin);
   if (name === 'nc' && !source && state.input && state.direct && !args.some((word) => /^-\w*z/.test(word))) {
     // It sends what is typed or piped into the container, once that has ended.
@@ -551,6 +562,30 @@ function takeMemory(
 /** Simplified: a variable that has grown this long is taken to grow without end. */
 const LONGEST_VARIABLE = 2 ** 21;
 
+/** Implements `timeout DURATION COMMAND`. Simplified: its options are ignored, and the command cannot trap the signal. */
+function startTimeout({ context, state, args, streams }: Call): void {
+  const at = args.findIndex((word, i) => !word.startsWith('-') && !/^-[sk]$/.test(args[i - 1] ?? ''));
+  const limit = sleepTime(args[at]);
+  if (limit === 0 || at === args.length - 1) {
+    writeTo(context, state, streams.stderr, 'Usage: timeout SECS PROG ARGS\n');
+    state.status = 1;
+    return;
+  }
+  const deadline = limit === 'wait' || args[at] === '0' ? Number.MAX_SAFE_INTEGER : context.now + limit;
+  pushFrame(context, state, 'subshell', compileCommand(args.slice(at + 1)), { ...streams, deadline });
+  if (deadline < Number.MAX_SAFE_INTEGER) context.schedule(deadline - context.now, TIMEOUT);
+}
+
+/** Ends the command of a `timeout` that has expired. Busybox reports SIGTERM, and GNU's reports 124. */
+function expire(context: ProgramContext, state: ScriptState): void {
+  const depth = state.frames.findIndex(({ deadline }) => deadline !== undefined && deadline <= context.now);
+  if (depth < 0) return;
+  stopCommand(context, state);
+  while (state.frames.length > depth) popFrame(context, state);
+  state.status = distributionOf(context.config.image) === 'alpine' ? 143 : 124;
+  run(context, state);
+}
+
 function notFound(state: ScriptState, path: string): Output {
   if (!state.direct || state.frames.length > 1) return { code: 127, out: '', err: `sh: ${path}: not found\n` };
   return {
@@ -561,7 +596,22 @@ function notFound(state: ScriptState, path: string): Output {
 }
 
 /** Executables that `executeSpecial` implements. Shell builtins such as `:` are not files, so they are not listed. */
-const SPECIAL = new Set(['sleep', 'tail', 'top', 'watch', 'cat', 'date', 'sh', 'bash', 'ash', 'dash', 'time', 'seq']);
+const SPECIAL = new Set([
+  'sleep',
+  'tail',
+  'top',
+  'watch',
+  'cat',
+  'date',
+  'sh',
+  'bash',
+  'ash',
+  'dash',
+  'time',
+  'seq',
+  'timeout',
+  'xargs',
+]);
 const SHELL_ONLY = new Set([':', '[[', 'cd', 'exit', 'read', 'wait', 'exec']);
 
 /** Returns true if an executable of this name exists. */

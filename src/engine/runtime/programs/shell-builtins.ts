@@ -13,7 +13,7 @@ import {
   variableOf,
 } from './shell-state.ts';
 import { writeTo } from './shell-streams.ts';
-import { compileScript } from './shell-syntax.ts';
+import { compileCommand, compileScript } from './shell-syntax.ts';
 import { signalName } from './signals.ts';
 import { variablesOf } from './small-commands.ts';
 
@@ -112,6 +112,28 @@ function source({ context, state, args: [path = ''], streams }: Call): void {
   const text = readFile(context, path);
   if (text === null) throw new ShellError(`.: can't open '${path}': ${readError(context, path)}`);
   pushFrame(context, state, 'source', compileScript(text), streams);
+}
+
+/** Implements `xargs [-r] [-n COUNT] [-I TEXT] COMMAND`. Simplified: quotes in the input mean nothing. */
+export function xargs({ context, state, args, streams }: Call, stdin: string): void {
+  const words = [...args];
+  const options = new Map<string, string>();
+  while (words[0]?.startsWith('-')) {
+    const word = words.shift()!;
+    if (!/^-(r$|[nI])/.test(word)) throw new ShellError(`xargs: ${word} is not simulated`);
+    options.set(word[1]!, word === '-r' ? '' : word.slice(2) || (words.shift() ?? ''));
+  }
+  const command = words.length > 0 ? words : ['echo'];
+  const mark = options.get('I');
+  const items = stdin.split(mark ? '\n' : /\s+/).filter(Boolean);
+  const size = mark ? 1 : Math.max(1, Number(options.get('n')) || items.length);
+  const runs = Math.max(mark || options.has('r') ? 0 : 1, Math.ceil(items.length / size));
+  const code = Array.from({ length: runs }, (_, i) =>
+    mark
+      ? command.map((word) => word.split(mark).join(items[i]!))
+      : [...command, ...items.slice(i * size, (i + 1) * size)],
+  ).flatMap(compileCommand);
+  pushFrame(context, state, 'subshell', code, { ...streams, input: '' });
 }
 
 export function isShell(word: string): boolean {

@@ -55,6 +55,8 @@ export interface Frame extends Streams {
   statusBefore?: number;
   /** For a trap, the index of the shell that set it. That is the one that `exit` ends. */
   owner?: number;
+  /** For the command of `timeout`, when it is stopped. */
+  deadline?: number;
 }
 
 export interface ShellState {

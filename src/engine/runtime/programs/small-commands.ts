@@ -21,12 +21,13 @@ import {
   testFile,
   touch,
 } from './file-commands.ts';
+import { find } from './find-command.ts';
 import { grep } from './grep-command.ts';
 import { lacksTool } from './image-tools.ts';
 import { df, mount } from './mount-table.ts';
 import { compiled, globRegex, posixSource } from './patterns.ts';
 import type { ProgramContext } from './program.ts';
-import { base64, echo, printf, sed, tr } from './text-commands.ts';
+import { base64, echo, printf, sed, sha256sum, tr } from './text-commands.ts';
 
 export interface Output {
   code: number;
@@ -69,6 +70,8 @@ const COMMANDS: Readonly<Record<string, SmallCommand>> = {
   ls,
   ln,
   readlink,
+  find,
+  sha256sum,
   mount,
   df,
   chmod: () => good(),

@@ -1,6 +1,7 @@
-/** Busybox's `echo`, `printf`, `tr`, `sed` and `base64` for containers. */
+/** Busybox's `echo`, `printf`, `tr`, `sed`, `base64` and `sha256sum` for containers. */
 import { decodeBase64Text, encodeBase64, utf8Bytes } from '../../../lib/base64.ts';
 import { readOptions } from '../../../lib/clients/options.ts';
+import { sha256 } from '../../../lib/sha256.ts';
 import { readError, readFile } from './file-commands.ts';
 import { compiled, expandClasses, posixSource } from './patterns.ts';
 import type { ProgramContext } from './program.ts';
@@ -48,6 +49,17 @@ export function base64(args: readonly string[], text: string): Output {
   const width = Number(/-w ?(\d+)/.exec(args.join(' '))?.[1] ?? 76);
   const digits = encodeBase64(utf8Bytes(text));
   return printed(width === 0 ? digits : digits.replace(new RegExp(`.{1,${width}}`, 'g'), '$&\n'));
+}
+
+export function sha256sum(context: ProgramContext, args: readonly string[], stdin: string): Output {
+  let out = '';
+  for (const name of args.length > 0 ? args : ['-']) {
+    if (/^-./.test(name)) return failed(`sha256sum: ${name} is not simulated`);
+    const text = name === '-' ? stdin : readFile(context, name);
+    if (text === null) return { ...failed(`sha256sum: can't open '${name}': ${readError(context, name)}`), out };
+    out += `${sha256(text)}  ${name}\n`;
+  }
+  return { ...printed(out), readInput: args.length === 0 || args.includes('-') };
 }
 
 export function tr(args: readonly string[], text: string): Output {
