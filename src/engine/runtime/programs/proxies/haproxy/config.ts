@@ -150,6 +150,8 @@ function isModelled({ errors, warnings }: HaproxyConfig, section: Section, { wor
     errors.push(`parsing ${place} : unknown keyword '${keyword}' in '${section.kind}' section`);
     return false;
   }
+  if (keyword === 'retries' && !/^\d+$/.test(words[1] ?? ''))
+    errors.push(`parsing ${place} : 'retries' expects an integer argument.`);
   const unknown = unknownInCondition(words);
   if (unknown !== undefined) report(unknown);
   const first = { server: 3, 'server-template': 4, 'default-server': 1, bind: 2 }[keyword];

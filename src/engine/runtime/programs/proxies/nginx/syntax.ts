@@ -38,6 +38,8 @@ export function parseConfig(
     if (/^[\s#]/.test(token)) continue;
     if (!/^[;{}]$/.test(token)) {
       words.push(unquoted(token));
+      // A quote that is never closed takes the rest of the file.
+      if (/^["']/.test(token) && !token.slice(1).endsWith(token[0]!)) break;
       continue;
     }
     const [name, ...args] = words;
