@@ -9,7 +9,7 @@ import { recordFailedStart } from './daemon-log.ts';
 import { fail } from './tool-input.ts';
 
 const POLL_MS = 100;
-const UNIT = /^docker(?:\.service)?$/;
+const UNIT = /^docker(?:\.service|\.socket)?$/;
 
 /** `systemctl restart docker` */
 export const systemctl: Program = async (process) => act(process, 'systemctl', process.args[0], process.args[1]);

@@ -1,6 +1,8 @@
 /** A host's files, including those that it shares with the engine: bind mount sources and `/var/lib/docker/swarm`. */
+
 import type { SwarmFile } from '../../protocol/host-files.ts';
 import { MemoryFiles, type MemoryFilesData } from '../../shell/os/memory-files.ts';
+import { parentOf } from '../../shell/os/paths.ts';
 import type { WorldDriver } from '../simulation/world-driver.ts';
 import { BindSources, isWithin } from './bind-sources.ts';
 
@@ -57,9 +59,16 @@ export class SharedFiles extends MemoryFiles {
 
   override remove(path: string): boolean {
     const files = this.#swarmFiles(path);
+    if (files.length === 0) return this.#change(path, () => this.#plain.remove(path));
+    // The directories and derived files beside a deleted part stay behind as ordinary ones.
+    this.#plain.makeDirectory(parentOf(path));
+    for (const { path: other, part, text } of this.#swarmFiles(SWARM_DIRECTORY))
+      if (text !== null && files.some((file) => file.part === part && file.text === null))
+        this.#plain.write(other, text);
     for (const { part, text } of files)
       if (text === null) this.#driver.changeHostFiles(this.#host, { kind: 'swarm-replace', part, copy: null });
-    return this.#change(path, () => this.#plain.remove(path)) || files.length > 0;
+    this.#change(path, () => this.#plain.remove(path));
+    return true;
   }
 
   override makeDirectory(path: string): void {
