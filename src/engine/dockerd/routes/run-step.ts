@@ -3,11 +3,13 @@
  * Simplified: the step has no network, prints nothing and never fails the build. Commands that are not simulated are
  * assumed to succeed.
  */
+
 import { clientNames } from '../../../lib/clients/catalogue.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Random } from '../../kernel/random.ts';
 import type { ContainerConfig, Image } from '../../runtime/container.ts';
 import { ContainerFiles, type FileTree } from '../../runtime/container-files.ts';
+import { platformOfImage } from '../../runtime/platforms.ts';
 import { filesOfImage } from '../../runtime/programs/image-files.ts';
 import type { ProgramContext } from '../../runtime/programs/program.ts';
 import { script } from '../../runtime/programs/script.ts';
@@ -76,6 +78,9 @@ function contextOf({ image, variables, now, random }: RunStep, tree: FileTree, r
     },
     network: { interfaces: [], nameserver: '' },
     swarmStore: null,
+    architecture: platformOfImage(image) === 'linux/arm64' ? 'aarch64' : 'x86_64',
+    // A build has no memory limit.
+    allocate: (bytes) => Number.isFinite(bytes),
     random: () => random,
     storage: () => ({}),
     schedule: (_delay, kind) => void run.timers.push(kind),
