@@ -24,7 +24,7 @@ const REWORDINGS: readonly Rewording[] = [
     source: 'api/server/router/container/container_routes.go',
   },
   {
-    recorded: /strconv.Atoi: parsing "(\w+)"/,
+    recorded: /(?<=daemon: )strconv.Atoi: parsing "(\w+)"/,
     now: "invalid filter 'exited=$1': $&",
     source: 'daemon/list.go',
   },
