@@ -11,6 +11,7 @@ import { netTools } from '../../cli/net/net-tools.ts';
 import type { ApiClient, ApiRequest } from '../../protocol/api.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import { defaultLink, type Snapshot } from '../../protocol/snapshot.ts';
+import type { StartHost } from '../../protocol/start.ts';
 import { CancelSource } from '../../shell/os/cancel.ts';
 import { createHostFiles, MemoryFiles, type MemoryFilesData } from '../../shell/os/memory-files.ts';
 import { TextInput } from '../../shell/os/streams.ts';
@@ -85,14 +86,17 @@ export class CommandRunner {
   /** `homeFiles` are put in every host's home directory. `kept` holds the saved disks of hosts. */
   constructor(
     driver: WorldDriver,
-    hosts: readonly { name: string; address: string }[],
+    hosts: readonly StartHost[],
     homeFiles: Readonly<Record<string, string>> = {},
     kept: Readonly<Record<string, MemoryFilesData>> = {},
   ) {
     this.driver = driver;
     this.#homeFiles = homeFiles;
-    for (const { name, address } of hosts)
-      this.#addHost(name, address, Object.hasOwn(kept, name) ? kept[name] : undefined);
+    for (const { name, address, engineLabels } of hosts) {
+      const disk = Object.hasOwn(kept, name) ? kept[name] : undefined;
+      this.#addHost(name, address, disk);
+      if (engineLabels && !disk) this.#hosts.get(name)?.files.write(DAEMON_JSON, daemonJsonWith(engineLabels));
+    }
     this.#spareDisks = Object.fromEntries(Object.entries(kept).filter(([name]) => !this.#hosts.has(name)));
   }
 
@@ -326,4 +330,10 @@ function nextAddress(addresses: readonly string[]): string {
   const [a = 192, b = 168, c = 99] = numbers[0] ?? [];
   const last = Math.max(100, ...numbers.filter((each) => each[2] === c).map((each) => each[3] ?? 0));
   return last < 254 ? `${a}.${b}.${c}.${last + 1}` : `${a}.${b}.${c + 1}.${addresses.length}`;
+}
+
+/** The daemon reads its labels from this file whenever it restarts. */
+function daemonJsonWith(engineLabels: Readonly<Record<string, string>>): string {
+  const labels = Object.entries(engineLabels).map(([key, value]) => `${key}=${value}`);
+  return `${JSON.stringify({ labels }, null, 2)}\n`;
 }

@@ -37,6 +37,14 @@ describe('importing pasted text', () => {
     expect(await imported(bytesOf(name).toString())).toMatchObject(expected);
   });
 
+  it('keeps engine labels when the daemon restarts', async () => {
+    const { swarm } = await imported(bytesOf('paste-engine-label.txt').toString());
+    await swarm.run('elm', 'sudo systemctl restart docker');
+    await swarm.time.advance(20);
+    const { nodes } = await swarm.snapshot();
+    expect(nodes.map(({ engineLabels }) => engineLabels)).toEqual([{ rack: 'left' }, { rack: 'left' }]);
+  });
+
   const stack = 'version: "3.8"\nservices:\n  web:\n    image: nginx\n    deploy:\n      replicas: 2\n';
   it.each([
     ['a code fence in prose', `My stack:\n\n\`\`\`yaml\n${stack}\`\`\`\nAny ideas?`],
