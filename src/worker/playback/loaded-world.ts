@@ -148,9 +148,10 @@ export class LoadedWorld {
   async #load(): Promise<CommandRunner> {
     const { Buttons, CommandRunner, TerminalSessions } = await this.#platform.loadCommands();
     const listener = this.#listener;
+    const described = new Map(this.start.hosts.map((host) => [host.name, host]));
     const runner = new CommandRunner(
       this.driver,
-      this.#hostsOfAllBranches(),
+      this.#hostsOfAllBranches().map(({ name, address }) => described.get(name) ?? { name, address }),
       this.start.files,
       this.restoredShells?.files,
     );
