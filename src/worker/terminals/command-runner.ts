@@ -86,7 +86,7 @@ export class CommandRunner {
   /** `homeFiles` are put in every host's home directory. `kept` holds the saved disks of hosts. */
   constructor(
     driver: WorldDriver,
-    hosts: readonly StartHost[],
+    hosts: readonly Pick<StartHost, 'name' | 'address' | 'engineLabels'>[],
     homeFiles: Readonly<Record<string, string>> = {},
     kept: Readonly<Record<string, MemoryFilesData>> = {},
   ) {
