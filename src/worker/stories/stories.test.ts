@@ -425,6 +425,16 @@ describe('a service', () => {
     });
   });
 
+  test('loses the recap of its error once it runs after all', async () => {
+    const viewer = await Viewer.of(cluster(1, 0, { services: [] }));
+    await viewer.run('docker service create -d --name files --mount type=bind,src=/srv/files,dst=/data nginx:1.26');
+    expect((await viewer.recap()).outcome).toMatchObject({ problem: { reason: 'failing' } });
+    await viewer.run('sudo mkdir -p /srv/files');
+    await viewer.call({ call: 'advance', seconds: 30 });
+    await viewer.frame();
+    expect([viewer.snapshot.services[0]?.running, viewer.story]).toEqual([1, null]);
+  });
+
   test('loses its recap when it is removed', async () => {
     const viewer = await Viewer.of();
     await viewer.run('docker service scale -d web=7');

@@ -26,6 +26,7 @@ import {
   SECOND,
   toSeconds,
 } from './story.ts';
+import { nameOf } from './task-progress.ts';
 import { noteUpdateEvent, readUpdateStory, type UpdateStory } from './update-story.ts';
 
 type Story = NodeStory | ContainerStory | ServiceStory | UpdateStory;
@@ -128,7 +129,8 @@ export class StoryLog {
     const entry = this.#entries[this.#indexAt(snapshot)];
     const story = entry?.story;
     const reading = story && read(story, snapshot);
-    if (!reading) return { view: entry?.recap ?? null, pacing: null };
+    if (!reading)
+      return { view: entry?.recap && !isOutdated(entry.recap, snapshot) ? entry.recap : null, pacing: null };
     if ('outcome' in reading) return { view: recapOf(story, reading, entry.requests, snapshot), pacing: null };
     const { steps, step, nodes = [], phase, cause, pacing } = reading;
     const { id: trigger, at: startedAt } = story.trigger;
@@ -302,6 +304,18 @@ function read(story: Story, snapshot: Snapshot): Reading {
     case 'update':
       return readUpdateStory(story, snapshot);
   }
+}
+
+/** A task must run for this long before its earlier failure counts as over, so that a crash loop keeps its recap. */
+const STABLE_AFTER = 10 * SECOND;
+
+/** Returns true if a recap reports a task's problem that has gone away without another command or fault. */
+function isOutdated({ phase }: StoryView, { now, services, tasks }: Snapshot): boolean {
+  const problem = phase.is === 'recap' && 'problem' in phase.outcome ? phase.outcome.problem : null;
+  if (!problem || services.some(({ running, desired }) => running < desired)) return false;
+  return tasks.some(
+    (task) => task.state === 'running' && now - task.since >= STABLE_AFTER && nameOf(task) === problem.task,
+  );
 }
 
 function recapOf({ trigger }: Story, finished: Finished, counts: RequestCounts | null, snapshot: Snapshot): StoryView {
