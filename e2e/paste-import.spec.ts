@@ -17,6 +17,7 @@ test('a pasted Compose file becomes a stack on five nodes', async ({ swarm }) =>
 });
 
 test('other text is refused, and a copy that will differ asks first @long', async ({ swarm }) => {
+  await swarm.page.setViewportSize({ width: 1366, height: 650 });
   await swarm.open();
   await swarm.scenarioButton.click();
   const dialog = swarm.page.getByRole('dialog', { name: 'New cluster' });
@@ -29,6 +30,7 @@ test('other text is refused, and a copy that will differ asks first @long', asyn
     .fill(`${'a'.repeat(25)} * one Ready Active Leader\n${'b'.repeat(25)} two Down Active`);
   await dialog.getByRole('button', { name: 'Import', exact: true }).click();
   await expect(dialog.getByRole('status')).toContainText('two has the status down, but its copy starts as Ready.');
+  await expect(dialog.getByRole('button', { name: 'Import anyway' })).toBeInViewport({ ratio: 1 });
   await dialog.getByRole('button', { name: 'Import anyway' }).click();
   await expect(swarm.scenarioButton).toContainText('Imported swarm, 2 nodes');
   await expect(swarm.card('two')).toContainText('Worker');

@@ -78,7 +78,7 @@ function describedSwarm(text: string, notes: string[]): Start {
   return result.start;
 }
 
-/** Names the objects that the daemon rejected, and the services whose tasks fail or wait. */
+/** Names the objects that the daemon rejected, the images that are stand-ins, and the services whose tasks fail or wait. */
 function problemsIn(world: World): string[] {
   const notes: string[] = [];
   for (const event of world.events()) {
@@ -86,7 +86,11 @@ function problemsIn(world: World): string[] {
     const { name, message } = event.data;
     notes.push(t`${name} is left out, because Docker rejects it: ${message}`);
   }
-  const { services, tasks } = world.snapshot();
+  const { machines, services, tasks } = world.snapshot();
+  const standIns = machines.flatMap(({ containers }) => containers.filter(({ standIn }) => standIn));
+  const images = [...new Set(standIns.map(({ image }) => image.replace(/@sha256:.*$/, '')))].join(', ');
+  if (images)
+    notes.push(t`No real image runs here. These are played by a stand-in that only answers requests: ${images}.`);
   for (const { id, name, running, desired } of services) {
     const reason = tasks.findLast((task) => task.serviceId === id && task.err !== '')?.err;
     if (reason && (running < desired || desired === 0))

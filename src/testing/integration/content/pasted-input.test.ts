@@ -37,6 +37,11 @@ describe('importing pasted text', () => {
     expect(await imported(bytesOf(name).toString())).toMatchObject(expected);
   });
 
+  it('names the images that are stand-ins', async () => {
+    const { notes } = await imported('services:\n  shop: { image: "school/shop:staging" }\n  web: { image: nginx }\n');
+    expect(notes).toMatch(/stand-in.*: school\/shop:staging\.$/);
+  });
+
   it('keeps engine labels when the daemon restarts', async () => {
     const { swarm } = await imported(bytesOf('paste-engine-label.txt').toString());
     await swarm.run('elm', 'sudo systemctl restart docker');

@@ -16,7 +16,7 @@ const descriptions: Readonly<Record<string, string>> = {
   'first-swarm': t`Five nodes run six replicas of a web server. Start here.`,
   'voting-app': t`Five services call each other over two networks.`,
   drupal: t`A web site finds its database by name.`,
-  blog: t`A stack with MySQL, health checks and constraints.`,
+  blog: t`A stack with MySQL. Write a post in the Browser tab.`,
   microservices: t`A shop of nine services behind a gateway.`,
   laptop: t`Only your laptop. Create machines with docker-machine.`,
   blank: t`Five hosts with Docker. You create the swarm yourself.`,

@@ -1,7 +1,7 @@
 /** Creates a cluster from a pasted Compose file, or from what docker prints about a real swarm. Nothing leaves the browser. */
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
-import { type FormEvent, type JSX, useId, useState } from 'react';
+import { type FormEvent, type JSX, useEffect, useId, useRef, useState } from 'react';
 import type { Start } from '../../../protocol/start.ts';
 import type { ImportPlan } from '../../../protocol/worker-messages.ts';
 import { Button } from '../../components/button.tsx';
@@ -20,6 +20,13 @@ export default function PasteForm({ onCreate }: { onCreate: (start: Start, comma
   const [inexact, setInexact] = useState<ImportPlan | null>(null);
   const [isReading, setReading] = useState(false);
   const id = useId();
+  const form = useRef<HTMLFormElement>(null);
+  // The form is at the end of a scrolling dialog, and grows with each answer.
+  const reveal = (): void => form.current?.lastElementChild?.scrollIntoView({ block: 'nearest' });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `reveal` only reads a ref.
+  useEffect(() => {
+    if (failure || inexact) reveal();
+  }, [failure, inexact]);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     if (inexact) {
@@ -33,9 +40,9 @@ export default function PasteForm({ onCreate }: { onCreate: (start: Start, comma
       .finally(() => setReading(false));
   };
   return (
-    <details className="mt-4 border-t border-line pt-2">
+    <details onToggle={reveal} className="mt-4 border-t border-line pt-2">
       <summary className="cursor-pointer py-1 font-[650] max-[720px]:py-3">{t`Import a Compose file or a real swarm`}</summary>
-      <form onSubmit={submit} className="mt-1 flex flex-col gap-2">
+      <form ref={form} onSubmit={submit} className="mt-1 flex flex-col gap-2">
         <label htmlFor={id} className="text-small text-t2">
           <Trans>
             Paste a Compose file, the output of <code>docker node ls</code> and <code>docker service ls</code>, or the
@@ -64,7 +71,12 @@ export default function PasteForm({ onCreate }: { onCreate: (start: Start, comma
           </p>
         )}
         {inexact && <Differences notes={inexact.notes} />}
-        <Button type="submit" variant="primary" className="self-start" disabled={isReading || pasted.trim() === ''}>
+        <Button
+          type="submit"
+          variant="primary"
+          className="scroll-mb-4 self-start"
+          disabled={isReading || pasted.trim() === ''}
+        >
           {inexact ? t`Import anyway` : t`Import`}
         </Button>
       </form>
@@ -76,7 +88,7 @@ function Differences({ notes }: { notes: readonly string[] }): JSX.Element {
   const distinct = [...new Set(notes)];
   return (
     <div role="status" className="text-small">
-      <p className="font-semibold">{t`The copy will differ from your swarm:`}</p>
+      <p className="font-semibold">{t`Some things will differ in the simulator:`}</p>
       <ul className="list-disc pl-5 text-t2">
         {distinct.map((note) => (
           <li key={note}>{note}</li>

@@ -74,7 +74,7 @@ function bindAdvice(error: string, node: string): string[] {
   if (path === undefined) return [];
   return [
     t`A bind mount uses a path of the node that runs the task, and ${node} has no ${path}. Swarm neither creates nor copies it.`,
-    t`Create it on every node, limit the service to nodes that have it with a constraint, or use a volume or config.`,
+    t`Create it on every node: run mkdir -p ${path} in each node's terminal. Or use a volume, which Docker creates itself.`,
   ];
 }
 
