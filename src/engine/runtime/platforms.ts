@@ -51,7 +51,8 @@ export function canRun(architecture: string, image: Image): boolean {
 }
 
 /** Reads the `platform` of a request. Returns undefined if it names no architecture. */
-export function parsePlatform(text = ''): string | undefined {
+export function parsePlatform(requested = ''): string | undefined {
+  const text = requested.toLowerCase();
   const architecture = text.replace(/^(linux|windows)(\/|$)/, '').split('/')[0]!;
   if (architecture === '') return undefined;
   return text.startsWith('windows') ? `windows/${architecture}` : platformOfHost(architecture);
