@@ -83,7 +83,7 @@ async function post(
 export async function pullImage(context: CommandContext, image: string): Promise<void> {
   const isQuiet = context.flags.get(containerFlags.quiet);
   const { fromImage, tag } = nameAndTag(withDefaultTag(image));
-  const platform = context.flags.get(containerFlags.platform) || undefined;
+  const platform = context.flags.get(containerFlags.platform).toLowerCase() || undefined;
   const show = isQuiet ? () => undefined : jsonMessages(context.process.stderr);
   const stream = await context.api.stream(
     'POST',
