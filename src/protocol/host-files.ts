@@ -4,7 +4,7 @@
  */
 import type { Micros } from './events.ts';
 
-/** What a node keeps in `/var/lib/docker/swarm`: its certificate, the Raft log and its agent's tasks. */
+/** The parts of a node's `/var/lib/docker/swarm`: its certificate, the Raft log and its agent's tasks. */
 export const SWARM_PARTS = ['identity', 'raft', 'tasks'] as const;
 export type SwarmPart = (typeof SWARM_PARTS)[number];
 

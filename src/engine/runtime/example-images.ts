@@ -21,7 +21,7 @@ export function exampleImage(name: string): Partial<Image> {
   return version === undefined ? {} : publishedBlog(version);
 }
 
-/** What `~/examples/blog/Dockerfile` builds. The user's own build of the same name replaces it. */
+/** Returns the image that `~/examples/blog/Dockerfile` builds. The user's own build of the same name replaces it. */
 function publishedBlog(version: string): Partial<Image> {
   return {
     entrypoint: ['wait-for-it.sh', 'db:3306', '-t', '0', '--'],

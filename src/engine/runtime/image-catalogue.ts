@@ -3,7 +3,7 @@
  * Sizes, start-up times and memory needs are typical values.
  */
 
-/** What an image is built on, which decides its basic tools. `scratch` has no shell. */
+/** The base image, which decides its basic tools. `scratch` has no shell. */
 export type ImageBase = 'scratch' | 'busybox' | 'alpine' | 'debian' | 'ubuntu' | 'rhel';
 
 /** One repository. Lists are separated by spaces. */

@@ -1,4 +1,4 @@
-/** What curl says about a TLS handshake. Source: `curl: lib/vtls/openssl.c`. */
+/** Formats curl's messages about a TLS handshake. Source: `curl: lib/vtls/openssl.c`. */
 import type { CallAnswer, TlsHello } from '../../protocol/network-call.ts';
 import { readPem } from '../tls/pem.ts';
 import { rejectionOf } from '../tls/verify.ts';

@@ -38,7 +38,7 @@ export class BindSources {
   readonly #host: string;
   readonly #files: MemoryFiles;
   readonly #now: () => number;
-  /** What both sides had after the last exchange, by source. It tells a container's deletion from a host's new file. */
+  /** The paths at the last sync, by source. They distinguish a container's deletion from a host's new file. */
   readonly #agreed = new Map<string, { world: World; executed: number; paths: ReadonlySet<string> }>();
 
   /** `files` must not call back into this object. */

@@ -51,7 +51,7 @@ function oneLinerDemand(code: string): MemoryDemand | null {
   return bytes < 2 ** 20 ? null : { bytes, holds: seconds(Number(/sleep\(? *(\d+)/.exec(code)?.[1] ?? 0)) };
 }
 
-/** What `stress` prints when its worker is killed. */
+/** The output of `stress` when its worker is killed. */
 export const STRESS_FAILURE =
   'stress: FAIL: [1] (415) <-- worker 7 got signal 9\nstress: FAIL: [1] (451) failed run completed in 1s\n';
 

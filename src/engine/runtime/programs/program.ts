@@ -69,7 +69,7 @@ export interface ProgramContext {
   allocate(bytes: number): boolean;
   /** The images pushed to the registry, as `name:tag`. */
   readonly pushed: readonly string[];
-  /** What a mounted `docker.sock` would tell about the swarm. Null unless this machine is a manager. */
+  /** The swarm's store, as a mounted `docker.sock` exposes it. Null unless this machine is a manager. */
   readonly swarmStore: StoreReader | null;
   /** The container's files, including mounts. Relative paths start at `config.workingDir`. */
   readonly files: ContainerFiles;

@@ -23,7 +23,7 @@ export interface Streams extends Sinks {
   input: string | null;
 }
 
-/** What a subshell cannot change for its parent. */
+/** The shell state that a subshell cannot change for its parent. */
 export interface Scope {
   /** Null hides a variable of the container's environment. */
   variables: Record<string, string | null>;

@@ -12,7 +12,7 @@ export interface Redirection {
   target: Word;
 }
 
-/** What simple and compound commands have in common. */
+/** The fields that simple and compound commands share. */
 export interface Command {
   redirections: Redirection[];
   /** Its output goes to the next command. */

@@ -7,7 +7,7 @@ import type { SqlAnswer } from '../../../lib/clients/psql.ts';
 import { ownValue } from '../../../lib/go-template/own-value.ts';
 import { done, failed, type Tables } from './sql.ts';
 
-/** What a server keeps in its data directory. */
+/** The contents of a SQL server's data directory. */
 export interface ServerData {
   /** By user name. */
   passwords: Record<string, string>;
