@@ -15,6 +15,7 @@ import type {
   PortForward,
 } from '../protocol/network-call.ts';
 import type { FlowOrigin } from '../protocol/network-view.ts';
+import { bridgeDeviceName } from './dockerd/bridge-devices.ts';
 import { ETHERNET_MTU } from './hardware/host-interfaces.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { milliseconds } from './kernel/time.ts';
@@ -154,11 +155,11 @@ export function hostNetworkInfo(machine: Machine): HostNetworkInfo {
   const { address, extraAddresses = [], mtu = ETHERNET_MTU } = machine.hardwareState;
   const router = address.replace(/\.\d+$/, '.1');
   const bridges = machine.state.dockerd.disk.networks
-    .filter(({ driver }) => driver === 'bridge')
-    .map(({ id, name, subnet, gateway, options, internal }): InterfaceInfo => {
-      const device = options['com.docker.network.bridge.name'] ?? `br-${id.slice(0, 12)}`;
+    .filter(({ driver, device }) => driver === 'bridge' && device !== 'deleted')
+    .map((network): InterfaceInfo => {
+      const { id, subnet, gateway, options, internal } = network;
       return {
-        name: name === 'bridge' ? 'docker0' : device,
+        name: bridgeDeviceName(network),
         address: gateway ? `${gateway}/${subnet.split('/')[1]}` : '',
         mac: `02:42:${id.slice(0, 8).replace(/..(?=.)/g, '$&:')}`,
         mtu: bridgeMtu(options),

@@ -1,6 +1,7 @@
 /** Applies a shell's changes to the files that it shares with the engine. */
 import type { HostFileChange } from '../protocol/host-files.ts';
 import type { Cluster } from './cluster.ts';
+import { deleteBridgeDevice } from './dockerd/bridge-devices.ts';
 import type { Machine } from './machine.ts';
 
 export function changeHostFiles(cluster: Cluster, machine: Machine, change: HostFileChange): void {
@@ -15,6 +16,8 @@ export function changeHostFiles(cluster: Cluster, machine: Machine, change: Host
         tree[path] = { text, mode: text === null ? 0o755 : 0o644, uid: '0', gid: '0', writtenAt: cluster.now };
       return;
     }
+    case 'bridge-delete':
+      return deleteBridgeDevice(machine.state.dockerd.disk, change.device);
     case 'swarm-copy':
       return machine.swarmDirectory.copy(change.part, change.copy);
     case 'swarm-replace': {

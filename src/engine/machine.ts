@@ -7,6 +7,7 @@
 import type { ApiChunk, ApiRequest, ApiResponse } from '../protocol/api.ts';
 import type { Micros } from '../protocol/events.ts';
 import type { TimingProfile } from '../protocol/start.ts';
+import { recreateBridgeDevices } from './dockerd/bridge-devices.ts';
 import { Dockerd } from './dockerd/dockerd.ts';
 import type { DockerdHost, LogBroker, Outcome, SwarmStatus } from './dockerd/host.ts';
 import { type DockerdState, newDockerdDisk, startedDockerd } from './dockerd/state.ts';
@@ -276,6 +277,7 @@ export class Machine {
 
   startDaemon(): void {
     this.state.daemon = 'starting';
+    recreateBridgeDevices(this.state.dockerd.disk);
     const time = this.kernel.random('boot', this.name).between(BOOT_TIME.least, BOOT_TIME.most);
     this.kernel.schedule(time, 'machine.booted', this.name, { machine: this.name });
   }

@@ -20,7 +20,9 @@ export type HostFileChange =
   /** The engine keeps the part's content under the name `copy`. The shell's file holds only that name. */
   | { kind: 'swarm-copy'; part: SwarmPart; copy: string }
   /** Replaces the part with a copy from any host. Null, or an unknown name, deletes it. */
-  | { kind: 'swarm-replace'; part: SwarmPart; copy: string | null };
+  | { kind: 'swarm-replace'; part: SwarmPart; copy: string | null }
+  /** Deletes a bridge from `/sys/class/net` while the daemon is stopped. */
+  | { kind: 'bridge-delete'; device: string };
 
 /** `assumed` marks a path that a container used before any shell had reported on it. */
 export type BindSourceState = 'present' | 'missing' | 'assumed';

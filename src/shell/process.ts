@@ -112,6 +112,8 @@ export interface Machine {
   act(what: 'power-on' | 'power-off' | 'daemon-stop' | 'machine-remove'): string | null;
   /** Injects or repairs a fault, as the machine's superuser could. Returns the error, or null. */
   inject(fault: Fault): string | null;
+  /** Deletes one of Docker's bridge devices. The daemon must be stopped. */
+  deleteBridge(device: string): void;
   /** Returns the machine's closed ports and cut links, whoever caused them. */
   network(): MachineNetwork;
   /** Returns the retained events that happened on the machine, oldest first, with the time of its clock. */

@@ -24,7 +24,8 @@ export function setLink(process: Process, words: readonly string[]): number {
   }
   if (device === '') return refuse(process, 'Not enough information: "dev" argument is required.', 255);
   if (!hasDevice(process, device)) return refuse(process, `Cannot find device "${device}"`, 1);
-  if (device !== 'eth0' && !words.includes('mtu') && isBridge(process, device)) return changeBridge(process, machine);
+  // Simplified: a bridge is listed as up until it is deleted.
+  if (!words.includes('mtu') && isBridge(process, device)) return checkDaemonStopped(process, machine);
   if (device !== 'eth0') return refuse(process, 'Error: only the settings of eth0 are modelled here.', 1);
   for (const fault of faults) {
     const error = machine.inject(fault);
@@ -39,12 +40,14 @@ export function deleteLink(process: Process, words: readonly string[]): number {
   const device = words.find((word) => word !== 'dev');
   if (!device) return refuse(process, 'Not enough information: "dev" argument is required.', 255);
   if (!hasDevice(process, device)) return refuse(process, `Cannot find device "${device}"`, 1);
-  if (isBridge(process, device)) return changeBridge(process, machine);
-  return refuse(process, 'RTNETLINK answers: Operation not supported', 2);
+  if (!isBridge(process, device)) return refuse(process, 'RTNETLINK answers: Operation not supported', 2);
+  const status = checkDaemonStopped(process, machine);
+  if (status === 0) machine.deleteBridge(device);
+  return status;
 }
 
-/** Simplified: the bridge stays listed. Docker would create it again from its own records when it starts. */
-function changeBridge(process: Process, machine: Machine): number {
+/** Simplified: a real kernel also lets a running daemon's bridges be changed. */
+function checkDaemonStopped(process: Process, machine: Machine): number {
   if (machine.state().daemon === 'stopped') return 0;
   return refuse(process, "Error: Docker's bridges can be changed here only while the daemon is stopped.", 2);
 }

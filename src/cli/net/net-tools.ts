@@ -1,6 +1,7 @@
 /** Programs of a host's shell that use or show the network, by name. */
 import { clientNamed, clientNames } from '../../lib/clients/catalogue.ts';
 import type { Program } from '../../shell/process.ts';
+import { brctl } from './brctl.ts';
 import { ip } from './ip.ts';
 import { programOf } from './run-client.ts';
 import { netstat, ss } from './sockets.ts';
@@ -11,6 +12,7 @@ export const netTools: readonly (readonly [string, Program])[] = [
     const program = programOf(clientNamed(name)!);
     return [name, name === 'curl' ? withUnixSocket(program) : program] as const;
   }),
+  ['brctl', brctl],
   ['ip', ip],
   ['netstat', netstat],
   ['ss', ss],

@@ -69,6 +69,8 @@ export interface LocalNetwork {
   readonly labels: Readonly<Record<string, string>>;
   /** True for `bridge`, `host` and `none`. */
   readonly predefined: boolean;
+  /** Set once the user has deleted the network's bridge device. The daemon recreates the device when it starts. */
+  device?: 'deleted' | 'recreated';
 }
 
 /** An exec instance, from its creation until its container is removed. */

@@ -37,7 +37,7 @@ export const PACKAGE_TOOLS: Readonly<Record<string, readonly string[]>> = Object
 
 const KNOWN = new Set([
   ...Object.keys(PACKAGE_TOOLS),
-  ...'bash ca-certificates coreutils curl openssl tzdata wget'.split(' '),
+  ...'bash bridge-utils ca-certificates coreutils curl openssl tzdata wget'.split(' '),
 ]);
 
 const PLACES: Readonly<Record<Manager, string>> = {

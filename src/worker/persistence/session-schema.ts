@@ -137,6 +137,7 @@ const fileChange = v.variant('kind', [
   }),
   v.object({ kind: v.literal('swarm-copy'), part, copy: text(200) }),
   v.object({ kind: v.literal('swarm-replace'), part, copy: v.nullable(v.string()) }),
+  v.object({ kind: v.literal('bridge-delete'), device: text(200) }),
 ]);
 
 const input = <Kind extends string, Fields extends v.ObjectEntries>(kind: Kind, fields: Fields) =>

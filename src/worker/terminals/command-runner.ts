@@ -243,6 +243,7 @@ export class CommandRunner {
       },
       act: (kind) => act({ kind, machine: name }),
       inject: act,
+      deleteBridge: (device) => driver.changeHostFiles(name, { kind: 'bridge-delete', device }),
       network: () => networkOf(driver.world.snapshot(), name),
       events: () => {
         const { world } = driver;

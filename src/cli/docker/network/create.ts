@@ -85,6 +85,7 @@ async function createNetwork(context: CommandContext): Promise<number> {
     Name: context.args[0]!,
   };
   const created = await api.post<NetworkCreateResponse>('/networks/create', { body });
+  if (created.Warning) context.err(`WARNING: ${created.Warning}\n`);
   context.out(`${created.Id}\n`);
   return 0;
 }

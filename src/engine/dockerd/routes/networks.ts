@@ -14,6 +14,7 @@ import { overlaps, parseSubnet, type Subnet } from '../../manager/allocator/ipam
 import { parseCidr } from '../../manager/controlapi/cidr.ts';
 import type { Filters } from '../../manager/controlapi/control-request.ts';
 import { hasLabels } from '../../manager/controlapi/list-filters.ts';
+import { GATEWAY_BRIDGE } from '../../network/local-bridges.ts';
 import type { Container, ContainerConfig, SwarmEndpoint } from '../../runtime/container.ts';
 import { CONNECT_TO_HOST, DISCONNECT_FROM_HOST } from '../../runtime/container-errors.ts';
 import type { Network } from '../../store/objects.ts';
@@ -177,7 +178,9 @@ export const createNetwork: Route = {
         status: 403,
         message: `operation is not permitted on predefined ${name} network`,
       });
-    if (hostNetworks(daemon).some(({ Name }) => Name === name)) return taken(daemon, call, name);
+    const replaced = replacedNetwork(daemon, body);
+    if (hostNetworks(daemon).some(({ Id, Name }) => Name === name && Id !== replaced?.id))
+      return taken(daemon, call, name);
     if (daemon.host.swarm.controlAvailable) daemon.control(call, 'existing', { op: 'network.get', ref: name });
     else create(daemon, call);
   },
@@ -192,6 +195,19 @@ export const createNetwork: Route = {
   },
   failed: { existing: (daemon, call) => create(daemon, call) },
 };
+
+/**
+ * Simplified: a new docker_gwbridge replaces an unused one whose device the user has deleted, as Docker's manual
+ * describes. A real daemon keeps the old network and refuses the name.
+ */
+function replacedNetwork(daemon: Daemon, body: Partial<api.NetworkCreateRequest>): LocalNetwork | undefined {
+  if (body.Name !== GATEWAY_BRIDGE || (body.Driver || 'bridge') !== 'bridge' || body.Scope === 'swarm')
+    return undefined;
+  const old = daemon.state.disk.networks.find(({ name, device }) => name === GATEWAY_BRIDGE && device === 'recreated');
+  return old && Object.keys(localNetworkJson(old, daemon).Containers).length === 0 ? old : undefined;
+}
+
+const REPLACED = `the old ${GATEWAY_BRIDGE} was replaced. On a real host, run "docker network rm ${GATEWAY_BRIDGE}" first.`;
 
 function taken(daemon: Daemon, call: Call, name: string): void {
   daemon.refuse(call, { status: 409, message: `network with name ${name} already exists` });
@@ -225,11 +241,13 @@ function create(daemon: Daemon, call: Call): void {
   if (driver === 'host' || driver === 'null')
     return daemon.refuse(call, { status: 403, message: `only one instance of "${driver}" network is allowed` });
   const network = localNetwork(daemon, body);
-  if (usedSubnets(daemon).some((subnet) => overlaps(subnet, parseSubnet(network.subnet))))
+  const replaced = replacedNetwork(daemon, body);
+  if (usedSubnets(daemon, replaced).some((subnet) => overlaps(subnet, parseSubnet(network.subnet))))
     return daemon.refuse(call, {
       status: 403,
       message: 'invalid pool request: Pool overlaps with other one on this address space',
     });
+  if (replaced) destroyLocal(daemon, replaced);
   daemon.state.disk.networks.push(network);
   daemon.event({
     type: 'network',
@@ -237,7 +255,7 @@ function create(daemon: Daemon, call: Call): void {
     id: network.id,
     attributes: { name: network.name, type: network.driver },
   });
-  daemon.reply(call, { Id: network.id, Warning: '' }, 201);
+  daemon.reply(call, { Id: network.id, Warning: replaced ? REPLACED : '' }, 201);
 }
 
 function localNetwork(daemon: Daemon, body: Partial<api.NetworkCreateRequest>): LocalNetwork {
@@ -262,8 +280,8 @@ function localNetwork(daemon: Daemon, body: Partial<api.NetworkCreateRequest>): 
 }
 
 /** Returns the subnets of the local networks and of the swarm networks present on this host. */
-function usedSubnets(daemon: Daemon): Subnet[] {
-  const local = daemon.state.disk.networks.map(({ subnet }) => subnet);
+function usedSubnets(daemon: Daemon, except?: LocalNetwork): Subnet[] {
+  const local = daemon.state.disk.networks.filter(({ id }) => id !== except?.id).map(({ subnet }) => subnet);
   const swarm = daemon.host.swarm.networks.flatMap(
     ({ allocated }) => allocated?.configs.map((one) => one.subnet) ?? [],
   );
@@ -324,6 +342,11 @@ function removeLocal(daemon: Daemon, call: Call, network: LocalNetwork): void {
       message: `error while removing network: network ${network.name} has active endpoints (${endpoints})`,
     });
   }
+  destroyLocal(daemon, network);
+  daemon.reply(call, null, 204);
+}
+
+function destroyLocal(daemon: Daemon, network: LocalNetwork): void {
   daemon.state.disk.networks = daemon.state.disk.networks.filter(({ id }) => id !== network.id);
   daemon.event({
     type: 'network',
@@ -331,7 +354,6 @@ function removeLocal(daemon: Daemon, call: Call, network: LocalNetwork): void {
     id: network.id,
     attributes: { name: network.name, type: network.driver },
   });
-  daemon.reply(call, null, 204);
 }
 
 /** Removes unused local networks and then, on a manager, unused swarm networks. `moby: daemon/prune.go` */
