@@ -74,6 +74,35 @@ test.describe('on a school laptop', () => {
     await expect.poll(() => swarm.stage.boundingBox()).toEqual(whole);
   });
 
+  test('the Browser and the inspector take turns beside a whole picture', async ({ swarm }) => {
+    const { page } = swarm;
+    await swarm.open('./?start=blog');
+    await swarm.openBrowser();
+    const load = page.getByRole('heading', { name: 'Load generator' });
+    await expect(load).toBeVisible();
+    await expect(swarm.stage).toBeInViewport({ ratio: 1 });
+    await swarm.clickOn('machine:node3');
+    await expect(load).toBeHidden();
+    await swarm.openBrowser();
+    await expect(load).toBeVisible();
+    await expect(swarm.inspector).toHaveCount(0);
+  });
+
+  test('no close button is where "Kill the leader" appears after the click @long', async ({ swarm }) => {
+    await swarm.open();
+    const kill = (await button(swarm, 'Kill the leader').boundingBox())!;
+    for (const [name, open] of [
+      ['Close the inspector', () => swarm.clickOn('machine:node2')],
+      ['Close the event log', () => swarm.openEvents()],
+      ['Close the browser', () => swarm.openBrowser()],
+    ] as const) {
+      await open();
+      const close = (await button(swarm, name).boundingBox())!;
+      expect(close.x + close.width, name).toBeLessThan(kill.x);
+      await button(swarm, name).click();
+    }
+  });
+
   test('the terminal grows while it is in use, and the click that shrinks it still hits @long', async ({ swarm }) => {
     await swarm.open();
     await swarm.terminal('node1').waitForPrompt();
@@ -145,10 +174,8 @@ test.describe('on a phone', () => {
     await swarm.open();
     await expectCleanShell(swarm, 'first screen', 43);
     expect(await pictureHeight(swarm)).toBeGreaterThan(phoneSize.height * 0.55);
-    for (const name of mainButtons) {
-      await button(swarm, name).scrollIntoViewIfNeeded();
-      await expect(button(swarm, name), name).toBeInViewport({ ratio: 0.99 });
-    }
+    for (const name of mainButtons) await expect(button(swarm, name), name).toBeInViewport({ ratio: 0.99 });
+    await expect(button(swarm, 'Kill node1')).toHaveText('Kill');
     await page.getByRole('group', { name: 'Suggested commands' }).getByRole('button', { name: 'node ls' }).tap();
     await swarm.advance(1);
     await swarm.terminal('node1').expectText(/node5 +Ready/);

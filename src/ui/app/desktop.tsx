@@ -1,6 +1,6 @@
 /** The layout for a wide window. The picture gets all the room that the panels which are open leave. */
 import { t } from '@lingui/core/macro';
-import { type CSSProperties, Suspense, useEffect } from 'react';
+import { type CSSProperties, Suspense, useEffect, useLayoutEffect } from 'react';
 import { Splitter } from '../components/splitter.tsx';
 import { useEditorOf } from '../features/terminal/editor/open-editors.ts';
 import { useTerminalHost } from '../features/terminal/terminal-host.ts';
@@ -9,9 +9,9 @@ import { watchTerminalUse } from '../features/terminal/terminal-use.ts';
 import { TimeBar } from '../features/timeline/scrubber.tsx';
 import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
-import { useWindowHeight } from '../state/hooks.ts';
+import { useMedia, useWindowHeight } from '../state/hooks.ts';
 import { usePanels } from '../state/panels.ts';
-import { ComparePanel, LessonPanel, SidePanel } from './lazy-parts.ts';
+import { BrowserColumn, ComparePanel, LessonPanel, SidePanel } from './lazy-parts.ts';
 import { SHORT_WINDOW, terminalHeight } from './terminal-height.ts';
 import { TopBar } from './top-bar/top-bar.tsx';
 import { ViewOrComparison } from './view-area.tsx';
@@ -19,7 +19,11 @@ import { ViewOrComparison } from './view-area.tsx';
 /** Views are designed for this height. Under a tall terminal the picture scrolls instead of shrinking further. */
 const viewHeightLimit = { '--least-picture': '330px' } as CSSProperties;
 
+/** In such a window, a Browser below the picture would cover it, and there is room for one beside it. */
+const SHORT_AND_WIDE = `(max-height: ${SHORT_WINDOW - 1}px) and (min-width: 1100px)`;
+
 export function Desktop() {
+  const isBrowserBeside = useMedia(SHORT_AND_WIDE);
   return (
     <div className="flex h-dvh flex-col overflow-hidden">
       <TopBar />
@@ -29,9 +33,10 @@ export function Desktop() {
           <main className="flex min-h-0 flex-1" style={viewHeightLimit}>
             <ViewOrComparison />
           </main>
-          <Dock />
+          <Dock isBrowserBeside={isBrowserBeside} />
         </div>
         <InspectorColumn />
+        {isBrowserBeside && <BrowserBeside />}
       </div>
     </div>
   );
@@ -83,12 +88,39 @@ function InspectorColumn() {
   );
 }
 
+/** The Browser and the inspector take turns beside the picture: the one that was asked for last wins. */
+function BrowserBeside() {
+  const browserOpen = usePanels((state) => state.browserOpen);
+  const hasLesson = usePanels((state) => state.lesson !== null);
+  const eventsOpen = usePanels((state) => state.eventsOpen);
+  const hasInspector = useCluster((state) => state.isInspecting) || eventsOpen;
+  useLayoutEffect(() => {
+    if (hasInspector) usePanels.getState().set({ browserOpen: false });
+  }, [hasInspector]);
+  useLayoutEffect(() => {
+    if (!browserOpen || !usePanels.getState().browserOpen) return;
+    usePanels.getState().set({ eventsOpen: false });
+    if (useCluster.getState().isInspecting) useCluster.getState().select(null);
+  }, [browserOpen]);
+  if (!browserOpen) return null;
+  return (
+    <aside
+      aria-label={t`Browser window`}
+      className={`flex flex-none flex-col border-l border-line bg-chrome ${hasLesson ? 'w-[max(320px,22vw)]' : 'w-[30vw]'}`}
+    >
+      <Suspense fallback={null}>
+        <BrowserColumn />
+      </Suspense>
+    </aside>
+  );
+}
+
 /** The time bar and the terminal. */
-function Dock() {
+function Dock({ isBrowserBeside }: { isBrowserBeside: boolean }) {
   const windowHeight = useWindowHeight();
   const set = usePanels((state) => state.set);
   const hasEditor = useEditorOf(useTerminalHost()) !== null;
-  const browserOpen = usePanels((state) => state.browserOpen);
+  const browserOpen = usePanels((state) => state.browserOpen) && !isBrowserBeside;
   const inUse = usePanels((state) => state.terminalInUse);
   const timelineOpen = usePanels((state) => state.timelineOpen);
   const chosen = usePanels((state) => state.terminalHeight);
@@ -99,11 +131,12 @@ function Dock() {
   useEffect(() => {
     if (!isShort) return;
     return usePanels.subscribe((state, before) => {
-      const isWanted = (state.terminalInUse && !before.terminalInUse) || (state.browserOpen && !before.browserOpen);
+      const opensBrowser = state.browserOpen && !before.browserOpen && !isBrowserBeside;
+      const isWanted = (state.terminalInUse && !before.terminalInUse) || opensBrowser;
       if (isWanted && state.timelineOpen) state.set({ timelineOpen: false });
       else if (state.timelineOpen && !before.timelineOpen) state.set({ terminalInUse: false });
     });
-  }, [isShort]);
+  }, [isShort, isBrowserBeside]);
   const content = folded ? 'folded' : browserOpen ? 'browser' : hasEditor ? 'editor' : inUse ? 'in use' : 'at rest';
   const height = terminalHeight(content, windowHeight, chosen);
   const onFold = (terminalFolded: boolean) =>
@@ -112,7 +145,7 @@ function Dock() {
     <div data-dock="" className="flex-none">
       <TimeBar />
       <div style={{ height }}>
-        <TerminalPanel folded={folded} onFold={onFold}>
+        <TerminalPanel folded={folded} onFold={onFold} isBrowserBeside={isBrowserBeside}>
           {!folded && (
             <Splitter
               name={t`Height of the terminal`}

@@ -21,7 +21,7 @@ export default function SidePanel() {
         aria-label={t`Close the event log`}
         shortcut="Escape"
         onClick={close}
-        className="absolute top-3 right-3 max-[720px]:top-0"
+        className="absolute max-[720px]:top-0 max-[720px]:right-3 min-[721px]:top-3 min-[721px]:left-2"
       />
       <LiveEvents />
     </>

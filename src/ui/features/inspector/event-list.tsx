@@ -38,8 +38,8 @@ export function LiveEvents() {
   const set = usePanels((state) => state.set);
   return (
     <div className="flex min-h-0 flex-1 flex-col max-[720px]:min-h-fit max-[720px]:flex-none">
-      <h2 className="px-4 pt-4 text-heading font-[650] max-[720px]:pt-0">{t`Events`}</h2>
-      <p className="px-4 text-small text-t2">{t`Select an event to see why it happened.`}</p>
+      <h2 className="px-4 pt-4 text-heading font-[650] max-[720px]:pt-0 min-[721px]:pl-11">{t`Events`}</h2>
+      <p className="px-4 text-small text-t2 min-[721px]:pl-11">{t`Select an event to see why it happened.`}</p>
       <div className="flex gap-2 px-4 pt-2.5 pb-1">
         <input
           type="search"

@@ -52,6 +52,7 @@ function ObjectInspector({ selection }: { selection: ObjectRef }) {
   );
 }
 
+/** The close button is on the left: on the right, a second click would hit "Kill the leader", which moves there. */
 function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspected }) {
   const { type, title, status, isFailing } = summaryOf(snapshot, inspected);
   const isOverLog = usePanels((state) => state.eventsOpen);
@@ -75,7 +76,7 @@ function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspe
         aria-label={isOverLog ? t`Back to the event log` : t`Close the inspector`}
         shortcut="Escape"
         onClick={() => useCluster.getState().select(null)}
-        className="-mr-1"
+        className="-mr-1 min-[721px]:order-first min-[721px]:-ml-2"
       />
     </div>
   );

@@ -31,7 +31,14 @@ export function RequestInspector(): JSX.Element | null {
         <h2 className="min-w-0 flex-1 text-heading font-[650] break-words">
           {flow ? requestTitle(snapshot, flow) : t`Request`}
         </h2>
-        <Button variant="quiet" icon={X} aria-label={t`Close`} shortcut="Escape" onClick={() => world.select(null)} />
+        <Button
+          variant="quiet"
+          icon={X}
+          aria-label={t`Close`}
+          shortcut="Escape"
+          className="min-[721px]:order-first min-[721px]:-ml-3"
+          onClick={() => world.select(null)}
+        />
       </div>
       {text ? (
         <p className="text-lens">

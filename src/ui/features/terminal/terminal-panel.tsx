@@ -37,13 +37,15 @@ interface TerminalPanelProps {
   folded?: boolean;
   /** Absent where the panel cannot be folded. */
   onFold?: (folded: boolean) => void;
+  /** The Browser opens outside this panel, so the terminal stays in sight. */
+  isBrowserBeside?: boolean;
   /** The splitter that sizes the panel. */
   children?: ReactNode;
 }
 
-export function TerminalPanel({ folded = false, onFold, children }: TerminalPanelProps) {
+export function TerminalPanel({ folded = false, onFold, isBrowserBeside = false, children }: TerminalPanelProps) {
   const host = useTerminalHost();
-  const browserOpen = usePanels((state) => state.browserOpen);
+  const browserOpen = usePanels((state) => state.browserOpen) && !isBrowserBeside;
   const editor = useEditorOf(host);
   const afterPicture = useAfterFirstPaint();
   const sessionNumber = useCluster((state) => state.sessionNumber);
@@ -59,7 +61,7 @@ export function TerminalPanel({ folded = false, onFold, children }: TerminalPane
         data-theme="dark"
         className="flex h-8 flex-none items-center gap-1 border-t border-line bg-stage px-2 text-t1 max-[720px]:h-auto max-[720px]:min-h-12 max-[720px]:flex-wrap max-[720px]:gap-0 max-[720px]:px-1"
       >
-        {host && <Header host={host} />}
+        {host && <Header host={host} isCovered={browserOpen} />}
         {host && (
           <SuggestedCommands
             host={host}
@@ -102,7 +104,7 @@ export function TerminalPanel({ folded = false, onFold, children }: TerminalPane
   );
 }
 
-function Header({ host }: { host: string }) {
+function Header({ host, isCovered }: { host: string; isCovered: boolean }) {
   const watched = useWatched();
   const browserOpen = usePanels((state) => state.browserOpen);
   const readerMode = usePanels((state) => state.readerMode);
@@ -110,10 +112,10 @@ function Header({ host }: { host: string }) {
   const hostButton = { variant: 'quiet', size: 'small', 'aria-label': t`Terminal host: ${host}` } as const;
   return (
     <>
-      {watched || browserOpen ? (
+      {watched || isCovered ? (
         <Button
           {...hostButton}
-          className={browserOpen ? '' : 'font-semibold text-t1!'}
+          className={isCovered ? '' : 'font-semibold text-t1!'}
           onClick={() => showTerminal(host)}
         >
           {host}
@@ -132,6 +134,7 @@ function Header({ host }: { host: string }) {
         <Button
           variant="quiet"
           size="small"
+          id="browser-button"
           aria-pressed={browserOpen}
           onClick={() => set({ browserOpen: !browserOpen, terminalFolded: false })}
         >

@@ -14,10 +14,21 @@ export interface PlacedTile {
   image: string;
 }
 
+/** Where the power button has room for its word, seen from its icon. */
+export type ButtonLabel = 'beside' | 'below' | 'none';
+
+/** Font size of a word below the icon. */
+export const LABEL_BELOW = 12;
+
+/** Below the icon there is room only for a translation's shortest word. */
+export function powerWord(power: boolean, label: ButtonLabel): string {
+  if (label !== 'below') return power ? t`Kill` : t`Start`;
+  return power ? t({ message: 'Kill', context: 'node button' }) : t({ message: 'Start', context: 'node button' });
+}
+
 export interface CardPlan {
   node: NodeModel;
-  /** The power button has room for its word. */
-  labelsButton: boolean;
+  buttonLabel: ButtonLabel;
   statusLines: number;
   columns: number;
   rows: number;
@@ -39,7 +50,9 @@ export function planCard(node: NodeModel, width: number, density: Density, measu
   const inner = width - 2 * padding;
   const nameWidth = Math.min(measure(node.name, nodeName, 700), LONGEST_NAME_EM * nodeName);
   if (nameWidth + 4 + powerButton > inner) return null;
-  const word = Math.max(measure(t`Kill`, status, 600), measure(t`Start`, status, 600));
+  const word = (label: ButtonLabel, size: number): number =>
+    Math.max(...[true, false].map((power) => measure(powerWord(power, label), size, 600)));
+  const fitsBelow = powerButton >= 3 * LABEL_BELOW && word('below', LABEL_BELOW) <= powerButton - 2;
 
   const narrowest = Math.max(1, ...node.tiles.map((tile) => tileWidthOf(tile, density, measure)));
   const columnsWith = (gutter: number) => Math.floor((inner + tileGap) / (narrowest + gutter + tileGap));
@@ -50,12 +63,12 @@ export function planCard(node: NodeModel, width: number, density: Density, measu
   const widest = density.task === 'cell' ? narrowest : Math.max(narrowest, density.taskName * 8);
 
   const iconWidth = status + 5;
-  const hasRoleIcon = node.hasTimer || node.tone === 'leader';
+  const hasRoleIcon = node.hasTimer || node.tone === 'leader' || node.tone === 'laptop';
   const lines = (text: string, hasIcon: boolean) => lineCount(text, inner - (hasIcon ? iconWidth : 0), status, measure);
   const noteLines = node.notes.reduce((sum, note) => sum + (note.icon ? 1 : lines(note.text, false)), 0);
   return {
     node,
-    labelsButton: nameWidth + word + status + 30 <= inner,
+    buttonLabel: nameWidth + word('beside', status) + status + 30 <= inner ? 'beside' : fitsBelow ? 'below' : 'none',
     // One line is reserved for notes, so that tiles do not jump when a countdown appears.
     statusLines: lines(node.role, hasRoleIcon) + Math.max(1, noteLines),
     columns,

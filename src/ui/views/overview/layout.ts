@@ -4,7 +4,15 @@
  * a small cluster scrolls rather than lose them.
  */
 import { t } from '@lingui/core/macro';
-import { type CardPlan, type PlacedTile, placeTiles, planCard, tileWidthOf, WIRE_PITCH } from './card-layout.ts';
+import {
+  type ButtonLabel,
+  type CardPlan,
+  type PlacedTile,
+  placeTiles,
+  planCard,
+  tileWidthOf,
+  WIRE_PITCH,
+} from './card-layout.ts';
 import { chips, type Density, densities } from './density.ts';
 import type { Box, Measure, Point } from './geometry.ts';
 import type { NodeModel, OverviewModel } from './model.ts';
@@ -23,7 +31,7 @@ export interface Card {
   node: NodeModel;
   box: Box;
   row: Row;
-  labelsButton: boolean;
+  buttonLabel: ButtonLabel;
   tiles: PlacedTile[];
   /** Tiles are stacked, so their wires run down beside them. */
   hasGutter: boolean;
@@ -201,7 +209,7 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
         node: card.node,
         box: { x, y: top, w: cardWidth, h: bottom - top },
         row,
-        labelsButton: card.labelsButton,
+        buttonLabel: card.buttonLabel,
         tiles: placeTiles(card, x + padding, tilesTop, density, measure),
         hasGutter: card.gutter > 0,
         port: { x: Math.round(x + cardWidth / 2), y: bottom },

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { LAPTOP } from '../../../protocol/start.ts';
 import { modelOf, testCluster, web } from '../../../testing/fixtures/ui/overview.ts';
 import { taskOf, withMachine, withNode } from '../../../testing/fixtures/ui/snapshots.ts';
 import { overviewModel } from './model.ts';
@@ -19,6 +20,17 @@ describe('the model of the Overview', () => {
       ['Leader'],
       ['Worker'],
     ]);
+  });
+
+  it("shows the laptop as the user's computer until it joins a swarm", () => {
+    const laptop = { ...steady.machines[3]!, ...LAPTOP };
+    const outside = { ...steady, quorum: null, machines: [{ ...laptop, swarm: 'inactive' as const }] };
+    expect(words(outside, 'laptop')).toEqual([
+      'Your computer',
+      LAPTOP.address,
+      expect.stringContaining('docker-machine create'),
+    ]);
+    expect(words({ ...steady, machines: [laptop] }, 'laptop')).toEqual(['Worker']);
   });
 
   it('stays equal from one heartbeat to the next', () => {

@@ -1,10 +1,11 @@
 /** One node: its name, power button, role, notes and tasks. */
 import { t } from '@lingui/core/macro';
-import { Crown, Database, FileCog, KeyRound, Power } from 'lucide-react';
-import type { JSX } from 'react';
+import { Crown, Database, FileCog, KeyRound, Laptop, Power } from 'lucide-react';
+import type { CSSProperties, JSX } from 'react';
 import { toggleNodePower } from '../../actions/quick-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { Tooltip } from '../../components/tooltip.tsx';
+import { type ButtonLabel, LABEL_BELOW, powerWord } from './card-layout.ts';
 import { CountdownText, ElectionRing } from './clocks.tsx';
 import type { Density } from './density.ts';
 import { useHighlight } from './highlight.ts';
@@ -24,9 +25,11 @@ export function NodeCard({ card, density, canKill }: { card: Card; density: Dens
   const { name, power } = node;
   const highlight = useHighlight(`machine:${name}`);
   const height = density.powerButton;
-  const shape = card.labelsButton
-    ? { height, fontSize: density.status, paddingInline: 7, gap: 4 }
-    : { height, width: height };
+  const shapes: Record<ButtonLabel, CSSProperties> = {
+    beside: { height, fontSize: density.status, paddingInline: 7, gap: 4 },
+    below: { height, width: height, flexDirection: 'column', fontSize: LABEL_BELOW, lineHeight: 1, padding: 0, gap: 3 },
+    none: { height, width: height },
+  };
   return (
     // biome-ignore lint/a11y/useSemanticElements: a card is not a form, so it is no fieldset.
     <div
@@ -49,22 +52,23 @@ export function NodeCard({ card, density, canKill }: { card: Card; density: Dens
         >
           {name}
         </button>
-        {canKill && (
+        {canKill && node.tone !== 'laptop' && (
           <Button
             data-action
             variant={power ? 'danger' : 'primary'}
             icon={Power}
             aria-label={power ? t`Kill ${name}` : t`Start ${name}`}
             tooltip={power ? t`Kill ${name}: cut its power without warning` : t`Start ${name} again`}
-            style={shape}
+            style={shapes[card.buttonLabel]}
             onClick={() => toggleNodePower(name)}
           >
-            {card.labelsButton ? (power ? t`Kill` : t`Start`) : undefined}
+            {card.buttonLabel === 'none' ? undefined : powerWord(power, card.buttonLabel)}
           </Button>
         )}
       </div>
       <div className="overview-line overview-role">
         {node.tone === 'leader' && <Crown aria-hidden="true" className="overview-icon" fill="currentColor" />}
+        {node.tone === 'laptop' && <Laptop aria-hidden="true" className="overview-icon" />}
         {node.hasTimer && <ElectionRing node={name} />}
         <span>{node.role}</span>
       </div>

@@ -2,10 +2,10 @@
 import { plural, t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import type { MachineView, NodeView, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
-
+import { isLaptop } from '../../../protocol/start.ts';
 import { spanText } from '../../narration/time-text.ts';
 
-export type NodeTone = 'leader' | 'candidate' | 'member' | 'failed' | 'outside';
+export type NodeTone = 'leader' | 'candidate' | 'member' | 'failed' | 'outside' | 'laptop';
 
 export type Countdown = 'election' | 'down';
 
@@ -35,12 +35,14 @@ export const isAlive = ({ power, daemon }: MachineView): boolean => power && dae
 
 export function nodeStatus(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): NodeStatus {
   const raft = isAlive(machine) ? machine.raft : null;
+  const role = roleOf(machine, node);
   return {
-    ...roleOf(machine, node),
+    ...role,
     hasTimer: raft?.role === 'follower' && raft.electionTimeout > 0,
     notes: [
       ...(raft ? raftNotes(raft, snapshot.now) : []),
       ...membershipNotes(machine, node, snapshot),
+      ...(role.tone === 'laptop' && !snapshot.quorum ? [laptopNote()] : []),
       ...(machine.power ? faultNotes(machine) : []),
       ...storageNotes(machine),
     ],
@@ -51,6 +53,7 @@ function roleOf(machine: MachineView, node: NodeView | undefined): Pick<NodeStat
   if (!machine.power) return { role: t`Powered off`, tone: 'failed' };
   if (machine.daemon === 'stopped') return { role: t`Daemon stopped`, tone: 'failed' };
   if (machine.daemon === 'starting') return { role: t`Daemon starting`, tone: 'outside' };
+  if (machine.swarm === 'inactive' && isLaptop(machine)) return { role: t`Your computer`, tone: 'laptop' };
   if (machine.swarm === 'inactive') return { role: t`Not in a swarm`, tone: 'outside' };
   if (machine.swarm === 'locked') return { role: t`Locked`, tone: 'failed' };
   if (machine.swarm === 'error') return { role: t`Swarm error`, tone: 'failed' };
@@ -59,6 +62,11 @@ function roleOf(machine: MachineView, node: NodeView | undefined): Pick<NodeStat
   const role = machine.role ?? node?.role;
   if (!role) return { role: t`Joining`, tone: 'outside' };
   return { role: role === 'manager' ? t`Manager` : t`Worker`, tone: node?.state === 'down' ? 'failed' : 'member' };
+}
+
+function laptopNote(): Note {
+  const command = 'docker-machine create';
+  return { text: t`Run ${command} here to make machines for a swarm.`, tone: 'plain' };
 }
 
 function raftNotes(raft: RaftView, now: Micros): Note[] {

@@ -6,7 +6,7 @@ import { ClusterDiagram } from './cluster-diagram.tsx';
 import { layoutOverview } from './layout.ts';
 import { useMeasure } from './measure.ts';
 import { ClientsBox } from './sidebar/clients-box.tsx';
-import { ServicesPanel } from './sidebar/services-panel.tsx';
+import { AddButtons, ServicesPanel } from './sidebar/services-panel.tsx';
 import { useOverviewModel } from './use-model.ts';
 
 const ClusterMap = lazyWithRetry(() => import('../canvas/map/cluster-map.tsx'));
@@ -63,18 +63,23 @@ export function Overview(): JSX.Element {
     >
       {!isStacked && (
         <div className="flex flex-none flex-col justify-between gap-2 py-1.5 pl-5" style={{ width: sidebar }}>
-          <ServicesPanel />
+          <ServicesPanel hasAddButtons />
           <ClientsBox />
         </div>
       )}
       <div className={isStacked ? undefined : 'min-w-0 flex-1 overflow-x-hidden overflow-y-auto'}>{picture}</div>
       {isStacked && (
         <>
-          <div className="sticky bottom-0 bg-stage px-1 pb-0.5 *:flex *:items-center *:justify-between *:py-0 *:pr-3">
-            <ClientsBox />
+          <div className="sticky bottom-0 z-1 flex gap-1 bg-stage px-1 pb-0.5">
+            <ClientsBox isBar />
+            <AddButtons
+              placement="top"
+              size="small"
+              className="h-auto! min-h-8 shrink! px-1.5! leading-tight whitespace-normal!"
+            />
           </div>
           <div className="flex flex-col px-1 py-3">
-            <ServicesPanel />
+            <ServicesPanel hasAddButtons={false} />
           </div>
         </>
       )}

@@ -18,17 +18,19 @@ import { publishedUrls } from './published.ts';
 
 export default function BrowserWindow() {
   return (
-    <div className="absolute inset-0 flex bg-stage max-[720px]:flex-col max-[720px]:overflow-y-auto">
-      <section
-        aria-label={t`Browser`}
-        className="flex min-h-0 min-w-0 flex-1 flex-col max-[720px]:min-h-64 max-[720px]:flex-none"
-      >
-        <AddressBar />
-        <Content />
-        <StatusLine />
-      </section>
-      <div className="flex w-88 flex-none flex-col border-l border-line px-4 py-2 max-[720px]:w-auto max-[720px]:border-t max-[720px]:border-l-0 max-[720px]:px-[14px]">
-        <LoadGenerator />
+    <div className="@container absolute inset-0 bg-stage">
+      <div className="flex h-full @max-[720px]:flex-col @max-[720px]:overflow-y-auto">
+        <section
+          aria-label={t`Browser`}
+          className="flex min-h-0 min-w-0 flex-1 flex-col @max-[720px]:min-h-64 max-[720px]:flex-none"
+        >
+          <AddressBar />
+          <Content />
+          <StatusLine />
+        </section>
+        <div className="flex w-88 flex-none flex-col border-l border-line px-4 py-2 @max-[720px]:w-auto @max-[720px]:border-t @max-[720px]:border-l-0 @max-[720px]:px-[14px] min-[721px]:@max-[720px]:max-h-1/2">
+          <LoadGenerator />
+        </div>
       </div>
     </div>
   );

@@ -26,7 +26,8 @@ const COUNTS_MS = 200;
 export function LoadGenerator() {
   const shown = useThrottled(useCluster.subscribe, shownLoad, COUNTS_MS);
   return (
-    <section aria-label={t`Load generator`} className="flex min-h-0 flex-col gap-2 text-small">
+    <section aria-label={t`Load generator`} className="flex min-h-0 flex-col gap-1.5 text-small">
+      <h2 className="flex-none font-semibold">{t`Load generator`}</h2>
       <Controls running={shown?.running ? shown : null} />
       {shown && <Counts load={shown} />}
     </section>

@@ -5,14 +5,17 @@ import { useCanFault } from '../../../actions/quick-actions.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { ClientRateMenu } from '../../canvas/controls/client-rate-menu.tsx';
 
-export const ClientsBox = memo(function ClientsBox(): JSX.Element | null {
+/** `isBar`: the box shares a low bar under the picture, so its menu stands beside both lines. */
+export const ClientsBox = memo(function ClientsBox({ isBar = false }: { isBar?: boolean }): JSX.Element | null {
   if (!useCanFault()) return null;
   return (
     <section
       aria-label={t`Clients`}
-      className="flex-none rounded-card border border-node-edge bg-node py-0.5 pr-1 pb-1 pl-2.5"
+      className={`rounded-card border border-node-edge bg-node pr-1 pl-2.5 ${isBar ? 'grid grow grid-cols-[1fr_auto] items-center *:leading-tight' : 'flex-none pt-0.5 pb-1'}`}
     >
-      <div className="flex items-center justify-between gap-1">
+      <div
+        className={isBar ? 'contents *:leading-tight [&>button]:row-span-2' : 'flex items-center justify-between gap-1'}
+      >
         <h2 className="text-lens font-bold">{t`Clients`}</h2>
         <ClientRateMenu />
       </div>

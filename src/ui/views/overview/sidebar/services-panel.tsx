@@ -1,7 +1,7 @@
 /** The list of services, with the buttons that scale them and add services and nodes. */
 import { t } from '@lingui/core/macro';
 import { Plus } from 'lucide-react';
-import { type JSX, memo } from 'react';
+import { type ComponentProps, type JSX, memo } from 'react';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { addNode, useCanChange, useCanFault } from '../../../actions/quick-actions.ts';
 import { lazyWithRetry } from '../../../components/lazy.tsx';
@@ -9,7 +9,6 @@ import { Menu, type MenuSection } from '../../../components/menu.tsx';
 import { Popover } from '../../../components/popover.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useFiltered } from '../../../state/filter.ts';
-import { useMedia } from '../../../state/hooks.ts';
 import { FilterControl } from '../../canvas/controls/filter-control.tsx';
 import { ServiceRow } from './service-row.tsx';
 
@@ -20,18 +19,9 @@ const MAX_CARDS = 2;
 
 const noServices: readonly ServiceView[] = [];
 
-export const ServicesPanel = memo(function ServicesPanel(): JSX.Element {
+export const ServicesPanel = memo(function ServicesPanel({ hasAddButtons }: { hasAddButtons: boolean }): JSX.Element {
   const services = useFiltered((snapshot) => snapshot?.services ?? noServices);
-  const canChange = useCanChange();
-  const canAddNode = useCanFault();
-  const isPhone = useMedia('(max-width: 720px)');
   const isCompact = services.length > MAX_CARDS;
-  const addButton = {
-    icon: Plus,
-    size: isCompact ? 'small' : 'medium',
-    placement: isPhone ? 'top' : 'right top',
-    className: 'min-w-0 grow',
-  } as const;
   return (
     <section aria-label={t`Services`} className={`flex min-h-0 flex-1 flex-col ${isCompact ? 'gap-1' : 'gap-1.5'}`}>
       <div className="flex flex-none items-center justify-between gap-2">
@@ -53,21 +43,40 @@ export const ServicesPanel = memo(function ServicesPanel(): JSX.Element {
             ))}
         </ul>
       )}
-      <div className="flex flex-none flex-col gap-[inherit] max-[720px]:flex-row">
-        {canChange && (
-          <Popover {...addButton} title={t`Add service`} content={(close) => <AddServiceForm onDone={close} />}>
-            {t`Add service`}
-          </Popover>
-        )}
-        {canAddNode && (
-          <Menu {...addButton} chevron={false} sections={nodeRoles}>
-            {t`Add node`}
-          </Menu>
-        )}
-      </div>
+      {hasAddButtons && (
+        <div className="flex flex-none flex-col gap-[inherit]">
+          <AddButtons
+            icon={Plus}
+            size={isCompact ? 'small' : 'medium'}
+            placement="right top"
+            className="min-w-0 grow"
+          />
+        </div>
+      )}
     </section>
   );
 });
+
+type AddButtonProps = Pick<ComponentProps<typeof Menu>, 'icon' | 'size' | 'placement' | 'className'>;
+
+export function AddButtons(button: AddButtonProps): JSX.Element {
+  const canChange = useCanChange();
+  const canAddNode = useCanFault();
+  return (
+    <>
+      {canChange && (
+        <Popover {...button} title={t`Add service`} content={(close) => <AddServiceForm onDone={close} />}>
+          {t`Add service`}
+        </Popover>
+      )}
+      {canAddNode && (
+        <Menu {...button} chevron={false} sections={nodeRoles}>
+          {t`Add node`}
+        </Menu>
+      )}
+    </>
+  );
+}
 
 function nodeRoles(): MenuSection[] {
   return [
