@@ -1,5 +1,6 @@
 /** Looks up the network clients by command name. */
 
+import { ab } from './ab.ts';
 import type { Client } from './client.ts';
 import { curl } from './curl.ts';
 import { dig } from './dig.ts';
@@ -17,6 +18,7 @@ import { wget } from './wget.ts';
 const CLIENTS = new Map<string, Client>(
   (
     [
+      ab,
       curl,
       dig,
       getent,

@@ -25,6 +25,8 @@ export interface ClientIo {
   readonly isTerminal: boolean;
   readonly env: Readonly<Record<string, string>>;
   write(stream: 'stdout' | 'stderr', text: string): void;
+  /** Asks for the next line of an open standard input, which goes to `typed`. Only a terminal shows the prompt. */
+  readLine?(prompt: string): void;
   readFile(path: string): string | null;
   writeFile(path: string, text: string): void;
   /** Reports the packages that a package manager has installed. Hosts have every tool already. */
@@ -51,6 +53,8 @@ export interface Client<State = unknown> {
   woke?(io: ClientIo, state: State, token: string): void;
   pushed?(io: ClientIo, state: State, token: string, body: string): void;
   closed?(io: ClientIo, state: State, token: string): void;
+  /** Receives the line that `readLine` asked for, or null at the end of the input. */
+  typed?(io: ClientIo, state: State, line: string | null): void;
   /** Handles Ctrl-C. Without this handler the client exits with 130. */
   interrupted?(io: ClientIo, state: State): void;
 }

@@ -1,8 +1,9 @@
 /**
- * `psql -c` and `pg_isready` send a query to postgres, and `psql` prints the rows as a table. Source of the layout:
+ * `psql` and `pg_isready` send queries to postgres, and `psql` prints the rows as a table. Source of the layout:
  * psql 15.
  * A request is a line `startup user=U database=D password=P` followed by the query. The response is JSON (`SqlAnswer`).
- * Simplified: one exchange replaces PostgreSQL's protocol, and only `-c` and standard input are supported.
+ * Simplified: one exchange replaces PostgreSQL's protocol. Only containers have the prompt, where each
+ * statement opens a new connection and Ctrl-C ends the program.
  */
 import type { CallResult } from '../../protocol/network-call.ts';
 import { type Client, type ClientIo, refuse } from './client.ts';
@@ -17,6 +18,18 @@ interface PsqlState {
   host: string;
   port: number;
   tuplesOnly: boolean;
+  /** Present if statements are read line by line. */
+  session?: Session;
+}
+
+interface Session {
+  /** The first line of every request. */
+  login: string;
+  database: string;
+  /** The lines of an unfinished statement. */
+  unfinished: string;
+  /** True after the end of the input. */
+  ended: boolean;
 }
 
 const OPTIONS = {
@@ -43,20 +56,40 @@ export const psql: Client<PsqlState | null> = {
     const user = options.value('U') ?? options.operands[1] ?? io.env.PGUSER ?? io.env.POSTGRES_USER ?? 'root';
     const database = options.value('d') ?? options.operands[0] ?? user;
     const query = options.has('l') ? '\\l' : options.values('c').join(';') || io.stdin.trim();
-    if (query === '') return refuse(io, 'psql: the interactive prompt is not simulated. Pass a statement with -c.', 1);
+    if (query === '' && !io.readLine)
+      return refuse(io, 'psql: no statement. Pass one with -c, or get a prompt with docker exec -it.', 1);
     const state: PsqlState = {
       host: options.value('h') ?? io.env.PGHOST ?? 'localhost',
       port: Number(options.value('p') ?? io.env.PGPORT ?? 5432),
       tuplesOnly: options.has('t'),
     };
     const password = io.env.PGPASSWORD ?? '';
-    ask(io, state, `startup user=${user} database=${database} password=${password}\n${query}`);
+    const login = `startup user=${user} database=${database} password=${password}\n`;
+    if (query === '') state.session = { login, database, unfinished: '', ended: false };
+    ask(io, state, `${login}${query}`);
     return state;
   },
   answered(io, state, _token, result) {
     if (state) print(io, state, result);
   },
+  typed(io, state, line) {
+    if (!state?.session) return;
+    const { session } = state;
+    const text = `${session.unfinished}${line ?? ''}`.trim();
+    session.ended = line === null;
+    if (line?.trim() === '\\q' || /^(exit|quit);?$/.test(text)) return io.exit(0);
+    if (text === '') return nextLine(io, session);
+    const isComplete = session.ended || text.startsWith('\\') || text.replace(/'[^']*('|$)/g, "''").endsWith(';');
+    session.unfinished = isComplete ? '' : `${text}\n`;
+    if (isComplete) ask(io, state, `${session.login}${text}`);
+    else nextLine(io, session);
+  },
 };
+
+function nextLine(io: ClientIo, { database, unfinished, ended }: Session): void {
+  if (ended) io.exit(0);
+  else io.readLine?.(`${database}${unfinished === '' ? '=' : '-'}# `);
+}
 
 function ask(io: ClientIo, { host, port }: { host: string; port: number }, body: string): void {
   io.connect('query', {
@@ -67,7 +100,7 @@ function ask(io: ClientIo, { host, port }: { host: string; port: number }, body:
   });
 }
 
-function print(io: ClientIo, { host, port, tuplesOnly }: PsqlState, result: CallResult): void {
+function print(io: ClientIo, { host, port, tuplesOnly, session }: PsqlState, result: CallResult): void {
   if (!result.ok) {
     if (result.reason === 'name not found')
       return void refuse(
@@ -84,6 +117,10 @@ function print(io: ClientIo, { host, port, tuplesOnly }: PsqlState, result: Call
   if (!body.startsWith('{"ok":'))
     return void refuse(io, `psql: error: received invalid response to SSL negotiation: ${body.slice(0, 1)}`, 2);
   const answer = JSON.parse(body) as SqlAnswer;
+  if (session && !answer.ok && answer.severity === 'ERROR') {
+    io.write('stderr', `ERROR:  ${answer.message}\n`);
+    return nextLine(io, session);
+  }
   if (!answer.ok) {
     const isFatal = answer.severity === 'FATAL';
     const place = `connection to server at "${host}" (${result.remote.address}), port ${port} failed: `;
@@ -94,8 +131,9 @@ function print(io: ClientIo, { host, port, tuplesOnly }: PsqlState, result: Call
     );
   }
   if (answer.columns.length > 0) io.write('stdout', tableText(answer, tuplesOnly));
-  else io.write('stdout', `${answer.tag}\n`);
-  io.exit(0);
+  else if (answer.tag !== '') io.write('stdout', `${answer.tag}\n`);
+  if (session) nextLine(io, session);
+  else io.exit(0);
 }
 
 function tableText({ columns, rows }: Extract<SqlAnswer, { ok: true }>, tuplesOnly: boolean): string {

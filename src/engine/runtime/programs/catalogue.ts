@@ -215,8 +215,18 @@ function missingText(path: string): string {
   return runcFailed(`unable to start container process: exec: "${path}": ${why}`);
 }
 
+/** An image under a new name remains the app that it came from, unless a build has replaced its command. */
 function appOf(image: Image): Program | undefined {
-  const repository = repositoryOf(image);
+  const metadata = metadataOfImage(image);
+  const keepsCommand = !image.history || (metadata !== undefined && commandLine(image) === commandLine(metadata));
+  return appNamed(repositoryOf(image)) ?? (keepsCommand ? appNamed(originOf(image).repository) : undefined);
+}
+
+function commandLine({ entrypoint, command }: Record<'entrypoint' | 'command', readonly string[]>): string {
+  return [...entrypoint, ...command].join(' ');
+}
+
+function appNamed(repository: string): Program | undefined {
   return APPS.find(([pattern]) => pattern.test(repository))?.[1];
 }
 

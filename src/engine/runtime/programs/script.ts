@@ -61,15 +61,22 @@ interface ScriptState extends ShellState, ZeroStream {
   /** The lines of an unfinished command at the prompt. */
   typed: string;
   /** The running network client. */
-  client: { name: string; state: unknown; connections: Record<string, number>; done: boolean } | null;
+  client: {
+    name: string;
+    state: unknown;
+    connections: Record<string, number>;
+    done: boolean;
+    /** True if its stdin is the process's own, which is open. */
+    readsLines: boolean;
+  } | null;
   /** True while it is in `wait`. */
   waiting: boolean;
   /** Numbers the wake-up timers, so that the timer of an interrupted wait is ignored. */
   wakes: number;
   /** Buffered stdin. Null if stdin is closed. */
   input: InputState | null;
-  /** The current reader: the prompt, a streaming command, a command that needs all input, or `read`. */
-  reading: null | 'prompt' | 'stream' | 'all' | { variables: string[] };
+  /** The current reader: the prompt, a streaming command, a command that needs all input, a client, or `read`. */
+  reading: null | 'prompt' | 'stream' | 'all' | 'client' | { variables: string[] };
   /** True for `sh` without a script, which prompts if stdin is open. */
   interactive: boolean;
   /** True if it was run as a single command without a shell. A missing executable then fails with Docker's error. */
@@ -291,6 +298,10 @@ function serve(context: ProgramContext, state: ScriptState): void {
   }
   const line = takeLine(input);
   if (line === null && !input.ended) return;
+  if (reading === 'client') {
+    stopReading(context, state);
+    return notifyClient(context, state, (client, io, inner) => client.typed?.(io, inner, line));
+  }
   if (reading === 'prompt') {
     if (line === null) return context.exit(state.status);
     const code = compileScript(`${state.typed}${line}\n`);
@@ -524,7 +535,7 @@ function dispatch(call: Call, state: ScriptState, path: string): number | 'wait'
   if (special !== null) return special;
   const client = clientNamed(name);
   if (client) {
-    begin(context, state, client, args, stdin);
+    begin(context, state, client, args, stdin, !source && state.input !== null);
     return 'wait';
   }
   const command = smallCommand(name);
@@ -793,8 +804,9 @@ function begin(
   client: Client,
   args: readonly string[],
   stdin: string,
+  readsLines = false,
 ): void {
-  state.client = { name: client.name, state: null, connections: {}, done: false };
+  state.client = { name: client.name, state: null, connections: {}, done: false, readsLines };
   const own = state.client;
   own.state = client.start(clientIo(context, state, own, stdin), args);
 }
@@ -829,6 +841,12 @@ function clientIo(
       context.config.env.map((entry) => [entry.split('=')[0]!, entry.slice(entry.indexOf('=') + 1)]),
     ),
     write: (stream, text) => write(context, state, stream, text),
+    ...(own.readsLines && {
+      readLine: (text: string) => {
+        if (context.tty) context.write('stdout', text);
+        startReading(context, state, 'client');
+      },
+    }),
     readFile: (path) => readFile(context, path),
     writeFile: (path, text) => context.files.write(path, text, false),
     connect: (token, call) => {

@@ -1,0 +1,176 @@
+/**
+ * `ab` (ApacheBench) sends a number of HTTP requests, several at a time, and reports how long they took.
+ * Source of the report's layout: ApacheBench 2.3.
+ * Simplified: each request has its own connection, also with `-k`. There is no HTTPS and no table of connection times.
+ */
+import type { CallRequest, CallResult } from '../../protocol/network-call.ts';
+import { type Client, type ClientIo, refuse } from './client.ts';
+import { parseUrl } from './http.ts';
+import { type Options, readOptions } from './options.ts';
+
+interface AbState {
+  host: string;
+  port: number;
+  request: CallRequest;
+  total: number;
+  concurrency: number;
+  timeoutMs: number;
+  quiet: boolean;
+  /** `-l`: a response of another length than the first is not a failure. */
+  acceptsAnyLength: boolean;
+  startedMs: number;
+  sent: number;
+  completed: number;
+  /** The number of completed requests by their duration in whole milliseconds. */
+  durations: Record<number, number>;
+  first: { server: string; length: number } | null;
+  otherLengths: number;
+  non2xx: number;
+}
+
+const USAGE = 'Usage: ab [-klq] [-n REQUESTS] [-c CONCURRENCY] [-s SECONDS] [-p FILE] [-T TYPE] [-H HEADER] URL/PATH';
+/** EINVAL, the exit status for bad arguments. */
+const INVALID = 22;
+const MAX_CONCURRENCY = 20_000;
+const PERCENTILES = [50, 66, 75, 80, 90, 95, 98, 99, 100];
+
+/** The message and exit status for each reason that a request fails. */
+const FAILURES: Readonly<Record<Extract<CallResult, { ok: false }>['reason'], readonly [string, number]>> = {
+  'name not found': ['apr_sockaddr_info_get() for HOST: Name or service not known (670002)', 50],
+  'connection refused': ['apr_socket_recv: Connection refused (111)', 111],
+  'connection reset': ['apr_socket_recv: Connection reset by peer (104)', 104],
+  'host unreachable': ['apr_socket_recv: No route to host (113)', 113],
+  'network unreachable': ['apr_socket_connect(): Network is unreachable (101)', 101],
+  'timed out': ['apr_pollset_poll: The timeout specified has expired (70007)', 119],
+};
+
+export const ab: Client<AbState | null> = {
+  name: 'ab',
+  start(io, args) {
+    const read = readOptions(args, { flags: 'klq', valued: 'ncspTH' });
+    const state = read.ok ? initialState(io, read.options) : `invalid option ${read.error.option}`;
+    if (typeof state === 'string') return refuse(io, `ab: ${state}\n${USAGE}`, INVALID);
+    io.write('stdout', `This is ApacheBench, Version 2.3\n\nBenchmarking ${state.host} (be patient)\n`);
+    for (let slot = 0; slot < state.concurrency; slot++) send(io, state, `request-${slot}`);
+    return state;
+  },
+  answered(io, state, token, result) {
+    if (!state) return;
+    if (!result.ok) {
+      const [message, code] = FAILURES[result.reason];
+      if (state.completed > 0) io.write('stdout', `Total of ${state.completed} requests completed\n`);
+      hangUp(io, state);
+      return void refuse(io, message.replace('HOST', state.host), code);
+    }
+    record(state, result);
+    const step = Math.max(100, Math.floor(state.total / 10));
+    if (!state.quiet && state.total > 150 && state.completed % step === 0)
+      io.write('stderr', `Completed ${state.completed} requests\n`);
+    if (state.sent < state.total) send(io, state, token);
+    else if (state.completed === state.total) {
+      io.write('stdout', report(state, io.nowMs));
+      io.exit(0);
+    }
+  },
+  interrupted(io, state) {
+    if (state && state.completed > 0) io.write('stdout', report(state, io.nowMs));
+  },
+};
+
+/** Returns the state before the first request, or what is wrong with the arguments. */
+function initialState(io: ClientIo, options: Options): AbState | string {
+  const [text = ''] = options.operands;
+  if (options.operands.length !== 1) return 'wrong number of arguments';
+  const url = parseUrl(text);
+  if (!url || url.port === 0 || !text.replace('://', '').includes('/')) return 'invalid URL';
+  if (url.scheme !== 'http') return 'only http is simulated';
+  const total = Number(options.value('n') ?? 1);
+  const concurrency = Number(options.value('c') ?? 1);
+  const timeoutMs = Number(options.value('s') ?? 30) * 1000;
+  if (!Number.isInteger(total) || total < 1) return 'Invalid number of requests';
+  if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > MAX_CONCURRENCY)
+    return `Invalid Concurrency [Range 1..${MAX_CONCURRENCY}]`;
+  if (concurrency > total) return 'Cannot use concurrency level greater than total number of requests';
+  if (!Number.isSafeInteger(timeoutMs) || timeoutMs < 1) return 'Invalid timeout';
+  const file = options.value('p');
+  const body = file === null ? '' : io.readFile(file);
+  if (body === null) return `Could not open POST data file (${file}): No such file or directory`;
+  const given: Record<string, string> = { Host: url.authority, 'User-Agent': 'ApacheBench/2.3' };
+  if (file !== null) given['Content-Type'] = options.value('T') ?? 'text/plain';
+  for (const header of options.values('H')) given[header.split(':')[0]!] = header.slice(header.indexOf(':') + 1).trim();
+  const { Host: host = '', ...headers } = given;
+  return {
+    host: url.host,
+    port: url.port,
+    request: { protocol: 'http', method: file === null ? 'GET' : 'POST', path: url.path, host, headers, body },
+    total,
+    concurrency,
+    timeoutMs,
+    quiet: options.has('q'),
+    acceptsAnyLength: options.has('l'),
+    startedMs: io.nowMs,
+    sent: 0,
+    completed: 0,
+    durations: {},
+    first: null,
+    otherLengths: 0,
+    non2xx: 0,
+  };
+}
+
+function send(io: ClientIo, state: AbState, token: string): void {
+  const { host, port, request, timeoutMs } = state;
+  state.sent++;
+  io.connect(token, { kind: 'connect', target: { host, port, protocol: 'tcp' }, request, timeoutMs });
+}
+
+function hangUp(io: ClientIo, { concurrency }: AbState): void {
+  for (let slot = 0; slot < concurrency; slot++) io.close(`request-${slot}`);
+}
+
+function record(state: AbState, { response, tookMs }: Extract<CallResult, { ok: true }>): void {
+  state.first ??= { server: response.headers.Server ?? '', length: response.body.length };
+  state.completed++;
+  const duration = Math.round(tookMs);
+  state.durations[duration] = (state.durations[duration] ?? 0) + 1;
+  if (!state.acceptsAnyLength && response.body.length !== state.first.length) state.otherLengths++;
+  if (response.status < 200 || response.status > 299) state.non2xx++;
+}
+
+function report(state: AbState, nowMs: number): string {
+  const { completed, concurrency, first, otherLengths, non2xx } = state;
+  const elapsedMs = Math.max(nowMs - state.startedMs, 0.001);
+  const row = (label: string, value: string | number | undefined): string => `${`${label}:`.padEnd(24)}${value}`;
+  return [
+    '',
+    row('Server Software', first?.server),
+    row('Server Hostname', state.host),
+    row('Server Port', state.port),
+    '',
+    row('Document Path', state.request.path),
+    row('Document Length', state.acceptsAnyLength ? 'Variable' : `${first?.length} bytes`),
+    '',
+    row('Concurrency Level', concurrency),
+    row('Time taken for tests', `${(elapsedMs / 1000).toFixed(3)} seconds`),
+    row('Complete requests', completed),
+    row('Failed requests', otherLengths),
+    ...(otherLengths > 0 ? [`   (Connect: 0, Receive: 0, Length: ${otherLengths}, Exceptions: 0)`] : []),
+    ...(non2xx > 0 ? [row('Non-2xx responses', non2xx)] : []),
+    row('Requests per second', `${((completed * 1000) / elapsedMs).toFixed(2)} [#/sec] (mean)`),
+    row('Time per request', `${((elapsedMs * concurrency) / completed).toFixed(3)} [ms] (mean)`),
+    '',
+    'Percentage of the requests served within a certain time (ms)',
+    ...PERCENTILES.map((share) => `${String(share).padStart(4)}% ${String(percentile(state, share)).padStart(6)}`),
+    '',
+  ].join('\n');
+}
+
+/** Integer keys are listed in ascending order, so the durations need no sorting. */
+function percentile({ durations, completed }: AbState, share: number): number {
+  let seen = 0;
+  const reached = Object.entries(durations).find(([, count]) => {
+    seen += count;
+    return seen * 100 >= completed * share;
+  });
+  return Number(reached?.[0]);
+}
