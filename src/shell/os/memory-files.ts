@@ -21,7 +21,7 @@ export interface MemoryFilesData {
   removed?: string[];
 }
 
-const EMPTY_DIRECTORIES = ['/mnt', '/opt', '/srv', '/var/lib/docker', '/var/log'];
+const EMPTY_DIRECTORIES = ['/etc/docker', '/mnt', '/opt', '/srv', '/var/lib/docker', '/var/log'];
 
 /** Creates the files of a new host. */
 export function createHostFiles(host: string, address: string, nowMs: number): MemoryFilesData {
