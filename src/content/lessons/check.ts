@@ -26,6 +26,10 @@ export type StateCheck =
       /** A published port. */
       port?: number;
       update?: string;
+      /** A network that it is attached to. */
+      network?: string;
+      /** A volume or host path that it mounts. */
+      mount?: string;
     }
   /** Tasks of a service: those wanted to run, unless `desired` says otherwise; `err` and `image`: a part of the text. */
   | {
@@ -77,11 +81,15 @@ export type HistoryCheck =
   /** Command lines since the step began in which this stands: a regular expression, blanks as they come. */
   | { typed: string; on?: string }
   /** So many different containers have answered HTTP requests since the step began. */
-  | { answerers: Count };
+  | { answerers: Count }
+  /** A terminal has shown this text since the step began. */
+  | { printed: string; on?: string };
 
 export type TimeCheck =
   /** At least this many tasks of the service have run at all times since the step began. */
   | { available: string; atLeast: number }
+  /** So many requests of the background clients have failed since the step began. */
+  | { failedRequests: Count }
   /** It has held for so long without a break. */
   | { held: Check; seconds: number }
   /** It has held at some moment since the step began. */

@@ -2,8 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { chapters } from './course.ts';
 import { portableFault, resolveFault, writeFault } from './fault-text.ts';
-import { type Lesson, moveOf } from './lesson.ts';
+import type { Lesson } from './lesson.ts';
 import { readCheckText, readLesson, writeLesson } from './lesson-file.ts';
+import { moveOf } from './move.ts';
 
 const step = { title: 'One', text: ['Look: [node1: docker node ls]'] };
 const file = (change: object) =>

@@ -3,14 +3,10 @@ import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { scenarios } from '../scenarios/scenarios.ts';
 import type { Check } from './check.ts';
-import { type Lesson, moveOf, type Step } from './lesson.ts';
+import type { Lesson, Step } from './lesson.ts';
 import { checkSchema, headerSchema, lessonSchema, MAX_LESSON, stepSchema } from './lesson-schema.ts';
-
-/** A text is not a valid lesson. The message is meant for the user. */
-export class BadLesson extends Error {}
-
-/** The longest wait that a button may ask for. */
-const MAX_WAIT_SECONDS = 3600;
+import { BadLesson } from './markdown/mistake.ts';
+import { isMove } from './move.ts';
 
 /** Returns the contents of the lesson's file. */
 export function writeLesson({ title, about, start, moment, lens, steps }: Omit<Lesson, 'id'>): string {
@@ -65,16 +61,6 @@ function readStep(value: unknown, where: string, isDraft: boolean): Step {
     ...(solution && { solution }),
     ...(lens && { lens }),
   };
-}
-
-function isMove(text: string): boolean {
-  try {
-    const move = moveOf(text);
-    return move.kind !== 'wait' || move.seconds <= MAX_WAIT_SECONDS;
-  } catch {
-    // The error is meant for authors of the built-in lessons; callers report the button themselves.
-    return false;
-  }
 }
 
 function parseJson(text: string, failure: string): unknown {

@@ -7,7 +7,7 @@ import type { Check } from './check.ts';
 
 /** The most characters in a file. The saved session that a lesson starts from takes most of them. */
 export const MAX_LESSON = 2_000_000;
-const MAX_STEPS = 60;
+export const MAX_STEPS = 60;
 const MAX_LIST = 40;
 const MAX_ANSWERS = 10;
 const MAX_OPERANDS = 10;
@@ -15,26 +15,35 @@ const MAX_DEPTH = 6;
 /** The most characters in a check, which is evaluated for every snapshot. */
 const MAX_CHECK = 2000;
 
-const text = (maxLength: number) => v.pipe(v.string(), v.maxLength(maxLength));
-const list = <Item extends v.GenericSchema>(item: Item, maxLength: number) =>
+export const text = (maxLength: number) => v.pipe(v.string(), v.maxLength(maxLength));
+export const list = <Item extends v.GenericSchema>(item: Item, maxLength: number) =>
   // The length comes first, so that the items of an overlong list are never parsed.
   v.pipe(v.array(v.unknown()), v.maxLength(maxLength), v.array(item));
 
-const name = text(200);
-const paragraph = text(4000);
+export const name = text(200);
+export const paragraph = text(4000);
 const number = v.pipe(v.number(), v.finite());
 /** Valibot's object schemas also accept arrays. */
 const notArray = v.custom<unknown>((value) => !Array.isArray(value));
 const count = v.union([number, v.pipe(notArray, v.strictObject({ min: v.optional(number), max: v.optional(number) }))]);
 const payload = v.pipe(notArray, v.record(v.string(), v.union([v.null(), name, number, v.boolean()])));
-/** Plain words separated by single spaces. They become a regular expression, which must not be able to backtrack. */
-const plainWords = v.pipe(name, v.regex(/^[\w.:=/@,-]+( [\w.:=/@,-]+)*$/));
+const WORD = String.raw`(?:[\w.:=/@,-]+|\([\w.:=/@,-]+(?:\|[\w.:=/@,-]+)+\))`;
+const MAX_CHOICES = 4;
+/** Words and a few choices such as `(ls|list)`. They become a regular expression, which must not backtrack far. */
+const plainWords = v.pipe(
+  name,
+  v.regex(new RegExp(`^${WORD}(?: ${WORD})*$`)),
+  v.check((words) => words.split('(').length - 1 <= MAX_CHOICES),
+);
 
 const form = (required: v.ObjectEntries, optional: v.ObjectEntries = {}) =>
   v.strictObject({ ...required, ...v.partial(v.object(optional)).entries });
 
 const simpleChecks = [
-  form({ service: name }, { running: count, desired: count, image: name, mode: name, port: number, update: name }),
+  form(
+    { service: name },
+    { running: count, desired: count, image: name, mode: name, port: number, update: name, network: name, mount: name },
+  ),
   form({ tasks: name, count }, { on: name, state: name, desired: name, err: name, image: name }),
   form({ spread: name, machines: count }),
   form(
@@ -51,6 +60,8 @@ const simpleChecks = [
   form({ asked: name }, { on: name }),
   form({ typed: plainWords }, { on: name }),
   form({ answerers: count }),
+  form({ printed: name }, { on: name }),
+  form({ failedRequests: count }),
   form({ available: name, atLeast: number }),
 ];
 

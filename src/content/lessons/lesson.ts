@@ -2,10 +2,10 @@
  * A lesson is a scenario and a list of steps. Each step has text, goals that are checked against the cluster and its history,
  * hints for mistakes, and a solution that "Show me" and the tests run. Any way of meeting the goals counts.
  */
-import type { Fault } from '../../protocol/faults.ts';
 import type { Start } from '../../protocol/start.ts';
+import { type Block, plainText } from './blocks.ts';
 import type { Check } from './check.ts';
-import { faultLabel, readFault } from './fault-text.ts';
+import { type Move, moveOf } from './move.ts';
 
 export interface Chapter {
   id: string;
@@ -13,17 +13,24 @@ export interface Chapter {
   lessons: readonly Lesson[];
 }
 
+export type LessonView = 'cluster' | 'application' | 'raft' | 'network' | 'orchestration';
+
+export const PANELS = ['terminal', 'browser', 'events', 'timeline'] as const;
+export type LessonPanel = (typeof PANELS)[number];
+
 export interface Lesson {
   id: string;
   title: string;
   /** One line for the chooser. */
   about: string;
+  /** The time that a learner needs. */
+  minutes?: number;
   start: Start;
   /** A saved session in link format, used instead of `start`. Recorded lessons start this way. */
   moment?: string;
   /** Actions that run before the first step. */
   setup?: readonly string[];
-  lens?: 'cluster' | 'raft' | 'network';
+  lens?: LessonView;
   steps: readonly Step[];
 }
 
@@ -34,14 +41,34 @@ export interface Step {
    * fault, `[wait 30]` lets seconds pass.
    */
   text: readonly string[];
+  /** The contents of a step that was written in Markdown. Its `text` is then empty. */
+  blocks?: readonly Block[];
+  /** A challenge gives no commands. A recap ends the lesson. */
+  kind?: 'challenge' | 'recap';
   /** The step is done when all are met at the same time. A step without goals is text only. */
   goals?: readonly Goal[];
   hints?: readonly Hint[];
+  /** The Hint button shows these one by one, and then offers the solution. */
+  clues?: readonly string[];
   predict?: Prediction;
   /** Actions in the syntax of buttons. The default is the buttons of the text, in order. */
   solution?: readonly string[];
   /** The view that this step switches to. */
-  lens?: Lesson['lens'];
+  lens?: LessonView;
+  /** A different way to meet the goals. Only checked, never shown. */
+  alternative?: readonly string[];
+  /** Actions that run by themselves when the step first opens. */
+  run?: readonly string[];
+  /** The panels that are open. By default, the terminal is open in a step that has commands or goals. */
+  panels?: readonly LessonPanel[];
+  /** The host whose terminal is shown. */
+  host?: string;
+  /** The address that the Browser opens. */
+  url?: string;
+  /** `paused` lasts until the learner acts. `steps` pauses after each step of a story. The default is `running`. */
+  time?: 'running' | 'paused' | 'steps';
+  /** The names of the nodes, services, tasks and networks that stand out in the picture. */
+  spotlight?: readonly string[];
 }
 
 export interface Goal {
@@ -63,16 +90,9 @@ export interface Prediction {
   right: number;
   /** The explanation, shown when the step is done. */
   because: string;
+  /** An explanation for each answer, shown in place of `because`. */
+  feedback?: readonly string[];
 }
-
-/** Placeholders for the swarm's join tokens, which are filled in when the command runs. */
-export const joinTokens = { '{{worker-token}}': 'Worker', '{{manager-token}}': 'Manager' } as const;
-
-/** The action of a button or a solution. */
-export type Move =
-  | { kind: 'command'; host: string; command: string }
-  | { kind: 'fault'; fault: Fault; words: string }
-  | { kind: 'wait'; seconds: number };
 
 /** Part of a paragraph. */
 export type Piece = { kind: 'text' | 'code'; text: string } | { kind: 'move'; move: Move };
@@ -93,21 +113,26 @@ export function piecesOf(paragraph: string): Piece[] {
   return found;
 }
 
+/** Returns the contents of a step, whichever format it was written in. */
+export function blocksOf(step: Step): readonly Block[] {
+  if (step.blocks) return step.blocks;
+  const blocks = step.text.flatMap((paragraph): Block[] => {
+    const pieces = piecesOf(paragraph);
+    const text = pieces.filter((piece) => piece.kind !== 'move');
+    const moves = pieces.flatMap((piece) => (piece.kind === 'move' ? [piece.move] : []));
+    return [
+      ...(plainText(text).trim() ? [{ kind: 'paragraph', text } as const] : []),
+      ...(moves.length > 0 ? [{ kind: 'buttons', moves } as const] : []),
+    ];
+  });
+  const firstAction = blocks.findIndex(({ kind }) => kind === 'buttons');
+  return step.predict
+    ? blocks.toSpliced(firstAction < 0 ? blocks.length : firstAction, 0, { kind: 'question' })
+    : blocks;
+}
+
 /** The moves that solve a step. */
 export function solutionOf(step: Step): Move[] {
   if (step.solution) return step.solution.map(moveOf);
-  return step.text.flatMap(piecesOf).flatMap((piece) => (piece.kind === 'move' ? [piece.move] : []));
-}
-
-/** Parses `node1: docker node ls`, `!power-off node1` or `wait 30`. Throws on anything else. */
-export function moveOf(text: string): Move {
-  const wait = /^wait (\d+)$/.exec(text);
-  if (wait) return { kind: 'wait', seconds: Number(wait[1]) };
-  if (text.startsWith('!')) {
-    const fault = readFault(text.slice(1));
-    return { kind: 'fault', fault, words: faultLabel(fault) };
-  }
-  const command = /^([\w-]+): (.+)$/s.exec(text);
-  if (!command) throw new Error(`no move: ${text}`);
-  return { kind: 'command', host: command[1]!, command: command[2]! };
+  return blocksOf(step).flatMap((block) => (block.kind === 'buttons' ? block.moves : []));
 }

@@ -19,8 +19,14 @@ export interface StepState {
 type Memory =
   | { kind: 'events'; count: number; seen: Set<string> }
   | { kind: 'available'; running: Set<string>; broken: boolean }
+  | { kind: 'printed'; tails: Map<string, string>; was: boolean }
+  | { kind: 'failures'; counted: number; count: number }
   | { kind: 'held'; since: Micros | null }
   | { kind: 'ever'; was: boolean };
+
+const ESCAPES = /\u001b\[[0-9;?]*[A-Za-z]/g;
+/** The characters of output that are kept, because a text can arrive in several pieces. */
+const OUTPUT_TAIL = 400;
 
 export class StepWatch {
   readonly #step: Step;
@@ -61,6 +67,17 @@ export class StepWatch {
     this.#state = this.#look();
   }
 
+  /** Records a piece of a host's terminal output. */
+  noteOutput(host: string, output: string): void {
+    for (const [check, memory] of this.#memories) {
+      if (memory.kind !== 'printed' || !('printed' in check) || (check.on ?? host) !== host) continue;
+      const seen = (memory.tails.get(host) ?? '') + output.replace(ESCAPES, '');
+      memory.was ||= seen.replace(/\s+/g, ' ').includes(check.printed);
+      memory.tails.set(host, seen.slice(-OUTPUT_TAIL));
+    }
+    this.#state = this.#look();
+  }
+
   *#checks(): Iterable<Check> {
     for (const { check } of this.#step.goals ?? []) yield check;
     for (const { when } of this.#step.hints ?? []) yield when;
@@ -84,6 +101,9 @@ export class StepWatch {
     else if ('not' in check) this.#remember(check.not);
     else if ('happened' in check || 'asked' in check || 'answerers' in check || 'typed' in check)
       this.#memories.set(check, { kind: 'events', count: 0, seen: new Set() });
+    else if ('printed' in check) this.#memories.set(check, { kind: 'printed', tails: new Map(), was: false });
+    else if ('failedRequests' in check)
+      this.#memories.set(check, { kind: 'failures', counted: clientFailures(this.#snapshot), count: 0 });
     else if ('available' in check) {
       const running = this.#snapshot.tasks.filter((task) => task.serviceName === check.available && isUp(task.state));
       this.#memories.set(check, { kind: 'available', running: new Set(running.map(({ id }) => id)), broken: false });
@@ -107,6 +127,12 @@ export class StepWatch {
     if (memory.kind === 'held' && 'held' in check)
       memory.since = this.#holds(check.held) ? (memory.since ?? this.#snapshot.now) : null;
     else if (memory.kind === 'ever' && 'ever' in check) memory.was ||= this.#holds(check.ever);
+    else if (memory.kind === 'failures') {
+      // The clients' counter starts again when their rate changes.
+      const counted = clientFailures(this.#snapshot);
+      memory.count += Math.max(0, counted - memory.counted);
+      memory.counted = counted;
+    }
   }
 
   #holds(check: Check): boolean {
@@ -124,6 +150,9 @@ export class StepWatch {
         return !memory.broken;
       case 'held':
         return memory.since !== null && this.#snapshot.now - memory.since >= (check as HeldCheck).seconds * 1e6;
+      case 'failures':
+        return fits((check as FailuresCheck).failedRequests, memory.count);
+      case 'printed':
       case 'ever':
         return memory.was;
     }
@@ -132,12 +161,19 @@ export class StepWatch {
   #isBroken(check: Check): boolean {
     if ('all' in check) return check.all.some((part) => this.#isBroken(part));
     const memory = this.#memories.get(check);
+    if (memory?.kind === 'failures' && 'failedRequests' in check) {
+      const { failedRequests: allowed } = check;
+      return memory.count > (typeof allowed === 'number' ? allowed : (allowed.max ?? Number.POSITIVE_INFINITY));
+    }
     return memory?.kind === 'available' && memory.broken;
   }
 }
 
 type AvailableCheck = Extract<TimeCheck, { available: string }>;
 type HeldCheck = Extract<TimeCheck, { held: Check }>;
+type FailuresCheck = Extract<TimeCheck, { failedRequests: unknown }>;
+
+const clientFailures = ({ network }: Snapshot): number => network?.loads.find(({ ambient }) => ambient)?.failed ?? 0;
 
 const isUp = (state: string): boolean => state === 'running';
 
@@ -147,7 +183,7 @@ function noteEvent(check: HistoryCheck, memory: Extract<Memory, { kind: 'events'
     if (kind === 'packet.answered') memory.seen.add(data.by);
     return;
   }
-  if ('typed' in check || (check.on !== undefined && check.on !== machine)) return;
+  if ('typed' in check || 'printed' in check || (check.on !== undefined && check.on !== machine)) return;
   if ('asked' in check) {
     if (kind === 'input.request' && `${data.method} ${data.path}`.startsWith(check.asked)) memory.count++;
     return;
@@ -205,7 +241,10 @@ const fitsWord = (wanted: string | undefined, is: string): boolean => wanted ===
 const isWanted = ({ desiredState }: { desiredState: string }): boolean =>
   desiredState === 'running' || desiredState === 'ready';
 
-function serviceMatches(check: Extract<StateCheck, { service: string }>, { services }: Snapshot): boolean {
+function serviceMatches(
+  check: Extract<StateCheck, { service: string }>,
+  { services, networks = [] }: Snapshot,
+): boolean {
   const service = services.find(({ name }) => name === check.service);
   if (!service) return check.desired === 0 && check.running === undefined;
   return (
@@ -214,6 +253,9 @@ function serviceMatches(check: Extract<StateCheck, { service: string }>, { servi
     (check.image === undefined || service.image.startsWith(check.image)) &&
     fitsWord(check.mode, service.mode) &&
     (check.port === undefined || service.ports.some(({ published }) => published === check.port)) &&
+    (check.network === undefined ||
+      networks.some(({ id, name }) => name === check.network && service.networks?.some((one) => one.id === id))) &&
+    (check.mount === undefined || (service.mounts ?? []).some(({ source }) => source === check.mount)) &&
     (check.update === undefined || service.updateStatus?.state === check.update)
   );
 }

@@ -54,7 +54,7 @@ function missingOf(check: Check, snapshot: Snapshot): UnmetGoal[] {
 }
 
 const isOfHistory = (check: Check): check is Exclude<Check, StateCheck> =>
-  'happened' in check || 'asked' in check || 'typed' in check || 'answerers' in check || 'available' in check;
+  ['happened', 'asked', 'typed', 'printed', 'answerers', 'available', 'failedRequests'].some((key) => key in check);
 
 function ofState(check: StateCheck, snapshot: Snapshot): UnmetGoal[] {
   if ('service' in check) return ofService(check, snapshot);

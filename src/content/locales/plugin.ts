@@ -35,6 +35,15 @@ export function inLanguage(language: Language | 'en', root: string): Plugin {
   return {
     name: 'in-language',
     enforce: 'pre',
+    // Lessons are translated as whole files.
+    load: {
+      filter: { id: /\/lessons\/course\/en\/[\w-]+\.md\?raw$/ },
+      handler(id) {
+        if (language === 'en') return null;
+        const file = id.replace(/\/en\/([\w-]+\.md)\?raw$/, `/${language}/$1`);
+        return `export default ${JSON.stringify(readFileSync(file, 'utf8'))};`;
+      },
+    },
     transform: {
       filter: { id: /\/src\/.*\.tsx?(\?|$)/, code: /^import .* from '@lingui\/(core|core\/macro|react\/macro)';$/m },
       async handler(code, id) {

@@ -1,11 +1,11 @@
 /** Lists the chapters of the course and their lessons, and marks the completed ones. */
 import { t } from '@lingui/core/macro';
 import { Check } from 'lucide-react';
-import { chapters } from '../../../content/lessons/course.ts';
 import { incidentOfDay } from '../../../content/lessons/incidents.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { usePanels } from '../../state/panels.ts';
+import { chapters } from './course.ts';
 import { beginIncident, beginLesson, useLesson } from './lesson-state.ts';
 import { startPresenting } from './presenter/presenter-state.ts';
 import { UserLessonList } from './user-lesson-list.tsx';

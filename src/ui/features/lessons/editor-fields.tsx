@@ -2,7 +2,8 @@
 import { t } from '@lingui/core/macro';
 import { type ReactNode, useId, useState } from 'react';
 import type { Check } from '../../../content/lessons/check.ts';
-import { BadLesson, readCheckText } from '../../../content/lessons/lesson-file.ts';
+import { readCheckText } from '../../../content/lessons/lesson-file.ts';
+import { BadLesson } from '../../../content/lessons/markdown/mistake.ts';
 
 export const field = 'w-full rounded-control border border-line2 bg-stage px-2 py-[6px] text-t1 placeholder:text-t3';
 

@@ -2,8 +2,9 @@
 
 import { t } from '@lingui/core/macro';
 import type { Lesson } from '../../../content/lessons/lesson.ts';
-import { BadLesson, readLesson, writeLesson } from '../../../content/lessons/lesson-file.ts';
+import { readLesson, writeLesson } from '../../../content/lessons/lesson-file.ts';
 import { MAX_LESSON } from '../../../content/lessons/lesson-schema.ts';
+import { BadLesson } from '../../../content/lessons/markdown/mistake.ts';
 import { downloadText } from '../../components/download.ts';
 import { newId, saveUserLesson, tidied, useUserLessons } from './user-lessons.ts';
 

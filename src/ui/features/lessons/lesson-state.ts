@@ -3,7 +3,6 @@
  * the rest of the page draws.
  */
 import { create } from 'zustand';
-import { chapters } from '../../../content/lessons/course.ts';
 import { resolveFault } from '../../../content/lessons/fault-text.ts';
 import {
   INCIDENTS,
@@ -13,10 +12,12 @@ import {
   levelOf,
   pointsFor,
 } from '../../../content/lessons/incidents.ts';
-import { joinTokens, type Lesson, type Move, moveOf, type Step, solutionOf } from '../../../content/lessons/lesson.ts';
+import { type Lesson, type Step, solutionOf } from '../../../content/lessons/lesson.ts';
+import { joinTokens, type Move, moveOf } from '../../../content/lessons/move.ts';
 import { type StepState, StepWatch } from '../../../content/lessons/step-watch.ts';
 import { unmetGoals, withoutNodes } from '../../../content/lessons/unmet-goals.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
+import { setClientRate } from '../../actions/quick-actions.ts';
 import { openSession } from '../../actions/share-link.ts';
 import { lookAt, setPlaying } from '../../actions/time-control.ts';
 import { weightiestEvent } from '../../narration/event-weight.ts';
@@ -34,6 +35,7 @@ import {
   onTerminalOutput,
   revealWithheld,
 } from '../../state/worker-client.ts';
+import { chapters } from './course.ts';
 import { type Progress, readProgress, writeProgress } from './progress.ts';
 import { draftProblem, tidied, useUserLessons } from './user-lessons.ts';
 
@@ -174,7 +176,7 @@ async function prepare(lesson: Lesson): Promise<void> {
     if (move.kind === 'command') await call<'run'>({ call: 'run', host: move.host, command: move.command });
     else if (move.kind === 'fault')
       await causeFault(resolveFault(move.fault, (await call<'snapshot'>({ call: 'snapshot' })).snapshot));
-    else await call<'advance'>({ call: 'advance', seconds: move.seconds });
+    else await perform(move);
   }
 }
 
@@ -224,6 +226,7 @@ export function answerWith(answer: number): void {
 
 /** Carries out the action of a button in the text. */
 export async function perform(move: Move): Promise<void> {
+  if (move.kind === 'clients') return setClientRate(move.perSecond);
   if (move.kind === 'wait') {
     await call<'advance'>({ call: 'advance', seconds: move.seconds });
     return;
@@ -367,6 +370,12 @@ function isSame(a: StepState, b: StepState): boolean {
 onCommandRun((host, command) => {
   if (!watch || get().busy === 'beginning') return;
   watch.noteCommand(host, command);
+  observe();
+});
+
+onTerminalOutput((host, output) => {
+  if (!watch || get().busy === 'beginning') return;
+  watch.noteOutput(host, output);
   observe();
 });
 

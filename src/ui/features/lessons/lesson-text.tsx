@@ -1,8 +1,9 @@
 /** A paragraph of a lesson: text, code, and buttons that run a command, cause a fault or skip time. */
 import { plural, t } from '@lingui/core/macro';
-import { Clock3, CornerDownLeft, Zap } from 'lucide-react';
+import { Clock3, CornerDownLeft, Users, Zap } from 'lucide-react';
 import { Fragment, type JSX } from 'react';
-import { type Move, piecesOf } from '../../../content/lessons/lesson.ts';
+import { piecesOf } from '../../../content/lessons/lesson.ts';
+import type { Move } from '../../../content/lessons/move.ts';
 import { perform } from './lesson-state.ts';
 
 export function LessonText({ paragraph }: { paragraph: string }): JSX.Element {
@@ -27,7 +28,7 @@ function Code({ text }: { text: string }): JSX.Element {
   return <code className="rounded-[3px] bg-raise px-0.5 text-[0.88em]">{text}</code>;
 }
 
-const icons = { command: CornerDownLeft, fault: Zap, wait: Clock3 };
+const icons = { command: CornerDownLeft, fault: Zap, wait: Clock3, clients: Users };
 
 function MoveButton({ move }: { move: Move }): JSX.Element {
   const Icon = icons[move.kind];
@@ -60,6 +61,7 @@ function MoveButton({ move }: { move: Move }): JSX.Element {
 }
 
 function labelOf(move: Move): string {
+  if (move.kind === 'clients') return t`Set the clients' requests per second to ${move.perSecond}`;
   if (move.kind !== 'wait') return move.kind === 'fault' ? move.words : move.command;
   const { seconds } = move;
   return plural(seconds, { one: 'Wait # second', other: 'Wait # seconds' });

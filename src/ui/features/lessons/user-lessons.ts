@@ -3,7 +3,8 @@ import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { create } from 'zustand';
 import type { Lesson, Step } from '../../../content/lessons/lesson.ts';
-import { BadLesson, readLesson, unreadableButton, writeLesson } from '../../../content/lessons/lesson-file.ts';
+import { readLesson, unreadableButton, writeLesson } from '../../../content/lessons/lesson-file.ts';
+import { BadLesson } from '../../../content/lessons/markdown/mistake.ts';
 import { readSetting } from '../../state/panels.ts';
 import { askForPersistentStorage } from '../../state/persistent-storage.ts';
 

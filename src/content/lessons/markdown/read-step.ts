@@ -1,0 +1,58 @@
+/** Reads one step of a Markdown lesson: its visible blocks, and the fenced blocks that hold its settings and checks. */
+import { t } from '@lingui/core/macro';
+import type { Tokens } from 'marked';
+import type { Block } from '../blocks.ts';
+import type { Step } from '../lesson.ts';
+import { LessonMistake } from './mistake.ts';
+import { fenceName, type Hosts, type Located, readBlock, readMoves } from './read-blocks.ts';
+import { readYaml } from './read-yaml.ts';
+import { goalsSchema, hintsSchema, predictionSchema, stepSettingsSchema } from './schemas.ts';
+
+type Reader = (block: Located<Tokens.Code>, hosts: Hosts) => Partial<Step>;
+
+const readers: Readonly<Record<string, Reader>> = {
+  step({ token, line }) {
+    const { view, ...settings } = readYaml(stepSettingsSchema, token.text, line + 1);
+    return { ...settings, ...(view && { lens: view }) };
+  },
+  goals: ({ token, line }) => ({ goals: readYaml(goalsSchema, token.text, line + 1) }),
+  hints({ token, line }) {
+    const all = readYaml(hintsSchema, token.text, line + 1);
+    return {
+      hints: all.flatMap(({ say, when }) => (when ? [{ when, say }] : [])),
+      clues: all.flatMap(({ say, when }) => (when ? [] : [say])),
+    };
+  },
+  predict({ token, line }) {
+    const { question, answers } = readYaml(predictionSchema, token.text, line + 1);
+    const right = answers.findIndex((answer) => answer.right);
+    const feedback = answers.map((answer) => answer.feedback);
+    return {
+      predict: { question, answers: answers.map(({ say }) => say), right, because: feedback[right]!, feedback },
+    };
+  },
+  run: (block, hosts) => ({ run: readMoves(block, hosts) }),
+  solution: (block, hosts) => ({ solution: readMoves(block, hosts) }),
+  alternative: (block, hosts) => ({ alternative: readMoves(block, hosts) }),
+};
+
+/** Throws `LessonMistake`. */
+export function readStep(heading: Located<Tokens.Heading>, tokens: readonly Located[], hosts: Hosts): Step {
+  const blocks: Block[] = [];
+  const step: Step = { title: heading.token.text, text: [], blocks };
+  const seen = new Set<string>();
+  for (const { token, line } of tokens) {
+    const name = fenceName(token);
+    if (token.type !== 'code' || !Object.hasOwn(readers, name)) {
+      blocks.push(readBlock({ token, line }, hosts));
+      continue;
+    }
+    if (seen.has(name)) throw new LessonMistake(line, t`A step can have only one “${name}” block.`);
+    seen.add(name);
+    Object.assign(step, readers[name]!({ token, line }, hosts));
+    if (name === 'predict') blocks.push({ kind: 'question' });
+  }
+  if (step.kind === 'challenge' && !step.goals?.length)
+    throw new LessonMistake(heading.line, t`A challenge needs a “goals” block.`);
+  return step;
+}

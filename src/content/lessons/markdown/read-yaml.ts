@@ -1,0 +1,71 @@
+/** Reads the YAML parts of a Markdown lesson, and reports a mistake with its line in the whole file. */
+import { t } from '@lingui/core/macro';
+import * as v from 'valibot';
+import { isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
+import { LessonMistake } from './mistake.ts';
+
+/** `firstLine` is the line of the file on which `source` begins. Throws `LessonMistake`. */
+export function readYaml<Schema extends v.GenericSchema>(
+  schema: Schema,
+  source: string,
+  firstLine: number,
+): v.InferOutput<Schema> {
+  const lineCounter = new LineCounter();
+  const document = parseDocument(source, { lineCounter, prettyErrors: false });
+  const lineAt = (offset: number): number => firstLine + lineCounter.linePos(offset).line - 1;
+  const [error] = [...document.errors, ...document.warnings];
+  if (error) {
+    const reason = error.message;
+    throw new LessonMistake(
+      lineAt(error.pos[0]),
+      t`This is not valid YAML (${reason}). Put quotes around a text that contains a colon or begins with a symbol.`,
+    );
+  }
+  const result = v.safeParse(schema, valuesOf(document, firstLine), { abortEarly: true });
+  if (result.success) return result.output;
+  const [issue] = result.issues;
+  const keys = issue.path?.map(({ key }) => key) ?? [];
+  throw new LessonMistake(lineAt(offsetOf(document.contents, keys)), problemOf(issue, keys));
+}
+
+function valuesOf(document: ReturnType<typeof parseDocument>, line: number): unknown {
+  try {
+    return document.toJS({ maxAliasCount: 0 }) ?? {};
+  } catch (error) {
+    if (error instanceof ReferenceError)
+      throw new LessonMistake(line, t`YAML aliases are not allowed. Put quotes around a text that begins with *.`);
+    throw error;
+  }
+}
+
+/** Returns the offset of the deepest part of the path that exists. */
+function offsetOf(root: unknown, keys: readonly unknown[]): number {
+  let node = root;
+  let offset = 0;
+  for (const key of keys) {
+    const pair = isMap(node) ? node.items.find((item) => isScalar(item.key) && item.key.value === key) : undefined;
+    const found: unknown = isSeq(node) && typeof key === 'number' ? node.items[key] : pair?.key;
+    if (!isNode(found)) break;
+    offset = found.range?.[0] ?? offset;
+    node = pair ? pair.value : found;
+  }
+  return offset;
+}
+
+function problemOf(issue: v.BaseIssue<unknown>, keys: readonly unknown[]): string {
+  const field = String(keys.findLast((key) => typeof key === 'string') ?? '');
+  const { expected, received } = issue;
+  if (issue.type === 'check') return issue.message;
+  if (issue.type === 'custom') {
+    const check = (JSON.stringify(issue.input) ?? '').slice(0, 120);
+    return t`${check} is not a known check.`;
+  }
+  if (expected === 'never') return t`“${field}” is not a known field here.`;
+  if (received === 'undefined') return t`“${field}” is missing.`;
+  if (issue.type === 'max_length') return t`“${field}” is too long.`;
+  if (expected === 'string' && received === 'Object')
+    return t`“${field}” must be text. Put quotes around a text that contains a colon.`;
+  return field
+    ? t`“${field}” must be ${expected ?? ''}, not ${received}.`
+    : t`This block must be ${expected ?? ''}, not ${received}.`;
+}

@@ -1,0 +1,112 @@
+/** The YAML parts of a Markdown lesson. A file is untrusted, so sizes are bounded. Unknown fields are mistakes. */
+import { t } from '@lingui/core/macro';
+import * as v from 'valibot';
+import { maxMachines, scenarioNamed } from '../../scenarios/scenarios.ts';
+import { type LessonView, PANELS } from '../lesson.ts';
+import { checkSchema, list, MAX_LESSON, name, paragraph, text } from '../lesson-schema.ts';
+
+const MAX_LIST = 40;
+const MAX_REPLICAS = 1000;
+
+const between = (min: number, max: number) => v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
+const port = between(1, 65_535);
+
+/** The ids of the views, by the names on their tabs. */
+export const VIEWS = {
+  overview: 'cluster',
+  application: 'application',
+  raft: 'raft',
+  network: 'network',
+  scheduler: 'orchestration',
+} as const satisfies Record<string, LessonView>;
+
+const view = v.pipe(
+  v.picklist(Object.keys(VIEWS) as (keyof typeof VIEWS)[]),
+  v.transform((tab): LessonView => VIEWS[tab]),
+);
+
+const service = v.strictObject({
+  name,
+  image: name,
+  replicas: v.optional(between(0, MAX_REPLICAS)),
+  mode: v.optional(v.picklist(['replicated', 'global']), 'replicated'),
+  publish: v.optional(list(v.strictObject({ published: port, target: port }), MAX_LIST)),
+});
+
+const hosts = v.optional(between(0, maxMachines), 0);
+
+const cluster = v.pipe(
+  v.strictObject({
+    managers: hosts,
+    workers: hosts,
+    blank: hosts,
+    seed: v.optional(between(0, 2 ** 31)),
+    profile: v.optional(v.picklist(['docker', 'paper'])),
+    services: v.optional(list(service, MAX_LIST)),
+  }),
+  v.check(
+    ({ managers, workers, blank }) => managers + workers + blank >= 1 && managers + workers + blank <= maxMachines,
+    () => t`A cluster has 1 to ${maxMachines} hosts.`,
+  ),
+  v.check(
+    ({ managers, workers, services = [] }) => managers > 0 || workers + services.length === 0,
+    () => t`Workers and services need at least one manager.`,
+  ),
+);
+
+export const frontMatterSchema = v.strictObject({
+  /** The format. It is optional, so that a file written by hand needs no version. */
+  swarmscopeLesson: v.optional(
+    v.pipe(
+      v.unknown(),
+      v.check(
+        (format) => format === 2,
+        () => t`This lesson was made with a different version of Swarmscope.`,
+      ),
+    ),
+  ),
+  title: name,
+  about: v.optional(name, ''),
+  minutes: v.optional(between(1, 600)),
+  view: v.optional(view),
+  start: v.optional(
+    v.pipe(
+      name,
+      v.check(
+        (scenario) => scenarioNamed(scenario) !== null,
+        () => t`This lesson starts from an unknown scenario.`,
+      ),
+    ),
+  ),
+  cluster: v.optional(cluster),
+  moment: v.optional(text(MAX_LESSON)),
+});
+
+export const stepSettingsSchema = v.strictObject({
+  kind: v.optional(v.picklist(['challenge', 'recap'])),
+  view: v.optional(view),
+  panels: v.optional(list(v.picklist(PANELS), PANELS.length)),
+  host: v.optional(name),
+  url: v.optional(name),
+  time: v.optional(v.picklist(['running', 'paused', 'steps'])),
+  spotlight: v.optional(list(name, MAX_LIST)),
+});
+
+export const goalsSchema = list(v.strictObject({ say: name, check: checkSchema }), MAX_LIST);
+
+/** A hint with `when` appears by itself. The others wait for the Hint button. */
+export const hintsSchema = list(v.strictObject({ say: paragraph, when: v.optional(checkSchema) }), MAX_LIST);
+
+/** YAML reads an answer such as `3` as a number. */
+const answer = v.pipe(v.union([name, v.number()]), v.transform(String));
+
+export const predictionSchema = v.strictObject({
+  question: paragraph,
+  answers: v.pipe(
+    list(v.strictObject({ say: answer, feedback: paragraph, right: v.optional(v.boolean(), false) }), 10),
+    v.check(
+      (answers) => answers.length > 1 && answers.filter(({ right }) => right).length === 1,
+      () => t`A question needs at least two answers, and exactly one with “right: true”.`,
+    ),
+  ),
+});

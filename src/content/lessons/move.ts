@@ -1,0 +1,54 @@
+/** The actions of a lesson's buttons, setup and solutions. */
+import type { Fault } from '../../protocol/faults.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import { faultLabel, readFault } from './fault-text.ts';
+
+/** Placeholders for the swarm's join tokens, which are filled in when the command runs. */
+export const joinTokens = { '{{worker-token}}': 'Worker', '{{manager-token}}': 'Manager' } as const;
+
+export const MAX_WAIT_SECONDS = 3600;
+const MAX_CLIENT_RATE = 100;
+
+export type Move =
+  | { kind: 'command'; host: string; command: string }
+  | { kind: 'fault'; fault: Fault; words: string }
+  | { kind: 'wait'; seconds: number }
+  /** Sets the requests per second of the background clients. */
+  | { kind: 'clients'; perSecond: number };
+
+/** Parses `node1: docker node ls`, `!power-off node1`, `wait 30` or `clients 2`. Throws on anything else. */
+export function moveOf(text: string): Move {
+  const [, verb, count] = /^(wait|clients) (\d+)$/.exec(text) ?? [];
+  if (verb === 'wait') return { kind: 'wait', seconds: Number(count) };
+  if (verb === 'clients') return { kind: 'clients', perSecond: Number(count) };
+  if (text.startsWith('!')) {
+    const fault = readFault(text.slice(1));
+    return { kind: 'fault', fault, words: faultLabel(fault) };
+  }
+  const command = /^([\w-]+|\{\{(?:leader|follower)\}\}): (.+)$/s.exec(text);
+  if (!command) throw new Error(`not an action: ${text}`);
+  return { kind: 'command', host: command[1]!, command: command[2]! };
+}
+
+/** Returns true if the text is an action within the limits for lesson files. */
+export function isMove(text: string): boolean {
+  try {
+    const move = moveOf(text);
+    if (move.kind === 'clients') return move.perSecond <= MAX_CLIENT_RATE;
+    return move.kind !== 'wait' || move.seconds <= MAX_WAIT_SECONDS;
+  } catch {
+    // Callers report the text themselves, with its place.
+    return false;
+  }
+}
+
+/**
+ * Replaces `{{leader}}` and `{{follower}}` with the hosts that have those roles in the snapshot, because a lesson
+ * cannot know who wins an election. Without a leader, the manager with the lowest number that is on stands in for it.
+ */
+export function withRoles(move: Move, { quorum, machines }: Snapshot): Move {
+  const managers = machines.filter(({ role, power }) => role === 'manager' && power).map(({ name }) => name);
+  const leader = quorum?.leader ?? managers[0];
+  const roles: Record<string, string | undefined> = { leader, follower: managers.find((name) => name !== leader) };
+  return JSON.parse(JSON.stringify(move).replace(/\{\{(leader|follower)\}\}/g, (mark, role) => roles[role] ?? mark));
+}

@@ -1,0 +1,90 @@
+/** The order of the course. Each lesson is the file `course/LANGUAGE/ID.md`. */
+import { t } from '@lingui/core/macro';
+import type { Chapter, Lesson } from './lesson.ts';
+import { readMarkdownLesson } from './markdown/read-markdown.ts';
+
+/** The lesson that a first-time visitor is offered. */
+export const FIRST_LESSON = 'ten-minutes';
+
+/** Each chapter after the first ends with its test. */
+export const outline: readonly { id: string; title: string; lessons: readonly string[] }[] = [
+  { id: 'start', title: t`Start here`, lessons: [FIRST_LESSON] },
+  {
+    id: 'why',
+    title: t`Why use a swarm`,
+    lessons: ['one-machine', 'init-and-join', 'who-is-who', 'desired-state', 'follow-a-task', 'test-why'],
+  },
+  {
+    id: 'services',
+    title: t`Running services`,
+    lessons: ['create-and-scale', 'self-healing', 'global-and-labels', 'drain', 'test-services'],
+  },
+  {
+    id: 'consensus',
+    title: t`Raft consensus`,
+    lessons: [
+      'promote-demote',
+      'leader-dies',
+      'votes-and-timers',
+      'log-replication',
+      'odd-numbers',
+      'split-brain',
+      'quorum-lost',
+      'test-consensus',
+    ],
+  },
+  {
+    id: 'networking',
+    title: t`Networking`,
+    lessons: [
+      'drupal-and-postgres',
+      'names-and-vips',
+      'dns-round-robin',
+      'routing-mesh',
+      'ports',
+      'vxlan',
+      'front-and-back',
+      'reverse-proxy',
+      'test-networking',
+    ],
+  },
+  {
+    id: 'shipping',
+    title: t`Deploying applications`,
+    lessons: [
+      'stack',
+      'compose-to-stack',
+      'images',
+      'rolling-update',
+      'update-paused',
+      'health',
+      'secrets-and-configs',
+      'volumes',
+      'test-shipping',
+    ],
+  },
+  {
+    id: 'applications',
+    title: t`Three applications`,
+    lessons: ['blog', 'voting-by-hand', 'voting-stack', 'shop', 'shop-bad-day', 'test-applications'],
+  },
+];
+
+/** The ids of lessons that are now part of another. They still open, and their saved progress is kept. */
+export const MERGED_LESSONS: ReadonlyMap<string, string> = new Map([
+  ['no-rebalancing', 'drain'],
+  ['one-port-one-service', 'routing-mesh'],
+]);
+
+export const isChapterTest = (id: string): boolean => id.startsWith('test-');
+
+/** Parses the course from its files, by lesson id. A lesson without a file is taken from `others`. */
+export function readCourse(files: ReadonlyMap<string, string>, others: readonly Lesson[] = []): Chapter[] {
+  return outline.map(({ id, title, lessons }) => ({
+    id,
+    title,
+    lessons: lessons.flatMap((lesson) =>
+      files.has(lesson) ? [readMarkdownLesson(files.get(lesson)!, lesson)] : others.filter((one) => one.id === lesson),
+    ),
+  }));
+}

@@ -1,0 +1,60 @@
+/**
+ * `npm run lesson -- [--print] FILE.md ...`: parses lessons and plays them three ways. `--print` shows the commands' output.
+ * A lesson of the course is also checked for its shape, and a translation against the English file.
+ */
+import { readFileSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
+import { isDeepStrictEqual, parseArgs } from 'node:util';
+import type { Lesson } from '../../content/lessons/lesson.ts';
+import { BadLesson } from '../../content/lessons/markdown/mistake.ts';
+import { readMarkdownLesson } from '../../content/lessons/markdown/read-markdown.ts';
+import { mechanicsOf, shapeProblems, wordCount } from './course-rules.ts';
+import { solve } from './solve.ts';
+
+const { values, positionals } = parseArgs({ allowPositionals: true, options: { print: { type: 'boolean' } } });
+if (positionals.length === 0) {
+  console.error('usage: npm run lesson -- [--print] FILE.md ...');
+  process.exit(2);
+}
+
+const read = (path: string): Lesson => readMarkdownLesson(readFileSync(path, 'utf8'), basename(path, '.md'));
+
+function translationProblems(lesson: Lesson, english: Lesson): string[] {
+  const differs = (steps: (one: Lesson) => Lesson['steps']): boolean =>
+    !isDeepStrictEqual(
+      mechanicsOf({ ...lesson, steps: steps(lesson) }),
+      mechanicsOf({ ...english, steps: steps(english) }),
+    );
+  if (differs(() => []) || lesson.steps.length !== english.steps.length)
+    return ['its settings, files or number of steps differ from the English lesson'];
+  return lesson.steps.flatMap(({ title }, index) =>
+    differs(({ steps }) => [steps[index]!])
+      ? [`${title}: its blocks, terms or checks differ from the English step`]
+      : [],
+  );
+}
+
+async function problemsOf(path: string): Promise<string[]> {
+  const lesson = read(path);
+  const language = /[/\\]course[/\\](\w\w)[/\\][^/\\]+$/.exec(path)?.[1];
+  if (language && language !== 'en')
+    return translationProblems(lesson, read(resolve(path, '../../en', basename(path))));
+  console.log(`${lesson.id}: ${lesson.steps.length} steps, ${wordCount(lesson)} words`);
+  const problems = language ? shapeProblems(lesson) : [];
+  for (const way of ['solution', 'alternative', 'slow'] as const) {
+    const { problem, log } = await solve(lesson, way);
+    if (values.print && way === 'solution') console.log(log.join('\n'));
+    if (problem !== null) return [...problems, `(${way}) ${problem}\n${log.slice(-25).join('\n')}`];
+  }
+  return problems;
+}
+
+for (const path of positionals) {
+  const problems = await problemsOf(resolve(path)).catch((error: unknown) => {
+    if (error instanceof BadLesson || (error instanceof Error && 'syscall' in error)) return [error.message];
+    throw error;
+  });
+  for (const problem of problems) console.log(`FAIL ${path}: ${problem}`);
+  if (problems.length > 0) process.exitCode = 1;
+  else console.log(`ok ${path}`);
+}

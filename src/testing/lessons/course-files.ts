@@ -1,0 +1,16 @@
+/** Reads the course from disk, for tests and tools. They run in the project's folder. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import type { Lesson } from '../../content/lessons/lesson.ts';
+import { readCourse } from '../../content/lessons/outline.ts';
+
+const COURSE = 'src/content/lessons/course';
+
+export function courseFiles(language: string): Map<string, string> {
+  const folder = join(COURSE, language);
+  return new Map(readdirSync(folder).map((name) => [basename(name, '.md'), readFileSync(join(folder, name), 'utf8')]));
+}
+
+export function courseLessons(language = 'en'): Lesson[] {
+  return readCourse(courseFiles(language)).flatMap(({ lessons }) => lessons);
+}

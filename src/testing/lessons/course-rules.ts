@@ -1,0 +1,82 @@
+/** The shape that the lessons of the built-in course keep to, and that their translations share. */
+import { type Block, plainText, textsOf } from '../../content/lessons/blocks.ts';
+import { blocksOf, type Lesson, type Step, solutionOf } from '../../content/lessons/lesson.ts';
+import { isChapterTest } from '../../content/lessons/outline.ts';
+
+const LESSON_WORDS = { min: 300, max: 600 };
+/** More running text than this does not fit a 650 px window beside a question or goals. */
+const STEP_WORDS = 70;
+
+const count = (texts: readonly string[]): number => texts.join(' ').split(/\s+/).filter(Boolean).length;
+const proseOf = (step: Step): string[] => blocksOf(step).flatMap(textsOf).map(plainText);
+
+/** Counts what every learner reads: text, goals, questions, answers and one feedback. Titles, commands and hints do not count. */
+export function wordCount({ steps }: Lesson): number {
+  return count(
+    steps.flatMap(({ goals = [], predict }, index) => [
+      ...proseOf(steps[index]!),
+      ...goals.map(({ say }) => say),
+      ...(predict ? [predict.question, ...predict.answers, predict.because] : []),
+    ]),
+  );
+}
+
+/** Returns the ways in which an English lesson departs from the course's shape. */
+export function shapeProblems(lesson: Lesson): string[] {
+  const { steps } = lesson;
+  const isTest = isChapterTest(lesson.id);
+  const words = wordCount(lesson);
+  const rules: [boolean, string][] = [
+    [lesson.minutes !== undefined && lesson.about !== '', 'needs "minutes" and "about"'],
+    [words <= LESSON_WORDS.max && (isTest || words >= LESSON_WORDS.min), `has ${words} words, not 300 to 600`],
+    [steps.at(-1)?.kind === 'recap' && steps.at(-2)?.kind === 'challenge', 'must end with a challenge and a recap'],
+    [steps.some(({ predict }) => predict), 'needs a prediction'],
+    ...steps.flatMap((step) =>
+      stepRules(step).map(([holds, rule]): [boolean, string] => [holds, `${step.title}: ${rule}`]),
+    ),
+  ];
+  return rules.flatMap(([holds, rule]) => (holds ? [] : [rule]));
+}
+
+function stepRules(step: Step): [boolean, string][] {
+  const kinds = blocksOf(step).map(({ kind }) => kind);
+  const words = count(proseOf(step));
+  const isChallenge = step.kind === 'challenge';
+  const hasAlternative = step.alternative !== undefined && step.alternative.join() !== step.solution?.join();
+  return [
+    [words <= STEP_WORDS, `has ${words} words of text, over ${STEP_WORDS}`],
+    [
+      !step.predict || !kinds.slice(0, kinds.indexOf('question')).includes('buttons'),
+      'the question must precede the buttons',
+    ],
+    [!step.predict || kinds[0] !== 'question', 'the question needs its scenario first'],
+    [!isChallenge || !kinds.includes('buttons'), 'a challenge gives no commands'],
+    [!isChallenge || (solutionOf(step).length > 0 && hasAlternative), 'needs a solution and a different alternative'],
+    [!isChallenge || (step.clues?.length ?? 0) > 0, 'needs a hint without "when"'],
+  ];
+}
+
+/** Returns everything of a lesson that is not language. It is equal in all translations. */
+export function mechanicsOf({ start, setup, lens, minutes, steps }: Lesson): unknown {
+  return {
+    start: { ...start, title: '' },
+    setup,
+    lens,
+    minutes,
+    steps: steps.map(({ title: _, blocks = [], goals, hints, clues, predict, ...settings }) => ({
+      ...settings,
+      blocks: blocks.map(blockMechanics),
+      goals: goals?.map(({ check }) => check),
+      hints: hints?.map(({ when }) => when),
+      clues: clues?.length,
+      predict: predict && [predict.answers.length, predict.right],
+    })),
+  };
+}
+
+function blockMechanics(block: Block): unknown {
+  if (block.kind === 'code' && block.language === 'text') return block.kind;
+  const texts = textsOf(block);
+  const terms = texts.flat().flatMap((inline) => (inline.kind === 'term' ? [inline.term] : []));
+  return texts.length > 0 ? [block.kind, texts.length, ...terms.toSorted()] : block;
+}

@@ -1,0 +1,44 @@
+/** Plays a whole lesson, and reports the first step that is done too early or not at all. */
+import { type Lesson, type Step, solutionOf } from '../../content/lessons/lesson.ts';
+import { moveOf } from '../../content/lessons/move.ts';
+import { LessonPlayer } from '../fixtures/lesson-player.ts';
+
+/** Seconds that a step may take after its solution, for elections, grace periods and restarts. */
+const STEP_TIMEOUT_SECONDS = 90;
+/** Seconds that a slow learner reads each step before acting. */
+const READING_SECONDS = 30;
+
+/** `alternative` takes the second solution where there is one. `slow` reads each step first, which must not solve it. */
+export type Way = 'solution' | 'alternative' | 'slow';
+
+export interface Outcome {
+  problem: string | null;
+  /** The steps' titles, and the commands with their output. */
+  log: readonly string[];
+}
+
+export async function solve(lesson: Lesson, way: Way): Promise<Outcome> {
+  const player = await LessonPlayer.begin(lesson);
+  for (const step of lesson.steps) {
+    player.log.push(`## ${step.title} (at ${Math.round(player.world.now / 1e6)} s)`);
+    const problem = await solveStep(player, step, way);
+    if (problem !== null) return { problem: `${step.title}: ${problem}`, log: player.log };
+  }
+  return { problem: null, log: player.log };
+}
+
+async function solveStep(player: LessonPlayer, step: Step, way: Way): Promise<string | null> {
+  const before = player.watch(step);
+  // A goal may hold from the start if it asks that something stays unchanged, but not all goals of a step may.
+  if (step.goals && before.done) return 'done before it began';
+  for (const text of step.run ?? []) await player.play(moveOf(text));
+  const moves = way === 'alternative' && step.alternative ? step.alternative.map(moveOf) : solutionOf(step);
+  if (way === 'slow' && step.time !== 'paused') {
+    await player.pass(READING_SECONDS);
+    if (step.goals && moves.some(({ kind }) => kind !== 'wait') && player.state.done) return 'done by waiting alone';
+  }
+  for (const move of moves) await player.play(move);
+  if (!step.goals || (await player.passUntilDone(STEP_TIMEOUT_SECONDS))) return null;
+  const { goals } = player.state;
+  return `still missing: ${step.goals.flatMap(({ say }, index) => (goals[index] ? [] : [say])).join('; ')}`;
+}
