@@ -16,6 +16,7 @@ test('the dialog creates the scenarios that it names, and any size from 1 to 50 
     /^Microservices/,
     /^Blank hosts/,
     /^No machines/,
+    /^Docker's Swarm tutorial/,
     /^1 manager, 2 workers/,
     /^3 managers, 2 workers/,
     /^5 managers, 5 workers/,

@@ -1,23 +1,58 @@
-/** Finds the registries that run in the cluster and ask for a login. */
+/** The registries that run in the cluster: their users and their storage. */
 import type { Machine } from './machine.ts';
-import { isUp } from './runtime/container.ts';
-import { usersPathOf } from './runtime/registry-access.ts';
+import { type Container, type Image, isUp } from './runtime/container.ts';
+import type { ContainerFiles } from './runtime/container-files.ts';
+import { parseReference } from './runtime/registry.ts';
+import { domainOf, isClusterDomain, usersPathOf } from './runtime/registry-access.ts';
 
-/** Returns the `htpasswd` file of the registry that is published on this port, or null. */
-export function registryUsers(machines: readonly Machine[], port: number): string | null {
+interface RunningRegistry {
+  config: Container['config'];
+  files: ContainerFiles;
+}
+
+function* registriesOn(machines: readonly Machine[], port: number): Generator<RunningRegistry> {
   for (const { runtime, state, hardwareState } of machines) {
     if (!hardwareState.power) continue;
     for (const container of runtime.state.containers.values()) {
       if (!isUp(container) || container.processes[0]?.program.name !== 'registry') continue;
-      const path = usersPathOf(container.config);
       const task = state.swarm.agent?.tasks.get(container.taskId ?? '')?.task;
       const ports = [
         ...container.attached.ports.map(({ published }) => published),
         ...(task?.endpoint?.ports ?? []).map(({ publishedPort }) => publishedPort),
         ...(container.config.mode === 'host' ? container.listening.map((socket) => socket.port) : []),
       ];
-      if (path !== null && ports.includes(port)) return runtime.filesOf(container).read(path) ?? '';
+      if (ports.includes(port)) yield { config: container.config, files: runtime.filesOf(container) };
     }
   }
+}
+
+/** Returns the `htpasswd` file of the registry that is published on this port, or null. */
+export function registryUsers(machines: readonly Machine[], port: number): string | null {
+  for (const { config, files } of registriesOn(machines, port)) {
+    const path = usersPathOf(config);
+    if (path !== null) return files.read(path) ?? '';
+  }
   return null;
+}
+
+/**
+ * Records a push in the storage of the registry that the name addresses. `distribution: registry/storage/paths.go`
+ * Simplified: only link files are written, in the first registry on that port, and pulls do not read them.
+ */
+export function storePush(machines: readonly Machine[], name: string, { id, digest }: Image): void {
+  const reference = parseReference(name);
+  const domain = reference && domainOf(reference.repository);
+  if (!reference || !isClusterDomain(domain)) return;
+  const port = domain.split(':')[1];
+  const [registry] = (port ? [Number(port)] : [443, 80]).flatMap((one) => [...registriesOn(machines, one)]);
+  if (!registry) return;
+  const root = `/var/lib/registry/docker/registry/v2/repositories${reference.repository.slice(domain.length)}`;
+  const links = [
+    [`_layers/${id.replace(':', '/')}`, id],
+    [`_manifests/revisions/${digest.replace(':', '/')}`, digest],
+    [`_manifests/tags/${reference.tag}/current`, digest],
+    [`_manifests/tags/${reference.tag}/index/${digest.replace(':', '/')}`, digest],
+  ] as const;
+  for (const [folder, target] of links)
+    if (registry.files.makeFolder(`${root}/${folder}`, true).ok) registry.files.write(`${root}/${folder}/link`, target);
 }

@@ -23,7 +23,7 @@ import {
   initialConnections,
 } from './client-connections.ts';
 import { clientTargets } from './client-targets.ts';
-import { registryUsers } from './cluster-registries.ts';
+import { registryUsers, storePush } from './cluster-registries.ts';
 import { directoryOf, idLocator } from './directory.ts';
 import { applyFault } from './faults.ts';
 import { formCluster, type OnFormed } from './form-cluster.ts';
@@ -493,6 +493,7 @@ export class Cluster {
       },
       preVote: world.start.preVote ?? false,
       registryUsers: (port) => registryUsers(this.machines, port),
+      storePush: (name, image) => storePush(this.machines, name, image),
       reply: (id, response) => {
         if (response.status >= 400 && world.rejected.push(id) > MAX_REJECTED_IDS) world.rejected.shift();
         this.replies.push({ type: 'response', id, response });

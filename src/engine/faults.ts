@@ -249,8 +249,9 @@ function perform(cluster: Cluster, fault: FaultOfMachines, machine: Machine): vo
       const others = machine.hardwareState.closedPorts.filter(
         ({ port, protocol }) => port !== fault.port || protocol !== fault.protocol,
       );
-      machine.hardwareState.closedPorts =
-        fault.kind === 'port-close' ? [...others, { port: fault.port, protocol: fault.protocol }] : others;
+      if (fault.kind === 'port-close')
+        others.push({ port: fault.port, protocol: fault.protocol, ...(fault.exceptIpsec && { exceptIpsec: true }) });
+      machine.hardwareState.closedPorts = others;
       return;
     }
     case 'container-crash':

@@ -29,6 +29,7 @@ import { NodeNetwork } from './network/node-network.ts';
 import { initialNodeNetwork, type NodeNetworkState } from './network/node-state.ts';
 import { processNetwork } from './network/process-sockets.ts';
 import { addressOfHost } from './network/resolver.ts';
+import type { Image } from './runtime/container.ts';
 import { type Container, isUp, type LogLine } from './runtime/container.ts';
 import { initialLogPublisher, LogPublisher, type LogPublisherState } from './runtime/log-publisher.ts';
 import type { RegistryUsers } from './runtime/registry-access.ts';
@@ -59,6 +60,7 @@ export interface MachineOutlet {
   readonly epochMs: number;
   readonly preVote: boolean;
   registryUsers: RegistryUsers;
+  storePush(name: string, image: Image): void;
   reply(id: number, response: ApiResponse): void;
   chunk(id: number, chunk: ApiChunk): void;
   end(id: number, error?: string): void;
@@ -158,6 +160,7 @@ export class Machine {
       memoryBytes: () => hardware.machine(name).memoryBytes,
       architecture: () => this.architecture,
       registryUsers: (port) => outlet.registryUsers(port),
+      storePush: (name, image) => outlet.storePush(name, image),
       isDiskFull: () => hardware.machine(name).disk.full,
       swarmStore: () => this.swarm.manager?.store ?? null,
       operationDone: (token, result) => this.operationDone(token, result),

@@ -170,7 +170,7 @@ export class SnapshotBuilder {
       power: hardware.power,
       daemon: machine.state.daemon,
       cable: hardware.cable,
-      closedPorts: hardware.closedPorts.map(({ port, protocol }) => ({ port, protocol })),
+      closedPorts: hardware.closedPorts.map((closed) => ({ ...closed })),
       ...this.activeFaults(machine),
       ...(hardware.extraAddresses && { extraAddresses: hardware.extraAddresses }),
       ...(hardware.mtu && { mtu: hardware.mtu }),

@@ -79,7 +79,8 @@ export type Fault =
   | { kind: 'link-clog'; from: string; to: string }
   | { kind: 'link-unclog'; from: string; to: string }
   /** Firewall: packets to this port of the machine vanish. */
-  | { kind: 'port-close'; machine: string; port: number; protocol: 'tcp' | 'udp' }
+  /** With `exceptIpsec`, the packets of encrypted overlay networks still get through. */
+  | { kind: 'port-close'; machine: string; port: number; protocol: 'tcp' | 'udp'; exceptIpsec?: true }
   | { kind: 'port-open'; machine: string; port: number; protocol: 'tcp' | 'udp' }
   /** Gives the host a further address, or takes it away. See `ExtraAddress`. */
   | { kind: 'address-add'; machine: string; address: string; device: string }

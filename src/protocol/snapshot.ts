@@ -84,7 +84,7 @@ export interface MachineView {
   daemon: 'running' | 'starting' | 'stopped';
   /** True if the machine is connected to the network. */
   cable: boolean;
-  closedPorts: { port: number; protocol: 'tcp' | 'udp' }[];
+  closedPorts: { port: number; protocol: 'tcp' | 'udp'; exceptIpsec?: true }[];
   /** Absent if it has only its main address. */
   extraAddresses?: readonly ExtraAddress[];
   /** The MTU of `eth0`. Absent if it is 1500. */

@@ -75,7 +75,7 @@ const FAULTS: { [Kind in FaultKind]: Record<Exclude<keyof Extract<Fault, { kind:
     },
     'link-clog': link,
     'link-unclog': link,
-    'port-close': firewall,
+    'port-close': { ...firewall, exceptIpsec: v.exactOptional(v.literal(true)) },
     'port-open': firewall,
     'address-add': { ...machine, address: text, device: text },
     'address-remove': { ...machine, address: text, device: text },

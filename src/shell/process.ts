@@ -91,7 +91,7 @@ export interface MachineRequest {
 
 /** The state of a machine's firewall and links. */
 export interface MachineNetwork {
-  closedPorts: readonly { port: number; protocol: 'tcp' | 'udp' }[];
+  closedPorts: readonly { port: number; protocol: 'tcp' | 'udp'; exceptIpsec?: true }[];
   /** The machines whose packets do not reach this one. */
   cutFrom: readonly Pick<Machine, 'name' | 'address'>[];
   cutTo: readonly Pick<Machine, 'name' | 'address'>[];
@@ -120,6 +120,8 @@ export interface Machine {
   events(): { event: TraceEvent; unixMs: number }[];
   /** Starts or restarts the daemon with these settings. Returns the error, or null. */
   startDaemon(engine: EngineSettings): string | null;
+  /** Returns the machine's files, for `scp`. */
+  files(): FileSystem;
   /** Runs a command line in a new shell on the machine, as `ssh HOST COMMAND` does. */
   run(commandLine: string, streams: Pick<Process, 'stdin' | 'stdout' | 'stderr' | 'signal'>): Promise<number>;
   /** Opens an interactive session that draws through `write`. Its `left` resolves with the exit status. */

@@ -37,6 +37,8 @@ const MATCH_TEXTS: Readonly<Record<string, string>> = {
   '--sport': 'spt:',
   '--dst-type': 'ADDRTYPE match dst-type ',
   '--src-type': 'ADDRTYPE match src-type ',
+  '--dir': 'policy match dir ',
+  '--pol': 'pol ',
   '--ctstate': 'ctstate ',
   '--to-destination': 'to:',
 };

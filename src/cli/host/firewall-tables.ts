@@ -44,7 +44,10 @@ export function firewallTable(table: string, own: MachineNetwork, host: HostNetw
 function dropRules({ closedPorts, cutFrom, cutTo }: MachineNetwork): Rules {
   return {
     INPUT: [
-      ...closedPorts.map(({ port, protocol }) => `${portMatch(protocol, port)} -j DROP`),
+      ...closedPorts.map(
+        ({ port, protocol, exceptIpsec }) =>
+          `${portMatch(protocol, port)}${exceptIpsec ? ' -m policy --dir in --pol none' : ''} -j DROP`,
+      ),
       ...cutFrom.map(({ address }) => `-s ${address}/32 -j DROP`),
     ],
     OUTPUT: cutTo.map(({ address }) => `-d ${address}/32 -j DROP`),

@@ -5,6 +5,7 @@ import { killall, pidof, pkill } from '../../shell/tools/daemon-signals.ts';
 import { htpasswd } from './htpasswd.ts';
 import { iptables, iptablesSave } from './iptables.ts';
 import { halt, poweroff, reboot, shutdown } from './power.ts';
+import { scp } from './scp.ts';
 import { ssh } from './ssh.ts';
 import { tc } from './tc.ts';
 
@@ -18,6 +19,7 @@ export const hostTools: readonly (readonly [string, Program])[] = Object.entries
   pkill,
   poweroff,
   reboot,
+  scp,
   shutdown,
   ssh,
   tc,

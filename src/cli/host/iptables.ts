@@ -21,6 +21,8 @@ interface Rule {
   source: string | null;
   destination: string | null;
   target: string;
+  /** True if the rule matches only packets that arrive without IPsec. */
+  exceptIpsec?: true;
 }
 
 const VERSION = 'iptables v1.8.9 (nf_tables)';
@@ -133,6 +135,12 @@ function readRule([chain = '', ...words]: readonly string[]): Rule | string {
     if (option === '-p' || option === '--protocol') {
       if (value !== 'tcp' && value !== 'udp') return `unknown protocol "${value}" specified`;
       rule.protocol = value;
+    } else if (/^(-m|--match)$/.test(option) && (value === 'tcp' || value === 'udp')) {
+      rule.protocol ??= value;
+    } else if (option === '--dir' || option === '--pol') {
+      if (value !== (option === '--dir' ? 'in' : 'none'))
+        return 'only the policy match "--dir in --pol none" is modelled here';
+      if (option === '--pol') rule.exceptIpsec = true;
     } else if (/^--d(estination-)?ports?$/.test(option)) {
       if (!rule.protocol) return `unknown option "${option}"`;
       const ports = portsOf(value);
@@ -160,11 +168,16 @@ function portsOf(text: string): number[] | null {
 }
 
 function effectOf(process: Process, { name }: Machine, rule: Rule, isNew: boolean): Fault[] | null {
-  const { chain, protocol, ports, source, destination } = rule;
+  const { chain, protocol, ports, source, destination, exceptIpsec } = rule;
   if (chain === 'INPUT' && protocol && ports.length > 0 && source === null)
-    return ports.map((port) => ({ kind: isNew ? 'port-close' : 'port-open', machine: name, port, protocol }));
+    return ports.map((port) =>
+      isNew
+        ? { kind: 'port-close', machine: name, port, protocol, ...(exceptIpsec && { exceptIpsec }) }
+        : { kind: 'port-open', machine: name, port, protocol },
+    );
   const other = machineAt(process, (chain === 'OUTPUT' ? destination : source) ?? '');
-  if (!other || other.name === name || protocol || (chain !== 'INPUT' && chain !== 'OUTPUT')) return null;
+  if (!other || other.name === name || protocol || exceptIpsec || (chain !== 'INPUT' && chain !== 'OUTPUT'))
+    return null;
   const [from, to] = chain === 'INPUT' ? [other.name, name] : [name, other.name];
   return [{ kind: isNew ? 'link-cut' : 'link-mend', from, to }];
 }
@@ -174,7 +187,9 @@ function flushed(machine: Machine, chain?: string): Fault[] {
   const own = machine.name;
   const isOf = (one: Chain): boolean => chain === undefined || chain === one;
   return [
-    ...(isOf('INPUT') ? closedPorts : []).map((port): Fault => ({ kind: 'port-open', machine: own, ...port })),
+    ...(isOf('INPUT') ? closedPorts : []).map(
+      ({ port, protocol }): Fault => ({ kind: 'port-open', machine: own, port, protocol }),
+    ),
     ...(isOf('INPUT') ? cutFrom : []).map(({ name }): Fault => ({ kind: 'link-mend', from: name, to: own })),
     ...(isOf('OUTPUT') ? cutTo : []).map(({ name }): Fault => ({ kind: 'link-mend', from: own, to: name })),
   ];

@@ -5,6 +5,11 @@ import { machineAt } from '../../shell/tools/local-machine.ts';
 /** The exit status of ssh when the connection fails. */
 export const SSH_ERROR = 255;
 
+export function isReachable(process: Process, machine: Machine): boolean {
+  const own = machineAt(process, process.host.name);
+  return machine.state().power && (own === machine || Boolean(own?.state().cable && machine.state().cable));
+}
+
 /**
  * Runs the command on the machine, or opens a terminal there. Returns the remote exit status, or null if the machine is
  * unreachable.
@@ -14,8 +19,7 @@ export async function runRemoteShell(
   machine: Machine,
   command: readonly string[],
 ): Promise<number | null> {
-  const own = machineAt(process, process.host.name);
-  if (!machine.state().power || (own !== machine && !(own?.state().cable && machine.state().cable))) return null;
+  if (!isReachable(process, machine)) return null;
   if (command.length > 0) return machine.run(command.join(' '), process);
   const size = process.stdout.terminal;
   // Without a terminal, the remote shell reads its commands from stdin.

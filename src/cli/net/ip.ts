@@ -39,7 +39,7 @@ export const ip: Program = async (process) => {
   return reportError(process, shown.map(text).join(''));
 };
 
-const LOOPBACK: InterfaceInfo = {
+export const LOOPBACK: InterfaceInfo = {
   name: 'lo',
   address: '127.0.0.1/8',
   mac: '00:00:00:00:00:00',
@@ -116,7 +116,11 @@ export function subnetOf(cidr: string): string {
   return `${toText(first)}/${bits}`;
 }
 
-function broadcastOf(cidr: string): string {
+export function netmaskOf(cidr: string): string {
+  return toText(2 ** 32 - blockOf(cidr).size);
+}
+
+export function broadcastOf(cidr: string): string {
   const { first, size } = blockOf(cidr);
   return toText(first + size - 1);
 }

@@ -2,6 +2,7 @@
 import { clientNamed, clientNames } from '../../lib/clients/catalogue.ts';
 import type { Program } from '../../shell/process.ts';
 import { brctl } from './brctl.ts';
+import { ifconfig } from './ifconfig.ts';
 import { ip } from './ip.ts';
 import { programOf } from './run-client.ts';
 import { netstat, ss } from './sockets.ts';
@@ -13,6 +14,7 @@ export const netTools: readonly (readonly [string, Program])[] = [
     return [name, name === 'curl' ? withUnixSocket(program) : program] as const;
   }),
   ['brctl', brctl],
+  ['ifconfig', ifconfig],
   ['ip', ip],
   ['netstat', netstat],
   ['ss', ss],

@@ -88,6 +88,11 @@ export const scenarios: readonly Start[] = [
   exampleScenario('microservices', t`Microservices`),
   createScenario({ name: 'blank', title: t`Blank hosts`, managers: 0, workers: 0, blank: 5 }),
   { ...createScenario({ name: 'laptop', title: t`No machines`, managers: 0, workers: 0 }), hosts: [LAPTOP] },
+  {
+    ...createScenario({ name: 'tutorial', title: t`Docker's Swarm tutorial`, managers: 0, workers: 0 }),
+    // The names and the manager's address are those that the tutorial's commands use.
+    hosts: ['manager1', 'worker1', 'worker2'].map((name, index) => ({ name, address: addressOf(index - 1) })),
+  },
   createScenario({ name: '1+2', title: t`1 manager, 2 workers`, managers: 1, workers: 2 }),
   createScenario({ name: '3+2', title: t`3 managers, 2 workers`, managers: 3, workers: 2 }),
   createScenario({ name: '5+5', title: t`5 managers, 5 workers`, managers: 5, workers: 5 }),

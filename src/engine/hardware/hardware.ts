@@ -33,7 +33,7 @@ export interface MachineHardware {
   power: boolean;
   downSince: Micros | null;
   cable: boolean;
-  closedPorts: { port: number; protocol: 'tcp' | 'udp' }[];
+  closedPorts: { port: number; protocol: 'tcp' | 'udp'; exceptIpsec?: true }[];
   /** Absent if it has only its main address. */
   extraAddresses?: readonly ExtraAddress[];
   /** The MTU of `eth0`. Absent if it is the default. */
@@ -84,6 +84,8 @@ export interface Envelope {
   label: MessageLabel;
   /** True for routine traffic: its loss emits no trace event, and the page does not draw it. */
   quiet: boolean;
+  /** True if it travels inside IPsec. */
+  ipsec?: true;
   /** True while it is queued in a clogged link; `arrives` is not known yet. */
   waiting: boolean;
 }
@@ -100,6 +102,8 @@ export interface Outgoing {
   kind: string;
   payload: unknown;
   label?: MessageLabel;
+  /** True if it travels inside IPsec. */
+  ipsec?: true;
 }
 
 export interface HardwareState {
@@ -410,7 +414,7 @@ export class Hardware {
     const rng = kernel.random(channel.randomStream);
     let travel = from === to ? 20 : link.delay + (link.jitter > 0 ? rng.int(link.jitter + 1) : 0);
     let reason =
-      obstacle(this.machine(from), link, this.machine(to), port, protocol) ??
+      obstacle(this.machine(from), link, this.machine(to), port, protocol, envelope.ipsec) ??
       (channel.dials ? this.blocked(to, from, 0, protocol) : null) ??
       (channel.persistent ? this.stalled(from, to) : null);
     if (reason && channel.persistent) this.noteStall(from, to);
@@ -476,6 +480,7 @@ export class Hardware {
       quiet: channel.quiet,
       waiting: false,
     };
+    if (outgoing.ipsec) envelope.ipsec = true;
     if (!envelope.quiet) state.inFlight.set(envelope.id, envelope);
     this.onSent(envelope);
     return envelope;
@@ -496,7 +501,14 @@ export class Hardware {
   private arrive(envelope: Envelope): void {
     const { from, to } = envelope;
     const receiver = this.machine(to);
-    const reason = obstacle(this.machine(from), this.link(from, to), receiver, envelope.port, envelope.protocol);
+    const reason = obstacle(
+      this.machine(from),
+      this.link(from, to),
+      receiver,
+      envelope.port,
+      envelope.protocol,
+      envelope.ipsec,
+    );
     if (reason) {
       this.drop(envelope, reason, this.kernel.now);
       return;
@@ -562,6 +574,7 @@ function obstacle(
   receiver: MachineHardware,
   port: number,
   protocol: 'tcp' | 'udp',
+  ipsec = false,
 ): LinkFailure | null {
   if (sender === receiver) return null;
   if (!sender.cable) return { code: 'disconnected', node: sender.name };
@@ -569,7 +582,7 @@ function obstacle(
   if (link.cut) return { code: 'link-cut', from: sender.name, to: receiver.name };
   if (!receiver.power) return { code: 'powered-off', node: receiver.name };
   for (const closed of receiver.closedPorts)
-    if (closed.port === port && closed.protocol === protocol)
+    if (closed.port === port && closed.protocol === protocol && !(ipsec && closed.exceptIpsec))
       return { code: 'port-closed', node: receiver.name, port, protocol };
   return null;
 }

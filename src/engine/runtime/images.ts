@@ -158,6 +158,7 @@ export class ImageStore {
     const { isLocal: _, ...pushed } = image;
     this.state.images.set(name, pushed);
     this.state.registry.pushed[name] = pushed;
+    this.host.storePush?.(name, pushed);
   }
 }
 

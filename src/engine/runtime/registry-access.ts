@@ -43,8 +43,13 @@ export function usersPathOf({ env }: Pick<ContainerConfig, 'env'>): string | nul
   return env.findLast((entry) => entry.startsWith(prefix))?.slice(prefix.length) || null;
 }
 
+/** Returns false for Docker Hub and the other public registries. */
+export function isClusterDomain(domain: string | null): domain is string {
+  return domain !== null && !PUBLIC_REGISTRY.test(domain);
+}
+
 function usersAt(domain: string | null, users: RegistryUsers): string | null {
-  if (domain === null || PUBLIC_REGISTRY.test(domain)) return null;
+  if (!isClusterDomain(domain)) return null;
   const port = domain.split(':')[1];
   return port ? users(Number(port)) : (users(443) ?? users(80));
 }

@@ -1,7 +1,7 @@
 /** The runtime's callbacks to its machine, and the results of its operations. */
 
 import type { StoreReader } from '../store/store.ts';
-import type { Container, LogLine } from './container.ts';
+import type { Container, Image, LogLine } from './container.ts';
 import type { ContainerNetwork } from './container-network.ts';
 import type { ProcessNetwork } from './programs/program.ts';
 import type { RegistryUsers } from './registry-access.ts';
@@ -30,6 +30,8 @@ export interface RuntimeHost {
   /** Returns the machine's architecture, as `uname -m` prints it. */
   architecture(): string;
   registryUsers: RegistryUsers;
+  /** Records a push in the storage of a registry that runs in the cluster. */
+  storePush?(name: string, image: Image): void;
   /** Returns true if the disk is full, so that images and containers cannot be created. */
   isDiskFull?(): boolean;
   /** Reports the result of the operation started with `token`. For an exec, the value is its exit code. */

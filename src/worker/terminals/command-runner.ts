@@ -253,6 +253,7 @@ export class CommandRunner {
       },
       startDaemon: (engine) =>
         act({ kind: daemon() === 'running' ? 'daemon-restart' : 'daemon-start', machine: name, engine }),
+      files: () => this.#hosts.get(name)!.files,
       run: (commandLine, streams) => this.#newShell(name).execute(commandLine, streams),
       logIn: (write, { columns, rows }, edit) => {
         const session = new TerminalSession(this.#newShell(name), completers, write, columns, rows);

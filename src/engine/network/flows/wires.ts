@@ -74,6 +74,7 @@ export class Wires {
         port: wire.port,
         kind: wire.encapsulation ? 'packet.vxlan' : `packet.${wire.protocol}`,
         payload: transit.id,
+        ...(wire.encapsulation?.encrypted && { ipsec: true }),
         label: { note: noteOf(flow, transit) },
       }),
     );

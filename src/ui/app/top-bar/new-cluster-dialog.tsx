@@ -20,6 +20,7 @@ const descriptions: Readonly<Record<string, string>> = {
   microservices: t`A shop of nine services behind a gateway.`,
   laptop: t`Only your laptop. Create machines with docker-machine.`,
   blank: t`Five hosts with Docker. You create the swarm yourself.`,
+  tutorial: t`Blank hosts named as in Docker's manual.`,
   '1+2': t`No services yet. Without its one manager, nothing can be changed.`,
   '3+2': t`No services yet. Tolerates one manager failure.`,
   '5+5': t`No services yet. Tolerates two manager failures.`,
@@ -46,7 +47,7 @@ export default function NewClusterDialog(): JSX.Element {
       <p className="mb-3 text-t2">{t`Choose a scenario. It replaces the cluster that is running now.`}</p>
       <ul
         aria-label={t`Scenarios`}
-        className="grid gap-2 min-[480px]:grid-cols-2 min-[720px]:grid-cols-3 min-[1200px]:grid-cols-5"
+        className="grid gap-2 min-[480px]:grid-cols-2 min-[720px]:grid-cols-3 min-[1200px]:grid-cols-6"
       >
         {scenarios.map((start) => (
           <li key={start.name} className="flex">
