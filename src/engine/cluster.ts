@@ -31,7 +31,7 @@ import { Hardware, type HardwareState, initialHardware } from './hardware/hardwa
 import { changeHostFiles } from './host-files.ts';
 import { hex32 } from './kernel/ids.ts';
 import { initialKernel, Kernel, type KernelState } from './kernel/kernel.ts';
-import { milliseconds } from './kernel/time.ts';
+import { milliseconds, SIMULATION_EPOCH_MS } from './kernel/time.ts';
 import { findEvent, retainedEvents } from './kernel/trace.ts';
 import { initialMachine, Machine, type MachineEvent, type MachineState } from './machine.ts';
 import { ATTACH_TIMER } from './network/attachments.ts';
@@ -67,9 +67,6 @@ export interface AdvanceOptions {
   limit?: number;
   stopOn?: (event: TraceEvent) => boolean;
 }
-
-/** 2026-01-01T00:00:00Z: a fixed epoch, so that a seed gives the same output on any day. */
-export const SIMULATION_EPOCH_MS = 1_767_225_600_000;
 
 /** How far `step` looks ahead. An idle swarm may never emit another trace event. */
 const STEP_HORIZON: Micros = 10_000_000;

@@ -4,6 +4,7 @@
  * what is on disk.
  */
 
+import { DOCKER_VERSION } from '../lib/docker-version.ts';
 import type { ApiChunk, ApiRequest, ApiResponse } from '../protocol/api.ts';
 import type { Micros } from '../protocol/events.ts';
 import type { TimingProfile } from '../protocol/start.ts';
@@ -71,7 +72,6 @@ const BOOT_TIME = { least: milliseconds(450), most: milliseconds(700) };
 /** The latency of a daemon response, including the client's share. */
 export const ANSWER_TIME: Micros = milliseconds(1);
 
-const ENGINE_VERSION = '28.2.2';
 const PLUGINS: NodeDescription['plugins'] = [
   ...['awslogs', 'fluentd', 'gcplogs', 'gelf', 'journald', 'json-file', 'local', 'logentries', 'splunk', 'syslog'].map(
     (name) => ({
@@ -465,7 +465,7 @@ export class Machine {
       hostname: this.name,
       platform: { architecture: this.architecture, os: 'linux' },
       resources: { nanoCpus: cpus * 1_000_000_000, memoryBytes, generic: engine?.resources ?? [] },
-      engineVersion: ENGINE_VERSION,
+      engineVersion: DOCKER_VERSION,
       engineLabels: engine?.labels ?? {},
       plugins: PLUGINS,
     };

@@ -4,9 +4,9 @@
  */
 
 import { parseDuration } from '../../lib/go-template/go-duration.ts';
+import { parseMemoryBytes } from '../../lib/memory-bytes.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { cut } from '../opts/cut.ts';
-import { parseMemoryBytes } from '../opts/memory-bytes.ts';
 import { parsePortSpec } from '../opts/port.ts';
 import { splitWords } from '../opts/shell-words.ts';
 import { parseMountSpec } from './mount-spec.ts';

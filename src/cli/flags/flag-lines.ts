@@ -3,7 +3,7 @@
  * ask (default true)`. Their values are validated like those of any other flag.
  */
 import { parseDuration } from '../../lib/go-template/go-duration.ts';
-import { parseMemoryBytes, parseMemorySwap } from '../opts/memory-bytes.ts';
+import { parseMemoryBytes, parseMemorySwap } from '../../lib/memory-bytes.ts';
 import { parseUlimit } from '../opts/ulimit.ts';
 import { type Flag, listFlag, parsed, valueFlag } from './flag.ts';
 import {

@@ -6,6 +6,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatDuration, parseDuration, parsePositiveDuration } from '../../lib/go-template/go-duration.ts';
 import { parseUint } from '../../lib/go-template/go-strconv.ts';
+import { formatBinarySize, formatDecimalSize, parseMemoryBytes } from '../../lib/memory-bytes.ts';
 import { type Parse, parsed } from '../flags/flag.ts';
 import { newCapabilities, updatedCapabilities } from './capability.ts';
 import { parseCredentialSpec } from './credential-spec.ts';
@@ -17,7 +18,6 @@ import { epochMilliseconds, humanDuration } from './human-duration.ts';
 import { familiarString, parseImageReference, withDefaultTag, withDigest, withoutDigest } from './image-reference.ts';
 import { canonicalIp } from './ip-address.ts';
 import { parseEnv, parseEnvFile, parseLabel, toRecord, withInheritedValue } from './key-value.ts';
-import { formatBinarySize, formatDecimalSize, parseMemoryBytes } from './memory-bytes.ts';
 import { parseMount, withAbsoluteSource } from './mount.ts';
 import { parseNanoCpus } from './nano-cpus.ts';
 import { parseNetworkAttachment } from './network-attachment.ts';

@@ -3,6 +3,7 @@
  * Lines are recognised by their keys and their order, because tabs and indentation rarely survive a paste.
  */
 import { parseDuration } from '../../lib/go-template/go-duration.ts';
+import { memoryBytesOrNull } from '../../lib/memory-bytes.ts';
 import type { Fields } from '../../protocol/untrusted.ts';
 import { isFence, isPromptLine } from './pasted-text.ts';
 
@@ -53,12 +54,6 @@ function labelsOf(page: Page, section: string): Record<string, string> {
   );
 }
 
-/** Reads a size such as `1.5GiB`. */
-function bytesOf(size: string): number {
-  const [, amount = '0', unit = 'B'] = /^([\d.]+) ?([KMGT]?)/.exec(size) ?? [];
-  return Math.round(Number(amount) * 1024 ** Math.max(0, 'BKMGT'.indexOf(unit || 'B')));
-}
-
 function nanosecondsOf(duration: string): number {
   const parsed = parseDuration(duration);
   return parsed.ok ? parsed.value : 0;
@@ -81,7 +76,7 @@ function nodeOf(page: Page): Fields {
       },
       Resources: {
         NanoCPUs: Number(first(page, 'Resources', 'CPUs')) * 1e9,
-        MemoryBytes: bytesOf(first(page, 'Resources', 'Memory')),
+        MemoryBytes: memoryBytesOrNull(first(page, 'Resources', 'Memory')) ?? 0,
       },
       Engine: { Labels: labelsOf(page, 'Engine Labels') },
     },
@@ -168,7 +163,7 @@ function placementOf(page: Page): Fields {
 function resourcesOf(page: Page, section: string): Fields {
   return {
     NanoCPUs: Math.round(Number(first(page, section, 'CPU')) * 1e9),
-    MemoryBytes: bytesOf(first(page, section, 'Memory')),
+    MemoryBytes: memoryBytesOrNull(first(page, section, 'Memory')) ?? 0,
   };
 }
 

@@ -4,6 +4,7 @@
  */
 
 import { isArchive } from '../../lib/archive.ts';
+import { API_VERSION, DOCKER_VERSION } from '../../lib/docker-version.ts';
 import { type Decoded, decode } from '../../lib/go-types/decode.ts';
 import type { ApiRequest } from '../../protocol/api.ts';
 import type { Micros } from '../../protocol/events.ts';
@@ -28,13 +29,12 @@ import { findRoute, routeNamed } from './route-table.ts';
 import { logText, swarmLogText } from './routes/log-text.ts';
 import { type Call, type DockerdState, gatewayBridge } from './state.ts';
 import { swarmEvents } from './store-events.ts';
-import { API_VERSION, ENGINE_VERSION } from './version.ts';
 
 const HEADERS: Readonly<Record<string, string>> = {
   'Api-Version': API_VERSION,
   'Docker-Experimental': 'false',
   Ostype: 'linux',
-  Server: `Docker/${ENGINE_VERSION} (linux)`,
+  Server: `Docker/${DOCKER_VERSION} (linux)`,
 };
 
 const STREAM_TYPES: Readonly<Record<StreamForm, string>> = {

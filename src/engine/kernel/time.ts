@@ -6,7 +6,7 @@ import type { Micros } from '../../protocol/events.ts';
 
 export type { Micros };
 
-/** Unix time in milliseconds at virtual time 0: 2026-01-01T00:00:00Z, so that a seed makes the same certificates on any day. */
+/** Unix time in milliseconds at virtual time 0: 2026-01-01T00:00:00Z, so that a seed gives the same output on any day. */
 export const SIMULATION_EPOCH_MS = 1_767_225_600_000;
 
 /** Microseconds in `n` milliseconds. */

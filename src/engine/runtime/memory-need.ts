@@ -3,6 +3,7 @@
  * Simplified: the need is a constant of the image, and hosts have no swap. Containers do not compete for a host's memory.
  */
 import { behaviourOf } from '../../lib/behaviour/labels.ts';
+import { memoryBytesOrNull } from '../../lib/memory-bytes.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { milliseconds } from '../kernel/time.ts';
 import type { ContainerConfig, Image } from './container.ts';
@@ -21,12 +22,6 @@ export function memoryNeedOf(config: ContainerConfig, image: Image, isServer: bo
   const defined = behaviourOf(config.labels).memory;
   if (defined !== undefined || !isServer) return defined ?? 0;
   const usual = metadataOf(repositoryOf(image))?.memoryBytes ?? 0;
-  const heap = parseSize(/-Xmx(\w+)/.exec(config.env.join(' '))?.[1]);
+  const heap = memoryBytesOrNull(/-Xmx(\w+)/.exec(config.env.join(' '))?.[1]);
   return heap === null ? usual : Math.min(usual, heap + JVM_OVERHEAD);
-}
-
-/** Reads `512`, `64k`, `256M` or `1GB` as bytes. */
-export function parseSize(text = ''): number | null {
-  const [, number, unit = ''] = /^(\d+(?:\.\d+)?)([kmgt]?)i?b?$/i.exec(text) ?? [];
-  return number === undefined ? null : Number(number) * 1024 ** (unit ? 'kmgt'.indexOf(unit.toLowerCase()) + 1 : 0);
 }

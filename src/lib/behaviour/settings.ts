@@ -4,6 +4,7 @@
  */
 import type { Micros } from '../../protocol/events.ts';
 import { parseDuration } from '../go-template/go-duration.ts';
+import { memoryBytesOrNull } from '../memory-bytes.ts';
 
 /** A service to connect to. */
 export interface Dependency {
@@ -56,9 +57,9 @@ function duration(text: string, least: Micros = 0): Micros | null {
   return nanos.ok && nanos.value / 1000 >= least ? Math.round(nanos.value / 1000) : null;
 }
 
+/** A size needs a unit here, because `200` is more likely a mistake than 200 bytes. */
 function bytes(text: string): number | null {
-  const [, number, unit] = /^(\d{1,12}(?:\.\d+)?) ?([kmg])(?:i?b)?$/.exec(text.toLowerCase()) ?? [];
-  return unit === undefined ? null : Math.round(Number(number) * 1024 ** ('kmg'.indexOf(unit) + 1));
+  return /^\d{1,12}(\.\d+)? ?[kmg](i?b)?$/i.test(text) ? memoryBytesOrNull(text) : null;
 }
 
 function dependency(text: string): Dependency | null {

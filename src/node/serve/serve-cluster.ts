@@ -3,7 +3,7 @@ import { performance } from 'node:perf_hooks';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { Cluster } from '../../engine/cluster.ts';
-import { API_VERSION, MIN_API_VERSION } from '../../engine/dockerd/version.ts';
+import { API_VERSION, MIN_API_VERSION } from '../../lib/docker-version.ts';
 import { Session } from '../../worker/session/session.ts';
 import { createAccessControl } from './access-control.ts';
 import type { ServeOptions } from './arguments.ts';

@@ -5,6 +5,7 @@
  */
 
 import { parseDuration } from '../../../lib/go-template/go-duration.ts';
+import { parseMemoryBytes } from '../../../lib/memory-bytes.ts';
 import type { Mount, NetworkAttachmentConfig } from '../../../protocol/engine-api.ts';
 import type { Process } from '../../../shell/process.ts';
 import { type Flag, listFlag, type ParseResult, parsed, unparsable, valueFlag } from '../../flags/flag.ts';
@@ -13,7 +14,6 @@ import { canonicalCapabilities } from '../../opts/capability.ts';
 import { readVariables } from '../../opts/environment.ts';
 import { parseExtraHost } from '../../opts/host-entry.ts';
 import { parseEnv, parseLabel, toRecord } from '../../opts/key-value.ts';
-import { parseMemoryBytes } from '../../opts/memory-bytes.ts';
 import { parseMount, withAbsoluteSource } from '../../opts/mount.ts';
 import { parseNanoCpus } from '../../opts/nano-cpus.ts';
 import { parseNetworkAttachment } from '../../opts/network-attachment.ts';

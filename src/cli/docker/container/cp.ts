@@ -11,8 +11,8 @@ import {
   type PathStat,
 } from '../../../lib/archive.ts';
 import { decodeBase64Text, utf8Bytes } from '../../../lib/base64.ts';
+import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
-import { formatDecimalSize } from '../../opts/memory-bytes.ts';
 import { readArchive, writeArchive } from '../archive-file.ts';
 import { isNotFound } from '../client.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';

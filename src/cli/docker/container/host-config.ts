@@ -3,11 +3,12 @@
  * that are not simulated are still validated and sent, and the daemon warns that it discarded them.
  * Source: `cli: cli/command/container/opts.go` (`addFlags`, `parse`).
  */
+
+import { parseMemoryBytes } from '../../../lib/memory-bytes.ts';
 import { type Flag, listFlag, type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import { flagLines } from '../../flags/flag-lines.ts';
 import { intFlag, mapFlag, stringFlag, stringListFlag } from '../../flags/flag-types.ts';
 import { toRecord } from '../../opts/key-value.ts';
-import { parseMemoryBytes } from '../../opts/memory-bytes.ts';
 import { readTextFile } from '../../read-input.ts';
 import type { CommandContext } from '../command.ts';
 

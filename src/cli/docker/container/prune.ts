@@ -1,6 +1,7 @@
 /** `docker container prune`. Source: `cli: cli/command/container/prune.go`. */
+
+import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import { boolFlag, filterFlag } from '../../flags/flag-types.ts';
-import { formatDecimalSize } from '../../opts/memory-bytes.ts';
 import { filtersQuery } from '../client.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';
 import { confirm } from '../prompt.ts';

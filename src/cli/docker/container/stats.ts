@@ -2,10 +2,11 @@
  * `docker stats`: what containers use, drawn again twice a second. Source: `cli: cli/command/container/stats.go, stats_helpers.go,
  * formatter_stats.go`.
  */
+
+import { formatBinarySize, formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import type { ApiChunk } from '../../../protocol/api.ts';
 import type { ContainerSummary } from '../../../protocol/engine-api.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
-import { formatBinarySize, formatDecimalSize } from '../../opts/memory-bytes.ts';
 import { type Listing, renderListing } from '../../table/listing.ts';
 import { describeError } from '../client.ts';
 import { anyArgs, type Command, type CommandContext } from '../command.ts';

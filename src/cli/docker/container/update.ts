@@ -3,10 +3,10 @@
  * Memory, CPUs and the policy have an effect here; other limits are sent, and the daemon does not act on them.
  */
 
+import { parseMemoryBytes, parseMemorySwap } from '../../../lib/memory-bytes.ts';
 import { valueFlag } from '../../flags/flag.ts';
 import { flagLines } from '../../flags/flag-lines.ts';
 import { stringFlag } from '../../flags/flag-types.ts';
-import { parseMemoryBytes, parseMemorySwap } from '../../opts/memory-bytes.ts';
 import { parseNanoCpus } from '../../opts/nano-cpus.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
 import { completeAllContainers } from '../completion.ts';

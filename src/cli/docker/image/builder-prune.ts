@@ -1,7 +1,8 @@
 /** `docker builder prune`. Source: `cli: cli/command/builder/prune.go`. Nothing of builds is kept here. */
+
+import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import { flagLines } from '../../flags/flag-lines.ts';
 import { boolFlag, filterFlag } from '../../flags/flag-types.ts';
-import { formatDecimalSize } from '../../opts/memory-bytes.ts';
 import { filtersQuery } from '../client.ts';
 import { type Command, noArgs } from '../command.ts';
 import { confirm } from '../prompt.ts';

@@ -1,8 +1,9 @@
 /** A row of `docker images`. Source: `cli: cli/command/formatter/image.go`. */
+
+import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import type { ImageSummary } from '../../../protocol/engine-api.ts';
 import { utcText } from '../../opts/calendar.ts';
 import { humanDuration } from '../../opts/human-duration.ts';
-import { formatDecimalSize } from '../../opts/memory-bytes.ts';
 import type { Listing } from '../../table/listing.ts';
 
 /** An image under one of its names. */

@@ -1,6 +1,7 @@
 /** `docker image prune`. Source: `cli: cli/command/image/prune.go`. */
+
+import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import { boolFlag, type Filters, filterFlag } from '../../flags/flag-types.ts';
-import { formatDecimalSize } from '../../opts/memory-bytes.ts';
 import { type DockerClient, filtersQuery } from '../client.ts';
 import { type Command, noArgs } from '../command.ts';
 import { confirm } from '../prompt.ts';

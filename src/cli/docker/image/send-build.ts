@@ -6,12 +6,12 @@
 
 import { ARCHIVE_TYPE, type Archive, type ArchiveEntry } from '../../../lib/archive.ts';
 import { utf8Bytes } from '../../../lib/base64.ts';
+import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import { type ApiChunk, type CancelSignal, StreamError } from '../../../protocol/api.ts';
 import { resolvePath } from '../../../shell/os/paths.ts';
 import type { FileSystem, OutputStream, Process } from '../../../shell/process.ts';
 import { HOME } from '../../../shell/shell.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
-import { formatDecimalSize } from '../../opts/memory-bytes.ts';
 import { type DockerClient, Interrupted } from '../client.ts';
 import { jsonMessages } from '../progress/json-messages.ts';
 

@@ -4,8 +4,8 @@
  */
 
 import { printTime } from '../../../lib/go-types/time.ts';
+import { formatBinarySize } from '../../../lib/memory-bytes.ts';
 import type { Node } from '../../../protocol/engine-api.ts';
-import { formatBinarySize } from '../../opts/memory-bytes.ts';
 import { capitalize } from '../capitalize.ts';
 
 /** Several lines. Tabs are docker's own. */

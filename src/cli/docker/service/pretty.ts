@@ -4,6 +4,7 @@
  */
 
 import { formatDuration } from '../../../lib/go-template/go-duration.ts';
+import { formatBinarySize } from '../../../lib/memory-bytes.ts';
 import type {
   HealthConfig,
   ResourceRequirements,
@@ -13,7 +14,6 @@ import type {
 } from '../../../protocol/engine-api.ts';
 import { ageMilliseconds, humanDuration } from '../../opts/human-duration.ts';
 import { sortedRecord } from '../../opts/key-value.ts';
-import { formatBinarySize } from '../../opts/memory-bytes.ts';
 
 /** The page for one service. `networkNames` translates IDs of networks. */
 export function prettyService(service: Service, networkNames: ReadonlyMap<string, string>, now: number): string {

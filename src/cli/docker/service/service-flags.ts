@@ -5,6 +5,7 @@
  */
 
 import { parseDuration, parsePositiveDuration } from '../../../lib/go-template/go-duration.ts';
+import { parseMemoryBytes } from '../../../lib/memory-bytes.ts';
 import { type Flag, type FlagOptions, listFlag, type Parse, parsed, valueFlag } from '../../flags/flag.ts';
 import { boolFlag, intFlag, optionalUintFlag, stringFlag, stringListFlag, uintFlag } from '../../flags/flag-types.ts';
 import { parseCredentialSpec } from '../../opts/credential-spec.ts';
@@ -13,7 +14,6 @@ import { checkGenericResource } from '../../opts/generic-resource.ts';
 import { parseFloat32 } from '../../opts/go-number.ts';
 import { parseDnsSearch, parseExtraHost, parseIpAddress } from '../../opts/host-entry.ts';
 import { parseEnv, parseLabel } from '../../opts/key-value.ts';
-import { parseMemoryBytes } from '../../opts/memory-bytes.ts';
 import { parseMount } from '../../opts/mount.ts';
 import { parseNanoCpus } from '../../opts/nano-cpus.ts';
 import { parseNetworkAttachment } from '../../opts/network-attachment.ts';

@@ -1,8 +1,10 @@
-/** The client that this CLI reproduces, as `docker version` and `docker info` report it: 28.2.2. */
+import { API_VERSION, DOCKER_VERSION } from '../../../lib/docker-version.ts';
+
+/** The client that this CLI reproduces, as `docker version` and `docker info` report it. */
 export const clientVersion = {
-  Version: '28.2.2',
-  ApiVersion: '1.50',
-  DefaultAPIVersion: '1.50',
+  Version: DOCKER_VERSION,
+  ApiVersion: API_VERSION,
+  DefaultAPIVersion: API_VERSION,
   GitCommit: 'e6534b4',
   GoVersion: 'go1.24.3',
   Os: 'linux',

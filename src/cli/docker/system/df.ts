@@ -5,9 +5,9 @@
 import { type GoStruct, sliceOf } from '../../../lib/go-template/go-value.ts';
 import { createTemplate } from '../../../lib/go-template/template.ts';
 import { struct } from '../../../lib/go-types/struct.ts';
+import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import type { ContainerSummary, ImageSummary, Volume } from '../../../protocol/engine-api.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
-import { formatDecimalSize } from '../../opts/memory-bytes.ts';
 import { type Listing, renderListing, rowType, withControls } from '../../table/listing.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';
 import { containerListing } from '../container/container-listing.ts';

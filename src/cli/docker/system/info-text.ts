@@ -2,9 +2,10 @@
  * Formats the server section of `docker info`.
  * Source: `docker/cli: cli/command/system/info.go` (`prettyPrintServerInfo`).
  */
+
+import { formatBinarySize } from '../../../lib/memory-bytes.ts';
 import type { ClusterInfo, Info, SwarmInfo } from '../../../protocol/engine-api.ts';
 import { humanDuration } from '../../opts/human-duration.ts';
-import { formatBinarySize } from '../../opts/memory-bytes.ts';
 
 /** All lines, an empty one after them. */
 export function serverInfoText(info: Info): string {

@@ -1,6 +1,7 @@
 /** `docker system prune`. Source: `cli: cli/command/system/prune.go`. */
+
+import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import { boolFlag, filterFlag } from '../../flags/flag-types.ts';
-import { formatDecimalSize } from '../../opts/memory-bytes.ts';
 import { filtersQuery } from '../client.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';
 import { pruneImages } from '../image/prune.ts';

@@ -1,11 +1,12 @@
 /** `/info`. `moby: daemon/info.go`, `api/types/system/info.go` */
+
+import { DOCKER_VERSION, KERNEL_VERSION, OPERATING_SYSTEM } from '../../../lib/docker-version.ts';
 import type * as api from '../../../protocol/engine-api.ts';
 import type { ControlInfo } from '../../manager/controlapi/control-request.ts';
 import { LOG_DRIVERS } from '../../runtime/validate-logging.ts';
 import type { Daemon } from '../daemon.ts';
 import { filled, struct } from '../go-json.ts';
 import type { DockerdHost } from '../host.ts';
-import { ENGINE_VERSION, KERNEL_VERSION, OPERATING_SYSTEM } from '../version.ts';
 import { clusterInfoJson, EMPTY_CLUSTER_INFO } from './swarm.ts';
 import { rfc3339 } from './time.ts';
 
@@ -99,7 +100,7 @@ export function infoJson({ host, state }: Daemon, swarm: api.SwarmInfo): api.Inf
     Name: host.machine,
     Labels: [],
     ExperimentalBuild: false,
-    ServerVersion: ENGINE_VERSION,
+    ServerVersion: DOCKER_VERSION,
     Runtimes: {
       'io.containerd.runc.v2': { path: 'runc' },
       'io.containerd.runtime.v1.linux': { path: 'runc' },

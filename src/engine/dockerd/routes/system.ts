@@ -1,5 +1,6 @@
 /** `/_ping`, `/version`, `/info`, `/system/df`. `moby: daemon/info.go`, `daemon/cluster/swarm.go Info` */
 
+import { API_VERSION, DOCKER_VERSION, KERNEL_VERSION, MIN_API_VERSION } from '../../../lib/docker-version.ts';
 import type { ControlInfo } from '../../manager/controlapi/control-request.ts';
 import { architectureIn } from '../../runtime/platforms.ts';
 import { containerSummary, sizesOf } from '../convert/container.ts';
@@ -7,7 +8,6 @@ import { imageSummary, namedImages } from '../convert/image.ts';
 import { infoJson, swarmInfoJson } from '../convert/info.ts';
 import { volumeJson } from '../convert/volume.ts';
 import type { Route } from '../route.ts';
-import { API_VERSION, ENGINE_VERSION, KERNEL_VERSION, MIN_API_VERSION } from '../version.ts';
 
 /** Clients call this first. Its headers carry the versions and the node's swarm status. */
 export const ping: Route = {
@@ -33,7 +33,7 @@ export const version: Route = {
       Components: [
         {
           Name: 'Engine',
-          Version: ENGINE_VERSION,
+          Version: DOCKER_VERSION,
           Details: {
             ApiVersion: API_VERSION,
             Arch,
@@ -47,7 +47,7 @@ export const version: Route = {
           },
         },
       ],
-      Version: ENGINE_VERSION,
+      Version: DOCKER_VERSION,
       ApiVersion: API_VERSION,
       MinAPIVersion: MIN_API_VERSION,
       GitCommit: '45873be',

@@ -10,6 +10,7 @@
  * gateways.
  */
 
+import { deepEqual } from '../../../lib/deep-equal.ts';
 import type { EventId, Micros, ObjectRef } from '../../../protocol/events.ts';
 import { seconds } from '../../kernel/time.ts';
 import type {
@@ -24,7 +25,6 @@ import type {
 } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
 import type { StoreEvent, StoreReader, Transaction } from '../../store/store.ts';
-import { deepEqual } from '../orchestrator/deep-equal.ts';
 import { CHANGES_PER_TURN } from '../orchestrator/service.ts';
 import { DEFAULT_ENDPOINT, isTerminal, taskRefs } from '../orchestrator/task.ts';
 import type { LeaderContext, Subsystem } from '../subsystem.ts';

@@ -5,13 +5,13 @@
  * version the client had read; it names the version of the spec, and tasks copy it. It is not the object's own version.
  */
 
+import { deepEqual } from '../../../lib/deep-equal.ts';
 import type { SpecChanges } from '../../../protocol/event-payloads.ts';
 import { type Service, type ServiceSpec, type Task, TaskState } from '../../store/objects.ts';
 import { withRegistryAuth } from '../../store/registry-auth.ts';
 import type { StoreReader } from '../../store/store.ts';
 import { type ControlFailure, outOfSequence, refuse } from './control-errors.ts';
 import type { ControlRequest, ControlResult, Filters, ServiceWithCounts } from './control-request.ts';
-import { deepEqual } from './deep-equal.ts';
 import { checkTaskLimit } from './limits.ts';
 import { among, hasLabels, startsWith } from './list-filters.ts';
 import { find } from './lookup.ts';

@@ -4,6 +4,7 @@
  * forward.
  */
 
+import { deepEqual } from '../../../lib/deep-equal.ts';
 import type { EventId, Micros, ObjectRef } from '../../../protocol/events.ts';
 import type { TaskReason } from '../../../protocol/reasons.ts';
 import type { EndpointSpec, Node, Service, Task, TaskSpec, TaskStateValue } from '../../store/objects.ts';
@@ -12,7 +13,6 @@ import { taskWithRegistryAuth } from '../../store/registry-auth.ts';
 import type { Transaction } from '../../store/store.ts';
 import { acceptedConstraints, nodeMatches } from '../constraint/constraint.ts';
 import type { LeaderContext } from '../subsystem.ts';
-import { deepEqual } from './deep-equal.ts';
 import { reasonFields } from './task-reason.ts';
 
 /** The endpoint spec of a service that sets none. */

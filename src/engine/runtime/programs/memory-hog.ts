@@ -4,9 +4,10 @@
  *
  * Simplified: the memory is taken in one step, and an interpreter's one-liner is recognised by its pattern, not run.
  */
+
+import { memoryBytesOrNull } from '../../../lib/memory-bytes.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { seconds } from '../../kernel/time.ts';
-import { parseSize } from '../memory-need.ts';
 import type { Program } from './program.ts';
 
 export interface MemoryDemand {
@@ -33,7 +34,7 @@ function stressDemand(parent: 'stress' | 'stress-ng', args: readonly string[]): 
   const words = args.flatMap((word) => word.split('='));
   const value = (...flags: string[]): string | undefined => words.find((_, i) => flags.includes(words[i - 1] ?? ''));
   const workers = Number(value('--vm', '-m') ?? 0) || 0;
-  const size = parseSize(value('--vm-bytes') ?? '256m') ?? 0;
+  const size = memoryBytesOrNull(value('--vm-bytes') ?? '256m') ?? 0;
   const [, time, unit = ''] = /^(\d+)([smh]?)$/.exec(value('--timeout', '-t') ?? '') ?? [];
   const holds = time === undefined ? null : seconds(Number(time) * (unit === 'h' ? 3600 : unit === 'm' ? 60 : 1));
   // stress-ng divides the size among its workers.
@@ -98,6 +99,6 @@ export function pipedDemandOf(
   delete stream.zeros;
   if (name === 'tail' || name === 'sort' || name === 'grep') return { bytes, holds: 0 };
   if (!isPiped || !['cat', 'head', 'tr'].includes(name ?? '')) return null;
-  stream.zeros = Math.min(bytes, parseSize(/(?:-c ?|--bytes[= ])(\S+)/.exec(args.join(' '))?.[1]) ?? bytes);
+  stream.zeros = Math.min(bytes, memoryBytesOrNull(/(?:-c ?|--bytes[= ])(\S+)/.exec(args.join(' '))?.[1]) ?? bytes);
   return { bytes: 0, holds: 0 };
 }

@@ -4,13 +4,13 @@
  * scheduler only confirms it.
  */
 
+import { deepEqual } from '../../../../lib/deep-equal.ts';
 import type { EventId } from '../../../../protocol/events.ts';
 import type { TaskReason } from '../../../../protocol/reasons.ts';
 import type { Node, Service, Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../../store/store.ts';
 import type { LeaderContext, Subsystem } from '../../subsystem.ts';
-import { deepEqual } from '../deep-equal.ts';
 import { initialRestarts, type RestartState, RestartSupervisor } from '../restart/restart.ts';
 import { CHANGES_PER_TURN, isGlobal, removeServiceTasks } from '../service.ts';
 import { bySlot, slotKey } from '../slot.ts';

@@ -6,6 +6,7 @@
  * each worker changes one slot, waits until the new task runs, sleeps the delay, and takes the next slot.
  */
 
+import { deepEqual } from '../../../../lib/deep-equal.ts';
 import type { EventId, Micros } from '../../../../protocol/events.ts';
 import type { TaskReason } from '../../../../protocol/reasons.ts';
 import { seconds } from '../../../kernel/time.ts';
@@ -13,7 +14,6 @@ import type { Service, ServiceSpec, Task, UpdateConfig, UpdateState, UpdateStatu
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, StoreReader, Transaction } from '../../../store/store.ts';
 import type { LeaderContext } from '../../subsystem.ts';
-import { deepEqual } from '../deep-equal.ts';
 import type { RestartSupervisor } from '../restart/restart.ts';
 import { CHANGES_PER_TURN, DEFAULT_UPDATE, isPerNode } from '../service.ts';
 import { slotKey } from '../slot.ts';

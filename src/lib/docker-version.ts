@@ -1,5 +1,5 @@
-/** The version that the daemon reports. */
-export const ENGINE_VERSION = '28.2.2';
+/** The versions that the simulated daemon and client report. */
+export const DOCKER_VERSION = '28.2.2';
 export const API_VERSION = '1.50';
 export const MIN_API_VERSION = '1.24';
 export const KERNEL_VERSION = '6.1.0-37-amd64';

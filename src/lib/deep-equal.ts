@@ -1,4 +1,4 @@
-/** Equality of specs: plain data, compared by value. Objects of the store are shared, so most comparisons end at `===`. */
+/** Equality of plain data, such as specs. The order of object keys does not count; the order of lists does. */
 
 /** Returns true if two plain values are deeply equal. A missing key equals an undefined one. */
 export function deepEqual(a: unknown, b: unknown): boolean {

@@ -3,8 +3,8 @@
  * Source: `go-units: size.go` (`RAMInBytes`, `BytesSize`, `HumanSize`); errors checked against the real client.
  */
 
-import { parseFloat64 } from '../../lib/go-template/go-strconv.ts';
-import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
+import { parseFloat64 } from './go-template/go-strconv.ts';
+import { type ParseResult, parsed, unparsable } from './go-template/parse-result.ts';
 
 const BINARY: Record<string, number> = { k: 2 ** 10, m: 2 ** 20, g: 2 ** 30, t: 2 ** 40, p: 2 ** 50 };
 
@@ -18,6 +18,12 @@ export function parseMemoryBytes(text: string): ParseResult<number> {
   const multiplier = unitOf(last[2]!);
   if (!multiplier.ok) return multiplier;
   return parsed(Math.trunc(number.value * multiplier.value));
+}
+
+/** Like `parseMemoryBytes`, but returns null if the text is missing or is not a size. */
+export function memoryBytesOrNull(text = ''): number | null {
+  const size = parseMemoryBytes(text);
+  return size.ok ? size.value : null;
 }
 
 /** Parses `--memory-swap`, where -1 means unlimited. */
