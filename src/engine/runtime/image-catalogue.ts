@@ -1,6 +1,8 @@
 /**
- * The catalogue of well-known images, as data. Ports, commands, volumes and variables come from their Dockerfiles.
- * Sizes, start-up times and memory needs are typical values.
+ * The catalogue of well-known images, as data. docs/images.md lists the entries that were checked against their
+ * Dockerfiles; the others are unverified. Sizes, start-up times and memory needs are estimates.
+ *
+ * Simplified: no entry has a working directory or a health check.
  */
 
 /** The base image, which decides its basic tools. `scratch` has no shell. */
@@ -16,6 +18,10 @@ export interface CatalogueEntry {
   ports?: string;
   volumes?: string;
   env?: string;
+  /** `USER`, if it is not root. */
+  user?: string;
+  /** `STOPSIGNAL`, if it is not `SIGTERM`. */
+  stopSignal?: string;
   /** Executables in addition to the base's and those of `run`. A `?` marks one that `alpine` and `slim` tags lack. */
   tools?: string;
   /** Architectures, if it is not built for both `amd64` and `arm64`. */
@@ -33,7 +39,16 @@ export interface CatalogueEntry {
 const ENTRY = 'docker-entrypoint.sh';
 const NGINX = "/docker-entrypoint.sh | nginx -g 'daemon off;'";
 const BUILD_TOOLS = 'curl? wget? git? ps? gcc? make? openssl? python3?';
-const PHP = { base: 'debian', ports: '80', tools: 'curl php php-fpm openssl ps', memory: 48 } as const;
+const PHP_TOOLS = 'curl php openssl gcc? make?';
+/** An application on `php:apache`. Its `fpm` tags share the entry, so it has `php-fpm` too. */
+const PHP = {
+  base: 'debian',
+  ports: '80',
+  stopSignal: 'SIGWINCH',
+  tools: `${PHP_TOOLS} php-fpm ps`,
+  memory: 48,
+} as const;
+const PHP_FPM = { ports: '9000', stopSignal: 'SIGQUIT', http: false } as const;
 const HAPROXY: CatalogueEntry = {
   base: 'debian',
   run: `${ENTRY} | haproxy -f /usr/local/etc/haproxy/haproxy.cfg`,
@@ -55,6 +70,7 @@ const POSTGRES: CatalogueEntry = {
   run: `${ENTRY} | postgres`,
   ports: '5432',
   volumes: '/var/lib/postgresql/data',
+  stopSignal: 'SIGINT',
   env: 'LANG=en_US.utf8 PGDATA=/var/lib/postgresql/data',
   tools: 'bash psql pg_isready pg_dump pg_dumpall pg_restore pg_ctl createdb createuser gosu openssl?',
   size: 438,
@@ -81,6 +97,7 @@ export const MODELLED_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
     base: 'debian',
     run: NGINX,
     ports: '80',
+    stopSignal: 'SIGQUIT',
     tools: 'curl envsubst openssl? nginx-debug nslookup',
     size: 192,
     memory: 4,
@@ -91,6 +108,7 @@ export const MODELLED_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
     base: 'debian',
     run: 'httpd-foreground',
     ports: '80',
+    stopSignal: 'SIGWINCH',
     env: 'HTTPD_PREFIX=/usr/local/apache2',
     tools: 'apachectl htpasswd ab openssl?',
     size: 148,
@@ -101,7 +119,7 @@ export const MODELLED_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
     base: 'debian',
     run: `${ENTRY} | redis-server`,
     ports: '6379',
-    tools: 'redis-cli redis-sentinel redis-benchmark nslookup',
+    tools: 'redis-cli redis-sentinel redis-benchmark gosu nslookup',
     size: 117,
     memory: 4,
   },
@@ -132,11 +150,12 @@ export const MODELLED_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
     ports: '3306',
     volumes: '/var/lib/mysql',
     env: 'LANG=C.UTF-8',
-    tools: 'mariadb mariadb-admin mariadb-dump healthcheck.sh mysqld mysql mysqladmin mysqldump gosu ip ss openssl',
+    tools:
+      'mariadb mariadb-admin mariadb-dump healthcheck.sh mysqld mysql mysqladmin mysqldump gosu ip ss socat openssl',
     size: 405,
     memory: 80,
   },
-  drupal: { ...PHP, run: 'docker-php-entrypoint | apache2-foreground', size: 467 },
+  drupal: { ...PHP, run: 'docker-php-entrypoint | apache2-foreground', tools: `${PHP.tools} composer`, size: 467 },
   elasticsearch: {
     base: 'ubuntu',
     run: '/docker-entrypoint.sh | elasticsearch',
@@ -147,14 +166,14 @@ export const MODELLED_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
   },
   'traefik/whoami': WHOAMI,
   'containous/whoami': WHOAMI,
-  haproxy: HAPROXY,
+  haproxy: { ...HAPROXY, user: 'haproxy', stopSignal: 'SIGUSR1', tools: 'socat' },
   'haproxytech/haproxy-alpine': { ...HAPROXY, base: 'alpine' },
   'haproxytech/haproxy-debian': HAPROXY,
   'haproxytech/haproxy-ubuntu': { ...HAPROXY, base: 'ubuntu' },
   traefik: { base: 'alpine', run: '/entrypoint.sh | traefik', ports: '80', size: 190, memory: 20 },
   'dockersamples/visualizer': {
     base: 'alpine',
-    run: '/sbin/tini -- node | server.js',
+    run: '/sbin/tini -- | node server.js',
     ports: '8080',
     tools: 'npm',
     platforms: 'amd64',
@@ -187,7 +206,7 @@ export const MODELLED_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
   'progrium/stress': { base: 'ubuntu', run: '/usr/bin/stress --verbose |', platforms: 'amd64', size: 282 },
   registry: {
     base: 'alpine',
-    run: '/entrypoint.sh | /etc/docker/registry/config.yml',
+    run: '/entrypoint.sh | /etc/distribution/config.yml',
     ports: '5000',
     volumes: '/var/lib/registry',
     tools: 'registry',
@@ -212,7 +231,7 @@ export const MODELLED_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
   },
   python: { base: 'debian', run: 'python3', env: 'LANG=C.UTF-8', tools: `python pip ${BUILD_TOOLS}`, size: 1000 },
   node: { base: 'debian', run: `${ENTRY} | node`, tools: `npm npx yarn ${BUILD_TOOLS}`, size: 1100 },
-  php: { base: 'debian', run: 'docker-php-entrypoint | php -a', tools: `apache2-foreground ${PHP.tools}`, size: 500 },
+  php: { base: 'debian', run: 'docker-php-entrypoint | php -a', tools: PHP_TOOLS, size: 500 },
   ruby: { base: 'debian', run: 'irb', env: 'LANG=C.UTF-8', tools: `ruby gem bundle ${BUILD_TOOLS}`, size: 990 },
   golang: { base: 'debian', run: 'bash', env: 'GOPATH=/go', tools: `go ${BUILD_TOOLS}`, size: 820 },
   'hello-world': { base: 'scratch', run: '/hello', size: 0.013256 },
@@ -225,8 +244,10 @@ export const SERVER_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
   'portainer/portainer-ce': PORTAINER,
   adminer: {
     base: 'alpine',
-    run: 'entrypoint.sh | php -S [::]:8080 -t /var/www/html',
+    run: 'entrypoint.sh docker-php-entrypoint | php -S [::]:8080 -t /var/www/html',
     ports: '8080',
+    user: 'adminer',
+    stopSignal: 'SIGINT',
     tools: 'curl',
     size: 118,
     memory: 12,
@@ -306,7 +327,7 @@ export const SERVER_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
     ports: '2368',
     volumes: '/var/lib/ghost/content',
     env: 'NODE_ENV=production',
-    tools: 'bash npm ghost',
+    tools: 'bash npm ghost gosu',
     size: 570,
     memory: 128,
     startup: 5,
@@ -414,6 +435,7 @@ export const SERVER_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
     base: 'debian',
     run: 'docker-entrypoint.sh | memcached',
     ports: '11211',
+    user: 'memcache',
     size: 85,
     memory: 3,
     http: false,
@@ -432,7 +454,7 @@ export const SERVER_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
     run: 'docker-entrypoint.sh | mongod',
     ports: '27017',
     volumes: '/data/configdb /data/db',
-    tools: 'mongosh mongo mongos mongodump mongorestore mongoimport',
+    tools: 'mongosh mongo mongos mongodump mongorestore mongoimport mongoexport jq gosu',
     size: 850,
     memory: 100,
     startup: 2,
@@ -490,12 +512,20 @@ export const SERVER_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
     size: 70,
     memory: 16,
   },
-  'prom/node-exporter': { base: 'busybox', run: '/bin/node_exporter |', ports: '9100', size: 25, memory: 8 },
+  'prom/node-exporter': {
+    base: 'busybox',
+    run: '/bin/node_exporter |',
+    ports: '9100',
+    user: 'nobody',
+    size: 25,
+    memory: 8,
+  },
   'prom/prometheus': {
     base: 'busybox',
     run: '/bin/prometheus | --config.file=/etc/prometheus/prometheus.yml --storage.tsdb.path=/prometheus',
     ports: '9090',
     volumes: '/prometheus',
+    user: 'nobody',
     tools: 'promtool',
     size: 300,
     memory: 32,
@@ -507,7 +537,7 @@ export const SERVER_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
     ports: '4369 5671 5672 15691 15692 25672',
     volumes: '/var/lib/rabbitmq',
     env: 'RABBITMQ_DATA_DIR=/var/lib/rabbitmq',
-    tools: 'bash rabbitmqctl rabbitmq-diagnostics rabbitmq-plugins openssl',
+    tools: 'bash rabbitmqctl rabbitmq-diagnostics rabbitmq-plugins gosu openssl',
     size: 220,
     memory: 100,
     startup: 6,
@@ -590,9 +620,21 @@ export const SERVER_IMAGES: Readonly<Record<string, CatalogueEntry>> = {
   },
 };
 
-/** Tags that differ from their repository's entry: the repository, a part of the tag, and the fields that differ. */
-export const TAG_VARIANTS: readonly (readonly [string, string, Partial<CatalogueEntry>])[] = [
-  ['php', 'apache', { run: 'docker-php-entrypoint | apache2-foreground', ports: '80' }],
-  ['php', 'fpm', { run: 'docker-php-entrypoint | php-fpm', ports: '9000', http: false }],
-  ['rabbitmq', 'management', { ports: '4369 5671 5672 15671 15672 15691 15692 25672' }],
+/** Tags that differ from their repository's entry: the repository, a pattern for the tag, and the fields that differ. */
+export const TAG_VARIANTS: readonly (readonly [string, RegExp, Partial<CatalogueEntry>])[] = [
+  ['haproxy', /^(1|2\.[0-3])\b/, { user: '' }],
+  ['nextcloud', /fpm/, { ...PHP_FPM, run: '/entrypoint.sh | php-fpm' }],
+  [
+    'php',
+    /apache/,
+    {
+      run: 'docker-php-entrypoint | apache2-foreground',
+      ports: '80',
+      stopSignal: 'SIGWINCH',
+      tools: `${PHP_TOOLS} ps`,
+    },
+  ],
+  ['php', /fpm/, { ...PHP_FPM, run: 'docker-php-entrypoint | php-fpm' }],
+  ['rabbitmq', /management/, { ports: '4369 5671 5672 15671 15672 15691 15692 25672' }],
+  ['registry', /^2\b/, { run: '/entrypoint.sh | /etc/docker/registry/config.yml' }],
 ];

@@ -18,6 +18,10 @@ export interface ImageMetadata {
   command: readonly string[];
   volumes: readonly string[];
   env: readonly string[];
+  /** Empty for root. */
+  user: string;
+  /** Empty for the default. */
+  stopSignal: string;
   tools: readonly string[];
   /** Linux architectures, as image manifests spell them. */
   platforms: readonly string[];
@@ -34,16 +38,16 @@ const KNOWN: ReadonlyMap<string, ImageMetadata> = new Map(
   Object.entries({ ...MODELLED_IMAGES, ...SERVER_IMAGES }).map(([name, entry]) => [name, expand(entry)]),
 );
 
-const VARIANTS = TAG_VARIANTS.map(([name, part, fields]) => ({
+const VARIANTS = TAG_VARIANTS.map(([name, tags, fields]) => ({
   name,
-  part,
+  tags,
   metadata: expand({ ...(MODELLED_IMAGES[name] ?? SERVER_IMAGES[name]!), ...fields }),
 }));
 
 /** Returns the metadata of a repository by its familiar name (`grafana/grafana`). */
 export function metadataOf(repository: string, tag = ''): ImageMetadata | undefined {
   const name = canonical(repository);
-  return VARIANTS.find((one) => one.name === name && tag.includes(one.part))?.metadata ?? KNOWN.get(name);
+  return VARIANTS.find((one) => one.name === name && one.tags.test(tag))?.metadata ?? KNOWN.get(name);
 }
 
 /** Prefixes under which an official image is also published: mirrors, and Docker Hub's per-architecture accounts. */
@@ -95,6 +99,8 @@ function expand(entry: CatalogueEntry): ImageMetadata {
     command: words(command),
     volumes: words(entry.volumes),
     env: words(entry.env),
+    user: entry.user ?? '',
+    stopSignal: entry.stopSignal ?? '',
     tools: words(entry.tools),
     platforms: words(entry.platforms ?? 'amd64 arm64'),
     sizeBytes: Math.round(entry.size * MB),

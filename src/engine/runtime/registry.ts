@@ -21,6 +21,8 @@ const UNKNOWN = {
   command: ['serve'],
   volumes: [],
   env: [],
+  user: '',
+  stopSignal: '',
   sizeBytes: 60_000_000,
 };
 
@@ -110,6 +112,8 @@ export function imageOf(reference: ImageReference): Image {
     command: [...entry.command],
     volumes: [...entry.volumes],
     ...(entry.env.length > 0 && { env: entry.env }),
+    ...(entry.user !== '' && { user: entry.user }),
+    ...(entry.stopSignal !== '' && { stopSignal: entry.stopSignal }),
     origin: familiarName(reference),
     ...exampleImage(familiarName(reference)),
   };

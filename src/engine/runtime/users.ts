@@ -13,6 +13,12 @@ const NUMBERS: ReadonlyMap<string, string> = new Map([
   ['nobody', '65534'],
 ]);
 
+/** Accounts that only one image has, so their numbers have no name elsewhere. */
+const IMAGE_NUMBERS: ReadonlyMap<string, string> = new Map([
+  ['haproxy', '99'],
+  ['memcache', '11211'],
+]);
+
 /** Users and groups of Debian and Alpine, and those that official images add. */
 const USUAL = new Set(
   [
@@ -34,7 +40,7 @@ export interface Account {
 /** Resolves a user or group by name or number. Empty means root. */
 export function accountOf(text: string): Account {
   const who = text || 'root';
-  if (!isNumber(who)) return { number: NUMBERS.get(who) ?? '1000', name: who };
+  if (!isNumber(who)) return { number: NUMBERS.get(who) ?? IMAGE_NUMBERS.get(who) ?? '1000', name: who };
   return { number: who, name: [...NUMBERS].find(([, number]) => number === who)?.[0] ?? '' };
 }
 
@@ -58,7 +64,7 @@ export function validateUser(image: Image, text: string, groups: readonly string
   const repository = repositoryOf(image);
   if (image.history || !metadataOf(repository) || isPlainServer(repository)) return null;
   const isUnknown = (name: string): boolean =>
-    name !== '' && !isNumber(name) && !USUAL.has(name) && name !== repository;
+    name !== '' && !isNumber(name) && !USUAL.has(name) && name !== repository && name !== image.user;
   const [user = '', group = ''] = text.split(':');
   if (isUnknown(user)) return `unable to find user ${user}: no matching entries in passwd file`;
   if (isUnknown(group)) return `unable to find group ${group}: no matching entries in group file`;
