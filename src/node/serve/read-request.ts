@@ -9,7 +9,7 @@ import type { ApiMethod, ApiRequest } from '../../protocol/api.ts';
 import { parseTarget } from './request-target.ts';
 import { decodeTar } from './tar.ts';
 
-/** Oldest and newest version that the simulated engine speaks (`src/engine/dockerd/version.ts`). */
+/** Oldest and newest version that the simulated engine speaks (`src/lib/docker-version.ts`). */
 export interface ApiVersions {
   readonly least: string;
   readonly most: string;
