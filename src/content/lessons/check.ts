@@ -66,7 +66,7 @@ export type StateCheck =
   | { managers: Count }
   | { volume: string; on?: string; empty?: boolean }
   /** An overlay that is present on so many machines. */
-  | { overlay: string; machines: Count };
+  | { overlay: string; machines: Count; encrypted?: boolean };
 
 export type HistoryCheck =
   /** Events of this kind since the step began. `where` lists payload fields that must match. */
@@ -80,8 +80,8 @@ export type HistoryCheck =
   | { asked: string; on?: string }
   /** Command lines since the step began in which this stands: a regular expression, blanks as they come. */
   | { typed: string; on?: string }
-  /** So many different containers have answered HTTP requests since the step began. */
-  | { answerers: Count }
+  /** So many different containers have answered requests since the step began. `of` counts one service's only. */
+  | { answerers: Count; of?: string }
   /** A terminal has shown this text since the step began. */
   | { printed: string; on?: string };
 

@@ -154,6 +154,25 @@ describe('hints', () => {
   });
 });
 
+describe('network checks', () => {
+  it('tell an encrypted overlay from a plain one', () => {
+    const network = { overlays: [{ name: 'back', encrypted: false }] } as unknown as Snapshot['network'];
+    const holds = (check: Check) => watchOf(check).observe(picture(1, { network }), []).done;
+    expect(holds({ overlay: 'back', machines: 1 })).toBe(true);
+    expect(holds({ overlay: 'back', machines: 1, encrypted: false })).toBe(true);
+    expect(holds({ overlay: 'back', machines: 1, encrypted: true })).toBe(false);
+  });
+
+  it("count only the answers of one service's containers", () => {
+    const containers = [{ id: 'aaa111', taskId: 'a' }, { id: 'bbb222' }];
+    const snapshot = picture(1, { machines: [{ containers }] as unknown as Snapshot['machines'] });
+    const answers = (...ids: string[]) => ids.map((by) => event('packet.answered', { by }));
+    const watch = watchOf({ answerers: 1, of: 'web' });
+    expect(watch.observe(snapshot, answers('bbb', '')).done).toBe(false);
+    expect(watch.observe(snapshot, answers('aaa', 'aaa')).done).toBe(true);
+  });
+});
+
 describe('the text', () => {
   it('consists of words, code and buttons, which are the default solution', () => {
     const text = ['Type `this`: [node1: docker node ls] or [!port-close node2 4789/udp], then [wait 30]'];

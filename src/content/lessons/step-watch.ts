@@ -118,7 +118,7 @@ export class StepWatch {
 
   #note(event: TraceEvent): void {
     for (const [check, memory] of this.#memories) {
-      if (memory.kind === 'events') noteEvent(check as HistoryCheck, memory, event);
+      if (memory.kind === 'events') noteEvent(check as HistoryCheck, memory, event, this.#snapshot);
       else if (memory.kind === 'available') noteTask(check as AvailableCheck, memory, event);
     }
   }
@@ -177,10 +177,16 @@ const clientFailures = ({ network }: Snapshot): number => network?.loads.find(({
 
 const isUp = (state: string): boolean => state === 'running';
 
-function noteEvent(check: HistoryCheck, memory: Extract<Memory, { kind: 'events' }>, event: TraceEvent): void {
+function noteEvent(
+  check: HistoryCheck,
+  memory: Extract<Memory, { kind: 'events' }>,
+  event: TraceEvent,
+  snapshot: Snapshot,
+): void {
   const { kind, machine, data } = event;
   if ('answerers' in check) {
-    if (kind === 'packet.answered') memory.seen.add(data.by);
+    if (kind === 'packet.answered' && (check.of === undefined || serviceOf(data.by, snapshot) === check.of))
+      memory.seen.add(data.by);
     return;
   }
   if ('typed' in check || 'printed' in check || (check.on !== undefined && check.on !== machine)) return;
@@ -191,6 +197,13 @@ function noteEvent(check: HistoryCheck, memory: Extract<Memory, { kind: 'events'
   if (kind !== check.happened) return;
   const fields: Readonly<Record<string, unknown>> = data;
   if (Object.entries(check.where ?? {}).every(([name, value]) => fields[name] === value)) memory.count++;
+}
+
+/** Returns the name of the service that a container belongs to. The id may be abbreviated. */
+function serviceOf(containerId: string, { machines, tasks }: Snapshot): string | undefined {
+  if (containerId === '') return undefined;
+  const container = machines.flatMap(({ containers }) => containers).find(({ id }) => id.startsWith(containerId));
+  return tasks.find(({ id }) => id === container?.taskId)?.serviceName;
 }
 
 function noteTask(check: AvailableCheck, memory: Extract<Memory, { kind: 'available' }>, event: TraceEvent): void {
@@ -233,7 +246,10 @@ export function stateHolds(check: StateCheck, snapshot: Snapshot): boolean {
         machine.volumes?.some((each) => each.name === volume && (empty === undefined || each.empty === empty)),
     );
   }
-  const present = snapshot.network?.overlays.filter(({ name }) => name === check.overlay) ?? [];
+  const present =
+    snapshot.network?.overlays.filter(
+      ({ name, encrypted }) => name === check.overlay && encrypted === (check.encrypted ?? encrypted),
+    ) ?? [];
   return fits(check.machines, present.length);
 }
 
