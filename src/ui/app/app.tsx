@@ -16,6 +16,7 @@ import {
   CastPlayer,
   CompareDialog,
   CrashDialog,
+  GlossaryDialog,
   HelpDialog,
   LessonsDialog,
   loadRemainingParts,
@@ -89,6 +90,7 @@ function Overlays() {
       {dialog === 'share' && <ShareDialog />}
       {dialog === 'cast' && <CastPlayer />}
       {dialog === 'lessons' && <LessonsDialog />}
+      {dialog === 'glossary' && <GlossaryDialog />}
       {dialog === 'compare' && <CompareDialog />}
       <OpeningProgress />
       {hasRestoreNotice && <RestoreNotice />}

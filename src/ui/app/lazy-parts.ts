@@ -47,6 +47,7 @@ export const ComparePanel = lazyWithRetry(loaders.comparison);
 export const RestoreNotice = lazyWithRetry(loaders.restoreNotice);
 export const Presenter = lazyWithRetry(loaders.presenter);
 export const Tour = lazyWithRetry(loaders.tour);
+export const GlossaryDialog = lazyWithRetry(() => import('../features/lessons/glossary/glossary-dialog.tsx'));
 export const CastPlayer = lazyWithRetry(() => import('../features/sharing/asciicast/cast-player.tsx'));
 
 /** From now on the page reports a worker that does not answer. */

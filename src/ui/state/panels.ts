@@ -10,7 +10,7 @@ export type NarratorLevel = 'beginner' | 'user' | 'engineer';
 export type InspectorTab = 'why' | 'facts' | 'events' | 'json';
 
 /** Which dialog is open. */
-export type OpenDialog = 'help' | 'starts' | 'palette' | 'share' | 'cast' | 'lessons' | 'compare' | null;
+export type OpenDialog = 'help' | 'starts' | 'palette' | 'share' | 'cast' | 'lessons' | 'glossary' | 'compare' | null;
 
 /** A notice about autosaved sessions. */
 export type AutosaveNotice =

@@ -114,6 +114,7 @@ function showing(): Entry[] {
     show(t`Light theme`, () => chooseTheme('light')),
     show(t`Presentation mode`, () => set({ presentationMode: !usePanels.getState().presentationMode })),
     show(t`Learn: all lessons`, () => set({ dialog: 'lessons' })),
+    show(t`Glossary`, () => set({ dialog: 'glossary' })),
     show(t`Share this moment`, () => set({ dialog: 'share', sessionFailure: '' })),
     show(t`Present: speaker notes, clicker keys, prepared scenes`, () => void present()),
     show(t`Take the tour`, beginTour),

@@ -1,0 +1,47 @@
+/** The whole glossary, with a search field. */
+import { t } from '@lingui/core/macro';
+import { useState } from 'react';
+import { searchGlossary } from '../../../../content/lessons/glossary/search.ts';
+import { Dialog } from '../../../components/dialog.tsx';
+import { usePanels } from '../../../state/panels.ts';
+
+export default function GlossaryDialog() {
+  const [query, setQuery] = useState('');
+  const entries = searchGlossary(query);
+  const count = entries.length;
+  return (
+    <Dialog title={t`Glossary`} onClose={() => usePanels.getState().set({ dialog: null })} width="w-[760px]">
+      <div className="mb-3 flex items-center gap-3">
+        <input
+          type="search"
+          data-begin-here=""
+          aria-label={t`Search the glossary`}
+          placeholder={t`Search the glossary`}
+          value={query}
+          onChange={(event) => setQuery(event.target.value)}
+          className="h-9 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2.5 text-large max-[720px]:h-11"
+        />
+        <p role="status" className="text-t2">
+          {count === 0 ? t`No results` : t`Terms: ${count}`}
+        </p>
+      </div>
+      {/* The height is fixed, so that the field stays in place while the list shrinks. */}
+      <section
+        key={query}
+        aria-label={t`Definitions`}
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard has to be able to scroll the list.
+        tabIndex={0}
+        className="h-[min(640px,calc(100dvh-172px))] overflow-y-auto border-t border-line"
+      >
+        <dl className="text-lens">
+          {entries.map(({ id, name, definition }) => (
+            <div key={id} className="grid gap-x-4 border-b border-line py-2 pr-2 sm:grid-cols-[170px_1fr]">
+              <dt className="font-[650]">{name}</dt>
+              <dd className="text-t2">{definition}</dd>
+            </div>
+          ))}
+        </dl>
+      </section>
+    </Dialog>
+  );
+}
