@@ -10,7 +10,7 @@ import { TimeBar } from '../features/timeline/scrubber.tsx';
 import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
 import { useMedia, useWindowHeight } from '../state/hooks.ts';
-import { usePanels } from '../state/panels.ts';
+import { BROWSER_BESIDE, usePanels } from '../state/panels.ts';
 import { BrowserColumn, ComparePanel, LessonPanel, SidePanel } from './lazy-parts.ts';
 import { SHORT_WINDOW, terminalHeight } from './terminal-height.ts';
 import { TopBar } from './top-bar/top-bar.tsx';
@@ -19,11 +19,8 @@ import { ViewOrComparison } from './view-area.tsx';
 /** Views are designed for this height. Under a tall terminal the picture scrolls instead of shrinking further. */
 const viewHeightLimit = { '--least-picture': '330px' } as CSSProperties;
 
-/** In such a window, a Browser below the picture would cover it, and there is room for one beside it. */
-const SHORT_AND_WIDE = `(max-height: ${SHORT_WINDOW - 1}px) and (min-width: 1100px)`;
-
 export function Desktop() {
-  const isBrowserBeside = useMedia(SHORT_AND_WIDE);
+  const isBrowserBeside = useMedia(BROWSER_BESIDE);
   return (
     <div className="flex h-dvh flex-col overflow-hidden">
       <TopBar />
@@ -50,7 +47,7 @@ function GuideColumn() {
   return (
     <aside
       aria-label={t`Guide`}
-      className="flex w-[clamp(280px,26vw,440px)] flex-none flex-col border-r border-line bg-chrome"
+      className="flex w-[clamp(300px,27vw,440px)] flex-none flex-col border-r border-line bg-chrome"
     >
       <Suspense fallback={null}>{isComparing && <ComparePanel />}</Suspense>
       <Suspense fallback={null}>{hasLesson && <LessonPanel />}</Suspense>

@@ -69,6 +69,9 @@ export interface PanelState {
   set(change: Partial<Omit<PanelState, 'set'>>): void;
 }
 
+/** In such a window, a Browser below the picture would cover it, and there is room for one beside it. */
+export const BROWSER_BESIDE = '(max-height: 819px) and (min-width: 1100px)';
+
 const keysSetting = 'swarmscope.single-keys';
 const presentationSetting = 'swarmscope.projector';
 

@@ -1,12 +1,12 @@
 /** The level of detail of captions, step-by-step mode, and the rule behind the current caption with its source. */
 import { t } from '@lingui/core/macro';
+import { setStepByStep } from '../../actions/step-by-step.ts';
 import { RuleLine } from '../../narration/rule-line.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { eventWithId } from '../../state/event-log.ts';
 import { useShownStory, useStories } from '../../state/stories.ts';
 import { useWatched } from '../../state/watched.ts';
 import { LevelChoice } from './level-choice.tsx';
-import { setStepByStep } from './story-controls.tsx';
 
 export default function CaptionOptions() {
   const stepByStep = useStories((state) => state.stepByStep);

@@ -3,17 +3,12 @@ import { t } from '@lingui/core/macro';
 import { Footprints, RotateCcw, StepForward, X } from 'lucide-react';
 import { useEffect } from 'react';
 import type { StoryView } from '../../../protocol/story.ts';
+import { setStepByStep } from '../../actions/step-by-step.ts';
 import { lookAt, lookNow, setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { isPast, useCluster, wantedTime } from '../../state/cluster-store.ts';
 import { usePanels } from '../../state/panels.ts';
 import { dismissRecaps, useStories } from '../../state/stories.ts';
-import { send } from '../../state/worker-client.ts';
-
-export function setStepByStep(stepByStep: boolean): void {
-  useStories.setState({ stepByStep });
-  send({ type: 'time', stepByStep });
-}
 
 /** Plays the story again from just before its trigger, then returns to the newest moment. Looking back changes nothing. */
 async function replay({ trigger }: StoryView): Promise<void> {

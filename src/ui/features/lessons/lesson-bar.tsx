@@ -2,11 +2,12 @@
 
 import { t } from '@lingui/core/macro';
 import { usePanels } from '../../state/panels.ts';
-import { nextStep, useLesson } from './lesson-state.ts';
+import { nextStep } from './lesson-state.ts';
+import { canContinue, useLesson } from './lesson-store.ts';
 
 export default function LessonBar() {
   const title = useLesson(({ lesson, stepIndex }) => lesson?.steps[stepIndex]?.title);
-  const isDone = useLesson((state) => state.isDone);
+  const isDone = useLesson(canContinue);
   if (title === undefined) return null;
   return (
     <div className="flex h-11 flex-none items-stretch border-b border-line bg-chrome">

@@ -1,68 +1,84 @@
-/** A paragraph of a lesson: text, code, and buttons that run a command, cause a fault or skip time. */
-import { plural, t } from '@lingui/core/macro';
-import { Clock3, CornerDownLeft, Users, Zap } from 'lucide-react';
-import { Fragment, type JSX } from 'react';
-import { piecesOf } from '../../../content/lessons/lesson.ts';
-import type { Move } from '../../../content/lessons/move.ts';
-import { perform } from './lesson-state.ts';
+/** The running text of a lesson: code, emphasis, links, glossary terms, and names of objects in the picture. */
+import { Fragment, type JSX, useEffect, useMemo } from 'react';
+import type { Inline, Text } from '../../../content/lessons/blocks.ts';
+import { readInline } from '../../../content/lessons/markdown/read-inline.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { namedObject } from '../../state/named-object.ts';
+import { useSpotlight } from '../../state/spotlight.ts';
 
-export function LessonText({ paragraph }: { paragraph: string }): JSX.Element {
-  return (
-    <p className="mb-2 wrap-anywhere">
-      {[...piecesOf(paragraph).entries()].map(([index, piece]) => {
-        if (piece.kind === 'move') return <MoveButton key={index} move={piece.move} />;
-        return piece.kind === 'code' ? <Code key={index} text={piece.text} /> : <span key={index}>{piece.text}</span>;
-      })}
-    </p>
-  );
+export function LessonText({ text }: { text: Text }): JSX.Element[] {
+  return [...text.entries()].map(([index, inline]) => <Span key={index} inline={inline} />);
 }
 
-/** Renders the `code` spans of a text that cannot contain buttons. */
-export function InlineText({ text }: { text: string }): JSX.Element[] {
-  return [...text.split(/`([^`]+)`/).entries()].map(([index, part]) =>
-    index % 2 === 1 ? <Code key={index} text={part} /> : <Fragment key={index}>{part}</Fragment>,
-  );
+/** Renders one line of Markdown, such as a goal or a hint. */
+export function InlineText({ text }: { text: string }): JSX.Element {
+  return <LessonText text={useMemo(() => readInline(text), [text])} />;
 }
 
-function Code({ text }: { text: string }): JSX.Element {
-  return <code className="rounded-[3px] bg-raise px-0.5 text-[0.88em]">{text}</code>;
+function Span({ inline }: { inline: Inline }): JSX.Element {
+  switch (inline.kind) {
+    case 'text':
+      return <>{inline.text}</>;
+    case 'code':
+      return (
+        <code className="rounded-[3px] bg-raise px-0.5 text-[0.88em]">
+          <Words text={inline.text} />
+        </code>
+      );
+    case 'emphasis':
+      return <em>{inline.text}</em>;
+    case 'strong':
+      return <Name name={inline.text} />;
+    case 'term':
+      return <dfn className="font-semibold not-italic">{inline.text}</dfn>;
+    case 'link':
+      return (
+        <a href={inline.url} target="_blank" rel="noreferrer" className="text-accent underline">
+          {inline.text}
+        </a>
+      );
+  }
 }
 
-const icons = { command: CornerDownLeft, fault: Zap, wait: Clock3, clients: Users };
+/** Each word is a block, so that a flag does not break at its dashes. */
+export function Words({ text }: { text: string }): JSX.Element[] {
+  return [...text.split(' ').entries()].map(([index, word]) => (
+    <Fragment key={index}>
+      {index > 0 && ' '}
+      <span className="inline-block max-w-full">{word}</span>
+    </Fragment>
+  ));
+}
 
-function MoveButton({ move }: { move: Move }): JSX.Element {
-  const Icon = icons[move.kind];
-  const host = move.kind === 'command' ? move.host : null;
-  // A join token is long and means nothing to a reader. The button types the real one.
-  const command = labelOf(move).replace(/\{\{[a-z]+-token\}\}/, 'SWMTKN-1-…');
+/** Bold text. The name of an object has its colour, highlights it on hover and focus, and selects it on a click. */
+function Name({ name }: { name: string }): JSX.Element {
+  const ref = useCluster(({ snapshot, theme }) => namedObject(snapshot, name, theme)?.ref);
+  const color = useCluster(({ snapshot, theme }) => namedObject(snapshot, name, theme)?.colour ?? undefined);
+  // An element that is removed gets no event when the pointer leaves it.
+  useEffect(() => (ref ? () => stopPointing(name) : undefined), [name, ref]);
+  if (!ref) return <strong className="font-bold">{name}</strong>;
+  const point = (): void => {
+    useSpotlight.setState({ pointed: name });
+    useCluster.getState().setHover(ref);
+  };
   return (
     <button
       type="button"
-      onClick={() => void perform(move)}
-      aria-label={host === null ? undefined : t`Run on ${host}: ${command}`}
-      className="flex w-full items-start gap-2 rounded-control border border-line2 bg-stage px-2.5 py-1.5 text-left hover:border-accent hover:bg-accent-soft max-[720px]:min-h-11 max-[720px]:items-center"
+      style={{ color }}
+      onPointerEnter={point}
+      onFocus={point}
+      onPointerLeave={() => stopPointing(name)}
+      onBlur={() => stopPointing(name)}
+      onClick={() => useCluster.getState().select(ref)}
+      className="inline rounded-[3px] font-bold hover:bg-raise"
     >
-      <Icon size={14} aria-hidden="true" className="mt-0.5 flex-none text-accent max-[720px]:mt-0" />
-      {host === null ? (
-        <span className="text-body font-semibold">{command}</span>
-      ) : (
-        <span className="min-w-0 font-mono text-small">
-          <span className="text-t3">{host}$ </span>
-          {/* Each word is a block, so that a flag does not break at its dashes. */}
-          {[...command.split(' ').entries()].map(([index, word]) => (
-            <Fragment key={index}>
-              <span className="inline-block max-w-full">{word}</span>{' '}
-            </Fragment>
-          ))}
-        </span>
-      )}
+      {name}
     </button>
   );
 }
 
-function labelOf(move: Move): string {
-  if (move.kind === 'clients') return t`Set the clients' requests per second to ${move.perSecond}`;
-  if (move.kind !== 'wait') return move.kind === 'fault' ? move.words : move.command;
-  const { seconds } = move;
-  return plural(seconds, { one: 'Wait # second', other: 'Wait # seconds' });
+function stopPointing(name: string): void {
+  if (useSpotlight.getState().pointed !== name) return;
+  useSpotlight.setState({ pointed: null });
+  useCluster.getState().setHover(null);
 }

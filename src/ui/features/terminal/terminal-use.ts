@@ -10,8 +10,8 @@ export function watchTerminalUse(): () => void {
   const visit = (target: EventTarget | null): void => {
     const element = target instanceof Element ? target : null;
     const isInside = Boolean(element?.closest('#terminal'));
-    // The time bar and the terminal's header move with its height, and so do their menus.
-    if (!isInside && element?.closest('[data-dock], [data-overlay]')) return;
+    // The time bar and the terminal's header move with its height, and so do their menus. A lesson sets it itself.
+    if (!isInside && element?.closest('[data-dock], [data-overlay], [data-lesson]')) return;
     const { terminalInUse, set } = usePanels.getState();
     if (isInside !== terminalInUse) set({ terminalInUse: isInside });
   };

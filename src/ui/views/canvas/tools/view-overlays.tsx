@@ -2,6 +2,7 @@
 import { type JSX, Suspense } from 'react';
 import { lazyWithRetry } from '../../../components/lazy.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
+import { useSpotlight } from '../../../state/spotlight.ts';
 import { useTools } from '../../../state/tools.ts';
 import { useObjectBoxes } from '../objects/object-boxes.ts';
 import { MAX_ENTRIES } from './cut-strip.tsx';
@@ -11,6 +12,7 @@ import { NodeTags } from './node-tags.tsx';
 import { SelectionBar } from './selection-bar.tsx';
 import { useGesture } from './use-gesture.ts';
 
+const Spotlight = lazyWithRetry(() => import('../goals/spotlight.tsx'));
 const LinkPanel = lazyWithRetry(() => import('./link-panel.tsx'));
 
 export default function ViewOverlays(): JSX.Element {
@@ -26,8 +28,10 @@ export default function ViewOverlays(): JSX.Element {
       name === null || snapshot?.machines.some((machine) => machine.name === name);
     return link !== null && exists(link.from) && exists(link.to);
   });
+  const hasSpotlight = useSpotlight(({ names, pointed }) => names.length > 0 || pointed !== null);
   return (
     <>
+      <Suspense fallback={null}>{hasSpotlight && <Spotlight />}</Suspense>
       {isMap && hasCuts && gesture?.tool !== 'scissors' && <CutTags />}
       {tool ? <GestureLayer tool={tool} gesture={gesture} /> : picked.length > 1 && <SelectionBar picked={picked} />}
       <Suspense fallback={null}>{link && hasLink && <LinkPanel link={link} />}</Suspense>

@@ -1,0 +1,65 @@
+/** Checks the goals of the furthest step against the same snapshots and events as the rest of the page draws. */
+import type { Step } from '../../../content/lessons/lesson.ts';
+import { StepWatch } from '../../../content/lessons/step-watch.ts';
+import { unmetGoals } from '../../../content/lessons/unmet-goals.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { eventsAfter } from '../../state/event-log.ts';
+import { setUnmetGoals } from '../../state/unmet-goals.ts';
+import { onCommandRun, onTerminalOutput } from '../../state/worker-client.ts';
+import { isIncident } from './incident-state.ts';
+import { awaitsAnswer, stepOf, updateVisit, useLesson, visitOf } from './lesson-store.ts';
+
+let watching: { step: Step; watch: StepWatch; lastEvent: number } | null = null;
+
+export function watchGoals(step: Step, snapshot: Snapshot): void {
+  watching = { step, watch: new StepWatch(step, snapshot), lastEvent: snapshot.eventCount };
+  useLesson.setState({ watched: watching.watch.state });
+}
+
+export function stopWatchingGoals(): void {
+  watching = null;
+}
+
+function observe(): void {
+  const { snapshot, events } = useCluster.getState();
+  if (!watching || !snapshot) return;
+  const { step, watch, lastEvent } = watching;
+  // The learner has gone back in time.
+  if (snapshot.eventCount < lastEvent) return watchGoals(step, snapshot);
+  const fresh = eventsAfter(events.list, lastEvent).filter(({ id }) => id <= snapshot.eventCount);
+  watching.lastEvent = fresh.at(-1)?.id ?? lastEvent;
+  const watched = watch.observe(snapshot, fresh);
+  const state = useLesson.getState();
+  if (JSON.stringify(watched) !== JSON.stringify(state.watched)) useLesson.setState({ watched });
+  if (watched.done && !visitOf(state, state.reached).isDone) updateVisit(state.reached, { isDone: true });
+}
+
+/** Tells the picture what the goals still lack, unless that would give away a prediction or an incident. */
+function publishUnmetGoals(): void {
+  const { snapshot } = useCluster.getState();
+  const state = useLesson.getState();
+  const goals = stepOf(state)?.goals;
+  if (!state.lesson || !goals || !snapshot || !watching) return setUnmetGoals([]);
+  if (visitOf(state).isDone || awaitsAnswer(state) || isIncident(state.lesson)) return setUnmetGoals([]);
+  const open = goals.flatMap(({ check }, index) => (state.watched.goals[index] ? [] : [check]));
+  setUnmetGoals(unmetGoals(open, snapshot));
+}
+
+onCommandRun((host, command) => {
+  watching?.watch.noteCommand(host, command);
+  observe();
+});
+
+onTerminalOutput((host, output) => {
+  watching?.watch.noteOutput(host, output);
+  observe();
+});
+
+useLesson.subscribe(publishUnmetGoals);
+
+useCluster.subscribe((state, before) => {
+  if (state.snapshot === before.snapshot || state.sessionNumber !== before.sessionNumber) return;
+  observe();
+  publishUnmetGoals();
+});

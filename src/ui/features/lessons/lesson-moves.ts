@@ -1,0 +1,108 @@
+/** Carries out the actions of a lesson: its setup out of sight, and everything else as the learner would. */
+import { resolveFault } from '../../../content/lessons/fault-text.ts';
+import { joinTokens, type Move, moveOf, withRoles } from '../../../content/lessons/move.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { setClientRate } from '../../actions/quick-actions.ts';
+import { setPlaying } from '../../actions/time-control.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { BROWSER_BESIDE, usePanels } from '../../state/panels.ts';
+import { printNote, typeCommand } from '../../state/terminal-sessions.ts';
+import { call, causeFault, onTerminalOutput } from '../../state/worker-client.ts';
+
+/** Asks the worker, because the page's snapshot lags behind its replies. */
+export async function latestSnapshot(): Promise<Snapshot> {
+  return (await call<'snapshot'>({ call: 'snapshot' })).snapshot;
+}
+
+/** Runs a lesson's setup at fixed virtual times, so that every run of the lesson is the same. */
+export async function runSetup(setup: readonly string[], isWanted: () => boolean): Promise<void> {
+  setPlaying(false);
+  const { now } = await latestSnapshot();
+  await skipTime(((Math.floor(now / 1e6) + 1) * 1e6 - now) / 1e6);
+  for (const text of setup) {
+    if (!isWanted()) return;
+    const move = text.includes('{{') ? withRoles(moveOf(text), await latestSnapshot()) : moveOf(text);
+    if (move.kind === 'command')
+      await call<'run'>({ call: 'run', host: move.host, command: await withTokens(move.command) });
+    else if (move.kind === 'fault') await causeFault(resolveFault(move.fault, await latestSnapshot()));
+    else await perform(move);
+  }
+}
+
+export async function skipTime(seconds: number): Promise<void> {
+  await call<'advance'>({ call: 'advance', seconds });
+}
+
+/** Carries out one action, whose roles have been resolved. */
+export async function perform(move: Move): Promise<void> {
+  if (move.kind === 'clients') return setClientRate(move.perSecond);
+  if (move.kind === 'wait') return skipTime(move.seconds);
+  const { browserOpen, set } = usePanels.getState();
+  if (move.kind === 'command') {
+    set({
+      terminalHost: move.host,
+      terminalFolded: false,
+      terminalInUse: true,
+      sheet: 'terminal',
+      browserOpen: browserOpen && matchMedia(BROWSER_BESIDE).matches,
+    });
+    return typeCommand(move.host, await withTokens(move.command));
+  }
+  const host = 'machine' in move.fault ? move.fault.machine : null;
+  set({ terminalInUse: false });
+  if (host) printNote(host, move.words);
+  const { snapshot } = useCluster.getState();
+  const result = await causeFault(snapshot ? resolveFault(move.fault, snapshot) : move.fault);
+  if (result.ok || !host) return;
+  printNote(host, result.error.message);
+  set({ terminalHost: host, terminalFolded: false });
+}
+
+/** Carries out actions in order, each after the previous command has finished. */
+export async function performAll(moves: readonly Move[], isWanted: () => boolean): Promise<void> {
+  for (const move of moves) {
+    if (!isWanted()) return;
+    const prompt = move.kind === 'command' ? promptOf(move.host) : null;
+    await perform(move);
+    await prompt;
+  }
+}
+
+/** Replaces the placeholders for join tokens. Without a leader, they stay in the command. */
+async function withTokens(command: string): Promise<string> {
+  const tokens = command.includes('{{') ? await tokensNow() : null;
+  if (!tokens) return command;
+  return Object.entries(joinTokens).reduce((text, [mark, role]) => text.replaceAll(mark, tokens[role]), command);
+}
+
+/** Asks the leader for the join tokens. Returns null if there is no leader. */
+export async function tokensNow(): Promise<Record<'Worker' | 'Manager', string> | null> {
+  const leader = (await latestSnapshot()).quorum?.leader;
+  if (!leader) return null;
+  const request = { method: 'GET', path: '/swarm' } as const;
+  const { response } = await call<'request'>({ call: 'request', host: leader, request });
+  const { JoinTokens: tokens } = (response.body ?? {}) as { JoinTokens?: Record<'Worker' | 'Manager', string> };
+  return tokens ?? null;
+}
+
+/** The solution waits this long, in real time, for a command to finish. */
+const PROMPT_MS = 30_000;
+
+/** Resolves to true when the host's prompt returns, or to false after the timeout. */
+export function promptOf(host: string): Promise<boolean> {
+  return new Promise((resolve) => {
+    let seen = '';
+    const end = (isBack: boolean): void => {
+      stop();
+      clearTimeout(timer);
+      resolve(isBack);
+    };
+    const timer = setTimeout(() => end(false), PROMPT_MS);
+    const stop = onTerminalOutput((from, text) => {
+      if (from !== host) return;
+      seen = (seen + text).slice(-400);
+      const plain = seen.replace(/\u001b\[[0-9;?]*[A-Za-z]/g, '');
+      if (/\n[^\n]*:~\$ $/.test(plain)) end(true);
+    });
+  });
+}

@@ -1,0 +1,80 @@
+/** The state of the current lesson. `lesson-state.ts` moves through it, and `goal-watch.ts` checks its goals. */
+import { create } from 'zustand';
+import type { Lesson, Step } from '../../../content/lessons/lesson.ts';
+import type { StepState } from '../../../content/lessons/step-watch.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { type Progress, readProgress, writeProgress } from './progress.ts';
+
+/** What the learner has done in one step. It is kept when they go back. */
+export interface Visit {
+  /** The cluster at the step's start, which decides who `{{leader}}` and `{{follower}}` are. */
+  start: Snapshot | null;
+  /** All goals have been met at the same time. */
+  isDone: boolean;
+  /** The answer given to the step's question. */
+  answer: number | null;
+  cluesShown: number;
+}
+
+export interface LessonState {
+  lesson: Lesson | null;
+  /** The step that is shown. One past the last is the closing screen. */
+  stepIndex: number;
+  /** The furthest step that was opened. Its goals are watched even while an earlier step is shown. */
+  reached: number;
+  visits: Readonly<Record<number, Visit>>;
+  /** The current state of the goals of the furthest step. */
+  watched: StepState;
+  /** The cluster is being set up, a step's own actions are running, or its solution is. */
+  busy: 'beginning' | 'running' | 'showing' | null;
+  /** The solution of a step has been shown in this lesson. */
+  wasSolutionShown: boolean;
+  /** The address that the step wants the Browser to load. Each new object is a new request. */
+  browserRequest: { url: string } | null;
+  progress: Progress;
+}
+
+export const notStarted: Omit<LessonState, 'progress'> = {
+  lesson: null,
+  stepIndex: 0,
+  reached: 0,
+  visits: {},
+  watched: { goals: [], broken: [], done: false, hint: null },
+  busy: null,
+  wasSolutionShown: false,
+  browserRequest: null,
+};
+
+export const useLesson = create<LessonState>()(() => ({ ...notStarted, progress: readProgress() }));
+
+const unvisited: Visit = { start: null, isDone: false, answer: null, cluesShown: 0 };
+/** A step before the one at which a saved lesson was resumed. */
+const finishedEarlier: Visit = { ...unvisited, isDone: true };
+
+export function stepOf({ lesson, stepIndex }: Pick<LessonState, 'lesson' | 'stepIndex'>): Step | null {
+  return lesson?.steps[stepIndex] ?? null;
+}
+
+export function visitOf(state: LessonState, index = state.stepIndex): Visit {
+  return state.visits[index] ?? (index < state.reached ? finishedEarlier : unvisited);
+}
+
+export function updateVisit(index: number, change: Partial<Visit>): void {
+  useLesson.setState((state) => ({ visits: { ...state.visits, [index]: { ...visitOf(state, index), ...change } } }));
+}
+
+/** Returns true while the step's question hides what follows it. */
+export function awaitsAnswer(state: LessonState): boolean {
+  return stepOf(state)?.predict !== undefined && visitOf(state).answer === null && state.stepIndex >= state.reached;
+}
+
+export function canContinue(state: LessonState): boolean {
+  if (state.stepIndex < state.reached) return true;
+  return visitOf(state).isDone && !awaitsAnswer(state) && state.busy === null;
+}
+
+export function saveProgress(change: Partial<Progress>): void {
+  const progress = { ...useLesson.getState().progress, ...change };
+  useLesson.setState({ progress });
+  writeProgress(progress);
+}

@@ -1,0 +1,57 @@
+/** A button in a lesson that runs a command, causes a fault or skips time. */
+import { plural, t } from '@lingui/core/macro';
+import { Check, Clock3, CornerDownLeft, Users, Zap } from 'lucide-react';
+import { type JSX, useState } from 'react';
+import { type Move, withRoles } from '../../../content/lessons/move.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { performAll } from './lesson-moves.ts';
+import { useLesson, visitOf } from './lesson-store.ts';
+import { Words } from './lesson-text.tsx';
+import { releaseTime } from './step-scene.ts';
+
+const icons = { command: CornerDownLeft, fault: Zap, wait: Clock3, clients: Users };
+
+export function MoveButton({ move: written }: { move: Move }): JSX.Element {
+  const start = useLesson((state) => visitOf(state).start) ?? useCluster.getState().snapshot;
+  const isBusy = useLesson((state) => state.busy !== null);
+  const [phase, setPhase] = useState<'new' | 'running' | 'done'>('new');
+  const move = start ? withRoles(written, start) : written;
+  const Icon = phase === 'done' ? Check : icons[move.kind];
+  const host = move.kind === 'command' ? move.host : null;
+  // A join token is long and means nothing to a reader. The button types the real one.
+  const command = labelOf(move).replace(/\{\{[a-z]+-token\}\}/, 'SWMTKN-1-…');
+  const press = async (): Promise<void> => {
+    setPhase('running');
+    releaseTime();
+    await performAll([move], () => true);
+    setPhase('done');
+  };
+  return (
+    <button
+      type="button"
+      data-move={move.kind}
+      disabled={isBusy}
+      aria-busy={phase === 'running'}
+      onClick={() => void press()}
+      aria-label={host === null ? undefined : t`Run on ${host}: ${command}`}
+      className="flex w-full items-start gap-2 rounded-control border border-line2 bg-stage px-2.5 py-1.5 text-left enabled:hover:border-accent enabled:hover:bg-accent-soft disabled:opacity-60 max-[720px]:min-h-11 max-[720px]:items-center"
+    >
+      <Icon size={14} aria-hidden="true" className="mt-0.5 flex-none text-accent max-[720px]:mt-0" />
+      {host === null ? (
+        <span className="text-body font-semibold">{command}</span>
+      ) : (
+        <span className="min-w-0 font-mono text-small">
+          <span className="text-t3">{host}$ </span>
+          <Words text={command} />
+        </span>
+      )}
+    </button>
+  );
+}
+
+function labelOf(move: Move): string {
+  if (move.kind === 'clients') return t`Set the clients' requests per second to ${move.perSecond}`;
+  if (move.kind !== 'wait') return move.kind === 'fault' ? move.words : move.command;
+  const { seconds } = move;
+  return plural(seconds, { one: 'Wait # second', other: 'Wait # seconds' });
+}

@@ -1,0 +1,49 @@
+/** Back, Hint and Next. After the last hint, the middle button offers the solution. */
+import { t } from '@lingui/core/macro';
+import { type JSX, useEffect, useRef } from 'react';
+import { type Step, solutionOf } from '../../../content/lessons/lesson.ts';
+import { Button } from '../../components/button.tsx';
+import { enterStep, nextStep, showNextClue, showSolution } from './lesson-state.ts';
+import { awaitsAnswer, canContinue, useLesson, visitOf } from './lesson-store.ts';
+
+export function StepFooter({ step, className }: { step: Step; className: string }): JSX.Element {
+  const { isDone, cluesShown } = useLesson(visitOf);
+  const isBusy = useLesson((state) => state.busy !== null);
+  const stepIndex = useLesson((state) => state.stepIndex);
+  const isLast = useLesson((state) => state.stepIndex + 1 === state.lesson?.steps.length);
+  const isAsking = useLesson(awaitsAnswer);
+  const isReady = useLesson(canContinue);
+  const hasClue = cluesShown < (step.clues?.length ?? 0);
+  const offersHelp = step.goals !== undefined && !isDone && !isAsking && (hasClue || solutionOf(step).length > 0);
+  const next = useRef<HTMLButtonElement>(null);
+  // Some buttons disappear when the step is done. If one of them had the focus, it moves to Next.
+  useEffect(() => {
+    if (isReady && document.activeElement === document.body) next.current?.focus();
+  }, [isReady]);
+  return (
+    <div
+      data-busy={isBusy || undefined}
+      className={`flex flex-none items-center gap-2 py-2.5 max-[720px]:py-1.5 ${className}`}
+    >
+      <Button disabled={stepIndex === 0 || isBusy} onClick={() => enterStep(stepIndex - 1)} className="min-w-18">
+        {t`Back`}
+      </Button>
+      {offersHelp && (
+        <Button
+          disabled={isBusy}
+          tooltip={hasClue ? undefined : t`Run the solution`}
+          onClick={hasClue ? showNextClue : () => void showSolution()}
+          className="min-w-18"
+        >
+          {hasClue ? t`Hint` : t`Show me`}
+        </Button>
+      )}
+      <Button ref={next} variant="primary" disabled={!isReady} onClick={nextStep} className="ml-auto min-w-22">
+        {isLast ? t`Finish` : t`Next`}
+      </Button>
+      <p role="status" className="sr-only">
+        {isDone && step.goals ? t`Step completed.` : ''}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,66 @@
+/** The goals of the step that is shown, with the controls for waiting and for starting over. */
+import { t } from '@lingui/core/macro';
+import { Circle, CircleCheck, CircleX, FastForward, RotateCcw } from 'lucide-react';
+import { type JSX, useId } from 'react';
+import type { Goal } from '../../../content/lessons/lesson.ts';
+import { Button } from '../../components/button.tsx';
+import { skipTime } from './lesson-moves.ts';
+import { beginStepAgain } from './lesson-state.ts';
+import { useLesson, visitOf } from './lesson-store.ts';
+import { InlineText } from './lesson-text.tsx';
+
+export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
+  const watched = useLesson((state) => state.watched);
+  const isDone = useLesson((state) => visitOf(state).isDone);
+  const isCurrent = useLesson((state) => state.stepIndex === state.reached && state.busy !== 'beginning');
+  const title = useId();
+  return (
+    <>
+      <div className="-mr-1 flex min-h-6 items-center">
+        <p id={title} className="flex-1 text-small font-semibold text-accent">{t`Goals`}</p>
+        {isCurrent && !isDone && (
+          <Button
+            variant="quiet"
+            size="small"
+            icon={FastForward}
+            tooltip={t`Advance the simulation by 10 seconds`}
+            onClick={() => void skipTime(10)}
+          >
+            {t`Skip 10 s`}
+          </Button>
+        )}
+        {isCurrent && (
+          <Button
+            variant="quiet"
+            size="small"
+            icon={RotateCcw}
+            aria-label={t`Restart the step`}
+            onClick={() => void beginStepAgain()}
+          />
+        )}
+      </div>
+      <ul aria-labelledby={title} className="space-y-1 text-lens">
+        {[...goals.entries()].map(([index, { say }]) => {
+          const isFailed = !isDone && watched.broken[index] === true;
+          const isMet = isDone || watched.goals[index] === true;
+          const Icon = isFailed ? CircleX : isMet ? CircleCheck : Circle;
+          const color = isFailed ? 'text-danger' : isMet ? 'text-accent' : 'text-t3';
+          return (
+            <li key={index} className="flex gap-2">
+              <Icon size={18} aria-hidden="true" className={`mt-px flex-none ${color}`} />
+              <span className="min-w-0 wrap-anywhere">
+                <InlineText text={say} />
+                <span className="sr-only">: {isFailed ? t`failed` : isMet ? t`done` : t`not done yet`}</span>
+                {isFailed && (
+                  <span className="block text-small text-danger">
+                    {t`This goal can no longer be met. Restart the step.`}
+                  </span>
+                )}
+              </span>
+            </li>
+          );
+        })}
+      </ul>
+    </>
+  );
+}

@@ -1,0 +1,64 @@
+/** The scrolling text of a step. It shows that there is more, and brings new content into view. */
+import { t } from '@lingui/core/macro';
+import { ChevronDown } from 'lucide-react';
+import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
+
+/** Less hidden content than this, in pixels, is only padding. */
+const SLACK = 12;
+
+const behavior = (): ScrollBehavior => (matchMedia('(prefers-reduced-motion: reduce)').matches ? 'instant' : 'smooth');
+
+export function StepScroller({ className, children }: { className: string; children: ReactNode }): JSX.Element {
+  const scroller = useRef<HTMLDivElement>(null);
+  const [hasMore, setHasMore] = useState(false);
+  useEffect(() => {
+    const element = scroller.current!;
+    const measure = (): void => setHasMore(element.scrollHeight - element.clientHeight - element.scrollTop > SLACK);
+    const resizes = new ResizeObserver(measure);
+    resizes.observe(element);
+    resizes.observe(element.firstElementChild!);
+    element.addEventListener('scroll', measure);
+    return () => {
+      resizes.disconnect();
+      element.removeEventListener('scroll', measure);
+    };
+  }, []);
+  const pageDown = (): void =>
+    scroller.current?.scrollBy({ top: scroller.current.clientHeight * 0.7, behavior: behavior() });
+  return (
+    <div className="relative flex min-h-0 flex-1 flex-col">
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the text. */}
+      <div ref={scroller} tabIndex={0} data-step-text="" className="relative min-h-0 flex-1 overflow-y-auto">
+        <div className={className}>{children}</div>
+      </div>
+      {hasMore && (
+        <div className="pointer-events-none absolute inset-x-0 bottom-0 flex h-9 items-end justify-center bg-linear-to-t from-chrome to-transparent pb-1">
+          <button
+            type="button"
+            tabIndex={-1}
+            onClick={pageDown}
+            className="pointer-events-auto flex h-6 items-center gap-1 rounded-full bg-inverse pr-2 pl-3 text-small font-semibold text-on-inverse"
+          >
+            {t`Read on`}
+            <ChevronDown size={14} aria-hidden="true" />
+          </button>
+        </div>
+      )}
+    </div>
+  );
+}
+
+/** Content that the learner has just caused to appear. It scrolls into view, from its top if it is too tall. */
+export function Revealed({ className, children }: { className: string; children: ReactNode }): JSX.Element {
+  const element = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const own = element.current!;
+    const isTall = own.offsetHeight > (own.closest('[data-step-text]')?.clientHeight ?? 0);
+    own.scrollIntoView({ block: isTall ? 'start' : 'nearest', behavior: behavior() });
+  }, []);
+  return (
+    <div ref={element} className={`scroll-my-2.5 ${className}`}>
+      {children}
+    </div>
+  );
+}

@@ -1,0 +1,49 @@
+/** Works out what a step asks of the page. */
+import {
+  blocksOf,
+  type Lesson,
+  type LessonPanel,
+  type LessonView,
+  type Step,
+  solutionOf,
+} from '../../../content/lessons/lesson.ts';
+import { moveOf, withRoles } from '../../../content/lessons/move.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+
+export interface StepSettings {
+  view: LessonView;
+  panels: readonly LessonPanel[];
+  /** The host whose terminal is shown, or null to keep the current one. */
+  host: string | null;
+  /** The step shows the terminal, but asks for nothing to be done. */
+  keepsOutput: boolean;
+  url: string | null;
+  spotlight: readonly string[];
+}
+
+/** `start` is the cluster at the step's start. */
+export function settingsOf(lesson: Lesson, index: number, start: Snapshot): StepSettings {
+  const step = lesson.steps[index]!;
+  const resolve = (text: string): string => {
+    const move = withRoles({ kind: 'command', host: text, command: '' }, start);
+    return move.kind === 'command' ? move.host : text;
+  };
+  const host = step.host ?? firstCommandHost(step);
+  const needsTerminal = host !== undefined || step.goals !== undefined || step.run?.some(isCommand);
+  const panels = step.panels ?? (needsTerminal ? ['terminal'] : []);
+  return {
+    view: lesson.steps.slice(0, index + 1).findLast(({ lens }) => lens)?.lens ?? lesson.lens ?? 'cluster',
+    panels: step.url && !panels.includes('browser') ? [...panels, 'browser'] : panels,
+    host: host === undefined ? null : resolve(host),
+    keepsOutput: panels.includes('terminal') && !step.goals && solutionOf(step).length === 0,
+    url: step.url === undefined ? null : resolve(step.url),
+    spotlight: (step.spotlight ?? []).map(resolve),
+  };
+}
+
+const isCommand = (text: string): boolean => moveOf(text).kind === 'command';
+
+function firstCommandHost(step: Step): string | undefined {
+  const moves = blocksOf(step).flatMap((block) => (block.kind === 'buttons' ? block.moves : []));
+  return moves.find((move) => move.kind === 'command')?.host;
+}

@@ -1,0 +1,11 @@
+/** The objects that a lesson makes stand out in the picture, by name. */
+import { create } from 'zustand';
+
+interface SpotlightState {
+  /** The objects that the step is about. */
+  names: readonly string[];
+  /** The name in the text that has the pointer or the focus. */
+  pointed: string | null;
+}
+
+export const useSpotlight = create<SpotlightState>()(() => ({ names: [], pointed: null }));
