@@ -188,6 +188,6 @@ describe('the text', () => {
     ]);
     expect(solutionOf({ title: '', text })).toHaveLength(3);
     expect(solutionOf({ title: '', text, solution: ['wait 1'] })).toEqual([{ kind: 'wait', seconds: 1 }]);
-    expect(() => piecesOf('[nonsense]')).toThrow('no move');
+    expect(() => piecesOf('[nonsense]')).toThrow('not an action');
   });
 });
