@@ -5,6 +5,7 @@ import { type Move, moveOf, withRoles } from '../../../content/lessons/move.ts';
 import { openSession } from '../../actions/share-link.ts';
 import { lookAt, setPlaying } from '../../actions/time-control.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { storeUntil } from '../../state/first-paint.ts';
 import { usePanels } from '../../state/panels.ts';
 import { dismissRecaps } from '../../state/stories.ts';
 import { loadScenario, revealWithheld } from '../../state/worker-client.ts';
@@ -21,6 +22,8 @@ export { useLesson };
 
 const get = useLesson.getState;
 const set = useLesson.setState;
+
+const shownEventCount = (): number => useCluster.getState().snapshot?.eventCount ?? 0;
 
 /** Counts the asynchronous jobs that were started. Only the latest continues. */
 let jobs = 0;
@@ -51,6 +54,8 @@ export async function beginLesson(lesson: Lesson): Promise<void> {
   const setUp = async (): Promise<void> => lesson.setup && (await runSetup(lesson.setup, isWanted));
   await (isIncident(lesson) ? setUpHidden(setUp) : setUp());
   const { eventCount } = await latestSnapshot();
+  // The page's snapshot lags behind, and the setup must not count towards the first step's goals.
+  await storeUntil(() => !isWanted() || shownEventCount() >= eventCount);
   if (!isWanted()) return;
   // The lesson's own setup needs no recap.
   dismissRecaps(eventCount);
@@ -162,9 +167,14 @@ export async function beginStepAgain(): Promise<void> {
   const isWanted = startJob();
   const { stepIndex } = get();
   const beganAfter = visitOf(get()).start?.eventCount ?? 0;
+  stopWatchingGoals();
   set({ busy: null });
   // Several events can share one virtual time, so the target is an event and not a time.
-  if ((useCluster.getState().snapshot?.eventCount ?? 0) > beganAfter) await lookAt({ before: beganAfter + 1 });
+  if (shownEventCount() > beganAfter) {
+    await lookAt({ before: beganAfter + 1 });
+    const { eventCount } = await latestSnapshot();
+    await storeUntil(() => !isWanted() || shownEventCount() <= eventCount);
+  }
   if (!isWanted()) return;
   startVisit(stepIndex);
   if (stepOf(get())?.run) await playOpening();

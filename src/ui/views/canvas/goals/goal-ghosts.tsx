@@ -1,16 +1,17 @@
 /**
- * Shows what a lesson's step still lacks as dashed outlines over any view. What belongs to a node appears in or on that node, and the
- * rest in a corner. Each outline disappears when its goal is reached.
+ * Shows what a lesson's step still lacks, over any view. A marker is a flag that begins with the word "Goal". It has
+ * neither the shape, the colour nor the place of a task or a role, so that it cannot be mistaken for real state.
  */
 import { t } from '@lingui/core/macro';
+import { Flag } from 'lucide-react';
 import type { JSX } from 'react';
 import { type UnmetGoal, unmetGoalText } from '../../../../content/lessons/unmet-goal-text.ts';
-import { serviceIdentity } from '../../../look/identity.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import type { Box } from '../../../state/geometry.ts';
 import { useUnmetGoals } from '../../../state/unmet-goals.ts';
-import { type ObjectBoxes, useObjectBoxes } from '../objects/object-boxes.ts';
-import { freeSlot } from './free-slot.ts';
+import { useObjectBoxes } from '../objects/object-boxes.ts';
+
+/** A node's marker may be this wide, in pixels, even if the node is narrower. */
+const MIN_WIDTH = 110;
 
 export default function GoalGhosts(): JSX.Element | null {
   const missing = useUnmetGoals((state) => state.missing);
@@ -22,81 +23,36 @@ export default function GoalGhosts(): JSX.Element | null {
   const nodes = [...new Set(shown.flatMap(({ on }) => (on !== null && boxes.has(`machine:${on}`) ? [on] : [])))];
   const unplaced = shown.filter(({ on }) => on === null || !nodes.includes(on));
   return (
-    <section aria-label={t`Still missing`} className="pointer-events-none absolute inset-0 overflow-hidden text-small">
-      {nodes.map((name) => (
-        <OnNode
-          key={name}
-          node={boxes.get(`machine:${name}`)!}
-          boxes={boxes}
-          missing={shown.filter(({ on }) => on === name)}
-        />
-      ))}
+    <section aria-label={t`Still missing`} className="pointer-events-none absolute inset-0 overflow-hidden text-caption">
+      {nodes.map((name) => {
+        const { x, y, w } = boxes.get(`machine:${name}`)!;
+        return (
+          <div
+            key={name}
+            className="absolute flex -translate-x-1/2 -translate-y-[80%] justify-center"
+            style={{ left: x + w / 2, top: Math.max(20, y), width: Math.max(w, MIN_WIDTH) }}
+          >
+            <Marker goals={shown.filter(({ on }) => on === name)} isOnNode />
+          </div>
+        );
+      })}
       {unplaced.length > 0 && (
-        <div className="absolute right-3 bottom-0 flex max-w-[60%] flex-wrap items-center justify-end gap-x-2 gap-y-1 rounded-control bg-stage p-0.5">
-          <span aria-hidden="true" className="pl-1 text-t2">{t`Still missing`}</span>
-          {unplaced.map((one) => (
-            <Ghost key={unmetGoalText(one)} missing={one} label={unmetGoalText(one)} />
-          ))}
+        <div className="absolute right-3 bottom-1 flex max-w-[60%] max-[720px]:max-w-[90%]">
+          <Marker goals={unplaced} isOnNode={false} />
         </div>
       )}
     </section>
   );
 }
 
-/** Puts the first missing task where the node's next task would go, and everything else on the node's upper edge. */
-function OnNode({
-  node,
-  boxes,
-  missing,
-}: {
-  node: Box;
-  boxes: ObjectBoxes;
-  missing: readonly UnmetGoal[];
-}): JSX.Element {
-  const task = missing.find(({ kind }) => kind === 'task');
-  const slot = task && freeSlot(node, boxes);
-  const onEdge = missing.filter((one) => !slot || one !== task);
+/** On a node, only screen readers get the node's name. */
+function Marker({ goals, isOnNode }: { goals: readonly UnmetGoal[]; isOnNode: boolean }): JSX.Element {
+  const wanted = goals.map((goal) => unmetGoalText(isOnNode ? { ...goal, on: null } : goal)).join(', ');
   return (
-    <>
-      {task && slot && (
-        <div className="absolute grid" style={{ left: slot.x, top: slot.y, minWidth: slot.w, height: slot.h }}>
-          <Ghost missing={task} label={shortLabel(task)} />
-        </div>
-      )}
-      <div
-        className="absolute flex -translate-x-1/2 -translate-y-[70%] gap-1"
-        style={{ left: node.x + node.w / 2, top: Math.max(16, node.y) }}
-      >
-        {onEdge.map((one) => (
-          <Ghost key={unmetGoalText(one)} missing={one} label={shortLabel(one)} />
-        ))}
-      </div>
-    </>
-  );
-}
-
-/** Leaves out the node, which the position shows. */
-function shortLabel({ kind, count, service, words }: UnmetGoal): string {
-  if (kind === 'manager') return t`Manager`;
-  if (kind === 'wish') return [service, words].filter(Boolean).join(' ');
-  return count > 1 ? `${count} × ${service}` : (service ?? '');
-}
-
-/** A missing task has its service's colour; a service that does not exist yet gets the next free one. */
-function Ghost({ missing, label }: { missing: UnmetGoal; label: string }): JSX.Element {
-  const colour = useCluster(({ snapshot, theme }) => {
-    if (missing.kind !== 'task') return 'var(--t2)';
-    const services = snapshot?.services ?? [];
-    const next = 1 + Math.max(-1, ...services.map(({ hueIndex }) => hueIndex));
-    return serviceIdentity(services.find(({ name }) => name === missing.service)?.hueIndex ?? next, theme).edge;
-  });
-  return (
-    <span
-      className="grid place-content-center rounded-control border-[1.5px] border-dashed bg-stage px-2 font-semibold whitespace-nowrap"
-      style={{ borderColor: colour }}
-    >
-      <span className="sr-only">{unmetGoalText(missing)}</span>
-      <span aria-hidden="true">{label}</span>
+    <span className="flex items-start gap-1 rounded-[3px] border border-dashed border-t2 bg-stage px-1.5 py-px text-t1">
+      <Flag size={12} aria-hidden="true" className="mt-0.5 flex-none" />
+      {isOnNode && <span className="sr-only">{goals[0]?.on}: </span>}
+      {t`Goal: ${wanted}`}
     </span>
   );
 }
