@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { NodeView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import type { Check } from './check.ts';
 import { unmetGoalText } from './unmet-goal-text.ts';
-import { unmetGoals, withoutNodes } from './unmet-goals.ts';
+import { unmetGoals } from './unmet-goals.ts';
 
 const node = (machine: string, role: NodeView['role']) =>
   ({ machine, role, state: 'ready', availability: 'active', labels: {}, manager: null }) as unknown as NodeView;
@@ -81,16 +81,5 @@ describe('unmet goals', () => {
     ],
   ])('%s', (_, checks, words) => {
     expect(wordsFor(...checks)).toEqual(words);
-  });
-
-  it('can leave out the nodes', () => {
-    const missing = unmetGoals(
-      [
-        { spread: 'web', machines: 4 },
-        { node: 'node2', state: 'down' },
-      ],
-      cluster,
-    );
-    expect(withoutNodes(missing).map(unmetGoalText)).toEqual(['node2: Down', '2 more web tasks']);
   });
 });

@@ -29,21 +29,6 @@ function withoutThosePlaced(all: readonly UnmetGoal[]): UnmetGoal[] {
   });
 }
 
-/** Removes the nodes from missing tasks, because their placement may be the lesson's question. */
-export function withoutNodes(missing: readonly UnmetGoal[]): UnmetGoal[] {
-  const placed = missing.filter(({ kind, on }) => kind === 'task' && on !== null);
-  const others = missing.filter((one) => !placed.includes(one));
-  for (const service of new Set(placed.map((one) => one.service))) {
-    const homeless = others.findIndex((one) => one.kind === 'task' && one.service === service);
-    const counted = [
-      ...placed.filter((one) => one.service === service),
-      ...others.splice(homeless, homeless < 0 ? 0 : 1),
-    ];
-    others.push({ ...counted[0]!, on: null, count: counted.reduce((sum, { count }) => sum + count, 0) });
-  }
-  return others;
-}
-
 function missingOf(check: Check, snapshot: Snapshot): UnmetGoal[] {
   if ('all' in check) return check.all.flatMap((part) => missingOf(part, snapshot));
   if ('any' in check) return missingOf(check.any[0]!, snapshot);

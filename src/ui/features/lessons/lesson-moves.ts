@@ -8,6 +8,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { BROWSER_BESIDE, usePanels } from '../../state/panels.ts';
 import { printNote, typeCommand } from '../../state/terminal-sessions.ts';
 import { call, causeFault, onTerminalOutput } from '../../state/worker-client.ts';
+import { needsTallTerminal } from './output-size.ts';
 
 /** Asks the worker, because the page's snapshot lags behind its replies. */
 export async function latestSnapshot(): Promise<Snapshot> {
@@ -42,7 +43,6 @@ export async function perform(move: Move): Promise<void> {
     set({
       terminalHost: move.host,
       terminalFolded: false,
-      terminalInUse: true,
       sheet: 'terminal',
       browserOpen: browserOpen && matchMedia(BROWSER_BESIDE).matches,
     });
@@ -62,9 +62,10 @@ export async function perform(move: Move): Promise<void> {
 export async function performAll(moves: readonly Move[], isWanted: () => boolean): Promise<void> {
   for (const move of moves) {
     if (!isWanted()) return;
-    const prompt = move.kind === 'command' ? promptOf(move.host) : null;
+    const printed = move.kind === 'command' ? outputOf(move.host) : null;
     await perform(move);
-    await prompt;
+    const output = await printed;
+    if (output !== null && isWanted()) usePanels.getState().set({ terminalInUse: needsTallTerminal(output) });
   }
 }
 
@@ -89,20 +90,25 @@ export async function tokensNow(): Promise<Record<'Worker' | 'Manager', string> 
 const PROMPT_MS = 30_000;
 
 /** Resolves to true when the host's prompt returns, or to false after the timeout. */
-export function promptOf(host: string): Promise<boolean> {
+export async function promptOf(host: string): Promise<boolean> {
+  return (await outputOf(host)) !== null;
+}
+
+/** Resolves to the end of what the host printed until its prompt returned, or to null after the timeout. */
+function outputOf(host: string): Promise<string | null> {
   return new Promise((resolve) => {
     let seen = '';
-    const end = (isBack: boolean): void => {
+    const end = (output: string | null): void => {
       stop();
       clearTimeout(timer);
-      resolve(isBack);
+      resolve(output);
     };
-    const timer = setTimeout(() => end(false), PROMPT_MS);
+    const timer = setTimeout(() => end(null), PROMPT_MS);
     const stop = onTerminalOutput((from, text) => {
       if (from !== host) return;
-      seen = (seen + text).slice(-400);
+      seen = (seen + text).slice(-2000);
       const plain = seen.replace(/\u001b\[[0-9;?]*[A-Za-z]/g, '');
-      if (/\n[^\n]*:~\$ $/.test(plain)) end(true);
+      if (/\n[^\n]*:~\$ $/.test(plain)) end(seen);
     });
   });
 }

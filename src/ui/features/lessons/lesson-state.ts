@@ -65,7 +65,7 @@ export async function beginLesson(lesson: Lesson): Promise<void> {
 
 /** If the lesson's saved session cannot be opened, the page shows the reason, and the lesson can still be read beside the default scenario. */
 async function loadLessonCluster({ start, moment }: Lesson): Promise<void> {
-  if (moment === undefined || !(await openSession({ link: moment }))) await loadScenario(start);
+  if (moment === undefined || !(await openSession({ link: moment }))) await loadScenario(start, { clients: true });
 }
 
 /**
@@ -133,6 +133,9 @@ async function playOpening(): Promise<void> {
     if (!(await playMoves(step.run.map(moveOf), 'running'))) return;
     // On a phone, a command has put the terminal in front of a text that has not been read yet.
     usePanels.getState().set({ sheet: 'lesson' });
+    // The page may only exist now.
+    const { browserRequest } = get();
+    if (step.url && browserRequest) set({ browserRequest: { ...browserRequest } });
   }
   if (step.time === 'paused') holdTime();
 }

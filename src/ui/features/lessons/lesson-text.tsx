@@ -5,6 +5,7 @@ import { readInline } from '../../../content/lessons/markdown/read-inline.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { namedObject } from '../../state/named-object.ts';
 import { useSpotlight } from '../../state/spotlight.ts';
+import { Term } from './glossary/term.tsx';
 
 export function LessonText({ text }: { text: Text }): JSX.Element[] {
   return [...text.entries()].map(([index, inline]) => <Span key={index} inline={inline} />);
@@ -30,7 +31,7 @@ function Span({ inline }: { inline: Inline }): JSX.Element {
     case 'strong':
       return <Name name={inline.text} />;
     case 'term':
-      return <dfn className="font-semibold not-italic">{inline.text}</dfn>;
+      return <Term id={inline.term}>{inline.text}</Term>;
     case 'link':
       return (
         <a href={inline.url} target="_blank" rel="noreferrer" className="text-accent underline">

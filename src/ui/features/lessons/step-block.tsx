@@ -2,6 +2,7 @@
 import type { JSX } from 'react';
 import type { Block } from '../../../content/lessons/blocks.ts';
 import type { Step } from '../../../content/lessons/lesson.ts';
+import { Figure } from './figures/figure.tsx';
 import { LessonText } from './lesson-text.tsx';
 import { MoveButton } from './move-button.tsx';
 import { Question } from './step-question.tsx';
@@ -45,7 +46,7 @@ export function StepBlock({ block, step }: { block: Block; step: Step }): JSX.El
         </div>
       );
     case 'figure':
-      return null;
+      return <Figure name={block.name} />;
     case 'question':
       return step.predict ? <Question predict={step.predict} /> : null;
   }

@@ -10,8 +10,8 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { useUnmetGoals } from '../../../state/unmet-goals.ts';
 import { useObjectBoxes } from '../objects/object-boxes.ts';
 
-/** A node's marker may be this wide, in pixels, even if the node is narrower. */
-const MIN_WIDTH = 110;
+/** A node that is drawn smaller than this, in pixels, has no room for a marker. Its goals go to the corner. */
+const MIN_NODE_SIZE = 72;
 
 export default function GoalGhosts(): JSX.Element | null {
   const missing = useUnmetGoals((state) => state.missing);
@@ -20,17 +20,24 @@ export default function GoalGhosts(): JSX.Element | null {
   // The Raft view shows no tasks or services.
   const shown = missing.filter(({ kind, service }) => view !== 'raft' || (kind !== 'task' && service === null));
   if (shown.length === 0) return null;
-  const nodes = [...new Set(shown.flatMap(({ on }) => (on !== null && boxes.has(`machine:${on}`) ? [on] : [])))];
+  const hasRoom = (name: string): boolean => {
+    const box = boxes.get(`machine:${name}`);
+    return box !== undefined && Math.min(box.w, box.h) >= MIN_NODE_SIZE;
+  };
+  const nodes = [...new Set(shown.flatMap(({ on }) => (on !== null && hasRoom(on) ? [on] : [])))];
   const unplaced = shown.filter(({ on }) => on === null || !nodes.includes(on));
   return (
-    <section aria-label={t`Still missing`} className="pointer-events-none absolute inset-0 overflow-hidden text-caption">
+    <section
+      aria-label={t`Still missing`}
+      className="pointer-events-none absolute inset-0 z-1 overflow-hidden text-caption"
+    >
       {nodes.map((name) => {
         const { x, y, w } = boxes.get(`machine:${name}`)!;
         return (
           <div
             key={name}
             className="absolute flex -translate-x-1/2 -translate-y-[80%] justify-center"
-            style={{ left: x + w / 2, top: Math.max(20, y), width: Math.max(w, MIN_WIDTH) }}
+            style={{ left: x + w / 2, top: Math.max(20, y), width: w }}
           >
             <Marker goals={shown.filter(({ on }) => on === name)} isOnNode />
           </div>

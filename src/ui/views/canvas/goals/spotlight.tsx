@@ -1,10 +1,11 @@
 /** Makes the objects that a lesson talks about stand out in any view, by fading the rest of the picture. */
-import { type JSX, useId } from 'react';
+import { type JSX, useEffect, useId } from 'react';
+import type { ObjectRef } from '../../../../protocol/events.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import type { Box } from '../../../state/geometry.ts';
 import { namedObject } from '../../../state/named-object.ts';
 import { useSpotlight } from '../../../state/spotlight.ts';
-import { useObjectBoxes } from '../objects/object-boxes.ts';
+import { objectElements, useObjectBoxes } from '../objects/object-boxes.ts';
 
 const MARGIN = 4;
 
@@ -15,7 +16,7 @@ export default function Spotlight(): JSX.Element | null {
   const mask = useId();
   // The boxes change whenever objects come or go, so the snapshot needs no subscription.
   const { snapshot, theme } = useCluster.getState();
-  const lit = new Map<string, Box>();
+  const lit = new Map<ObjectRef, Box>();
   for (const name of pointed === null ? names : [pointed]) {
     const object = namedObject(snapshot, name, theme);
     if (!object) continue;
@@ -25,6 +26,11 @@ export default function Spotlight(): JSX.Element | null {
       if (box) lit.set(ref, box);
     }
   }
+  // In a picture that scrolls, the first of the objects comes into view.
+  const [first] = lit.keys();
+  useEffect(() => {
+    if (first) objectElements().get(first)?.element.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  }, [first]);
   if (lit.size === 0) return null;
   const outlines = [...lit].map(([ref, { x, y, w, h }]) => (
     <rect key={ref} x={x - MARGIN} y={y - MARGIN} width={w + 2 * MARGIN} height={h + 2 * MARGIN} rx={12} />
@@ -41,7 +47,7 @@ export default function Spotlight(): JSX.Element | null {
       </mask>
       <g mask={`url(#${mask})`}>
         <rect width="100%" height="100%" fill="var(--stage)" opacity={0.3} />
-        <g fill="none" stroke="#FFC400" strokeWidth={10} opacity={0.6}>
+        <g fill="none" stroke="var(--t1)" strokeWidth={5}>
           {outlines}
         </g>
       </g>
