@@ -60,6 +60,8 @@ export type StateCheck =
       swarm?: 'inactive' | 'pending' | 'active';
       container?: string;
       ports?: 'open';
+      /** The MTU of its network card. */
+      mtu?: Count;
     }
   /** Who leads: a machine, somebody, nobody. */
   | { leader: string | 'somebody' | 'nobody' }

@@ -51,7 +51,10 @@ const simpleChecks = [
     { role: name, state: name, availability: name, label: v.strictTuple([name, name]), reachability: name },
   ),
   form({ nodes: count }, { role: name, state: name }),
-  form({ machine: name }, { power: v.boolean(), cable: v.boolean(), swarm: name, container: name, ports: name }),
+  form(
+    { machine: name },
+    { power: v.boolean(), cable: v.boolean(), swarm: name, container: name, ports: name, mtu: count },
+  ),
   form({ leader: name }),
   form({ managers: count }),
   form({ volume: name }, { on: name, empty: v.boolean() }),

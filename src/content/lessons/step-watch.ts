@@ -309,6 +309,7 @@ function machineMatches(check: Extract<StateCheck, { machine: string }>, { machi
     (check.cable === undefined || machine.cable === check.cable) &&
     fitsWord(check.swarm, machine.swarm) &&
     (check.ports === undefined || machine.closedPorts.length === 0) &&
+    fits(check.mtu, machine.mtu ?? 1500) &&
     (container === undefined ||
       machine.containers.some(({ name, state }) => state === 'running' && name.startsWith(container)))
   );

@@ -6,10 +6,14 @@ import { LiveEvents } from '../features/inspector/event-list.tsx';
 import Inspector from '../features/inspector/inspector.tsx';
 import { useCluster } from '../state/cluster-store.ts';
 import { usePanels } from '../state/panels.ts';
+import { Withheld } from './withheld.tsx';
 
 export default function SidePanel() {
-  if (useCluster((state) => state.isInspecting)) return <Inspector />;
+  const isInspecting = useCluster((state) => state.isInspecting);
+  const isWithheld = useCluster((state) => state.withheld !== null);
+  if (isInspecting && !isWithheld) return <Inspector />;
   const close = () => {
+    if (isInspecting) return useCluster.getState().select(null);
     usePanels.getState().set({ eventsOpen: false });
     document.getElementById('events-button')?.focus();
   };
@@ -18,12 +22,12 @@ export default function SidePanel() {
       <Button
         variant="quiet"
         icon={X}
-        aria-label={t`Close the event log`}
+        aria-label={isInspecting ? t`Close` : t`Close the event log`}
         shortcut="Escape"
         onClick={close}
         className="absolute max-[720px]:top-0 max-[720px]:right-3 min-[721px]:top-3 min-[721px]:left-2"
       />
-      <LiveEvents />
+      {isWithheld ? <Withheld /> : <LiveEvents />}
     </>
   );
 }

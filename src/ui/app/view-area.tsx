@@ -11,6 +11,7 @@ import { useUnmetGoals } from '../state/unmet-goals.ts';
 import { useWatched } from '../state/watched.ts';
 import { Overview } from '../views/overview/overview-view.tsx';
 import { ApplicationView, NetworkView, RaftView, SchedulerView } from './lazy-parts.ts';
+import { Withheld } from './withheld.tsx';
 
 const SideBySide = lazyWithRetry(() => import('../features/comparison/side-by-side.tsx'));
 const CutStrip = lazyWithRetry(() => import('../views/canvas/tools/cut-strip.tsx'));
@@ -85,6 +86,8 @@ export function ViewArea() {
 function CurrentView() {
   const view = useCluster((state) => state.view);
   const watched = useWatched();
+  const isWithheld = useCluster((state) => state.withheld !== null);
+  if (isWithheld && view !== 'cluster') return <Withheld />;
   if (watched && (view === 'raft' || view === 'network')) return <Unavailable view={view} />;
   switch (view) {
     case 'cluster':

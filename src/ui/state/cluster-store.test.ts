@@ -47,25 +47,22 @@ describe('extrapolate', () => {
   });
 });
 
-describe('withheld events', () => {
-  it('stay hidden until they are revealed', () => {
-    const { loadSession, applyDelta, withhold, withholdUpTo, reveal } = useCluster.getState();
-    const ids = () => useCluster.getState().events.list.map(({ id }) => id);
-    const happen = (...happened: number[]) =>
-      applyDelta(
-        { now: 0, eventCount: happened.at(-1)! },
-        happened.map((id) => event(id)),
-        time(),
-      );
-    loadSession(empty, time(), scenarioNamed('first')!);
-    happen(1, 2);
-    withhold();
-    happen(3, 4);
-    withholdUpTo(4);
-    happen(5);
-    expect(ids()).toEqual([1, 2, 5]);
-    reveal([event(3), event(4)]);
-    expect(ids()).toEqual([1, 2, 3, 4, 5]);
+describe('a withheld cluster', () => {
+  it('shows masked snapshots and no events, until it is revealed', () => {
+    const { loadSession, applyDelta, withhold, reveal, addOlderEvents, showBranch } = useCluster.getState();
+    const shown = () => {
+      const { snapshot, events } = useCluster.getState();
+      return { now: snapshot.now, seed: snapshot.seed, events: events.list.map(({ id }) => id) };
+    };
+    loadSession({ ...empty, seed: 7 }, time(), scenarioNamed('first')!);
+    applyDelta({ now: 1, eventCount: 1 }, [event(1)], time());
+    withhold((truth) => ({ ...truth, seed: 0 }));
+    applyDelta({ now: 2, eventCount: 2 }, [event(2)], time());
+    addOlderEvents(useCluster.getState().sessionNumber, [event(1)]);
+    showBranch([], 1, 1, [event(2)]);
+    expect(shown()).toEqual({ now: 2, seed: 0, events: [] });
+    reveal([event(1), event(2)]);
+    expect(shown()).toEqual({ now: 2, seed: 7, events: [1, 2] });
   });
 });
 

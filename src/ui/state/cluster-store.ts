@@ -9,15 +9,7 @@ import type { Snapshot, SnapshotDelta } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { BranchView, Pace, TimeState } from '../../protocol/worker-messages.ts';
 import type { Theme } from '../look/palette.ts';
-import {
-  appendEvents,
-  createEventLog,
-  type EventLog,
-  eventsUpTo,
-  insertEvents,
-  prependEvents,
-  replaceEvents,
-} from './event-log.ts';
+import { appendEvents, createEventLog, type EventLog, eventsUpTo, prependEvents, replaceEvents } from './event-log.ts';
 import { everyPace, noteTime, resetVirtualNow } from './virtual-now.ts';
 
 export type ViewId = 'cluster' | 'application' | 'raft' | 'network' | 'orchestration';
@@ -40,6 +32,8 @@ export interface OpenMenu {
   y: number;
 }
 
+export type SnapshotMask = (truth: Snapshot) => Snapshot;
+
 export interface ClusterState {
   /** Always complete; null until the first snapshot arrives. Rows are immutable. */
   snapshot: Snapshot | null;
@@ -52,8 +46,8 @@ export interface ClusterState {
   /** Edited in place; `eventsVersion` changes with it. */
   events: EventLog;
   eventsVersion: number;
-  /** The range of event ids that a diagnosis exercise hides for now. */
-  withheld: { first: EventId; last: EventId } | null;
+  /** Set while an incident hides its cause. `snapshot` is then `mask(truth)`, and `events` stays empty. */
+  withheld: { truth: Snapshot; mask: SnapshotMask } | null;
   /** The session's branches. An action at an earlier moment adds one. */
   branches: readonly BranchView[];
   branch: number;
@@ -88,11 +82,9 @@ export interface ClusterState {
   showBranch(branches: readonly BranchView[], branch: number, keep: EventId, events: readonly TraceEvent[]): void;
   /** Prepends events from before the page connected. */
   addOlderEvents(sessionNumber: number, events: readonly TraceEvent[]): void;
-  /** Withholds all events from now on. */
-  withhold(): void;
-  /** Ends the hidden range. The worker supplies the id, because snapshots lag behind its replies. */
-  withholdUpTo(last: EventId): void;
-  /** Inserts the events that were hidden. */
+  /** Hides all events, and shows the snapshots through the mask. */
+  withhold(mask: SnapshotMask): void;
+  /** Shows the true snapshot again, with these events. */
   reveal(events: readonly TraceEvent[]): void;
   crashed(message: string, session: string): void;
   setView(view: ViewId): void;
@@ -179,9 +171,11 @@ export const useCluster = create<ClusterState>()((set, get) => ({
     const { snapshot, events: log, withheld } = get();
     if (!snapshot) return;
     noteTime(time);
-    appendEvents(log, withoutWithheld(events, withheld));
+    if (!withheld) appendEvents(log, events);
+    const truth = applyDelta(withheld?.truth ?? snapshot, delta);
     set((state) => ({
-      snapshot: applyDelta(snapshot, delta),
+      snapshot: withheld ? withheld.mask(truth) : truth,
+      withheld: withheld && { ...withheld, truth },
       time: sameTimeState(state.time, time) ? state.time : time,
       stopped: state.stopped?.event.at === delta.now && !time.playing ? state.stopped : null,
       requestedTime: unconfirmed(state.requestedTime, time),
@@ -189,7 +183,7 @@ export const useCluster = create<ClusterState>()((set, get) => ({
     }));
   },
   showBranch(branches, branch, keep, events) {
-    replaceEvents(get().events, keep, events);
+    if (!get().withheld) replaceEvents(get().events, keep, events);
     set((state) => ({ branches, branch, eventsVersion: state.eventsVersion + 1 }));
   },
   setStops: (stops) => set({ stops }),
@@ -197,16 +191,23 @@ export const useCluster = create<ClusterState>()((set, get) => ({
     set({ stopped: { condition, event }, selection: `event:${event.id}`, isInspecting: true }),
   requestTime: (request) => set((state) => ({ requestedTime: { ...state.requestedTime, ...request } })),
   addOlderEvents(sessionNumber, older) {
-    const { events, sessionNumber: current } = get();
-    if (sessionNumber !== current) return;
-    prependEvents(events, withoutWithheld(older, get().withheld));
+    const { events, sessionNumber: current, withheld } = get();
+    if (sessionNumber !== current || withheld) return;
+    prependEvents(events, older);
     set((state) => ({ eventsVersion: state.eventsVersion + 1 }));
   },
-  withhold: () => set((state) => ({ withheld: { first: lastEvent(state) + 1, last: Number.POSITIVE_INFINITY } })),
-  withholdUpTo: (last) => set(({ withheld }) => ({ withheld: withheld && { first: withheld.first, last } })),
-  reveal(events) {
-    insertEvents(get().events, events);
-    set((state) => ({ withheld: null, eventsVersion: state.eventsVersion + 1 }));
+  withhold(mask) {
+    const { snapshot, withheld, events, eventsVersion } = get();
+    const truth = withheld?.truth ?? snapshot;
+    if (!truth) return;
+    replaceEvents(events, 0, []);
+    set({ withheld: { truth, mask }, snapshot: mask(truth), eventsVersion: eventsVersion + 1 });
+  },
+  reveal(revealed) {
+    const { withheld, events, eventsVersion } = get();
+    if (!withheld) return;
+    appendEvents(events, revealed);
+    set({ withheld: null, snapshot: withheld.truth, eventsVersion: eventsVersion + 1 });
   },
   crashed(message, session) {
     const { snapshot } = get();
@@ -242,14 +243,6 @@ export function subscribeToEvents(listener: () => void): () => void {
 /** Returns true if an earlier moment is shown. */
 export function isPast({ time }: Pick<ClusterState, 'time'>): boolean {
   return time.newest !== null;
-}
-
-/** Filters out the withheld events. */
-export function withoutWithheld(
-  events: readonly TraceEvent[],
-  withheld: ClusterState['withheld'],
-): readonly TraceEvent[] {
-  return withheld ? events.filter(({ id }) => id < withheld.first || id > withheld.last) : events;
 }
 
 const lastEvent = ({ snapshot }: Pick<ClusterState, 'snapshot'>): EventId => snapshot?.eventCount ?? 0;

@@ -37,14 +37,6 @@ export function prependEvents(log: EventLog, older: readonly TraceEvent[]): void
   log.list.unshift(...older.filter((event) => event.id < first).slice(-(EVENT_CAP - DROP)));
 }
 
-/** Inserts events that were withheld, in order of id. */
-export function insertEvents(log: EventLog, events: readonly TraceEvent[]): void {
-  const known = new Set(log.list.map(({ id }) => id));
-  const all = [...log.list, ...events.filter(({ id }) => !known.has(id))].sort((a, b) => a.id - b.id);
-  log.list.length = 0;
-  appendEvents(log, all);
-}
-
 /** Index of the first event at or after `at`. */
 export function firstEventAt(list: readonly TraceEvent[], at: Micros): number {
   return lowerBound(list, (event) => event.at < at);

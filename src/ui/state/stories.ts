@@ -18,11 +18,10 @@ export function dismissRecaps(upTo: EventId): void {
   useStories.setState({ dismissed: { sessionNumber, branch, upTo } });
 }
 
-/** A story would give away the answer to an incident, so none is shown while events are withheld. */
 export function useShownStory(): StoryView | null {
   const dismissed = useStories((state) => state.dismissed);
-  return useCluster(({ snapshot, withheld, sessionNumber, branch }) => {
-    const story = withheld ? null : (snapshot?.story ?? null);
+  return useCluster(({ snapshot, sessionNumber, branch }) => {
+    const story = snapshot?.story ?? null;
     const upTo = dismissed?.sessionNumber === sessionNumber && dismissed.branch === branch ? dismissed.upTo : 0;
     return story?.phase.is === 'recap' && story.trigger <= upTo ? null : story;
   });

@@ -14,7 +14,7 @@ import type {
   PageMessage,
   WorkerMessage,
 } from '../../protocol/worker-messages.ts';
-import { type TimeRequest, useCluster, withoutWithheld } from './cluster-store.ts';
+import { type TimeRequest, useCluster } from './cluster-store.ts';
 import { EVENT_CAP } from './event-log.ts';
 import { usePanels } from './panels.ts';
 
@@ -172,22 +172,18 @@ export async function fetchEvents(query: {
   limit?: number;
   object?: ObjectRef;
 }): Promise<readonly TraceEvent[]> {
-  return withoutWithheld((await call<'events'>({ call: 'events', ...query })).events, useCluster.getState().withheld);
+  const { events } = await call<'events'>({ call: 'events', ...query });
+  return useCluster.getState().withheld ? [] : events;
 }
 
-/** Reveals the withheld events and returns them. */
-export async function revealWithheld(): Promise<readonly TraceEvent[]> {
+/** Shows the true snapshot again, and the most recent of the events that were withheld. */
+export async function revealWithheld(): Promise<void> {
   const { withheld, sessionNumber } = useCluster.getState();
-  if (!withheld) return [];
-  const { first, last } = withheld;
-  const { events } = await call<'events'>({
-    call: 'events',
-    from: first,
-    limit: Math.min(EVENT_CAP, last - first + 1),
-  });
-  if (useCluster.getState().sessionNumber !== sessionNumber) return [];
-  useCluster.getState().reveal(events);
-  return events;
+  if (!withheld) return;
+  // The worker may be ahead of the snapshot, so half of the limit is left for newer events.
+  const from = Math.max(0, withheld.truth.eventCount - EVENT_CAP / 2);
+  const { events } = await call<'events'>({ call: 'events', from, limit: EVENT_CAP });
+  if (useCluster.getState().sessionNumber === sessionNumber) useCluster.getState().reveal(events);
 }
 
 /** Listens for terminal output. Returns a function that unsubscribes. */
@@ -259,7 +255,8 @@ function receive(message: WorkerMessage): void {
       return;
     case 'terminal-line':
     case 'preview':
-      previewListener(message);
+      // A preview is computed from the true state.
+      if (!store.withheld) previewListener(message);
       return;
     case 'editor-open':
     case 'editor-gone':

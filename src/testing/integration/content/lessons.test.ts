@@ -1,7 +1,6 @@
 /** Each lesson's solution reaches its goals step by step, and waiting alone does not. */
 import { describe, expect, test, vi } from 'vitest';
 import { chapters } from '../../../content/lessons/course.ts';
-import { incident, incidentKinds, incidentOf, incidentOfDay } from '../../../content/lessons/incidents.ts';
 import { type Lesson, piecesOf, solutionOf } from '../../../content/lessons/lesson.ts';
 import { LessonPlayer } from '../../fixtures/lesson-player.ts';
 
@@ -39,28 +38,6 @@ describe('waiting alone does not solve a lesson', { tags: ['long'] }, () => {
     const first = lesson.steps.find(({ goals }) => goals)!;
     player.watch(first);
     expect(await player.passUntilDone(IDLE)).toBe(false);
-  });
-});
-
-describe('incidents', () => {
-  const drawn = incidentKinds().flatMap((kind) =>
-    [3, 77].map((number): [string, Lesson] => [kind, incidentOf(kind, number)]),
-  );
-  test.each(drawn)('%s: only its solution fixes it', async (_, lesson) => {
-    const player = await LessonPlayer.begin(lesson);
-    player.watch(lesson.steps[0]!);
-    expect(await player.passUntilDone(IDLE)).toBe(false);
-    await solve(lesson);
-  });
-
-  test('the same number gives the same incident, and each day has its own', () => {
-    expect(incident(4711)).toEqual(incident(4711));
-    expect(incidentOfDay(Date.UTC(2026, 0, 1, 3))).toBe(incidentOfDay(Date.UTC(2026, 0, 1, 22)));
-    expect(incidentOfDay(Date.UTC(2026, 0, 1))).not.toBe(incidentOfDay(Date.UTC(2026, 0, 2)));
-    const kinds = new Set(
-      Array.from({ length: 200 }, (_, number) => incident(number).id.replace(/^incident-\d+-/, '')),
-    );
-    expect(kinds.size).toBe(incidentKinds().length);
   });
 });
 

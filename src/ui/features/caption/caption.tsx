@@ -134,7 +134,10 @@ function useIdleText(isShown: boolean): CaptionText {
   );
   return useMemo(() => {
     if (isWithheld)
-      return say(t`Something has happened to this cluster.`, t`Find the cause with the terminal and the views.`);
+      return say(
+        t`The picture shows only which nodes respond and which tasks run.`,
+        t`Find the cause in the terminal.`,
+      );
     return cluster ? describeCluster(cluster, view, !isGuided) : say(t`The cluster is starting.`);
   }, [cluster, view, isWithheld, isGuided]);
 }

@@ -1,7 +1,7 @@
 /** Lists the chapters of the course and their lessons, and marks the completed ones. */
 import { t } from '@lingui/core/macro';
 import { Check } from 'lucide-react';
-import { incidentOfDay } from '../../../content/lessons/incidents.ts';
+import { incidentOfDay } from '../../../content/lessons/incidents/incident.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { usePanels } from '../../state/panels.ts';

@@ -4,7 +4,7 @@ import { type JSX, useEffect, useRef } from 'react';
 import type { Lesson } from '../../../content/lessons/lesson.ts';
 import { Button } from '../../components/button.tsx';
 import { usePanels } from '../../state/panels.ts';
-import { IncidentResult } from './incident-parts.tsx';
+import { IncidentResult } from './incident-result.tsx';
 import { isIncident } from './incident-state.ts';
 import { chapterOf, lessonAfter } from './lesson-lookup.ts';
 import { beginIncident, beginLesson, enterStep } from './lesson-state.ts';

@@ -1,5 +1,5 @@
 /** Finds lessons: those of the course, the user's own, and incidents. */
-import { incidentKinds, incidentOf } from '../../../content/lessons/incidents.ts';
+import { incidentWithId } from '../../../content/lessons/incidents/incident.ts';
 import type { Chapter, Lesson } from '../../../content/lessons/lesson.ts';
 import { MERGED_LESSONS } from '../../../content/lessons/outline.ts';
 import { chapters } from './course.ts';
@@ -9,8 +9,8 @@ const course = chapters.flatMap(({ lessons }) => lessons);
 
 /** The id of a lesson that was merged into another gives its successor. */
 export function lessonWithId(id: string): Lesson | undefined {
-  const drawn = /^incident-(\d{1,6})-([\w-]+)$/.exec(id);
-  if (drawn && incidentKinds().includes(drawn[2]!)) return incidentOf(drawn[2]!, Number(drawn[1]));
+  const drawn = incidentWithId(id);
+  if (drawn) return drawn;
   const own = useUserLessons.getState().lessons.find((lesson) => lesson.id === id);
   if (own) return draftProblem(own) === null ? tidied(own) : undefined;
   const current = MERGED_LESSONS.get(id) ?? id;

@@ -4,7 +4,6 @@ import { Pencil, X } from 'lucide-react';
 import { type JSX, useEffect } from 'react';
 import { Button } from '../../components/button.tsx';
 import { usePanels } from '../../state/panels.ts';
-import type { EvidenceProps } from './incident-parts.tsx';
 import { LessonEditor } from './lesson-editor.tsx';
 import { LessonEnd } from './lesson-end.tsx';
 import { chapterOf, lessonWithId } from './lesson-lookup.ts';
@@ -14,7 +13,7 @@ import { LessonStep } from './lesson-step.tsx';
 import { useLesson } from './lesson-store.ts';
 import { isUserLesson } from './user-lessons.ts';
 
-export default function LessonPanel({ Evidence }: EvidenceProps): JSX.Element | null {
+export default function LessonPanel(): JSX.Element | null {
   const lesson = useLesson((state) => state.lesson);
   const stepIndex = useLesson((state) => state.stepIndex);
   const requested = usePanels((state) => state.lesson);
@@ -56,11 +55,7 @@ export default function LessonPanel({ Evidence }: EvidenceProps): JSX.Element | 
           <span key={index} className={`h-1 flex-1 rounded-full ${index <= stepIndex ? 'bg-accent' : 'bg-line'}`} />
         ))}
       </div>
-      {step ? (
-        <LessonStep key={`${lesson.id} ${stepIndex}`} Evidence={Evidence} step={step} />
-      ) : (
-        <LessonEnd lesson={lesson} />
-      )}
+      {step ? <LessonStep key={`${lesson.id} ${stepIndex}`} step={step} /> : <LessonEnd lesson={lesson} />}
     </section>
   );
 }

@@ -1,5 +1,5 @@
 /** Begins and leaves lessons, and moves between their steps. */
-import { INCIDENTS, incident } from '../../../content/lessons/incidents.ts';
+import { INCIDENTS, incident } from '../../../content/lessons/incidents/incident.ts';
 import { type Lesson, solutionOf } from '../../../content/lessons/lesson.ts';
 import { type Move, moveOf, withRoles } from '../../../content/lessons/move.ts';
 import { openSession } from '../../actions/share-link.ts';
@@ -10,7 +10,7 @@ import { usePanels } from '../../state/panels.ts';
 import { dismissRecaps } from '../../state/stories.ts';
 import { loadScenario, revealWithheld } from '../../state/worker-client.ts';
 import { stopWatchingGoals, watchGoals } from './goal-watch.ts';
-import { isIncident, setUpHidden } from './incident-state.ts';
+import { hideFault, isDiagnosing, isIncident } from './incident-state.ts';
 import { latestSnapshot, performAll, runSetup } from './lesson-moves.ts';
 import { notStarted, saveProgress, stepOf, updateVisit, useLesson, visitOf } from './lesson-store.ts';
 import { clearScene, holdTime, runTime, showScene } from './step-scene.ts';
@@ -51,8 +51,8 @@ export async function beginLesson(lesson: Lesson): Promise<void> {
   await loadLessonCluster(lesson);
   if (!isWanted()) return;
   useCluster.getState().setView(lesson.lens ?? 'cluster');
-  const setUp = async (): Promise<void> => lesson.setup && (await runSetup(lesson.setup, isWanted));
-  await (isIncident(lesson) ? setUpHidden(setUp) : setUp());
+  hideFault();
+  if (lesson.setup) await runSetup(lesson.setup, isWanted);
   const { eventCount } = await latestSnapshot();
   // The page's snapshot lags behind, and the setup must not count towards the first step's goals.
   await storeUntil(() => !isWanted() || shownEventCount() >= eventCount);
@@ -78,6 +78,7 @@ export function resumeLesson(lesson: Lesson, saved: number): void {
   const { length } = lesson.steps;
   const index = saved === length ? length : Math.max(0, Math.min(Math.trunc(saved), length - 1));
   set({ ...notStarted, lesson, stepIndex: index, reached: index });
+  hideFault();
   usePanels.getState().set({ lesson: lesson.id, sheet: 'lesson', sheetUp: true });
   const { snapshot, view } = useCluster.getState();
   if (index === length || !snapshot) return;
@@ -120,7 +121,7 @@ function startVisit(index: number): void {
   const { snapshot } = useCluster.getState();
   if (!step || !snapshot) return;
   set({ stepIndex: index, reached: index });
-  updateVisit(index, { start: snapshot, isDone: !step.goals });
+  updateVisit(index, { start: snapshot, isDone: !step.goals && !isDiagnosing(get()) });
   watchGoals(step, snapshot);
 }
 

@@ -6,7 +6,8 @@ import type { Block } from '../../../content/lessons/blocks.ts';
 import { blocksOf, type Step } from '../../../content/lessons/lesson.ts';
 import { Button } from '../../components/button.tsx';
 import { usePanels } from '../../state/panels.ts';
-import { type EvidenceProps, IncidentEvidence } from './incident-parts.tsx';
+import { DiagnosisFooter } from './incident-diagnosis.tsx';
+import { isDiagnosing } from './incident-state.ts';
 import { awaitsAnswer, useLesson, visitOf } from './lesson-store.ts';
 import { InlineText } from './lesson-text.tsx';
 import { StepBlock } from './step-block.tsx';
@@ -17,10 +18,11 @@ import { Revealed, StepScroller } from './step-scroller.tsx';
 
 export const padding = 'px-5 max-[720px]:px-3.5';
 
-export function LessonStep({ step, Evidence }: { step: Step } & EvidenceProps): JSX.Element {
+export function LessonStep({ step }: { step: Step }): JSX.Element {
   const heading = useRef<HTMLHeadingElement>(null);
   const isBeginning = useLesson((state) => state.busy === 'beginning');
   const isAsking = useLesson(awaitsAnswer);
+  const isDiagnosis = useLesson(isDiagnosing);
   const [wasAsking] = useState(isAsking);
   // Keyboard and screen reader users continue at the title of the new step.
   useEffect(() => {
@@ -41,7 +43,6 @@ export function LessonStep({ step, Evidence }: { step: Step } & EvidenceProps): 
         {render(blocks.slice(0, questionEnd))}
         {wasAsking && rest.length > 0 ? <Revealed className="space-y-2.5">{rest}</Revealed> : rest}
         {(step.url !== undefined || step.panels?.includes('browser')) && <OpenBrowser />}
-        {!step.goals && <IncidentEvidence Evidence={Evidence} />}
         <Messages step={step} />
       </StepScroller>
       {step.goals && !isAsking && (
@@ -49,7 +50,7 @@ export function LessonStep({ step, Evidence }: { step: Step } & EvidenceProps): 
           <Goals goals={step.goals} />
         </div>
       )}
-      <StepFooter step={step} className={padding} />
+      {isDiagnosis ? <DiagnosisFooter className={padding} /> : <StepFooter step={step} className={padding} />}
     </>
   );
 }

@@ -1,0 +1,39 @@
+/** The definition of a kind of incident. */
+import type { LessonCluster } from '../../scenarios/lesson-scenario.ts';
+import type { Goal } from '../lesson.ts';
+import type { CauseId } from './causes.ts';
+import type { Rng } from './rng.ts';
+
+export interface Kind {
+  id: string;
+  /** 1 to 3. */
+  level: number;
+  draw(rng: Rng): Exercise;
+}
+
+export interface Exercise {
+  cluster: LessonCluster;
+  /** The actions that inject the fault. */
+  setup: readonly string[];
+  /** The problem as a user would report it. */
+  symptom: string;
+  /** The causes that count as correct. The first is the most exact. */
+  causes: readonly [CauseId, ...CauseId[]];
+  /** The first hint, which says where to look. The commands of `findings` follow it. */
+  clue: string;
+  findings: readonly Finding[];
+  /** A hint for the repair. */
+  remedy: string;
+  /** Buttons that the repair needs. */
+  buttons?: readonly string[];
+  goals: readonly Goal[];
+  solution: readonly string[];
+  /** What happened, and why Swarm behaved as it did. */
+  debrief: readonly string[];
+}
+
+/** A command that leads to the cause, and the part of its output that matters. */
+export type Finding = readonly [host: string, command: string, output: string];
+
+export const SERVICE_NAMES = ['shop', 'orders', 'mail', 'search', 'blog', 'tickets'];
+export const FIVE_NODES = { managers: 3, workers: 2 };

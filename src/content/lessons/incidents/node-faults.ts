@@ -1,0 +1,143 @@
+/** Incidents whose cause is the state of a node or of the managers. */
+import { t } from '@lingui/core/macro';
+import { web } from '../../scenarios/lesson-scenario.ts';
+import { FIVE_NODES, type Finding, type Kind, SERVICE_NAMES } from './kind.ts';
+
+export const nodeFaults: readonly Kind[] = [
+  {
+    id: 'machine-off',
+    level: 1,
+    draw(rng) {
+      const node = rng.of(['node4', 'node5']);
+      const [fault, repair, happened] = rng.of([
+        ['power-off', 'power-on', t`${node} was powered off.`],
+        ['daemon-stop', 'daemon-start', t`The Docker daemon on ${node} was stopped.`],
+        ['cable-cut', 'cable-mend', t`${node} was disconnected from the network.`],
+      ] as const);
+      const isDaemon = fault === 'daemon-stop';
+      const ping: Finding = ['node1', `ping -c 1 ${node}`, isDaemon ? '1 received' : '100% packet loss'];
+      const daemon: Finding = [node, 'systemctl status docker', 'inactive'];
+      return {
+        cluster: { ...FIVE_NODES, services: [web(4)] },
+        setup: [`!${fault} ${node}`, 'wait 30'],
+        symptom: t`The site works, but our monitoring counts only four of the five nodes.`,
+        causes: [isDaemon ? 'daemon-stopped' : 'host-down'],
+        clue: t`A manager knows which node is silent, but not why. Test the host first, then Docker on it.`,
+        findings: [['node1', 'docker node ls', 'Down'], ping, ...(isDaemon ? [daemon] : [])],
+        remedy: t`Select ${node} in the picture. Its buttons control the power, the cable and the daemon.`,
+        goals: [{ say: t`All five nodes are Ready`, check: { nodes: 5, state: 'ready' } }],
+        solution: [`!${repair} ${node}`],
+        debrief: [
+          happened,
+          t`Its heartbeats stopped, so the leader marked it Down and replaced its tasks on other nodes. Down means only that a node is silent: the reason has to be found on the host.`,
+        ],
+      };
+    },
+  },
+  {
+    id: 'drained',
+    level: 2,
+    draw(rng) {
+      const name = rng.of(SERVICE_NAMES);
+      return {
+        cluster: FIVE_NODES,
+        setup: [
+          'node1: docker node update --availability drain node4',
+          'node1: docker node update --availability drain node5',
+          `node1: docker service create -d --name ${name} --replicas 3 --constraint node.role==worker nginx:1.26`,
+          'wait 5',
+        ],
+        symptom: t`Maintenance is over. \`${name}\` should run on the workers, but it is not running at all.`,
+        causes: ['drained'],
+        clue: t`The scheduler gives two reasons. One is intended, so follow up the other.`,
+        findings: [
+          ['node1', `docker service ps --no-trunc ${name}`, '2 nodes not available for new tasks'],
+          ['node1', 'docker node ls', 'Drain'],
+        ],
+        remedy: t`\`docker node update --availability\` lets a node accept tasks again.`,
+        goals: [{ say: t`Three ${name} tasks are running`, check: { service: name, running: 3 } }],
+        solution: [
+          'node1: docker node update --availability active node4',
+          'node1: docker node update --availability active node5',
+        ],
+        debrief: [
+          t`Both workers were still drained, and the constraint excludes the managers, so no node was eligible. A node stays drained until someone activates it, even across a reboot.`,
+        ],
+      };
+    },
+  },
+  {
+    id: 'quorum-lost',
+    level: 3,
+    draw(rng) {
+      const [one, two, survivor] = rng.of([
+        ['node1', 'node2', 'node3'],
+        ['node2', 'node3', 'node1'],
+        ['node1', 'node3', 'node2'],
+      ] as const);
+      const [fault, repair, cause] = rng.of([
+        ['power-off', 'power-on', 'host-down'],
+        ['daemon-stop', 'daemon-start', 'daemon-stopped'],
+      ] as const);
+      return {
+        cluster: { ...FIVE_NODES, services: [web(4)], seed: 12 },
+        setup: [`!${fault} ${one}`, `!${fault} ${two}`, 'wait 30'],
+        symptom: t`We cannot deploy anything. Every swarm command fails, whichever node we try.`,
+        causes: ['quorum-lost', cause],
+        clue: t`Try each manager in turn. Their errors differ.`,
+        findings: [[survivor, 'docker node ls', 'The swarm does not have a leader']],
+        remedy: t`Two of the three managers must run. Select one that does not, and start it.`,
+        goals: [
+          { say: t`The swarm has a leader`, check: { leader: 'somebody' } },
+          { say: t`Four web tasks are running`, check: { service: 'web', running: 4 } },
+        ],
+        solution: [`!${repair} ${one}`, `!${repair} ${two}`],
+        debrief: [
+          t`${one} and ${two} were down, and one manager of three is no majority. Without a leader, running tasks continue, but nothing can be changed or rescheduled.`,
+          t`Bringing one back is enough. Use \`docker swarm init --force-new-cluster\` only if neither can return.`,
+        ],
+      };
+    },
+  },
+  {
+    id: 'backup-restore',
+    level: 3,
+    draw(rng) {
+      const name = rng.of(SERVICE_NAMES);
+      return {
+        cluster: { managers: 1, workers: 2 },
+        setup: [
+          `node1: docker service create -d --name ${name} --replicas 2 --constraint node.role==worker nginx:1.26`,
+          'wait 10',
+          'node1: sudo systemctl stop docker',
+          'node1: sudo tar -C /var/lib/docker -cf nightly.tar swarm',
+          'node1: sudo rm -rf /var/lib/docker/swarm',
+          'node1: sudo systemctl start docker',
+          'wait 10',
+        ],
+        symptom: t`Someone freed disk space on node1, our only manager. Now we cannot list or update \`${name}\`.`,
+        causes: ['state-lost'],
+        clue: t`Ask node1 and a worker which swarm they belong to.`,
+        findings: [
+          ['node1', 'docker info', 'Swarm: inactive'],
+          ['node2', 'docker info', 'Swarm: active'],
+        ],
+        remedy: t`\`nightly.tar\` in the home directory of node1 is a backup. Stop Docker, unpack it in \`/var/lib/docker\`, and start Docker again.`,
+        goals: [
+          { say: t`All three nodes are Ready`, check: { all: [{ leader: 'somebody' }, { nodes: 3, state: 'ready' }] } },
+          { say: t`Two ${name} tasks are running`, check: { service: name, running: 2 } },
+        ],
+        solution: [
+          'node1: sudo systemctl stop docker',
+          'node1: sudo rm -rf /var/lib/docker/swarm',
+          'node1: sudo tar -C /var/lib/docker -xf nightly.tar',
+          'node1: sudo systemctl start docker',
+        ],
+        debrief: [
+          t`\`/var/lib/docker/swarm\` was deleted on the only manager. It holds the Raft log and the keys, so node1 forgot the swarm, while the workers kept their containers running.`,
+          t`Back up that directory while Docker is stopped. A backup from a swarm with several managers also needs \`docker swarm init --force-new-cluster\`.`,
+        ],
+      };
+    },
+  },
+];

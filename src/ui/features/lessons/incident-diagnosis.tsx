@@ -1,0 +1,94 @@
+/** The buttons of an incident's first step, and the dialog in which the learner names the cause. */
+import { plural, t } from '@lingui/core/macro';
+import { type JSX, useState } from 'react';
+import { type CauseId, causeGroups, causes } from '../../../content/lessons/incidents/causes.ts';
+import { wrongGuessCost } from '../../../content/lessons/incidents/points.ts';
+import { Button } from '../../components/button.tsx';
+import { Dialog } from '../../components/dialog.tsx';
+import { isIncident, nameCause, showCause, useIncident } from './incident-state.ts';
+import { nextStep, showNextClue } from './lesson-state.ts';
+import { stepOf, useLesson, visitOf } from './lesson-store.ts';
+import { InlineText } from './lesson-text.tsx';
+
+async function continueIf(isNamed: Promise<boolean>): Promise<void> {
+  if (await isNamed) nextStep();
+}
+
+export function DiagnosisFooter({ className }: { className: string }): JSX.Element | null {
+  const lesson = useLesson((state) => state.lesson);
+  const isBusy = useLesson((state) => state.busy !== null);
+  const hasClue = useLesson((state) => visitOf(state).cluesShown < (stepOf(state)?.clues?.length ?? 0));
+  const [isChoosing, setChoosing] = useState(false);
+  if (!lesson || !isIncident(lesson)) return null;
+  return (
+    <div
+      data-busy={isBusy || undefined}
+      className={`flex flex-none items-center gap-2 py-2.5 max-[720px]:py-1.5 ${className}`}
+    >
+      <Button
+        disabled={isBusy}
+        tooltip={hasClue ? undefined : t`Show the cause, for no points`}
+        onClick={hasClue ? showNextClue : () => void continueIf(showCause(lesson))}
+        className="min-w-18"
+      >
+        {hasClue ? t`Hint` : t`Show me`}
+      </Button>
+      <Button variant="primary" disabled={isBusy} onClick={() => setChoosing(true)} className="ml-auto">
+        {t`Name the cause`}
+      </Button>
+      {isChoosing && <CauseDialog level={lesson.level} onClose={() => setChoosing(false)} />}
+    </div>
+  );
+}
+
+function CauseDialog({ level, onClose }: { level: number; onClose: () => void }): JSX.Element {
+  const wrongGuesses = useIncident((state) => state.wrongGuesses);
+  const [chosen, setChosen] = useState<CauseId | null>(null);
+  const isRuledOut = chosen !== null && wrongGuesses.includes(chosen);
+  const cost = wrongGuessCost(level);
+  return (
+    <Dialog title={t`What is the cause?`} onClose={onClose} width="w-[960px]">
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (chosen) void continueIf(nameCause(chosen));
+        }}
+      >
+        <div className="grid grid-cols-[repeat(auto-fit,minmax(260px,1fr))] gap-x-5 gap-y-3">
+          {causeGroups.map(({ title, ids }) => (
+            <fieldset key={title}>
+              <legend className="mb-1 font-[650]">{title}</legend>
+              {ids.map((id) => (
+                <label
+                  key={id}
+                  className="flex cursor-pointer items-center gap-2 rounded-control px-1.5 py-1 has-checked:bg-accent-soft"
+                >
+                  <input
+                    type="radio"
+                    name="cause"
+                    checked={chosen === id}
+                    onChange={() => setChosen(id)}
+                    className="flex-none accent-accent"
+                  />
+                  {wrongGuesses.includes(id) ? <s className="text-t2">{causes[id].label}</s> : causes[id].label}
+                </label>
+              ))}
+            </fieldset>
+          ))}
+        </div>
+        <div className="sticky bottom-0 -mb-5 mt-3 flex min-h-18 items-center gap-4 border-t border-line bg-chrome py-3">
+          <p role="status" className="min-w-0 flex-1">
+            {isRuledOut ? (
+              <>
+                <b>{t`That is not the cause.`}</b> <InlineText text={causes[chosen].sign} />
+              </>
+            ) : (
+              plural(cost, { one: 'A wrong guess costs # point.', other: 'A wrong guess costs # points.' })
+            )}
+          </p>
+          <Button type="submit" variant="primary" disabled={chosen === null}>{t`Check`}</Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
