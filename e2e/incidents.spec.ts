@@ -10,7 +10,9 @@ async function guess(page: Page, cause: string): Promise<void> {
   await buttonOf(page, 'Check').click();
 }
 
-test('an incident hides its fault until the learner names the cause, and a wrong guess costs points', async ({ swarm }) => {
+test('an incident hides its fault until the learner names the cause, and a wrong guess costs points', async ({
+  swarm,
+}) => {
   const { page } = swarm;
   await swarm.openRunning('?lesson=incident-3-data-port-closed');
   await expect(buttonOf(page, 'Name the cause')).toBeEnabled();
@@ -24,7 +26,10 @@ test('an incident hides its fault until the learner names the cause, and a wrong
   await guess(page, 'A firewall blocks overlay traffic');
   await expect(page.locator('#stage')).toContainText('4789');
 
-  await page.evaluate((host) => window.swarmscope.run(host, 'sudo iptables -D INPUT -p udp --dport 4789 -j DROP'), node);
+  await page.evaluate(
+    (host) => window.swarmscope.run(host, 'sudo iptables -D INPUT -p udp --dport 4789 -j DROP'),
+    node,
+  );
   await buttonOf(page, 'Next').click();
   await expect(lessonOf(page)).toContainText(`sudo iptables -S INPUT on ${node} showed`);
   await buttonOf(page, 'Finish').click();

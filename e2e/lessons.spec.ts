@@ -1,4 +1,4 @@
-/** Takes lessons and incidents as a learner would, and opens a shared link. */
+/** Takes lessons as a learner would, and opens a shared link. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { chapters } from '../src/content/lessons/course.ts';
 import type { Snapshot } from '../src/protocol/snapshot.ts';
@@ -179,41 +179,4 @@ test('the URL can name a lesson @long', async ({ swarm }) => {
 test('an unknown lesson in the URL opens the list of lessons @long', async ({ swarm }) => {
   await swarm.openRunning('?lesson=nonsense');
   await expect(swarm.page.getByRole('dialog', { name: 'Learn' })).toBeVisible();
-});
-
-test('an incident hides its cause until it is fixed', async ({ swarm }) => {
-  const { page } = swarm;
-  await swarm.openRunning('?lesson=incident-3-machine-off');
-  const lesson = lessonOf(page);
-  await expect(lesson.getByRole('heading', { level: 3 })).toHaveText('Find and fix the problem');
-  await expect(lesson.getByText('Setting up the cluster for this lesson')).toBeHidden();
-  // Neither the caption nor the picture reveals the fault.
-  const deed = /You (powered off|stopped|disconnected)/;
-  await expect(page.getByRole('region', { name: 'Still missing' })).toBeHidden();
-  await expect(page.locator('body')).not.toContainText(deed);
-
-  await page.evaluate(() => window.swarmscope.time.speed(50));
-  await lesson.getByRole('button', { name: 'Show me' }).click();
-  await expect(next(page)).toBeEnabled({ timeout: 30_000 });
-  await next(page).click();
-  await expect(lesson.getByRole('heading', { name: 'The root cause' })).toBeVisible();
-  await expect(lesson.getByRole('listitem').filter({ hasText: deed })).toBeVisible();
-  await next(page).click();
-  await expect(lesson).toContainText('with the solution shown');
-});
-
-test('fixing an incident without help earns points @long', async ({ swarm }) => {
-  const { page } = swarm;
-  await swarm.open();
-  await page.getByRole('button', { name: 'Learn' }).click();
-  await page.getByRole('button', { name: 'Incident of the day' }).click();
-  await expect(lessonOf(page).getByRole('heading', { level: 3 })).toHaveText('Find and fix the problem');
-  await swarm.openRunning('?lesson=incident-8-scaled-to-zero');
-  await pauseLesson(swarm);
-  const [service] = (await swarm.snapshot()).services;
-  await page.evaluate((name) => window.swarmscope.run('node1', `docker service scale -d ${name}=2`), service!.name);
-  await advanceUntilDone(swarm);
-  await next(page).click();
-  await next(page).click();
-  await expect(lessonOf(page)).toContainText('100 points');
 });

@@ -8,15 +8,15 @@ import { startLoad, stopLoad } from '../state/client-requests.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { usePanels } from '../state/panels.ts';
 import { containerOfTask, containerWithId, machineNamed, taskWithId } from '../state/rows.ts';
-import { useWatched } from '../state/watched.ts';
 import { hasOwnWorker } from '../state/worker-client.ts';
 import { type Effect, perform, refuse } from './effects.ts';
 
 /** Returns true if services and nodes may be changed by docker commands. A watched swarm needs `--allow-write`. */
-export const useCanChange = (): boolean => useWatched()?.allowWrite ?? true;
+export const useCanChange = (): boolean =>
+  useCluster(({ start, withheld }) => !withheld && (start?.watched?.allowWrite ?? true));
 
 /** Returns true if nodes and containers can be killed or added, which only a simulated swarm allows. */
-export const useCanFault = (): boolean => useWatched() === undefined;
+export const useCanFault = (): boolean => useCluster(({ start, withheld }) => !start?.watched && !withheld);
 
 const snapshotNow = (): Snapshot | null => useCluster.getState().snapshot;
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { quorumVerdict, weightiestEvent } from './event-weight.ts';
+import { quorumVerdict } from './event-weight.ts';
 
 const quorum = (up, total, leader) => ({
   members: Array.from({ length: total }, (_, index) => ({ machine: `node${index + 1}`, reachable: index < up })),
@@ -14,11 +14,4 @@ test.each([
   [null, 'No swarm yet'],
 ])('the quorum verdict %#: %s', (view, text) => {
   expect(quorumVerdict(view)).toBe(text);
-});
-
-test('the weightiest event is chosen, and none among routine ones', () => {
-  const down = { kind: 'node.state', data: { state: 'down' } };
-  const running = { kind: 'task.state', data: { state: 'running' } };
-  expect(weightiestEvent([running, down, running])).toBe(down);
-  expect(weightiestEvent([{ kind: 'store.commit', data: {} }])).toBeNull();
 });

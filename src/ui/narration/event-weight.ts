@@ -1,4 +1,4 @@
-/** Ranks events by how much they matter, for the timeline, the search and a lesson's evidence, and sums up the quorum in a line. */
+/** Ranks events by how much they matter, for the timeline and the search, and sums up the quorum in a line. */
 import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { QuorumView } from '../../protocol/snapshot.ts';
@@ -69,17 +69,6 @@ export function weightOf(event: TraceEvent): number {
     default:
       return 0;
   }
-}
-
-/** Returns the weightiest event, the latest among equals, or null if all are routine. */
-export function weightiestEvent(events: readonly TraceEvent[]): TraceEvent | null {
-  let chosen: TraceEvent | null = null;
-  let weight = 1;
-  for (const event of events) {
-    const own = weightOf(event);
-    if (own >= weight) [chosen, weight] = [event, own];
-  }
-  return chosen;
 }
 
 /** Says whether the swarm can accept changes. */

@@ -134,10 +134,7 @@ function useIdleText(isShown: boolean): CaptionText {
   );
   return useMemo(() => {
     if (isWithheld)
-      return say(
-        t`The picture shows only which nodes respond and which tasks run.`,
-        t`Find the cause in the terminal.`,
-      );
+      return say(t`The picture shows only what the managers last reported.`, t`Find the cause in the terminal.`);
     return cluster ? describeCluster(cluster, view, !isGuided) : say(t`The cluster is starting.`);
   }, [cluster, view, isWithheld, isGuided]);
 }

@@ -32,7 +32,7 @@ function observe(): void {
   const watched = watch.observe(snapshot, fresh);
   const state = useLesson.getState();
   if (JSON.stringify(watched) !== JSON.stringify(state.watched)) useLesson.setState({ watched });
-  if (watched.done && !visitOf(state, state.reached).isDone) updateVisit(state.reached, { isDone: true });
+  if (step.goals && watched.done && !visitOf(state, state.reached).isDone) updateVisit(state.reached, { isDone: true });
 }
 
 /** Tells the picture what the goals still lack, unless that would give away a prediction or an incident. */

@@ -211,7 +211,7 @@ function networksOf({ networks = [], network }: Snapshot): NetworkModel[] {
 function raftOf(snapshot: Snapshot): RaftModel | null {
   const { quorum, machines } = snapshot;
   if (!quorum) {
-    if (!machines.some(({ role }) => role === 'manager')) return null;
+    if (!machines.some(({ role, known }) => role === 'manager' && known !== 'node')) return null;
     return { titles: [t`Raft: no manager is running`], hasQuorum: false, links: [], showsHeartbeats: false };
   }
   const { members, needed, term, leader } = quorum;
