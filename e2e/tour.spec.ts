@@ -1,4 +1,4 @@
-/** The tour: it is offered once, works by keyboard and touch, and can be left at any time. */
+/** The tour: it works by keyboard and touch, and can be left at any time. */
 import { expect, type Page } from '@playwright/test';
 import { test } from './support/swarm-page.ts';
 
@@ -13,11 +13,11 @@ async function expectInWindow(page: Page): Promise<void> {
   expect(box.y + box.height).toBeLessThanOrEqual(height);
 }
 
-test('is offered on the first visit only, and works by keyboard', async ({ swarm }) => {
+test('works by keyboard', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
-  const offer = page.getByRole('button', { name: 'Take the tour' });
-  await offer.press('Enter');
+  await page.getByRole('button', { name: 'Learn' }).press('Enter');
+  await page.getByRole('button', { name: 'Take the tour' }).press('Enter');
   for (const title of titles) {
     await expect(page.getByRole('dialog', { name: title })).toBeVisible();
     await expectInWindow(page);
@@ -25,9 +25,6 @@ test('is offered on the first visit only, and works by keyboard', async ({ swarm
     await page.keyboard.press('Enter');
   }
   await expect(page.getByRole('dialog')).toBeHidden();
-  await swarm.open();
-  await expect(swarm.scenarioButton).toBeVisible();
-  await expect(offer).toBeHidden();
 
   // The More menu always has it, and Escape ends it.
   await swarm.more('Take the tour');

@@ -1,10 +1,8 @@
 /** The order of the course. Each lesson is the file `course/LANGUAGE/ID.md`. */
 import { t } from '@lingui/core/macro';
+import { FIRST_LESSON } from './first-lesson.ts';
 import type { Chapter, Lesson } from './lesson.ts';
 import { readMarkdownLesson } from './markdown/read-markdown.ts';
-
-/** The lesson that a first-time visitor is offered. */
-export const FIRST_LESSON = 'ten-minutes';
 
 /** Each chapter after the first ends with its test. */
 export const outline: readonly { id: string; title: string; lessons: readonly string[] }[] = [

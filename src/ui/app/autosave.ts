@@ -39,7 +39,7 @@ export async function startAutosave(): Promise<void> {
     if (state.view !== before.view || state.sessionNumber !== before.sessionNumber) sendView();
   });
   useBookmarks.subscribe(sendView);
-  const { useLesson } = await import('../features/lessons/lesson-state.ts');
+  const { useLesson } = await import('../features/lessons/lesson-store.ts');
   useLesson.subscribe(sendView);
   currentLesson = () => {
     const { lesson, stepIndex } = useLesson.getState();

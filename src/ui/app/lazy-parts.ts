@@ -18,8 +18,6 @@ const loaders = {
   help: () => import('./top-bar/help-dialog.tsx'),
   palette: () => import('./palette/palette-dialog.tsx'),
   share: () => import('../features/sharing/share-dialog.tsx'),
-  lessons: () => import('../features/lessons/chooser-dialog.tsx'),
-  lesson: () => import('./lesson-column.tsx'),
   crash: () => import('./crash-dialog.tsx'),
   compare: () => import('../features/comparison/compare-dialog.tsx'),
   comparison: () => import('../features/comparison/compare-panel.tsx'),
@@ -39,14 +37,16 @@ export const NewClusterDialog = lazyWithRetry(loaders.newCluster);
 export const HelpDialog = lazyWithRetry(loaders.help);
 export const PaletteDialog = lazyWithRetry(loaders.palette);
 export const ShareDialog = lazyWithRetry(loaders.share);
-export const LessonsDialog = lazyWithRetry(loaders.lessons);
-export const LessonPanel = lazyWithRetry(loaders.lesson);
 export const CrashDialog = lazyWithRetry(loaders.crash);
 export const CompareDialog = lazyWithRetry(loaders.compare);
 export const ComparePanel = lazyWithRetry(loaders.comparison);
 export const RestoreNotice = lazyWithRetry(loaders.restoreNotice);
 export const Presenter = lazyWithRetry(loaders.presenter);
 export const Tour = lazyWithRetry(loaders.tour);
+
+// These are not prefetched. The course is large, and many visitors never open it.
+export const LessonsDialog = lazyWithRetry(() => import('../features/lessons/chooser-dialog.tsx'));
+export const LessonPanel = lazyWithRetry(() => import('./lesson-column.tsx'));
 export const GlossaryDialog = lazyWithRetry(() => import('../features/lessons/glossary/glossary-dialog.tsx'));
 export const CastPlayer = lazyWithRetry(() => import('../features/sharing/asciicast/cast-player.tsx'));
 

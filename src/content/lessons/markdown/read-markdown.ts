@@ -13,7 +13,7 @@ import { readStep } from './read-step.ts';
 import { readYaml } from './read-yaml.ts';
 import { frontMatterSchema } from './schemas.ts';
 
-const FRONT_MATTER = /^(\s*---[ \t]*\n)([\s\S]*?\n)---[ \t]*(?:\n|$)/;
+export const FRONT_MATTER = /^(\s*---[ \t]*\n)([\s\S]*?\n)---[ \t]*(?:\n|$)/;
 
 /** Gives the lesson this `id`. Throws `BadLesson`, with the line of the mistake if it has one. */
 export function readMarkdownLesson(file: string, id: string): Lesson {

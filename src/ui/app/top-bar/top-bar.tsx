@@ -5,13 +5,13 @@ import { Suspense } from 'react';
 import { Button } from '../../components/button.tsx';
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { Logo } from '../../components/logo.tsx';
-import { TourOffer } from '../../features/tour/tour-offer.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useAfterFirstPaint } from '../../state/first-paint.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { usePanels } from '../../state/panels.ts';
 import { useWatched } from '../../state/watched.ts';
+import { IntroOffer } from './intro-offer.tsx';
 import { MoreMenu } from './more-menu.tsx';
 import { ViewTabs } from './view-tabs.tsx';
 
@@ -29,7 +29,7 @@ export function TopBar() {
           <span className={isTight ? 'sr-only' : ''}>Swarmscope</span>
         </h1>
         <ScenarioButton />
-        {!watched && <TourOffer />}
+        {!watched && <IntroOffer />}
       </div>
       <ViewTabs />
       <Actions iconsOnly={isTight} />
@@ -38,6 +38,7 @@ export function TopBar() {
 }
 
 export function PhoneTopBar() {
+  const watched = useWatched();
   return (
     <header className="flex-none border-b border-line bg-chrome">
       <div className="flex min-h-11 items-center pr-1 pl-3">
@@ -46,6 +47,7 @@ export function PhoneTopBar() {
           <Logo size={22} />
         </h1>
         <ScenarioButton />
+        {!watched && <IntroOffer />}
         <Actions iconsOnly />
       </div>
       <div className="h-11">

@@ -1,15 +1,49 @@
-/** The course in the page's language. The German build swaps the files (`content/locales/plugin.ts`). */
+/**
+ * The course in the page's language. The German build swaps the files (`content/locales/plugin.ts`). Listing the course
+ * reads only the front matter; a lesson's steps are parsed when it is opened.
+ */
 import { chapters as inTypeScript } from '../../../content/lessons/course.ts';
-import type { Chapter } from '../../../content/lessons/lesson.ts';
-import { readCourse } from '../../../content/lessons/outline.ts';
+import type { Lesson } from '../../../content/lessons/lesson.ts';
+import { readMarkdownLesson } from '../../../content/lessons/markdown/read-markdown.ts';
+import { type LessonSummary, readSummary } from '../../../content/lessons/markdown/read-summary.ts';
+import { MERGED_LESSONS, outline } from '../../../content/lessons/outline.ts';
 
-const files = import.meta.glob<string>('../../../content/lessons/course/en/*.md', {
+export interface CourseChapter {
+  id: string;
+  title: string;
+  lessons: readonly LessonSummary[];
+}
+
+const sources = import.meta.glob<string>('../../../content/lessons/course/en/*.md', {
   query: '?raw',
   import: 'default',
   eager: true,
 });
 
-export const chapters: readonly Chapter[] = readCourse(
-  new Map(Object.entries(files).map(([path, text]) => [path.slice(path.lastIndexOf('/') + 1, -'.md'.length), text])),
-  inTypeScript.flatMap(({ lessons }) => lessons),
+/** The Markdown of each lesson, by id. */
+export const lessonSources: ReadonlyMap<string, string> = new Map(
+  Object.entries(sources).map(([path, text]) => [path.slice(path.lastIndexOf('/') + 1, -'.md'.length), text]),
 );
+
+const parsed = new Map<string, Lesson>(
+  inTypeScript.flatMap(({ lessons }) =>
+    lessons.filter(({ id }) => !lessonSources.has(id)).map((one) => [one.id, one] as const),
+  ),
+);
+
+export const courseChapters: readonly CourseChapter[] = outline.map(({ id, title, lessons }) => ({
+  id,
+  title,
+  lessons: lessons.flatMap((lesson) => {
+    const file = lessonSources.get(lesson);
+    return file === undefined ? (parsed.get(lesson) ?? []) : readSummary(file, lesson);
+  }),
+}));
+
+/** The id of a merged lesson gives the lesson that it is now part of. */
+export function courseLesson(requested: string): Lesson | undefined {
+  const id = MERGED_LESSONS.get(requested) ?? requested;
+  const file = lessonSources.get(id);
+  if (file !== undefined && !parsed.has(id)) parsed.set(id, readMarkdownLesson(file, id));
+  return parsed.get(id);
+}

@@ -112,7 +112,7 @@ export function enterStep(index: number): void {
   set({ stepIndex: index });
   showScene(settingsOf(lesson, index, visitOf(get()).start ?? snapshot));
   if (!isNew) return;
-  if (!isIncident(lesson)) saveProgress({ steps: { ...progress.steps, [lesson.id]: index } });
+  if (!isIncident(lesson)) saveProgress({ steps: { ...progress.steps, [lesson.id]: index }, last: lesson.id });
   void playOpening();
 }
 

@@ -9,6 +9,8 @@ export interface Progress {
   steps: Readonly<Record<string, number>>;
   /** The total points for fixed incidents. */
   points: number;
+  /** The id of the lesson that was opened last. */
+  last?: string;
 }
 
 const setting = 'swarmscope.lessons';
@@ -24,14 +26,16 @@ const storedProgress = v.pipe(
     done: v.fallback(v.array(v.unknown()), []),
     steps: v.fallback(v.record(v.string(), v.unknown()), {}),
     points: v.fallback(v.pipe(integer, v.minValue(0)), 0),
+    last: v.optional(v.unknown()),
   }),
   v.transform(
-    ({ done, steps, points }): Progress => ({
+    ({ done, steps, points, last }): Progress => ({
       done: done.filter((id) => v.is(v.string(), id)),
       steps: Object.fromEntries(
         Object.entries(steps).filter((entry): entry is [string, number] => v.is(integer, entry[1])),
       ),
       points,
+      ...(typeof last === 'string' && { last }),
     }),
   ),
 );

@@ -1,0 +1,30 @@
+/** Offers the course's first lesson during the first visit only. */
+import { t } from '@lingui/core/macro';
+import { useEffect } from 'react';
+import { FIRST_LESSON } from '../../../content/lessons/first-lesson.ts';
+import { Button } from '../../components/button.tsx';
+import { useMedia } from '../../state/hooks.ts';
+import { readSetting, usePanels, writeSetting } from '../../state/panels.ts';
+
+/** The key is public, and dates from when the tour was offered here. */
+const setting = 'swarmscope.tour';
+const isFirstVisit = readSetting(setting) === null;
+
+export function IntroOffer() {
+  const hasLesson = usePanels((state) => state.lesson !== null || state.editingLesson);
+  const isWide = useMedia('(min-width: 1280px)');
+  useEffect(() => {
+    if (isFirstVisit) writeSetting(setting, 'offered');
+  }, []);
+  if (!isFirstVisit || hasLesson) return null;
+  return (
+    <Button
+      variant="quiet"
+      tooltip={t`New to Swarm? Kill a container, kill the leader, follow a request and roll out an update.`}
+      onClick={() => usePanels.getState().set({ lesson: FIRST_LESSON, sheet: 'lesson' })}
+      className="font-semibold text-accent! max-[359px]:hidden min-[721px]:max-[859px]:hidden"
+    >
+      {isWide ? t`Take the 10-minute intro` : t`Intro`}
+    </Button>
+  );
+}

@@ -1,0 +1,75 @@
+/** One chapter of the course map, with its lessons and its test. */
+import { t } from '@lingui/core/macro';
+import { Circle, CircleCheck, CircleDotDashed, Flag } from 'lucide-react';
+import type { LessonSummary } from '../../../../content/lessons/markdown/read-summary.ts';
+import { isChapterTest } from '../../../../content/lessons/outline.ts';
+import { useTooltip } from '../../../components/tooltip.tsx';
+import { useMedia } from '../../../state/hooks.ts';
+import type { CourseChapter } from '../course.ts';
+import type { Progress } from '../progress.ts';
+import { durationText } from './duration-text.ts';
+import { openLesson, useRunningLesson } from './open-lesson.ts';
+import { ProgressBar } from './progress-bar.tsx';
+import { type LessonStatus, standingIn, statusOf } from './standing.ts';
+
+export function ChapterList({
+  chapter,
+  number,
+  progress,
+}: {
+  chapter: CourseChapter;
+  number: number;
+  progress: Progress;
+}) {
+  const standing = standingIn(chapter.lessons, progress);
+  return (
+    <section aria-labelledby={`chapter-${chapter.id}`} className="break-inside-avoid pb-3">
+      <div className="mb-1 flex items-baseline justify-between gap-2">
+        <h3 id={`chapter-${chapter.id}`} className="text-lens font-[650]">
+          <span className="text-t3">{number}</span> {chapter.title}
+        </h3>
+        <span className="flex-none text-small text-t2">
+          {standing.done}/{standing.total} · {durationText(standing.minutes)}
+        </span>
+      </div>
+      <ProgressBar standing={standing} />
+      <ol className="-mx-1.5 mt-1">
+        {chapter.lessons.map((lesson) => (
+          <LessonRow key={lesson.id} lesson={lesson} status={statusOf(lesson.id, progress)} />
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+function LessonRow({ lesson: { id, title, about, minutes }, status }: { lesson: LessonSummary; status: LessonStatus }) {
+  const isRunning = useRunningLesson() === id;
+  // Without a pointer that hovers, the description is part of the row.
+  const showsAbout = useMedia('(max-width: 720px), (hover: none)');
+  const { triggerProps, overlay } = useTooltip(showsAbout ? undefined : about, undefined, {});
+  const Icon = { done: CircleCheck, started: CircleDotDashed, new: isChapterTest(id) ? Flag : Circle }[status];
+  return (
+    <li>
+      <button
+        type="button"
+        {...triggerProps}
+        aria-current={isRunning ? 'true' : undefined}
+        onClick={() => openLesson(id)}
+        className="flex w-full items-start gap-2 rounded-control px-1.5 py-[3px] text-left hover:bg-raise aria-[current]:bg-accent/15 max-[720px]:min-h-11 max-[720px]:py-1.5"
+      >
+        <Icon
+          size={16}
+          aria-hidden="true"
+          className={`mt-0.5 flex-none ${status === 'new' ? 'text-t3' : 'text-accent'}`}
+        />
+        <span className="min-w-0 flex-1">
+          <span className={showsAbout ? 'font-semibold' : ''}>{title}</span>
+          {status !== 'new' && <span className="sr-only"> {status === 'done' ? t`(done)` : t`(started)`}</span>}
+          {showsAbout && <span className="block text-small text-t2">{about}</span>}
+        </span>{' '}
+        {minutes !== undefined && <span className="flex-none text-small text-t3">{durationText(minutes)}</span>}
+      </button>
+      {overlay}
+    </li>
+  );
+}

@@ -1,0 +1,53 @@
+/** The top of the course map: the lesson to take next, and the progress through the whole course. */
+import { t } from '@lingui/core/macro';
+import { Play } from 'lucide-react';
+import { useId } from 'react';
+import { Button } from '../../../components/button.tsx';
+import { courseChapters } from '../course.ts';
+import type { Progress } from '../progress.ts';
+import { durationText } from './duration-text.ts';
+import { openLesson, returnToLesson, useRunningLesson } from './open-lesson.ts';
+import { ProgressBar } from './progress-bar.tsx';
+import { lessonToContinue, standingIn } from './standing.ts';
+
+export function ContinueCard({ progress }: { progress: Progress }) {
+  const titleId = useId();
+  const runningId = useRunningLesson();
+  const lessons = courseChapters.flatMap((chapter) => chapter.lessons);
+  const running = lessons.find(({ id }) => id === runningId);
+  const next = running ?? lessonToContinue(lessons, progress);
+  const standing = standingIn(lessons, progress);
+  const { done, total } = standing;
+  const [time, left] = [durationText(standing.minutes), durationText(standing.minutesLeft)];
+  const isNew = done === 0 && next === lessons[0];
+  return (
+    <div className="flex flex-wrap items-center gap-x-4 gap-y-2 rounded-card border border-accent bg-accent-soft px-4 py-2.5">
+      {next ? (
+        <>
+          <Button
+            variant="primary"
+            size="large"
+            icon={Play}
+            data-begin-here=""
+            aria-describedby={titleId}
+            onClick={running ? returnToLesson : () => openLesson(next.id)}
+            className="max-[720px]:order-1 max-[720px]:w-full"
+          >
+            {isNew && !running ? t`Start the course` : t`Continue`}
+          </Button>
+          <p id={titleId} className="min-w-0 flex-1 basis-64">
+            <span className="block text-large font-[650]">{next.title}</span>{' '}
+            <span className="block text-t2">{next.about}</span>
+          </p>
+        </>
+      ) : (
+        <p className="flex-1 basis-64 text-large font-[650]">{t`You have completed the course. Try an incident next.`}</p>
+      )}
+      <div className="grid w-60 gap-1 text-small text-t2 max-[720px]:order-2 max-[720px]:w-full">
+        <span className="font-semibold text-t1">{t`You have completed ${done} of ${total}.`}</span>
+        <ProgressBar standing={standing} />
+        <span>{done === 0 || done === total ? t`About ${time} in total` : t`About ${left} left of ${time}`}</span>
+      </div>
+    </div>
+  );
+}

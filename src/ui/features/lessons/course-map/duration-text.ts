@@ -1,0 +1,8 @@
+/** Words the time that lessons need. */
+import { t } from '@lingui/core/macro';
+
+export function durationText(total: number): string {
+  const [hours, minutes] = [Math.floor(total / 60), total % 60];
+  if (hours === 0) return t`${minutes} min`;
+  return minutes === 0 ? t`${hours} h` : t`${hours} h ${minutes} min`;
+}

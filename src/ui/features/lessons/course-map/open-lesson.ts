@@ -1,0 +1,19 @@
+/** Opens a lesson from the course map. */
+import { usePanels } from '../../../state/panels.ts';
+import { courseLesson } from '../course.ts';
+import { beginLesson } from '../lesson-state.ts';
+import { useLesson } from '../lesson-store.ts';
+
+export function openLesson(id: string): void {
+  const lesson = courseLesson(id);
+  if (lesson) void beginLesson(lesson);
+}
+
+/** Returns the id of the lesson that is open and not yet finished. */
+export function useRunningLesson(): string | null {
+  return useLesson(({ lesson, stepIndex }) => (lesson && stepIndex < lesson.steps.length ? lesson.id : null));
+}
+
+export function returnToLesson(): void {
+  usePanels.getState().set({ dialog: null, sheet: 'lesson' });
+}

@@ -1,0 +1,50 @@
+import { describe, expect, it } from 'vitest';
+import type { Progress } from '../progress.ts';
+import { mergeProgress, readProgressFile, writeProgressFile } from './progress-file.ts';
+
+const school: Progress = { done: ['stack', 'incident-1-a'], steps: { drain: 3, health: 1 }, points: 80, last: 'drain' };
+const home: Progress = { done: ['health', 'stack', 'incident-2-b'], steps: { drain: 1, health: 6 }, points: 50 };
+
+describe('a progress file', () => {
+  const text = writeProgressFile(school);
+
+  it.each([
+    ['as written', Buffer.from(text)],
+    ['with a byte order mark and CRLF', Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`)],
+    ['as UTF-16', Buffer.from(`\uFEFF${text}`, 'utf16le')],
+    ['as big-endian UTF-16', Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()],
+  ])('opens %s', (_, bytes) => {
+    expect(readProgressFile(bytes)).toEqual(school);
+  });
+
+  it.each([
+    ['', 'not a progress file'],
+    [text.slice(0, 40), 'incomplete'],
+    ['{"swarmscopeLesson":1}', 'not a progress file'],
+    ['{"swarmscopeProgress":2}', 'different version'],
+    ['{"swarmscopeProgress":1}', '“done” is missing'],
+    [text.replace('"drain": 3', '"drain": -3'), '“steps.drain”'],
+  ])('rejects %j', (bad, message) => {
+    expect(() => readProgressFile(Buffer.from(bad))).toThrow(message);
+  });
+});
+
+describe('merging progress', () => {
+  const merged = mergeProgress(home, school);
+
+  it('keeps what either has achieved', () => {
+    expect(merged).toEqual({
+      done: ['health', 'stack', 'incident-2-b', 'incident-1-a'],
+      steps: { drain: 3, health: 6 },
+      points: 130,
+      last: 'drain',
+    });
+  });
+
+  it('counts nothing twice', () => {
+    expect(mergeProgress(merged, school)).toEqual(merged);
+    expect(mergeProgress(school, merged).points).toBe(130);
+    const unfinished: Progress = { done: [], steps: {}, points: 40 };
+    expect(mergeProgress(unfinished, unfinished).points).toBe(40);
+  });
+});

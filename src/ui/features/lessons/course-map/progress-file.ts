@@ -1,0 +1,63 @@
+/** The file that carries a learner's progress to another browser or to a teacher. */
+import { t } from '@lingui/core/macro';
+import * as v from 'valibot';
+import type { Progress } from '../progress.ts';
+
+export const MAX_PROGRESS_FILE = 1_000_000;
+
+export class BadProgressFile extends Error {}
+
+const FORMAT = 1;
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const marked = v.pipe(v.string(), v.parseJson(), v.looseObject({ swarmscopeProgress: v.number() }));
+const fields = v.object({
+  done: v.array(v.string()),
+  steps: v.record(v.string(), count),
+  points: count,
+  last: v.exactOptional(v.string()),
+});
+
+export function writeProgressFile(progress: Progress): string {
+  return `${JSON.stringify({ swarmscopeProgress: FORMAT, ...progress }, null, 2)}\n`;
+}
+
+/** Throws `BadProgressFile`. Unlike stored progress, a file is accepted whole or not at all. */
+export function readProgressFile(bytes: Uint8Array): Progress {
+  const file = v.safeParse(marked, decode(bytes));
+  if (!file.success)
+    throw new BadProgressFile(
+      t`This is not a progress file, or it is incomplete. Choose a file made with “Export progress”.`,
+    );
+  if (file.output.swarmscopeProgress !== FORMAT)
+    throw new BadProgressFile(t`This progress file was made with a different version of Swarmscope.`);
+  const progress = v.safeParse(fields, file.output);
+  if (progress.success) return progress.output;
+  const field = v.getDotPath(progress.issues[0]) ?? '';
+  throw new BadProgressFile(t`This progress file is damaged: “${field}” is missing or invalid.`);
+}
+
+/** Windows editors may save the file again as UTF-16. The decoder drops the byte order mark. */
+function decode(bytes: Uint8Array): string {
+  const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';
+  return new TextDecoder(encoding).decode(bytes);
+}
+
+/** Keeps everything that either has achieved. Merging the same progress again changes nothing. */
+export function mergeProgress(own: Progress, other: Progress): Progress {
+  const steps = new Map(Object.entries(own.steps));
+  for (const [id, step] of Object.entries(other.steps)) steps.set(id, Math.max(step, steps.get(id) ?? 0));
+  return {
+    ...other,
+    ...own,
+    done: [...new Set([...own.done, ...other.done])],
+    steps: Object.fromEntries(steps),
+    points: fixedDifferentIncidents(own, other) ? own.points + other.points : Math.max(own.points, other.points),
+  };
+}
+
+/** Only the total of the points is stored, so two totals add up only if no incident can be counted twice. */
+function fixedDifferentIncidents(a: Progress, b: Progress): boolean {
+  const incidentsOf = ({ done }: Progress): string[] => done.filter((id) => id.startsWith('incident-'));
+  const [ours, theirs] = [incidentsOf(a), incidentsOf(b)];
+  return ours.length > 0 && theirs.length > 0 && !ours.some((id) => theirs.includes(id));
+}

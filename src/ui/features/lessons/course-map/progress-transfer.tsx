@@ -1,0 +1,68 @@
+/** Exports the learner's progress as a file, and merges such a file into it. */
+import { t } from '@lingui/core/macro';
+import { Download, Upload } from 'lucide-react';
+import { type ChangeEvent, useRef, useState } from 'react';
+import { Button } from '../../../components/button.tsx';
+import { downloadText } from '../../../components/download.ts';
+import { courseChapters } from '../course.ts';
+import { saveProgress, useLesson } from '../lesson-store.ts';
+import {
+  BadProgressFile,
+  MAX_PROGRESS_FILE,
+  mergeProgress,
+  readProgressFile,
+  writeProgressFile,
+} from './progress-file.ts';
+import { standingIn } from './standing.ts';
+
+function exportProgress(): void {
+  downloadText('swarmscope-progress.json', writeProgressFile(useLesson.getState().progress), 'application/json');
+}
+
+async function importProgress(file: File): Promise<{ text: string; isError: boolean }> {
+  if (file.size > MAX_PROGRESS_FILE) return { text: t`This file is too large to be a progress file.`, isError: true };
+  try {
+    const opened = readProgressFile(new Uint8Array(await file.arrayBuffer()));
+    const merged = mergeProgress(useLesson.getState().progress, opened);
+    saveProgress(merged);
+    const lessons = courseChapters.flatMap((chapter) => chapter.lessons);
+    const [inFile, done] = [standingIn(lessons, opened).done, standingIn(lessons, merged).done];
+    return { text: t`Progress merged. Lessons completed in the file: ${inFile}. In total: ${done}.`, isError: false };
+  } catch (error) {
+    if (error instanceof BadProgressFile || error instanceof DOMException)
+      return { text: error.message, isError: true };
+    throw error;
+  }
+}
+
+export function ProgressTransfer() {
+  const input = useRef<HTMLInputElement>(null);
+  const [outcome, setOutcome] = useState({ text: '', isError: false });
+  const open = async ({ target }: ChangeEvent<HTMLInputElement>): Promise<void> => {
+    const file = target.files?.[0];
+    if (!file) return;
+    setOutcome(await importProgress(file));
+    target.value = '';
+  };
+  return (
+    <section aria-labelledby="own-progress">
+      <h3 id="own-progress" className="mb-1 font-[650]">{t`Your progress`}</h3>
+      <p className="mb-2 text-t2">
+        {t`Progress is saved in this browser. Export it to hand it in or to continue elsewhere. Importing a file adds to what you have done here.`}
+      </p>
+      <div className="flex flex-wrap gap-2">
+        <Button icon={Download} onClick={exportProgress}>{t`Export progress`}</Button>
+        <Button icon={Upload} onClick={() => input.current?.click()}>{t`Import progress`}</Button>
+        <input ref={input} type="file" hidden accept="application/json,.json" onChange={(event) => void open(event)} />
+      </div>
+      {outcome.text && (
+        <p
+          role={outcome.isError ? 'alert' : 'status'}
+          className={`mt-3 border-l-2 pl-3 font-semibold ${outcome.isError ? 'border-danger text-danger' : 'border-accent'}`}
+        >
+          {outcome.text}
+        </p>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,35 @@
+import { describe, expect, it } from 'vitest';
+import { readProgress } from '../progress.ts';
+import { lessonToContinue, standingIn, statusOf } from './standing.ts';
+
+const lessons = ['stack', 'drain', 'routing-mesh'].map((id, index) => ({
+  id,
+  title: id,
+  about: '',
+  minutes: 5 + index,
+}));
+const saved = (progress: object) => readProgress(JSON.stringify(progress));
+
+describe('the standing in the course', () => {
+  it('counts saved progress in merged lessons once', () => {
+    const progress = saved({
+      done: ['no-rebalancing', 'incident-1-x'],
+      steps: { 'one-port-one-service': 2, stack: 0 },
+    });
+    expect(lessons.map(({ id }) => statusOf(id, progress))).toEqual(['new', 'done', 'started']);
+    expect(standingIn(lessons, progress)).toEqual({ done: 1, total: 3, minutes: 18, minutesLeft: 12 });
+    expect(standingIn(lessons, saved({ done: ['no-rebalancing', 'drain'] })).done).toBe(1);
+  });
+
+  it.each<[object, string | undefined]>([
+    [{}, 'stack'],
+    [{ done: ['stack'] }, 'drain'],
+    [{ last: 'drain' }, 'drain'],
+    [{ last: 'drain', done: ['drain'] }, 'routing-mesh'],
+    [{ last: 'routing-mesh', done: ['routing-mesh'] }, 'stack'],
+    [{ last: 'unknown' }, 'stack'],
+    [{ done: ['stack', 'drain', 'routing-mesh'] }, undefined],
+  ])('continues after %j with %s', (progress, id) => {
+    expect(lessonToContinue(lessons, saved(progress))?.id).toBe(id);
+  });
+});
