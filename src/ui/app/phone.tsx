@@ -8,7 +8,8 @@ import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
 import { TimeBar } from '../features/timeline/scrubber.tsx';
 import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
-import { usePanels } from '../state/panels.ts';
+import { type PanelState, usePanels } from '../state/panels.ts';
+import { useStories } from '../state/stories.ts';
 import { ComparePanel, LessonPanel, SidePanel } from './lazy-parts.ts';
 import { PhoneTopBar } from './top-bar/top-bar.tsx';
 import { ViewOrComparison } from './view-area.tsx';
@@ -29,42 +30,54 @@ export function Phone() {
   const terminalOpen = usePanels((state) => state.sheet === 'terminal') || browserOpen || hasEditor;
   const onFold = (folded: boolean) =>
     usePanels.getState().set({ sheet: folded ? 'inspector' : 'terminal', browserOpen: false });
+  const shown = useSheet(terminalOpen);
+  const isReading = usePanels((state) => state.lesson !== null) && shown === 'lesson';
+  // While a lesson's text is open, the picture gets the room of the caption and of a terminal that the step does not need.
+  const needsTerminal = usePanels((state) => !state.terminalFolded) || !isReading;
+  const needsCaption = useStories((state) => state.stepByStep) || !isReading;
   return (
-    <div className="flex h-dvh flex-col overflow-hidden">
+    <div data-reading={needsCaption ? undefined : ''} className="flex h-dvh flex-col overflow-hidden">
       <PhoneTopBar />
       <main className="flex min-h-0 flex-1 flex-col">
         <ViewOrComparison />
       </main>
-      <Sheet isCovered={terminalOpen} />
+      <Sheet shown={shown} isReading={isReading} />
       <TimeBar phone />
-      <div className={`flex-none ${browserOpen ? 'h-[50dvh]' : terminalOpen ? 'h-[40dvh]' : 'h-12'}`}>
+      <div
+        hidden={!needsTerminal}
+        className={`flex-none ${browserOpen ? 'h-[50dvh]' : terminalOpen ? 'h-[40dvh]' : 'h-12'}`}
+      >
         <TerminalPanel folded={!terminalOpen} onFold={onFold} />
       </div>
     </div>
   );
 }
 
-/** The panel below the picture: the inspector, the lesson or the comparison. Its handle makes it taller. */
-function Sheet({ isCovered }: { isCovered: boolean }) {
+type SheetContent = Exclude<PanelState['sheet'], 'terminal'>;
+
+/** Returns the panel below the picture. A lesson that is collapsed leaves only its bar. */
+function useSheet(isCovered: boolean): SheetContent | undefined {
   const wanted = usePanels((state) => state.sheet);
-  const isUp = usePanels((state) => state.sheetUp);
   const eventsOpen = usePanels((state) => state.eventsOpen);
-  const hasLesson = usePanels((state) => state.lesson !== null || state.editingLesson);
   const available = {
     inspector: useCluster((state) => state.isInspecting) || eventsOpen,
-    lesson: hasLesson,
+    lesson: usePanels((state) => (state.lesson !== null && state.sheetUp) || state.editingLesson),
     compare: useComparison((state) => state.active !== null),
-    terminal: false,
   };
-  const shown = isCovered
-    ? undefined
-    : ([wanted, 'inspector', 'lesson', 'compare'] as const).find((one) => available[one]);
+  if (isCovered || wanted === 'terminal') return undefined;
+  return ([wanted, 'inspector', 'lesson', 'compare'] as const).find((one) => available[one]);
+}
+
+/** The panel below the picture: the inspector, the lesson or the comparison. Its handle makes it taller. */
+function Sheet({ shown, isReading }: { shown: SheetContent | undefined; isReading: boolean }) {
+  const isUp = usePanels((state) => state.sheetUp);
+  const hasLesson = usePanels((state) => state.lesson !== null || state.editingLesson);
   const lessonBar = <Suspense fallback={null}>{hasLesson && shown !== 'lesson' && <LessonBar />}</Suspense>;
   if (!shown) return <aside aria-label={t`Guide`}>{lessonBar}</aside>;
   return (
     <aside
       aria-label={shown === 'inspector' ? t`Inspector` : t`Guide`}
-      className={`flex flex-none flex-col border-t border-line bg-chrome ${isUp ? 'h-[48dvh]' : 'h-[28dvh]'}`}
+      className={`flex flex-none flex-col border-t border-line bg-chrome ${isReading ? 'max-h-[44dvh]' : isUp ? 'h-[48dvh]' : 'h-[28dvh]'}`}
     >
       <button
         type="button"

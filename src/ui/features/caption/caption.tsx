@@ -37,7 +37,7 @@ export function Caption() {
   const isRecap = story?.phase.is === 'recap';
   const rows = !story ? 'row-end-3' : isRecap ? '@max-[1240px]:row-end-3' : '';
   return (
-    <div className="@container flex-none">
+    <div className="@container flex-none in-data-reading:hidden">
       <div className="grid h-[72px] grid-cols-[minmax(0,1fr)_auto] grid-rows-[42px_24px] gap-x-4 px-5 pt-1 @max-[640px]:h-auto @max-[640px]:grid-rows-[60px_22px_auto] @max-[640px]:gap-x-0 @max-[640px]:px-3 @max-[640px]:pb-1">
         <FittedText text={text} className={`col-start-1 row-start-1 @max-[640px]:col-end-3 ${rows}`} />
         {story && (

@@ -1,28 +1,42 @@
-/** On a phone, shows the current step above the panel that has replaced the lesson, with a Next button once it is done. */
-
+/** On a phone, stands in for the lesson while it is collapsed or covered. It shows the next goal and leads back to the text. */
 import { t } from '@lingui/core/macro';
+import { ChevronUp } from 'lucide-react';
+import type { JSX } from 'react';
+import { plainText } from '../../../content/lessons/blocks.ts';
+import { readInline } from '../../../content/lessons/markdown/read-inline.ts';
 import { usePanels } from '../../state/panels.ts';
 import { nextStep } from './lesson-state.ts';
-import { canContinue, useLesson } from './lesson-store.ts';
+import { awaitsAnswer, canContinue, type LessonState, stepOf, useLesson, visitOf } from './lesson-store.ts';
 
-export default function LessonBar() {
-  const title = useLesson(({ lesson, stepIndex }) => lesson?.steps[stepIndex]?.title);
-  const isDone = useLesson(canContinue);
-  if (title === undefined) return null;
+export default function LessonBar(): JSX.Element {
+  const step = useLesson(stepOf);
+  const goal = useLesson(openGoal);
+  const isDone = useLesson(canContinue) && step?.goals !== undefined;
+  const open = (): void => usePanels.getState().set({ sheet: 'lesson', sheetUp: true, browserOpen: false });
   return (
-    <div className="flex h-11 flex-none items-stretch border-b border-line bg-chrome">
-      <button
-        type="button"
-        onClick={() => usePanels.getState().set({ sheet: 'lesson', sheetUp: true, browserOpen: false })}
-        className="min-w-0 flex-1 truncate px-[14px] text-left font-[650]"
-      >
-        {title}
+    <div className="flex min-h-11 flex-none items-stretch border-y border-line bg-chrome">
+      <button type="button" onClick={open} className="flex min-w-0 flex-1 items-center gap-2 px-3.5 py-1 text-left">
+        <ChevronUp size={16} aria-hidden="true" className="flex-none" />
+        <span className="min-w-0">
+          <span className="block font-[650]">{step?.title ?? t`Lesson complete`}</span>
+          {goal && <span className="block text-small text-t2">{plainText(readInline(goal))}</span>}
+        </span>
       </button>
+      {/* The feedback on a prediction must not be skipped. */}
       {isDone && (
-        <button type="button" onClick={nextStep} className="flex-none bg-accent px-5 font-semibold text-on-inverse">
-          {t`Next`}
+        <button
+          type="button"
+          onClick={step.predict ? open : nextStep}
+          className="flex-none bg-accent px-5 font-semibold text-on-inverse"
+        >
+          {step.predict ? t`See the answer` : t`Next`}
         </button>
       )}
     </div>
   );
+}
+
+function openGoal(state: LessonState): string | undefined {
+  if (visitOf(state).isDone || awaitsAnswer(state)) return undefined;
+  return stepOf(state)?.goals?.find((_, index) => !state.watched.goals[index])?.say;
 }

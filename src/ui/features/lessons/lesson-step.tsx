@@ -46,7 +46,9 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
         <Messages step={step} />
       </StepScroller>
       {step.goals && !isAsking && (
-        <div className={`relative max-h-2/5 flex-none overflow-y-auto border-t border-line pt-1 ${padding}`}>
+        <div
+          className={`relative max-h-2/5 flex-none overflow-y-auto border-t border-line pt-1 max-[720px]:max-h-[16dvh] ${padding}`}
+        >
           <Goals goals={step.goals} />
         </div>
       )}

@@ -5,6 +5,7 @@ import { type Step, solutionOf } from '../../../content/lessons/lesson.ts';
 import { Button } from '../../components/button.tsx';
 import { enterStep, nextStep, showNextClue, showSolution } from './lesson-state.ts';
 import { awaitsAnswer, canContinue, useLesson, visitOf } from './lesson-store.ts';
+import { GoalControls } from './step-goals.tsx';
 
 export function StepFooter({ step, className }: { step: Step; className: string }): JSX.Element {
   const { isDone, cluesShown } = useLesson(visitOf);
@@ -23,9 +24,13 @@ export function StepFooter({ step, className }: { step: Step; className: string 
   return (
     <div
       data-busy={isBusy || undefined}
-      className={`flex flex-none items-center gap-2 py-2.5 max-[720px]:py-1.5 ${className}`}
+      className={`flex flex-none items-center gap-2 py-2.5 max-[720px]:gap-1.5 max-[720px]:py-1.5 ${className}`}
     >
-      <Button disabled={stepIndex === 0 || isBusy} onClick={() => enterStep(stepIndex - 1)} className="min-w-18">
+      <Button
+        disabled={stepIndex === 0 || isBusy}
+        onClick={() => enterStep(stepIndex - 1)}
+        className="min-[721px]:min-w-18"
+      >
         {t`Back`}
       </Button>
       {offersHelp && (
@@ -33,12 +38,23 @@ export function StepFooter({ step, className }: { step: Step; className: string 
           disabled={isBusy}
           tooltip={hasClue ? undefined : t`Run the solution`}
           onClick={hasClue ? showNextClue : () => void showSolution()}
-          className="min-w-18"
+          className="min-[721px]:min-w-18"
         >
           {hasClue ? t`Hint` : t`Show me`}
         </Button>
       )}
-      <Button ref={next} variant="primary" disabled={!isReady} onClick={nextStep} className="ml-auto min-w-22">
+      {step.goals && !isAsking && (
+        <div className="flex min-[721px]:hidden">
+          <GoalControls isCompact />
+        </div>
+      )}
+      <Button
+        ref={next}
+        variant="primary"
+        disabled={!isReady}
+        onClick={nextStep}
+        className="ml-auto min-w-22 max-[720px]:min-w-16!"
+      >
         {isLast ? t`Finish` : t`Next`}
       </Button>
       <p role="status" className="sr-only">

@@ -12,32 +12,12 @@ import { InlineText } from './lesson-text.tsx';
 export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
   const watched = useLesson((state) => state.watched);
   const isDone = useLesson((state) => visitOf(state).isDone);
-  const isCurrent = useLesson((state) => state.stepIndex === state.reached && state.busy !== 'beginning');
   const title = useId();
   return (
     <>
-      <div className="-mr-1 flex min-h-6 items-center">
+      <div className="-mr-1 flex min-h-6 items-center max-[720px]:hidden">
         <p id={title} className="flex-1 text-small font-semibold text-accent">{t`Goals`}</p>
-        {isCurrent && !isDone && (
-          <Button
-            variant="quiet"
-            size="small"
-            icon={FastForward}
-            tooltip={t`Advance the simulation by 10 seconds`}
-            onClick={() => void skipTime(10)}
-          >
-            {t`Skip 10 s`}
-          </Button>
-        )}
-        {isCurrent && (
-          <Button
-            variant="quiet"
-            size="small"
-            icon={RotateCcw}
-            aria-label={t`Restart the step`}
-            onClick={() => void beginStepAgain()}
-          />
-        )}
+        <GoalControls />
       </div>
       <ul aria-labelledby={title} className="space-y-1 text-lens">
         {[...goals.entries()].map(([index, { say }]) => {
@@ -61,6 +41,37 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
           );
         })}
       </ul>
+    </>
+  );
+}
+
+/** On a phone these are in the footer, and have no text. */
+export function GoalControls({ isCompact = false }: { isCompact?: boolean }): JSX.Element | null {
+  const isDone = useLesson((state) => visitOf(state).isDone);
+  const isCurrent = useLesson((state) => state.stepIndex === state.reached && state.busy !== 'beginning');
+  if (!isCurrent) return null;
+  const skip = t`Skip 10 s`;
+  return (
+    <>
+      {!isDone && (
+        <Button
+          variant="quiet"
+          size="small"
+          icon={FastForward}
+          aria-label={skip}
+          tooltip={t`Advance the simulation by 10 seconds`}
+          onClick={() => void skipTime(10)}
+        >
+          {isCompact ? undefined : skip}
+        </Button>
+      )}
+      <Button
+        variant="quiet"
+        size="small"
+        icon={RotateCcw}
+        aria-label={t`Restart the step`}
+        onClick={() => void beginStepAgain()}
+      />
     </>
   );
 }

@@ -16,7 +16,7 @@ let heldAfter: number | null = null;
 /** The lesson, and not the learner, has turned on pausing at each step of a story. */
 let isStepping = false;
 
-export const isPhone = (): boolean => matchMedia('(max-width: 720px)').matches;
+const isPhone = (): boolean => matchMedia('(max-width: 720px)').matches;
 
 export function showScene({ view, panels, host, url, spotlight, keepsOutput }: StepSettings): void {
   const cluster = useCluster.getState();

@@ -70,7 +70,7 @@ export function Overview(): JSX.Element {
       <div className={isStacked ? undefined : 'min-w-0 flex-1 overflow-x-hidden overflow-y-auto'}>{picture}</div>
       {isStacked && (
         <>
-          <div className="sticky bottom-0 z-1 flex gap-1 bg-stage px-1 pb-0.5">
+          <div className="sticky bottom-0 z-1 flex gap-1 bg-stage px-1 pb-0.5 in-data-reading:static">
             <ClientsBox isBar />
             <AddButtons
               placement="top"

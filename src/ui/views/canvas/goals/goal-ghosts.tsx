@@ -44,7 +44,7 @@ export default function GoalGhosts(): JSX.Element | null {
         );
       })}
       {unplaced.length > 0 && (
-        <div className="absolute right-3 bottom-1 flex max-w-[60%] max-[720px]:max-w-[90%]">
+        <div className="absolute right-3 bottom-1 flex max-w-[60%] in-data-reading:hidden max-[720px]:max-w-[90%]">
           <Marker goals={unplaced} isOnNode={false} />
         </div>
       )}
