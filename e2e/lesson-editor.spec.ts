@@ -84,12 +84,10 @@ test('recorded actions become a lesson, which can be taken at once or from a fil
   const coming = page.waitForEvent('download');
   await editor.getByRole('button', { name: 'Save as a file' }).click();
   const path = await (await coming).path();
-  expect(JSON.parse(readFileSync(path, 'utf8'))).toMatchObject({
-    steps: [
-      { goals: [{ say: 'Two tasks run', check: { running: { min: 1, max: 2 } } }] },
-      { hints: [{ say: 'It has no power.', when: { node: 'node5', state: 'down' } }], predict: { right: 1 } },
-    ],
-  });
+  const saved = readFileSync(path, 'utf8');
+  expect(saved).toContain('- say: Two tasks run\n  check: { service: web, running: { min: 1, max: 2 } }');
+  expect(saved).toContain('- when: { node: node5, state: down }\n  say: It has no power.');
+  expect(saved).toContain('- say: Two\n    right: true');
 
   // Another user opens the file. A file that is not a lesson is refused.
   const browser = context.browser()!;
@@ -107,4 +105,25 @@ test('recorded actions become a lesson, which can be taken at once or from a fil
   await other.page.getByRole('button', { name: /^Less, and then a loss/ }).click();
   await take(other);
   expect(other.errors).toEqual([]);
+});
+
+test('a Markdown file with a mistake is fixed in the editor, and keeps its source', async ({ swarm }) => {
+  const { page } = swarm;
+  const broken = '---\ntitle: By hand\n---\n<!-- a note -->\n## Look\n\n- A **list**\n\n```do\ndocker node ls\n```\n';
+  const fixed = broken.replace('docker', 'node1: docker');
+  await swarm.open();
+  await page.getByRole('button', { name: 'Learn' }).click();
+  await page
+    .getByLabel('Open a lesson that came as a file')
+    .setInputFiles({ name: 'a.md', mimeType: 'text/markdown', buffer: Buffer.from(broken) });
+  await expect(page.getByRole('alert')).toContainText('Line 10: “docker node ls” is not an action');
+  await page.getByRole('button', { name: 'Fix it in the editor' }).click();
+  const editor = page.getByRole('region', { name: 'Lesson editor' });
+  await editor.getByRole('button', { name: 'Go to line 10' }).click();
+  await page.keyboard.type('node1: ');
+  await expect(editor.getByRole('status')).toHaveText('1 step, no mistakes.');
+  await editor.getByRole('button', { name: 'Preview' }).click();
+  await expect(lessonOf(page)).toContainText('A list');
+  await lessonOf(page).getByRole('button', { name: 'Edit this lesson' }).click();
+  await expect(editor.getByLabel('Markdown of the lesson')).toHaveValue(fixed);
 });

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { chapters } from './course.ts';
 import { portableFault, resolveFault, writeFault } from './fault-text.ts';
 import type { Lesson } from './lesson.ts';
 import { readCheckText, readLesson, writeLesson } from './lesson-file.ts';
@@ -11,18 +10,20 @@ const file = (change: object) =>
   JSON.stringify({ swarmscopeLesson: 1, title: 'T', about: '', start: 'first-swarm', steps: [step], ...change });
 const withCheck = (check: unknown) => file({ steps: [{ ...step, goals: [{ say: 'g', check }] }] });
 
-/** Built-in lessons have scenarios of their own and may use regular expressions, which files may not. */
-const plain = chapters
-  .flatMap(({ lessons }) => lessons)
-  .filter((lesson) => !/"typed":"[^"]*[()[\]|*+?\\]/.test(JSON.stringify(lesson)));
-
 describe('a lesson file', () => {
-  it('accepts every kind of check, hint and question in the course', () => {
-    expect(plain.length).toBeGreaterThan(15);
-    for (const { id, title, about, steps } of plain) {
-      const read = readLesson(file({ title, about, steps }), id);
-      expect(read.steps).toEqual(steps);
-    }
+  it('keeps goals, hints, a question, a solution and a view', () => {
+    const full = {
+      ...step,
+      goals: [
+        { say: 'g', check: { all: [{ service: 'web', running: { min: 2 } }, { not: { leader: 'nobody' } }] } },
+        { say: 'h', check: { happened: 'raft.leader', where: { term: 3 }, times: 1 } },
+      ],
+      hints: [{ when: { held: { typed: 'node ls', on: 'node4' }, seconds: 5 }, say: 'Ask a manager.' }],
+      predict: { question: 'Who?', answers: ['a', 'b'], right: 1, because: 'So.' },
+      solution: ['!power-off node1', 'wait 30'],
+      lens: 'raft',
+    };
+    expect(readLesson(file({ steps: [full] }), 'own-a').steps).toEqual([full]);
   });
 
   it('survives a round trip', () => {

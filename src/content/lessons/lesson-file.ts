@@ -1,4 +1,4 @@
-/** Writes and reads lesson files, which are JSON. `lesson-schema.ts` defines what a file may contain. */
+/** Writes and reads lesson files of format 1, which are JSON. `lesson-schema.ts` defines what a file may contain. */
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { scenarios } from '../scenarios/scenarios.ts';

@@ -32,6 +32,8 @@ export interface Lesson {
   setup?: readonly string[];
   lens?: LessonView;
   steps: readonly Step[];
+  /** The Markdown of a user's lesson. The lesson has no steps while this has a mistake. */
+  source?: string;
 }
 
 export interface Step {

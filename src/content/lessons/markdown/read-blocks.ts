@@ -4,6 +4,7 @@ import { Lexer, type MarkedToken, type Tokens } from 'marked';
 import { type Block, FIGURES, textsOf } from '../blocks.ts';
 import { isTermId } from '../glossary/term-ids.ts';
 import { isMove, moveOf } from '../move.ts';
+import { checkLines, checkProse, isComment } from './check-support.ts';
 import { LessonMistake } from './mistake.ts';
 import { readInline } from './read-inline.ts';
 
@@ -20,18 +21,19 @@ export const lineCount = (text: string): number => text.split('\n').length - 1;
 
 /** Splits Markdown into its top-level tokens, without blank lines and comments. */
 export function locateTokens(source: string, firstLine: number): Located[] {
+  checkLines(source, firstLine);
   let line = firstLine;
-  return (Lexer.lex(source) as MarkedToken[]).flatMap((token) => {
+  return (new Lexer().blockTokens(source, []) as MarkedToken[]).flatMap((token) => {
     const located = { token, line };
     line += lineCount(token.raw);
     if (token.type === 'code') checkFence(token, located.line);
-    return token.type === 'space' || (token.type === 'html' && token.raw.startsWith('<!--')) ? [] : [located];
+    return token.type === 'space' || isComment(token, located.line) ? [] : [located];
   });
 }
 
 /** A block that is not closed swallows the text up to the end of the next one. */
 function checkFence({ raw, text }: Tokens.Code, line: number): void {
-  const fence = /^\s*(`{3,})/.exec(raw)?.[1];
+  const fence = /^ {0,3}(`{3,}|~{3,})/.exec(raw)?.[1];
   if (fence === undefined) return;
   const isClosed = lineCount(raw.trimEnd()) > 0 && raw.trimEnd().endsWith(fence);
   if (!isClosed || text.split('\n').some((inner) => inner.startsWith(fence)))
@@ -77,6 +79,7 @@ export function readBlock({ token, line }: Located, hosts: Hosts): Block {
 }
 
 function readProse({ token, line }: Located): Block {
+  checkProse(token, line);
   switch (token.type) {
     case 'paragraph':
       return { kind: 'paragraph', text: readInline(token.text) };

@@ -23,7 +23,8 @@ describe('a Markdown lesson', () => {
   });
 
   test('links only to https addresses', () => {
-    expect(read(lesson('[a](javascript:alert(1))')).steps[0].blocks[0].text).toEqual([{ kind: 'text', text: 'a' }]);
+    expect(read(lesson('[a](https://example.org)')).steps[0].blocks[0].text).toMatchObject([{ kind: 'link' }]);
+    expect(() => read(lesson('[a](javascript:alert(1))'))).toThrow(/^Line 7: A link must/);
   });
 
   test.each([
@@ -37,6 +38,18 @@ describe('a Markdown lesson', () => {
     ['bad YAML', lesson(...fence('goals', '- say: A', '  check: b: c: d')), /^Line 9: .*not valid YAML/],
     ['a misspelt block', lesson('', ...fence('gaols', '- a')), /^Line 8: “gaols”/],
     ['an open block', lesson('```do', 'wait 1', '', ...fence('goals', '- a')), /^Line 7: .*not closed/],
+    ['a nested list', lesson('- a', '  - b'), /^Line 8: .*only text/],
+    ['a block in a list', lesson('- a', '  ```do', '  wait 1', '  ```'), /^Line 8: .*only text/],
+    ['endless quotes', lesson('>'.repeat(3000)), /^Line 7: .*only text/],
+    ['an image', lesson('a', '![b](c.png)'), /^Line 8: .*images/],
+    ['raw HTML', lesson('<div>a</div>'), /^Line 7: .*paragraphs, lists/],
+    ['an open comment', lesson('<!-- a', '', '## Two'), /^Line 7: A comment/],
+    ['text after a comment', lesson('<!-- a --> b'), /^Line 7: A comment/],
+    ['a surplus cell', lesson('| a |', '| - |', '| b | c |'), /^Line 9: .*more cells/],
+    ['a link definition', lesson('[a]: https://example.org'), /^Line 7: .*paragraphs, lists/],
+    ['a field named __proto__', lesson(...fence('step', '__proto__: { kind: recap }')), /^Line 8: “__proto__”/],
+    ['a huge paragraph', lesson(...Array(100).fill('*a '.repeat(100))), /^Line 7: .*too long/],
+    ['huge settings', `---\ntitle: ${'['.repeat(50_000)}\n---\n## One`, /^Line 2: This block is too long/],
     ['a bad range', lesson(...fence('yaml lines=2-9', 'a', 'b')), /^Line 7: “2-9”/],
   ])('with %s is reported with its line', (_, text, message) => expect(() => read(text)).toThrow(message));
 });

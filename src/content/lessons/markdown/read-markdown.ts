@@ -13,6 +13,10 @@ import { readStep } from './read-step.ts';
 import { readYaml } from './read-yaml.ts';
 import { frontMatterSchema } from './schemas.ts';
 
+/** Limits that keep parsing quick. Only the saved cluster in the front matter may be larger. */
+const MAX_LINES = 5000;
+const MAX_BODY = 200_000;
+
 export const FRONT_MATTER = /^(\s*---[ \t]*\n)([\s\S]*?\n)---[ \t]*(?:\n|$)/;
 
 /** Gives the lesson this `id`. Throws `BadLesson`, with the line of the mistake if it has one. */
@@ -22,6 +26,8 @@ export function readMarkdownLesson(file: string, id: string): Lesson {
   const [head, opening = '', yaml = ''] = FRONT_MATTER.exec(source) ?? [];
   if (head === undefined)
     throw new LessonMistake(1, t`A lesson begins with its title and settings between two lines of “---”.`);
+  if (lineCount(source) > MAX_LINES || source.length - head.length > MAX_BODY)
+    throw new BadLesson(t`This lesson file is too large.`);
   const front = readYaml(frontMatterSchema, yaml, lineCount(opening) + 1);
   const { title, about, minutes, view, moment } = front;
   const start = startOf(front);
@@ -66,6 +72,8 @@ function readPreparation(tokens: readonly Located[], hosts: Hosts): { setup: str
   for (const { token, line } of tokens) {
     const name =
       token.type === 'code' ? /\sfile=((?:\w[\w.-]*\/)*\w[\w.-]*)(?:\s|$)/.exec(token.lang ?? '')?.[1] : undefined;
+    if (files.some(([other]) => other === name))
+      throw new LessonMistake(line, t`There is already a file with this name.`);
     if (token.type === 'code' && fenceName(token) === 'setup') setup.push(...readMoves({ token, line }, hosts));
     else if (token.type === 'code' && name !== undefined) files.push([name, `${token.text}\n`]);
     else

@@ -4,12 +4,18 @@ import * as v from 'valibot';
 import { isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
 import { LessonMistake } from './mistake.ts';
 
+/** The parser is slow on a large document. A saved cluster is one word, which costs little and does not count. */
+const MAX_YAML = 30_000;
+const SAVED_CLUSTER = /^moment: *["']?[\w.-]+/m;
+
 /** `firstLine` is the line of the file on which `source` begins. Throws `LessonMistake`. */
 export function readYaml<Schema extends v.GenericSchema>(
   schema: Schema,
   source: string,
   firstLine: number,
 ): v.InferOutput<Schema> {
+  if (source.replace(SAVED_CLUSTER, '').length > MAX_YAML)
+    throw new LessonMistake(firstLine, t`This block is too long.`);
   const lineCounter = new LineCounter();
   const document = parseDocument(source, { lineCounter, prettyErrors: false });
   const lineAt = (offset: number): number => firstLine + lineCounter.linePos(offset).line - 1;

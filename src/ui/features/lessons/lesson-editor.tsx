@@ -1,6 +1,6 @@
 /** Edits a lesson's title, texts and goals, step by step, in the column in which it will be shown. */
 import { t } from '@lingui/core/macro';
-import { Trash2, X } from 'lucide-react';
+import { FileText, Trash2, X } from 'lucide-react';
 import type { Goal } from '../../../content/lessons/lesson.ts';
 import { Button } from '../../components/button.tsx';
 import { CheckField, field, Labelled } from './editor-fields.tsx';
@@ -15,16 +15,19 @@ import {
   isSame,
   removeStep,
   setRecording,
+  switchToMarkdown,
   tickGoal,
   tryLesson,
   useRecorder,
 } from './lesson-recorder.ts';
+import { SourceEditor } from './source-editor.tsx';
 import { draftProblem, useUserLessons } from './user-lessons.ts';
 
 export function LessonEditor() {
   const { lesson, stepIndex, isRecording, notice } = useRecorder();
   const isLost = useUserLessons((state) => state.isLost);
   const step = lesson?.steps[stepIndex];
+  if (lesson?.source !== undefined) return <SourceEditor lesson={lesson} source={lesson.source} />;
   if (!lesson || !step) return null;
   const lacks = draftProblem(lesson);
   const [number, total] = [stepIndex + 1, lesson.steps.length];
@@ -96,6 +99,9 @@ export function LessonEditor() {
         <Goals />
         <Hints />
         <Question />
+        <Button variant="quiet" icon={FileText} disabled={lacks !== null} onClick={switchToMarkdown}>
+          {t`Edit as Markdown`}
+        </Button>
         <p role="status" className={notice || isLost ? 'border-l-2 border-t1 pl-3 text-t1' : 'sr-only'}>
           {notice || (isLost && t`This browser cannot store the lesson. Save it as a file.`)}
         </p>

@@ -2,11 +2,17 @@
 
 import { t } from '@lingui/core/macro';
 import type { Lesson } from '../../../content/lessons/lesson.ts';
-import { readLesson, writeLesson } from '../../../content/lessons/lesson-file.ts';
+import { decodeLessonFile, fileOf, readLessonFile } from '../../../content/lessons/lesson-formats.ts';
 import { MAX_LESSON } from '../../../content/lessons/lesson-schema.ts';
-import { BadLesson } from '../../../content/lessons/markdown/mistake.ts';
+import { BadLesson, LessonMistake } from '../../../content/lessons/markdown/mistake.ts';
 import { downloadText } from '../../components/download.ts';
-import { newId, saveUserLesson, tidied, useUserLessons } from './user-lessons.ts';
+import { newId, saveUserLesson, storedForm, tidied, useUserLessons } from './user-lessons.ts';
+
+export interface FileFailure {
+  message: string;
+  /** The file's text, if it is Markdown with a mistake that can be fixed in the editor. */
+  source?: string;
+}
 
 export function saveAsFile(lesson: Lesson): void {
   const whole = tidied(lesson);
@@ -15,19 +21,23 @@ export function saveAsFile(lesson: Lesson): void {
     .replace(/[^\p{L}\d]+/gu, '-')
     .replace(/^-|-$/g, '')
     .slice(0, 60);
-  downloadText(`${name || 'lesson'}.lesson.json`, writeLesson(whole), 'application/json');
+  const { text, extension, type } = fileOf(whole);
+  downloadText(`${name || 'lesson'}.lesson.${extension}`, text, type);
 }
 
-/** Adds the file to the stored lessons. Returns an error message, or null on success. */
-export async function openLessonFile(file: Blob): Promise<string | null> {
-  if (file.size > MAX_LESSON * 4) return t`This lesson file is too large.`;
+/** Adds the file to the stored lessons, unless it is there already. Returns null on success. */
+export async function openLessonFile(file: Blob): Promise<FileFailure | null> {
+  if (file.size > MAX_LESSON * 4) return { message: t`This lesson file is too large.` };
+  let source = '';
   try {
-    const lesson = readLesson(await file.text(), newId());
-    const same = useUserLessons.getState().lessons.find((other) => writeLesson(other) === writeLesson(lesson));
-    if (!same) saveUserLesson(lesson);
+    source = decodeLessonFile(new Uint8Array(await file.arrayBuffer()));
+    const lesson = readLessonFile(source, newId());
+    const stored = useUserLessons.getState().lessons.map((other) => JSON.stringify(storedForm(other)));
+    if (!stored.includes(JSON.stringify(storedForm(lesson)))) saveUserLesson(lesson);
     return null;
   } catch (error) {
-    if (error instanceof BadLesson) return error.message;
+    if (error instanceof LessonMistake) return { message: error.message, source };
+    if (error instanceof BadLesson) return { message: error.message };
     throw error;
   }
 }

@@ -8,6 +8,7 @@ import { create } from 'zustand';
 import type { Check } from '../../../content/lessons/check.ts';
 import { portableFault, readFault, writeFault } from '../../../content/lessons/fault-text.ts';
 import type { Goal, Lesson, Step } from '../../../content/lessons/lesson.ts';
+import { asForm, markdownOf } from '../../../content/lessons/lesson-formats.ts';
 import { MAX_LESSON } from '../../../content/lessons/lesson-schema.ts';
 import { joinTokens } from '../../../content/lessons/move.ts';
 import { proposeGoals } from '../../../content/lessons/propose-goals.ts';
@@ -23,7 +24,7 @@ import { throttled } from '../../state/throttle.ts';
 import { call, loadScenario, onCommandRun, onFaultCaused } from '../../state/worker-client.ts';
 import { beginLesson, leaveLesson, promptOf, tokensNow } from './lesson-state.ts';
 import { prolonged, type Wait, waitedSeconds } from './recorded-wait.ts';
-import { newId, saveUserLesson, tidied, useUserLessons } from './user-lessons.ts';
+import { markdownDraft, newId, saveUserLesson, tidied, useUserLessons } from './user-lessons.ts';
 
 interface RecorderState {
   /** Null while no lesson is being edited. */
@@ -58,7 +59,7 @@ export async function recordLesson(start: Start | null): Promise<void> {
     ? undefined
     : (await call<'share'>({ call: 'share', lens: view, marks: exportBookmarks() })).link;
   if (moment && moment.length > MAX_LESSON / 2)
-    throw new Error('So much has been done in this world that no lesson can begin with it: choose another one.');
+    throw new Error(t`This cluster's history is too long for a lesson. Start from a scenario instead.`);
   if (start) await loadScenario(start);
   const isLessonView = view === 'cluster' || view === 'raft' || view === 'network';
   const lesson: Lesson = {
@@ -73,10 +74,33 @@ export async function recordLesson(start: Start | null): Promise<void> {
   open(lesson, true);
 }
 
-/** Opens a stored lesson in the editor. */
+/** Opens a stored lesson in the form if that can hold all of it, and otherwise as Markdown. */
 export function editUserLesson(id: string): void {
   const lesson = useUserLessons.getState().lessons.find((one) => one.id === id);
-  if (lesson) open(lesson, false);
+  if (lesson) open(asForm(lesson) ?? lesson, false);
+}
+
+/** Stores this Markdown as a new lesson and opens it in the editor. */
+export function editMarkdown(source: string): void {
+  const lesson = markdownDraft(source, newId());
+  saveUserLesson(lesson);
+  open(lesson, false);
+}
+
+/** Leaves the form for the lesson's Markdown, which has more kinds of blocks. */
+export function switchToMarkdown(): void {
+  const { lesson } = get();
+  const source = lesson && markdownOf(tidied(lesson));
+  if (source) changeSource(source);
+  else set({ notice: t`This lesson has an action that cannot be written in Markdown.` });
+}
+
+export function changeSource(source: string): void {
+  const id = get().lesson?.id;
+  if (id === undefined) return;
+  const lesson = markdownDraft(source, id);
+  set({ lesson, isRecording: false });
+  saveUserLesson(lesson);
 }
 
 function open(lesson: Lesson, isRecording: boolean): void {

@@ -5,14 +5,16 @@ import { type ChangeEvent, type FormEvent, useId, useState } from 'react';
 import type { Lesson } from '../../../content/lessons/lesson.ts';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import { Button } from '../../components/button.tsx';
-import { openLessonFile, saveAsFile } from './lesson-files.ts';
-import { editUserLesson, recordLesson } from './lesson-recorder.ts';
+import { courseChapters, lessonSources } from './course.ts';
+import { type FileFailure, openLessonFile, saveAsFile } from './lesson-files.ts';
+import { editMarkdown, editUserLesson, recordLesson } from './lesson-recorder.ts';
 import { beginLesson } from './lesson-state.ts';
 import { deleteUserLesson, draftProblem, saveUserLesson, tidied, useUserLessons } from './user-lessons.ts';
 
 export function UserLessonList() {
   const lessons = useUserLessons((state) => state.lessons);
-  const [failure, setFailure] = useState('');
+  const [failure, setFailure] = useState<FileFailure | null>(null);
+  const source = failure?.source;
   const [removed, setRemoved] = useState<Lesson | null>(null);
   const title = removed ? tidied(removed).title : '';
   return (
@@ -40,12 +42,16 @@ export function UserLessonList() {
           </Button>
         </p>
       )}
-      <RecordForm onFailure={setFailure} />
+      <RecordForm onFailure={(message) => setFailure({ message })} />
+      <TemplateForm />
       <OpenFile onFailure={setFailure} />
       {failure && (
         <p role="alert" className="mt-3 border-l-2 border-danger pl-3 font-semibold text-danger">
-          {failure}
+          {failure.message}
         </p>
+      )}
+      {source !== undefined && (
+        <Button className="mt-2" onClick={() => editMarkdown(source)}>{t`Fix it in the editor`}</Button>
       )}
     </section>
   );
@@ -111,20 +117,47 @@ function RecordForm({ onFailure }: { onFailure: (words: string) => void }) {
   );
 }
 
-function OpenFile({ onFailure }: { onFailure: (words: string) => void }) {
+/** Starts a lesson as a copy of one from the course. */
+function TemplateForm() {
+  const lessons = courseChapters.flatMap((chapter) => chapter.lessons);
+  const [chosen, setChosen] = useState(lessons[0]!.id);
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    editMarkdown(lessonSources.get(chosen)!);
+  };
+  return (
+    <form onSubmit={submit} className="mt-2 flex flex-wrap items-center gap-2">
+      <Button type="submit">{t`Edit a copy of`}</Button>
+      <select
+        aria-label={t`Lesson to use as a template`}
+        value={chosen}
+        onChange={(event) => setChosen(event.target.value)}
+        className="h-8 max-w-full min-w-0 rounded-control border border-line2 bg-stage px-2 max-[720px]:h-11"
+      >
+        {lessons.map(({ id, title }) => (
+          <option key={id} value={id}>
+            {title}
+          </option>
+        ))}
+      </select>
+    </form>
+  );
+}
+
+function OpenFile({ onFailure }: { onFailure: (failure: FileFailure | null) => void }) {
   const open = async ({ target }: ChangeEvent<HTMLInputElement>) => {
     const file = target.files?.[0];
     if (!file) return;
     const failure = await openLessonFile(file);
     target.value = '';
-    onFailure(failure ?? '');
+    onFailure(failure);
   };
   return (
     <label className="mt-3 block">
       <span className="mb-1 block text-t2">{t`Open a lesson that came as a file`}</span>
       <input
         type="file"
-        accept="application/json,.json"
+        accept="text/markdown,.md,.markdown,.txt,application/json,.json"
         onChange={(event) => void open(event)}
         className="block w-full text-small text-t2 file:mr-3 file:h-8 file:rounded-control file:border file:border-solid file:border-line2 file:bg-transparent file:px-3 file:text-t1 max-[720px]:file:h-11"
       />

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Lesson } from '../../../content/lessons/lesson.ts';
 import { writeLesson } from '../../../content/lessons/lesson-file.ts';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
-import { draftProblem, readStoredLessons, tidied, unreadable } from './user-lessons.ts';
+import { draftProblem, markdownDraft, readStoredLessons, storedForm, tidied, unreadable } from './user-lessons.ts';
 
 const lesson: Lesson = {
   id: 'own-a',
@@ -22,6 +22,22 @@ describe('stored lessons', () => {
   it('stay in the storage when this version cannot read them', () => {
     const newer = '{"swarmscopeLesson":99}';
     expect(unreadable(JSON.stringify({ 'own-a': writeLesson(lesson), 'own-b': newer }))).toEqual({ 'own-b': newer });
+  });
+});
+
+describe('a stored Markdown lesson', () => {
+  const source = '---\ntitle: Mine\n---\n<!-- a note -->\n## One\n\n- **a**\n';
+  const reread = (text) => readStoredLessons(JSON.stringify({ 'own-a': storedForm(markdownDraft(text, 'own-a')) }))[0];
+
+  it('keeps its source and its blocks', () => {
+    expect(tidied(reread(source))).toMatchObject({ source, steps: [{ blocks: [{ kind: 'list' }] }] });
+    expect(draftProblem(reread(source))).toBeNull();
+  });
+
+  it('keeps its source while that has a mistake', () => {
+    const broken = `${source}\n# Two`;
+    expect(reread(broken)).toMatchObject({ title: 'Mine', source: broken });
+    expect(draftProblem(reread(broken))).toMatch(/^Line 9: /);
   });
 });
 

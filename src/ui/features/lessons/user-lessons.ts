@@ -1,10 +1,12 @@
-/** Persists the lessons that the user made or opened in local storage, in the lesson file format. */
+/** Persists the lessons that the user made or opened in local storage: the form's drafts in format 1, the others as their Markdown. */
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { create } from 'zustand';
 import type { Lesson, Step } from '../../../content/lessons/lesson.ts';
 import { readLesson, unreadableButton, writeLesson } from '../../../content/lessons/lesson-file.ts';
+import { readWithSource } from '../../../content/lessons/lesson-formats.ts';
 import { BadLesson } from '../../../content/lessons/markdown/mistake.ts';
+import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import { readSetting } from '../../state/panels.ts';
 import { askForPersistentStorage } from '../../state/persistent-storage.ts';
 
@@ -16,16 +18,32 @@ interface UserLessonState {
 
 const setting = 'swarmscope.own-lessons';
 
+const storedMarkdown = v.object({ markdown: v.string() });
+
+/** Reads Markdown that may have a mistake, which then takes the place of the summary. The text is kept either way. */
+export function markdownDraft(source: string, id: string): Lesson {
+  try {
+    return readWithSource(source, id);
+  } catch (error) {
+    if (!(error instanceof BadLesson)) throw error;
+    const title = /^title: *(.{0,200})/m.exec(source)?.[1] ?? '';
+    return { id, title, about: error.message, start: scenarios[0]!, steps: [], source };
+  }
+}
+
 /** Reads the stored lessons and skips invalid ones. */
 export function readStoredLessons(text: string | null): Lesson[] {
-  return storedEntries(text).flatMap(([id, file]) => {
-    try {
-      return isUserLesson({ id }) ? [readLesson(String(file), id, true)] : [];
-    } catch (error) {
-      if (error instanceof BadLesson) return [];
-      throw error;
-    }
-  });
+  return storedEntries(text).flatMap(readEntry);
+}
+
+function readEntry([id, file]: [string, unknown]): Lesson[] {
+  try {
+    if (!isUserLesson({ id })) return [];
+    return [v.is(storedMarkdown, file) ? markdownDraft(file.markdown, id) : readLesson(String(file), id, true)];
+  } catch (error) {
+    if (error instanceof BadLesson) return [];
+    throw error;
+  }
 }
 
 /**
@@ -33,8 +51,11 @@ export function readStoredLessons(text: string | null): Lesson[] {
  * written back.
  */
 export function unreadable(text: string | null): Record<string, unknown> {
-  const readable = new Set(readStoredLessons(text).map(({ id }) => id));
-  return Object.fromEntries(storedEntries(text).filter(([id]) => isUserLesson({ id }) && !readable.has(id)));
+  return Object.fromEntries(
+    storedEntries(text).filter(
+      ([id, file]) => isUserLesson({ id }) && !v.is(storedMarkdown, file) && readEntry([id, file]).length === 0,
+    ),
+  );
 }
 
 /** Lesson files by id. A corrupt value counts as empty. */
@@ -69,10 +90,14 @@ export function deleteUserLesson(id: string): void {
   persist(useUserLessons.getState().lessons.filter((lesson) => lesson.id !== id));
 }
 
+export function storedForm(lesson: Lesson): string | { markdown: string } {
+  return lesson.source === undefined ? writeLesson(lesson) : { markdown: lesson.source };
+}
+
 function persist(lessons: readonly Lesson[]): void {
   let isLost = false;
   try {
-    const stored = Object.fromEntries(lessons.map((lesson) => [lesson.id, writeLesson(lesson)]));
+    const stored = Object.fromEntries(lessons.map((lesson) => [lesson.id, storedForm(lesson)]));
     localStorage.setItem(setting, JSON.stringify({ ...unreadable(readSetting(setting)), ...stored }));
   } catch {
     // The storage is full or blocked. The editor reports it.
@@ -83,6 +108,7 @@ function persist(lessons: readonly Lesson[]): void {
 
 /** Returns the lesson without empty lines and steps, and with default titles. */
 export function tidied(lesson: Lesson): Lesson {
+  if (lesson.source !== undefined) return lesson.title.trim() ? lesson : { ...lesson, title: t`Untitled lesson` };
   const steps = lesson.steps
     .map((step) => ({ ...step, text: step.text.filter((paragraph) => paragraph.trim() !== '') }))
     .map(withoutEmptyExtras)
@@ -106,6 +132,7 @@ function withoutEmptyExtras({ hints = [], predict, ...step }: Step): Step {
 
 /** Returns why the lesson cannot be taken yet, or null if it can. */
 export function draftProblem(lesson: Lesson): string | null {
+  if (lesson.source !== undefined) return lesson.steps.length === 0 ? lesson.about : null;
   if (tidied(lesson).steps.length === 0) return t`The lesson is still empty.`;
   const button = unreadableButton(lesson.steps.flatMap(({ text }) => text));
   return button && t`${button} is not a valid button. Write [node1: docker node ls], [!power-off node1] or [wait 30].`;

@@ -1,0 +1,56 @@
+import { describe, expect, test } from 'vitest';
+import { plainText } from './blocks.ts';
+import { asForm, decodeLessonFile, fileOf, readLessonFile } from './lesson-formats.ts';
+
+const read = (text) => readLessonFile(text, 'own-a');
+const formatOne = (...steps) =>
+  read(JSON.stringify({ swarmscopeLesson: 1, title: 'A: b', start: 'first-swarm', lens: 'raft', steps }));
+const step = {
+  title: 'One',
+  text: ['Try `ls *`.', '[node1: docker node ls]', '[!link-quality node1 node2 delayMs=200]', '[wait 5]'],
+  goals: [{ say: 'web: 2', check: { service: 'web', running: { min: 2 } } }],
+  hints: [{ when: { leader: 'nobody' }, say: 'Wait.\n```\nThen look.' }],
+  predict: { question: 'How many?', answers: ['1', 'true'], right: 1, because: 'So.' },
+  solution: ['wait 9'],
+  lens: 'network',
+};
+
+describe('a lesson from the form', () => {
+  test('is saved as Markdown, which opens in the form again', () => {
+    const { text, extension } = fileOf(formatOne(step));
+    expect(extension).toBe('md');
+    expect(asForm(read(text))).toEqual(formatOne(step));
+  });
+
+  test.each(['# a', '- a', '1. a', '> a', '---', '<b>a</b> *b* _c_ ~d~ \\ &amp; a|b', '``` a', 'a [ b'])(
+    'keeps the text %s as it is',
+    (line) => {
+      const { text, extension } = fileOf(formatOne({ title: 'One', text: [line] }));
+      expect(extension).toBe('md');
+      expect(read(text).steps[0].blocks.map((block) => plainText(block.text))).toEqual([line]);
+    },
+  );
+
+  test('stays in format 1 if Markdown would change a command', () => {
+    const lesson = formatOne({ title: 'One', text: ['[node1: echo "a\nwait 1"]'] });
+    expect(fileOf(lesson).extension).toBe('json');
+    expect(read(fileOf(lesson).text)).toEqual(lesson);
+  });
+});
+
+describe('a lesson written in Markdown', () => {
+  test.each(['- a list', '**bold**', '<!-- a note -->', '```run\nwait 1\n```'])(
+    'with %j is never put in the form',
+    (more) => {
+      const source = `${fileOf(formatOne(step)).text}\n${more}\n`;
+      expect(asForm(read(source))).toBeNull();
+      expect(fileOf(read(source)).text).toBe(source);
+    },
+  );
+
+  test('is decoded from UTF-8 or UTF-16, and never guessed', () => {
+    expect(decodeLessonFile(Uint8Array.of(0xef, 0xbb, 0xbf, 0xc3, 0xa4))).toBe('ä');
+    expect(decodeLessonFile(Uint8Array.of(0xff, 0xfe, 0xe4, 0))).toBe('ä');
+    expect(() => decodeLessonFile(Uint8Array.of(0xe4, 0x20))).toThrow('not UTF-8');
+  });
+});

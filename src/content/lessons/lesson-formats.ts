@@ -1,0 +1,90 @@
+/** Chooses between the two formats of lesson files: JSON (format 1) and Markdown (format 2). */
+import { t } from '@lingui/core/macro';
+import type { Block } from './blocks.ts';
+import { blocksOf, type Lesson, type Step, solutionOf } from './lesson.ts';
+import { readLesson, unreadableButton, writeLesson } from './lesson-file.ts';
+import { BadLesson, LessonMistake } from './markdown/mistake.ts';
+import { readMarkdownLesson } from './markdown/read-markdown.ts';
+import { writeMarkdownLesson, writeMove } from './markdown/write-markdown.ts';
+
+/** Decodes UTF-8, or UTF-16 with a byte order mark. Throws `BadLesson` for anything else. */
+export function decodeLessonFile(bytes: Uint8Array): string {
+  const mark = String(bytes.subarray(0, 2));
+  const encoding = mark === '255,254' ? 'utf-16le' : mark === '254,255' ? 'utf-16be' : 'utf-8';
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  } catch (error) {
+    if (error instanceof TypeError)
+      throw new BadLesson(t`This file is not UTF-8 text. Save it with the encoding UTF-8.`);
+    throw error;
+  }
+}
+
+/** Reads a file of either format. Throws `BadLesson`. */
+export function readLessonFile(text: string, id: string): Lesson {
+  return text.trimStart().startsWith('{') ? readLesson(text.trimStart(), id) : readWithSource(text, id);
+}
+
+/** Throws `BadLesson`. */
+export function readWithSource(source: string, id: string): Lesson {
+  return { ...readMarkdownLesson(source, id), source };
+}
+
+/** Returns the lesson's Markdown, or null if that would lose something, such as a command of several lines. */
+export function markdownOf(lesson: Lesson): string | null {
+  if (lesson.source !== undefined) return lesson.source;
+  if (lesson.steps.some(({ text }) => unreadableButton(text) !== null)) return null;
+  const source = writeMarkdownLesson(lesson);
+  try {
+    return actionsOf(readMarkdownLesson(source, lesson.id)) === actionsOf(lesson) ? source : null;
+  } catch (error) {
+    if (error instanceof BadLesson) return null;
+    throw error;
+  }
+}
+
+function actionsOf({ steps }: Lesson): string {
+  const buttons = (step: Step) => blocksOf(step).flatMap((block) => (block.kind === 'buttons' ? block.moves : []));
+  return JSON.stringify(steps.map((step) => [buttons(step), solutionOf(step)].map((moves) => moves.map(writeMove))));
+}
+
+/** A lesson that Markdown cannot hold is written in format 1. */
+export function fileOf(lesson: Lesson): { text: string; extension: string; type: string } {
+  const text = markdownOf(lesson);
+  return text === null
+    ? { text: writeLesson(lesson), extension: 'json', type: 'application/json' }
+    : { text, extension: 'md', type: 'text/markdown' };
+}
+
+/** Returns the lesson as the editor's form holds it, or null unless the form would write the very same file. */
+export function asForm({ source, ...lesson }: Lesson): Lesson | null {
+  if (source === undefined) return lesson;
+  const steps = lesson.steps.map(({ blocks = [], ...step }): Step => ({ ...step, text: blocks.flatMap(formLines) }));
+  const form = { ...lesson, steps };
+  if (markdownOf(form) !== source) return null;
+  // The form's drafts are stored in format 1, which has fewer views and smaller limits.
+  try {
+    const stored = readLesson(writeLesson(form), lesson.id);
+    return markdownOf(stored) === source ? stored : null;
+  } catch (error) {
+    if (error instanceof BadLesson) return null;
+    throw error;
+  }
+}
+
+function formLines(block: Block): string[] {
+  if (block.kind === 'buttons') return block.moves.map((move) => `[${writeMove(move)}]`);
+  if (block.kind !== 'paragraph') return [];
+  return [block.text.map(({ kind, text }) => (kind === 'code' ? `\`${text}\`` : text)).join('')];
+}
+
+/** Returns the line of the first mistake, or null if there is none or it concerns the whole file. */
+export function mistakeLine(source: string): number | null {
+  try {
+    readMarkdownLesson(source, '');
+    return null;
+  } catch (error) {
+    if (error instanceof BadLesson) return error instanceof LessonMistake ? error.line : null;
+    throw error;
+  }
+}

@@ -1,0 +1,89 @@
+/** Writes a lesson from the editor's form, or from a file of format 1, as Markdown. */
+import { Document, isMap, visit } from 'yaml';
+import type { Text } from '../blocks.ts';
+import { writeFault } from '../fault-text.ts';
+import { blocksOf, type Lesson, type LessonView, type Prediction, type Step } from '../lesson.ts';
+import type { Move } from '../move.ts';
+import { VIEWS } from './schemas.ts';
+
+/** Writes what the form can hold. A lesson that was read from Markdown has its `source` instead. */
+export function writeMarkdownLesson({ title, about, start, moment, lens, steps }: Omit<Lesson, 'id'>): string {
+  const begins = moment === undefined ? { start: start.name } : { moment };
+  const front = yaml({ swarmscopeLesson: 2, title, about: about || undefined, view: tabOf(lens), ...begins });
+  return `${[`---\n${front}\n---`, ...steps.flatMap(stepParts)].join('\n\n')}\n`;
+}
+
+/** The inverse of `moveOf`. */
+export function writeMove(move: Move): string {
+  switch (move.kind) {
+    case 'command':
+      return `${move.host}: ${move.command}`;
+    case 'fault':
+      return `!${writeFault(move.fault)}`;
+    case 'wait':
+      return `wait ${move.seconds}`;
+    case 'clients':
+      return `clients ${move.perSecond}`;
+  }
+}
+
+function stepParts(step: Step): string[] {
+  const { title, lens, goals, hints, predict, solution } = step;
+  const contents = blocksOf(step).flatMap((block) => {
+    if (block.kind === 'paragraph') return [paragraph(block.text)];
+    if (block.kind === 'buttons') return [fenced('do', block.moves.map(writeMove).join('\n'))];
+    return block.kind === 'question' && predict ? [fenced('predict', yaml(question(predict)))] : [];
+  });
+  return [
+    `## ${oneLine(title)}`,
+    ...(lens ? [fenced('step', yaml({ view: tabOf(lens) }))] : []),
+    ...joinButtons(contents),
+    ...(goals?.length ? [fenced('goals', yaml(goals))] : []),
+    ...(hints?.length ? [fenced('hints', yaml(hints))] : []),
+    ...(solution ? [fenced('solution', solution.join('\n'))] : []),
+  ];
+}
+
+const BUTTONS = '```do\n';
+
+/** Puts consecutive buttons into one block. */
+function joinButtons(parts: readonly string[]): string[] {
+  const joined: string[] = [];
+  for (const part of parts) {
+    const continues = part.startsWith(BUTTONS) && joined.at(-1)?.startsWith(BUTTONS);
+    joined.push(continues ? joined.pop()!.slice(0, -'```'.length) + part.slice(BUTTONS.length) : part);
+  }
+  return joined;
+}
+
+function question({ question, answers, right, because }: Prediction): object {
+  return {
+    question,
+    answers: answers.map((say, index) => ({ say, ...(index === right && { right: true }), feedback: because })),
+  };
+}
+
+/** The form's text is literal, so everything that Markdown would interpret is escaped. */
+function paragraph(text: Text): string {
+  const inlines = text.map(({ kind, text }) =>
+    kind === 'code' ? `\`${text}\`` : text.replace(/[\\`*_[\]<~]/g, '\\$&'),
+  );
+  return oneLine(inlines.join(''))
+    .replace(/^[#>+-]/, '\\$&')
+    .replace(/^(\d+)([.)])/, '$1\\$2');
+}
+
+/** Checks are written on one line, as in the course. */
+function yaml(value: object): string {
+  const document = new Document(value, { aliasDuplicateObjects: false });
+  visit(document, {
+    Pair(_, { key, value }) {
+      if (isMap(value) && ['check', 'when'].includes(String(key))) value.flow = true;
+    },
+  });
+  return document.toString({ lineWidth: 0, blockQuote: false }).trimEnd();
+}
+
+const fenced = (name: string, text: string): string => `\`\`\`${name}\n${text}\n\`\`\``;
+const oneLine = (text: string): string => text.replace(/[\r\n]+/g, ' ').trim();
+const tabOf = (view?: LessonView): string | undefined => Object.entries(VIEWS).find(([, id]) => id === view)?.[0];
