@@ -124,6 +124,9 @@ test('a Markdown file with a mistake is fixed in the editor, and keeps its sourc
   await expect(editor.getByRole('status')).toHaveText('1 step, no mistakes.');
   await editor.getByRole('button', { name: 'Preview' }).click();
   await expect(lessonOf(page)).toContainText('A list');
+  await expect(next(page)).toBeEnabled();
+  await page.keyboard.press('PageDown');
+  await expect(lessonOf(page)).toContainText('Lesson complete');
   await lessonOf(page).getByRole('button', { name: 'Edit this lesson' }).click();
   await expect(editor.getByLabel('Markdown of the lesson')).toHaveValue(fixed);
 });

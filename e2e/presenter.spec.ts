@@ -16,6 +16,7 @@ test("a clicker's keys play a scene, the same way each time, with notes in a sec
   await strip.getByRole('button', { name: 'Speaker notes' }).click();
   const notes = await opening;
   await expect(notes.getByRole('heading', { name: 'Choose a scene' })).toBeVisible();
+  await page.getByRole('button', { name: 'Step by step' }).click();
   await page.evaluate(() => window.swarmscope.time.speed(100));
   const leaders: string[] = [];
   for (let round = 0; round < 2; round++) {
@@ -61,6 +62,7 @@ test('each scene produces the same events, however long the presenter waits betw
   await page.getByRole('dialog').getByRole('button', { name: 'Present to a class' }).click();
   const strip = page.getByRole('complementary', { name: 'Presenter' });
   await expect(page.locator('dialog')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Step by step' }).click();
   await page.evaluate(() => window.swarmscope.time.speed(1000));
   await swarm.blur();
   const rounds: Record<string, string>[] = [{}, {}];
@@ -78,4 +80,26 @@ test('each scene produces the same events, however long the presenter waits betw
       round[id] = (await page.evaluate(() => window.swarmscope.share())).hash;
     }
   expect(rounds[1]).toEqual(rounds[0]);
+});
+
+test('a link opens a scene, and the arrow keys move through the captions of its story', async ({ swarm }) => {
+  const { page } = swarm;
+  await page.goto('./?scene=worker-dies');
+  const strip = page.getByRole('complementary', { name: 'Presenter' });
+  await expect(strip).toContainText('A worker fails 0/3');
+  await expect(strip).not.toContainText('…');
+  await page.evaluate(() => window.swarmscope.time.speed(100));
+  const phase = async () => (await swarm.snapshot()).story?.phase.is;
+  const waiting = page.getByRole('button', { name: 'Next', exact: true, disabled: false });
+  for (const [key, caption] of [
+    ['ArrowRight', 'failed'],
+    ['ArrowRight', 'heartbeats'],
+    ['PageDown', 'down'],
+    ['ArrowLeft', 'heartbeats'],
+    ['ArrowRight', 'down'],
+  ] as const) {
+    await page.keyboard.press(key);
+    await expect.poll(phase).toBe(caption);
+    await expect(waiting).toBeVisible();
+  }
 });

@@ -212,6 +212,8 @@ export type PageMessage =
       watchPackets?: boolean;
       /** Pauses time whenever a story has a new caption. */
       stepByStep?: boolean;
+      /** Pauses once, exactly at this virtual time. Null cancels that. */
+      pauseAt?: Micros | null;
     }
   /** The page's view state, for autosave. */
   | { type: 'view'; view: SavedView }

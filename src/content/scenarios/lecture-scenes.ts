@@ -176,4 +176,50 @@ export const lectureScenes: readonly Scene[] = [
       },
     ],
   },
+  {
+    id: 'scale-up',
+    title: t`A service scales up`,
+    start: lessonScenario(t`A service scales up`, usual),
+    view: 'cluster',
+    steps: [
+      { note: t`Four tasks run on five nodes. Ask: where will three more go, and who decides?`, moves: [wait(3)] },
+      {
+        note: t`The command changes only the desired state. The orchestrator creates the missing tasks, and the scheduler gives each to a node with the fewest.`,
+        moves: [type('node1', 'docker service scale -d web=7'), wait(20)],
+      },
+    ],
+  },
+  {
+    id: 'worker-dies',
+    title: t`A worker fails`,
+    start: lessonScenario(t`A worker fails`, { ...usual, services: [web(5)] }),
+    view: 'cluster',
+    steps: [
+      {
+        note: t`A worker loses power. Ask: how can the managers find out?`,
+        moves: [wait(3), plain('power-off', 'node5')],
+      },
+      {
+        note: t`Its heartbeats stop. After a timeout the leader marks it Down and replaces its task on another node.`,
+        moves: [wait(40)],
+      },
+      {
+        note: t`The worker returns and stays empty, because Swarm does not move running tasks.`,
+        moves: [plain('power-on', 'node5'), wait(20)],
+      },
+    ],
+  },
+  {
+    id: 'rolling-update',
+    title: t`A rolling update`,
+    start: lessonScenario(t`A rolling update`, usual),
+    view: 'cluster',
+    steps: [
+      { note: t`Four tasks run the old image. Ask: how do you replace them without an outage?`, moves: [wait(3)] },
+      {
+        note: t`Swarm replaces one task at a time, while the other three keep serving.`,
+        moves: [type('node1', 'docker service update -d --image nginx:1.27 web'), wait(60)],
+      },
+    ],
+  },
 ];

@@ -27,6 +27,7 @@ const MESSAGES: Readonly<Record<PageMessage['type'], v.ObjectEntries>> = {
     pace: v.optional(v.record(text, flag)),
     watchPackets: toggle,
     stepByStep: toggle,
+    pauseAt: v.nullish(finite),
   },
   view: { view },
   'open-stop': {},

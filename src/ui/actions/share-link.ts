@@ -37,10 +37,13 @@ function handleRestoreOutcome(outcome: AutosaveOutcome): void {
   else beginLessonFromUrl();
 }
 
-/** Starts the lesson named by `?lesson=ID`. */
+/** Starts the lesson named by `?lesson=ID`, or the presenter, which opens the scene named by `?scene=ID`. */
 export function beginLessonFromUrl(): void {
-  const lesson = new URLSearchParams(location.search).get('lesson');
-  if (lesson) usePanels.getState().set({ lesson, sheet: 'lesson', sheetUp: true });
+  const wanted = new URLSearchParams(location.search);
+  const lesson = wanted.get('lesson');
+  // Presentation mode, which is remembered between visits, has no room for a lesson.
+  if (lesson) usePanels.getState().set({ lesson, sheet: 'lesson', sheetUp: true, presentationMode: false });
+  else if (wanted.has('scene')) usePanels.getState().set({ presenting: true });
 }
 
 /** Replays a session. Returns true if it is shown; otherwise the dialog explains why not. */

@@ -2,14 +2,15 @@
 import { t } from '@lingui/core/macro';
 import { Minimize2 } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { shownTerminal } from '../actions/effects.ts';
-import { faultCommand } from '../actions/fault-command.ts';
+import { onClicker } from '../actions/clicker.ts';
+import { playNextCaption, setStepByStep, stepStoryBack } from '../actions/step-by-step.ts';
 import { Button } from '../components/button.tsx';
 import { Scrubber } from '../features/timeline/scrubber.tsx';
 import { StepButtons } from '../features/timeline/transport.tsx';
-import { useCluster } from '../state/cluster-store.ts';
 import { usePanels } from '../state/panels.ts';
-import { onCommandRun, onFaultCaused } from '../state/worker-client.ts';
+import { useStories } from '../state/stories.ts';
+import { useWatched } from '../state/watched.ts';
+import { CommandAndResult, LastCommand } from './last-command.tsx';
 import { ViewTabs } from './top-bar/view-tabs.tsx';
 import { ViewArea } from './view-area.tsx';
 
@@ -22,6 +23,8 @@ function zoomNow(): number {
 
 export function Presentation() {
   const zoom = useZoom();
+  const isPresenting = usePanels((state) => state.presenting);
+  useStoriesByClicker();
   return (
     <div
       className="flex flex-col overflow-hidden bg-stage"
@@ -30,7 +33,7 @@ export function Presentation() {
       <header className="flex h-10 flex-none items-center gap-2 border-b border-line bg-chrome px-2">
         <h1 className="sr-only">Swarmscope</h1>
         <ViewTabs />
-        <LastCommand />
+        {isPresenting ? <span className="flex-1" /> : <LastCommand />}
         <Button
           variant="quiet"
           icon={Minimize2}
@@ -42,6 +45,7 @@ export function Presentation() {
       <main className="flex min-h-0 min-w-0 flex-1">
         <ViewArea />
       </main>
+      {isPresenting && <CommandAndResult />}
       <section aria-label={t`Time`} className="flex-none border-t border-line bg-chrome">
         <Scrubber>
           <StepButtons />
@@ -49,6 +53,25 @@ export function Presentation() {
       </section>
     </div>
   );
+}
+
+/** In front of a class, a story waits for the speaker. A real swarm cannot wait. */
+function useStoriesByClicker(): void {
+  const isWatched = useWatched() !== undefined;
+  useEffect(() => {
+    if (isWatched) return;
+    const before = useStories.getState().stepByStep;
+    setStepByStep(true);
+    const stopListening = onClicker('presentation', (direction) => {
+      if (direction === 'next') playNextCaption();
+      else stepStoryBack();
+      return true;
+    });
+    return () => {
+      stopListening();
+      setStepByStep(before);
+    };
+  }, [isWatched]);
 }
 
 function useZoom(): number {
@@ -59,30 +82,4 @@ function useZoom(): number {
     return () => removeEventListener('resize', update);
   }, []);
   return zoom;
-}
-
-/** Shows the last command, whether it was typed or run by a button. */
-function LastCommand() {
-  const [last, setLast] = useState<{ host: string; command: string } | null>(null);
-  useEffect(() => onCommandRun((host, command) => setLast({ host, command })), []);
-  useEffect(
-    () =>
-      onFaultCaused((fault) => {
-        const { snapshot } = useCluster.getState();
-        const host = shownTerminal();
-        const command = snapshot && faultCommand(fault, snapshot, host);
-        if (command) setLast({ host, command });
-      }),
-    [],
-  );
-  return (
-    <p className="min-w-0 flex-1 truncate text-right font-mono text-body">
-      {last && (
-        <>
-          <span className="sr-only">{t`Last command:`} </span>
-          <span className="text-t2">{last.host} $</span> <b>{last.command}</b>
-        </>
-      )}
-    </p>
-  );
 }

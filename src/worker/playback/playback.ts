@@ -61,6 +61,8 @@ const MAX_BRANCH_EVENTS = 20_000;
 export class Playback {
   readonly #host: PlaybackHost;
   readonly loaded: LoadedWorld;
+  /** Playing pauses once at this time. */
+  pauseAt: Micros | null = null;
   readonly #stories: StoryTracker;
   /** The pacer was last told of a story in progress, so it must also be told of its end. */
   #isPacing = false;
@@ -130,7 +132,8 @@ export class Playback {
     while (left > 0 && platform.wallNow() < deadline && pacer.playing) {
       const { rate } = pacer;
       const { now: from, nextEventAt, watchedMoves } = travel.shown;
-      const until = from + this.#wholeMicros(pacer.slice(left, from, nextEventAt));
+      const slice = this.#wholeMicros(pacer.slice(left, from, nextEventAt));
+      const until = Math.max(from, Math.min(from + slice, this.pauseAt ?? Number.POSITIVE_INFINITY));
       driver.stopOnHop = pacer.watchPackets && pacer.isOn('packets');
       const hasMoved = (): boolean => driver.stopOnHop && travel.shown.watchedMoves !== watchedMoves;
       let isAttended = false;
@@ -144,7 +147,7 @@ export class Playback {
       else await driver.advance(until, isOver, PLAY_SLICE);
       driver.stopOnHop = false;
       driver.stopOn = undefined;
-      if (this.#stopIfMet()) break;
+      if (this.#stopIfMet() || this.#pauseIfDue()) break;
       const { now } = travel.shown;
       left -= Math.max((now - from) / (1000 * rate), 1e-6);
       if (now === from && !isAttended) break;
@@ -260,6 +263,15 @@ export class Playback {
     this.#host.pacer.playing = false;
     this.#host.timeChanged();
     this.#host.post({ type: 'stopped', ...stopped });
+    return true;
+  }
+
+  /** Pauses and returns true if `pauseAt` has been reached. */
+  #pauseIfDue(): boolean {
+    if (this.pauseAt === null || this.loaded.travel.shown.now < this.pauseAt) return false;
+    this.pauseAt = null;
+    this.#host.pacer.playing = false;
+    this.#host.timeChanged();
     return true;
   }
 

@@ -213,7 +213,7 @@ export class Session {
       this.#leader.#wake();
       return;
     }
-    const { playing, speed, autoSlow, pace, watchPackets, stepByStep } = request;
+    const { playing, speed, autoSlow, pace, watchPackets, stepByStep, pauseAt } = request;
     // A user who changes the playback settings is watching, so waits are not skipped for a moment.
     this.#pacer.noteEvent(this.#platform.wallNow());
     if (playing !== undefined) this.#pacer.playing = playing;
@@ -222,6 +222,7 @@ export class Session {
     if (pace !== undefined) this.#pacer.pace = { ...this.#pacer.pace, ...pace };
     if (watchPackets !== undefined) this.#pacer.watchPackets = watchPackets;
     if (stepByStep !== undefined) this.#pacer.stepByStep = stepByStep;
+    if (pauseAt !== undefined && this.#playback) this.#playback.pauseAt = pauseAt;
     this.#timeChanged();
   }
 

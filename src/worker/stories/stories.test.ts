@@ -506,6 +506,17 @@ describe('time', () => {
     expect(pausedAt).toEqual(leaderPhases);
   });
 
+  test('playing pauses once, exactly at the requested time', async () => {
+    const viewer = await Viewer.of();
+    await viewer.kill('node1');
+    const pauseAt = viewer.snapshot.now + 1_234_567;
+    viewer.setTime({ pauseAt });
+    await viewer.until(() => !viewer.time.playing);
+    expect(viewer.snapshot.now).toBe(pauseAt);
+    viewer.setTime({ playing: true });
+    await viewer.until(() => viewer.snapshot.now > pauseAt);
+  });
+
   test('with auto speed off, a story runs at the chosen speed', async () => {
     const viewer = await Viewer.of();
     viewer.setTime({ autoSlow: false, speed: 10 });

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { lectureScenes, type SceneMove } from '../../../content/scenarios/lecture-scenes.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
+import type { TaskView } from '../../../protocol/snapshot.ts';
 import { WorldDriver } from '../../../worker/simulation/world-driver.ts';
 import { CommandRunner } from '../../../worker/terminals/command-runner.ts';
 
@@ -17,13 +18,14 @@ async function played(id: string) {
     else if (move.kind === 'type') void runner.start(move.host, move.command, 120);
     else expect(world.fault(move.fault)).toEqual({ ok: true });
   };
-  const after: { leader: string | null; web: number; events: TraceEvent[] }[] = [];
+  const after: { leader: string | null; web: number; running: TaskView[]; events: TraceEvent[] }[] = [];
   for (const { moves } of steps) {
     world.takeEvents();
     for (const move of moves) await act(move);
-    const { quorum, services } = world.snapshot();
+    const { quorum, services, tasks } = world.snapshot();
     const web = services.find(({ name }) => name === 'web')?.desired ?? 0;
-    after.push({ leader: quorum?.leader ?? null, web, events: world.takeEvents() });
+    const running = tasks.filter(({ state, desiredState }) => state === 'running' && desiredState === 'running');
+    after.push({ leader: quorum?.leader ?? null, web, running, events: world.takeEvents() });
   }
   return after;
 }
@@ -74,4 +76,23 @@ test('quorum lost: nothing can be changed until a new cluster is forced', async 
   expect(lost!.leader).toBeNull();
   expect(typed!.web).toBe(4);
   expect(forced!.leader).toBe('node1');
+});
+
+test('a service scales up: every node has one or two tasks', async () => {
+  const [, scaled] = await played('scale-up');
+  expect(scaled!.running).toHaveLength(7);
+  expect(new Set(scaled!.running.map(({ machine }) => machine)).size).toBe(5);
+});
+
+test('a worker fails: its task is replaced, and it stays empty when it returns', async () => {
+  const [dead, replaced, back] = await played('worker-dies');
+  const onWorker = ({ running }) => running.filter(({ machine }) => machine === 'node5').length;
+  expect([dead, replaced, back].map(onWorker)).toEqual([1, 0, 0]);
+  expect(back!.running).toHaveLength(5);
+});
+
+test('a rolling update replaces all four tasks', async () => {
+  const [begun, updated] = await played('rolling-update');
+  expect(updated!.running).toHaveLength(4);
+  expect(updated!.running.filter(({ id }) => begun!.running.some((old) => old.id === id))).toEqual([]);
 });

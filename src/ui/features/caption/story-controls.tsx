@@ -3,7 +3,8 @@ import { t } from '@lingui/core/macro';
 import { Footprints, RotateCcw, StepForward, X } from 'lucide-react';
 import { useEffect } from 'react';
 import type { StoryView } from '../../../protocol/story.ts';
-import { setStepByStep } from '../../actions/step-by-step.ts';
+import { click, onClicker } from '../../actions/clicker.ts';
+import { playNextCaption, setStepByStep, showPreviousCaption, stepStoryBack } from '../../actions/step-by-step.ts';
 import { lookAt, lookNow, setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { isPast, useCluster, wantedTime } from '../../state/cluster-store.ts';
@@ -45,20 +46,16 @@ export function StoryButtons({ story }: { story: StoryView }) {
 /** It stays enabled while a step plays, so that it keeps the keyboard focus. */
 function NextButton() {
   const isPlaying = useCluster((state) => wantedTime(state).playing);
-  useEffect(() => {
-    if (isPlaying) return;
-    const onKey = (event: KeyboardEvent): void => {
-      const isTaken =
-        usePanels.getState().presenting || document.querySelector('dialog[open], [role=dialog], [role=menu]');
-      if (event.key !== 'PageDown' || isTaken) return;
-      // The terminal would otherwise take the clicker's key.
-      event.preventDefault();
-      event.stopPropagation();
-      setPlaying(true);
-    };
-    addEventListener('keydown', onKey, true);
-    return () => removeEventListener('keydown', onKey, true);
-  }, [isPlaying]);
+  useEffect(
+    () =>
+      onClicker('story', (direction) => {
+        if (direction === 'next') playNextCaption();
+        else if (usePanels.getState().lesson !== null) return showPreviousCaption();
+        else stepStoryBack();
+        return true;
+      }),
+    [],
+  );
   return (
     <Button
       variant={isPlaying ? 'default' : 'primary'}
@@ -67,7 +64,7 @@ function NextButton() {
       tooltip={t`Play the next step`}
       aria-disabled={isPlaying}
       className="aria-disabled:opacity-45"
-      onClick={() => setPlaying(true)}
+      onClick={() => click('next')}
     >
       {t`Next`}
     </Button>

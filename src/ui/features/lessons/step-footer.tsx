@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useRef } from 'react';
 import { type Step, solutionOf } from '../../../content/lessons/lesson.ts';
+import { onClicker } from '../../actions/clicker.ts';
 import { Button } from '../../components/button.tsx';
 import { enterStep, nextStep, showNextClue, showSolution } from './lesson-state.ts';
 import { awaitsAnswer, canContinue, useLesson, visitOf } from './lesson-store.ts';
@@ -21,12 +22,24 @@ export function StepFooter({ step, className }: { step: Step; className: string 
   useEffect(() => {
     if (isReady && document.activeElement === document.body) next.current?.focus();
   }, [isReady]);
+  const back = useRef<HTMLButtonElement>(null);
+  useEffect(
+    () =>
+      onClicker('lesson', (direction) => {
+        const button = (direction === 'next' ? next : back).current;
+        const isEnabled = button?.disabled === false;
+        if (isEnabled) button.click();
+        return isEnabled;
+      }),
+    [],
+  );
   return (
     <div
       data-busy={isBusy || undefined}
       className={`flex flex-none items-center gap-2 py-2.5 max-[720px]:gap-1.5 max-[720px]:py-1.5 ${className}`}
     >
       <Button
+        ref={back}
         disabled={stepIndex === 0 || isBusy}
         onClick={() => enterStep(stepIndex - 1)}
         className="min-[721px]:min-w-18"

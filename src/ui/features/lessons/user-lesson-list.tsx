@@ -127,7 +127,7 @@ function TemplateForm() {
   };
   return (
     <form onSubmit={submit} className="mt-2 flex flex-wrap items-center gap-2">
-      <Button type="submit">{t`Edit a copy of`}</Button>
+      <Button type="submit">{t`Edit a copy`}</Button>
       <select
         aria-label={t`Lesson to use as a template`}
         value={chosen}

@@ -1,18 +1,23 @@
 /** The presenter's state: the current scene and step, the blank screen and the spotlight. The clicker keys and the notes window share it. */
 import { create } from 'zustand';
 import { lectureScenes, type Scene, type SceneMove } from '../../../../content/scenarios/lecture-scenes.ts';
+import { type Direction, onClicker } from '../../../actions/clicker.ts';
+import { playNextCaption, showPreviousCaption } from '../../../actions/step-by-step.ts';
 import { lookAt } from '../../../actions/time-control.ts';
-import { useCluster, wantedTime } from '../../../state/cluster-store.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 import { usePanels } from '../../../state/panels.ts';
 import { typeCommand } from '../../../state/terminal-sessions.ts';
-import { call, causeFault } from '../../../state/worker-client.ts';
+import { call, causeFault, send } from '../../../state/worker-client.ts';
 
 export interface PresenterState {
   on: boolean;
   scene: Scene | null;
   /** The index of the next step; the number of steps once the scene is over. */
   next: number;
+  /** The scene is loading, or a step is playing or waiting at a caption. */
   busy: boolean;
+  /** The id of the scene that the URL asked for, if there is no such scene. */
+  unknownScene: string | null;
   blank: boolean;
   spotlight: boolean;
 }
@@ -22,6 +27,7 @@ const begun: PresenterState = {
   scene: null,
   next: 0,
   busy: false,
+  unknownScene: null,
   blank: false,
   spotlight: false,
 };
@@ -35,18 +41,35 @@ const set = usePresenter.setState;
 let began: { event: number; clock: number }[] = [];
 /** The scene's virtual time, which does not depend on how long the presenter talks. */
 let clock = 0;
+/** Counts interruptions, so that an abandoned step stops. */
+let take = 0;
+let endWait: (() => void) | null = null;
 let stopListening: (() => void) | null = null;
 
 export function startPresenting(): void {
+  stopListening?.();
   set({ ...begun, on: true });
   usePanels.getState().set({ presentationMode: true, presenting: true, dialog: null });
   document.addEventListener('keydown', onKey, true);
+  const stopClicker = onClicker('scene', onClick);
   stopListening = () => {
+    stopClicker();
     document.removeEventListener('keydown', onKey, true);
   };
 }
 
+/** Opens the scene named by `?scene=ID`, unless the presenter was started from the page. */
+export function presentLinkedScene(): void {
+  if (get().on) return;
+  startPresenting();
+  const id = new URLSearchParams(location.search).get('scene');
+  const scene = lectureScenes.find((one) => one.id === id);
+  if (scene) void beginScene(scene);
+  else set({ unknownScene: id || null });
+}
+
 export function stopPresenting(): void {
+  interrupt();
   stopListening?.();
   stopListening = null;
   set(begun);
@@ -55,41 +78,45 @@ export function stopPresenting(): void {
 
 /** Loads a scene, paused before its first step. */
 export async function beginScene(show: Scene): Promise<void> {
-  if (get().busy) return;
-  set({ scene: show, next: 0, busy: true });
+  interrupt();
+  const mine = take;
+  set({ scene: show, next: 0, busy: true, unknownScene: null });
   began = [];
   const { snapshot } = await call<'load'>({ call: 'load', start: show.start, paused: true });
+  if (mine !== take) return;
   clock = snapshot.now;
   useCluster.getState().setView(show.view);
   set({ busy: false });
 }
 
-/** Plays the next step. Its commands and faults happen at the same virtual times in every run. */
+/** Plays to the next caption, or begins the next step. Its commands and faults happen at the same virtual times in every run. */
 export async function nextStep(): Promise<void> {
   const { scene: show, next, busy } = get();
   const step = show?.steps[next];
+  if (endWait) return playNextCaption();
   if (!step || busy) return;
+  const mine = take;
   set({ busy: true, next: next + 1 });
   began[next] = { event: useCluster.getState().snapshot?.eventCount ?? 0, clock };
   for (const move of step.moves) {
-    if (get().scene !== show) break;
     await perform(move);
+    if (mine !== take) return;
   }
   set({ busy: false });
 }
 
-/** Rewinds to before the last step; continuing from there starts a branch. */
+/** Rewinds by one caption while a step plays, and otherwise to before the last step; continuing from there starts a branch. */
 export async function stepBack(): Promise<void> {
   const { scene: show, next, busy } = get();
-  if (busy) return;
-  const before = show ? began[next - 1] : undefined;
-  if (before === undefined) {
-    await lookAt('command');
-    return;
-  }
-  if ((useCluster.getState().snapshot?.eventCount ?? 0) > before.event) await lookAt({ before: before.event + 1 });
+  const before = began[next - 1];
+  if (!show || !before || (busy && !endWait)) return;
+  if (endWait && showPreviousCaption(before.clock)) return;
+  interrupt();
+  set({ busy: true });
+  if (show.steps[next - 1]?.moves[0]?.kind === 'wait') await lookAt({ at: before.clock });
+  else if ((useCluster.getState().snapshot?.eventCount ?? 0) > before.event) await lookAt({ before: before.event + 1 });
   clock = before.clock;
-  set({ next: next - 1 });
+  set({ next: next - 1, busy: false });
 }
 
 async function perform(move: SceneMove): Promise<void> {
@@ -100,40 +127,59 @@ async function perform(move: SceneMove): Promise<void> {
   } else await waitFor(move.seconds);
 }
 
-/** Time advances in slices at this interval. */
-const SLICE_MS = 30;
-
 /**
- * Advances time by exactly `seconds`, at the page's speed. Time is paused between steps, so the next one starts at the same virtual time
- * whenever its key is pressed.
+ * Plays exactly `seconds` of virtual time, so the next step starts at the same time whenever its key is pressed. A story sets the
+ * pace, and in step-by-step mode pauses at each caption on the way.
  */
 async function waitFor(seconds: number): Promise<void> {
-  const { scene: show } = get();
-  const advance = (by: number) => call<'advance'>({ call: 'advance', seconds: by });
+  const mine = take;
+  // A typed command starts before any time passes.
+  await call<'advance'>({ call: 'advance', seconds: 0 });
   const { snapshot } = await call<'snapshot'>({ call: 'snapshot' });
-  clock = Math.max(clock, snapshot.now) + Math.round(seconds * 1e6);
-  let left = (clock - snapshot.now) / 1e6;
-  let last = performance.now();
-  while (left > 0 && get().on && get().scene === show) {
-    await new Promise((resolve) => setTimeout(resolve, SLICE_MS));
-    const wall = performance.now();
-    const slice = Math.min(left, ((wall - last) / 1000) * wantedTime(useCluster.getState()).speed);
-    last = wall;
-    const { result } = await advance(Math.round(slice * 1e6) / 1e6);
-    left = Math.round((left - result.virtualSeconds) * 1e6) / 1e6;
-  }
+  if (mine !== take) return;
+  const until = Math.max(clock, snapshot.now) + Math.round(seconds * 1e6);
+  clock = until;
+  send({ type: 'time', pauseAt: until, playing: true });
+  const { sessionNumber } = useCluster.getState();
+  await new Promise<void>((resolve) => {
+    const end = (): void => {
+      stopWatching();
+      endWait = null;
+      resolve();
+    };
+    const stopWatching = useCluster.subscribe((state) => {
+      if (state.sessionNumber !== sessionNumber) {
+        interrupt();
+        set({ scene: null, busy: false });
+      } else if ((state.snapshot?.now ?? 0) >= until) end();
+    });
+    endWait = end;
+  });
 }
 
-/** Handles a clicker's keys, and Shift with a digit for the scenes. */
+/** Abandons the step that is playing. */
+function interrupt(): void {
+  take += 1;
+  send({ type: 'time', pauseAt: null });
+  endWait?.();
+}
+
+/** After the last step of a scene, the clicker goes on with the story that is still running. */
+function onClick(direction: Direction): boolean {
+  const { scene, next, busy } = get();
+  if (!scene || (direction === 'next' && !busy && next >= scene.steps.length)) return false;
+  void (direction === 'next' ? nextStep() : stepBack());
+  return true;
+}
+
+/** Handles the keys for the blank screen and the spotlight, and Shift with a digit for the scenes. */
 function onKey(event: KeyboardEvent): void {
   if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector('dialog[open]')) return;
   const isTyping =
     event.target instanceof HTMLElement && event.target.closest('input, textarea, select, .xterm, [contenteditable]');
   const scene = /^Digit([1-9])$/.exec(event.code);
-  if (event.key === 'PageDown') void nextStep();
-  else if (event.key === 'PageUp') void stepBack();
-  else if (isTyping) return;
-  else if (event.key === 'b' || event.key === '.') set({ blank: !get().blank });
+  if (isTyping) return;
+  if (event.key === 'b' || event.key === '.') set({ blank: !get().blank });
   else if (event.key === 's') set({ spotlight: !get().spotlight });
   else if (event.shiftKey && scene && lectureScenes[Number(scene[1]) - 1])
     void beginScene(lectureScenes[Number(scene[1]) - 1]!);

@@ -4,16 +4,21 @@ import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { lectureScenes } from '../../../../content/scenarios/lecture-scenes.ts';
+import { click, onClickerKey } from '../../../actions/clicker.ts';
 import { Button } from '../../../components/button.tsx';
 import { Menu } from '../../../components/menu.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { unzoomedSize } from '../../../state/element-scale.ts';
 import type { Box } from '../../../state/geometry.ts';
 import { type ObjectBoxes, watchObjectBoxes } from '../../../views/canvas/objects/object-boxes.ts';
-import { beginScene, nextStep, stepBack, stopPresenting, usePresenter } from './presenter-state.ts';
+import { beginScene, presentLinkedScene, stepBack, stopPresenting, usePresenter } from './presenter-state.ts';
 
 export default function Presenter() {
-  const { scene: show, next, blank, spotlight, busy } = usePresenter();
+  const { scene: show, next, blank, spotlight, busy, unknownScene } = usePresenter();
+  const hasCluster = useCluster((state) => state.snapshot !== null);
+  useEffect(() => {
+    if (hasCluster) presentLinkedScene();
+  }, [hasCluster]);
   const [notes, setNotes] = useState<Window | null>(null);
   const [isBlocked, setBlocked] = useState(false);
   useEffect(() => () => notes?.close(), [notes]);
@@ -26,7 +31,6 @@ export default function Presenter() {
     label: one.title,
     shortcut: `Shift+${index + 1}`,
     checked: one === show,
-    disabled: busy,
     onAction: () => void beginScene(one),
   }));
   return (
@@ -35,6 +39,9 @@ export default function Presenter() {
         aria-label={t`Presenter`}
         className="fixed top-0.5 right-16 z-20 max-[1100px]:top-auto max-[1100px]:right-3 max-[1100px]:bottom-14 flex max-w-[calc(100vw-24px)] flex-wrap items-center gap-1.5 rounded-card border border-line2 bg-chrome p-1"
       >
+        {unknownScene && (
+          <p role="alert" className="max-w-64 truncate px-2 text-danger">{t`There is no scene “${unknownScene}”.`}</p>
+        )}
         <Menu variant={show ? 'quiet' : 'primary'} sections={[{ selection: 'single', items: scenes }]}>
           {show ? `${show.title} ${next}/${show.steps.length}${busy ? ' …' : ''}` : t`Choose a scene`}
         </Menu>
@@ -46,13 +53,7 @@ export default function Presenter() {
               shortcut="PageUp"
               onClick={() => void stepBack()}
             />
-            <Button
-              icon={ChevronRight}
-              aria-label={t`Next step`}
-              shortcut="PageDown"
-              disabled={next >= show.steps.length}
-              onClick={() => void nextStep()}
-            />
+            <Button icon={ChevronRight} aria-label={t`Next step`} shortcut="PageDown" onClick={() => click('next')} />
           </>
         )}
         {!notes && <Button onClick={openNotes}>{isBlocked ? t`Pop-up blocked. Try again` : t`Speaker notes`}</Button>}
@@ -157,11 +158,11 @@ function Notes() {
       )}
       {show && (
         <p className="mb-5 flex gap-3">
-          <Button size="large" disabled={next === 0 || busy} onClick={() => void stepBack()}>
+          <Button size="large" disabled={next === 0} onClick={() => void stepBack()}>
             {t`Back`}
           </Button>
-          <Button size="large" disabled={!coming || busy} onClick={() => void nextStep()}>
-            {busy ? t`Running…` : t`Next step`}
+          <Button size="large" onClick={() => click('next')}>
+            {busy ? t`Next` : t`Next step`}
           </Button>
         </p>
       )}
@@ -171,7 +172,6 @@ function Notes() {
             <button
               type="button"
               aria-current={one === show ? 'true' : undefined}
-              disabled={busy}
               onClick={() => void beginScene(one)}
               className="w-full px-2 py-2 text-left hover:bg-raise aria-[current]:font-[650]"
             >
@@ -200,6 +200,7 @@ function prepareWindow(other: Window, onClosed: () => void): Window {
   );
   its.documentElement.dataset.theme = document.documentElement.dataset.theme;
   its.body.replaceChildren();
+  other.addEventListener('keydown', onClickerKey, true);
   other.addEventListener('pagehide', onClosed);
   return other;
 }

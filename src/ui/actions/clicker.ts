@@ -1,0 +1,52 @@
+/** Routes a presentation clicker's keys: Page Down and Page Up, and in presentation mode also the right and left arrows. */
+import { usePanels } from '../state/panels.ts';
+
+export type Direction = 'next' | 'back';
+
+/** Returns true if it handled the click. */
+export type ClickHandler = (direction: Direction) => boolean;
+
+/** A click is offered to these in order. */
+const RECEIVERS = ['scene', 'story', 'presentation', 'lesson'] as const;
+type Receiver = (typeof RECEIVERS)[number];
+
+const handlers = new Map<Receiver, ClickHandler>();
+
+/** Returns a function that stops listening. */
+export function onClicker(receiver: Receiver, handler: ClickHandler): () => void {
+  handlers.set(receiver, handler);
+  // The terminal would take the keys in the bubbling phase.
+  addEventListener('keydown', onClickerKey, true);
+  return () => {
+    handlers.delete(receiver);
+    if (handlers.size === 0) removeEventListener('keydown', onClickerKey, true);
+  };
+}
+
+/** Does what the clicker's button does. Returns false if nothing handles it. */
+export function click(direction: Direction): boolean {
+  return RECEIVERS.some((receiver) => handlers.get(receiver)?.(direction));
+}
+
+/** Also handles the keys of the window with the speaker notes. */
+export function onClickerKey(event: KeyboardEvent): void {
+  const direction = directionOf(event);
+  if (direction === null || document.querySelector('dialog[open], [role=dialog], [role=menu]')) return;
+  if (!click(direction)) return;
+  event.preventDefault();
+  event.stopPropagation();
+}
+
+const TEXT_FIELDS = 'textarea, select, [contenteditable], input:not([type=radio], [type=checkbox], [type=range])';
+const ARROW_CONTROLS = 'input, [role=tablist], [role=slider]';
+
+function directionOf({ key, target, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEvent): Direction | null {
+  if (ctrlKey || metaKey || altKey || shiftKey) return null;
+  const isIn = (selector: string): boolean => target instanceof Element && target.closest(selector) !== null;
+  if (key === 'PageDown' || key === 'PageUp') {
+    if (isIn(TEXT_FIELDS) && !isIn('.xterm')) return null;
+    return key === 'PageDown' ? 'next' : 'back';
+  }
+  if (!usePanels.getState().presentationMode || isIn(TEXT_FIELDS) || isIn(ARROW_CONTROLS)) return null;
+  return key === 'ArrowRight' ? 'next' : key === 'ArrowLeft' ? 'back' : null;
+}
