@@ -108,7 +108,7 @@ function outputOf(host: string): Promise<string | null> {
       if (from !== host) return;
       seen = (seen + text).slice(-2000);
       const plain = seen.replace(/\u001b\[[0-9;?]*[A-Za-z]/g, '');
-      if (/\n[^\n]*:~\$ $/.test(plain)) end(seen);
+      if (/\n[^\n]*:[~/][^\n]*\$ $/.test(plain)) end(seen);
     });
   });
 }

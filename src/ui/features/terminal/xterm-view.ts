@@ -16,6 +16,7 @@ import { usePanels } from '../../state/panels.ts';
 import { clearPreview } from '../../state/preview-state.ts';
 import { attachSink, PREVIEW_KEY, resizeTerminal, sendInput } from '../../state/terminal-sessions.ts';
 import { takeDroppedFiles } from './drop-files.ts';
+import { followOutput } from './follow-output.ts';
 import { markSelected, refInRow } from './mark-selected.ts';
 import { linkNames } from './name-links.ts';
 
@@ -63,6 +64,7 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
   const stopLinks = linkNames(terminal, host, rowHover.name);
   const stopMarking = markSelected(terminal);
   const stopDrops = takeDroppedFiles(element, host);
+  const stopFollowing = followOutput(terminal, element, host);
   const fitNow = () => {
     if (element.offsetParent !== null) fit.fit();
   };
@@ -81,6 +83,7 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
       stopLinks();
       stopMarking();
       stopDrops();
+      stopFollowing();
       terminal.dispose();
       element.remove();
     },

@@ -1,0 +1,33 @@
+/**
+ * Keeps a terminal at the end of its output unless the user has scrolled up. xterm does this itself, but mistakes a
+ * change of height for scrolling, and then stays behind.
+ */
+import type { Terminal } from '@xterm/xterm';
+import { onCommandRun } from '../../state/worker-client.ts';
+
+/** Returns a function that stops it. */
+export function followOutput(terminal: Terminal, element: HTMLElement, host: string): () => void {
+  let isFollowing = true;
+  const isAtEnd = (): boolean => terminal.buffer.active.viewportY >= terminal.buffer.active.baseY;
+  const follow = (): void => {
+    if (isFollowing && !isAtEnd()) terminal.scrollToBottom();
+  };
+  const listening = new AbortController();
+  const options = { capture: true, passive: true, signal: listening.signal };
+  const letGo = (): void => {
+    isFollowing = false;
+  };
+  for (const type of ['wheel', 'pointerdown']) element.addEventListener(type, letGo, options);
+  element.addEventListener('keydown', ({ key }) => key === 'PageUp' && letGo(), options);
+  const subscriptions = [terminal.onRender(follow), terminal.onWriteParsed(follow)];
+  const stopCommands = onCommandRun((on) => {
+    if (on !== host) return;
+    isFollowing = true;
+    follow();
+  });
+  return () => {
+    listening.abort();
+    for (const subscription of subscriptions) subscription.dispose();
+    stopCommands();
+  };
+}
