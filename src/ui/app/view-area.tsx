@@ -86,8 +86,11 @@ export function ViewArea() {
 function CurrentView() {
   const view = useCluster((state) => state.view);
   const watched = useWatched();
-  const isWithheld = useCluster((state) => state.withheld !== null);
-  if (isWithheld && view !== 'cluster') return <Withheld />;
+  // During an incident, only the Overview is shown, and only if a manager reports something.
+  const isWithheld = useCluster(
+    ({ withheld, snapshot }) => withheld !== null && (view !== 'cluster' || !snapshot?.nodes.length),
+  );
+  if (isWithheld) return <Withheld />;
   if (watched && (view === 'raft' || view === 'network')) return <Unavailable view={view} />;
   switch (view) {
     case 'cluster':

@@ -172,11 +172,13 @@ export const useCluster = create<ClusterState>()((set, get) => ({
     if (!snapshot) return;
     noteTime(time);
     if (!withheld) appendEvents(log, events);
+    // The reason for slow motion or a skip would name the fault.
+    const shownTime = withheld ? { ...time, slowed: null, skipping: null } : time;
     const truth = applyDelta(withheld?.truth ?? snapshot, delta);
     set((state) => ({
       snapshot: withheld ? withheld.mask(truth) : truth,
       withheld: withheld && { ...withheld, truth },
-      time: sameTimeState(state.time, time) ? state.time : time,
+      time: sameTimeState(state.time, shownTime) ? state.time : shownTime,
       stopped: state.stopped?.event.at === delta.now && !time.playing ? state.stopped : null,
       requestedTime: unconfirmed(state.requestedTime, time),
       eventsVersion: events.length > 0 ? state.eventsVersion + 1 : state.eventsVersion,

@@ -82,7 +82,7 @@ export function incidentOfDay(unixMs: number): number {
 const inline = (text: string): Text => piecesOf(text).filter((piece) => piece.kind !== 'move');
 const paragraph = (text: string): Block => ({ kind: 'paragraph', text: inline(text) });
 
-function diagnosis({ symptom, clue, findings }: Exercise): Step {
+function diagnosis({ symptom, host = 'node1', clue, findings }: Exercise): Step {
   return {
     title: t`Find the cause`,
     text: [],
@@ -92,6 +92,7 @@ function diagnosis({ symptom, clue, findings }: Exercise): Step {
       paragraph(t`Investigate in the terminal, as you would on a real swarm. Then name the cause.`),
     ],
     panels: ['terminal'],
+    host,
     clues: [clue, ...findings.map(([host, command]) => t`Run \`${command}\` on ${host}.`)],
   };
 }

@@ -15,6 +15,8 @@ export interface Exercise {
   cluster: LessonCluster;
   /** The actions that inject the fault. */
   setup: readonly string[];
+  /** The host whose terminal opens. It must be running. The default is node1. */
+  host?: string;
   /** The problem as a user would report it. */
   symptom: string;
   /** The causes that count as correct. The first is the most exact. */

@@ -82,15 +82,13 @@ export const nodeFaults: readonly Kind[] = [
       return {
         cluster: { ...FIVE_NODES, services: [web(4)], seed: 12 },
         setup: [`!${fault} ${one}`, `!${fault} ${two}`, 'wait 30'],
+        host: 'node4',
         symptom: t`We cannot deploy anything. Every swarm command fails, whichever node we try.`,
         causes: ['quorum-lost', cause],
         clue: t`Try each manager in turn. Their errors differ.`,
         findings: [[survivor, 'docker node ls', 'The swarm does not have a leader']],
         remedy: t`Two of the three managers must run. Select one that does not, and start it.`,
-        goals: [
-          { say: t`The swarm has a leader`, check: { leader: 'somebody' } },
-          { say: t`Four web tasks are running`, check: { service: 'web', running: 4 } },
-        ],
+        goals: [{ say: t`The swarm has a leader`, check: { leader: 'somebody' } }],
         solution: [`!${repair} ${one}`, `!${repair} ${two}`],
         debrief: [
           t`${one} and ${two} were down, and one manager of three is no majority. Without a leader, running tasks continue, but nothing can be changed or rescheduled.`,
@@ -115,7 +113,7 @@ export const nodeFaults: readonly Kind[] = [
           'node1: sudo systemctl start docker',
           'wait 10',
         ],
-        symptom: t`Someone freed disk space on node1, our only manager. Now we cannot list or update \`${name}\`.`,
+        symptom: t`Someone freed disk space on node1, our only manager. Now we cannot list or update \`${name}\`. The nightly backup is still there.`,
         causes: ['state-lost'],
         clue: t`Ask node1 and a worker which swarm they belong to.`,
         findings: [

@@ -6,9 +6,10 @@ import { maskSnapshot } from '../../../content/lessons/incidents/mask.ts';
 import { pointsFor } from '../../../content/lessons/incidents/points.ts';
 import type { Lesson } from '../../../content/lessons/lesson.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { usePanels } from '../../state/panels.ts';
 import { dismissRecaps } from '../../state/stories.ts';
 import { revealWithheld } from '../../state/worker-client.ts';
-import { type LessonState, saveProgress, updateVisit, useLesson, visitOf } from './lesson-store.ts';
+import { type LessonState, saveProgress, stepOf, updateVisit, useLesson, visitOf } from './lesson-store.ts';
 
 interface IncidentState {
   wrongGuesses: readonly CauseId[];
@@ -33,7 +34,11 @@ export function isDiagnosing({ lesson, reached }: LessonState): boolean {
 
 /** Masks the cluster if the current lesson is an incident whose cause has not been named. */
 export function hideFault(): void {
-  if (isDiagnosing(useLesson.getState())) useCluster.getState().withhold(maskSnapshot);
+  const state = useLesson.getState();
+  if (!isDiagnosing(state)) return;
+  // An open terminal would announce that its host goes down.
+  usePanels.getState().set({ terminalHost: stepOf(state)?.host ?? null });
+  useCluster.getState().withhold(maskSnapshot);
 }
 
 /** Checks a guess. A correct one reveals the cluster, and resolves to true if the incident is still open by then. */

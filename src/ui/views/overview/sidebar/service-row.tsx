@@ -34,7 +34,10 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact }: Props
   const running = useCluster(({ snapshot }) => (snapshot ? reallyRunning(snapshot, service) : 0));
   const isSelected = useCluster(({ selection, picked }) => selection === ref || picked.includes(ref));
   const isScalable = useCanChange() && (mode === 'replicated' || mode === 'replicated-job');
-  const { count, note, longNote, summary, isFailing } = serviceStatus(service, running);
+  const status = serviceStatus(service, running);
+  const { count, longNote, summary, isFailing } = status;
+  // An incident hides why tasks are missing.
+  const note = useCluster((state) => state.withheld !== null) ? '' : status.note;
   const { select, setHover, openMenu } = useCluster.getState();
   const size = isCompact ? 'small' : 'medium';
   const noteColour = isFailing ? 'text-danger' : 'text-t2';

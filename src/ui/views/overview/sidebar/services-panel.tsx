@@ -90,8 +90,9 @@ function nodeRoles(): MenuSection[] {
 }
 
 function NoServices(): JSX.Element {
-  const reason = useCluster(({ snapshot }) => {
+  const reason = useCluster(({ snapshot, withheld }) => {
     if (snapshot?.services.length) return t`No service matches the filter.`;
+    if (withheld) return t`No tasks are running.`;
     if (snapshot?.quorum) return t`No services yet.`;
     const hasSwarm = snapshot?.machines.some(({ role }) => role !== null);
     return hasSwarm
