@@ -185,7 +185,7 @@ export const lectureScenes: readonly Scene[] = [
       { note: t`Four tasks run on five nodes. Ask: where will three more go, and who decides?`, moves: [wait(3)] },
       {
         note: t`The command changes only the desired state. The orchestrator creates the missing tasks, and the scheduler gives each to a node with the fewest.`,
-        moves: [type('node1', 'docker service scale -d web=7'), wait(20)],
+        moves: [type('node1', 'docker service scale -d web=7'), wait(10)],
       },
     ],
   },
@@ -218,7 +218,7 @@ export const lectureScenes: readonly Scene[] = [
       { note: t`Four tasks run the old image. Ask: how do you replace them without an outage?`, moves: [wait(3)] },
       {
         note: t`Swarm replaces one task at a time, while the other three keep serving.`,
-        moves: [type('node1', 'docker service update -d --image nginx:1.27 web'), wait(60)],
+        moves: [type('node1', 'docker service update -d --image nginx:1.27 web'), wait(22)],
       },
     ],
   },

@@ -1,0 +1,63 @@
+/** Keeps the pages for teachers in step with the course, the scenes and the lesson format. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { FIGURES } from '../../content/lessons/blocks.ts';
+import { FIRST_LESSON } from '../../content/lessons/first-lesson.ts';
+import { incidentWithId } from '../../content/lessons/incidents/incident.ts';
+import { readMarkdownLesson } from '../../content/lessons/markdown/read-markdown.ts';
+import { VIEWS } from '../../content/lessons/markdown/schemas.ts';
+import { isChapterTest, outline } from '../../content/lessons/outline.ts';
+import { lectureScenes } from '../../content/scenarios/lecture-scenes.ts';
+import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
+import { solve } from './solve.ts';
+
+const teaching = readFileSync('docs/teaching.md', 'utf8');
+const writing = readFileSync('docs/writing-lessons.md', 'utf8');
+const lessons = outline.flatMap((chapter) => chapter.lessons);
+const section = (title: string): string => teaching.split(`## ${title}\n`)[1]!.split('\n## ')[0]!;
+
+describe('docs/teaching.md', () => {
+  const parameters = [...teaching.matchAll(/\]\((http:\/\/localhost[^)]+)\)/g)].flatMap(([, link]) => [
+    ...new URL(link!).searchParams,
+  ]);
+  const exists: Record<string, (value: string) => boolean> = {
+    lesson: (id) => lessons.includes(id) || incidentWithId(id) !== undefined,
+    scene: (id) => lectureScenes.some((scene) => scene.id === id),
+    start: (name) => scenarioNamed(name) !== null,
+    view: (name) => name in VIEWS,
+  };
+
+  test('links only to things that exist', () => {
+    expect(parameters.filter(([name, value]) => !exists[name]?.(value))).toEqual([]);
+  });
+
+  test('links to every scene', () => {
+    for (const { id } of lectureScenes) expect(parameters).toContainEqual(['scene', id]);
+  });
+
+  test.each([45, 90])('has a plan that adds up to %i minutes', (total) => {
+    const rows = [...section(`A class of ${total} minutes`).matchAll(/^\| (\d+) \|/gm)];
+    expect(rows.reduce((sum, [, minutes]) => sum + Number(minutes), 0)).toBe(total);
+  });
+
+  test('lists the concepts of every lesson', () => {
+    const cells = section('Concepts by lesson').match(/`[^|]+` \|$/gm) ?? [];
+    const listed = new Set(cells.flatMap((cell) => cell.match(/[\w-]+/g) ?? []));
+    expect(listed).toEqual(new Set(lessons.filter((id) => id !== FIRST_LESSON && !isChapterTest(id))));
+  });
+});
+
+describe('docs/writing-lessons.md', () => {
+  test.each(['solution', 'alternative'] as const)('has an example that its %s completes', async (way) => {
+    const lesson = readMarkdownLesson(/^````markdown\n([\s\S]*?)^````$/m.exec(writing)![1]!, 'example');
+    expect(lesson.steps).toHaveLength(2);
+    expect((await solve(lesson, way)).problem).toBeNull();
+  });
+
+  test('names every figure and every kind of check', () => {
+    const schema = readFileSync('src/content/lessons/lesson-schema.ts', 'utf8');
+    const checks = [...schema.matchAll(/form\(\s*\{ (\w+):/g)].map(([, name]) => `\`${name}: `);
+    expect(checks.length).toBeGreaterThan(20);
+    expect([...FIGURES, ...checks].filter((name) => !writing.includes(name))).toEqual([]);
+  });
+});

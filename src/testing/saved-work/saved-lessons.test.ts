@@ -1,0 +1,49 @@
+/** Lesson files of both formats keep opening whole. The samples are never written again. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { solutionOf } from '../../content/lessons/lesson.ts';
+import { readLessonFile } from '../../content/lessons/lesson-formats.ts';
+import { connect } from './page-calls.ts';
+
+const sample = (path: string) =>
+  readLessonFile(readFileSync(new URL(`../testdata/${path}`, import.meta.url), 'utf8'), 'own-a');
+
+test.each(['saved-v1/8-lesson.lesson.json', 'saved-v2/recorded.lesson.md'])(
+  '%s has its steps and its cluster',
+  async (path) => {
+    const { title, steps, moment } = sample(path);
+    expect(title).toBe('Less, and then a loss');
+    expect(steps.map((step) => [step.title, solutionOf(step), step.goals?.map(({ check }) => check)])).toMatchObject([
+      [
+        'Fewer tasks',
+        [{ host: 'node1', command: 'docker service scale -d web=2' }],
+        [{ service: 'web', desired: 2, running: 2 }],
+      ],
+      ['Step 2', [{ fault: { kind: 'power-off', machine: 'node5' } }], [{ node: 'node5', state: 'down' }]],
+    ]);
+    const call = connect();
+    expect(await call({ call: 'open', moment: { link: moment! } })).toMatchObject({ failure: null });
+    expect((await call({ call: 'snapshot' })).snapshot.services).toMatchObject([{ name: 'web', desired: 5 }]);
+  },
+);
+
+test('a written lesson of format 2 has its cluster, blocks, question, goals and hints', () => {
+  expect(sample('saved-v2/written.lesson.md')).toMatchObject({
+    title: 'Scale a service',
+    minutes: 3,
+    start: { managers: 1, workers: 2, services: [{ name: 'web', replicas: 2 }] },
+    steps: [
+      {
+        blocks: [{ kind: 'paragraph' }, { kind: 'question' }, { kind: 'buttons' }],
+        predict: { answers: ['Beside one of the others', 'On the empty node'], right: 1 },
+        goals: [{ check: { spread: 'web', machines: 3 } }],
+      },
+      {
+        kind: 'challenge',
+        clues: ['Scaling works in both directions.'],
+        solution: ['node1: docker service scale -d web=1'],
+        alternative: ['node1: docker service update -d --replicas 1 web'],
+      },
+    ],
+  });
+});
