@@ -1,89 +1,42 @@
-/** Takes the whole course by keyboard alone, with Tab and Enter. */
+/** Takes every lesson of the course in the page, pressing each control with the keyboard. */
 import { expect } from '@playwright/test';
-import { chapters } from '../src/content/lessons/course.ts';
+import { type Step, solutionOf } from '../src/content/lessons/lesson.ts';
+import { courseLessons } from '../src/testing/lessons/course-files.ts';
+import { LessonColumn } from './support/lesson-column.ts';
 import { test } from './support/swarm-page.ts';
 
-/** The focused element: the step's title, a button in its text, a button below the text, or anything else. */
-interface FocusStop {
-  kind: 'title' | 'move' | 'next' | 'skip' | 'lesson' | 'other';
-  name: string;
-}
-
-/** Runs in the page. */
-function focusedStop(): FocusStop {
-  const at = document.activeElement;
-  const name = (at?.getAttribute('aria-label') ?? at?.textContent ?? '').slice(0, 200);
-  const panel = at?.closest('section[aria-label="Lesson"]');
-  if (!at || !panel) return { kind: 'other', name };
-  const buttons: [FocusStop['kind'], RegExp][] = [
-    ['next', /^(Next|Finish)$/],
-    ['skip', /^Skip /],
-    ['lesson', /^Next: /],
-  ];
-  const kind = at.matches('h3')
-    ? 'title'
-    : at.matches('p button')
-      ? 'move'
-      : (buttons.find(([, names]) => names.test(name))?.[0] ?? 'other');
-  return { kind, name };
-}
-
-/** The most key presses that a step may take. */
-const PRESSES = 60;
-
-test('every lesson can be finished by keyboard only @long', async ({ swarm }) => {
-  test.slow();
-  const { page } = swarm;
-  const lessons = chapters.flatMap((chapter) => chapter.lessons);
-  await swarm.open();
-  const stop = () => page.evaluate(focusedStop);
-  const pass = (seconds: number) => page.evaluate((count) => window.swarmscope.time.advance(count), seconds);
-  const press = async (key: string) => {
-    await page.keyboard.press(key);
-    return stop();
-  };
-
-  await swarm.blur();
-  await page.keyboard.press('/');
-  await expect(page.getByRole('dialog', { name: 'Search' }).getByRole('combobox')).toBeFocused();
-  await page.keyboard.type('learn');
-  await expect(page.getByRole('dialog').getByRole('option', { selected: true })).toContainText('Learn');
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('dialog', { name: 'Learn' })).toBeVisible();
-  while (!(await press('Tab')).name.startsWith(`1.1${lessons[0]!.title}`));
-  await page.keyboard.press('Enter');
-  for (const lesson of lessons) {
-    await expect(
-      page.getByRole('region', { name: 'Lesson', exact: true }).getByRole('heading', { level: 2 }),
-    ).toHaveText(lesson.title);
-    await expect(page.getByText('Setting up the cluster for this lesson')).toBeHidden();
-    await page.evaluate(() => window.swarmscope.time.pause());
-    for (const step of lesson.steps) {
-      await expect.poll(async () => (await stop()).name, { intervals: [20, 50, 100] }).toBe(step.title);
-      let at = await press('Tab');
-      for (let presses = 0; at.kind !== 'next'; presses++) {
-        if (presses > PRESSES) throw new Error(`${lesson.id}, ${step.title}: not done`);
-        if (at.kind === 'move') {
-          await page.keyboard.press('Enter');
-          await pass(8);
-        }
-        // Advances time until the step is done, which focuses the button that continues. Snapshots lag behind replies,
-        // so it may be done already.
-        if (at.kind === 'skip') {
-          await swarm.painted();
-          if ((await stop()).kind === 'skip') {
-            await page.keyboard.press('Enter');
-            await pass(0.1);
-          }
-          at = await stop();
-        } else at = await press('Tab');
-      }
-      await page.keyboard.press('Enter');
+async function takeStep(column: LessonColumn, step: Step): Promise<void> {
+  const advanceWhile = (selector: string): Promise<void> =>
+    column.advanceUntil(async () => (await column.region.locator(selector).count()) === 0);
+  await expect(column.step).toHaveText(step.title);
+  await expect(column.step).toBeFocused();
+  if (step.run) await advanceWhile('[data-busy]');
+  if (step.predict) await column.region.locator('fieldset [aria-pressed]').nth(step.predict.right).press('Enter');
+  if (!step.solution) {
+    const buttons = column.region.locator('[data-move]');
+    await expect(buttons).toHaveCount(solutionOf(step).length);
+    for (const button of await buttons.all()) {
+      await button.press('Enter');
+      await advanceWhile('[data-move][aria-busy=true]');
     }
-    await expect.poll(async () => (await stop()).name, { intervals: [20, 50, 100] }).toBe('Lesson complete');
-    if (lesson !== lessons.at(-1)) {
-      expect(await press('Tab')).toMatchObject({ kind: 'lesson' });
-      await page.keyboard.press('Enter');
-    }
+  } else if (step.goals) {
+    for (const _ of step.clues ?? []) await column.button('Hint').press('Enter');
+    await column.button('Show me').press('Enter');
   }
-});
+  await column.advanceUntilDone();
+  await column.next.press('Enter');
+}
+
+const lessons = courseLessons();
+
+for (const [index, lesson] of lessons.entries()) {
+  test(`the lesson ${lesson.id} can be finished @long`, async ({ swarm }) => {
+    test.slow();
+    const column = new LessonColumn(swarm);
+    await column.open(lesson.id);
+    for (const step of lesson.steps) await test.step(step.title, () => takeStep(column, step));
+    await expect(column.step).toHaveText('Lesson complete');
+    const next = lessons[index + 1];
+    if (next) await expect(column.button(`Next: ${next.title}`)).toBeVisible();
+  });
+}

@@ -1,179 +1,117 @@
-/** Takes lessons as a learner would, and opens a shared link. */
-import { expect, type Locator, type Page } from '@playwright/test';
-import { chapters } from '../src/content/lessons/course.ts';
-import type { Snapshot } from '../src/protocol/snapshot.ts';
-import { SwarmPage, test } from './support/swarm-page.ts';
+/** The lesson player, mostly with a sample lesson that uses every kind of block and setting. */
+import { expect } from '@playwright/test';
+import { phoneSize } from './support/layout-checks.ts';
+import { LessonColumn } from './support/lesson-column.ts';
+import { test } from './support/swarm-page.ts';
 
-const lessonOf = (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true });
-const next = (page: Page) => lessonOf(page).getByRole('button', { name: /^(Next|Finish)$/ });
+const SCALE = 'Run on node1: docker service scale -d web=5';
 
-/** Opens the lesson list, starts a lesson and pauses its clock. */
-async function begin(swarm: SwarmPage, title: string): Promise<Locator> {
+test('a lesson sets the scene, asks, checks goals and gives hints', async ({ swarm }) => {
   const { page } = swarm;
-  await page.getByRole('button', { name: 'Learn' }).click();
-  await page.getByRole('dialog', { name: 'Learn' }).getByRole('button', { name: title }).click();
-  const lesson = lessonOf(page);
-  await expect(lesson.getByRole('heading', { level: 2 })).toHaveText(title);
-  await pauseLesson(swarm);
-  return lesson;
-}
+  const lesson = new LessonColumn(swarm);
+  const spotlight = page.locator('[data-spotlight]');
+  await page.setViewportSize({ width: 1280, height: 600 });
+  await lesson.openSample();
 
-/** Waits until the lesson has created its cluster and started the clock, then pauses it again. */
-async function pauseLesson(swarm: SwarmPage): Promise<void> {
-  await expect(lessonOf(swarm.page).getByRole('heading', { level: 2 })).toBeVisible();
-  await expect(lessonOf(swarm.page).getByText('Setting up the cluster for this lesson')).toBeHidden();
-  await swarm.page.evaluate(() => window.swarmscope.time.pause());
-}
+  await test.step('names and the spotlight point at the picture', async () => {
+    await expect(lesson.region.locator('mark')).toHaveText(['deploy:', 'replicas: 2']);
+    await expect(spotlight).toHaveAttribute('data-spotlight', /^task:\S+ machine:node3$/);
+    await lesson.button('node3').focus();
+    await expect(spotlight).toHaveAttribute('data-spotlight', 'machine:node3');
+  });
 
-/** Advances time until the step is done. */
-async function advanceUntilDone(swarm: SwarmPage, limitSeconds = 90): Promise<void> {
-  for (let passed = 0; passed < limitSeconds; passed += 2) {
-    if (await next(swarm.page).isEnabled()) return;
+  await test.step('a step runs its own actions, but not again after Back', async () => {
+    await lesson.next.click();
+    await expect(swarm.view('Application')).toHaveAttribute('aria-selected', 'true');
+    await lesson.advanceUntilDone();
+    await expect(page.getByLabel('Browser window')).toContainText('Welcome to nginx');
+    await lesson.button('Back').click();
+    await expect(swarm.view('Overview')).toHaveAttribute('aria-selected', 'true');
+    await lesson.next.click();
+    await expect(lesson.step).toHaveText('Watch');
     await swarm.advance(2);
-  }
-  await expect(next(swarm.page)).toBeEnabled();
-}
+    await swarm.terminal('node2').expectText('--name cache');
+    expect(await swarm.terminal('node2').text()).not.toContain('Error');
+  });
 
-/**
- * Returns a snapshot that can be compared between pages. The start of a leaderless period is left out: it depends on
- * when a page first saw it.
- */
-async function comparableSnapshot(swarm: SwarmPage): Promise<Snapshot> {
-  const snapshot = await swarm.snapshot();
-  return { ...snapshot, quorum: snapshot.quorum && { ...snapshot.quorum, leaderlessSince: null } };
-}
+  await test.step('the question hides the action, and its feedback comes when the goals are met', async () => {
+    await lesson.next.click();
+    await expect(lesson.step).toHaveText('Act');
+    await expect(lesson.button(SCALE)).toBeHidden();
+    await expect(lesson.goals).toBeHidden();
+    await lesson.button('On the workers').click();
+    await expect(lesson.button(SCALE)).toBeInViewport();
+    await expect(lesson.goals).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('region', { name: 'Still missing' })).toContainText('node4: Goal: 1 more web task');
+    await expect(lesson.next).toBeDisabled();
+    await lesson.button(SCALE).click();
+    await lesson.advanceUntilDone();
+    await expect(lesson.region.getByText('Managers run tasks too')).toBeInViewport();
+    await expect(page.getByRole('region', { name: 'Still missing' })).toBeHidden();
+  });
 
-/** Presses each button in the step's text, advancing time after each, and continues to the next step. */
-async function takeStep(swarm: SwarmPage, title: string): Promise<void> {
-  const lesson = lessonOf(swarm.page);
-  await expect(lesson.getByRole('heading', { level: 3 })).toHaveText(title);
-  for (const button of await lesson.getByRole('paragraph').getByRole('button').all()) {
-    await button.click();
-    await swarm.advance(8);
-  }
-  await advanceUntilDone(swarm);
-  await next(swarm.page).click();
-}
+  await test.step('a finished step stays finished', async () => {
+    await lesson.next.click();
+    await swarm.run('node1', 'docker service scale -d web=1');
+    await lesson.button('Back').click();
+    await expect(lesson.goals.getByRole('listitem')).toHaveText([/: done$/, /: done$/]);
+    await lesson.next.click();
+  });
 
-test('a service is created, scaled and removed, and the lesson stays done', async ({ swarm }) => {
-  const { page } = swarm;
-  await swarm.open();
-  const lesson = await begin(swarm, 'Create and scale a service');
-  await expect(next(page)).toBeDisabled();
-  await expect(lesson.getByRole('listitem')).toHaveText([/Three web tasks are running: not done yet/]);
-  // The picture shows what is missing until the goal is reached.
-  const missing = page.getByRole('region', { name: 'Still missing' });
-  await expect(missing).toContainText('3 more web tasks');
-  await takeStep(swarm, 'Create a service');
-  // The step asks where the next tasks will run, so the hint must not reveal it.
-  await expect(missing).toContainText('2 more web tasks');
-
-  // Reaching the goal in another way than the text suggests also counts.
-  await lesson.getByRole('radio', { name: 'One on each node, including the managers' }).check();
-  await expect(missing).toContainText('node4: 1 more web task');
-  await page.evaluate(() => window.swarmscope.run('node2', 'docker service update -d --replicas 5 web'));
-  await advanceUntilDone(swarm);
-  await expect(lesson.getByText('Correct.')).toBeVisible();
-  await expect(missing).toBeHidden();
-  await next(page).click();
-
-  await takeStep(swarm, 'Scale down');
-  await takeStep(swarm, 'Remove the service');
-  await expect(lesson.getByRole('heading', { level: 3 })).toHaveText('Lesson complete');
-  await expect(lesson.getByRole('button', { name: 'Next: Self-healing' })).toBeVisible();
-
-  await swarm.open();
-  await page.getByRole('button', { name: 'Learn' }).click();
-  await expect(page.getByRole('button', { name: /^Create and scale a service \(done\)/ })).toBeVisible();
+  await test.step('hints come one by one, and then the solution', async () => {
+    await swarm.run('node1', 'docker node update --availability pause node5');
+    await expect(lesson.region).toContainText('A paused node keeps its tasks.');
+    await lesson.button('Hint').click();
+    await expect(lesson.region).toContainText('A node has an availability.');
+    await expect(lesson.region).not.toContainText('docker node update');
+    await lesson.button('Hint').click();
+    await lesson.button('Show me').click();
+    await lesson.advanceUntilDone();
+    await lesson.next.click();
+    await lesson.button('Finish').click();
+    await expect(lesson.step).toHaveText('Lesson complete');
+  });
 });
 
-test('a step can be restarted @long', async ({ swarm }) => {
-  const { page } = swarm;
-  await swarm.open();
-  const lesson = await begin(swarm, 'Leader election');
-  await expect(page.getByRole('tab', { name: 'Raft' })).toHaveAttribute('aria-selected', 'true');
-  await next(page).click();
-  await lesson.getByRole('button', { name: 'Power off node1' }).click();
-  await swarm.advance(3);
-  expect((await swarm.snapshot()).machines[0]!.power).toBe(false);
-  await expect(next(page)).toBeDisabled();
-  await lesson.getByRole('button', { name: 'Restart the step' }).click();
-  await expect.poll(async () => (await swarm.snapshot()).machines[0]!.power).toBe(true);
-  await takeStep(swarm, 'The leader fails');
-  await takeStep(swarm, 'The old leader returns');
-  await expect(lesson.getByRole('heading', { level: 3 })).toHaveText('Lesson complete');
-});
-
-test('the goals and buttons of a long step stay in sight on a school laptop @long', async ({ swarm }) => {
+test('a step can be restarted, and the terminal follows its output @long', async ({ swarm }) => {
+  const lesson = new LessonColumn(swarm);
   await swarm.page.setViewportSize({ width: 1366, height: 650 });
-  await swarm.openRunning('?lesson=ports');
-  await pauseLesson(swarm);
-  await expect(lessonOf(swarm.page).getByRole('list', { name: 'Goals' })).toBeInViewport({ ratio: 1 });
-  await expect(next(swarm.page)).toBeInViewport({ ratio: 1 });
+  await lesson.openSample();
+  await lesson.next.click();
+  await lesson.advanceUntilDone();
+  await lesson.next.click();
+  await lesson.button('On the workers').click();
+  await lesson.button(SCALE).click();
+  await lesson.advanceUntilDone();
+  await lesson.button('Restart the step').click();
+  await expect(lesson.next).toBeDisabled();
+  expect(await swarm.desiredTasks('web')).toHaveLength(2);
+  await lesson.button(SCALE).click();
+  await lesson.advanceUntilDone();
+  await swarm.terminal('node1').expectLastLine(/docker@node1:~\$/);
 });
 
-// `all-lessons.spec.ts` takes every lesson by keyboard.
-test('three lessons from the first click to the last @long', async ({ swarm }) => {
-  await swarm.open();
-  for (const id of ['init-and-join', 'self-healing', 'routing-mesh']) {
-    const { title, steps } = chapters.flatMap(({ lessons }) => lessons).find((lesson) => lesson.id === id)!;
-    const lesson = await begin(swarm, title);
-    for (const step of steps) await takeStep(swarm, step.title);
-    await expect(lesson.getByRole('heading', { level: 3 })).toHaveText('Lesson complete');
-  }
+test('on a phone, the picture stays in sight above the text @long', async ({ swarm }) => {
+  const lesson = new LessonColumn(swarm);
+  await swarm.page.setViewportSize(phoneSize);
+  await lesson.openSample();
+  await expect(swarm.stage.locator('[data-ref="machine:node3"]')).toBeInViewport({ ratio: 0.9 });
+  await expect(lesson.next).toBeInViewport({ ratio: 1 });
+  await expect(lesson.button('Read on')).toBeVisible();
+  await swarm.page.getByRole('button', { name: 'Collapse the panel' }).click();
+  await expect(lesson.region).toBeHidden();
+  await swarm.page.getByRole('button', { name: 'Read', exact: true }).click();
+  await expect(lesson.step).toHaveText('Read');
 });
 
-test('a learner who is stuck gets a hint and can be shown the solution @long', async ({ swarm }) => {
-  const { page } = swarm;
-  await swarm.open();
-  const lesson = await begin(swarm, 'Control task placement');
-  await page.evaluate(() =>
-    window.swarmscope.run('node1', 'docker service create -d --name metrics prom/node-exporter'),
-  );
-  await expect(lesson.getByText('This service is replicated')).toBeVisible();
-  await page.evaluate(() => window.swarmscope.run('node1', 'docker service rm metrics'));
-  await swarm.advance(15);
-  await expect(lesson.getByText('This service is replicated')).toBeHidden();
-  await page.evaluate(() => window.swarmscope.time.speed(100));
-  await lesson.getByRole('button', { name: 'Show me' }).click();
-  await expect(next(page)).toBeEnabled({ timeout: 20_000 });
-  await expect(lesson.getByRole('listitem')).toHaveText([/metrics is running on all five nodes: done/]);
-});
-
-test('a shared link opens the same moment in another page, which continues from there @long', async ({
+test('the URL of a merged lesson opens its successor, with clients in a swarm that publishes a port @long', async ({
   swarm,
-  context,
 }) => {
-  const { page } = swarm;
-  await swarm.open();
-  await page.evaluate(() => window.swarmscope.run('node2', 'docker service scale -d web=4'));
-  await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
-  await swarm.advance(12.3);
-  await swarm.view('Raft').click();
-  await page.getByRole('button', { name: 'Share this moment' }).click();
-  const link = await page.getByLabel('Link to this moment').inputValue();
-  expect(link.length).toBeLessThan(2000);
-
-  const other = new SwarmPage(await context.newPage());
-  await other.openRunning(link);
-  await other.painted();
-  expect(await comparableSnapshot(other)).toEqual(await comparableSnapshot(swarm));
-  await expect(other.view('Raft')).toHaveAttribute('aria-selected', 'true');
-  for (const each of [swarm, other]) await each.advance(40);
-  expect(await other.snapshot()).toEqual(await swarm.snapshot());
-  expect(other.errors).toEqual([]);
-
-  // A truncated link is reported, and a cluster still opens.
-  await other.page.goto('about:blank');
-  await other.openRunning(link.slice(0, -30));
-  await expect(other.page.getByRole('alert')).toContainText('This link is broken');
-  expect((await other.snapshot()).machines).toHaveLength(5);
-});
-
-test('the URL can name a lesson @long', async ({ swarm }) => {
-  await swarm.openRunning('?lesson=split-brain');
-  await expect(lessonOf(swarm.page).getByRole('heading', { level: 2 })).toHaveText('No split brain');
-  await expect.poll(async () => (await swarm.snapshot()).machines.length).toBe(5);
+  const lesson = new LessonColumn(swarm);
+  await lesson.open('no-rebalancing');
+  await expect(lesson.region).toHaveAttribute('data-lesson', 'drain');
+  await lesson.open('leader-dies');
+  expect((await swarm.snapshot()).network?.loads).toMatchObject([{ ambient: true, running: true }]);
 });
 
 test('an unknown lesson in the URL opens the list of lessons @long', async ({ swarm }) => {

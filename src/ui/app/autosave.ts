@@ -56,7 +56,10 @@ function currentView(): SavedView {
 /** Resumes the lesson that was in progress, at its step. */
 async function resumeSavedLesson({ lesson, step }: SavedView): Promise<void> {
   if (typeof lesson !== 'string') return;
-  const { lessonWithId, resumeLesson } = await import('../features/lessons/lesson-state.ts');
+  const [{ lessonWithId }, { resumeLesson }] = await Promise.all([
+    import('../features/lessons/lesson-lookup.ts'),
+    import('../features/lessons/lesson-state.ts'),
+  ]);
   const found = lessonWithId(lesson);
   if (found) resumeLesson(found, typeof step === 'number' ? step : 0);
 }

@@ -22,7 +22,8 @@ import { eventsAfter } from '../../state/event-log.ts';
 import { usePanels } from '../../state/panels.ts';
 import { throttled } from '../../state/throttle.ts';
 import { call, loadScenario, onCommandRun, onFaultCaused } from '../../state/worker-client.ts';
-import { beginLesson, leaveLesson, promptOf, tokensNow } from './lesson-state.ts';
+import { promptOf, tokensNow } from './lesson-moves.ts';
+import { beginLesson, leaveLesson } from './lesson-state.ts';
 import { prolonged, type Wait, waitedSeconds } from './recorded-wait.ts';
 import { markdownDraft, newId, saveUserLesson, tidied, useUserLessons } from './user-lessons.ts';
 

@@ -16,10 +16,6 @@ import { notStarted, saveProgress, stepOf, updateVisit, useLesson, visitOf } fro
 import { clearScene, holdTime, runTime, showScene } from './step-scene.ts';
 import { settingsOf } from './step-settings.ts';
 
-export { lessonWithId } from './lesson-lookup.ts';
-export { promptOf, tokensNow } from './lesson-moves.ts';
-export { useLesson };
-
 const get = useLesson.getState;
 const set = useLesson.setState;
 

@@ -1,0 +1,43 @@
+/** A link to a moment, opened in another page. */
+import { expect } from '@playwright/test';
+import type { Snapshot } from '../src/protocol/snapshot.ts';
+import { SwarmPage, test } from './support/swarm-page.ts';
+
+/**
+ * Returns a snapshot that can be compared between pages. The start of a leaderless period is left out: it depends on
+ * when a page first saw it.
+ */
+async function comparableSnapshot(swarm: SwarmPage): Promise<Snapshot> {
+  const snapshot = await swarm.snapshot();
+  return { ...snapshot, quorum: snapshot.quorum && { ...snapshot.quorum, leaderlessSince: null } };
+}
+
+test('a shared link opens the same moment in another page, which continues from there @long', async ({
+  swarm,
+  context,
+}) => {
+  const { page } = swarm;
+  await swarm.open();
+  await page.evaluate(() => window.swarmscope.run('node2', 'docker service scale -d web=4'));
+  await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
+  await swarm.advance(12.3);
+  await swarm.view('Raft').click();
+  await page.getByRole('button', { name: 'Share this moment' }).click();
+  const link = await page.getByLabel('Link to this moment').inputValue();
+  expect(link.length).toBeLessThan(2000);
+
+  const other = new SwarmPage(await context.newPage());
+  await other.openRunning(link);
+  await other.painted();
+  expect(await comparableSnapshot(other)).toEqual(await comparableSnapshot(swarm));
+  await expect(other.view('Raft')).toHaveAttribute('aria-selected', 'true');
+  for (const each of [swarm, other]) await each.advance(40);
+  expect(await other.snapshot()).toEqual(await swarm.snapshot());
+  expect(other.errors).toEqual([]);
+
+  // A truncated link is reported, and a cluster still opens.
+  await other.page.goto('about:blank');
+  await other.openRunning(link.slice(0, -30));
+  await expect(other.page.getByRole('alert')).toContainText('This link is broken');
+  expect((await other.snapshot()).machines).toHaveLength(5);
+});
