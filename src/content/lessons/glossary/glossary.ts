@@ -215,7 +215,7 @@ export const glossary: Readonly<Record<TermId, GlossaryEntry>> = {
   },
   'load-balancer': {
     name: t`Load balancer`,
-    definition: t`Something that spreads incoming connections over several servers. In a swarm, every node has its own.`,
+    definition: t`A component that spreads incoming connections over several servers. In a swarm, every node has its own.`,
   },
   ipvs: {
     name: t`IPVS`,

@@ -12,7 +12,8 @@ const isFirstVisit = readSetting(setting) === null;
 
 export function IntroOffer() {
   const hasLesson = usePanels((state) => state.lesson !== null || state.editingLesson);
-  const isWide = useMedia('(min-width: 1280px)');
+  const isWide = useMedia('(min-width: 1360px)');
+  const isMedium = useMedia('(min-width: 1260px)');
   useEffect(() => {
     if (isFirstVisit) writeSetting(setting, 'offered');
   }, []);
@@ -24,7 +25,7 @@ export function IntroOffer() {
       onClick={() => usePanels.getState().set({ lesson: FIRST_LESSON, sheet: 'lesson' })}
       className="font-semibold text-accent! max-[359px]:hidden min-[721px]:max-[859px]:hidden"
     >
-      {isWide ? t`Take the 10-minute intro` : t`Intro`}
+      {isWide ? t`Take the 10-minute intro` : isMedium ? t`10-minute intro` : t`Intro`}
     </Button>
   );
 }

@@ -32,7 +32,7 @@ export default function ChooserDialog() {
         <Button onClick={() => jumpTo('own-lessons')}>{t`Your own lessons`}</Button>
         <Button onClick={startPresenting}>{t`Present to a class`}</Button>
         <Button onClick={beginTour}>{t`Take the tour`}</Button>
-        <p className="ml-auto text-small text-t2">{t`Each lesson replaces the current cluster with its own.`}</p>
+        <p className="text-small text-t2 min-[721px]:ml-auto">{t`Each lesson replaces the current cluster with its own.`}</p>
       </div>
       <div className="columns-[300px] gap-x-8">
         {courseChapters.map((chapter, index) => (

@@ -3,7 +3,7 @@ import { create } from 'zustand';
 import type { Lesson, Step } from '../../../content/lessons/lesson.ts';
 import type { StepState } from '../../../content/lessons/step-watch.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { type Progress, readProgress, writeProgress } from './progress.ts';
+import { onProgressFromOtherTab, type Progress, readProgress, writeProgress } from './progress.ts';
 
 /** What the learner has done in one step. It is kept when they go back. */
 export interface Visit {
@@ -46,6 +46,8 @@ export const notStarted: Omit<LessonState, 'progress'> = {
 };
 
 export const useLesson = create<LessonState>()(() => ({ ...notStarted, progress: readProgress() }));
+
+onProgressFromOtherTab((progress) => useLesson.setState({ progress }));
 
 const unvisited: Visit = { start: null, isDone: false, answer: null, cluesShown: 0 };
 /** A step before the one at which a saved lesson was resumed. */

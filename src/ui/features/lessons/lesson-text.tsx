@@ -1,5 +1,4 @@
 /** The running text of a lesson: code, emphasis, links, glossary terms, and names of objects in the picture. */
-
 import { Fragment, type JSX, useEffect, useMemo } from 'react';
 import type { Inline, Text } from '../../../content/lessons/blocks.ts';
 import { readInline } from '../../../content/lessons/markdown/read-inline.ts';

@@ -1,5 +1,5 @@
-import { describe, expect, it } from 'vitest';
-import { readProgress } from './progress.ts';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { onProgressFromOtherTab, readProgress } from './progress.ts';
 
 describe('progress', () => {
   it.each<[string | null, unknown]>([
@@ -13,5 +13,16 @@ describe('progress', () => {
     ['{"done":', { done: [], steps: {}, points: 0 }],
   ])('%s', (text, expected) => {
     expect(readProgress(text)).toEqual(expected);
+  });
+
+  it('follows what another tab saves', () => {
+    const tab = new EventTarget();
+    vi.stubGlobal('addEventListener', tab.addEventListener.bind(tab));
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const listener = vi.fn();
+    onProgressFromOtherTab(listener);
+    for (const key of ['swarmscope.tour', 'swarmscope.lessons'])
+      tab.dispatchEvent(Object.assign(new Event('storage'), { key, newValue: '{"done":["a"],"last":"a"}' }));
+    expect(listener.mock.calls).toEqual([[{ done: ['a'], steps: {}, points: 0, last: 'a' }]]);
   });
 });

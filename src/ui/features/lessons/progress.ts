@@ -48,3 +48,10 @@ export function readProgress(text: string | null = readSetting(setting)): Progre
 export function writeProgress(progress: Progress): void {
   writeSetting(setting, JSON.stringify(progress));
 }
+
+/** Reports what another tab saves, so that this tab does not overwrite it with older progress. */
+export function onProgressFromOtherTab(listener: (progress: Progress) => void): void {
+  globalThis.addEventListener?.('storage', ({ key, newValue }) => {
+    if (key === setting) listener(readProgress(newValue));
+  });
+}

@@ -1,5 +1,4 @@
 /** One block of a step: a paragraph, list, table, file, figure, question or row of buttons. */
-
 import type { JSX } from 'react';
 import type { Block } from '../../../content/lessons/blocks.ts';
 import type { Step } from '../../../content/lessons/lesson.ts';

@@ -42,6 +42,12 @@ export function ChapterList({
   );
 }
 
+const iconColours: Record<LessonStatus, string> = {
+  new: 'text-t3',
+  started: 'text-accent',
+  done: 'fill-accent text-chrome',
+};
+
 function LessonRow({ lesson: { id, title, about, minutes }, status }: { lesson: LessonSummary; status: LessonStatus }) {
   const isRunning = useRunningLesson() === id;
   // Without a pointer that hovers, the description is part of the row.
@@ -55,13 +61,9 @@ function LessonRow({ lesson: { id, title, about, minutes }, status }: { lesson: 
         {...triggerProps}
         aria-current={isRunning ? 'true' : undefined}
         onClick={() => openLesson(id)}
-        className="flex w-full items-start gap-2 rounded-control px-1.5 py-[3px] text-left hover:bg-raise aria-[current]:bg-accent/15 max-[720px]:min-h-11 max-[720px]:py-1.5"
+        className="flex w-full items-start gap-2 rounded-control px-1.5 py-[3px] text-left hover:bg-raise aria-[current]:bg-accent/10 max-[720px]:min-h-11 max-[720px]:py-1.5"
       >
-        <Icon
-          size={16}
-          aria-hidden="true"
-          className={`mt-0.5 flex-none ${status === 'new' ? 'text-t3' : 'text-accent'}`}
-        />
+        <Icon size={16} aria-hidden="true" className={`mt-0.5 flex-none ${iconColours[status]}`} />
         <span className="min-w-0 flex-1">
           <span className={showsAbout ? 'font-semibold' : ''}>{title}</span>
           {status !== 'new' && <span className="sr-only"> {status === 'done' ? t`(done)` : t`(started)`}</span>}

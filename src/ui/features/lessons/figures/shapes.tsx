@@ -41,7 +41,7 @@ const boxStyles = {
   leader: 'fill-node stroke-accent stroke-2',
   missing: 'fill-none stroke-node-edge [stroke-dasharray:3_3]',
   area: 'fill-raise',
-  accentArea: 'fill-accent/15',
+  accentArea: 'fill-accent/10',
 } as const;
 
 interface BoxProps {

@@ -1,0 +1,73 @@
+/** The way into the course: the first visit's offer, the course map, progress files, the glossary and figures. */
+import { readFile } from 'node:fs/promises';
+import { expect } from '@playwright/test';
+import { test } from './support/swarm-page.ts';
+
+const asFile = (text: string) => ({ name: 'progress.json', mimeType: 'application/json', buffer: Buffer.from(text) });
+
+test('the intro is offered on the first visit only', async ({ swarm }) => {
+  const { page } = swarm;
+  const offer = page.getByRole('button', { name: /intro$/i });
+  const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
+  await swarm.open();
+  await offer.click();
+  await expect(lesson).toContainText('Swarm in ten minutes');
+  await expect(offer).toBeHidden();
+  await swarm.open();
+  await expect(swarm.scenarioButton).toBeVisible();
+  await expect(offer).toBeHidden();
+});
+
+test('a progress file is merged, and the course continues from it @long', async ({ swarm }) => {
+  const { page } = swarm;
+  await page.addInitScript(() => localStorage.setItem('swarmscope.lessons', '{"done":["no-rebalancing"],"steps":{}}'));
+  await swarm.open();
+  await page.getByRole('button', { name: 'Learn' }).click();
+  const map = page.getByRole('dialog', { name: 'Learn' });
+  await expect(map.getByRole('button', { name: /^Drain.*\(done\)/ })).toBeVisible();
+
+  const input = map.getByRole('region', { name: 'Your progress' }).locator('input');
+  await input.setInputFiles(asFile('{"swarmscopeProgress":1,"done":['));
+  await expect(map.getByRole('alert')).toContainText('not a progress file');
+  const progress = { swarmscopeProgress: 1, done: ['stack'], steps: {}, points: 0, last: 'odd-numbers' };
+  await input.setInputFiles(asFile(JSON.stringify(progress)));
+  await expect(map).toContainText('You have completed 2 of');
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    map.getByRole('button', { name: 'Export progress' }).click(),
+  ]);
+  expect(JSON.parse(await readFile(await download.path(), 'utf8')).done).toEqual(['no-rebalancing', 'stack']);
+
+  await map.getByRole('button', { name: 'Continue' }).click();
+  await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toContainText('How many managers?');
+});
+
+test('terms and the quorum table work by keyboard @long', async ({ swarm }) => {
+  const { page } = swarm;
+  const text =
+    '---\ntitle: Counting\n---\n\n## Count\n\nIt takes [most of them](#quorum).\n\n```figure\nquorum-table\n```\n';
+  await swarm.open();
+  await page.getByRole('button', { name: 'Learn' }).click();
+  await page
+    .getByLabel('Open a lesson that came as a file')
+    .setInputFiles({ name: 'counting.md', mimeType: 'text/markdown', buffer: Buffer.from(text) });
+  await page.getByRole('button', { name: /^Counting/ }).click();
+
+  const table = page.getByRole('figure');
+  await table.getByRole('button', { name: 'Managers: 4' }).press('Enter');
+  await table.getByRole('button', { name: 'Fail manager 1' }).press('Space');
+  await expect(table.getByRole('status')).toContainText('Quorum: the swarm accepts changes.');
+  await table.getByRole('button', { name: 'Fail manager 4' }).press('Space');
+  await expect(table.getByRole('status')).toContainText('Up: 2 of 4. Needed: 3. No quorum');
+
+  const term = page.getByRole('button', { name: 'most of them' });
+  await term.press('Space');
+  await expect(page.getByRole('dialog', { name: 'Quorum' })).toContainText('A majority of all managers');
+  await page.keyboard.press('Escape');
+  await expect(term).toBeFocused();
+  await term.press('Enter');
+  await page.getByRole('button', { name: 'Open the glossary' }).press('Enter');
+  await expect(page.getByRole('searchbox')).toBeFocused();
+  await page.keyboard.type('4789');
+  await expect(page.getByRole('dialog', { name: 'Glossary' }).getByRole('term')).toHaveText(['VXLAN']);
+});
