@@ -7,12 +7,6 @@ import { type Block, plainText } from './blocks.ts';
 import type { Check } from './check.ts';
 import { type Move, moveOf } from './move.ts';
 
-export interface Chapter {
-  id: string;
-  title: string;
-  lessons: readonly Lesson[];
-}
-
 export type LessonView = 'cluster' | 'application' | 'raft' | 'network' | 'orchestration';
 
 export const PANELS = ['terminal', 'browser', 'events', 'timeline'] as const;

@@ -1,8 +1,6 @@
 /** The order of the course. Each lesson is the file `course/LANGUAGE/ID.md`. */
 import { t } from '@lingui/core/macro';
 import { FIRST_LESSON } from './first-lesson.ts';
-import type { Chapter, Lesson } from './lesson.ts';
-import { readMarkdownLesson } from './markdown/read-markdown.ts';
 
 /** Each chapter after the first ends with its test. */
 export const outline: readonly { id: string; title: string; lessons: readonly string[] }[] = [
@@ -75,14 +73,3 @@ export const MERGED_LESSONS: ReadonlyMap<string, string> = new Map([
 ]);
 
 export const isChapterTest = (id: string): boolean => id.startsWith('test-');
-
-/** Parses the course from its files, by lesson id. A lesson without a file is taken from `others`. */
-export function readCourse(files: ReadonlyMap<string, string>, others: readonly Lesson[] = []): Chapter[] {
-  return outline.map(({ id, title, lessons }) => ({
-    id,
-    title,
-    lessons: lessons.flatMap((lesson) =>
-      files.has(lesson) ? [readMarkdownLesson(files.get(lesson)!, lesson)] : others.filter((one) => one.id === lesson),
-    ),
-  }));
-}

@@ -2,7 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Lesson } from '../../content/lessons/lesson.ts';
-import { readCourse } from '../../content/lessons/outline.ts';
+import { readMarkdownLesson } from '../../content/lessons/markdown/read-markdown.ts';
+import { outline } from '../../content/lessons/outline.ts';
 
 const COURSE = 'src/content/lessons/course';
 
@@ -12,5 +13,6 @@ export function courseFiles(language: string): Map<string, string> {
 }
 
 export function courseLessons(language = 'en'): Lesson[] {
-  return readCourse(courseFiles(language)).flatMap(({ lessons }) => lessons);
+  const files = courseFiles(language);
+  return outline.flatMap(({ lessons }) => lessons.map((id) => readMarkdownLesson(files.get(id)!, id)));
 }

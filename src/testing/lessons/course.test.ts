@@ -1,7 +1,8 @@
 /** Every lesson of the course can be solved in two ways, is not solved by waiting, and has the course's shape. */
 import { describe, expect, test } from 'vitest';
+import { MERGED_LESSONS } from '../../content/lessons/outline.ts';
 import { languages } from '../../content/locales/catalog.ts';
-import { courseLessons } from './course-files.ts';
+import { courseFiles, courseLessons } from './course-files.ts';
 import { mechanicsOf, shapeProblems } from './course-rules.ts';
 import { solve } from './solve.ts';
 
@@ -11,6 +12,21 @@ async function expectSolved(lesson, way) {
   const { problem, log } = await solve(lesson, way);
   expect(problem, log.slice(-40).join('\n')).toBeNull();
 }
+
+const RELEASED_IDS = `leader-dies votes-and-timers odd-numbers split-brain quorum-lost shop shop-bad-day drupal-and-
+  postgres names-and-vips routing-mesh dns-round-robin one-port-one-service front-and-back
+  create-and-scale self-healing no-rebalancing global-and-labels drain promote-demote stack
+  compose-to-stack rolling-update update-paused health secrets-and-configs volumes images voting-
+  by-hand voting-stack one-machine who-is-who init-and-join ports`.split(/\s+/);
+
+test('every lesson id of the first release still names a lesson', () => {
+  const ids = table.map(([id]) => id);
+  expect(RELEASED_IDS.filter((id) => !ids.includes(MERGED_LESSONS.get(id) ?? id))).toEqual([]);
+});
+
+test.each(['en', ...languages])('the files in "%s" are the lessons of the outline', (language) => {
+  expect([...courseFiles(language).keys()].sort()).toEqual(table.map(([id]) => id).sort());
+});
 
 describe.each(table)('%s', (_, lesson) => {
   test('has the shape of a lesson', () => expect(shapeProblems(lesson)).toEqual([]));

@@ -2,7 +2,6 @@
  * The course in the page's language. The German build swaps the files (`content/locales/plugin.ts`). Listing the course
  * reads only the front matter; a lesson's steps are parsed when it is opened.
  */
-import { chapters as inTypeScript } from '../../../content/lessons/course.ts';
 import type { Lesson } from '../../../content/lessons/lesson.ts';
 import { readMarkdownLesson } from '../../../content/lessons/markdown/read-markdown.ts';
 import { type LessonSummary, readSummary } from '../../../content/lessons/markdown/read-summary.ts';
@@ -25,19 +24,12 @@ export const lessonSources: ReadonlyMap<string, string> = new Map(
   Object.entries(sources).map(([path, text]) => [path.slice(path.lastIndexOf('/') + 1, -'.md'.length), text]),
 );
 
-const parsed = new Map<string, Lesson>(
-  inTypeScript.flatMap(({ lessons }) =>
-    lessons.filter(({ id }) => !lessonSources.has(id)).map((one) => [one.id, one] as const),
-  ),
-);
+const parsed = new Map<string, Lesson>();
 
 export const courseChapters: readonly CourseChapter[] = outline.map(({ id, title, lessons }) => ({
   id,
   title,
-  lessons: lessons.flatMap((lesson) => {
-    const file = lessonSources.get(lesson);
-    return file === undefined ? (parsed.get(lesson) ?? []) : readSummary(file, lesson);
-  }),
+  lessons: lessons.map((lesson) => readSummary(lessonSources.get(lesson)!, lesson)),
 }));
 
 /** The id of a merged lesson gives the lesson that it is now part of. */
