@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../content/scenarios/scenarios.ts';
 import type { Fault } from '../protocol/faults.ts';
+import { LessonPlayer } from '../testing/fixtures/lesson-player.ts';
 import { Cluster } from './cluster.ts';
 import { seconds } from './kernel/time.ts';
 
@@ -73,4 +74,21 @@ test('a new leader gives the nodes that it does not know twice the time', () => 
   expect([state, silence!.periods]).toEqual(['unknown', 6]);
   world.advance(silence!.downAt + seconds(0.5));
   expect(dead().state).toBe('down');
+});
+
+test('a slot that failed once and was then scaled away does not count as left', async () => {
+  const player = await LessonPlayer.begin({
+    id: '',
+    title: '',
+    about: '',
+    start: scenarioNamed('first-swarm')!,
+    steps: [],
+  });
+  player.watch({ title: '', text: [] });
+  await player.play({ kind: 'command', host: 'node4', command: 'docker kill $(docker ps -q)' });
+  await player.pass(10);
+  await player.play({ kind: 'command', host: 'node1', command: 'docker service scale web=0' });
+  await player.pass(10);
+  const [web] = player.world.snapshot().services;
+  expect([web?.desired, web?.left]).toEqual([0, undefined]);
 });

@@ -325,7 +325,7 @@ export class SnapshotBuilder {
       const tasks = store
         .tasksOfService(service.id)
         .filter((task) => !job || task.jobIteration === service.jobIteration);
-      const left = slotsLeft(tasks);
+      const left = slotsLeft(service, tasks);
       const unfit = tasks.filter(fitsNowhere).length;
       yield {
         id: service.id,
@@ -509,13 +509,15 @@ function newestOfSlots(store: Store): Map<string, Task> {
  * Returns the slots whose task ended by itself and has no successor. A permitted restart replaces the task in the same
  * turn, so these are the slots whose restart policy forbids one.
  */
-function slotsLeft(tasks: readonly Task[]): number {
+function slotsLeft({ spec: { mode } }: Service, tasks: readonly Task[]): number {
   const ended = new Set<string>();
   for (const task of tasks)
     if (task.desiredState === TaskState.shutdown && hasEndedItself(task)) ended.add(slotKey(task));
   if (ended.size === 0) return 0;
-  for (const task of tasks) if (task.desiredState <= TaskState.complete) ended.delete(slotKey(task));
-  return ended.size;
+  const live = new Set(tasks.filter((task) => task.desiredState <= TaskState.complete).map(slotKey));
+  for (const slot of live) ended.delete(slot);
+  // A slot that was scaled away keeps its old failures for a while, but no replica is missing.
+  return mode.kind === 'replicated' ? Math.min(ended.size, Math.max(0, mode.replicas - live.size)) : ended.size;
 }
 
 const hasEndedItself = ({ status: { state } }: Task): boolean =>
