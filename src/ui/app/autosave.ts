@@ -45,6 +45,8 @@ export async function startAutosave(): Promise<void> {
     const { lesson, stepIndex } = useLesson.getState();
     return lesson ? { lesson: lesson.id, step: stepIndex } : {};
   };
+  // A lesson from the URL may have begun already.
+  sendView();
 }
 
 let currentLesson: () => SavedView = () => ({});

@@ -11,7 +11,7 @@ const nodes = {
   'host-down': { label: t`A host is off or disconnected`, sign: t`That host would not answer \`ping\`.` },
   'daemon-stopped': {
     label: t`A Docker daemon is stopped`,
-    sign: t`The host would answer \`ping\`, but \`systemctl status docker\` on it would say inactive.`,
+    sign: t`\`systemctl status docker\` on that host would say inactive.`,
   },
   'quorum-lost': {
     label: t`The managers have no quorum`,

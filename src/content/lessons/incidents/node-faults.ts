@@ -15,15 +15,16 @@ export const nodeFaults: readonly Kind[] = [
         ['cable-cut', 'cable-mend', t`${node} was disconnected from the network.`],
       ] as const);
       const isDaemon = fault === 'daemon-stop';
-      const ping: Finding = ['node1', `ping -c 1 ${node}`, isDaemon ? '1 received' : '100% packet loss'];
+      const ping: Finding = ['node1', `ping -c 1 ${node}`, '100% packet loss'];
       const daemon: Finding = [node, 'systemctl status docker', 'inactive'];
       return {
         cluster: { ...FIVE_NODES, services: [web(4)] },
         setup: [`!${fault} ${node}`, 'wait 30'],
         symptom: t`The site works, but our monitoring counts only four of the five nodes.`,
-        causes: [isDaemon ? 'daemon-stopped' : 'host-down'],
+        // A simulated host answers no ping while its daemon is stopped, so that guess counts too.
+        causes: isDaemon ? ['daemon-stopped', 'host-down'] : ['host-down'],
         clue: t`A manager knows which node is silent, but not why. Test the host first, then Docker on it.`,
-        findings: [['node1', 'docker node ls', 'Down'], ping, ...(isDaemon ? [daemon] : [])],
+        findings: [['node1', 'docker node ls', 'Down'], isDaemon ? daemon : ping],
         remedy: t`Select ${node} in the picture. Its buttons control the power, the cable and the daemon.`,
         goals: [{ say: t`All five nodes are Ready`, check: { nodes: 5, state: 'ready' } }],
         solution: [`!${repair} ${node}`],
