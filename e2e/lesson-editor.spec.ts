@@ -16,10 +16,10 @@ async function take(swarm: SwarmPage): Promise<void> {
   for (const title of ['Fewer tasks', 'Step 2']) {
     await expect(lesson.getByRole('heading', { level: 3 })).toHaveText(title);
     await expect(next(page)).toBeDisabled();
-    if (title === 'Step 2') await lesson.getByRole('radio', { name: 'Two' }).check();
-    for (const button of await lesson.getByRole('paragraph').getByRole('button').all()) await button.click();
+    if (title === 'Step 2') await lesson.getByRole('button', { name: 'Two' }).click();
+    for (const button of await lesson.locator('[data-move]').all()) await button.click();
     for (let passed = 0; passed < 60 && (await next(page).isDisabled()); passed += 5) await swarm.advance(5);
-    if (title === 'Step 2') await expect(lesson.getByText('Correct.')).toBeVisible();
+    if (title === 'Step 2') await expect(lesson.getByText(/^Correct/).first()).toBeVisible();
     await next(page).click();
   }
   await expect(lesson.getByRole('heading', { level: 3 })).toHaveText('Lesson complete');
