@@ -43,14 +43,16 @@ export function VxlanPacket() {
       <Label x={12} y={36} anchor="start">{t`from node1's address to node2's`}</Label>
       <Box at={[11, 51, 278, 92]} look="accent" />
       <Label x={22} y={67} anchor="start" look="accent">{t`VXLAN header`}</Label>
-      <Label x={278} y={67} anchor="end">{t`network ID 4097`}</Label>
+      <Label x={278} y={67} anchor="end" look="code">
+        VNI 4097
+      </Label>
       <Box at={[21, 83, 258, 50]} />
-      <Tile at={[30, 94, 56, 28]}>web.1</Tile>
+      <Tile at={[30, 94, 56, 28]}>client</Tile>
       <Label x={150} y={97} look="strong">{t`Inner packet`}</Label>
       <Arrow through={[90, 108, 210, 108]} />
       <Label x={150} y={120}>{t`overlay addresses`}</Label>
       <Tile at={[214, 94, 56, 28]} hue={1}>
-        db.1
+        api.1
       </Tile>
       <Label x={150} y={169}>{t`50 bytes of headers: MTU 1450, not 1500`}</Label>
     </Drawing>
@@ -75,9 +77,9 @@ export function VipAndDnsrr() {
       {tasks.map((task) => (
         <Fragment key={task}>
           <Arrow through={[59 + task * 12, 118, 23 + task * 48, 147]} accent={task === 0} dashed={task > 0} />
-          <Tile at={[1 + task * 48, 151, 44, 26]}>web.{task + 1}</Tile>
+          <Tile at={[1 + task * 48, 151, 44, 26]}>api.{task + 1}</Tile>
           <Arrow through={[217 + task * 12, 69, 181 + task * 48, 147]} accent={task === 0} dashed={task > 0} />
-          <Tile at={[159 + task * 48, 151, 44, 26]}>web.{task + 1}</Tile>
+          <Tile at={[159 + task * 48, 151, 44, 26]}>api.{task + 1}</Tile>
         </Fragment>
       ))}
     </Drawing>
@@ -98,7 +100,7 @@ export function MeshAndProxy() {
       {[0, 1, 2].map((task) => (
         <Fragment key={task}>
           <Arrow through={[215, 30 + task * 10, 243, 12 + task * 28]} />
-          <Tile at={[247, 1 + task * 28, 52, 22]}>web.{task + 1}</Tile>
+          <Tile at={[247, 1 + task * 28, 52, 22]}>shop.{task + 1}</Tile>
         </Fragment>
       ))}
       <path d="M0 89H300" className="stroke-line" />
@@ -109,10 +111,10 @@ export function MeshAndProxy() {
       <Label x={142} y={138}>{t`Layer 7`}</Label>
       <Label x={142} y={155}>{t`reads host, cookie`}</Label>
       <Arrow through={[215, 138, 243, 138]} accent />
-      <Tile at={[247, 99, 52, 22]}>web.1</Tile>
-      <Tile at={[247, 127, 52, 22]}>web.2</Tile>
+      <Tile at={[247, 99, 52, 22]}>shop.1</Tile>
+      <Tile at={[247, 127, 52, 22]}>shop.2</Tile>
       <Tile at={[247, 155, 52, 22]} hue={1}>
-        api.1
+        blog.1
       </Tile>
     </Drawing>
   );
