@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { plainText } from './blocks.ts';
-import { asForm, decodeLessonFile, fileOf, readLessonFile } from './lesson-formats.ts';
+import { asForm, fileOf, readLessonFile } from './lesson-formats.ts';
 
 const read = (text) => readLessonFile(text, 'own-a');
 const formatOne = (...steps) =>
@@ -47,10 +47,4 @@ describe('a lesson written in Markdown', () => {
       expect(fileOf(read(source)).text).toBe(source);
     },
   );
-
-  test('is decoded from UTF-8 or UTF-16, and never guessed', () => {
-    expect(decodeLessonFile(Uint8Array.of(0xef, 0xbb, 0xbf, 0xc3, 0xa4))).toBe('ä');
-    expect(decodeLessonFile(Uint8Array.of(0xff, 0xfe, 0xe4, 0))).toBe('ä');
-    expect(() => decodeLessonFile(Uint8Array.of(0xe4, 0x20))).toThrow('not UTF-8');
-  });
 });

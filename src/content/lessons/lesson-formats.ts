@@ -1,24 +1,10 @@
 /** Chooses between the two formats of lesson files: JSON (format 1) and Markdown (format 2). */
-import { t } from '@lingui/core/macro';
 import type { Block } from './blocks.ts';
 import { blocksOf, type Lesson, type Step, solutionOf } from './lesson.ts';
 import { readLesson, unreadableButton, writeLesson } from './lesson-file.ts';
 import { BadLesson, LessonMistake } from './markdown/mistake.ts';
 import { readMarkdownLesson } from './markdown/read-markdown.ts';
 import { writeMarkdownLesson, writeMove } from './markdown/write-markdown.ts';
-
-/** Decodes UTF-8, or UTF-16 with a byte order mark. Throws `BadLesson` for anything else. */
-export function decodeLessonFile(bytes: Uint8Array): string {
-  const mark = String(bytes.subarray(0, 2));
-  const encoding = mark === '255,254' ? 'utf-16le' : mark === '254,255' ? 'utf-16be' : 'utf-8';
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-  } catch (error) {
-    if (error instanceof TypeError)
-      throw new BadLesson(t`This file is not UTF-8 text. Save it with the encoding UTF-8.`);
-    throw error;
-  }
-}
 
 /** Reads a file of either format. Throws `BadLesson`. */
 export function readLessonFile(text: string, id: string): Lesson {

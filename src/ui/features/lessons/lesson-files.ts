@@ -2,9 +2,10 @@
 
 import { t } from '@lingui/core/macro';
 import type { Lesson } from '../../../content/lessons/lesson.ts';
-import { decodeLessonFile, fileOf, readLessonFile } from '../../../content/lessons/lesson-formats.ts';
+import { fileOf, readLessonFile } from '../../../content/lessons/lesson-formats.ts';
 import { MAX_LESSON } from '../../../content/lessons/lesson-schema.ts';
 import { BadLesson, LessonMistake } from '../../../content/lessons/markdown/mistake.ts';
+import { decodeTextOrNull } from '../../actions/decode-text.ts';
 import { downloadText } from '../../components/download.ts';
 import { newId, saveUserLesson, storedForm, tidied, useUserLessons } from './user-lessons.ts';
 
@@ -28,9 +29,9 @@ export function saveAsFile(lesson: Lesson): void {
 /** Adds the file to the stored lessons, unless it is there already. Returns null on success. */
 export async function openLessonFile(file: Blob): Promise<FileFailure | null> {
   if (file.size > MAX_LESSON * 4) return { message: t`This lesson file is too large.` };
-  let source = '';
+  const source = decodeTextOrNull(new Uint8Array(await file.arrayBuffer()));
+  if (source === null) return { message: t`This file is not UTF-8 text. Save it with the encoding UTF-8.` };
   try {
-    source = decodeLessonFile(new Uint8Array(await file.arrayBuffer()));
     const lesson = readLessonFile(source, newId());
     const stored = useUserLessons.getState().lessons.map((other) => JSON.stringify(storedForm(other)));
     if (!stored.includes(JSON.stringify(storedForm(lesson)))) saveUserLesson(lesson);

@@ -3,9 +3,9 @@
  */
 
 import { t } from '@lingui/core/macro';
+import { decodeText } from '../../actions/decode-text.ts';
 import { printNote } from '../../state/terminal-sessions.ts';
 import { send } from '../../state/worker-client.ts';
-import { decodeText } from './decode-text.ts';
 
 /** Hand-written files are far smaller than this. */
 const MAX_BYTES = 1_000_000;

@@ -1,6 +1,7 @@
 /** The file that carries a learner's progress to another browser or to a teacher. */
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
+import { decodeTextOrNull } from '../../../actions/decode-text.ts';
 import type { Progress } from '../progress.ts';
 
 export const MAX_PROGRESS_FILE = 1_000_000;
@@ -23,7 +24,7 @@ export function writeProgressFile(progress: Progress): string {
 
 /** Throws `BadProgressFile`. Unlike stored progress, a file is accepted whole or not at all. */
 export function readProgressFile(bytes: Uint8Array): Progress {
-  const file = v.safeParse(marked, decode(bytes));
+  const file = v.safeParse(marked, decodeTextOrNull(bytes));
   if (!file.success)
     throw new BadProgressFile(
       t`This is not a progress file, or it is incomplete. Choose a file made with “Export progress”.`,
@@ -34,12 +35,6 @@ export function readProgressFile(bytes: Uint8Array): Progress {
   if (progress.success) return progress.output;
   const field = v.getDotPath(progress.issues[0]) ?? '';
   throw new BadProgressFile(t`This progress file is damaged: “${field}” is missing or invalid.`);
-}
-
-/** Windows editors may save the file again as UTF-16. The decoder drops the byte order mark. */
-function decode(bytes: Uint8Array): string {
-  const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';
-  return new TextDecoder(encoding).decode(bytes);
 }
 
 /** Keeps everything that either has achieved. Merging the same progress again changes nothing. */

@@ -4,3 +4,13 @@ export function decodeText(bytes: Uint8Array): string {
   const encoding = mark === 0xfffe ? 'utf-16le' : mark === 0xfeff ? 'utf-16be' : 'utf-8';
   return new TextDecoder(encoding, { fatal: true }).decode(bytes);
 }
+
+/** Returns null if the bytes are not text in one of those encodings. */
+export function decodeTextOrNull(bytes: Uint8Array): string | null {
+  try {
+    return decodeText(bytes);
+  } catch (error) {
+    if (error instanceof TypeError) return null;
+    throw error;
+  }
+}
