@@ -4,6 +4,7 @@ import type { CaptionText } from './wording.ts';
 
 const SIZES = [19, 18, 17, 16, 15, 14, 13];
 
+/** The box and its content must have no transition, not even the instant one of reduced motion, or the old size is measured. */
 function fitType(box: HTMLElement): void {
   const overflows = (): boolean => box.scrollHeight > box.clientHeight;
   for (const size of SIZES) {
@@ -34,7 +35,7 @@ export function FittedText({ text: { lead, rest }, className }: { text: CaptionT
     <div
       ref={box}
       role="status"
-      className={`${className} min-h-0 min-w-0 overflow-y-auto leading-[1.25] font-[450] [overflow-wrap:anywhere]`}
+      className={`${className} min-h-0 min-w-0 overflow-y-auto leading-[1.25] font-[450] transition-none [overflow-wrap:anywhere] **:transition-none`}
     >
       <p className="flex min-h-[42px] items-center">
         <span>
