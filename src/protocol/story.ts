@@ -66,6 +66,7 @@ export interface ServiceChange {
 export interface ReturnedNode {
   name: string;
   role: 'leader' | 'follower' | 'worker';
+  availability: 'active' | 'pause' | 'drain';
   /** Tasks that run on it now. */
   tasks: number;
 }

@@ -185,7 +185,7 @@ export function readNodeStory(story: NodeStory, snapshot: Snapshot): Reading {
       problem: unreplaced
         ? { reason: 'not-restarted', task: nameOf(unreplaced), count: abandoned.length, error: '' }
         : problem,
-      returned: returning.map((machine) => returnedNode(machine, reach)),
+      returned: returning.map((machine) => returnedNode(machine, snapshot, reach)),
     },
   };
 }
@@ -311,7 +311,7 @@ function readRejoining(story: NodeStory, snapshot: Snapshot, reach: Reachability
   return {
     step: 'rejoins',
     cause: change.id,
-    phase: { is: 'rejoined', node: returnedNode(machine, reach) },
+    phase: { is: 'rejoined', node: returnedNode(machine, snapshot, reach) },
     pacing: timed(`rejoined ${change.id}`, rejoinedAt, rejoinedAt + EXPLANATION, 4000, 'elections'),
   };
 }
@@ -478,8 +478,9 @@ function machinesNamed({ machines }: Snapshot, names: readonly string[]): Machin
   return names.length === 0 ? [] : machines.filter(({ name }) => names.includes(name));
 }
 
-function returnedNode(machine: MachineView, { leader }: Reachability): ReturnedNode {
+function returnedNode(machine: MachineView, { nodes }: Snapshot, { leader }: Reachability): ReturnedNode {
   const { name, role } = machine;
   const tasks = runningContainers({ machines: [machine] });
-  return { name, tasks, role: name === leader ? 'leader' : role === 'manager' ? 'follower' : 'worker' };
+  const availability = nodes.find(({ id }) => id === machine.nodeId)?.availability ?? 'active';
+  return { name, tasks, availability, role: name === leader ? 'leader' : role === 'manager' ? 'follower' : 'worker' };
 }

@@ -1,6 +1,6 @@
 /** Services are created or scaled: the desired state is stored, then tasks are created, scheduled and started, or stopped. */
 import type { TraceEvent } from '../../protocol/events.ts';
-import type { Snapshot } from '../../protocol/snapshot.ts';
+import type { ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import type { ServiceChange, StoryStep } from '../../protocol/story.ts';
 import { eventRefOf, objectId, type Reading, SECOND, type StoryBase } from './story.ts';
 import { byName, hasEnded, nameOf, placementOf, progressOf } from './task-progress.ts';
@@ -11,7 +11,7 @@ export interface ServiceStory extends StoryBase {
   changes: ReadonlyMap<string, ServiceChange>;
 }
 
-/** The orchestrator reacts to a stored change at once. If it has not by now, there is nothing for it to do. */
+/** How long the orchestrator is given to react to a change that may leave it nothing to do. */
 const RECONCILED_WITHIN = SECOND;
 
 /** Returns null unless the event creates a service or changes its number of replicas. */
@@ -29,6 +29,13 @@ export function noteServiceEvent(story: ServiceStory, event: TraceEvent): Servic
   return isOwn && story.changes.has(objectId(event, 'service') ?? '')
     ? { ...story, progress: eventRefOf(event) }
     : story;
+}
+
+/** Returns true while the orchestrator has yet to add or remove slots. Over slow links, that takes several commits' time. */
+function hasSlotsToChange({ id, mode }: ServiceView, replicas: number | null, tasks: readonly TaskView[]): boolean {
+  if (mode !== 'replicated' || replicas === null) return false;
+  const kept = tasks.filter(({ serviceId, desiredState }) => serviceId === id && desiredState !== 'remove');
+  return new Set(kept.map(({ slot }) => slot)).size !== replicas;
 }
 
 export function readServiceStory(story: ServiceStory, snapshot: Snapshot): Reading {
@@ -67,7 +74,8 @@ export function readServiceStory(story: ServiceStory, snapshot: Snapshot): Readi
     };
 
   const stored = snapshot.services.filter(({ id }) => changes.has(id));
-  if (created.length === 0 && snapshot.now - trigger.at < RECONCILED_WITHIN) {
+  const isAwaited = stored.some((service) => hasSlotsToChange(service, changes.get(service.id)?.to ?? null, own));
+  if (created.length === 0 && (isAwaited || snapshot.now - trigger.at < RECONCILED_WITHIN)) {
     // Slow motion begins only after the commit, so that the command's answer is not held up.
     const isStored = stored.some(({ id, desired }) => changes.get(id)?.from !== desired);
     return {

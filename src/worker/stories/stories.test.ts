@@ -540,3 +540,27 @@ describe('time', () => {
     expect(viewer.time.rate).toBe(1);
   });
 });
+
+test('a drained node returns drained', async () => {
+  const viewer = await Viewer.of();
+  await viewer.run('docker node update --availability drain node5');
+  await viewer.kill('node5');
+  await viewer.call({ call: 'advance', seconds: 60 });
+  await viewer.fault({ kind: 'power-on', machine: 'node5' });
+  await viewer.phase('rejoined');
+  expect(viewer.story?.phase).toMatchObject({ node: { name: 'node5', availability: 'drain' } });
+});
+
+test.each([
+  [7, 1],
+  [5, 0],
+])('over slow links, the recap of scaling to %d waits for the orchestrator', async (replicas, started) => {
+  const viewer = await Viewer.of();
+  for (const peer of ['node2', 'node3'])
+    await viewer.fault({ kind: 'link-quality', from: 'node1', to: peer, delayMs: 400, jitterMs: 0 });
+  await viewer.run(`docker service scale -d web=${replicas}`);
+  const { outcome, seconds } = await viewer.recap();
+  expect(outcome).toMatchObject({ started, problem: null });
+  expect(seconds).toBeGreaterThan(1);
+  expect(viewer.snapshot.services[0]?.running).toBe(replicas);
+});

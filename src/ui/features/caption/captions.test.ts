@@ -88,3 +88,24 @@ test('a recap keeps the whole of a long error', () => {
     `db.1 stays Pending: ${error}.`,
   );
 });
+
+test.each([
+  ['active', 'It is Ready and can take new tasks.'],
+  ['drain', 'It is Ready, but gets no tasks while it is drained.'],
+  ['pause', 'It is Ready, but gets no new tasks while it is paused.'],
+])('a worker rejoins with the availability %s', (availability, text) => {
+  const node = { name: 'node4', role: 'worker', tasks: 0, availability };
+  expect(describePhase({ is: 'rejoined', node }, true).rest).toBe(text);
+});
+
+test('without a published port, the Network view is about calls between containers', () => {
+  const cluster = snapshotAfter(0);
+  const services = cluster.services.map((service) => ({
+    ...service,
+    ports: [],
+    networks: [{ id: 'back', aliases: [] }],
+  }));
+  expect(read(describeCluster({ ...cluster, services }, 'network', true))).toBe(
+    'Containers on the same overlay network can call each other by name. That needs no published port.',
+  );
+});

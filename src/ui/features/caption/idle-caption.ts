@@ -178,6 +178,11 @@ function describeView({ services, nodes, machines }: Cluster, view: ViewId): Cap
   const published = services.flatMap(({ name, ports }) =>
     ports.filter(({ mode }) => mode === 'ingress').map((port) => ({ name, port })),
   )[0];
+  if (!published && services.some(({ networks = [] }) => networks.length > 0))
+    return say(
+      t`Containers on the same overlay network can call each other by name.`,
+      t`That needs no published port.`,
+    );
   if (!published)
     return say(t`No service uses the routing mesh.`, t`Publish a port, and every node accepts requests for it.`);
   const [service, port] = [published.name, String(published.port.published)];

@@ -135,9 +135,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
     case 'rejoined':
       return say(
         describeRejoined(phase.node),
-        phase.node.role === 'follower'
-          ? t`It catches up on the leader’s Raft log.`
-          : t`It is Ready and can take new tasks.`,
+        phase.node.role === 'follower' ? t`It catches up on the leader’s Raft log.` : describeAvailability(phase.node),
       );
     case 'recovering': {
       const tasks = listOf(phase.tasks);
@@ -233,6 +231,17 @@ function describeOutage(node: string, outage: Outage): string {
       return t`${node} is disconnected.`;
     case 'partition':
       return t`A partition has cut off ${node}.`;
+  }
+}
+
+function describeAvailability({ availability }: ReturnedNode): string {
+  switch (availability) {
+    case 'active':
+      return t`It is Ready and can take new tasks.`;
+    case 'drain':
+      return t`It is Ready, but gets no tasks while it is drained.`;
+    case 'pause':
+      return t`It is Ready, but gets no new tasks while it is paused.`;
   }
 }
 
