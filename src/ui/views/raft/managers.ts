@@ -23,6 +23,9 @@ export interface Tally {
 /** Returns the managers and any other members of the Raft configuration, in the order of their creation. */
 export function managersOf({ machines, quorum }: Pick<Snapshot, 'machines' | 'quorum'>): Manager[] {
   const members = new Set(quorum?.members.map(({ machine }) => machine));
+  // A manager that was demoted while it was down still has the role on its own disk.
+  const hasLeft = ({ name, status }: Manager): boolean =>
+    (status === 'off' || status === 'stopped') && members.size > 0 && !members.has(name);
   return machines
     .filter(({ name, role }) => role === 'manager' || members.has(name))
     .map((machine) => ({
@@ -30,7 +33,8 @@ export function managersOf({ machines, quorum }: Pick<Snapshot, 'machines' | 'qu
       status: statusOf(machine),
       connected: machine.cable,
       raft: machine.raft,
-    }));
+    }))
+    .filter((manager) => !hasLeft(manager));
 }
 
 function statusOf({ power, daemon, swarm, troubles, raft }: MachineView): ManagerStatus {
