@@ -5,6 +5,7 @@ import type { JSX } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { fitName } from './fit-name.ts';
 import { type Font, firstThatFits, fitText, onTwoLines, textWidth } from './fit-text.ts';
 import { metricsOf } from './layout/metrics.ts';
 import type { Density, Rect } from './layout/types.ts';
@@ -42,6 +43,17 @@ export function WorkloadBox({ workload, rect, density, isActive }: Props): JSX.E
   const countSize = Math.max(12, look.name - 2);
   const countWidth = textWidth(count, { size: countSize, style: 'bold' }) + (isShort ? 8 : 0);
   const nameWidth = inner - countWidth - (hasInlineVolume ? 20 : 4);
+  // A name that is alone in the header may reach into the padding on its right.
+  const alone = look.nodeLines > 0 ? inner + look.padding - 1 : null;
+  const title = fitName(nameWithin(name, stack), look.name, { besideCount: nameWidth, alone });
+  const counter = (
+    <span
+      className={`font-bold ${isShort ? 'rounded-sm bg-danger px-1 text-on-inverse' : ''}`}
+      style={{ fontSize: countSize }}
+    >
+      {count}
+    </span>
+  );
   const ring = isActive ? 'ring-3 ring-accent' : isSelected ? 'ring-2 ring-t1' : isHovered ? 'ring-1 ring-t1' : '';
   const facts = factsOf(workload);
   return (
@@ -62,18 +74,23 @@ export function WorkloadBox({ workload, rect, density, isActive }: Props): JSX.E
             className="flex flex-none items-center gap-1 font-bold"
             style={{ height: look.header, paddingInline: look.padding, background: fill, color: ink }}
           >
-            <span className="mr-auto" style={{ fontSize: look.name }}>
-              {fitText(nameWithin(name, stack), nameWidth, { size: look.name, style: 'bold' })}
+            <span className="mr-auto leading-none whitespace-pre" style={{ fontSize: title.size }}>
+              {title.lines.join('\n')}
             </span>
             {hasInlineVolume && <Database size={13} aria-hidden="true" className="flex-none" />}
-            <span
-              className={isShort ? 'rounded-sm bg-danger px-1 text-on-inverse' : ''}
-              style={{ fontSize: countSize }}
-            >
-              {count}
-            </span>
+            {!title.isAlone && counter}
           </span>
-          {look.nodeLines > 0 && <Details workload={workload} density={density} width={inner} isShort={isShort} />}
+          {look.nodeLines > 0 && (
+            <span className="flex min-h-0 flex-1 items-center" style={{ paddingInline: look.padding }}>
+              <Details
+                workload={workload}
+                density={density}
+                width={title.isAlone ? inner - countWidth - 2 : inner}
+                isShort={isShort}
+              />
+              {title.isAlone && counter}
+            </span>
+          )}
         </span>
         {mounts.length > 0 && volumeHeight > 0 && <Volumes mounts={mounts} stack={stack} width={rect.width} />}
       </button>
@@ -83,7 +100,7 @@ export function WorkloadBox({ workload, rect, density, isActive }: Props): JSX.E
 
 function Details(props: { workload: WorkloadInfo; density: Density; width: number; isShort: boolean }): JSX.Element {
   const { workload, density, width, isShort } = props;
-  const { text: size, padding, nodeLines } = looks[density];
+  const { text: size, nodeLines } = looks[density];
   const font: Font = { size };
   const { image, running, nodes } = workload;
   const shortImage = image.slice(image.lastIndexOf('/') + 1);
@@ -100,8 +117,7 @@ function Details(props: { workload: WorkloadInfo; density: Density; width: numbe
   const imageLines = wrapped ?? [isWhole || !isOneLine ? fitted : ''];
   return (
     <span
-      className={`flex min-h-0 flex-1 leading-snug ${isOneLine ? 'flex-row-reverse items-center justify-between' : 'flex-col justify-center'}`}
-      style={{ paddingInline: padding }}
+      className={`flex min-w-0 flex-1 leading-snug ${isOneLine ? 'flex-row-reverse items-center justify-between' : 'flex-col justify-center'}`}
     >
       <span className="whitespace-pre text-t2">{imageLines.join('\n')}</span>
       {lines.map((line) => (

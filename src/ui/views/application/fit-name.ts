@@ -1,0 +1,26 @@
+/** Fits a name into the header of a box. It is shortened only if smaller type, the whole header and a second line all fail. */
+import { type Font, fitText, onTwoLines, textWidth } from './fit-text.ts';
+
+const SMALLEST: Font = { size: 12, style: 'bold' };
+
+export interface FittedName {
+  readonly lines: readonly string[];
+  readonly size: number;
+  /** The name takes the whole header, so the replica count goes below it. */
+  readonly isAlone: boolean;
+}
+
+/** `room`: the width for the name. `alone` is null if the count has no other place than the header. */
+export function fitName(
+  name: string,
+  largest: number,
+  room: { besideCount: number; alone: number | null },
+): FittedName {
+  const widths = room.alone === null ? [room.besideCount] : [room.besideCount, room.alone];
+  for (const [index, width] of widths.entries())
+    for (let size = largest; size >= SMALLEST.size; size--)
+      if (textWidth(name, { size, style: 'bold' }) <= width) return { lines: [name], size, isAlone: index > 0 };
+  const width = room.alone ?? room.besideCount;
+  const lines = onTwoLines(name, width, SMALLEST) ?? [fitText(name, width, SMALLEST)];
+  return { lines, size: SMALLEST.size, isAlone: room.alone !== null };
+}
