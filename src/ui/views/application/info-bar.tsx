@@ -93,7 +93,7 @@ function legendOf(diagram: Diagram, isWatched: boolean): Explanation {
     const { name } = voting;
     return {
       headline: t`No arrow leaves ${name} yet.`,
-      detail: t`So far, clients have only loaded its page. Cast a vote and follow it through the services.`,
+      detail: t`Arrows appear as services connect. Once all of them run, cast a vote and follow it.`,
     };
   }
   if (hasAreas)

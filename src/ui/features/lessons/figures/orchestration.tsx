@@ -54,7 +54,7 @@ export function Reconciliation() {
       <Arrow through={[232, 66, 232, 101, 204, 101]} />
       <Box at={[100, 86, 100, 30]}>{t`Compare`}</Box>
       <Arrow through={[150, 119, 150, 143]} />
-      <Label x={141} y={131} anchor="end">{t`1 is missing`}</Label>
+      <Label x={141} y={131} anchor="end">{t`One too few`}</Label>
       <Box at={[90, 147, 120, 30]} look="leader">{t`Create 1 task`}</Box>
       <Arrow through={[214, 162, 270, 162, 270, 67]} accent />
     </Drawing>
