@@ -182,6 +182,7 @@ function listTables(tables: Tables): SqlAnswer {
   const rows = Object.keys(tables)
     .sort()
     .map((name): Cell[] => ['public', name, 'table', 'postgres']);
+  if (rows.length === 0) return done('Did not find any relations.');
   return { ok: true, tag: '', columns: ['Schema', 'Name', 'Type', 'Owner'], rows };
 }
 

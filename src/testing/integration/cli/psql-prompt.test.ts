@@ -44,3 +44,7 @@ test('piped statements run without a prompt, also the last one without a semicol
     'CREATE TABLE\nINSERT 0 1',
   );
 });
+
+test('\\dt says so if the database has no tables', async () => {
+  expect(await screenAfter("docker exec db psql -U ann -c '\\dt'\r")).toContain('\nDid not find any relations.\n');
+});
