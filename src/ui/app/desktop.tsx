@@ -18,16 +18,19 @@ import { ViewOrComparison } from './view-area.tsx';
 
 /** Views are designed for this height. Under a tall terminal the picture scrolls instead of shrinking further. */
 const viewHeightLimit = { '--least-picture': '330px' } as CSSProperties;
+/** A lesson points at the picture and at the output together, so its picture shrinks further. */
+const lessonViewHeightLimit = { '--least-picture': '200px' } as CSSProperties;
 
 export function Desktop() {
   const isBrowserBeside = useMedia(BROWSER_BESIDE);
+  const isInLesson = usePanels((state) => state.lesson !== null);
   return (
     <div className="flex h-dvh flex-col overflow-hidden">
       <TopBar />
       <div className="flex min-h-0 flex-1">
         <GuideColumn />
         <div className="flex min-w-0 flex-1 flex-col">
-          <main className="flex min-h-0 flex-1" style={viewHeightLimit}>
+          <main className="flex min-h-0 flex-1" style={isInLesson ? lessonViewHeightLimit : viewHeightLimit}>
             <ViewOrComparison />
           </main>
           <Dock isBrowserBeside={isBrowserBeside} />

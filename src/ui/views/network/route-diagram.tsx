@@ -19,6 +19,7 @@ const MIN_HEIGHT = 216;
 const MAX_HEIGHT = 330;
 /** The picture is designed for this size, and magnified where there is more space. */
 const DESIGN = { width: 1280, height: 280 };
+const MIN_SCALE = 0.7;
 const MAX_SCALE = 1.5;
 const FLIGHT_MS = 1500;
 
@@ -34,7 +35,8 @@ const place = ({ x, y, w, h }: Box): CSSProperties => ({ position: 'absolute', l
 const line = (points: readonly Point[]): string => `M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`;
 
 export function RouteDiagram({ snapshot, model, route, size, canSend }: Props): JSX.Element {
-  const scale = Math.max(1, Math.min(MAX_SCALE, size.width / DESIGN.width, size.height / DESIGN.height));
+  const leastScale = Math.max(MIN_SCALE, Math.min(1, size.height / MIN_HEIGHT));
+  const scale = Math.max(leastScale, Math.min(MAX_SCALE, size.width / DESIGN.width, size.height / DESIGN.height));
   const width = size.width / scale;
   const layout = layoutRoute(model, route, width, Math.max(MIN_HEIGHT, Math.min(MAX_HEIGHT, size.height / scale)));
   const path = route ? pathOf(layout, route) : [];
