@@ -134,6 +134,30 @@ describe('checks over time', () => {
     expect(watch.observe(picture(11), []).done).toBe(true);
   });
 
+  it('count from the start of the step if the condition already holds', () => {
+    expect(watchOf({ held: { leader: 'somebody' }, seconds: 5 }).observe(picture(5), []).done).toBe(true);
+  });
+
+  describe('of failed requests', () => {
+    const clients = (running: boolean) =>
+      picture(1, { network: { loads: [{ ambient: true, running, failed: 0 }] } as unknown as Snapshot['network'] });
+
+    it('hold only while the clients run', () => {
+      const watch = watchOf({ failedRequests: 0 });
+      expect([true, false, true].map((running) => watch.observe(clients(running), []).done)).toEqual([
+        true,
+        false,
+        true,
+      ]);
+    });
+
+    it('fail if tasks change while the clients are off', () => {
+      const watch = watchOf({ failedRequests: 0 });
+      watch.observe(clients(false), [event('task.state', { service: 'web', state: 'shutdown' })]);
+      expect(watch.observe(clients(true), [])).toMatchObject({ done: false, broken: [true] });
+    });
+  });
+
   it('remember a condition that held once', () => {
     const watch = watchOf({ ever: { leader: 'nobody' } });
     watch.observe(picture(1, { quorum: null }), []);

@@ -20,7 +20,7 @@ type Memory =
   | { kind: 'events'; count: number; seen: Set<string> }
   | { kind: 'available'; running: Set<string>; broken: boolean }
   | { kind: 'printed'; tails: Map<string, string>; was: boolean }
-  | { kind: 'failures'; counted: number; count: number }
+  | { kind: 'failures'; counted: number; count: number; missedChange: boolean }
   | { kind: 'held'; since: Micros | null }
   | { kind: 'ever'; was: boolean };
 
@@ -41,6 +41,7 @@ export class StepWatch {
     this.since = snapshot.eventCount;
     this.#snapshot = snapshot;
     for (const check of this.#checks()) this.#remember(check);
+    for (const [check, memory] of this.#memories) if (memory.kind === 'held') this.#keep(check, memory);
     this.#state = this.#look();
   }
 
@@ -103,7 +104,12 @@ export class StepWatch {
       this.#memories.set(check, { kind: 'events', count: 0, seen: new Set() });
     else if ('printed' in check) this.#memories.set(check, { kind: 'printed', tails: new Map(), was: false });
     else if ('failedRequests' in check)
-      this.#memories.set(check, { kind: 'failures', counted: clientFailures(this.#snapshot), count: 0 });
+      this.#memories.set(check, {
+        kind: 'failures',
+        counted: clientFailures(this.#snapshot),
+        count: 0,
+        missedChange: false,
+      });
     else if ('available' in check) {
       const running = this.#snapshot.tasks.filter((task) => task.serviceName === check.available && isUp(task.state));
       this.#memories.set(check, { kind: 'available', running: new Set(running.map(({ id }) => id)), broken: false });
@@ -120,6 +126,9 @@ export class StepWatch {
     for (const [check, memory] of this.#memories) {
       if (memory.kind === 'events') noteEvent(check as HistoryCheck, memory, event, this.#snapshot);
       else if (memory.kind === 'available') noteTask(check as AvailableCheck, memory, event);
+      // Without clients, nobody would notice the requests that this change makes fail.
+      else if (memory.kind === 'failures' && event.kind === 'task.state')
+        memory.missedChange ||= !areClientsRunning(this.#snapshot);
     }
   }
 
@@ -150,8 +159,11 @@ export class StepWatch {
         return !memory.broken;
       case 'held':
         return memory.since !== null && this.#snapshot.now - memory.since >= (check as HeldCheck).seconds * 1e6;
-      case 'failures':
-        return fits((check as FailuresCheck).failedRequests, memory.count);
+      case 'failures': {
+        const isMeasured = areClientsRunning(this.#snapshot) && !memory.missedChange;
+        const failures = check as FailuresCheck;
+        return fits(failures.failedRequests, memory.count) && (isMeasured || failureLimit(failures) === undefined);
+      }
       case 'printed':
       case 'ever':
         return memory.was;
@@ -162,8 +174,8 @@ export class StepWatch {
     if ('all' in check) return check.all.some((part) => this.#isBroken(part));
     const memory = this.#memories.get(check);
     if (memory?.kind === 'failures' && 'failedRequests' in check) {
-      const { failedRequests: allowed } = check;
-      return memory.count > (typeof allowed === 'number' ? allowed : (allowed.max ?? Number.POSITIVE_INFINITY));
+      const limit = failureLimit(check);
+      return limit !== undefined && (memory.missedChange || memory.count > limit);
     }
     return memory?.kind === 'available' && memory.broken;
   }
@@ -174,6 +186,12 @@ type HeldCheck = Extract<TimeCheck, { held: Check }>;
 type FailuresCheck = Extract<TimeCheck, { failedRequests: unknown }>;
 
 const clientFailures = ({ network }: Snapshot): number => network?.loads.find(({ ambient }) => ambient)?.failed ?? 0;
+
+const areClientsRunning = ({ network }: Snapshot): boolean =>
+  network?.loads.some(({ ambient, running }) => ambient && running) ?? false;
+
+const failureLimit = ({ failedRequests: allowed }: FailuresCheck): number | undefined =>
+  typeof allowed === 'number' ? allowed : allowed.max;
 
 const isUp = (state: string): boolean => state === 'running';
 
