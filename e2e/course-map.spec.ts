@@ -29,7 +29,13 @@ test('a progress file is merged, and the course continues from it @long', async 
   const input = map.getByRole('region', { name: 'Your progress' }).locator('input');
   await input.setInputFiles(asFile('{"swarmscopeProgress":1,"done":['));
   await expect(map.getByRole('alert')).toContainText('not a progress file');
-  const progress = { swarmscopeProgress: 1, done: ['stack'], steps: {}, points: 0, last: 'odd-numbers' };
+  const progress = {
+    swarmscopeProgress: 1,
+    done: ['stack'],
+    steps: { 'odd-numbers': 2 },
+    points: 0,
+    last: 'odd-numbers',
+  };
   await input.setInputFiles(asFile(JSON.stringify(progress)));
   await expect(map).toContainText('You have completed 2 of');
   const [download] = await Promise.all([
@@ -39,7 +45,9 @@ test('a progress file is merged, and the course continues from it @long', async 
   expect(JSON.parse(await readFile(await download.path(), 'utf8')).done).toEqual(['no-rebalancing', 'stack']);
 
   await map.getByRole('button', { name: 'Continue' }).click();
-  await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toContainText('How many managers?');
+  await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toContainText(
+    /How many managers\?.*Step 3 of/,
+  );
 });
 
 test('terms and the quorum table work by keyboard @long', async ({ swarm }) => {

@@ -5,10 +5,12 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { setClientRate } from '../../actions/quick-actions.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { storeUntil } from '../../state/first-paint.ts';
 import { BROWSER_BESIDE, usePanels } from '../../state/panels.ts';
 import { printNote, typeCommand } from '../../state/terminal-sessions.ts';
 import { call, causeFault, onTerminalOutput } from '../../state/worker-client.ts';
 import { needsTallTerminal } from './output-size.ts';
+import { slicesOf } from './time-slices.ts';
 
 /** Asks the worker, because the page's snapshot lags behind its replies. */
 export async function latestSnapshot(): Promise<Snapshot> {
@@ -19,19 +21,48 @@ export async function latestSnapshot(): Promise<Snapshot> {
 export async function runSetup(setup: readonly string[], isWanted: () => boolean): Promise<void> {
   setPlaying(false);
   const { now } = await latestSnapshot();
-  await skipTime(((Math.floor(now / 1e6) + 1) * 1e6 - now) / 1e6);
+  await advance(((Math.floor(now / 1e6) + 1) * 1e6 - now) / 1e6);
   for (const text of setup) {
     if (!isWanted()) return;
     const move = text.includes('{{') ? withRoles(moveOf(text), await latestSnapshot()) : moveOf(text);
-    if (move.kind === 'command')
-      await call<'run'>({ call: 'run', host: move.host, command: await withTokens(move.command) });
-    else if (move.kind === 'fault') await causeFault(resolveFault(move.fault, await latestSnapshot()));
-    else await perform(move);
+    await performQuietly(move);
   }
 }
 
-export async function skipTime(seconds: number): Promise<void> {
+/** Carries out one action without the terminal, and returns what it printed. */
+export async function performQuietly(move: Move): Promise<string> {
+  if (move.kind === 'command') {
+    const { result } = await call<'run'>({ call: 'run', host: move.host, command: await withTokens(move.command) });
+    return `${result.screen}\n`;
+  }
+  if (move.kind === 'fault') await causeFault(resolveFault(move.fault, await latestSnapshot()));
+  else if (move.kind === 'wait') await advance(move.seconds);
+  else await setClientRate(move.perSecond);
+  return '';
+}
+
+async function advance(seconds: number): Promise<void> {
   await call<'advance'>({ call: 'advance', seconds });
+}
+
+/** Waits until the page shows what the worker has done so far, or another moment that the learner has chosen. */
+export async function catchUp(): Promise<void> {
+  const { now, eventCount } = await latestSnapshot();
+  const shown = useCluster.getState().snapshot;
+  if (shown && shown.now >= now && shown.eventCount >= eventCount) return;
+  await storeUntil(() => useCluster.getState().snapshot !== shown);
+}
+
+/** Skips time in slices, because goals see only the snapshots that the page receives. */
+export async function skipTime(seconds: number): Promise<void> {
+  const { sessionNumber } = useCluster.getState();
+  for (const slice of slicesOf(seconds)) {
+    await catchUp();
+    if (useCluster.getState().sessionNumber !== sessionNumber) return;
+    const { result } = await call<'advance'>({ call: 'advance', seconds: slice });
+    // A breakpoint has stopped time.
+    if (result.virtualSeconds < slice) return;
+  }
 }
 
 /** Carries out one action, whose roles have been resolved. */

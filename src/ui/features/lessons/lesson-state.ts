@@ -13,6 +13,7 @@ import { stopWatchingGoals, watchGoals } from './goal-watch.ts';
 import { hideFault, isDiagnosing, isIncident } from './incident-state.ts';
 import { latestSnapshot, performAll, runSetup } from './lesson-moves.ts';
 import { notStarted, saveProgress, stepOf, updateVisit, useLesson, visitOf } from './lesson-store.ts';
+import { replayStep } from './step-replay.ts';
 import { clearScene, holdTime, runTime, showScene } from './step-scene.ts';
 import { settingsOf } from './step-settings.ts';
 
@@ -30,12 +31,12 @@ function startJob(): () => boolean {
   return () => mine === jobs;
 }
 
-/** Loads the lesson's cluster and starts its first step. */
-export async function beginLesson(lesson: Lesson): Promise<void> {
+/** Loads the lesson's cluster and starts a step, after playing the solutions of those before it. */
+export async function beginLesson(lesson: Lesson, firstStep = 0): Promise<void> {
   const isWanted = startJob();
   stopWatchingGoals();
   clearScene();
-  set({ ...notStarted, lesson, busy: 'beginning' });
+  set({ ...notStarted, lesson, stepIndex: firstStep, busy: 'beginning' });
   usePanels.getState().set({
     lesson: lesson.id,
     editingLesson: false,
@@ -49,6 +50,7 @@ export async function beginLesson(lesson: Lesson): Promise<void> {
   useCluster.getState().setView(lesson.lens ?? 'cluster');
   hideFault();
   if (lesson.setup) await runSetup(lesson.setup, isWanted);
+  for (const step of lesson.steps.slice(0, firstStep)) if (isWanted()) await replayStep(step, isWanted);
   const { eventCount } = await latestSnapshot();
   // The page's snapshot lags behind, and the setup must not count towards the first step's goals.
   await storeUntil(() => !isWanted() || shownEventCount() >= eventCount);
@@ -56,7 +58,7 @@ export async function beginLesson(lesson: Lesson): Promise<void> {
   // The lesson's own setup needs no recap.
   dismissRecaps(eventCount);
   set({ busy: null });
-  enterStep(0);
+  enterStep(firstStep);
 }
 
 /** If the lesson's saved session cannot be opened, the page shows the reason, and the lesson can still be read beside the default scenario. */

@@ -6,9 +6,9 @@ import { Button } from '../../../components/button.tsx';
 import { courseChapters } from '../course.ts';
 import type { Progress } from '../progress.ts';
 import { durationText } from './duration-text.ts';
-import { openLesson, returnToLesson, useRunningLesson } from './open-lesson.ts';
+import { continueLesson, returnToLesson, useRunningLesson } from './open-lesson.ts';
 import { ProgressBar } from './progress-bar.tsx';
-import { lessonToContinue, standingIn } from './standing.ts';
+import { lessonToContinue, standingIn, statusOf } from './standing.ts';
 
 export function ContinueCard({ progress }: { progress: Progress }) {
   const titleId = useId();
@@ -19,7 +19,7 @@ export function ContinueCard({ progress }: { progress: Progress }) {
   const standing = standingIn(lessons, progress);
   const { done, total } = standing;
   const [time, left] = [durationText(standing.minutes), durationText(standing.minutesLeft)];
-  const isNew = done === 0 && next === lessons[0];
+  const isNew = done === 0 && next !== null && next === lessons[0] && statusOf(next.id, progress) === 'new';
   return (
     <div className="flex flex-wrap items-center gap-x-4 gap-y-2 rounded-card border border-accent bg-accent-soft px-4 py-2.5">
       {next ? (
@@ -30,7 +30,7 @@ export function ContinueCard({ progress }: { progress: Progress }) {
             icon={Play}
             data-begin-here=""
             aria-describedby={titleId}
-            onClick={running ? returnToLesson : () => openLesson(next.id)}
+            onClick={running ? returnToLesson : () => continueLesson(next.id)}
             className="max-[720px]:order-1 max-[720px]:w-full"
           >
             {isNew && !running ? t`Start the course` : t`Continue`}

@@ -3,10 +3,17 @@ import { usePanels } from '../../../state/panels.ts';
 import { courseLesson } from '../course.ts';
 import { beginLesson } from '../lesson-state.ts';
 import { useLesson } from '../lesson-store.ts';
+import { stepToContinue } from './standing.ts';
 
 export function openLesson(id: string): void {
   const lesson = courseLesson(id);
   if (lesson) void beginLesson(lesson);
+}
+
+/** Opens a lesson at the step where it was left. */
+export function continueLesson(id: string): void {
+  const lesson = courseLesson(id);
+  if (lesson) void beginLesson(lesson, stepToContinue(id, lesson.steps.length, useLesson.getState().progress));
 }
 
 /** Returns the id of the lesson that is open and not yet finished. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { readProgress } from '../progress.ts';
-import { lessonToContinue, standingIn, statusOf } from './standing.ts';
+import { lessonToContinue, standingIn, statusOf, stepToContinue } from './standing.ts';
 
 const lessons = ['stack', 'drain', 'routing-mesh'].map((id, index) => ({
   id,
@@ -32,4 +32,14 @@ describe('the standing in the course', () => {
   ])('continues after %j with %s', (progress, id) => {
     expect(lessonToContinue(lessons, saved(progress))?.id).toBe(id);
   });
+});
+
+it.each([
+  ['the lesson opened last', { steps: { drain: 7 }, last: 'drain' }, 7],
+  ['progress in format 1, whose lessons had other steps', { steps: { drain: 7 } }, 0],
+  ['a step beyond the last', { steps: { drain: 9 }, last: 'drain' }, 0],
+  ['a negative step', { steps: { drain: -1 }, last: 'drain' }, 0],
+  ['a completed lesson', { done: ['drain'], steps: { drain: 8 }, last: 'drain' }, 0],
+])('finds the step to continue at for %s', (_, progress, step) => {
+  expect(stepToContinue('drain', 9, saved(progress))).toBe(step);
 });

@@ -39,3 +39,12 @@ export function lessonToContinue(lessons: readonly LessonSummary[], progress: Pr
   );
   return [...lessons.slice(last), ...lessons].find(({ id }) => statusOf(id, progress) !== 'done') ?? null;
 }
+
+/**
+ * Returns the index of the step at which a lesson with `length` steps was left. Only the lesson opened last continues:
+ * progress in format 1 names none, and its step numbers belong to lessons that have been rewritten since.
+ */
+export function stepToContinue(id: string, length: number, progress: Progress): number {
+  const step = progress.steps[id] ?? 0;
+  return progress.last === id && statusOf(id, progress) === 'started' && step > 0 && step < length ? step : 0;
+}

@@ -1,0 +1,41 @@
+/** Plays a step that the learner has already done, so that a lesson can continue after it. */
+import { type Step, solutionOf } from '../../../content/lessons/lesson.ts';
+import { moveOf, withRoles } from '../../../content/lessons/move.ts';
+import { StepWatch } from '../../../content/lessons/step-watch.ts';
+import { setPlaying } from '../../actions/time-control.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { eventsAfter } from '../../state/event-log.ts';
+import { catchUp, latestSnapshot, performQuietly } from './lesson-moves.ts';
+
+/** Virtual seconds that the goals may take after the solution. The lesson then goes on without them. */
+const TIMEOUT_SECONDS = 90;
+const SLICE_SECONDS = 2;
+
+export async function replayStep(step: Step, isWanted: () => boolean): Promise<void> {
+  setPlaying(false);
+  const start = await latestSnapshot();
+  const watch = new StepWatch(step, start);
+  let lastEvent = start.eventCount;
+  const observe = async (): Promise<void> => {
+    await catchUp();
+    const { snapshot, events } = useCluster.getState();
+    if (!snapshot) return;
+    const fresh = eventsAfter(events.list, lastEvent).filter(({ id }) => id <= snapshot.eventCount);
+    lastEvent = fresh.at(-1)?.id ?? lastEvent;
+    watch.observe(snapshot, fresh);
+  };
+  for (const written of [...(step.run ?? []).map(moveOf), ...solutionOf(step)]) {
+    if (!isWanted()) return;
+    const move = withRoles(written, start);
+    const output = await performQuietly(move);
+    if (move.kind === 'command') {
+      watch.noteCommand(move.host, move.command);
+      watch.noteOutput(move.host, output);
+    }
+    await observe();
+  }
+  for (let passed = 0; passed < TIMEOUT_SECONDS && !watch.state.done && isWanted(); passed += SLICE_SECONDS) {
+    await performQuietly({ kind: 'wait', seconds: SLICE_SECONDS });
+    await observe();
+  }
+}

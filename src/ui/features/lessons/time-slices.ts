@@ -1,0 +1,10 @@
+/** Divides skipped time, so that a goal notices when its condition began to hold. */
+
+/** Each slice costs a snapshot and a frame. */
+const MAX_SLICES = 15;
+
+/** Returns the lengths of the slices in seconds. */
+export function slicesOf(seconds: number): number[] {
+  const length = Math.max(1, Math.ceil(seconds / MAX_SLICES));
+  return Array.from({ length: Math.ceil(seconds / length) }, (_, index) => Math.min(length, seconds - index * length));
+}
