@@ -33,6 +33,7 @@ test('an incident hides its fault until the learner names the cause, and a wrong
   await buttonOf(page, 'Next').click();
   await expect(lessonOf(page)).toContainText(`sudo iptables -S INPUT on ${node} showed`);
   await buttonOf(page, 'Finish').click();
+  await expect(lessonOf(page)).toContainText('Incident resolved');
   await expect(lessonOf(page)).toContainText('240 points');
 });
 

@@ -42,7 +42,7 @@ test('a lesson sets the scene, asks, checks goals and gives hints', async ({ swa
     await lesson.button('On the workers').click();
     await expect(lesson.button(SCALE)).toBeInViewport();
     await expect(lesson.goals).toBeInViewport({ ratio: 1 });
-    await expect(page.getByRole('region', { name: 'Still missing' })).toContainText('node4: Goal: 1 more web task');
+    await expect(page.getByRole('region', { name: 'Still missing' })).toContainText('Goal: 5 running');
     await expect(lesson.next).toBeDisabled();
     await lesson.button(SCALE).click();
     await lesson.advanceUntilDone();

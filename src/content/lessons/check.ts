@@ -97,6 +97,12 @@ export type TimeCheck =
   /** It has held at some moment since the step began. */
   | { ever: Check };
 
+/** Returns true if the check asks that something does not happen, so that it holds from the start and can only break. */
+export function isInvariant(check: Check): boolean {
+  if ('all' in check) return check.all.every(isInvariant);
+  return 'available' in check || ('failedRequests' in check && fits(check.failedRequests, 0));
+}
+
 /** Returns true if the value satisfies the count. */
 export function fits(count: Count | undefined, value: number): boolean {
   if (count === undefined) return true;

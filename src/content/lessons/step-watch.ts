@@ -12,6 +12,8 @@ export interface StepState {
   goals: readonly boolean[];
   /** Whether each goal has become unreachable without going back in time. */
   broken: readonly boolean[];
+  /** The requests of the background clients that have failed in this step, if a check counts them. */
+  failedRequests: number;
   done: boolean;
   hint: string | null;
 }
@@ -91,6 +93,7 @@ export class StepWatch {
     return {
       goals: held,
       broken: goals.map(({ check }) => this.#isBroken(check)),
+      failedRequests: [...this.#memories.values()].find((memory) => memory.kind === 'failures')?.count ?? 0,
       done,
       hint: done ? null : (hints.find(({ when }) => this.#holds(when))?.say ?? null),
     };

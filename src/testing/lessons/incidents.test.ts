@@ -77,3 +77,13 @@ test('the ids of the first release still open', () => {
 test('time and wrong guesses cost points, down to a tenth', () => {
   expect([pointsFor(2, 30), pointsFor(2, 360), pointsFor(2, 30, 1), pointsFor(2, 30, 9)]).toEqual([200, 100, 160, 20]);
 });
+
+test('the commands in the last hint restore the backup', async () => {
+  const lesson = incidentOf('backup-restore', 3);
+  const repair = lesson.steps[1];
+  const player = await LessonPlayer.begin(lesson);
+  player.watch(repair);
+  for (const [, command] of repair.clues.at(-1).matchAll(/`(.+?)`/g))
+    await player.play({ kind: 'command', host: 'node1', command });
+  expect(await player.passUntilDone(REPAIR_SECONDS)).toBe(true);
+});

@@ -7,7 +7,7 @@ import { Caption } from '../features/caption/caption.tsx';
 import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
 import { markViewMounted, useAfterFirstPaint } from '../state/first-paint.ts';
-import { useUnmetGoals } from '../state/unmet-goals.ts';
+import { useGoalFlags } from '../state/goal-flags.ts';
 import { useWatched } from '../state/watched.ts';
 import { Overview } from '../views/overview/overview-view.tsx';
 import { ApplicationView, NetworkView, RaftView, SchedulerView } from './lazy-parts.ts';
@@ -16,7 +16,7 @@ import { Withheld } from './withheld.tsx';
 const SideBySide = lazyWithRetry(() => import('../features/comparison/side-by-side.tsx'));
 const CutStrip = lazyWithRetry(() => import('../views/canvas/tools/cut-strip.tsx'));
 const ViewOverlays = lazyWithRetry(() => import('../views/canvas/tools/view-overlays.tsx'));
-const GoalGhosts = lazyWithRetry(() => import('../views/canvas/goals/goal-ghosts.tsx'));
+const GoalFlags = lazyWithRetry(() => import('../views/canvas/goals/goal-flags.tsx'));
 
 /** Shows one cluster, or two side by side during a comparison. */
 export function ViewOrComparison() {
@@ -33,7 +33,8 @@ export function ViewOrComparison() {
 
 export function ViewArea() {
   const hasPainted = useAfterFirstPaint();
-  const hasUnmetGoals = useUnmetGoals((state) => state.missing.length > 0);
+  const hasFlags = useGoalFlags((state) => state.flags.length > 0);
+  const isOverview = useCluster((state) => state.view === 'cluster');
   const hasCuts = useCluster((state) => (state.snapshot?.links?.length ?? 0) > 0);
   const content = useRef<HTMLDivElement>(null);
   const over = useRef<HTMLCanvasElement>(null);
@@ -74,7 +75,7 @@ export function ViewArea() {
               <CurrentView />
             </Suspense>
           </div>
-          <Suspense fallback={null}>{hasUnmetGoals && <GoalGhosts />}</Suspense>
+          <Suspense fallback={null}>{hasFlags && isOverview && <GoalFlags />}</Suspense>
           <Suspense fallback={null}>{hasPainted && <ViewOverlays />}</Suspense>
           <canvas ref={over} className="pointer-events-none absolute inset-0 h-full w-full" width={0} />
         </div>

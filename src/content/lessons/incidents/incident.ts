@@ -12,6 +12,7 @@ import { containerFaults } from './container-faults.ts';
 import type { Exercise, Finding, Kind } from './kind.ts';
 import { networkFaults } from './network-faults.ts';
 import { nodeFaults } from './node-faults.ts';
+import { pointsFor } from './points.ts';
 import { Rng } from './rng.ts';
 import { schedulingFaults } from './scheduling-faults.ts';
 import { storageFaults } from './storage-faults.ts';
@@ -66,7 +67,7 @@ export function incidentOf(id: string, number: number): Incident {
     about: exercise.symptom,
     start: lessonScenario(title, { seed: 1 + (number % 1000), ...exercise.cluster }),
     setup: exercise.setup,
-    steps: [diagnosis(exercise), repair(exercise), debrief(exercise)],
+    steps: [diagnosis(exercise, kind.level), repair(exercise), debrief(exercise)],
     level: kind.level,
     causes: exercise.causes,
     findings: exercise.findings,
@@ -82,7 +83,8 @@ export function incidentOfDay(unixMs: number): number {
 const inline = (text: string): Text => piecesOf(text).filter((piece) => piece.kind !== 'move');
 const paragraph = (text: string): Block => ({ kind: 'paragraph', text: inline(text) });
 
-function diagnosis({ symptom, host = 'node1', clue, findings }: Exercise): Step {
+function diagnosis({ symptom, host = 'node1', clue, findings }: Exercise, level: number): Step {
+  const points = pointsFor(level, 0);
   return {
     title: t`Find the cause`,
     text: [],
@@ -90,6 +92,9 @@ function diagnosis({ symptom, host = 'node1', clue, findings }: Exercise): Step 
       paragraph(t`A colleague reports:`),
       { kind: 'note', text: inline(symptom) },
       paragraph(t`Investigate in the terminal, as you would on a real swarm. Then name the cause.`),
+      paragraph(
+        t`Your first fix earns up to ${points} points. Hints are free; wrong guesses and a slow diagnosis cost points.`,
+      ),
     ],
     panels: ['terminal'],
     host,
@@ -97,7 +102,7 @@ function diagnosis({ symptom, host = 'node1', clue, findings }: Exercise): Step 
   };
 }
 
-function repair({ causes: [cause], remedy, buttons, goals, solution }: Exercise): Step {
+function repair({ causes: [cause], reminder, remedy, commands, buttons, goals, solution }: Exercise): Step {
   const { label } = causes[cause];
   return {
     title: t`Fix it`,
@@ -105,10 +110,11 @@ function repair({ causes: [cause], remedy, buttons, goals, solution }: Exercise)
     blocks: [
       { kind: 'note', text: inline(t`The cause: ${label}.`) },
       paragraph(t`The views now show everything again. Repair the swarm with the terminal or the buttons.`),
+      ...(reminder ? [paragraph(reminder)] : []),
       ...(buttons ? [{ kind: 'buttons', moves: buttons.map(moveOf) } as const] : []),
     ],
     goals,
-    clues: [remedy],
+    clues: commands ? [remedy, commands] : [remedy],
     solution,
   };
 }

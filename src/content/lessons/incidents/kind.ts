@@ -24,8 +24,12 @@ export interface Exercise {
   /** The first hint, which says where to look. The commands of `findings` follow it. */
   clue: string;
   findings: readonly Finding[];
+  /** What the repair step says about the means at hand, if the report mentioned any. */
+  reminder?: string;
   /** A hint for the repair. */
   remedy: string;
+  /** A last hint with the commands of the repair, if the course does not teach them. */
+  commands?: string;
   /** Buttons that the repair needs. */
   buttons?: readonly string[];
   goals: readonly Goal[];

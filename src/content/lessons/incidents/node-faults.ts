@@ -121,10 +121,12 @@ export const nodeFaults: readonly Kind[] = [
           ['node1', 'docker info', 'Swarm: inactive'],
           ['node2', 'docker info', 'Swarm: active'],
         ],
-        remedy: t`\`nightly.tar\` in the home directory of node1 is a backup. Stop Docker, unpack it in \`/var/lib/docker\`, and start Docker again.`,
+        reminder: t`The nightly backup is \`nightly.tar\`, in the home directory of node1.`,
+        remedy: t`Stop Docker, unpack the backup in \`/var/lib/docker\`, and start Docker again.`,
+        commands: t`On node1, run \`sudo systemctl stop docker\`, then \`sudo tar -C /var/lib/docker -xf nightly.tar\`, then \`sudo systemctl start docker\`.`,
         goals: [
           { say: t`All three nodes are Ready`, check: { all: [{ leader: 'somebody' }, { nodes: 3, state: 'ready' }] } },
-          { say: t`Two ${name} tasks are running`, check: { service: name, running: 2 } },
+          { say: t`The manager lists ${name} again, with two tasks`, check: { service: name, running: 2 } },
         ],
         solution: [
           'node1: sudo systemctl stop docker',

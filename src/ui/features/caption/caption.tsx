@@ -133,6 +133,9 @@ function useIdleText(isShown: boolean): CaptionText {
     }),
   );
   return useMemo(() => {
+    if (isWithheld && view !== 'cluster') return say(t`Find the cause in the terminal.`);
+    if (isWithheld && !cluster?.nodes.length)
+      return say(t`No manager reports anything.`, t`Find the cause in the terminal.`);
     if (isWithheld)
       return say(t`The picture shows only what the managers last reported.`, t`Find the cause in the terminal.`);
     return cluster ? describeCluster(cluster, view, !isGuided) : say(t`The cluster is starting.`);

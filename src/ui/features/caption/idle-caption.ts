@@ -43,6 +43,7 @@ function describeControlPlane(cluster: Cluster, reach: Reachability, invites: bo
   }
   if (!first) return say(t`This cluster has no nodes.`, invites ? t`Add a node to begin.` : '');
   if (reach.total === 0) {
+    if (machines.some(({ role }) => role === 'worker')) return say(t`The workers have no manager.`);
     const command = `docker swarm init --advertise-addr ${first.address}`;
     const node = first.name;
     return say(t`There is no swarm yet.`, invites ? t`Create one on ${node}: ${command}` : '');

@@ -1,11 +1,12 @@
 /** Checks the goals of the furthest step against the same snapshots and events as the rest of the page draws. */
+
+import { goalFlags } from '../../../content/lessons/goal-flags.ts';
 import type { Step } from '../../../content/lessons/lesson.ts';
 import { StepWatch } from '../../../content/lessons/step-watch.ts';
-import { unmetGoals } from '../../../content/lessons/unmet-goals.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { eventsAfter } from '../../state/event-log.ts';
-import { setUnmetGoals } from '../../state/unmet-goals.ts';
+import { setGoalFlags } from '../../state/goal-flags.ts';
 import { onCommandRun, onTerminalOutput } from '../../state/worker-client.ts';
 import { isIncident } from './incident-state.ts';
 import { awaitsAnswer, stepOf, updateVisit, useLesson, visitOf } from './lesson-store.ts';
@@ -35,15 +36,16 @@ function observe(): void {
   if (step.goals && watched.done && !visitOf(state, state.reached).isDone) updateVisit(state.reached, { isDone: true });
 }
 
-/** Tells the picture what the goals still lack, unless that would give away a prediction or an incident. */
-function publishUnmetGoals(): void {
+/** Tells the picture what the goals still lack, unless that would give away a prediction, a challenge or an incident. */
+function publishGoalFlags(): void {
   const { snapshot } = useCluster.getState();
   const state = useLesson.getState();
-  const goals = stepOf(state)?.goals;
-  if (!state.lesson || !goals || !snapshot || !watching) return setUnmetGoals([]);
-  if (visitOf(state).isDone || awaitsAnswer(state) || isIncident(state.lesson)) return setUnmetGoals([]);
+  const step = stepOf(state);
+  const goals = step?.kind === 'challenge' ? undefined : step?.goals;
+  if (!state.lesson || !goals || !snapshot || !watching) return setGoalFlags([]);
+  if (visitOf(state).isDone || awaitsAnswer(state) || isIncident(state.lesson)) return setGoalFlags([]);
   const open = goals.flatMap(({ check }, index) => (state.watched.goals[index] ? [] : [check]));
-  setUnmetGoals(unmetGoals(open, snapshot));
+  setGoalFlags(goalFlags(open, snapshot));
 }
 
 onCommandRun((host, command) => {
@@ -56,10 +58,10 @@ onTerminalOutput((host, output) => {
   observe();
 });
 
-useLesson.subscribe(publishUnmetGoals);
+useLesson.subscribe(publishGoalFlags);
 
 useCluster.subscribe((state, before) => {
   if (state.snapshot === before.snapshot || state.sessionNumber !== before.sessionNumber) return;
   observe();
-  publishUnmetGoals();
+  publishGoalFlags();
 });

@@ -5,11 +5,13 @@ import type { JSX } from 'react';
 import { plainText } from '../../../content/lessons/blocks.ts';
 import { readInline } from '../../../content/lessons/markdown/read-inline.ts';
 import { usePanels } from '../../state/panels.ts';
+import { isIncident } from './incident-state.ts';
 import { nextStep } from './lesson-state.ts';
 import { awaitsAnswer, canContinue, type LessonState, stepOf, useLesson, visitOf } from './lesson-store.ts';
 
 export default function LessonBar(): JSX.Element {
   const step = useLesson(stepOf);
+  const wasIncident = useLesson(({ lesson }) => lesson !== null && isIncident(lesson));
   const goal = useLesson(openGoal);
   const isDone = useLesson(canContinue) && step?.goals !== undefined;
   const open = (): void => usePanels.getState().set({ sheet: 'lesson', sheetUp: true, browserOpen: false });
@@ -18,7 +20,9 @@ export default function LessonBar(): JSX.Element {
       <button type="button" onClick={open} className="flex min-w-0 flex-1 items-center gap-2 px-3.5 py-1 text-left">
         <ChevronUp size={16} aria-hidden="true" className="flex-none" />
         <span className="min-w-0">
-          <span className="block font-[650]">{step?.title ?? t`Lesson complete`}</span>
+          <span className="block font-[650]">
+            {step?.title ?? (wasIncident ? t`Incident resolved` : t`Lesson complete`)}
+          </span>
           {goal && <span className="block text-small text-t2">{plainText(readInline(goal))}</span>}
         </span>
       </button>

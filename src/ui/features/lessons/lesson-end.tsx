@@ -17,7 +17,7 @@ export function LessonEnd({ lesson }: { lesson: Lesson }): JSX.Element {
   return (
     <div className={`space-y-3 overflow-y-auto py-3 text-large ${padding}`}>
       <h3 ref={heading} tabIndex={-1} className="text-narrator font-bold outline-none">
-        {t`Lesson complete`}
+        {isIncident(lesson) ? t`Incident resolved` : t`Lesson complete`}
       </h3>
       <IncidentResult />
       <p>{t`The cluster stays as you left it. Keep experimenting, or start another lesson.`}</p>

@@ -39,7 +39,7 @@ export const notStarted: Omit<LessonState, 'progress'> = {
   stepIndex: 0,
   reached: 0,
   visits: {},
-  watched: { goals: [], broken: [], done: false, hint: null },
+  watched: { goals: [], broken: [], failedRequests: 0, done: false, hint: null },
   busy: null,
   wasSolutionShown: false,
   browserRequest: null,

@@ -1,7 +1,8 @@
 /** The goals of the step that is shown, with the controls for waiting and for starting over. */
-import { t } from '@lingui/core/macro';
-import { Circle, CircleCheck, CircleX, FastForward, RotateCcw } from 'lucide-react';
+import { plural, t } from '@lingui/core/macro';
+import { Circle, CircleCheck, CircleDashed, CircleX, FastForward, RotateCcw } from 'lucide-react';
 import { type JSX, useId } from 'react';
+import { isInvariant } from '../../../content/lessons/check.ts';
 import type { Goal } from '../../../content/lessons/lesson.ts';
 import { Button } from '../../components/button.tsx';
 import { skipTime } from './lesson-moves.ts';
@@ -12,6 +13,7 @@ import { InlineText } from './lesson-text.tsx';
 export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
   const watched = useLesson((state) => state.watched);
   const isDone = useLesson((state) => visitOf(state).isDone);
+  const { failedRequests } = watched;
   const title = useId();
   return (
     <>
@@ -20,10 +22,12 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
         <GoalControls />
       </div>
       <ul aria-labelledby={title} className="space-y-1 text-lens">
-        {[...goals.entries()].map(([index, { say }]) => {
+        {[...goals.entries()].map(([index, { say, check }]) => {
           const isFailed = !isDone && watched.broken[index] === true;
-          const isMet = isDone || watched.goals[index] === true;
-          const Icon = isFailed ? CircleX : isMet ? CircleCheck : Circle;
+          const isPending = !isDone && !isFailed && isInvariant(check);
+          const isMet = isDone || (!isPending && watched.goals[index] === true);
+          const countsFailures = !isDone && 'failedRequests' in check;
+          const Icon = isFailed ? CircleX : isMet ? CircleCheck : isPending ? CircleDashed : Circle;
           const color = isFailed ? 'text-danger' : isMet ? 'text-accent' : 'text-t3';
           return (
             <li key={index} className="flex gap-2">
@@ -31,6 +35,16 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
               <span className="min-w-0 wrap-anywhere">
                 <InlineText text={say} />
                 <span className="sr-only">: {isFailed ? t`failed` : isMet ? t`done` : t`not done yet`}</span>
+                {(isPending || countsFailures) && (
+                  <span className="block text-small text-t2">
+                    {countsFailures
+                      ? plural(failedRequests, {
+                          one: '# failed request so far in this step',
+                          other: '# failed requests so far in this step',
+                        })
+                      : t`True so far`}
+                  </span>
+                )}
                 {isFailed && (
                   <span className="block text-small text-danger">
                     {t`This goal can no longer be met. Restart the step.`}

@@ -1,4 +1,4 @@
-/** Commands to run with one click: as many as fit on the line. */
+/** Commands to run with one click: as many as fit on the line. A lesson shows none, because they could lead away from its goals. */
 import { t } from '@lingui/core/macro';
 import { useRef } from 'react';
 import { useWidth } from '../../components/use-width.ts';
@@ -15,8 +15,9 @@ const MOST_SHOWN = 3;
 export function SuggestedCommands({ host, className }: { host: string; className: string }) {
   const row = useRef<HTMLFieldSetElement>(null);
   let room = useWidth(row);
+  const hasLesson = usePanels((state) => state.lesson !== null);
   const lines = useCluster(({ snapshot, selection }) =>
-    snapshot ? suggestions(snapshot, host, selection).join('\n') : '',
+    snapshot && !hasLesson ? suggestions(snapshot, host, selection).join('\n') : '',
   );
   const shown = lines
     .split('\n')

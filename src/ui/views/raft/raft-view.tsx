@@ -6,6 +6,7 @@ import type { RaftView as RaftState } from '../../../protocol/snapshot.ts';
 import { TabList } from '../../components/tabs.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useFilter, useFiltered } from '../../state/filter.ts';
+import { usePanels } from '../../state/panels.ts';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import { useElementSize } from '../canvas/element-size.ts';
 import { LogTable } from './log-table.tsx';
@@ -29,13 +30,14 @@ export default function RaftView(): JSX.Element {
   // Followers count as silent after two seconds, so half-second steps are precise enough.
   const now = useCluster((state) => Math.floor((state.snapshot?.now ?? 0) / 500_000) * 500_000);
   const managers = useMemo(() => managersOf({ machines: machines ?? [], quorum }), [machines, quorum]);
+  const hasLesson = usePanels((state) => state.lesson !== null);
   const isWide = width >= TWO_COLUMNS;
   return (
     <div ref={root} data-view="raft" className={`h-full bg-stage ${isWide ? 'flex' : 'overflow-y-auto'}`}>
       {managers.length === 0 ? (
         <div className="grid size-full place-content-center gap-2 px-6 text-center">
           <p className="text-large font-semibold">{t`There are no managers yet.`}</p>
-          <p className="text-t2">{t`Run docker swarm init to create the first one.`}</p>
+          {!hasLesson && <p className="text-t2">{t`Run docker swarm init to create the first one.`}</p>}
         </div>
       ) : (
         width > 0 && (

@@ -4,11 +4,9 @@
  */
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, memo, useEffect, useMemo, useRef, useState } from 'react';
-import { type UnmetGoal, unmetGoalText } from '../../../../content/lessons/unmet-goal-text.ts';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { countWords } from '../../../state/service-count.ts';
-import { useUnmetGoals } from '../../../state/unmet-goals.ts';
 import type { Scene } from './scene/layout.ts';
 import type { MachineMark, TaskMark } from './scene/scene.ts';
 import { isStandalone } from './scene/standalone-containers.ts';
@@ -35,15 +33,13 @@ interface Line {
 const MACHINES: ObjectRef = 'outline:machines';
 const WAITING: ObjectRef = 'outline:waiting';
 const SERVICES: ObjectRef = 'outline:services';
-const MISSING: ObjectRef = 'outline:missing';
 
 export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null {
-  const [open, setOpen] = useState<ReadonlySet<ObjectRef>>(() => new Set([MACHINES, WAITING, SERVICES, MISSING]));
+  const [open, setOpen] = useState<ReadonlySet<ObjectRef>>(() => new Set([MACHINES, WAITING, SERVICES]));
   const [current, setCurrent] = useState<ObjectRef | null>(null);
   const [stays, setStays] = useState(false);
   const tree = useRef<HTMLDivElement>(null);
-  const missing = useUnmetGoals((state) => state.missing);
-  const lines = useMemo(() => (scene ? linesOf(scene, open, missing) : []), [scene, open, missing]);
+  const lines = useMemo(() => (scene ? linesOf(scene, open) : []), [scene, open]);
   const active = lines.some((line) => line.ref === current) ? current : (lines[0]?.ref ?? null);
 
   const go = (ref: ObjectRef | undefined) => {
@@ -183,23 +179,16 @@ const OutlineLine = memo(
     a.itemRef === b.itemRef,
 );
 
-/** Returns the visible lines from top to bottom. `missing` lists the unmet goals of a lesson step. */
-export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>, missing: readonly UnmetGoal[] = []): Line[] {
+/** Returns the visible lines from top to bottom. */
+export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>): Line[] {
   const lines: Line[] = [];
   const waiting = scene.tray;
-  const branches = 2 + (waiting ? 1 : 0) + (missing.length > 0 ? 1 : 0);
+  const branches = 2 + (waiting ? 1 : 0);
   const branch = (ref: ObjectRef, label: string) => {
     const position = lines.filter((line) => line.level === 1).length + 1;
     lines.push({ ref, parent: null, level: 1, label, expanded: open.has(ref), position, of: branches });
     return open.has(ref);
   };
-  if (missing.length > 0 && branch(MISSING, `${t`Still missing`}, ${missing.length}`)) {
-    missing.forEach((one, index) => {
-      const label = unmetGoalText(one);
-      const [position, of] = [index + 1, missing.length];
-      lines.push({ ref: `${MISSING} ${label}`, parent: MISSING, level: 2, label, expanded: null, position, of });
-    });
-  }
   if (branch(MACHINES, `${t`Nodes`}, ${scene.machines.length}`)) {
     scene.machines.forEach((mark, index) => {
       const tasks = tasksOf(mark);

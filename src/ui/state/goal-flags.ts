@@ -1,0 +1,10 @@
+/** The flags of the current lesson step's goals. The list is empty outside a lesson. */
+import { create } from 'zustand';
+import type { GoalFlag } from '../../content/lessons/goal-flags.ts';
+
+export const useGoalFlags = create<{ flags: readonly GoalFlag[] }>()(() => ({ flags: [] }));
+
+/** Replaces the list, unless it is equal to the current one. */
+export function setGoalFlags(flags: readonly GoalFlag[]): void {
+  if (JSON.stringify(flags) !== JSON.stringify(useGoalFlags.getState().flags)) useGoalFlags.setState({ flags });
+}
