@@ -114,6 +114,8 @@ export type StoryOutcome =
       globalTasks: number;
       problem: TaskProblem | null;
       returned: ReturnedNode[];
+      /** The whole swarm has no task that could be rebalanced. */
+      hasNoTasks?: true;
     }
   | { is: 'quorum'; quorum: QuorumFigures; containers: number }
   | { is: 'container'; task: string; exitCode: number; node: string | null; problem: TaskProblem | null }
@@ -122,6 +124,8 @@ export type StoryOutcome =
       is: 'update';
       service: string;
       image: string;
+      /** The replaced tasks ran the same image, so something else has changed. */
+      keepsImage: boolean;
       result: 'completed' | 'paused' | 'rolled-back' | 'blocked';
       done: number;
       total: number;

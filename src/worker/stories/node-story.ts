@@ -144,7 +144,8 @@ export function readNodeStory(story: NodeStory, snapshot: Snapshot): Reading {
   if (lost.length > 0 && !hasElection) steps.push('heartbeats');
   if (lost.length > 0) steps.push('down');
   if (tasks.replicated.length > 0) steps.push('rescheduled');
-  if (returning.length > 0 && lost.length === 0) steps.push('no-rebalance');
+  const hasTasks = snapshot.tasks.some(({ desiredState }) => desiredState === 'running' || desiredState === 'ready');
+  if (returning.length > 0 && lost.length === 0 && hasTasks) steps.push('no-rebalance');
   const nodes = lost.map(({ name }) => name);
 
   const draft =
@@ -186,6 +187,7 @@ export function readNodeStory(story: NodeStory, snapshot: Snapshot): Reading {
         ? { reason: 'not-restarted', task: nameOf(unreplaced), count: abandoned.length, error: '' }
         : problem,
       returned: returning.map((machine) => returnedNode(machine, snapshot, reach)),
+      ...(!hasTasks && { hasNoTasks: true }),
     },
   };
 }

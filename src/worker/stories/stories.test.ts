@@ -462,6 +462,25 @@ test.each([
   expect(viewer.phases).toEqual(phases);
 });
 
+test('an update tells whether it kept the image, whatever ran before', async () => {
+  const viewer = await Viewer.of();
+  await viewer.run('docker service update -d --image nginx:1.27 web');
+  expect((await viewer.recap()).outcome).toMatchObject({ keepsImage: false });
+  await viewer.run('docker service update -d --env-add A=1 web');
+  await viewer.call({ call: 'advance', seconds: 1 });
+  expect((await viewer.recap()).outcome).toMatchObject({ keepsImage: true });
+});
+
+test('rebalancing is not mentioned in a swarm without tasks', async () => {
+  const viewer = await Viewer.of(cluster(1, 2, { services: [] }));
+  await viewer.kill('node3');
+  await viewer.call({ call: 'advance', seconds: 90 });
+  await viewer.fault({ kind: 'power-on', machine: 'node3' });
+  viewer.reset();
+  expect((await viewer.recap()).outcome).toMatchObject({ hasNoTasks: true });
+  expect(viewer.story?.steps).toEqual(['returns', 'rejoins']);
+});
+
 describe('time', () => {
   test('a replay shows the same story at the same pace, without a branch', async () => {
     const viewer = await Viewer.of();

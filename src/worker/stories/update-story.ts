@@ -44,7 +44,7 @@ export function readUpdateStory(story: UpdateStory, snapshot: Snapshot): Reading
     cause: result === 'blocked' ? progress.id : statusSet.id,
     endedAt: progress.at,
     stuckAt: result === 'blocked' ? 'slots' : result === 'paused' ? 'paused' : undefined,
-    outcome: { is: 'update', service, image, result, done, total, error },
+    outcome: { is: 'update', service, image, keepsImage: ranOnly(image, story, snapshot), result, done, total, error },
   });
 
   if (isPaused) return finish('paused', failure?.err ?? row.updateStatus?.message ?? '');
@@ -93,4 +93,14 @@ export function readUpdateStory(story: UpdateStory, snapshot: Snapshot): Reading
       change: 'scheduling',
     },
   };
+}
+
+/** Returns true if the latest task of every slot ran `image` when the update began. */
+function ranOnly(image: string, { serviceId, oldTasks }: UpdateStory, { tasks }: Snapshot): boolean {
+  const old = tasks.filter((task) => task.serviceId === serviceId && oldTasks.has(task.id));
+  const replaced = old.filter(({ successor }) => successor !== null && !oldTasks.has(successor));
+  const latest = new Map(
+    replaced.sort((a, b) => a.createdAt - b.createdAt).map((task) => [task.slot || task.nodeId, task.image]),
+  );
+  return [...latest.values()].every((before) => before === image);
 }

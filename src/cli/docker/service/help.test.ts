@@ -35,6 +35,15 @@ it.each(Object.entries(recorded))('docker %s --help', (line, real) => {
   ).toEqual(flags.sort());
 });
 
+it.each([
+  ['create', 'type=volume,source=NAME,target=PATH'],
+  ['update', 'every mapping of a target port'],
+])('docker service %s --help explains "%s"', (name, text) => {
+  const command = findCommand(serviceGroup.commands, name)!;
+  if (command.kind === 'group') throw new Error('a command was expected');
+  expect(commandHelp({ command, path: `docker service ${name}` }, 200)).toContain(text);
+});
+
 function head({ name, shorthand, valueWord, defaultText }: Flag<unknown>): string {
   const spelling = `${shorthand ? `-${shorthand}, ` : ''}--${name} ${valueWord}`.trim();
   return defaultText ? `${spelling} = ${defaultText}` : spelling;

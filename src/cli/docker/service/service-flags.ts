@@ -261,7 +261,10 @@ export const createOnly = {
   }),
   env: parsedListFlag('list', parseEnv, { name: 'env', shorthand: 'e', description: 'Environment variables' }),
   envFile: stringListFlag({ name: 'env-file', description: 'File with environment variables' }),
-  mounts: parsedListFlag('mount', parseMount, { name: 'mount', description: 'Mount something into the containers' }),
+  mounts: parsedListFlag('mount', parseMount, {
+    name: 'mount',
+    description: 'Mount storage, for example type=volume,source=NAME,target=PATH',
+  }),
   constraints: stringListFlag({ name: 'constraint', description: 'Conditions on the nodes' }),
   placementPrefs: parsedListFlag('pref', parsePlacementPreference, {
     name: 'placement-pref',
@@ -311,10 +314,16 @@ export const updateOnly = {
     description: 'Add or change a label of the containers',
   }),
   containerLabelRm: removal('container-label-rm', 'Remove a label of the containers by its key'),
-  mountAdd: parsedListFlag('mount', parseMount, { name: 'mount-add', description: 'Add or change a mount' }),
+  mountAdd: parsedListFlag('mount', parseMount, {
+    name: 'mount-add',
+    description: 'Add or change a mount, for example type=volume,source=NAME,target=PATH',
+  }),
   mountRm: removal('mount-rm', 'Remove a mount by its target'),
   publishAdd: portFlag({ name: 'publish-add', description: 'Add or change a published port' }),
-  publishRm: portFlag({ name: 'publish-rm', description: 'Remove a published port by its target port' }),
+  publishRm: portFlag({
+    name: 'publish-rm',
+    description: 'Remove every mapping of a target port (with the same protocol and mode)',
+  }),
   constraintAdd: stringListFlag({ name: 'constraint-add', description: 'Add a condition on the nodes' }),
   constraintRm: removal('constraint-rm', 'Remove a condition on the nodes'),
   placementPrefAdd: parsedListFlag('pref', parsePlacementPreference, {

@@ -109,3 +109,24 @@ test('without a published port, the Network view is about calls between containe
     'Containers on the same overlay network can call each other by name. That needs no published port.',
   );
 });
+
+test.each([
+  [
+    { is: 'update', service: 'db', image: 'postgres:15', result: 'completed', done: 1, total: 1, keepsImage: true },
+    'db was updated in 2 s. 1 task was replaced.',
+  ],
+  [
+    { is: 'service', services: [{ name: 'web', from: 2, to: 0 }], started: 0, nodes: 0, problem: null },
+    'web was scaled from 2 to 0 replicas in 2 s. The service still exists, but runs no tasks.',
+  ],
+  [
+    { is: 'quorum', quorum: { reachable: 1, total: 3, needed: 2 }, containers: 0 },
+    'With 1 of 3 managers in contact, the swarm accepts no changes. It recovers once the quorum of 2 is back.',
+  ],
+  [
+    { is: 'nodes', moved: [], returned: [{ name: 'node2', role: 'worker', tasks: 0 }], hasNoTasks: true },
+    /^node2 [^.]*\.$/,
+  ],
+])('a recap claims nothing that did not happen: %j', (outcome, text) => {
+  expect(read(describeRecap({ is: 'recap', outcome, seconds: 2, requests: null }))).toMatch(text);
+});

@@ -21,10 +21,12 @@ function describeOutcome(outcome: StoryOutcome, time: string): string[] {
       const { reachable, total, needed } = outcome.quorum;
       return [
         t`With ${reachable} of ${total} managers in contact, the swarm accepts no changes.`,
-        plural(outcome.containers, {
-          one: `# container keeps running, and the swarm recovers once the quorum of ${needed} is back.`,
-          other: `# containers keep running, and the swarm recovers once the quorum of ${needed} is back.`,
-        }),
+        outcome.containers === 0
+          ? t`It recovers once the quorum of ${needed} is back.`
+          : plural(outcome.containers, {
+              one: `# container keeps running, and the swarm recovers once the quorum of ${needed} is back.`,
+              other: `# containers keep running, and the swarm recovers once the quorum of ${needed} is back.`,
+            }),
       ];
     }
     case 'container': {
@@ -77,6 +79,7 @@ function describeNodes(outcome: Outcome<'nodes'>, time: string): string[] {
     else if (globalTasks > 0) sentences.push(t`Tasks of global services are not replaced elsewhere.`);
     else if (moved.length === 0) sentences.push(t`There were no tasks to reschedule.`);
   } else if (first) {
+    if (outcome.hasNoTasks) return sentences;
     const tasks = returned.reduce((sum, node) => sum + node.tasks, 0);
     sentences.push(
       tasks === 0
@@ -117,19 +120,23 @@ function describeService({ services: changes, started, nodes, problem }: Outcome
         other: `${services} were deployed in ${time}.`,
       });
   if (started > 0) return [lead, startedTasks];
+  if (isScaled && to === 0) return [lead, t`The service still exists, but runs no tasks.`];
   return [lead, isScaled && to < from ? t`The other tasks kept running.` : t`No task had to be started.`];
 }
 
-function describeUpdate({ service, image, result, done, total, error }: Outcome<'update'>, time: string): string[] {
+function describeUpdate(outcome: Outcome<'update'>, time: string): string[] {
+  const { service, image, keepsImage, result, done, total, error } = outcome;
   const cause = error && t`A new task failed: ${error}.`;
   switch (result) {
     case 'completed':
       return [
         t`${service} was updated in ${time}.`,
-        plural(done, {
-          one: `# task was replaced and now runs ${image}.`,
-          other: `# tasks were replaced and now run ${image}.`,
-        }),
+        keepsImage
+          ? plural(done, { one: '# task was replaced.', other: '# tasks were replaced.' })
+          : plural(done, {
+              one: `# task was replaced and now runs ${image}.`,
+              other: `# tasks were replaced and now run ${image}.`,
+            }),
       ];
     case 'rolled-back':
       return [t`${service} was rolled back to ${image} in ${time}.`, cause];

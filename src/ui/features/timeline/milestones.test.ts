@@ -42,3 +42,11 @@ it('drops labels, then dots, where they would overlap', () => {
     [8, 'right'],
   ]);
 });
+
+it('marks the start of an update or rollback, which may still be under way', () => {
+  const events = [
+    event(1, 'service.updated', 'node1', { name: 'web' }),
+    event(30, 'service.rolled-back', 'node1', { name: 'web' }),
+  ];
+  expect(milestonesOf(events).map(({ label }) => label)).toEqual(['web update started', 'web rollback started']);
+});

@@ -69,8 +69,8 @@ function serviceLabel(event: EventOf<`service.${'created' | 'updated' | 'rolled-
   const service = event.data.name;
   if (event.kind === 'service.created') return t`${service} created`;
   if (event.kind === 'service.removed') return t`${service} removed`;
-  if (event.kind === 'service.rolled-back') return t`${service} rolled back`;
-  return event.data.replicas && !event.data.image ? t`${service} scaled` : t`${service} updated`;
+  if (event.kind === 'service.rolled-back') return t`${service} rollback started`;
+  return event.data.replicas && !event.data.image ? t`${service} scaled` : t`${service} update started`;
 }
 
 /** Events this close together can belong to one command. */

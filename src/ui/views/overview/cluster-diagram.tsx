@@ -66,7 +66,8 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
       {model.networks.map((network) => (
         <NetworkNames key={network.id} layout={layout} network={network} measure={measure} />
       ))}
-      {cards.map((card) => card.portLabel && <PortLabel key={card.node.name} card={card} />)}
+      {cards.map((card) => card.portLabel && <PortLabel key={card.node.name} card={card} mode="ingress" />)}
+      {cards.map((card) => card.hostPortLabel && <PortLabel key={card.node.name} card={card} mode="host" />)}
       {tray && <PendingTray tray={tray} />}
       <div ref={markers} aria-hidden="true" data-transient className="overview-flights" />
     </div>

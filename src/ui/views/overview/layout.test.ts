@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { layoutOf, testCluster, web } from '../../../testing/fixtures/ui/overview.ts';
+import { layoutOf, modelOf, testCluster, web } from '../../../testing/fixtures/ui/overview.ts';
 import { taskOf } from '../../../testing/fixtures/ui/snapshots.ts';
 import { type Box, overlaps } from './geometry.ts';
-import type { Layout } from './layout.ts';
+import { type Layout, layoutOverview } from './layout.ts';
 import { wireOf } from './routes.ts';
 
 const voting = [
@@ -109,4 +109,23 @@ describe('the layout of the Overview', () => {
       { seed: 1, numRuns: 150 },
     );
   });
+});
+
+it("keeps a single manager's Raft band clear of the worker beside it", () => {
+  const { rows, cards } = layoutOf(testCluster(1, 3, web(2)), { width: 780 })!;
+  const band = rows[0]!.band!;
+  expect(band.x + band.w).toBeLessThanOrEqual(cards.get('node2')!.box.x);
+});
+
+it('gives host-mode ports a box of their own, beside the ports of the routing mesh', () => {
+  const model = modelOf(testCluster(1, 2, web(2)));
+  const nodes = model.nodes.map((node) => ({ ...node, ports: [80, 81], hostPorts: [81], hasMeshPort: true }));
+  const measure = (text: string, size: number) => text.length * size * 0.56;
+  const layout = layoutOverview(
+    { ...model, nodes },
+    { width: 1080, height: 350, touch: false, clients: 'left', measure },
+  );
+  const card = layout!.cards.get('node1')!;
+  expect(card).toMatchObject({ portLabel: ':80', hostPortLabel: 'host :81' });
+  expect(card.hostPort.x - card.port.x).toBeGreaterThan(card.box.w / 3);
 });

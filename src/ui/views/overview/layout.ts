@@ -38,6 +38,9 @@ export interface Card {
   /** Centre of the port label on the card's lower edge. */
   port: Point;
   portLabel: string;
+  /** Host-mode ports have their own box. It is at `port` unless the node has both kinds. */
+  hostPort: Point;
+  hostPortLabel: string;
 }
 
 export interface Row {
@@ -176,7 +179,9 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
 
   const titles = model.raft?.titles ?? [];
   const titleWidthOf = (title: string): number => measure(title, density.label, 600) + 24;
-  const raftTitle = titles.find((title) => titleWidthOf(title) <= space.width - left) ?? titles.at(-1) ?? '';
+  const hasOneManager = model.nodes.filter(({ isManager }) => isManager).length === 1;
+  const titleRoom = hasOneManager ? cardWidth + gap / 2 : space.width - left;
+  const raftTitle = titles.find((title) => titleWidthOf(title) <= titleRoom) ?? titles.at(-1) ?? '';
   const titleRight = left + (raftTitle ? titleWidthOf(raftTitle) : 0);
   const trayHasOwnLine = model.pending.length > 0 && space.width - titleRight < TRAY_MIN_WIDTH;
 
@@ -212,8 +217,7 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
         buttonLabel: card.buttonLabel,
         tiles: placeTiles(card, x + padding, tilesTop, density, measure),
         hasGutter: card.gutter > 0,
-        port: { x: Math.round(x + cardWidth / 2), y: bottom },
-        portLabel: portLabelOf(card.node.ports, (cardWidth - 24) / (density.label * MONO_EM)),
+        ...placePorts(card.node, { x, y: bottom }, cardWidth, density),
       });
     }
     y = row.clientLine + 12;
@@ -259,6 +263,27 @@ function legendOf({ raft, nodes }: OverviewModel, room: number, { label }: Densi
     left -= measure(text, label, 400) + 32;
     return left >= 0;
   });
+}
+
+/** Places the boxes of a node's ports on the lower edge of its card, which begins at `corner`. */
+function placePorts(
+  { ports, hostPorts }: NodeModel,
+  corner: Point,
+  width: number,
+  density: Density,
+): Pick<Card, 'port' | 'portLabel' | 'hostPort' | 'hostPortLabel'> {
+  const meshPorts = ports.filter((port) => !hostPorts.includes(port));
+  const hasBoth = meshPorts.length > 0 && hostPorts.length > 0;
+  const at = (share: number): Point => ({ x: Math.round(corner.x + width * (hasBoth ? share : 0.5)), y: corner.y });
+  const characters = (hasBoth ? width / 2 - 16 : width - 24) / (density.label * MONO_EM);
+  const host = portLabelOf(hostPorts, characters);
+  const named = `host ${host}`;
+  return {
+    port: at(0.25),
+    portLabel: portLabelOf(meshPorts, characters),
+    hostPort: at(0.75),
+    hostPortLabel: host && named.length <= characters ? named : host,
+  };
 }
 
 /** Lists as many ports as fit into so many characters, and counts the others. */

@@ -33,6 +33,20 @@ describe('the model of the Overview', () => {
     expect(words({ ...steady, machines: [laptop] }, 'laptop')).toEqual(['Worker']);
   });
 
+  it("lists a node's labels, and counts those that have no room", () => {
+    const labelled = (labels: Record<string, string>) => words(withNode(steady, 'node4', { labels }), 'node4');
+    expect(labelled({ disk: 'ssd', gpu: '' })).toEqual(['Worker', 'disk=ssd', 'gpu']);
+    expect(labelled({ zone: 'a', disk: 'ssd', rack: '1' })).toEqual(['Worker', 'disk=ssd', '2 more labels']);
+  });
+
+  it('drops an old failure in a slot that was scaled away, but not one that was never restarted', () => {
+    const failed = taskOf('web', 0, 9, 'node1', 'failed', steady.now, { desiredState: 'shutdown', successor: null });
+    const later = { ...steady, now: steady.now + 60e6, tasks: [...steady.tasks, failed] };
+    const names = (snapshot: Snapshot) => nodeOf(snapshot, 'node1').tiles.map(({ name }) => name);
+    expect(names(later)).not.toContain('web.9');
+    expect(names({ ...later, services: [{ ...steady.services[0]!, left: 1 }] })).toContain('web.9');
+  });
+
   it('stays equal from one heartbeat to the next', () => {
     const raft = { ...steady.machines[0]!.raft!, electionTimerStarted: steady.now + 1000 };
     expect(modelOf({ ...withMachine(steady, 'node1', { raft }), now: steady.now + 2000 })).toEqual(modelOf(steady));

@@ -7,7 +7,7 @@ import type { Micros } from '../../../protocol/events.ts';
 import type { MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
 import { machineNamed, nodeWithId, serviceWithId, taskWithId } from '../../state/rows.ts';
-import { hasEnded, isVisible, isWantedDown } from '../canvas/map/scene/task-look.ts';
+import { GHOST_MICROS, hasEnded, isVisible, isWantedDown } from '../canvas/map/scene/task-look.ts';
 import { cutsOf, type OddLink } from '../canvas/tools/cuts.ts';
 import { isAlive, type NodeStatus, type Note, nodeStatus } from './node-status.ts';
 import { containerTile, slotOf, type Tile, taskTile } from './tiles.ts';
@@ -24,6 +24,8 @@ export interface NodeModel extends NodeStatus {
   partition: string | null;
   tiles: Tile[];
   ports: number[];
+  /** Those of `ports` that are published in host mode and bypass the routing mesh. */
+  hostPorts: number[];
   /** At least one of its ports leads into the ingress network. */
   hasMeshPort: boolean;
 }
@@ -104,7 +106,7 @@ function tilesByMachine(
     if (!tiles.get(machine)?.push(tile)) tiles.set(machine, [tile]);
   };
 
-  const tasks = currentTasks(shown.tasks, snapshot.now);
+  const tasks = currentTasks(shown.tasks, snapshot.now).filter((task) => !isScaledAway(task, snapshot));
   const updating = new Set(
     tasks
       .filter((task) => !isWantedDown(task) && task.image !== serviceWithId(snapshot, task.serviceId)?.image)
@@ -151,6 +153,13 @@ function currentTasks(tasks: readonly TaskView[], now: Micros): TaskView[] {
   return visible.filter((task) => !hasEnded(task.state) || lastEnded.get(slotOf(task)) === task);
 }
 
+/** Scaling down leaves a slot's earlier failures in the task history. They stay on a card only while the service is short of a task. */
+function isScaledAway(task: TaskView, snapshot: Snapshot): boolean {
+  if (!hasEnded(task.state) || !isWantedDown(task) || snapshot.now < task.since + GHOST_MICROS) return false;
+  const service = serviceWithId(snapshot, task.serviceId);
+  return service?.mode === 'replicated' && !service.left;
+}
+
 function linkNotes(
   name: string,
   partition: string | null,
@@ -180,7 +189,10 @@ function linkNotes(
   return notes;
 }
 
-function portsOf(machine: MachineView, { services, network }: Snapshot): Pick<NodeModel, 'ports' | 'hasMeshPort'> {
+function portsOf(
+  machine: MachineView,
+  { services, network }: Snapshot,
+): Pick<NodeModel, 'ports' | 'hostPorts' | 'hasMeshPort'> {
   const isMember = machine.role !== null;
   const isHere = (row: { machine: string }): boolean => row.machine === machine.name;
   const mesh = [
@@ -190,7 +202,9 @@ function portsOf(machine: MachineView, { services, network }: Snapshot): Pick<No
   ];
   const own = network?.endpoints.filter(isHere).flatMap(({ ports }) => ports.filter(({ mode }) => mode === 'host'));
   const ports = new Set([...mesh, ...(own ?? [])].map(({ published }) => published).filter((port) => port > 0));
-  return { ports: [...ports].sort((a, b) => a - b), hasMeshPort: mesh.length > 0 };
+  const sorted = [...ports].sort((a, b) => a - b);
+  const hostPorts = sorted.filter((port) => !mesh.some(({ published }) => published === port));
+  return { ports: sorted, hostPorts, hasMeshPort: mesh.length > 0 };
 }
 
 function networksOf({ networks = [], network }: Snapshot): NetworkModel[] {
@@ -226,6 +240,8 @@ function raftOf(snapshot: Snapshot): RaftModel | null {
   let titles = isWatched ? [counts] : [t`Raft: ${up} of ${total} managers, quorum ${needed}, term ${term}`, counts];
   if (!hasQuorum) titles = [t`Raft: quorum lost, ${up} of ${total} managers, ${needed} needed`];
   else if (!hasLeader) titles = [t`Raft: no leader, ${up} of ${total} managers, quorum ${needed}`];
+  else if (total === 1)
+    titles.push(...(isWatched ? [] : [t`Raft: 1 of 1 manager, term ${term}`]), t`Raft: 1 of 1 manager`);
   const links = raftLinks(snapshot);
   return { titles, hasQuorum, links, showsHeartbeats: hasLeader && links.some(({ broken }) => !broken) };
 }

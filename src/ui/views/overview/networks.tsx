@@ -90,7 +90,10 @@ export function NetworkNames({ layout, network, measure }: NetworkProps & { meas
 }
 
 export function ClientLines({ layout }: { layout: Layout }): JSX.Element {
-  const cards = [...layout.cards.values()].filter(({ node }) => node.ports.length > 0);
+  const cards = [...layout.cards.values()].flatMap((card) => [
+    ...(card.portLabel ? [card] : []),
+    ...(card.hostPortLabel ? [{ ...card, port: card.hostPort }] : []),
+  ]);
   const stubs = (isReachable: boolean): string =>
     cards
       .filter(({ node }) => node.isReachable === isReachable)
@@ -104,18 +107,24 @@ export function ClientLines({ layout }: { layout: Layout }): JSX.Element {
   );
 }
 
-export function PortLabel({ card: { node, port, portLabel } }: { card: Card }): JSX.Element {
+export function PortLabel({ card, mode }: { card: Card; mode: 'ingress' | 'host' }): JSX.Element {
+  const { node } = card;
   const { name } = node;
-  const ports = node.ports.join(', ');
+  const isHost = mode === 'host';
+  const ports = node.ports.filter((port) => node.hostPorts.includes(port) === isHost).join(', ');
+  const { x, y } = isHost ? card.hostPort : card.port;
+  const hint = isHost
+    ? t`Published in host mode on ${name}: ${ports}. Requests go straight to the container on this node, without the routing mesh.`
+    : t`Published on ${name}: ${ports}`;
   return (
-    <Tooltip content={t`Published on ${name}: ${ports}`}>
+    <Tooltip content={hint}>
       <span
         data-ports={name}
         data-closed={!node.isReachable || undefined}
         className="overview-port"
-        style={{ left: port.x, top: port.y }}
+        style={{ left: x, top: y, borderStyle: isHost ? 'dashed' : undefined }}
       >
-        {portLabel}
+        {isHost ? card.hostPortLabel : card.portLabel}
       </span>
     </Tooltip>
   );

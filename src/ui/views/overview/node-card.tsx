@@ -1,6 +1,6 @@
 /** One node: its name, power button, role, notes and tasks. */
 import { t } from '@lingui/core/macro';
-import { Crown, Database, FileCog, KeyRound, Laptop, Power } from 'lucide-react';
+import { Crown, Database, FileCog, KeyRound, Laptop, Power, Tag } from 'lucide-react';
 import type { CSSProperties, JSX } from 'react';
 import { toggleNodePower } from '../../actions/quick-actions.ts';
 import { Button } from '../../components/button.tsx';
@@ -13,7 +13,7 @@ import type { Card } from './layout.ts';
 import type { Note } from './node-status.ts';
 import { TaskTile } from './task-tile.tsx';
 
-const noteIcons = { volume: Database, secret: KeyRound, config: FileCog } as const;
+const noteIcons = { volume: Database, secret: KeyRound, config: FileCog, label: Tag } as const;
 const noteTones = {
   plain: 'text-t2',
   accent: 'font-semibold text-accent',

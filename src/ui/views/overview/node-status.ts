@@ -16,7 +16,7 @@ export interface Note {
   /** A longer explanation for the tooltip. */
   hint?: string;
   countdown?: Countdown;
-  icon?: 'volume' | 'secret' | 'config';
+  icon?: 'volume' | 'secret' | 'config' | 'label';
 }
 
 export interface NodeStatus {
@@ -30,6 +30,7 @@ export interface NodeStatus {
 /** A follower's timer is spelled out once this share of the shortest timeout has passed: it has missed a heartbeat by then. */
 const OVERDUE_SHARE = 0.2;
 const VOLUMES_NAMED = 2;
+const LABEL_LINES = 2;
 
 export const isAlive = ({ power, daemon }: MachineView): boolean => power && daemon === 'running';
 
@@ -44,6 +45,7 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sna
       ...membershipNotes(machine, node, snapshot),
       ...(role.tone === 'laptop' && !snapshot.quorum ? [laptopNote()] : []),
       ...(machine.power ? faultNotes(machine) : []),
+      ...labelNotes(node),
       ...storageNotes(machine),
     ],
   };
@@ -139,6 +141,20 @@ function faultNotes({ cable, troubles = {}, closedPorts }: MachineView): Note[] 
     ports && t`Blocked: ${ports}`,
   ];
   return faults.flatMap((text) => (text ? [{ text, tone: 'danger' }] : []));
+}
+
+/** Names the node's labels, because constraints and placement preferences select by them. */
+function labelNotes(node: NodeView | undefined): Note[] {
+  const labels = Object.entries(node?.labels ?? {})
+    .map(([key, value]) => (value ? `${key}=${value}` : key))
+    .sort();
+  const note = (text: string, hint: string): Note => ({ text, tone: 'plain', icon: 'label', hint });
+  const named = labels.length > LABEL_LINES ? labels.slice(0, LABEL_LINES - 1) : labels;
+  const others = labels.slice(named.length);
+  const notes = named.map((label) => note(label, t`Node label ${label}. Constraints can select nodes by it.`));
+  if (others.length > 0)
+    notes.push(note(plural(others.length, { one: '# more label', other: '# more labels' }), others.join(', ')));
+  return notes;
 }
 
 /** Names the volumes, because they stay behind when a task is replaced elsewhere. Anonymous volumes go with their containers. */

@@ -100,7 +100,7 @@ export function requestRoute(layout: Layout, request: RequestView): RequestRoute
   const { origin, server } = request;
   const sender = origin.kind === 'container' ? tileOf(layout, origin.machine, origin.container) : null;
   const receiver = server && tileOf(layout, server.machine, server.container);
-  const entry = request.entry === null ? undefined : layout.cards.get(request.entry);
+  const entry = entryOf(layout, request);
   const isAnswererGone = server !== null && !request.failure && !receiver?.placed.tile.canBeKilled;
   if ((origin.kind === 'container' && !sender) || isAnswererGone) return null;
 
@@ -122,11 +122,13 @@ export function requestRoute(layout: Layout, request: RequestView): RequestRoute
   } else return null;
 
   const port = entry?.port ?? null;
-  const wire = receiver && network !== null ? wireOf(layout, receiver.card, receiver.placed, network) : null;
+  const isHostMode = entry !== undefined && entry.port === entry.hostPort;
+  const wire =
+    receiver && network !== null && !isHostMode ? wireOf(layout, receiver.card, receiver.placed, network) : null;
   if (receiver && !wire) {
     // A port published in host mode leads straight to its container.
     const { box } = receiver.placed;
-    if (receiver.card !== entry) return request.failure ? finished(line, port) : null;
+    if (receiver.card.node !== entry?.node) return request.failure ? finished(line, port) : null;
     const labelledFor = lengthOf(line);
     line.push({ x: entry.port.x, y: below(box, 6).y }, below(box, 6), below(box, 0));
     return { line, labelledFor, target: receiver.placed, entry: port };
@@ -144,6 +146,12 @@ export function requestRoute(layout: Layout, request: RequestView): RequestRoute
   line.push(wire.at(-1)!);
   const labelledFor = lengthOf(line);
   return { line: [...line, ...wire.toReversed()], labelledFor, target: receiver.placed, entry: port };
+}
+
+/** Returns the card of the node that was dialled, with `port` set to the box that holds the dialled port. */
+function entryOf(layout: Layout, { entry, target }: RequestView): Card | undefined {
+  const card = entry === null ? undefined : layout.cards.get(entry);
+  return card?.node.hostPorts.includes(target.port) ? { ...card, port: card.hostPort } : card;
 }
 
 /** Leads from the Clients box, or from the node on which the request was typed, to the point below the entry node's port. */
