@@ -23,7 +23,7 @@ export default function GoalFlags(): JSX.Element {
           <div
             key={on}
             className="absolute flex -translate-y-full justify-center"
-            style={{ left: box.x, top: box.y + 7, width: box.w }}
+            style={{ left: box.x, top: box.y + 3, width: box.w }}
           >
             <span className="flex items-start gap-1 rounded-[3px] border border-dashed border-t2 bg-stage px-1 leading-3.5 text-t1">
               <Flag size={12} aria-hidden="true" className="mt-px flex-none" />
