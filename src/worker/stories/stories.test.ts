@@ -471,6 +471,16 @@ test('an update tells whether it kept the image, whatever ran before', async () 
   expect((await viewer.recap()).outcome).toMatchObject({ keepsImage: true });
 });
 
+test('a node that is removed while it is off has not returned', async () => {
+  const viewer = await Viewer.of(cluster(1, 2, { services: [] }));
+  await viewer.kill('node3');
+  await viewer.call({ call: 'advance', seconds: 60 });
+  await viewer.run('docker node rm node3');
+  await viewer.fault({ kind: 'daemon-restart', machine: 'node2' });
+  await viewer.call({ call: 'advance', seconds: 30 });
+  expect(viewer.story?.phase).toMatchObject({ outcome: { returned: [{ name: 'node2' }] } });
+});
+
 test('rebalancing is not mentioned in a swarm without tasks', async () => {
   const viewer = await Viewer.of(cluster(1, 2, { services: [] }));
   await viewer.kill('node3');

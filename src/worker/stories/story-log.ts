@@ -203,8 +203,11 @@ export class StoryLog {
     for (const { name } of gone) this.#outages.delete(name);
     // A daemon that restarts is never seen stopped.
     const restarted = fault?.kind === 'input.fault' && fault.data.kind === 'daemon-restart' ? [fault.data.machine] : [];
+    // A node that is removed from the swarm no longer has an outage, although it is still off.
+    const isUp = (node: string): boolean =>
+      snapshot.machines.some(({ name, power, daemon }) => name === node && power && daemon !== 'stopped');
     const returned = [...gone.map(({ name }) => name), ...restarted].filter(
-      (name) => roleOf(name) !== null && !outages.has(name),
+      (name) => roleOf(name) !== null && !outages.has(name) && isUp(name),
     );
     const lost: string[] = [];
     for (const [name, outage] of outages) {
