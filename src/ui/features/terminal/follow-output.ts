@@ -18,6 +18,11 @@ export function followOutput(terminal: Terminal, element: HTMLElement, host: str
     isFollowing = false;
   };
   for (const type of ['wheel', 'pointerdown']) element.addEventListener(type, letGo, options);
+  // A click that only focuses the terminal is not scrolling.
+  const resumeAtEnd = (): void => {
+    isFollowing ||= isAtEnd();
+  };
+  element.addEventListener('pointerup', resumeAtEnd, options);
   element.addEventListener('keydown', ({ key }) => key === 'PageUp' && letGo(), options);
   const subscriptions = [terminal.onRender(follow), terminal.onWriteParsed(follow)];
   const stopCommands = onCommandRun((on) => {
