@@ -6,7 +6,7 @@ vi.mock('../../state/worker-client.ts', () => ({ onCommandRun: () => () => {} })
 /** Returns the first visible row after these events and a resize that leaves the terminal five rows behind. */
 function rowAfter(...events) {
   const active = { viewportY: 10, baseY: 10 };
-  let render;
+  let render = () => {};
   const terminal = {
     buffer: { active },
     scrollToBottom: () => Object.assign(active, { viewportY: active.baseY }),
