@@ -1,6 +1,7 @@
 /**
  * Sets up a new simulation from its scenario: forms the swarm and creates the services with the requests a user would
- * send, and advances virtual time until everything runs.
+ * send, and advances virtual time until everything runs. A prebuilt scenario skips the two slow parts of that, with
+ * `prebuilt-gossip.ts` and `prebuilt-tasks.ts`.
  */
 
 import type { ApiResponse } from '../protocol/api.ts';
@@ -9,6 +10,9 @@ import type { Start, StartHost, StartRequest, StartService } from '../protocol/s
 import type { Cluster } from './cluster.ts';
 import { exampleRequests } from './example-requests.ts';
 import { milliseconds, seconds } from './kernel/time.ts';
+import type { Manager } from './manager/manager.ts';
+import { withPrebuiltGossip } from './prebuilt-gossip.ts';
+import { scalePrebuilt } from './prebuilt-tasks.ts';
 import { TaskState } from './store/objects.ts';
 
 /** A scenario that is not running after this much virtual time has failed. */
@@ -18,6 +22,10 @@ const POLL = milliseconds(100);
 const SETTLING_TIME = seconds(15);
 /** The time that an example's running servers get to open their ports. */
 const WARM_UP_TIME = seconds(5);
+/** The time for the agents to receive and save the assignments of copied tasks. */
+const ASSIGNMENT_TIME = milliseconds(200);
+/** Docker's default. The daemon ignores a subnet size that comes without a pool. */
+const DEFAULT_ADDRESS_POOL = '10.0.0.0/8';
 /**
  * Up to this many workers join one by one. More join in groups, because gossip would otherwise announce each to
  * everyone separately.
@@ -38,12 +46,39 @@ interface DaemonRequest {
 export type OnFormed = (share: number) => void;
 
 export function formCluster(cluster: Cluster, start: Start, onFormed: OnFormed = () => {}): void {
-  const [first, ...rest] = start.hosts;
+  const [first] = start.hosts;
   if (!first || start.managers === 0) return;
+  const join = (): void => joinNodes(cluster, start, (joined) => onFormed(joined / 2));
+  if (start.prebuilt) withPrebuiltGossip(cluster, join);
+  else join();
+  for (const host of start.hosts) if (host.labels || host.availability) describeNode(cluster, first.name, host);
+  if (start.prebuilt) prebuildServices(cluster, first.name, start.services, (built) => onFormed((1 + built) / 2));
+  else
+    for (const service of start.services) must(cluster, first.name, 'POST', '/services/create', serviceBody(service));
+  if (start.example) {
+    const requests = exampleRequests(start.example).map((request) => withPinnedImage(cluster, first.name, request));
+    makeObjects(cluster, first.name, requests);
+  }
+  if (start.requests) makeObjects(cluster, first.name, start.requests);
+  // Imported services may stay pending forever, as they did in their own swarm.
+  if (start.requests) cluster.advance(cluster.now + SETTLING_TIME);
+  else
+    waitFor(cluster, () => {
+      const running = runningShare(cluster);
+      onFormed((1 + running) / 2);
+      return running === 1;
+    });
+  if (start.example) cluster.advance(cluster.now + WARM_UP_TIME);
+}
+
+/** Initialises the swarm on the first host, and joins the other managers and the workers. */
+function joinNodes(cluster: Cluster, start: Start, onJoined: OnFormed): void {
+  const [first, ...rest] = start.hosts as [StartHost, ...StartHost[]];
   must(cluster, first.name, 'POST', '/swarm/init', {
     ListenAddr: '0.0.0.0:2377',
     AdvertiseAddr: first.address,
-    DefaultAddrPool: [],
+    DefaultAddrPool: start.subnetSize ? [DEFAULT_ADDRESS_POOL] : [],
+    ...(start.subnetSize && { SubnetSize: start.subnetSize }),
   });
   const swarm = must(cluster, first.name, 'GET', '/swarm') as { JoinTokens: { Manager: string; Worker: string } };
   const { Manager, Worker } = swarm.JoinTokens;
@@ -60,24 +95,28 @@ export function formCluster(cluster: Cluster, start: Start, onFormed: OnFormed =
   for (const join of joins.slice(0, start.managers - 1)) mustAll(cluster, [join]);
   for (let from = start.managers - 1; from < joins.length; from += together) {
     mustAll(cluster, joins.slice(from, from + together));
-    onFormed(Math.min(1, (from + together) / joins.length) / 2);
+    onJoined(Math.min(1, (from + together) / joins.length));
   }
-  for (const host of start.hosts) if (host.labels || host.availability) describeNode(cluster, first.name, host);
-  for (const service of start.services) must(cluster, first.name, 'POST', '/services/create', serviceBody(service));
-  if (start.example) {
-    const requests = exampleRequests(start.example).map((request) => withPinnedImage(cluster, first.name, request));
-    makeObjects(cluster, first.name, requests);
+}
+
+/** Starts one task of each replicated service, and copies it. */
+function prebuildServices(
+  cluster: Cluster,
+  manager: string,
+  services: readonly StartService[],
+  onBuilt: OnFormed,
+): void {
+  for (const [index, service] of services.entries()) {
+    const { name, mode, replicas = 1 } = service;
+    must(cluster, manager, 'POST', '/services/create', serviceBody({ ...service, replicas: Math.min(replicas, 1) }));
+    if (mode === 'global' || replicas <= 1) continue;
+    waitFor(cluster, () => runningShare(cluster) === 1);
+    const leader = leaderOf(cluster)!;
+    const small = leader.store.byName('service', name)!;
+    scalePrebuilt(cluster, leader, small, replicas, (copied) => onBuilt((index + copied) / services.length));
+    waitFor(cluster, () => leader.store.get('service', small.id) !== small);
   }
-  if (start.requests) makeObjects(cluster, first.name, start.requests);
-  // Imported services may stay pending forever, as they did in their own swarm.
-  if (start.requests) cluster.advance(cluster.now + SETTLING_TIME);
-  else
-    waitFor(cluster, () => {
-      const running = runningShare(cluster);
-      onFormed((1 + running) / 2);
-      return running === 1;
-    });
-  if (start.example) cluster.advance(cluster.now + WARM_UP_TIME);
+  cluster.advance(cluster.now + ASSIGNMENT_TIME);
 }
 
 /** Gives a node its initial labels and availability. */
@@ -158,9 +197,13 @@ function withIds(body: unknown, ids: ReadonlyMap<string, string>): unknown {
   return spec;
 }
 
+function leaderOf(cluster: Cluster): Manager | null {
+  return cluster.machines.find((machine) => machine.swarm.manager?.isLeading)?.swarm.manager ?? null;
+}
+
 /** Returns the fraction of desired tasks that are running. It is 1 only when every node is ready too. */
 function runningShare(cluster: Cluster): number {
-  const leader = cluster.machines.find((machine) => machine.swarm.manager?.isLeading)?.swarm.manager;
+  const leader = leaderOf(cluster);
   if (!leader) return 0;
   const { store } = leader;
   for (const node of store.all('node')) if (node.status.state !== 'ready') return 0;

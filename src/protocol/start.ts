@@ -63,6 +63,13 @@ export interface Start {
    * Specs refer to secrets and configs by name.
    */
   requests?: readonly StartRequest[];
+  /**
+   * Builds the converged state directly where simulating the way there is slow: the gossip member lists, and the tasks
+   * of `services`. Ids and placement differ from those of the same scenario without it.
+   */
+  prebuilt?: boolean;
+  /** The prefix length of the swarm's networks, including ingress (`--default-addr-pool-mask-length`). Absent: 24. */
+  subnetSize?: number;
   /** An example project that is running from the beginning. */
   example?: ExampleName;
   /** Managers ask before an election whether it can be won (pre-vote, Raft thesis 9.6). Absent: off, as in Swarm. */

@@ -124,6 +124,8 @@ const start: v.GenericSchema<unknown, Start> = v.pipe(
     services: v.array(service),
     requests: v.optional(v.array(v.looseObject({ method: v.literal('POST'), path: text, body: v.unknown() }))),
     preVote: v.optional(flag),
+    prebuilt: v.optional(flag),
+    subnetSize: v.optional(whole(8)),
     watched: v.optional(v.never()),
     files: v.optional(texts),
   }),

@@ -21,6 +21,10 @@ export const maxMachines = 50;
 /** The most tasks in a `NODESxTASKS` name. */
 export const maxTasks = 50_000;
 
+/** A larger scenario is prebuilt, because forming it step by step takes seconds. */
+const MAX_FORMED = { machines: 50, tasks: 1000 };
+const DEFAULT_SUBNET_SIZE = 24;
+
 /** `node1`, `node2`, ... on one network, as in the recordings: 192.168.99.101 upwards. */
 export function hostsNamed(count: number): Start['hosts'] {
   return Array.from({ length: count }, (_, index) => ({ name: `node${index + 1}`, address: addressOf(index) }));
@@ -108,13 +112,18 @@ export function managersFor(machines: number): number {
 export function scenarioOfSize(machines: number, tasks: number, managers = managersFor(machines)): Start {
   const service: StartService = { name: 'web', image: 'nginx:1.26', replicas: tasks, mode: 'replicated' };
   const workers = machines - managers;
-  return createScenario({
+  const start = createScenario({
     name: `${machines}x${tasks}`,
     title: titleOfSize(managers, workers, tasks),
     managers,
     workers,
     services: tasks > 0 ? [service] : [],
   });
+  if (machines > MAX_FORMED.machines || tasks > MAX_FORMED.tasks) start.prebuilt = true;
+  // Every node takes an ingress address. As many again are left for the tasks of services that publish a port.
+  const subnetSize = 32 - Math.ceil(Math.log2(2 * machines));
+  if (subnetSize < DEFAULT_SUBNET_SIZE) start.subnetSize = subnetSize;
+  return start;
 }
 
 /** The title is a list of two counts. */

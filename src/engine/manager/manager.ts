@@ -14,7 +14,7 @@ import { swarmId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Random } from '../kernel/random.ts';
 import type { ConfEntry, Entry, Snapshot } from '../raft/types.ts';
-import type { Cluster } from '../store/objects.ts';
+import type { Cluster, StoreObject } from '../store/objects.ts';
 import { Store, type StoreChange, type StoreEvent, type StoreState, Transaction } from '../store/store.ts';
 import { bootstrapCluster } from './bootstrap.ts';
 import { ContextClock } from './context-clock.ts';
@@ -32,6 +32,9 @@ import { RequestRouter } from './request-router.ts';
 import { sizeOfStore } from './snapshot-size.ts';
 import type { RaftMember, Subsystem } from './subsystem.ts';
 import { traceChanges } from './trace-changes.ts';
+
+/** The writer of the entries that hold a prebuilt scenario's tasks. */
+export const PREBUILT_WRITER = 'prebuilt';
 
 /** The callbacks that the swarm node provides to its manager. */
 export interface ManagerHost {
@@ -216,6 +219,11 @@ export class Manager implements ManagerView {
     this.scheduleTurn();
   }
 
+  /** Creates or replaces the objects of a prebuilt scenario in one entry. */
+  writePrebuilt(objects: readonly StoreObject[]): void {
+    this.requestWrite(PREBUILT_WRITER, objects);
+  }
+
   private scheduleTurn(): void {
     if (this.state.turnScheduled || this.state.inFlight !== null || this.state.turns.length === 0) return;
     this.state.turnScheduled = true;
@@ -236,6 +244,7 @@ export class Manager implements ManagerView {
     if (this.turnCauses.size > 0) this.turnCauses.clear();
     const transaction = new Transaction(this.store, this.hardware.wallClock(this.machine));
     if (turn.writer === 'bootstrap') bootstrapCluster(transaction, this.state.bootstrap!, this.kernel);
+    else if (turn.writer === PREBUILT_WRITER) putAll(transaction, turn.data as readonly StoreObject[]);
     else this.subsystem(turn.writer)?.write(transaction, turn.data);
     if (transaction.size === 0) {
       this.wrote(turn, true);
@@ -389,6 +398,13 @@ export class Manager implements ManagerView {
         raftNode.transferLeadership();
       },
     } satisfies Omit<ManagerContext, keyof ContextClock>);
+  }
+}
+
+function putAll(transaction: Transaction, objects: readonly StoreObject[]): void {
+  for (const object of objects) {
+    if (transaction.get(object.kind, object.id)) transaction.update(object);
+    else transaction.create(object);
   }
 }
 

@@ -45,3 +45,12 @@ export function lowestFree(block: string, taken: ReadonlySet<string>, range = ''
   }
   return null;
 }
+
+/** Yields the free addresses of a block in ascending order. */
+export function* freeAddresses(block: string, taken: ReadonlySet<string>): Generator<string, undefined> {
+  const { base, bits } = parseSubnet(block);
+  for (let at = base + 1; at < base + 2 ** (32 - bits) - 1; at++) {
+    const address = formatAddress(at);
+    if (!taken.has(address)) yield address;
+  }
+}

@@ -1,7 +1,7 @@
 import type { Container } from '../runtime/container.ts';
 import type { EndpointRecord } from './gossip/messages.ts';
 import { addInterface } from './interfaces.ts';
-import { isWithin, lowestFree, withoutPrefix } from './ipv4.ts';
+import { freeAddresses, isWithin, lowestFree, withoutPrefix } from './ipv4.ts';
 import type { NodeNetworkState, Sandbox } from './node-state.ts';
 import { type ServiceRecords, serviceRecords } from './service-records.ts';
 
@@ -65,6 +65,11 @@ export class LocalBridges {
     const info = this.localNetwork(bridge, bridge);
     const subnet = info?.subnet || (bridge === GATEWAY_BRIDGE ? '172.18.0.0/16' : '');
     return lowestFree(subnet, this.takenOn(bridge), info?.range ?? '');
+  }
+
+  /** Yields the addresses that successive leases would return, without searching from the start for each. */
+  freeAddresses(bridge: string): Generator<string, undefined> {
+    return freeAddresses(this.localNetwork(bridge, bridge)?.subnet ?? '', this.takenOn(bridge));
   }
 
   private takenOn(bridge: string): Set<string> {

@@ -4,6 +4,7 @@
  * Source: SwarmKit's TLA+ model (`design/tla`: `TransitionsOK`, `Inv`), `design/task_model.md`.
  */
 import { isDeepStrictEqual } from 'node:util';
+import { PREBUILT_WRITER } from '../../engine/manager/manager.ts';
 import type { StoreObject, Task } from '../../engine/store/objects.ts';
 import type { Change, CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
 import { Violation } from './violation.ts';
@@ -53,6 +54,8 @@ export class TaskChecker implements HistoryListener {
     const { id, serviceId, status } = task;
     if (this.known.has(id)) throw new Violation('S2 tasks are unique', `there was a task ${id} before`);
     this.known.add(id);
+    // A scenario's copied tasks are running from the start.
+    if (writer === PREBUILT_WRITER && status.state === RUNNING && task.nodeId) return;
     if (status.state !== NEW) throw taskViolation('S1 task states', task, `begins in state ${status.state}`);
     if (writer === 'resourceapi' && task.spec.attachment) return;
     const service = this.history.tables.service.get(serviceId);

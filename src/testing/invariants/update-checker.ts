@@ -4,6 +4,7 @@
  * rollback restores the previous spec exactly.
  * Source: `docker service update --help`, `design/orchestrators.md`.
  */
+import { PREBUILT_WRITER } from '../../engine/manager/manager.ts';
 import type { Node, Service, ServiceSpec, Task, UpdateConfig } from '../../engine/store/objects.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
@@ -115,7 +116,8 @@ export class UpdateChecker implements HistoryListener {
 
   private serviceChanged(entry: CommittedEntry, service: Service, old: Service | undefined, action: string): void {
     const { writer } = entry;
-    const known = this.previous.get(service.id);
+    // A prebuilt service counts as created at its full size.
+    const known = writer === PREBUILT_WRITER ? undefined : this.previous.get(service.id);
     if (action === 'remove') {
       this.previous.delete(service.id);
       this.noOpRollbacks.delete(service.id);

@@ -18,6 +18,8 @@ export interface SimulationOptions {
   ignoreSteps?: boolean;
   /** Ends with the fixed probes regardless of the seed. */
   setPieces?: boolean;
+  /** Replaces parts of the scenario that the run starts from. */
+  scenario?: Partial<Start>;
   /** Shared memory for a watchdog thread: the virtual time and the number of the current event. */
   progress?: Float64Array;
 }
@@ -106,7 +108,7 @@ export function replayCommand({ seed, minutes, managers, workers, profile }: Sim
 }
 
 /** Returns the scenario that a run starts with. */
-export function startOf({ seed, managers, workers, profile }: SimulationOptions): Start {
+export function startOf({ seed, managers, workers, profile, scenario }: SimulationOptions): Start {
   // One spare machine that can join later.
   const spare = profile === 'roles' ? 1 : 0;
   const hosts = Array.from({ length: managers + workers + spare }, (_, i) => ({
@@ -132,5 +134,6 @@ export function startOf({ seed, managers, workers, profile }: SimulationOptions)
         ...(!isStressTest && { publish: [{ published: 8080, target: 80 }] }),
       },
     ],
+    ...scenario,
   };
 }

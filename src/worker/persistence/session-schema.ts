@@ -13,7 +13,7 @@ import { MAX_BRANCHES } from './saved-session.ts';
 
 const MAX_BOOKMARKS = 1000;
 const MAX_HOSTS = 1000;
-const MAX_REPLICAS = 20_000;
+const MAX_REPLICAS = 50_000;
 /** One week. */
 const MAX_TIME: Micros = 7 * 24 * 3600 * 1_000_000;
 
@@ -83,6 +83,8 @@ const start = v.pipe(
     workers: upTo(),
     services: list(service, 200),
     requests: v.optional(list(v.object({ method: v.literal('POST'), path: text(200), body: jsonObject }), 1000)),
+    prebuilt: v.optional(v.boolean()),
+    subnetSize: v.optional(v.pipe(upTo(29), v.minValue(8))),
     example: v.optional(v.picklist(EXAMPLE_NAMES)),
     files: v.optional(valuesOf(v.array(text(1_000_000)))),
     decisions: v.optional(decisions),

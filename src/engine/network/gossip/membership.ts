@@ -167,6 +167,14 @@ export class Membership {
     this.apply({ type: 'alive', name, machine, address, incarnation: 1 });
   }
 
+  /** Replaces the member list, as if gossip had converged on it. Every member must be alive. */
+  adopt(members: ReadonlyMap<string, Member>): void {
+    Object.assign(this.state, initialMembership(), { name: this.state.name, members: new Map(members) });
+    this.invalidateLists();
+    this.presentCount = members.size;
+    this.byAddress = null;
+  }
+
   /** Next member to probe: each once per round, in a new order each round. */
   nextToProbe(shuffle: (names: string[]) => void): Member | null {
     const { state } = this;

@@ -185,6 +185,12 @@ export class NetworkDb {
     this.schedule(GOSSIP.rejoinInterval, 'gossip.rejoin', {});
   }
 
+  /** Takes the member list of a prebuilt scenario. */
+  adoptMembers(members: ReadonlyMap<string, Member>): void {
+    this.membership.adopt(members);
+    this.host.memberChanged?.();
+  }
+
   /** Leaves gracefully by notifying some peers at once, which relay it. */
   leave(): void {
     if (!this.isRunning) return;

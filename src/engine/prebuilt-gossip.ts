@@ -1,0 +1,26 @@
+/**
+ * Gives the nodes of a prebuilt scenario the member list that gossip would converge on. Spreading it message by message
+ * takes time that grows with the square of the number of nodes.
+ */
+import type { Cluster } from './cluster.ts';
+import { milliseconds } from './kernel/time.ts';
+
+/** The time for the last nodes to get their ingress addresses, and for their first gossip messages to arrive. */
+const LAST_MESSAGES_TIME = milliseconds(300);
+
+/** Runs `joinNodes` while no gossip is delivered, and then tells every node of all the others. */
+export function withPrebuiltGossip(cluster: Cluster, joinNodes: () => void): void {
+  const { hardware } = cluster;
+  const deliver = hardware.onMessage;
+  hardware.onMessage = (envelope) => {
+    if (!envelope.kind.startsWith('gossip.')) deliver(envelope);
+  };
+  joinNodes();
+  cluster.advance(cluster.now + LAST_MESSAGES_TIME);
+  hardware.onMessage = deliver;
+
+  const databases = cluster.machines.map(({ network }) => network.db).filter(({ isRunning }) => isRunning);
+  // Each node knows only itself so far.
+  const members = new Map(databases.flatMap((db) => [...db.members()]).map((member) => [member.name, member]));
+  for (const db of databases) db.adoptMembers(members);
+}
