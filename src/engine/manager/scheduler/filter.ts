@@ -31,7 +31,7 @@ export interface FilterSources {
 /** Builds a filter's check for a task. Returns null if the filter does not apply. */
 export type Filter = (task: Task, sources: FilterSources) => Check | null;
 
-/** The filters in evaluation order. Only the first rejection counts. */
+/** The filters in evaluation order. Only the first rejection counts. `filterKey` lists what they read. */
 export const FILTERS: Readonly<Record<FilterName, Filter>> = {
   ready: () => (info) => info.node.status.state === 'ready' && info.node.spec.availability === 'active',
 
@@ -82,6 +82,24 @@ export const FILTERS: Readonly<Record<FilterName, Filter>> = {
   // Simplified: the simulation has no CSI plugins, so no node can offer a cluster volume.
   volumes: ({ spec }) => (spec.container.mounts.some((mount) => mount.type === 'cluster') ? () => false : null),
 };
+
+/**
+ * Returns everything that the filters read from a task, as a key: tasks with the same key pass on the same nodes.
+ * Returns null if the result also depends on the task's service.
+ */
+export function filterKey(task: Task, sources: FilterSources): string | null {
+  const { reservations, placement } = task.spec;
+  if (placement.maxReplicas > 0 || FILTERS.volumes(task, sources)) return null;
+  const lists = [
+    reservations.generic,
+    requiredPlugins(task, sources),
+    placement.constraints,
+    placement.platforms,
+    hostPorts(task),
+  ];
+  const listed = lists.some((list) => list.length > 0) ? JSON.stringify(lists) : '';
+  return `${reservations.nanoCpus} ${reservations.memoryBytes} ${listed}`;
+}
 
 /** Returns the explanation for this filter rejecting `nodes` nodes. */
 export function explainFilter(filter: FilterName, nodes: number): string {

@@ -22,6 +22,7 @@ import { bestNode, buildTree, type DecisionTree, orderedNodes, spread } from './
 import type { FilterName } from './filter.ts';
 import { hostname, NodeInfo } from './node-info.ts';
 import { Pipeline } from './pipeline.ts';
+import { Rankings } from './rankings.ts';
 import { requirementsOf, requirementText } from './rejection.ts';
 
 type Decision = EventPayloads['scheduler.decision'];
@@ -79,6 +80,8 @@ export class Scheduler implements Subsystem<SchedulerState> {
   private readonly totals = new Map<string, number>();
   /** The comparisons that may still be traced in this turn. */
   private tracing = 0;
+  /** Exists only during a turn, from the first decision that uses it. */
+  private rankings: Rankings | null = null;
 
   constructor(context: LeaderContext, state?: SchedulerState) {
     this.context = context;
@@ -120,6 +123,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
     this.tracing = TRACED_COMPARISONS;
     this.checkPreassigned(transaction);
     this.tick(transaction);
+    this.rankings = null;
   }
 
   // ---- following the store
@@ -286,11 +290,12 @@ export class Scheduler implements Subsystem<SchedulerState> {
   private scheduleGroup(transaction: Transaction, tasks: Task[]): void {
     const first = tasks[0]!;
     const { serviceId } = first;
-    const pipeline = new Pipeline(first, transaction);
     const { preferences } = first.spec.placement;
     const alone = tasks.length === 1 && preferences.length === 0;
     const isNew = !this.totals.has(serviceId);
     const level = this.rankFor(first, alone && isNew);
+    if (alone && this.placeByKeptRanking(transaction, first, level)) return;
+    const pipeline = new Pipeline(first, transaction);
     const refusals: Partial<Record<FilterName, number>> = {};
     let candidates = 0;
     const tasksOn = isNew ? () => 0 : (info: NodeInfo) => info.activeOf(serviceId);
@@ -311,6 +316,25 @@ export class Scheduler implements Subsystem<SchedulerState> {
     else spread(tree, group.tasks.length, (leaf, count) => this.placeOnLeaf(transaction, group, leaf, count));
     this.noSuitableNode(transaction, group);
   }
+
+  /**
+   * Places a single task without searching all nodes. Returns false if the search is needed: to trace the decision in
+   * detail, to explain why no node fits, or because every candidate has tasks or failures of the service.
+   */
+  private placeByKeptRanking(transaction: Transaction, task: Task, level: Level): boolean {
+    if (this.tracing >= this.nodes.size || this.context.decisions.isSteered) return false;
+    this.rankings ??= new Rankings(this.nodes.values(), transaction);
+    const ranking = this.rankings.of(task);
+    if (!ranking || this.tracing >= ranking.candidates) return false;
+    // A node whose level is only its total of tasks ranks above all others.
+    const isUniform = this.state.failures.size === 0 && !this.totals.has(task.serviceId);
+    const best = ranking.best(this.breakTie, isUniform ? undefined : (info) => level(info) === info.activeTasks);
+    if (!best) return false;
+    this.place(transaction, task, best, { node: hostname(best), candidates: ranking.candidates });
+    return true;
+  }
+
+  private readonly breakTie = (equals: number): number => this.context.random('scheduler.ties').int(equals);
 
   /** In a steered replay, a task goes where it went in the saved run, provided that node passes the filters. */
   private repeatPlacements(transaction: Transaction, group: Group): void {
@@ -355,7 +379,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
 
   /** Places a single task without preferences, which needs no sorting. */
   private placeOne(transaction: Transaction, group: Group, nodes: readonly NodeInfo[]): void {
-    const best = bestNode(nodes, group.level, (equals) => this.context.random('scheduler.ties').int(equals));
+    const best = bestNode(nodes, group.level, this.breakTie);
     if (best) this.decide(transaction, group, group.tasks.pop()!, best, nodes);
   }
 
@@ -386,7 +410,6 @@ export class Scheduler implements Subsystem<SchedulerState> {
   }
 
   private decide(transaction: Transaction, group: Group, task: Task, info: NodeInfo, nodes: readonly NodeInfo[]): void {
-    const { state, context } = this;
     const payload: Decision = { node: hostname(info), candidates: group.candidates };
     if (this.tracing >= nodes.length) {
       this.tracing -= nodes.length;
@@ -402,6 +425,11 @@ export class Scheduler implements Subsystem<SchedulerState> {
       }
       Object.assign(payload, this.ranking(group, task, info, nodes));
     }
+    this.place(transaction, task, info, payload);
+  }
+
+  private place(transaction: Transaction, task: Task, info: NodeInfo, payload: Decision): void {
+    const { state, context } = this;
     const cause = state.unassigned.get(task.id) || state.retryCause || context.cause;
     state.unassigned.delete(task.id);
     context.decisions.note(PLACEMENT, slotName(task), payload.node);
@@ -442,6 +470,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
       status: { ...task.status, state: TaskState.assigned, message, err: '', timestamp: this.context.wallClock },
     };
     info.addTask(assigned);
+    this.rankings?.nodeChanged(info);
     transaction.update(assigned);
   }
 
