@@ -93,6 +93,8 @@ export type PageCall =
   /** A question about a file that is open in an editor. */
   | { call: 'editor'; editor: number; question: EditorQuestion }
   | { call: 'snapshot' }
+  /** The time and event count of the snapshot, without its rows. */
+  | { call: 'moment' }
   | { call: 'advance'; seconds: number }
   | { call: 'step' }
   /** Seeks to a target and pauses there. */
@@ -150,6 +152,7 @@ export type PageCallResult =
   /** Null: the editor has been closed meanwhile. */
   | { call: 'editor'; answer: EditorAnswer | null }
   | { call: 'snapshot'; snapshot: Snapshot }
+  | ({ call: 'moment' } & Pick<Snapshot, 'now' | 'eventCount'>)
   | { call: 'advance'; result: AdvanceResult }
   | { call: 'step'; event: TraceEvent | null }
   | { call: 'look'; at: Micros }

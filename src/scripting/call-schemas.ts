@@ -207,6 +207,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
     }),
   },
   snapshot: {},
+  moment: {},
   advance: { seconds: v.pipe(v.number(), v.minValue(0)) },
   step: {},
   look: {

@@ -232,6 +232,10 @@ class WatchPage {
     switch (call.call) {
       case 'snapshot':
         return { call: 'snapshot', snapshot: this.#snapshot() };
+      case 'moment': {
+        const { now, eventCount } = this.#snapshot();
+        return { call: 'moment', now, eventCount };
+      }
       case 'events':
         return { call: 'events', events: this.#recordOf().events(call) };
       case 'look':

@@ -283,6 +283,10 @@ export class Session {
         return { call: 'editor', answer: this.#loaded.editors.answer(call.editor, call.question) };
       case 'snapshot':
         return { call: 'snapshot', snapshot: this.#loaded.travel.shown.snapshot() };
+      case 'moment': {
+        const { now, eventCount } = this.#loaded.travel.shown.snapshot();
+        return { call: 'moment', now, eventCount };
+      }
       case 'advance':
         return { call: 'advance', result: await this.#exclusive(() => this.#current.advance(call.seconds)) };
       case 'step':

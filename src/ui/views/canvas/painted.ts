@@ -22,7 +22,7 @@ async function frame(): Promise<void> {
 
 /** Resolves after the frame that shows the engine's current state. */
 export async function painted(): Promise<void> {
-  const { snapshot: said } = await call<'snapshot'>({ call: 'snapshot' });
+  const said = await call<'moment'>({ call: 'moment' });
   const { sessionNumber } = useCluster.getState();
   await storeUntil(() => {
     const state = useCluster.getState();
