@@ -4,6 +4,7 @@
  */
 
 import { plural, t } from '@lingui/core/macro';
+import { i18n } from '#i18n';
 import { outageOf, type Reachability, reachabilityOf, runningContainers } from '../../../protocol/reachability.ts';
 import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
@@ -83,8 +84,9 @@ function describeSilentNodes(cluster: Cluster, reach: Reachability): CaptionText
 }
 
 /** Empty if the managers' count is right. */
-export function countMismatchText(running: number, counted: number): string {
-  if (running >= counted) return '';
+export function countMismatchText(running: number, reported: number): string {
+  if (running >= reported) return '';
+  const counted = reported.toLocaleString(i18n.locale);
   return plural(running, {
     one: `# task is running, but the managers still count ${counted}.`,
     other: `# tasks are running, but the managers still count ${counted}.`,
@@ -234,6 +236,7 @@ function describeOverview(cluster: Cluster, reach: Reachability, invites: boolea
   if (isWatched(cluster)) return say(lead, t`It is a real swarm, shown as its managers report it.`);
   if (!invites) return say(lead);
   if (count === 0) return say(lead, t`Add a service to see its tasks scheduled.`);
+  if (count > 1) return say(lead, t`The Application view shows how they connect.`);
   const tasks = services.reduce((sum, { running }) => sum + running, 0);
   const busy = new Set(cluster.tasks.filter(({ state }) => state === 'running').map(({ nodeId }) => nodeId));
   const node =
@@ -241,7 +244,6 @@ function describeOverview(cluster: Cluster, reach: Reachability, invites: boolea
       ? nodes.findLast(({ id, state, availability }) => state === 'ready' && availability === 'active' && !busy.has(id))
           ?.machine
       : undefined;
-  if (count > 1) return say(lead, t`The Application view shows how they connect.`);
   if (node) return say(lead, t`${node} is empty: Swarm does not rebalance, so only new tasks go there.`);
   return say(
     lead,

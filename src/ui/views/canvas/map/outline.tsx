@@ -6,6 +6,7 @@ import { plural, t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, memo, useEffect, useMemo, useRef, useState } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
+import { taskWithId } from '../../../state/rows.ts';
 import { countWords } from '../../../state/service-count.ts';
 import type { Scene } from './scene/layout.ts';
 import type { MachineMark, TaskMark } from './scene/scene.ts';
@@ -34,8 +35,14 @@ const MACHINES: ObjectRef = 'outline:machines';
 const WAITING: ObjectRef = 'outline:waiting';
 const SERVICES: ObjectRef = 'outline:services';
 
+/** With more nodes than this, their branch starts closed: its lines would delay the first picture. */
+const MAX_NODES_LISTED = 250;
+const ALL_OPEN: ReadonlySet<ObjectRef> = new Set([MACHINES, WAITING, SERVICES]);
+const NODES_CLOSED: ReadonlySet<ObjectRef> = new Set([WAITING, SERVICES]);
+
 export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null {
-  const [open, setOpen] = useState<ReadonlySet<ObjectRef>>(() => new Set([MACHINES, WAITING, SERVICES]));
+  const [chosen, setOpen] = useState<ReadonlySet<ObjectRef> | null>(null);
+  const open = chosen ?? ((scene?.machines.length ?? 0) > MAX_NODES_LISTED ? NODES_CLOSED : ALL_OPEN);
   const [current, setCurrent] = useState<ObjectRef | null>(null);
   const [stays, setStays] = useState(false);
   const tree = useRef<HTMLDivElement>(null);
@@ -191,18 +198,17 @@ export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>): Line[] {
   };
   if (branch(MACHINES, `${t`Nodes`}, ${scene.machines.length}`)) {
     scene.machines.forEach((mark, index) => {
-      const tasks = tasksOf(mark);
-      const expanded = tasks.length > 0 ? open.has(mark.ref) : null;
+      const expanded = mark.tasks.length > 0 || mark.groups.length > 0 ? open.has(mark.ref) : null;
       lines.push({
         ref: mark.ref,
         parent: MACHINES,
         level: 2,
-        label: machineLabel(mark, tasks),
+        label: machineLabel(mark),
         expanded,
         position: index + 1,
         of: scene.machines.length,
       });
-      if (expanded) addTasks(lines, tasks, mark.ref, scene);
+      if (expanded) addTasks(lines, tasksOf(mark), mark.ref, scene);
     });
   }
   if (waiting && branch(WAITING, `${t`Pending tasks`}, ${waiting.total}`))
@@ -227,20 +233,25 @@ function tasksOf(mark: MachineMark): TaskMark[] {
   return mark.groups.length > 0 ? mark.groups.flatMap((group) => group.marks) : mark.tasks;
 }
 
-function machineLabel(mark: MachineMark, tasks: TaskMark[]): string {
+const labels = new WeakMap<MachineMark, string>();
+
+function machineLabel(mark: MachineMark): string {
+  const known = labels.get(mark);
+  if (known !== undefined) return known;
+  const tasks = tasksOf(mark);
   const lone = tasks.filter(({ task }) => isStandalone(task)).length;
   const count = tasks.length - lone;
   const words = [mark.info.sentence, plural(count, { one: '# task', other: '# tasks' })];
   if (lone > 0) words.push(plural(lone, { one: '# standalone container', other: '# standalone containers' }));
-  return words.join(', ');
+  const label = words.join(', ');
+  labels.set(mark, label);
+  return label;
 }
 
 function addTasks(lines: Line[], tasks: TaskMark[], parent: ObjectRef, scene: Scene, level: 2 | 3 = 3): void {
   tasks.forEach((mark, index) => {
     const { task } = mark;
-    const { successor } = task;
-    const successorMachine =
-      successor === null ? null : (scene.from.tasks.find(({ id }) => id === successor)?.machine ?? null);
+    const successorMachine = taskWithId(scene.from, task.successor)?.machine ?? null;
     lines.push({
       ref: mark.ref,
       parent,

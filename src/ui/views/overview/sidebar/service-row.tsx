@@ -21,6 +21,8 @@ interface Props {
 const ROW_NAME_CHARACTERS = 9;
 const ROW_CHARACTERS = 12;
 const CARD_CHARACTERS = 21;
+/** From here on, counts need smaller type and the shorter note to fit between the buttons. */
+const LONG_COUNT = 1000;
 
 /** Shortens an image by its registry and then its tag. If it still does not fit, it is left to the tooltip. */
 function imageLabel(image: string, room: number): string {
@@ -40,6 +42,8 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact }: Props
   const note = useCluster((state) => state.withheld !== null) ? '' : status.note;
   const { select, setHover, openMenu } = useCluster.getState();
   const size = isCompact ? 'small' : 'medium';
+  const isLong = desired >= LONG_COUNT;
+  const cardCountSize = isLong ? 'text-small' : 'text-large';
   const noteColour = isFailing ? 'text-danger' : 'text-t2';
   return (
     <li
@@ -86,12 +90,14 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact }: Props
           className={`grid grow content-center text-center ${isCompact ? 'min-w-8 px-0.5 max-[720px]:min-w-14' : 'h-8 max-[720px]:w-28'}`}
         >
           <span
-            className={`font-bold whitespace-nowrap ${isFailing ? 'text-danger' : ''} ${isCompact ? 'text-small' : 'text-large leading-[18px]'}`}
+            className={`font-bold whitespace-nowrap ${isFailing ? 'text-danger' : ''} ${isCompact ? 'text-small' : `${cardCountSize} leading-[18px]`}`}
           >
             {isCompact ? `${count}/${desired}` : `${count} / ${desired}`}
           </span>{' '}
           {!isCompact && note && (
-            <span className={`truncate text-caption leading-[14px] ${noteColour}`}>{longNote ?? note}</span>
+            <span className={`truncate text-caption leading-[14px] ${noteColour}`}>
+              {isLong ? note : (longNote ?? note)}
+            </span>
           )}
         </span>
         {isScalable && (

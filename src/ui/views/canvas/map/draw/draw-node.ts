@@ -1,12 +1,13 @@
 /**
  * Draws a node: a hexagon for a manager, otherwise a rounded rectangle. The outline is double for the leader, dashed for a candidate,
  * dotted without power and open where it is disconnected. A node that is marked Down is hatched.
+ * A dead node that is only a tile is filled red, so that it stands out among a thousand.
  */
 
 import type { MachineMark, TaskMark } from '../scene/scene.ts';
 import { drawCross, drawCrown, drawPower, drawScissors } from './draw-glyphs.ts';
 import { drawStorageItem } from './draw-storage.ts';
-import { drawTask, drawWords } from './draw-task.ts';
+import { drawDenseGroup, drawTask, drawWords } from './draw-task.ts';
 import { type Context2D, drawText, forgetFont, type MapStyle } from './map-style.ts';
 
 /** The opacity of each part: 1, or less while something else is selected. */
@@ -33,10 +34,8 @@ export function drawNode(
   if (mark.foot) drawFoot(ctx, mark, x, y, look);
   for (const item of mark.storage) drawStorageItem(ctx, item, x, y, look);
   for (const group of mark.groups) drawGroupLabel(ctx, x, y, group, look);
-  for (const task of tasksOf(mark)) {
-    ctx.globalAlpha = emphasis.task(task);
-    drawTask(ctx, task, x, y, look);
-  }
+  if (mark.level === 'dot' && isDead(mark)) drawDeadSign(ctx, mark, x + w / 2, y + h / 2, Math.min(w, h), look);
+  else drawTasks(ctx, mark, x, y, look, emphasis);
   for (const words of mark.words) {
     ctx.globalAlpha = strength;
     drawWords(ctx, words, x, y, Math.max(12, Math.round((mark.tasks[0]!.box.w / 48) * 13)), look);
@@ -44,9 +43,36 @@ export function drawNode(
   ctx.globalAlpha = 1;
 }
 
-function* tasksOf(mark: MachineMark): Iterable<TaskMark> {
-  yield* mark.tasks;
-  for (const group of mark.groups) yield* group.marks;
+const isDead = ({ info }: MachineMark): boolean => info.down || !info.power;
+
+/** A dead tile has no room for words, so a sign replaces its tasks: a dash without power, a cross once it is Down. */
+function drawDeadSign(ctx: Context2D, mark: MachineMark, x: number, y: number, room: number, look: MapStyle): void {
+  const size = Math.min(12, room * 0.5);
+  if (mark.info.down) {
+    drawCross(ctx, x, y, size, look.palette.stage, null, 1.8);
+    return;
+  }
+  ctx.fillStyle = look.palette.stage;
+  ctx.fillRect(x - size * 0.7, Math.round(y) - 1, size * 1.4, 2);
+}
+
+/** Dots at a smaller pitch than this cannot be told apart. */
+const MIN_DOT_PITCH = 2.5;
+
+function drawTasks(ctx: Context2D, mark: MachineMark, x: number, y: number, look: MapStyle, emphasis: Emphasis): void {
+  const draw = (task: TaskMark): void => {
+    ctx.globalAlpha = emphasis.task(task);
+    drawTask(ctx, task, x, y, look);
+  };
+  mark.tasks.forEach(draw);
+  for (const group of mark.groups) {
+    if (group.dot >= MIN_DOT_PITCH) {
+      group.marks.forEach(draw);
+      continue;
+    }
+    ctx.globalAlpha = emphasis.task(group.marks[0]!);
+    drawDenseGroup(ctx, group, x, y, look);
+  }
 }
 
 /** The path of a machine's outline, `inset` pixels within its box. */
@@ -89,6 +115,12 @@ function drawOutline(
   const { palette } = look;
   const small = mark.level === 'dot';
   tracePath(ctx, mark, x, y, w, h, 0.75);
+  if (small && isDead(mark)) {
+    ctx.fillStyle = palette.danger;
+    ctx.fill();
+    stroke(ctx, palette.danger, 1.5, []);
+    return;
+  }
   ctx.fillStyle = info.power && info.role !== null ? palette.node : palette.stage;
   ctx.fill();
   if (info.down) {
@@ -98,8 +130,9 @@ function drawOutline(
   }
   tracePath(ctx, mark, x, y, w, h, 0.75);
   ctx.lineJoin = 'miter';
-  if (info.down) stroke(ctx, palette.ghost, 1.5, small ? [2, 2] : [5, 4]);
-  else if (!info.power) stroke(ctx, palette.ghost, 1.5, small ? [1, 2] : [2, 4]);
+  if (info.down) stroke(ctx, palette.danger, 2, [5, 4]);
+  else if (!info.power) stroke(ctx, palette.danger, 2, [2, 4]);
+  else if (small && (info.silence || !info.alive || !info.cable)) stroke(ctx, palette.danger, 2, [3, 2]);
   else if (info.leads) stroke(ctx, palette.t1, small ? 1.5 : 2, []);
   else if (info.candidate) stroke(ctx, palette.t1, small ? 1.5 : 2.5, small ? [3, 2] : [8, 5]);
   else if (info.role === null) stroke(ctx, palette.line2, 1, [2, 3]);
@@ -132,7 +165,6 @@ function clearWithin(
   look: MapStyle,
 ): void {
   ctx.fillStyle = look.palette.stage;
-  if (mark.level === 'dot') return;
   const margin = mark.level === 'card' ? (w < 150 ? 5 : 9) : 4;
   const left = mark.shape === 'hexagon' ? Math.max(margin, mark.point * 0.75) : margin;
   if (mark.level !== 'card') {
@@ -179,11 +211,10 @@ function drawCable(
 
 function drawHeader(ctx: Context2D, mark: MachineMark, x: number, y: number, look: MapStyle): void {
   const { palette } = look;
-  const dead = mark.info.down || !mark.info.power;
   drawText(ctx, mark.nameText, x + mark.nameAt.x, y + mark.nameAt.y, {
     size: mark.nameSize,
     weight: 700,
-    color: dead ? palette.t2 : palette.t1,
+    color: isDead(mark) ? palette.t2 : palette.t1,
   });
   const { title } = mark;
   // The countdown is drawn on the upper canvas.

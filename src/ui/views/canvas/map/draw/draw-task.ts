@@ -4,7 +4,7 @@
  */
 import type { Identity } from '../../../../look/identity.ts';
 import { nameSizeIn, shortSizeIn, slotSizeIn } from '../scene/node-layout.ts';
-import type { TaskMark, TaskWords } from '../scene/scene.ts';
+import type { TaskGroup, TaskMark, TaskWords } from '../scene/scene.ts';
 import { isStandalone } from '../scene/standalone-containers.ts';
 import { drawBarred, drawCross, drawTick } from './draw-glyphs.ts';
 import { type Context2D, drawText, type MapStyle } from './map-style.ts';
@@ -65,6 +65,23 @@ function drawSpeck(
   ctx.strokeRect(x + 0.5, y + 0.5, s - 1, s - 1);
   ctx.setLineDash([]);
   if (kind === 'lost' && s >= 5) drawCross(ctx, x + s / 2, y + s / 2, s - 2, look.palette.t2, null, 1);
+}
+
+/** Draws tasks of about a pixel each as a block with one strip per row. Those that do not run are darker dots in it. */
+export function drawDenseGroup(ctx: Context2D, group: TaskGroup, x: number, y: number, look: MapStyle): void {
+  const { marks, columns, dot, service } = group;
+  const fill = ({ box }: TaskMark, count: number): void => {
+    const [left, top] = [crisp(x + box.x), crisp(y + box.y)];
+    ctx.fillRect(left, top, crisp(x + box.x + count * dot) - left, crisp(y + box.y + dot) - top);
+  };
+  ctx.fillStyle = look.service(service.hueIndex).fill;
+  for (let first = 0; first < marks.length; first += columns)
+    fill(marks[first]!, Math.min(columns, marks.length - first));
+  for (const mark of marks) {
+    if (mark.look.kind === 'running') continue;
+    ctx.fillStyle = look.palette.t1;
+    fill(mark, 1);
+  }
 }
 
 function drawBody(

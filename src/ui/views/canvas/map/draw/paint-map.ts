@@ -5,10 +5,10 @@
 
 import type { Micros, ObjectRef } from '../../../../../protocol/events.ts';
 import type { Box, View } from '../../../../state/geometry.ts';
-import { machineNamed } from '../../../../state/rows.ts';
+import { machineNamed, splitRef, taskWithId } from '../../../../state/rows.ts';
 import { timerArcs } from '../scene/election-timer.ts';
 import { type Flights, flightState } from '../scene/flights.ts';
-import { clusterTargets, type HitIndex, indexTargets } from '../scene/hit-test.ts';
+import { clusterTargets, indexTargets } from '../scene/hit-test.ts';
 import type { Scene } from '../scene/layout.ts';
 import { termText, timerTextSize } from '../scene/node-layout.ts';
 import { type Route, routeBetween, type Stop } from '../scene/routes.ts';
@@ -40,18 +40,40 @@ export function paintCluster(ctx: Context2D, scene: Scene, frame: Frame, before:
     paintMachine(ctx, mark, frame);
     painted++;
   }
-  return painted;
+  const hasNewLeader = scene.machines.some(({ info }, index) => info.leads !== before.machines[index]!.info.leads);
+  if (!hasNewLeader && scene.tray === null && before.tray === null) return painted;
+  return painted + paintAbove(ctx, scene, frame, Math.max(overhangEnd(scene, frame), overhangEnd(before, frame)));
 }
 
-/** The tray and the leader's second outline reach between nodes, so a change to either needs a full repaint. */
 function canPaintParts(scene: Scene, before: Scene): boolean {
-  return (
-    scene.positions === before.positions &&
-    scene.machines.length === before.machines.length &&
-    scene.machines.every(({ info }, index) => info.leads === before.machines[index]!.info.leads) &&
-    scene.tray === null &&
-    before.tray === null
-  );
+  return scene.positions === before.positions && scene.machines.length === before.machines.length;
+}
+
+/** Outlines and cable ends reach this far beyond their box. */
+const OVERHANG = 10;
+
+/** The tray and the leader's second outline reach between nodes. Returns the screen y at which they end. */
+function overhangEnd({ machines, tray }: Scene, { view }: Frame): number {
+  const marks = [...machines.filter(({ info }) => info.leads), ...(tray ? [tray] : [])];
+  return Math.max(0, ...marks.map((mark) => screenBox(mark, view)).map(({ y, h }) => y + h + OVERHANG));
+}
+
+/** Repaints the strip from the top of the canvas down to `bottom`. Returns how many nodes it painted. */
+function paintAbove(ctx: Context2D, scene: Scene, frame: Frame, bottom: number): number {
+  // A clip between two device pixels would leave a seam.
+  const { d: density } = ctx.getTransform();
+  const height = Math.ceil(bottom * density) / density;
+  const marks = scene.machines.filter((mark) => screenBox(mark, frame.view).y < height + OVERHANG);
+  ctx.save();
+  ctx.beginPath();
+  ctx.rect(0, 0, frame.width, height);
+  ctx.clip();
+  ctx.clearRect(0, 0, frame.width, height);
+  for (const mark of marks) paintMachine(ctx, mark, frame);
+  paintTray(ctx, scene, frame);
+  ctx.restore();
+  resetContext(ctx);
+  return marks.length;
 }
 
 function paintMachine(ctx: Context2D, mark: MachineMark, frame: Frame): void {
@@ -243,7 +265,7 @@ function traceObject(ctx: Context2D, scene: Scene, view: View, ref: ObjectRef, a
     else traceBox(ctx, box, away);
     return true;
   }
-  for (const mark of [...scene.machines, ...(scene.tray ? [scene.tray] : [])]) {
+  for (const mark of holdersOf(scene, ref)) {
     const inside = mark.tasks.find((task) => task.ref === ref) ?? groupsOf(mark).find((task) => task.ref === ref);
     if (!inside) continue;
     const place = screenBox(mark, view);
@@ -253,15 +275,29 @@ function traceObject(ctx: Context2D, scene: Scene, view: View, ref: ObjectRef, a
   return false;
 }
 
+/** Returns the marks that may contain an object: a task's own node, or else all. */
+function holdersOf({ machines, byName, tray, from }: Scene, ref: ObjectRef): (MachineMark | TrayMark)[] {
+  const { kind, id } = splitRef(ref);
+  if (kind !== 'task' && kind !== 'container') return [];
+  const host = kind === 'task' ? byName.get(taskWithId(from, id)?.machine ?? '') : undefined;
+  return host ? [host] : [...(tray ? [tray] : []), ...machines];
+}
+
 function groupsOf(mark: MachineMark | TrayMark): TaskMark[] {
   return 'groups' in mark ? mark.groups.flatMap((group) => group.marks) : [];
 }
 
-const indexes = new WeakMap<Scene, HitIndex>();
-
-/** Returns the object under a point of the screen. */
+/** Returns the object under a point of the screen. Only the nodes around the point are searched. */
 export function clusterAt(scene: Scene, view: View, x: number, y: number, slack: number): ObjectRef | null {
-  const index = indexes.get(scene) ?? indexTargets(clusterTargets(scene));
-  indexes.set(scene, index);
-  return index.at(x - view.x, y - view.y, slack)?.ref ?? null;
+  const { zoom } = scene.options;
+  const [atX, atY] = [x - view.x, y - view.y];
+  const reach = slack + OVERHANG;
+  const machines = scene.machines.filter(
+    ({ box }) =>
+      atX >= box.x * zoom - reach &&
+      atX <= (box.x + box.w) * zoom + reach &&
+      atY >= box.y * zoom - reach &&
+      atY <= (box.y + box.h) * zoom + reach,
+  );
+  return indexTargets(clusterTargets({ ...scene, machines })).at(atX, atY, slack)?.ref ?? null;
 }

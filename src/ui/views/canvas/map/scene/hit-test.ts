@@ -1,6 +1,6 @@
 /**
  * Finds the object under the pointer with a quadtree over the centres of tasks and nodes. The smallest wins, so a task is found before
- * its node. Boxes are in screen pixels before panning, and each scene has its own index.
+ * its node. Boxes are in screen pixels before panning.
  */
 import { type Quadtree, quadtree } from 'd3-quadtree';
 import type { ObjectRef } from '../../../../../protocol/events.ts';

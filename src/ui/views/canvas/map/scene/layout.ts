@@ -5,6 +5,8 @@
 import type { Micros } from '../../../../../protocol/events.ts';
 import type { MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../../../../protocol/snapshot.ts';
 import type { Box } from '../../../../state/geometry.ts';
+import { taskWithId } from '../../../../state/rows.ts';
+import { type GroupedTasks, groupTasks } from './grouped-tasks.ts';
 import { monogramsOf } from './monograms.ts';
 import { type NodeInfo, nodeInfo } from './node-info.ts';
 import { labelOf, layoutNode, type VisibleTask } from './node-layout.ts';
@@ -67,7 +69,7 @@ export function layoutScene(
         height: options.height,
         bottom: BOTTOM_MARGIN,
       });
-  const grouped = groupTasks(snapshot.tasks, before?.from.tasks ?? [], before?.grouped ?? null);
+  const grouped = groupTasks(snapshot.tasks, before?.grouped);
   const isKept = (scene: Scene | null): boolean =>
     scene?.positions === positions &&
     scene.services === services &&
@@ -75,7 +77,6 @@ export function layoutScene(
     scene.from.now <= snapshot.now;
   const [canKeep, canComeBack] = [isKept(before), isKept(whole)];
   let nextExpiry: Micros | null = null;
-  const taskById = lazily(() => new Map(snapshot.tasks.map((task) => [task.id, task])));
   const machines = snapshot.machines.map((machine, index): MachineMark => {
     const { name } = machine;
     const node = nodeOf.get(name);
@@ -91,7 +92,7 @@ export function layoutScene(
     if (last && isOf(last) && (before!.options.zoom === options.zoom || !isSeen)) return last;
     const first = canComeBack && options.zoom === 1 ? (whole!.byName.get(name) ?? null) : null;
     if (first && isOf(first)) return first;
-    const visible = visibleOn(tasks, { machine, node, services, now, taskById });
+    const visible = visibleOn(tasks, { machine, node, services, now, snapshot });
     for (const { until } of visible)
       if (until !== null && (nextExpiry === null || until < nextExpiry)) nextExpiry = until;
     const isFleeting = visible.some(({ until, task }) => until !== null || task.successor !== null);
@@ -102,9 +103,13 @@ export function layoutScene(
     return mark;
   });
   const byName = new Map(machines.map((mark) => [mark.name, mark]));
-  const waiting = visibleOn(grouped.waiting, { machine: undefined, node: undefined, services, now, taskById }).filter(
-    ({ task, until }) => !isWantedDown(task) && until === null,
-  );
+  const waiting = visibleOn(grouped.on.get(null) ?? noTasks, {
+    machine: undefined,
+    node: undefined,
+    services,
+    now,
+    snapshot,
+  }).filter(({ task, until }) => !isWantedDown(task) && until === null);
   return {
     options,
     positions,
@@ -125,11 +130,6 @@ const sources = new WeakMap<
 >();
 const noTasks: readonly TaskView[] = [];
 
-function lazily<Value>(make: () => Value): () => Value {
-  let made: Value | undefined;
-  return () => (made ??= make());
-}
-
 function touches(a: Box, b: Box): boolean {
   return a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
 }
@@ -142,63 +142,6 @@ function infoOf(machine: MachineView, node: NodeView | undefined): NodeInfo {
   const info = nodeInfo(machine, node);
   infoCache.set(machine, { node, info });
   return info;
-}
-
-/** The task rows by node. A node whose rows are unchanged keeps the same list. */
-interface GroupedTasks {
-  on: ReadonlyMap<string, readonly TaskView[]>;
-  waiting: readonly TaskView[];
-}
-
-function groupTasks(
-  tasks: readonly TaskView[],
-  before: readonly TaskView[],
-  grouped: GroupedTasks | null,
-): GroupedTasks {
-  if (grouped && tasks === before) return grouped;
-  const changed = grouped && tasks.length === before.length ? changesInPlace(tasks, before) : null;
-  if (grouped && changed) return regroup(grouped, changed);
-  const on = new Map<string, TaskView[]>();
-  const waiting: TaskView[] = [];
-  for (const task of tasks) {
-    if (task.machine === null) {
-      waiting.push(task);
-      continue;
-    }
-    const list = on.get(task.machine);
-    if (list) list.push(task);
-    else on.set(task.machine, [task]);
-  }
-  if (!grouped) return { on, waiting };
-  const kept = [...on].map(([name, list]) => {
-    const known = grouped.on.get(name);
-    const isSame = known?.length === list.length && list.every((task, index) => task === known[index]);
-    return [name, isSame ? known : list] as const;
-  });
-  return { on: new Map(kept), waiting };
-}
-
-/** Returns the rows that were replaced without changing their node, or null if anything else has changed. */
-function changesInPlace(tasks: readonly TaskView[], before: readonly TaskView[]): Map<TaskView, TaskView> | null {
-  const changes = new Map<TaskView, TaskView>();
-  for (let index = 0; index < tasks.length; index++) {
-    const [old, task] = [before[index]!, tasks[index]!];
-    if (old === task) continue;
-    if (old.id !== task.id || old.machine !== task.machine || task.machine === null) return null;
-    changes.set(old, task);
-  }
-  return changes;
-}
-
-function regroup(grouped: GroupedTasks, changes: ReadonlyMap<TaskView, TaskView>): GroupedTasks {
-  if (changes.size === 0) return grouped;
-  const on = new Map(grouped.on);
-  for (const name of new Set([...changes.keys()].map(({ machine }) => machine!)))
-    on.set(
-      name,
-      (on.get(name) ?? noTasks).map((task) => changes.get(task) ?? task),
-    );
-  return { on, waiting: grouped.waiting };
 }
 
 /** Returns true if the previous positions still apply: the size, the nodes and their roles are unchanged. */
@@ -249,17 +192,17 @@ interface Surroundings {
   node: NodeView | undefined;
   services: Map<string, ServiceMark>;
   now: Micros;
-  taskById: () => Map<string, TaskView>;
+  snapshot: Snapshot;
 }
 
 type Seen = VisibleTask & { task: TaskView };
 
 /** Returns the tasks that are visible at `now`, ordered by service, slot and age. */
-function visibleOn(tasks: readonly TaskView[], { machine, node, services, now, taskById }: Surroundings): Seen[] {
+function visibleOn(tasks: readonly TaskView[], { machine, node, services, now, snapshot }: Surroundings): Seen[] {
   const visible: Seen[] = [];
   for (const task of tasks) {
     if (!isVisible(task, now)) continue;
-    const successor = task.successor === null ? null : (taskById().get(task.successor)?.machine ?? null);
+    const successor = taskWithId(snapshot, task.successor)?.machine ?? null;
     const service = services.get(task.serviceId ?? '') ?? unknownService(task);
     visible.push({ task, service, look: taskLook(task, machine, node, successor), until: ghostUntil(task) });
   }

@@ -462,7 +462,7 @@ function layGroups(mark: MachineMark, tasks: VisibleTask[], measure: Measure): v
   let y = inner.y;
   for (const [index, [service, list]] of [...byService].entries()) {
     const width = Math.max(2, inner.w - labelWidth);
-    const height = Math.max(2, rowHeight - 3);
+    const height = Math.max(2, mark.level === 'dot' ? rowHeight : rowHeight - 3);
     const dot = dotPitch(list.length, width, height, Math.max(1.5, Math.min(10, height)));
     const columns = Math.max(1, Math.floor(width / dot));
     const group: TaskGroup = {

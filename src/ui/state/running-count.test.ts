@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import type { MachineView, Snapshot } from '../../protocol/snapshot.ts';
+import { steadySwarm, withMachine, withNode } from '../../testing/fixtures/ui/snapshots.ts';
+import { reallyRunning } from './running-count.ts';
+
+const bare = steadySwarm({ managers: 1, workers: 2, services: [{ name: 'web', replicas: 6 }] });
+const withRunningContainers = (machine: MachineView): MachineView => ({
+  ...machine,
+  containers: bare.tasks
+    .filter((task) => task.machine === machine.name)
+    .map(({ id }) => ({ id, taskId: id, state: 'running' }) as MachineView['containers'][number]),
+});
+const steady: Snapshot = { ...bare, machines: bare.machines.map(withRunningContainers) };
+const count = (snapshot: Snapshot): number => reallyRunning(snapshot, steady.services[0]!);
+
+it('follows changes of power, tasks and nodes in any order', () => {
+  const off = withMachine(steady, 'node2', { power: false });
+  const stopping: Snapshot = {
+    ...steady,
+    tasks: steady.tasks.map((task) => (task.machine === 'node3' ? { ...task, desiredState: 'shutdown' } : task)),
+  };
+  const cutOff = withNode(stopping, 'node3', { state: 'down' });
+  const removed = { ...steady, tasks: steady.tasks.slice(1) };
+  const sequence = [steady, off, stopping, cutOff, stopping, removed, off, steady];
+  expect(sequence.map(count)).toEqual([6, 4, 4, 6, 4, 5, 4, 6]);
+});
