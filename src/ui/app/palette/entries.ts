@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
+import type { MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { actionsFor, subjectOf } from '../../actions/actions.ts';
 import { addBookmark, bookmarksOf, goToBookmark, useBookmarks } from '../../actions/bookmarks.ts';
 import { carryOut, commandHost } from '../../actions/effects.ts';
@@ -26,6 +26,7 @@ import { beginTour } from '../../state/tour-state.ts';
 import { viewIds, viewName } from '../../state/views.ts';
 import { loadScenario } from '../../state/worker-client.ts';
 import { type Entry, isReadOnly } from './rank.ts';
+import { shortlister } from './shortlist.ts';
 
 /** Breakpoint conditions that name no object. They are commands to the worker, and are not translated. */
 const plainStops = [
@@ -43,12 +44,12 @@ const MOST_PAIRS = 21;
 
 type Ref = `${string}:${string}`;
 
-export function entriesOf(snapshot: Snapshot, events: readonly TraceEvent[]): Entry[] {
+/** Returns the entries to search for a query. */
+export function entriesOf(snapshot: Snapshot, events: readonly TraceEvent[]): (query: string) => Entry[] {
   const host = commandHost(snapshot, usePanels.getState().terminalHost) ?? snapshot.machines[0]?.name ?? null;
-  return [
-    ...showing(),
-    ...objects(snapshot),
-    ...actions(snapshot),
+  const first = showing();
+  const aboutObjects = objectEntries(snapshot);
+  const last = [
     ...linkActions(snapshot),
     ...suggestions(snapshot, host, useCluster.getState().selection).map(running),
     ...stops(snapshot),
@@ -64,6 +65,7 @@ export function entriesOf(snapshot: Snapshot, events: readonly TraceEvent[]): En
       }),
     ),
   ];
+  return (query) => [...first, ...aboutObjects(query), ...last];
 }
 
 /** The query may itself be a command, a time or a breakpoint. */
@@ -131,7 +133,18 @@ function goTo(text: string, ref: Ref): Entry {
   return { group: t`Go to`, text, run: () => useCluster.getState().select(ref) };
 }
 
-function objects({ machines, services, tasks }: Snapshot): Entry[] {
+type Shortlist = { machines: readonly MachineView[]; tasks: readonly TaskView[] };
+
+function objectEntries(snapshot: Snapshot): (query: string) => Entry[] {
+  const machinesFor = shortlister(snapshot.machines, ({ name, role }) => `${name} ${role ?? ''}`);
+  const tasksFor = shortlister(snapshot.tasks, (task) => `${taskName(task)} ${task.state}`);
+  return (query) => {
+    const shortlist = { machines: machinesFor(query), tasks: tasksFor(query) };
+    return [...objects(snapshot, shortlist), ...actions(snapshot, shortlist)];
+  };
+}
+
+function objects({ machines: hosts, services }: Snapshot, { machines, tasks }: Shortlist): Entry[] {
   return [
     ...machines.map(({ name, role }) =>
       goTo(role === 'manager' ? t`${name}, manager` : role === 'worker' ? t`${name}, worker` : name, `machine:${name}`),
@@ -141,7 +154,7 @@ function objects({ machines, services, tasks }: Snapshot): Entry[] {
       const [name, state] = [taskName(task), task.state];
       return goTo(t`${name}, task (${state})`, `task:${task.id}`);
     }),
-    ...machines.flatMap(({ name: node, containers }) =>
+    ...hosts.flatMap(({ name: node, containers }) =>
       containers
         .filter(({ taskId }) => taskId === null)
         .map(({ id, name }) => goTo(t`${name}, container on ${node}`, `container:${id}`)),
@@ -150,11 +163,11 @@ function objects({ machines, services, tasks }: Snapshot): Entry[] {
 }
 
 /** The actions of nodes, services and running tasks. */
-function actions(snapshot: Snapshot): Entry[] {
+function actions(snapshot: Snapshot, { machines, tasks }: Shortlist): Entry[] {
   const refs: { ref: Ref; name: string }[] = [
-    ...snapshot.machines.map(({ name }) => ({ ref: `machine:${name}` as const, name })),
+    ...machines.map(({ name }) => ({ ref: `machine:${name}` as const, name })),
     ...snapshot.services.map(({ id, name }) => ({ ref: `service:${id}` as const, name })),
-    ...snapshot.tasks
+    ...tasks
       .filter(({ state }) => state === 'running')
       .map((task) => ({ ref: `task:${task.id}` as const, name: taskName(task) })),
   ];

@@ -12,12 +12,15 @@ export default function PaletteDialog() {
   const [active, setActive] = useState(0);
   const list = useId();
   const close = () => usePanels.getState().set({ dialog: null });
-  // The entries are collected once, so that the list does not move under the pointer.
-  const all = useMemo((): Entry[] => {
+  // The entries come from one snapshot, so that the list does not move under the pointer.
+  const entriesFor = useMemo((): ((query: string) => Entry[]) => {
     const state = useCluster.getState();
-    return state.snapshot ? entriesOf(state.snapshot, eventsShown(state)) : [];
+    return state.snapshot ? entriesOf(state.snapshot, eventsShown(state)) : () => [];
   }, []);
-  const found = useMemo(() => rank(entriesOfQuery(query), all, query, eventSearch(query.trim())), [all, query]);
+  const found = useMemo(
+    () => rank(entriesOfQuery(query), entriesFor(query), query, eventSearch(query.trim())),
+    [entriesFor, query],
+  );
   const choose = (entry: Entry | undefined) => {
     if (!entry) return;
     close();

@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import type { ContainerView, Snapshot } from '../../../protocol/snapshot.ts';
+import { taskWithId } from '../../state/rows.ts';
 import type { Inspected } from './subject.ts';
 
 const EXAMPLE = `x-swarmscope:
@@ -11,16 +12,22 @@ const EXAMPLE = `x-swarmscope:
   startup: 5s`;
 
 /** Returns the container that represents the object. For a service, that is its newest, preferably a running one. */
-function containerOf({ machines, tasks }: Snapshot, inspected: Inspected): ContainerView | undefined {
+function containerOf(snapshot: Snapshot, inspected: Inspected): ContainerView | undefined {
   if (inspected.kind === 'container') return inspected.container;
   if (inspected.kind !== 'task' && inspected.kind !== 'service') return undefined;
-  const own =
-    inspected.kind === 'task' ? [inspected.task] : tasks.filter((task) => task.serviceId === inspected.service.id);
-  const ids = new Set(own.map(({ id }) => id));
-  return machines
-    .flatMap(({ containers }) => containers)
-    .filter(({ taskId, startedAt }) => taskId !== null && startedAt !== null && ids.has(taskId))
-    .sort((a, b) => Number(b.state === 'running') - Number(a.state === 'running') || b.startedAt! - a.startedAt!)[0];
+  const isOwn = ({ taskId }: ContainerView): boolean =>
+    inspected.kind === 'task'
+      ? taskId === inspected.task.id
+      : taskWithId(snapshot, taskId)?.serviceId === inspected.service.id;
+  let best: ContainerView | undefined;
+  for (const { containers } of snapshot.machines)
+    for (const container of containers)
+      if (container.startedAt !== null && (!best || isBetter(container, best)) && isOwn(container)) best = container;
+  return best;
+}
+
+function isBetter(a: ContainerView, b: ContainerView): boolean {
+  return (Number(a.state === 'running') - Number(b.state === 'running') || a.startedAt! - b.startedAt!) > 0;
 }
 
 export function ImageNote({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspected }) {

@@ -3,7 +3,7 @@
  * or address), and URLs.
  */
 import type { ObjectRef } from '../../../protocol/events.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
+import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 
 /** A name at the offsets `from` to `to` of the line. */
 export interface NameInLine {
@@ -25,12 +25,11 @@ export function namesInLine(line: string, snapshot: Snapshot, host: string): Nam
     const url = pageIn(match[0], snapshot, host);
     if (url) found.push({ from: start + match.index, to: start + match.index + match[0].length, target: { url } });
   }
-  const index = indexOf(snapshot);
   for (const match of line.slice(start).matchAll(/[A-Za-z0-9][\w.-]*/g)) {
     const from = start + match.index;
     const name = match[0].replace(/[.-]+$/, '');
     if (from < end || found.some((page) => from >= page.from && from < page.to)) continue;
-    const ref = index.get(name);
+    const ref = objectNamed(snapshot, name);
     if (!ref || !isApart(line, from, from + name.length, ref)) continue;
     end = from + name.length;
     found.push({ from, to: end, target: { ref } });
@@ -54,34 +53,40 @@ function pageIn(url: string, snapshot: Snapshot, host: string): string | null {
   return snapshot.machines.some((machine) => machine.name === name || machine.address === name) ? url : null;
 }
 
-let known: { tables: readonly unknown[]; index: Map<string, ObjectRef> } | null = null;
+const SHORT_ID_LENGTH = 12;
 
-/** Returns all known names. The index is rebuilt only when rows have changed. */
-function indexOf(snapshot: Snapshot): Map<string, ObjectRef> {
-  const { machines, nodes, services, tasks } = snapshot;
-  const tables = [machines, nodes, services, tasks];
-  if (known && tables.every((table, at) => table === known?.tables[at])) return known.index;
-  const index = new Map<string, ObjectRef>();
-  for (const task of tasks) nameTask(index, task);
-  for (const { id, name } of services) for (const text of [id, id.slice(0, 12), name]) index.set(text, `service:${id}`);
-  for (const { id, machine } of nodes) for (const text of [id, id.slice(0, 12)]) index.set(text, `machine:${machine}`);
-  for (const { name, address, containers } of machines) {
-    for (const { id, taskId, name: own } of containers) {
-      const ref: ObjectRef = taskId ? `task:${taskId}` : `container:${id}`;
-      for (const text of [id, id.slice(0, 12), own.replace(/^\//, '')]) index.set(text, ref);
-    }
-    index.set(address, `machine:${name}`);
-    index.set(name, `machine:${name}`);
+/** Searches the rows, because an index of a large cluster's names costs far more than the few words of a line. */
+function objectNamed({ machines, nodes, services, tasks }: Snapshot, word: string): ObjectRef | null {
+  const hasId = ({ id }: { id: string }): boolean =>
+    word.length === SHORT_ID_LENGTH ? id.startsWith(word) : id === word;
+  const host = machines.findLast(({ name, address }) => name === word || address === word);
+  if (host) return `machine:${host.name}`;
+  const withSlash = `/${word}`;
+  for (const { containers } of machines.toReversed()) {
+    const container = containers.findLast((one) => one.name === word || one.name === withSlash || hasId(one));
+    if (container) return container.taskId ? `task:${container.taskId}` : `container:${container.id}`;
   }
-  known = { tables, index };
-  return index;
+  const node = nodes.findLast(hasId);
+  if (node) return `machine:${node.machine}`;
+  const service = services.findLast((one) => one.name === word || hasId(one));
+  if (service) return `service:${service.id}`;
+  const task = word.includes('.') ? taskNamed(tasks, word) : tasks.findLast(hasId);
+  return task ? `task:${task.id}` : null;
 }
 
-/** A slot's name refers to the task that should be running, or else to the newest. */
-function nameTask(index: Map<string, ObjectRef>, task: Snapshot['tasks'][number]): void {
-  const ref: ObjectRef = `task:${task.id}`;
-  const place = task.slot > 0 ? String(task.slot) : (task.nodeId ?? '');
-  const name = `${task.serviceName}.${place}`;
-  for (const text of [task.id, task.id.slice(0, 12), `${name}.${task.id}`]) index.set(text, ref);
-  if (task.desiredState === 'running' || !index.has(name)) index.set(name, ref);
+/** `web.1.ID` names one task. `web.1` names the slot's task that should be running, or else its first. */
+function taskNamed(tasks: Snapshot['tasks'], word: string): TaskView | undefined {
+  const [prefix, last] = splitAtLastDot(word);
+  const isIn = ({ serviceName, slot, nodeId }: TaskView, [service, place]: [string, string]): boolean =>
+    serviceName === service && (slot > 0 ? String(slot) : nodeId) === place;
+  const exact = tasks.find(({ id }) => id === last);
+  if (exact && isIn(exact, splitAtLastDot(prefix))) return exact;
+  const slot: [string, string] = [prefix, last];
+  const inSlot = tasks.filter((task) => isIn(task, slot));
+  return inSlot.findLast(({ desiredState }) => desiredState === 'running') ?? inSlot[0];
+}
+
+function splitAtLastDot(word: string): [string, string] {
+  const dot = word.lastIndexOf('.');
+  return [word.slice(0, Math.max(0, dot)), word.slice(dot + 1)];
 }

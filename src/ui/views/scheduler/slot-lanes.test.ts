@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
-import { slotLanes } from './slot-lanes.ts';
+import { firstSlots, slotLanes } from './slot-lanes.ts';
 
 const web = { id: 's1', name: 'web', mode: 'replicated' } as ServiceView;
 let lastId = 0;
@@ -122,4 +122,14 @@ describe('a slot as a lane', () => {
     } as const;
     expect(phases(lanesOf([], [row]).lanes[0]!.bars[0])).toEqual(['planned 2-6', 'running 6-']);
   });
+});
+
+it('builds lanes only for the first slots of a large service', () => {
+  const tasks = [5, 4, 3, 2, 1].map(
+    (slot) => ({ id: `t${slot}`, serviceId: 's1', slot, machine: `node${slot % 2}`, state: 'running' }) as TaskView,
+  );
+  expect(firstSlots(tasks, web, null, 5)).toBeNull();
+  expect(firstSlots(tasks, web, new Set(['node1']), 2)).toEqual({ slots: new Set([1, 3]), total: 3 });
+  const { lanes } = slotLanes({ tasks }, web, life('t9', 9, 10), 0, firstSlots(tasks, web, null, 2)?.slots);
+  expect(lanes.map(({ label }) => label)).toEqual(['web.1', 'web.2']);
 });

@@ -75,15 +75,39 @@ interface History {
   goneAt: Micros | null;
 }
 
-/** Returns the lanes of a service from the time `from` on. `events` must be in order. */
+/**
+ * Returns the first `most` slots that have a task on one of the nodes (null: on any), and how many there are in all.
+ * Returns null if there are no more than that, as for a global service.
+ */
+export function firstSlots(
+  tasks: readonly TaskView[],
+  service: ServiceView,
+  nodes: ReadonlySet<string> | null,
+  most: number,
+): { slots: ReadonlySet<number>; total: number } | null {
+  const isUsed: boolean[] = [];
+  for (const { serviceId, slot, machine } of tasks)
+    if (serviceId === service.id && (!nodes || !machine || nodes.has(machine))) isUsed[slot] = true;
+  const slots = new Set<number>();
+  let total = 0;
+  isUsed.forEach((_, slot) => {
+    if (total++ < most) slots.add(slot);
+  });
+  return total > most ? { slots, total } : null;
+}
+
+/** Returns the lanes of a service from the time `from` on, of all slots or the given ones. `events` must be in order. */
 export function slotLanes(
   snapshot: Pick<Snapshot, 'tasks'>,
   service: ServiceView,
   events: readonly TraceEvent[],
   from: Micros,
+  slots?: ReadonlySet<number>,
 ): SlotLanes {
+  const isWanted = ({ slot }: { slot: number }): boolean => slots?.has(slot) ?? true;
   const histories = new Map<string, History>();
-  for (const task of snapshot.tasks) if (task.serviceId === service.id) histories.set(task.id, ofRow(task));
+  for (const task of snapshot.tasks)
+    if (task.serviceId === service.id && isWanted(task)) histories.set(task.id, ofRow(task));
   const ref = `service:${service.id}`;
   const marks: Mark[] = [];
   let changedAt = Number.NEGATIVE_INFINITY;
@@ -96,7 +120,7 @@ export function slotLanes(
   }
   const global = service.mode.startsWith('global');
   const lanes = new Map<string, Lane>();
-  for (const history of [...histories.values()].sort((a, b) => a.createdAt - b.createdAt)) {
+  for (const history of [...histories.values()].filter(isWanted).sort((a, b) => a.createdAt - b.createdAt)) {
     const end = endOf(history);
     if (end && end.at < from) continue;
     const key = global ? (history.machine ?? t`No node yet`) : String(history.slot);
@@ -111,7 +135,7 @@ export function slotLanes(
   };
 }
 
-const compareKeys = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true });
+const compareKeys = new Intl.Collator('en', { numeric: true }).compare;
 
 function ofRow({ id, slot, machine, createdAt, state, since }: TaskView): History {
   const changes = state === 'new' ? [] : [{ state, at: since }];

@@ -5,7 +5,7 @@ import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { serviceIdentity } from '../../look/identity.ts';
 import { eventsShown, useCluster } from '../../state/cluster-store.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
-import { type Lane, slotLanes } from './slot-lanes.ts';
+import { firstSlots, type Lane, slotLanes } from './slot-lanes.ts';
 import { BarLegend, barSummary, TaskBar } from './task-bar.tsx';
 import { TimeChart, textWidth } from './time-chart.tsx';
 import { useTimeWindow } from './time-window.ts';
@@ -33,14 +33,15 @@ export function TaskHistory({ service, nodes, width, height }: Props): JSX.Eleme
   const tasks = useCluster((state) => state.snapshot?.tasks);
   const version = useCluster((state) => `${state.branch} ${state.time.newest} ${state.events.dropped}`);
   const from = Math.floor(window.from / 1e6) * 1e6;
+  const first = useMemo(() => firstSlots(tasks ?? [], service, nodes, MAX_LANES), [tasks, service, nodes]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the event log is edited in place, and `version` stands for it.
   const { lanes, marks } = useMemo(
-    () => slotLanes({ tasks: tasks ?? [] }, service, eventsShown(useCluster.getState()), from),
-    [tasks, service, from, version],
+    () => slotLanes({ tasks: tasks ?? [] }, service, eventsShown(useCluster.getState()), from, first?.slots),
+    [tasks, service, from, version, first],
   );
   const matching = lanes.filter(({ bars }) => !nodes || bars.some(({ machine }) => !machine || nodes.has(machine)));
   const shown = matching.slice(0, MAX_LANES);
-  const hidden = matching.length - shown.length;
+  const hidden = (first?.total ?? matching.length) - shown.length;
   const rowHeight = Math.max(34, Math.min(56, Math.floor((height - FRAME_HEIGHT) / Math.max(1, shown.length))));
   return (
     <>
