@@ -33,7 +33,7 @@ export function stateOf<State>({ state, shared }: Checkpoint<State>): State {
 function* neverEdited({ state }: Kernel, machines: readonly Machine[]): Generator<object> {
   yield* state.trace.ring.events;
   for (const { swarm, network } of machines) {
-    yield* network.db.members();
+    yield* network.db.sharedRecords();
     const { manager } = swarm;
     if (!manager) continue;
     for (const table of Object.values(manager.store.state.tables)) yield* (table as Map<string, object>).values();

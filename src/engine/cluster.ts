@@ -490,6 +490,7 @@ export class Cluster {
       },
       preVote: world.start.preVote ?? false,
       registryUsers: (port) => registryUsers(this.machines, port),
+      gossipPeer: (name) => this.byName.get(name)!.network.db,
       storePush: (name, image) => storePush(this.machines, name, image),
       reply: (id, response) => {
         if (response.status >= 400 && world.rejected.push(id) > MAX_REJECTED_IDS) world.rejected.shift();

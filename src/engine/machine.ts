@@ -24,6 +24,7 @@ import { hostOf } from './manager/raft-node.ts';
 import { Attachments, type AttachmentsState, initialAttachments } from './network/attachments.ts';
 import type { Fabric } from './network/flows/fabric.ts';
 import { GOSSIP_PORT } from './network/gossip/messages.ts';
+import type { NetworkDb } from './network/gossip/network-db.ts';
 import type { LocalNetworkInfo } from './network/local-bridges.ts';
 import { peersOf, servicesOn } from './network/network-inspect.ts';
 import { NodeNetwork } from './network/node-network.ts';
@@ -61,6 +62,7 @@ export interface MachineOutlet {
   readonly epochMs: number;
   readonly preVote: boolean;
   registryUsers: RegistryUsers;
+  gossipPeer(machine: string): NetworkDb;
   storePush(name: string, image: Image): void;
   reply(id: number, response: ApiResponse): void;
   chunk(id: number, chunk: ApiChunk): void;
@@ -131,6 +133,7 @@ export class Machine {
     this.network = new NodeNetwork(kernel, hardware, name, state.network, {
       localNetworks: () => this.localNetworks(),
       managers: () => (state.swarm.agent?.managers ?? []).map(({ address }) => hostOf(address)),
+      gossipPeer: (other) => outlet.gossipPeer(other),
       listensOn: (port, protocol) => this.listensOn(port, protocol),
       task: (id) => state.swarm.agent?.tasks.get(id)?.task ?? state.executor.operations[id]?.task ?? null,
       networkEvent: (action, network) => this.dockerd.overlayEvent(action, network),

@@ -4,6 +4,7 @@
  */
 import type { Cluster } from './cluster.ts';
 import { milliseconds } from './kernel/time.ts';
+import { shareMembership } from './network/gossip/converge.ts';
 
 /** The time for the last nodes to get their ingress addresses, and for their first gossip messages to arrive. */
 const LAST_MESSAGES_TIME = milliseconds(300);
@@ -19,8 +20,5 @@ export function withPrebuiltGossip(cluster: Cluster, joinNodes: () => void): voi
   cluster.advance(cluster.now + LAST_MESSAGES_TIME);
   hardware.onMessage = deliver;
 
-  const databases = cluster.machines.map(({ network }) => network.db).filter(({ isRunning }) => isRunning);
-  // Each node knows only itself so far.
-  const members = new Map(databases.flatMap((db) => [...db.members()]).map((member) => [member.name, member]));
-  for (const db of databases) db.adoptMembers(members);
+  shareMembership(cluster.machines.map(({ network }) => network.db));
 }

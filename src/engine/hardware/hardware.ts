@@ -405,6 +405,21 @@ export class Hardware {
     return obstacle(this.machine(from), this.link(from, to), this.machine(to), port, protocol);
   }
 
+  /** True if no fault affects a message to a port of a running daemon, or a reply to the same port of the sender. */
+  isHealthyPath(from: string, to: string, port: number, protocol: 'tcp' | 'udp'): boolean {
+    const sender = this.machine(from);
+    const receiver = this.machine(to);
+    return (
+      receiver.listening &&
+      sender.clock.rate === 1 &&
+      !this.kernel.isFrozen(to) &&
+      this.link(from, to) === DEFAULT_LINK &&
+      this.link(to, from) === DEFAULT_LINK &&
+      !obstacle(sender, DEFAULT_LINK, receiver, port, protocol) &&
+      !obstacle(receiver, DEFAULT_LINK, sender, port, protocol)
+    );
+  }
+
   /** Sends a message and returns its id. It arrives later, or is dropped if the link is broken. */
   send(channel: Channel, outgoing: Outgoing): number {
     const { kernel } = this;

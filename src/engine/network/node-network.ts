@@ -41,6 +41,8 @@ export interface NodeNetworkHost {
   localNetworks(): readonly LocalNetworkInfo[];
   /** Addresses of the managers, without ports. */
   managers(): readonly string[];
+  /** Returns the NetworkDB of another machine. */
+  gossipPeer(machine: string): NetworkDb;
   /** Returns true if a host process, such as the daemon's swarm listener, listens on the port. */
   listensOn(port: number, protocol: string): boolean;
   /** Returns a task assigned to this node. */
@@ -85,6 +87,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     });
     this.db = new NetworkDb(kernel, hardware, machine, state.db, {
       bootstrap: () => host.managers(),
+      peer: (name) => host.gossipPeer(name),
       memberChanged: () => this.revisions.gossip++,
       rowChanged: (network, row, visible, old) => this.rowChanged(network, row, visible, old),
     });

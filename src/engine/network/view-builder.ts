@@ -116,12 +116,9 @@ function gossipOf(node: NodeNetwork): GossipView[] {
 function doubtsOf({ db, machine: self }: NodeNetwork): GossipView['doubts'] {
   if (!db.hasDoubts) return [];
   const doubts: { machine: string; state: 'suspect' | 'failed' | 'left' }[] = [];
-  for (const { machine, state } of db.members())
+  for (const { machine, state } of db.doubted())
     if (state !== 'alive' && machine !== self) doubts.push({ machine, state });
-  // A restarted machine is a new member. Its old member is remembered for a while and must not affect its status.
-  const alive = new Set<string>();
-  for (const { machine, state } of db.members()) if (state === 'alive') alive.add(machine);
-  return doubts.filter(({ machine }) => !alive.has(machine));
+  return doubts;
 }
 
 function overlaysOf({ machine, state }: NodeNetwork): OverlayView[] {

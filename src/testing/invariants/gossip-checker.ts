@@ -35,7 +35,7 @@ export class GossipChecker {
     for (const { name, network } of machines) {
       const { membership } = network.state.db;
       if (membership.name === '' || kernel.isFrozen(name) || !this.history.hasCorrectClocks) continue;
-      for (const member of membership.members.values()) {
+      for (const member of network.db.members()) {
         if ((member.state !== 'alive' && member.state !== 'suspect') || names.has(member.name)) continue;
         const key = `${name} ${membership.name} ${member.name}`;
         const since = this.since.get(key) ?? now;

@@ -8,6 +8,7 @@
 
 import type { Cluster } from '../../engine/cluster.ts';
 import type { Machine } from '../../engine/machine.ts';
+import { allMembers, memberNamed } from '../../engine/network/gossip/member-table.ts';
 import type { TableEntry } from '../../engine/network/gossip/messages.ts';
 import type { NetworkDbState } from '../../engine/network/gossip/network-db.ts';
 import type { Service } from '../../engine/store/objects.ts';
@@ -124,10 +125,10 @@ function* membership(machines: readonly Machine[]): Generator<Difference> {
   for (const { name, network } of machines) {
     const { members } = network.state.db.membership;
     for (const [id, machine] of names) {
-      const state = members.get(id)?.state ?? 'unknown';
+      const state = memberNamed(members, id)?.state ?? 'unknown';
       if (state !== 'alive') yield { invariant, what: `${name} holds ${machine} for ${state}` };
     }
-    for (const member of members.values())
+    for (const member of allMembers(members))
       if (member.state === 'alive' && !names.has(member.name))
         yield { invariant, what: `${name} believes in ${member.name}, who is gone` };
   }
@@ -141,7 +142,7 @@ export function visibleRows({ tables, membership }: NetworkDbState, network: str
   const rows: TableEntry[] = [];
   for (const row of tables.get(network)?.entries.values() ?? []) {
     if (row.deleted) continue;
-    const owner = membership.members.get(row.node);
+    const owner = memberNamed(membership.members, row.node);
     const there =
       owner &&
       (owner.state === 'alive' || owner.state === 'suspect') &&

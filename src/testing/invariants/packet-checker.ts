@@ -5,6 +5,7 @@
  * request ends with a response, or with a drop that has a location and a reason.
  */
 import type { Cluster } from '../../engine/cluster.ts';
+import { memberNamed } from '../../engine/network/gossip/member-table.ts';
 import type { TableEntry } from '../../engine/network/gossip/messages.ts';
 import type { Destination, Sandbox, VirtualService } from '../../engine/network/node-state.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
@@ -174,7 +175,7 @@ export class PacketChecker {
   ): { known: boolean; enabled: boolean; service: string; task: string | null } {
     const { db } = this.cluster.machine(machine)!.network.state;
     const row = db.tables.get(network)?.entries.get(`endpoint_table/${endpoint}`);
-    const owner = row && db.membership.members.get(row.node);
+    const owner = row && memberNamed(db.membership.members, row.node);
     const there =
       owner &&
       (owner.state === 'alive' || owner.state === 'suspect') &&

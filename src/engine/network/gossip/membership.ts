@@ -7,13 +7,24 @@
  * Simplified: there is no awareness score, so an unhealthy node does not slow its probes.
  */
 import type { EventId, Micros } from '../../../protocol/events.ts';
+import type { Random } from '../../kernel/random.ts';
 import { type BroadcastQueue, emptyQueue, queueBroadcast, takeBroadcasts } from './broadcasts.ts';
+import {
+  allMembers,
+  changedMembers,
+  countMembers,
+  emptyMemberTable,
+  forgetMember,
+  memberNamed,
+  membersToMerge,
+} from './member-table.ts';
 import {
   type AliveMessage,
   type ClusterUpdate,
   GOSSIP,
   type GossipItem,
   type Member,
+  type MemberTable,
   type NetworkMessage,
 } from './messages.ts';
 
@@ -53,14 +64,17 @@ function recordAfter(before: Member, message: NetworkMessage): Member {
   return after;
 }
 
+/** Peers are drawn straight from the roster while at least one member in this many qualifies. */
+const SPARSEST_DRAW = 8;
+
 export interface MembershipState {
   /** This node's name: 12 hex digits, new at every daemon start. Empty until it joins. */
   name: string;
-  members: Map<string, Member>;
+  members: MemberTable;
   /** Records of the members that are not alive. */
   doubts: Map<string, FailureRecord>;
   queue: BroadcastQueue<ClusterUpdate>;
-  /** The probe order of the current round, and the position in it. */
+  /** The probe order of the current round, and the position in it. With a roster, the order is the roster's. */
   round: string[];
   roundAt: number;
 }
@@ -79,7 +93,7 @@ export interface MembershipHost {
 }
 
 export function initialMembership(): MembershipState {
-  return { name: '', members: new Map(), doubts: new Map(), queue: emptyQueue(), round: [], roundAt: 0 };
+  return { name: '', members: emptyMemberTable(), doubts: new Map(), queue: emptyQueue(), round: [], roundAt: 0 };
 }
 
 export class Membership {
@@ -90,7 +104,10 @@ export class Membership {
   private readonly peerLists = new Map<string, readonly Member[]>();
   private presentCount: number | null = null;
   private failedList: readonly Member[] | null = null;
-  private dumped: readonly Member[] | null = null;
+  private dumped: MemberTable | null = null;
+  private readonly peerCounts = new Map<string, number>();
+  /** The names of the members that are not in the roster. */
+  private newcomers: string[] | null = null;
   /** Member names by address. A restarted daemon has a new name. */
   private byAddress: Map<string, string[]> | null = null;
 
@@ -100,14 +117,18 @@ export class Membership {
   }
 
   get self(): Member {
-    return this.state.members.get(this.state.name)!;
+    return this.member(this.state.name)!;
+  }
+
+  member(name: string): Member | undefined {
+    return memberNamed(this.state.members, name);
   }
 
   /** Returns the members believed present, excluding this node. Their network lists may be out of date. */
   peers(): readonly Member[] {
     if (this.peerList) return this.peerList;
     const peers: Member[] = [];
-    for (const member of this.state.members.values())
+    for (const member of allMembers(this.state.members))
       if (member.name !== this.state.name && isPresent(member)) peers.push(member);
     this.peerList = peers;
     return peers;
@@ -117,29 +138,80 @@ export class Membership {
   peersOf(network: string): readonly Member[] {
     let peers = this.peerLists.get(network);
     if (!peers) {
-      const { members } = this.state;
-      peers = this.peers().filter(({ name }) => isInNetwork(members.get(name)!, network) === true);
+      peers = this.peers().filter(({ name }) => isInNetwork(this.member(name)!, network) === true);
       this.peerLists.set(network, peers);
     }
     return peers;
   }
 
+  /** The number of peers, in one network or in all. */
+  peerCount(network?: string): number {
+    if (network === undefined) return this.size() - 1;
+    const { members } = this.state;
+    if (!members.roster) return this.peersOf(network).length;
+    let count = this.peerCounts.get(network);
+    if (count === undefined) {
+      const isIn = (member: Member): boolean => isPresent(member) && isInNetwork(member, network) === true;
+      count = countMembers(members, members.roster.networkSizes.get(network) ?? 0, isIn) - (isIn(this.self) ? 1 : 0);
+      this.peerCounts.set(network, count);
+    }
+    return count;
+  }
+
+  /**
+   * Draws distinct random peers from the roster without listing them all. Returns null if there is no roster, or if so
+   * few members qualify that a list is cheaper.
+   */
+  drawPeers(count: number, rng: Random, network?: string, except?: string): Member[] | null {
+    if (!this.state.members.roster) return null;
+    const positions = this.positions();
+    const peers = this.peerCount(network);
+    if (peers <= 2 * count || peers * SPARSEST_DRAW < positions) return null;
+    const chosen: Member[] = [];
+    while (chosen.length < count) {
+      const peer = this.peerAt(rng.int(positions));
+      if (!peer || peer.name === except || chosen.includes(peer)) continue;
+      if (network === undefined || isInNetwork(peer, network)) chosen.push(peer);
+    }
+    return chosen;
+  }
+
+  /** The number of positions for `peerAt`: the roster's, then one per newcomer. */
+  private positions(): number {
+    const { members } = this.state;
+    const roster = members.roster!;
+    this.newcomers ??= [...members.changes.keys()].filter((name) => !roster.byName.has(name));
+    return roster.members.length + this.newcomers.length;
+  }
+
+  /** Returns the member at a position, or null if that is this node or is not present. */
+  private peerAt(position: number): Member | null {
+    const { roster, changes } = this.state.members;
+    const original = roster!.members[position];
+    const changed = changes.get(original?.name ?? this.newcomers![position - roster!.members.length]!);
+    const member = changed === undefined ? original : changed;
+    return member && member.name !== this.state.name && isPresent(member) ? member : null;
+  }
+
+  /** True if a present peer has this address. */
+  hasPeerAt(address: string): boolean {
+    return this.namesAt(address).some((name) => {
+      const member = this.member(name);
+      return member !== undefined && name !== this.state.name && isPresent(member);
+    });
+  }
+
   /** The number of members believed present, including this node. */
   size(): number {
-    if (this.presentCount !== null) return this.presentCount;
-    let size = 0;
-    for (const member of this.state.members.values()) if (isPresent(member)) size++;
-    this.presentCount = size;
-    return size;
+    const { members } = this.state;
+    this.presentCount ??= countMembers(members, members.roster?.members.length ?? 0, isPresent);
+    return this.presentCount;
   }
 
   /** Returns the failed members, which are candidates for reconnection. */
   failed(): readonly Member[] {
-    if (this.failedList) return this.failedList;
-    const failed: Member[] = [];
-    for (const member of this.state.members.values()) if (member.state === 'failed') failed.push(member);
-    this.failedList = failed;
-    return failed;
+    this.failedList ??= changedMembers(this.state.members).filter(({ state }) => state === 'failed');
+    return this.failedList;
   }
 
   private updatePeerLists(member: Member, before: Member['state'] | 'unknown'): void {
@@ -148,15 +220,19 @@ export class Membership {
     const was = before === 'alive' || before === 'suspect';
     if (was === isPresent(member)) return;
     if (this.presentCount !== null) this.presentCount += was ? -1 : 1;
-    // A new member goes to the end of the list.
+    // A new member goes to the end of the lists.
+    if (before === 'unknown') this.newcomers = null;
     if (before === 'unknown' && member.name !== this.state.name) this.peerList?.push(member);
     else this.peerList = null;
     this.peerLists.clear();
+    this.peerCounts.clear();
   }
 
   private invalidateLists(): void {
+    this.newcomers = null;
     this.peerList = null;
     this.peerLists.clear();
+    this.peerCounts.clear();
     this.failedList = null;
     this.dumped = null;
   }
@@ -167,37 +243,47 @@ export class Membership {
     this.apply({ type: 'alive', name, machine, address, incarnation: 1 });
   }
 
-  /** Replaces the member list, as if gossip had converged on it. Every member must be alive. */
-  adopt(members: ReadonlyMap<string, Member>): void {
-    Object.assign(this.state, initialMembership(), { name: this.state.name, members: new Map(members) });
-    this.invalidateLists();
-    this.presentCount = members.size;
-    this.byAddress = null;
-  }
-
   /** Next member to probe: each once per round, in a new order each round. */
   nextToProbe(shuffle: (names: string[]) => void): Member | null {
     const { state } = this;
-    for (let tries = 0; tries <= 2 * state.members.size + 1; tries++) {
+    if (state.members.roster) return this.nextInRoster();
+    for (let tries = 0; tries <= 2 * state.members.changes.size + 1; tries++) {
       if (state.roundAt >= state.round.length) {
         state.round = [];
-        for (const name of state.members.keys()) if (name !== state.name) state.round.push(name);
+        for (const name of state.members.changes.keys()) if (name !== state.name) state.round.push(name);
         state.roundAt = 0;
         if (state.round.length === 0) return null;
         shuffle(state.round);
       }
-      const member = state.members.get(state.round[state.roundAt++]!);
+      const member = this.member(state.round[state.roundAt++]!);
       if (member && isPresent(member)) return member;
+    }
+    return null;
+  }
+
+  /** Simplified: every round follows the roster's order, and each node starts at a random position in it. */
+  private nextInRoster(): Member | null {
+    const { state } = this;
+    const positions = this.positions();
+    for (let tries = 0; tries < positions; tries++) {
+      state.roundAt = (state.roundAt + 1) % positions;
+      const peer = this.peerAt(state.roundAt);
+      if (peer) return peer;
     }
     return null;
   }
 
   /** Returns true if the update is known or superseded, so that `apply` would ignore it. */
   isOld(update: ClusterUpdate): boolean {
-    const member = this.state.members.get(update.name);
+    const member = this.member(update.name);
     if (update.type === 'alive') return member !== undefined && update.incarnation <= member.incarnation;
-    if (update.type !== 'network') return false;
     if (!member) return true;
+    if (update.type !== 'network') {
+      if (update.incarnation < member.incarnation || !isPresent(member)) return true;
+      return (
+        update.type === 'suspect' && member.state === 'suspect' && !this.countsAsConfirmation(update.name, update.from)
+      );
+    }
     for (const { network, ltime } of member.networks) if (network === update.network) return ltime >= update.ltime;
     return false;
   }
@@ -212,13 +298,13 @@ export class Membership {
 
   /** Handles a failed probe of this member. */
   probeFailed(name: string): void {
-    const member = this.state.members.get(name);
+    const member = this.member(name);
     if (member) this.suspect(name, member.incarnation, this.state.name);
   }
 
   /** Handles a suspicion that was not refuted in time. */
   suspicionExpired(name: string, incarnation: number): void {
-    const member = this.state.members.get(name);
+    const member = this.member(name);
     if (member?.state === 'suspect' && member.incarnation === incarnation)
       this.dead(name, incarnation, this.state.name);
   }
@@ -235,15 +321,16 @@ export class Membership {
   }
 
   /** Returns the full member list, for a push/pull with another node. */
-  dump(): readonly Member[] {
-    this.dumped ??= [...this.state.members.values()];
+  dump(): MemberTable {
+    const { roster, changes } = this.state.members;
+    this.dumped ??= { roster, changes: new Map(changes) };
     return this.dumped;
   }
 
   /** Merges another node's full member list. `state.go mergeState` */
-  merge(members: readonly Member[]): void {
-    for (const { name, incarnation, state, alive, networks } of members) {
-      const known = this.state.members.get(name);
+  merge(theirs: MemberTable): void {
+    for (const { name, incarnation, state, alive, networks } of membersToMerge(theirs, this.state.members)) {
+      const known = this.member(name);
       // Fast path: most records are the same objects that this node holds.
       if (state === 'alive' && known?.alive === alive && known.networks === networks) continue;
       if (state === 'alive') this.alive(alive);
@@ -261,13 +348,13 @@ export class Membership {
   /** Forgets members that failed or left before the given time. */
   forget(before: Micros): void {
     const { members, doubts } = this.state;
-    const known = members.size;
+    const known = doubts.size;
     for (const [name, { since }] of doubts) {
-      if (since >= before || isPresent(members.get(name)!)) continue;
-      members.delete(name);
+      if (since >= before || isPresent(this.member(name)!)) continue;
+      forgetMember(members, name);
       doubts.delete(name);
     }
-    if (members.size === known) return;
+    if (doubts.size === known) return;
     this.invalidateLists();
     this.byAddress = null;
   }
@@ -276,10 +363,10 @@ export class Membership {
 
   private alive(message: AliveMessage): void {
     const { name, address, incarnation } = message;
-    const known = this.state.members.get(name);
+    const known = this.member(name);
     if (known && incarnation <= known.incarnation) return;
     if (known && name === this.state.name) return this.refute(incarnation);
-    if (!known) this.namesAt(address).push(name);
+    if (!known && !this.namesAt(address).includes(name)) this.namesAt(address).push(name);
     const member: Member = known ? { ...known, incarnation, state: 'alive', alive: message } : firstRecord(message);
     this.become(member, known ? known.state : 'unknown', message);
     this.purgeReincarnation(member);
@@ -292,24 +379,29 @@ export class Membership {
     const names = this.namesAt(born.address);
     if (names.length === 1) return;
     for (const name of names) {
-      const other = this.state.members.get(name);
+      const other = this.member(name);
       if (!other || name === born.name || other.state === 'left' || name === this.state.name) continue;
       this.become({ ...other, state: 'left' }, other.state, null);
     }
   }
 
   private namesAt(address: string): string[] {
+    const { roster } = this.state.members;
     if (!this.byAddress) {
       this.byAddress = new Map();
-      for (const member of this.state.members.values()) this.namesAt(member.address).push(member.name);
+      for (const member of changedMembers(this.state.members))
+        if (!roster?.byName.has(member.name)) this.namesAt(member.address).push(member.name);
     }
     let names = this.byAddress.get(address);
-    if (!names) this.byAddress.set(address, (names = []));
+    if (!names) {
+      const original = roster?.byAddress.get(address);
+      this.byAddress.set(address, (names = original ? [original.name] : []));
+    }
     return names;
   }
 
   private suspect(name: string, incarnation: number, from: string): void {
-    const member = this.state.members.get(name);
+    const member = this.member(name);
     if (!member || incarnation < member.incarnation) return;
     if (name === this.state.name) return this.refute(incarnation);
     const update: ClusterUpdate = { type: 'suspect', name, incarnation, from };
@@ -324,10 +416,15 @@ export class Membership {
     this.state.doubts.get(name)!.suspicion = { from: [from], wanted, least, most, timer };
   }
 
+  private countsAsConfirmation(name: string, from: string): boolean {
+    const suspicion = this.state.doubts.get(name)?.suspicion;
+    return !!suspicion && suspicion.from.length <= suspicion.wanted && !suspicion.from.includes(from);
+  }
+
   /** Another node confirms the suspicion, which shortens its timeout. `suspicion.go` */
   private confirm(member: Member, update: ClusterUpdate & { type: 'suspect' | 'dead' }): void {
     const { since, suspicion } = this.state.doubts.get(member.name)!;
-    if (!suspicion || suspicion.from.includes(update.from) || suspicion.from.length > suspicion.wanted) return;
+    if (!suspicion || !this.countsAsConfirmation(member.name, update.from)) return;
     suspicion.from.push(update.from);
     this.queue(update, this.host.cause);
     const confirmations = suspicion.from.length - 1;
@@ -339,7 +436,7 @@ export class Membership {
   }
 
   private dead(name: string, incarnation: number, from: string): void {
-    const member = this.state.members.get(name);
+    const member = this.member(name);
     if (!member || incarnation < member.incarnation || !isPresent(member)) return;
     if (name === this.state.name) return this.refute(incarnation);
     const update: ClusterUpdate = { type: 'dead', name, incarnation, from };
@@ -352,20 +449,21 @@ export class Membership {
     const { name, machine, address } = self;
     const newer = Math.max(self.incarnation, incarnation) + 1;
     const alive: AliveMessage = { type: 'alive', name, machine, address, incarnation: newer };
-    this.state.members.set(name, { ...self, incarnation: newer, alive });
+    this.state.members.changes.set(name, { ...self, incarnation: newer, alive });
     this.dumped = null;
     this.queue(alive, this.host.cause);
   }
 
   private network(message: NetworkMessage): void {
-    const before = this.state.members.get(message.name);
+    const before = this.member(message.name);
     if (!before) return;
     const known = before.networks.find(({ network }) => network === message.network);
     if (known && known.ltime >= message.ltime) return;
     const member = recordAfter(before, message);
-    this.state.members.set(message.name, member);
+    this.state.members.changes.set(message.name, member);
     this.dumped = null;
     this.peerLists.delete(message.network);
+    this.peerCounts.delete(message.network);
     this.queue(message, this.host.cause);
     if (known?.left !== message.left) this.host.networkChanged(member, message.network, message.left);
   }
@@ -374,7 +472,7 @@ export class Membership {
   private become(member: Member, before: Member['state'] | 'unknown', update: ClusterUpdate | null): void {
     const { members, doubts } = this.state;
     const { name, state } = member;
-    members.set(name, member);
+    members.changes.set(name, member);
     const suspicion = doubts.get(name)?.suspicion;
     if (suspicion) this.host.cancel(suspicion.timer);
     if (state === 'alive') doubts.delete(name);

@@ -102,6 +102,22 @@ export interface Member {
   readonly networks: readonly NetworkMessage[];
 }
 
+/** An immutable list of alive members that many nodes share. */
+export interface Roster {
+  readonly members: readonly Member[];
+  readonly byName: ReadonlyMap<string, Member>;
+  readonly byAddress: ReadonlyMap<string, Member>;
+  /** The number of members in each network. */
+  readonly networkSizes: ReadonlyMap<string, number>;
+}
+
+/** A node's records of the members (`member-table.ts`). */
+export interface MemberTable {
+  readonly roster: Roster | null;
+  /** By name, the records that replace or add to the roster's. Null marks a forgotten member of the roster. */
+  readonly changes: Map<string, Member | null>;
+}
+
 /** Payloads by kind of message. */
 export interface GossipMessages {
   'gossip.ping': {
@@ -122,7 +138,7 @@ export interface GossipMessages {
     readonly from: string;
     readonly join: boolean;
     readonly answer: boolean;
-    readonly members: readonly Member[];
+    readonly members: MemberTable;
   };
   'gossip.bulk-sync': {
     readonly from: string;

@@ -8,6 +8,9 @@
  *
  * Packets carry the tag of their encryption key. A node without that key drops them.
  *
+ * Nodes that share a roster (`converge.ts`) leave out a probe, packet or sync if the path is healthy in both directions
+ * and the receiver would learn nothing. Any fault on the path or at the peer makes them send the real messages.
+ *
  * Simplified: memberlist and NetworkDB share one set of node events.
  */
 
@@ -17,6 +20,7 @@ import type { Envelope, Hardware } from '../../hardware/hardware.ts';
 import { hexId } from '../../kernel/ids.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { emptyQueue } from './broadcasts.ts';
+import { allMembers, changedMembers } from './member-table.ts';
 import { initialMembership, isInNetwork, isPresent, Membership, type MembershipState } from './membership.ts';
 import {
   type EndpointRecord,
@@ -27,6 +31,7 @@ import {
   type GossipMessages,
   type Member,
   type PeerRecord,
+  type Roster,
   type TableEntry,
 } from './messages.ts';
 import {
@@ -92,6 +97,8 @@ export const GOSSIP_EVENTS = [
 export interface NetworkDbHost {
   /** Returns the managers' addresses, which are the bootstrap peers. */
   bootstrap(): readonly string[];
+  /** Returns the NetworkDB of another machine, to tell whether a message to it would change anything. */
+  peer(machine: string): NetworkDb;
   /** Reports that a member's record changed. */
   memberChanged?(): void;
   /** Reports that a row became visible, changed or was hidden. `old` is the previously visible row. */
@@ -162,8 +169,34 @@ export class NetworkDb {
     return this.state.membership.name;
   }
 
-  members(): Iterable<Member> {
-    return this.state.membership.members.values();
+  /** This node's record of itself. */
+  get self(): Member {
+    return this.membership.self;
+  }
+
+  member(name: string): Member | undefined {
+    return this.membership.member(name);
+  }
+
+  members(): readonly Member[] {
+    return allMembers(this.state.membership.members);
+  }
+
+  /** The immutable objects that hold this node's member records, for checkpoints to share. */
+  sharedRecords(): readonly object[] {
+    const { members } = this.state.membership;
+    return members.roster ? [members.roster, ...changedMembers(members)] : changedMembers(members);
+  }
+
+  /** Returns the members that are not alive, without those whose machine is alive under a new name. */
+  doubted(): Member[] {
+    const { members } = this.state.membership;
+    const changed = changedMembers(members);
+    const alive = new Set(changed.filter(({ state }) => state === 'alive').map(({ machine }) => machine));
+    return changed.filter(({ machine, address }) => {
+      const original = members.roster?.byAddress.get(address);
+      return !alive.has(machine) && (!original || members.changes.has(original.name));
+    });
   }
 
   /** True if this node considers any member not alive. */
@@ -185,9 +218,16 @@ export class NetworkDb {
     this.schedule(GOSSIP.rejoinInterval, 'gossip.rejoin', {});
   }
 
-  /** Takes the member list of a prebuilt scenario. */
-  adoptMembers(members: ReadonlyMap<string, Member>): void {
-    this.membership.adopt(members);
+  /** Replaces the member list with a shared one that includes this node, and drops the queued announcements. */
+  adoptRoster(roster: Roster): void {
+    const roundAt = this.kernel.random('gossip').int(roster.members.length);
+    this.state.membership = {
+      ...initialMembership(),
+      name: this.name,
+      members: { roster, changes: new Map() },
+      roundAt,
+    };
+    this.membership = this.makeMembership();
     this.host.memberChanged?.();
   }
 
@@ -195,7 +235,7 @@ export class NetworkDb {
   leave(): void {
     if (!this.isRunning) return;
     const update = { what: this.membership.leave(), cause: this.kernel.cause };
-    for (const peer of this.pick(this.membership.peers(), 2 * GOSSIP.gossipNodes))
+    for (const peer of this.pickPeers(2 * GOSSIP.gossipNodes))
       this.send(peer.machine, 'gossip.updates', { updates: [update] }, 'udp');
     this.halt();
   }
@@ -283,7 +323,7 @@ export class NetworkDb {
     const table = this.state.tables.get(network);
     if (!table) return;
     this.applyEntry(table, entry);
-    queueEntry(table, entry, this.kernel.cause, true, this.peersOf(network).length);
+    queueEntry(table, entry, this.kernel.cause, true, this.membership.peerCount(network));
     this.wake();
   }
 
@@ -301,14 +341,14 @@ export class NetworkDb {
 
   private isVisible(network: string, entry: TableEntry): boolean {
     if (entry.deleted) return false;
-    const owner = this.state.membership.members.get(entry.node);
+    const owner = this.member(entry.node);
     return owner !== undefined && isPresent(owner) && isInNetwork(owner, network) !== false;
   }
 
   /** Stores a row if it is newer, and notifies the node of visible changes. Returns true if it was newer. */
   private applyEntry(table: NetworkTable, entry: TableEntry): boolean {
     if (!isNewer(table, entry)) return false;
-    const owner = this.state.membership.members.get(entry.node);
+    const owner = this.member(entry.node);
     if (owner && (owner.state === 'left' || isInNetwork(owner, table.network) === false)) return false;
     const known = table.entries.get(entry.id);
     const seen = known && this.isVisible(table.network, known) ? known : null;
@@ -340,7 +380,7 @@ export class NetworkDb {
 
   /** Hides or restores a node's rows when it fails or returns. */
   private ownerChanged(table: NetworkTable, member: Member, was: boolean): void {
-    for (const [key, entry] of [...table.entries]) {
+    for (const [key, entry] of table.entries) {
       if (entry.node !== member.name || entry.deleted) continue;
       if (member.state === 'left') dropEntry(table, key);
       if (isInNetwork(member, table.network) === false) continue;
@@ -401,22 +441,23 @@ export class NetworkDb {
 
   private tick(): void {
     this.state.ticking = false;
-    const peers = this.membership.peers();
-    if (peers.length === 0) {
+    if (this.membership.peerCount() === 0) {
       // There are no peers to send to. A node that joins later gets everything by sync.
       this.state.membership.queue = emptyQueue();
     }
-    for (const peer of this.pick(peers, GOSSIP.gossipNodes)) {
+    for (const peer of this.pickPeers(GOSSIP.gossipNodes)) {
       const updates = this.membership.takeBroadcasts(GOSSIP.updatesPerPacket);
-      if (updates.length > 0) this.send(peer.machine, 'gossip.updates', { updates }, 'udp');
+      if (updates.length > 0 && !this.healthyPeer(peer, 'udp')?.knowsUpdates(updates))
+        this.send(peer.machine, 'gossip.updates', { updates }, 'udp');
     }
     let busy = this.state.membership.queue.byKey.size > 0;
     for (const table of this.state.tables.values()) {
       if (isQuiet(table)) continue;
-      const chosen = this.pick(this.peersOf(table.network), GOSSIP.gossipNodes);
+      const chosen = this.pickPeers(GOSSIP.gossipNodes, table.network);
       const entries = takeRows(table);
       for (const peer of chosen)
-        this.send(peer.machine, 'gossip.table', { network: table.network, from: this.name, entries }, 'udp');
+        if (!this.healthyPeer(peer, 'udp')?.knowsRows(table.network, entries))
+          this.send(peer.machine, 'gossip.table', { network: table.network, from: this.name, entries }, 'udp');
       busy ||= !isQuiet(table);
     }
     if (busy) this.wake();
@@ -431,7 +472,7 @@ export class NetworkDb {
     }
     this.reconnect();
     const member = this.membership.nextToProbe((names) => this.shuffle(names));
-    if (!member) return;
+    if (!member || (this.hasNoBroadcasts && this.healthyPeer(member, 'udp')?.hasNoBroadcasts)) return;
     const seq = ++this.state.seq;
     const timer = this.schedule(GOSSIP.probeTimeout, 'gossip.probe-timeout', { seq });
     this.state.probe = { seq, target: member.name, timer };
@@ -453,10 +494,9 @@ export class NetworkDb {
   private probeTimedOut(seq: number): void {
     const { probe } = this.state;
     if (probe?.seq !== seq) return;
-    const target = this.state.membership.members.get(probe.target);
+    const target = this.member(probe.target);
     if (!target) return;
-    const others = this.membership.peers().filter(({ name }) => name !== target.name);
-    for (const peer of this.pick(others, GOSSIP.indirectProbes))
+    for (const peer of this.pickPeers(GOSSIP.indirectProbes, undefined, target.name))
       this.send(peer.machine, 'gossip.ping-req', { seq, target: target.name }, 'udp');
     this.ping(target, seq, 'tcp');
   }
@@ -466,7 +506,9 @@ export class NetworkDb {
     const failed = this.membership.failed();
     if (failed.length === 0) return;
     this.membership.forget(this.kernel.now - GOSSIP.reapNode);
-    this.pushPull(this.pick(failed, 1)[0]!.machine, true);
+    const { machine } = this.pick(failed, 1)[0]!;
+    if (this.hasRoster && this.hardware.blocked(this.machine, machine, GOSSIP_PORT, 'tcp')) return;
+    this.pushPull(machine, true);
   }
 
   /**
@@ -476,17 +518,17 @@ export class NetworkDb {
     const size = this.membership.size();
     const scale = size > 32 ? Math.ceil(Math.log2(size) - 5) + 1 : 1;
     this.schedule(GOSSIP.syncInterval, 'gossip.sync', {});
-    const [peer] = this.pick(this.membership.peers(), 1);
+    const [peer] = this.pickPeers(1);
     if (peer && this.kernel.random('gossip').int(scale) === 0) this.pushPull(peer.machine, false);
     const left = new Set(this.state.tables.keys());
     for (const network of this.state.tables.keys()) {
       if (!left.has(network)) continue;
-      const [chosen] = this.pick(this.peersOf(network), 1);
+      const [chosen] = this.pickPeers(1, network);
       if (!chosen) continue;
-      const current = this.state.membership.members.get(chosen.name)!;
+      const current = this.member(chosen.name)!;
       const common = [...left].filter((id) => isInNetwork(current, id) === true);
       for (const id of common) left.delete(id);
-      this.bulkSync([chosen], common);
+      if (!this.healthyPeer(chosen, 'tcp')?.hasTablesOf(this, common)) this.bulkSync([chosen], common);
     }
   }
 
@@ -496,7 +538,7 @@ export class NetworkDb {
     const addresses = new Set(this.host.bootstrap());
     const own = this.hardware.machine(this.machine).address;
     if ([...addresses].every((address) => address === own)) return;
-    for (const member of this.membership.peers()) if (addresses.has(member.address)) return;
+    for (const address of addresses) if (this.membership.hasPeerAt(address)) return;
     this.bootstrap();
   }
 
@@ -545,13 +587,18 @@ export class NetworkDb {
   private canRead({ from, payload }: Envelope): boolean {
     const { key } = payload as { key?: number };
     const { keyring, unreadable } = this.state;
-    if (key === undefined || keyring.length === 0 || keyring.includes(key)) return true;
+    if (key === undefined || this.canDecrypt(key)) return true;
     if (!unreadable.has(`${from} ${key}`)) {
       unreadable.add(`${from} ${key}`);
       const objects: `machine:${string}`[] = [`machine:${this.machine}`, `machine:${from}`];
       this.kernel.emit('gossip.unreadable', this.machine, objects, { from, key, keyring });
     }
     return false;
+  }
+
+  private canDecrypt(key: number): boolean {
+    const { keyring } = this.state;
+    return key === 0 || keyring.length === 0 || keyring.includes(key);
   }
 
   private handlePing(envelope: Envelope): void {
@@ -578,7 +625,7 @@ export class NetworkDb {
 
   private handlePingRequest(envelope: Envelope): void {
     const { seq, target } = envelope.payload as GossipMessages['gossip.ping-req'];
-    const member = this.state.membership.members.get(target);
+    const member = this.member(target);
     if (!member) return;
     const own = ++this.state.seq;
     const { forwarded } = this.state;
@@ -602,7 +649,7 @@ export class NetworkDb {
 
   private applyAndRelay(table: NetworkTable, entry: TableEntry): void {
     if (entry.node === this.name || !this.applyEntry(table, entry)) return;
-    queueEntry(table, entry, this.kernel.cause, false, this.peersOf(table.network).length);
+    queueEntry(table, entry, this.kernel.cause, false, this.membership.peerCount(table.network));
     this.wake();
   }
 
@@ -622,7 +669,7 @@ export class NetworkDb {
       const dump = this.membership.dump();
       this.send(envelope.from, 'gossip.push-pull', { from: this.name, join, answer: true, members: dump }, 'tcp');
     } else if (join) {
-      const peer = this.state.membership.members.get(from);
+      const peer = this.member(from);
       // Simplified: in Docker, memberlist joins before any network does. Here the first peer that responds triggers the
       // table sync.
       if (peer) this.syncAll();
@@ -633,7 +680,7 @@ export class NetworkDb {
   private syncAll(): void {
     const wanted = new Map<string, { peer: Member; networks: string[] }>();
     for (const network of this.state.tables.keys())
-      for (const peer of this.pick(this.peersOf(network), GOSSIP.gossipNodes)) {
+      for (const peer of this.pickPeers(GOSSIP.gossipNodes, network)) {
         const networks = wanted.get(peer.name)?.networks ?? [];
         wanted.set(peer.name, { peer, networks: [...networks, network] });
       }
@@ -672,6 +719,40 @@ export class NetworkDb {
     }
   }
 
+  // ---- messages that would change nothing
+
+  private get hasRoster(): boolean {
+    return this.state.membership.members.roster !== null;
+  }
+
+  /**
+   * Returns a member's NetworkDB if a message to it and the reply are certain to arrive at once and be understood.
+   * Returns null otherwise, and always without a roster.
+   */
+  private healthyPeer({ machine, name }: Member, protocol: 'tcp' | 'udp'): NetworkDb | null {
+    if (!this.hasRoster || !this.hardware.isHealthyPath(this.machine, machine, GOSSIP_PORT, protocol)) return null;
+    const peer = this.host.peer(machine);
+    const understands = peer.canDecrypt(this.state.primaryKey) && this.canDecrypt(peer.state.primaryKey);
+    return understands && peer.name === name ? peer : null;
+  }
+
+  private get hasNoBroadcasts(): boolean {
+    return this.state.membership.queue.byKey.size === 0;
+  }
+
+  private knowsUpdates(updates: GossipMessages['gossip.updates']['updates']): boolean {
+    return updates.every(({ what }) => this.membership.isOld(what));
+  }
+
+  private knowsRows(network: string, rows: GossipMessages['gossip.table']['entries']): boolean {
+    const table = this.state.tables.get(network);
+    return !table || rows.every(({ what }) => !isNewer(table, what));
+  }
+
+  private hasTablesOf(other: NetworkDb, networks: readonly string[]): boolean {
+    return networks.every((id) => this.state.tables.get(id)?.digest === other.state.tables.get(id)?.digest);
+  }
+
   // ---- internals
 
   /**
@@ -692,6 +773,14 @@ export class NetworkDb {
       kind,
       payload,
     });
+  }
+
+  /** Picks `count` random peers, from one network or from all. */
+  private pickPeers(count: number, network?: string, except?: string): Member[] {
+    const drawn = this.hasRoster && this.membership.drawPeers(count, this.kernel.random('gossip'), network, except);
+    if (drawn) return drawn;
+    const peers = network === undefined ? this.membership.peers() : this.peersOf(network);
+    return this.pick(except === undefined ? peers : peers.filter(({ name }) => name !== except), count);
   }
 
   /** Picks `count` random members. */
