@@ -1,9 +1,10 @@
 /**
- * A checkpoint is a copy of the simulation's state that shares immutable objects with the original. For a small cluster
- * it takes a millisecond and a few hundred kilobytes, so a history of checkpoints fits in memory.
+ * A checkpoint is a copy of the simulation's state. It shares immutable objects with the original, and whatever has not
+ * changed with the previous checkpoint, so a long history of checkpoints fits in memory.
  */
 import { copyState } from './kernel/copy-state.ts';
 import type { Kernel } from './kernel/kernel.ts';
+import { addBytes, type BytesBySerial, bytesOf, StateHistory } from './kernel/state-history.ts';
 import type { Machine } from './machine.ts';
 
 /** Opaque to everything but `Cluster`. It is plain data and can be structured-cloned. */
@@ -11,21 +12,38 @@ export interface Checkpoint<State = unknown> {
   readonly state: State;
   /** The objects that the copy shares with the original, including everything reachable from them. */
   readonly shared: readonly object[];
-  /** The number of objects copied, as a measure of memory use. */
-  readonly weight: number;
+  /** Later checkpoints have greater numbers. */
+  readonly serial: number;
+  /** The memory that it holds on to. */
+  readonly bytes: BytesBySerial;
 }
 
-/** Copies the state of a simulation. */
-export function takeCheckpoint<State>(state: State, kernel: Kernel, machines: readonly Machine[]): Checkpoint<State> {
-  const shared = [...neverEdited(kernel, machines)];
-  for (const part of shared) remember(part);
-  const { copy, weight } = copyState(state, fixed);
-  return { state: copy, shared, weight };
+let lastSerial = 0;
+
+/** Takes the checkpoints of one simulation. */
+export class Checkpointer {
+  private readonly history = new StateHistory(fixed);
+  private shared: { list: readonly object[]; serial: number } = { list: [], serial: 0 };
+
+  take<State>(state: State, kernel: Kernel, machines: readonly Machine[]): Checkpoint<State> {
+    const serial = ++lastSerial;
+    const list = [...neverEdited(kernel, machines)];
+    const before = this.shared.list;
+    if (list.length !== before.length || list.some((part, i) => part !== before[i])) this.shared = { list, serial };
+    const sizes = list.map((part) => remember(part, serial));
+    const { copy, bytes } = this.history.take(state, serial);
+    addBytes(bytes, this.shared.serial, bytesOf(list, list.length));
+    for (const size of sizes) {
+      if (size.counted !== serial) addBytes(bytes, size.born, size.bytes);
+      size.counted = serial;
+    }
+    return { state: copy, shared: this.shared.list, serial, bytes };
+  }
 }
 
 /** Returns the state for a new simulation. The checkpoint stays reusable. */
-export function stateOf<State>({ state, shared }: Checkpoint<State>): State {
-  for (const part of shared) remember(part);
+export function stateOf<State>({ state, shared, serial }: Checkpoint<State>): State {
+  for (const part of shared) remember(part, serial);
   return copyState(state, fixed).copy;
 }
 
@@ -41,18 +59,32 @@ function* neverEdited({ state }: Kernel, machines: readonly Machine[]): Generato
   }
 }
 
+/** The memory of an immutable object and its parts. */
+interface Size {
+  bytes: number;
+  /** The serial number of the first checkpoint that held it. */
+  readonly born: number;
+  /** The serial number of the last checkpoint that counted it. Several managers hold the same object. */
+  counted: number;
+}
+
 /**
  * Objects known to be immutable. A part of one that is referenced elsewhere (a task's spec) must keep its identity too.
  */
-const fixed = new WeakSet<object>();
+const fixed = new WeakMap<object, Size>();
 
-function remember(root: object): void {
-  const open: unknown[] = [root];
+function remember(root: object, serial: number): Size {
+  const known = fixed.get(root);
+  if (known) return known;
+  const size: Size = { bytes: 0, born: serial, counted: 0 };
+  const open: object[] = [root];
   for (let part = open.pop(); part !== undefined; part = open.pop()) {
-    if (typeof part !== 'object' || part === null || fixed.has(part)) continue;
-    fixed.add(part);
-    if (part instanceof Map) open.push(...part.keys(), ...part.values());
-    else if (part instanceof Set) open.push(...part);
-    else for (const inner of Object.values(part)) if (typeof inner === 'object' && inner !== null) open.push(inner);
+    if (fixed.has(part)) continue;
+    fixed.set(part, size);
+    const inner: unknown[] =
+      part instanceof Map ? [...part.keys(), ...part.values()] : part instanceof Set ? [...part] : Object.values(part);
+    size.bytes += bytesOf(part, inner.length);
+    for (const one of inner) if (typeof one === 'object' && one !== null) open.push(one);
   }
+  return size;
 }

@@ -14,7 +14,7 @@ import type { CallOrigin, HostNetworkInfo, LoadOrder, NetworkCall, WorldReply } 
 import type { Decisions, DirectoryEntry } from '../protocol/replay.ts';
 import type { MessageView, Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
-import { type Checkpoint, stateOf, takeCheckpoint } from './checkpoint.ts';
+import { type Checkpoint, Checkpointer, stateOf } from './checkpoint.ts';
 import {
   Connections,
   type ConnectionsState,
@@ -76,6 +76,10 @@ const FRESH_EVENTS = 20_000;
 
 const MAX_REJECTED_IDS = 2000;
 
+/** Sizes of the state, counted in containers. 100 hosts with 2,000 containers are not yet large. */
+const HOST_SIZE = 10;
+const LARGE_SIZE = 3500;
+
 export class Cluster {
   readonly kernel: Kernel;
   readonly hardware: Hardware;
@@ -88,6 +92,7 @@ export class Cluster {
   private replies: WorldReply[] = [];
   private fresh: TraceEvent[] = [];
   private readonly builder: SnapshotBuilder;
+  private readonly checkpointer = new Checkpointer();
 
   private constructor(state: ClusterState) {
     this.state = state;
@@ -152,13 +157,24 @@ export class Cluster {
     return cluster;
   }
 
-  /** Restores the simulation from a checkpoint, which stays unchanged. */
-  static restore(checkpoint: Checkpoint): Cluster {
-    return new Cluster(stateOf(checkpoint as Checkpoint<ClusterState>));
+  /** Restores the simulation from a checkpoint, which stays unchanged. A scenario stands for its first moment. */
+  static restore(checkpoint: Checkpoint | { start: Start }): Cluster {
+    if (!('start' in checkpoint)) return new Cluster(stateOf(checkpoint as Checkpoint<ClusterState>));
+    const cluster = Cluster.create(checkpoint.start);
+    cluster.takeEvents();
+    cluster.takePassedMessages();
+    return cluster;
   }
 
   checkpoint(): Checkpoint {
-    return takeCheckpoint(this.state, this.kernel, this.machines);
+    return this.checkpointer.take(this.state, this.kernel, this.machines);
+  }
+
+  /** True if a pass over the whole state, as for a checkpoint, takes long enough to interrupt playing. */
+  get isLarge(): boolean {
+    let size = 0;
+    for (const { runtime } of this.state.machines) size += HOST_SIZE + runtime.containers.size;
+    return size > LARGE_SIZE;
   }
 
   get start(): Start {

@@ -26,7 +26,8 @@ export interface Summary {
 export interface Outcome {
   /** `ENGINE_VERSION` at the time of saving. */
   engine: number;
-  summary: Summary;
+  /** Absent in the autosave of a large cluster. */
+  summary?: Summary;
   decisions: Decisions;
   /** Ids of the recorded write requests that the daemon rejected. */
   rejected: number[];

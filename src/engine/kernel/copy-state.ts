@@ -17,6 +17,13 @@ export function copyState<State>(state: State, shared: Shared = new Set<object>(
   return { copy: copier.copy(state) as State, weight: copier.copies.size };
 }
 
+/** Throws if an object is an instance of a class. */
+export function assertPlain(value: object): void {
+  const prototype: unknown = Object.getPrototypeOf(value);
+  if (prototype !== Object.prototype && prototype !== null)
+    throw new Error(`an object of class ${value.constructor.name} in the state of a world`);
+}
+
 class Copier {
   readonly copies = new Map<object, object>();
   private readonly shared: Shared;
@@ -46,9 +53,8 @@ class Copier {
         for (const item of value) copy.add(this.copy(item));
       });
     if (ArrayBuffer.isView(value)) return this.fill(value, (value as Uint8Array).slice(), () => {});
+    assertPlain(value);
     const prototype: unknown = Object.getPrototypeOf(value);
-    if (prototype !== Object.prototype && prototype !== null)
-      throw new Error(`an object of class ${value.constructor.name} in the state of a world`);
     return this.fill(value, prototype === null ? byId<unknown>() : ({} as Record<string, unknown>), (copy) => {
       for (const key in value) copy[key] = this.copy((value as Record<string, unknown>)[key]);
     });

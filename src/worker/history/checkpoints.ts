@@ -3,6 +3,7 @@
  * it. Recent minutes are covered densely and older history sparsely, within a memory budget.
  */
 import type { EventId, Micros } from '../../protocol/events.ts';
+import type { Start } from '../../protocol/start.ts';
 import type { World, WorldCheckpoint } from '../simulation/world.ts';
 import type { Position } from './recording.ts';
 
@@ -17,34 +18,58 @@ const SPACING: Micros = 5_000_000;
 /** Checkpointing takes at most this share of wall time. */
 const SHARE = 1 / 40;
 
-/** The total number of objects in all checkpoints: about 80 MB. */
-const MAX_WEIGHT = 600_000;
+/** The memory that a branch's checkpoints may hold beyond one copy of the state. */
+export const MAX_HISTORY_BYTES = 16_000_000;
+
+const MAX_CHECKPOINTS = 200;
 
 export class Checkpoints {
   /** Earliest first. */
   readonly #stored: StoredCheckpoint[];
-  #weight: number;
+  /** By serial number: the bytes that a checkpoint does not share with the stored one before it. */
+  readonly #added = new Map<number, number>();
+  #replayed: StoredCheckpoint | null = null;
   /** The earliest wall time for the next checkpoint. */
   #notBefore = 0;
 
   constructor(kept: readonly StoredCheckpoint[] = []) {
     this.#stored = [...kept];
-    this.#weight = kept.reduce((sum, { checkpoint }) => sum + checkpoint.weight, 0);
+    for (let i = 0; i < kept.length; i++) this.#weigh(i);
   }
 
-  /** Takes a checkpoint if one is due. `wallNow` returns milliseconds. */
+  /** Begins the history of a simulation that has just been formed from `start`. A large one is not copied. */
+  static startingAt(start: Start, world: World): Checkpoints {
+    const checkpoint = world.isLarge ? { start, serial: 0, bytes: new Map() } : world.checkpoint();
+    return new Checkpoints([stored(world, 0, checkpoint)]);
+  }
+
+  /** Takes a checkpoint if one is due, which it never is in a large simulation. `wallNow` returns milliseconds. */
   saveCheckpoint(world: World, inputs: number, wallNow: () => number): void {
     const last = this.#stored.at(-1);
     if (last && world.now < last.at + SPACING) return;
     const started = wallNow();
-    if (last && started < this.#notBefore) return;
-    const checkpoint = world.checkpoint();
-    const { now: at, executed, lastEventId: lastEvent } = world;
-    this.#stored.push({ at, executed, inputs, lastEvent, checkpoint });
-    this.#weight += checkpoint.weight;
-    while (this.#weight > MAX_WEIGHT && this.#stored.length > 2) this.#thin();
+    if (last && (started < this.#notBefore || world.isLarge)) return;
+    this.#stored.push(stored(world, inputs, world.checkpoint()));
+    this.#weigh(this.#stored.length - 1);
+    while (this.size > MAX_CHECKPOINTS || (this.size > 2 && this.bytes > MAX_HISTORY_BYTES)) this.#thin();
     const ended = wallNow();
     this.#notBefore = ended + (ended - started) / SHARE;
+  }
+
+  /**
+   * Keeps a checkpoint of a replay, where none was taken while playing. It replaces the one kept in this way before,
+   * and is outside the budget.
+   */
+  keepReplayed(world: World, inputs: number): void {
+    this.#replayed = stored(world, inputs, world.checkpoint());
+  }
+
+  /** The estimated memory that the checkpoints hold beyond one copy of the latest state. */
+  get bytes(): number {
+    let bytes = 0;
+    for (const added of this.#added.values()) bytes += added;
+    const last = this.#stored.at(-1);
+    return last ? bytes - bytesSince(last.checkpoint, -1) : 0;
   }
 
   /** Returns the latest checkpoint at or before this time. */
@@ -74,7 +99,9 @@ export class Checkpoints {
   }
 
   #last(isBefore: (kept: StoredCheckpoint) => boolean): StoredCheckpoint {
-    return this.#stored.findLast(isBefore) ?? this.first;
+    const found = this.#stored.findLast(isBefore) ?? this.first;
+    const replayed = this.#replayed;
+    return replayed && replayed.at > found.at && isBefore(replayed) ? replayed : found;
   }
 
   /**
@@ -91,6 +118,23 @@ export class Checkpoints {
       if (loss < leastLoss) [least, leastLoss] = [i, loss];
     }
     const [gone] = kept.splice(least, 1);
-    this.#weight -= gone!.checkpoint.weight;
+    this.#added.delete(gone!.checkpoint.serial);
+    this.#weigh(least);
   }
+
+  #weigh(index: number): void {
+    const { checkpoint } = this.#stored[index]!;
+    this.#added.set(checkpoint.serial, bytesSince(checkpoint, this.#stored[index - 1]?.checkpoint.serial ?? -1));
+  }
+}
+
+function stored(world: World, inputs: number, checkpoint: WorldCheckpoint): StoredCheckpoint {
+  return { at: world.now, executed: world.executed, inputs, lastEvent: world.lastEventId, checkpoint };
+}
+
+/** Returns the bytes of a checkpoint that are newer than the one with this serial number. */
+function bytesSince({ bytes }: WorldCheckpoint, serial: number): number {
+  let sum = 0;
+  for (const [born, some] of bytes) if (born > serial) sum += some;
+  return sum;
 }

@@ -4,7 +4,7 @@ import { Cluster } from '../../engine/cluster.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { World } from '../simulation/world.ts';
-import { Checkpoints } from './checkpoints.ts';
+import { Checkpoints, MAX_HISTORY_BYTES } from './checkpoints.ts';
 import { TimeTravel } from './time-travel.ts';
 
 const start: Start = {
@@ -170,13 +170,17 @@ describe('branches', () => {
 
 describe('checkpoints', () => {
   test('cover a day within the memory budget, and the last minutes densely', () => {
-    const world = { now: 0, executed: 0, lastEventId: 0, checkpoint: () => ({ weight: 3000 }) };
+    let serial = 0;
+    // All checkpoints share 50 MB, and each has 100 KB of its own.
+    const checkpoint = () => ({ serial: ++serial, bytes: new Map([[0, 5e7]]).set(serial, 100_000) });
+    const world = { now: 0, executed: 0, lastEventId: 0, checkpoint };
     const history = new Checkpoints();
     for (let second = 0; second < 86_400; second += 5) {
       world.now = second * SECOND;
       history.saveCheckpoint(world as unknown as World, 0, () => 0);
     }
-    expect(history.size).toBeLessThanOrEqual(200);
+    expect(history.size).toBe(MAX_HISTORY_BYTES / 100_000 + 1);
+    expect(history.bytes).toBe(MAX_HISTORY_BYTES);
     for (const [ago, within] of [
       [20, 30],
       [600, 120],
@@ -189,12 +193,12 @@ describe('checkpoints', () => {
   });
 
   test('take a small share of wall time', () => {
-    const world = { now: 0, executed: 0, lastEventId: 0, checkpoint: () => ({ weight: 1 }) };
+    const world = { now: 0, executed: 0, lastEventId: 0, checkpoint: () => ({ serial: 0, bytes: new Map() }) };
     const history = new Checkpoints();
     let wall = 0;
     world.checkpoint = () => {
       wall += 100;
-      return { weight: 1 };
+      return { serial: 0, bytes: new Map() };
     };
     let spent = 0;
     for (let i = 0; i < 10_000; i++) {

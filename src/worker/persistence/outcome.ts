@@ -20,9 +20,18 @@ type Row = [name: string, value: string];
 
 /** `inputs` are the ones that the simulation has received. */
 export function outcomeOf(world: World, inputs: readonly RecordedInput[]): Outcome {
+  return { ...steeringOf(world, inputs), summary: summarize(world.snapshot()) };
+}
+
+/** As `outcomeOf`, but a large cluster gets no summary, because a pass over all its tasks would interrupt playing. */
+export function quickOutcomeOf(world: World, inputs: readonly RecordedInput[]): Outcome {
+  return world.isLarge ? steeringOf(world, inputs) : outcomeOf(world, inputs);
+}
+
+function steeringOf(world: World, inputs: readonly RecordedInput[]): Outcome {
   const failed = new Set(world.rejectedRequests);
   const rejected = inputs.flatMap((input) => (isWrite(input) && failed.has(input.id) ? [input.id] : []));
-  return { engine: ENGINE_VERSION, summary: summarize(world.snapshot()), decisions: world.decisions(), rejected };
+  return { engine: ENGINE_VERSION, decisions: world.decisions(), rejected };
 }
 
 export function isWrite(input: RecordedInput): input is Extract<RecordedInput, { kind: 'request' }> {

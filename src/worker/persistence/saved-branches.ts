@@ -27,6 +27,7 @@ export function saveSession(start: Start, travel: TimeTravel): SavedSession {
 export function saveBranches(
   travel: TimeTravel,
   inputs: readonly RecordedInput[],
+  describe = outcomeOf,
 ): Pick<SavedSession, 'branches' | 'branch'> {
   if (travel.branches.length === 1) return {};
   const branches = travel.branches.map(({ id, from, world, recording }): SavedBranch => {
@@ -41,7 +42,7 @@ export function saveBranches(
       at: world.now,
       executed: world.executed,
       hash: world.eventHash,
-      outcome: outcomeOf(world, own),
+      outcome: describe(world, own),
     };
   });
   return { branches, branch: travel.branch.id };

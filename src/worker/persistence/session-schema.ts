@@ -59,7 +59,9 @@ const outcome = v.object({
   engine: upTo(),
   decisions,
   rejected: v.array(v.unknown()),
-  summary: v.object({ leader: v.nullable(name), nodes: table, services: table, tasks: table, digest: text(64) }),
+  summary: v.optional(
+    v.object({ leader: v.nullable(name), nodes: table, services: table, tasks: table, digest: text(64) }),
+  ),
 });
 
 const service = v.object({

@@ -43,7 +43,7 @@ export async function replayByTime(session: SavedSession, slices: Slices): Promi
     replay.playTo(Math.max(run.at + delay, branch.world.now));
     if (branch.world.isSteered) steer(branch, null);
     const found = [
-      ...(outcome ? differencesFrom(outcome.summary, branch.world.snapshot()) : []),
+      ...(outcome?.summary ? differencesFrom(outcome.summary, branch.world.snapshot()) : []),
       ...replay.differences,
     ];
     if (!outcome && replay.hasShiftedIds) found.push({ code: 'details' });
@@ -52,7 +52,7 @@ export async function replayByTime(session: SavedSession, slices: Slices): Promi
 
   const shown = travel.switchTo(shownId)!;
   if (delay > 0) differences.unshift({ code: 'time', saved: session.at, now: session.at + delay });
-  const agreement = first.outcome ? 'same' : 'unverified';
+  const agreement = first.outcome && saved.every(({ outcome }) => outcome?.summary) ? 'same' : 'unverified';
   const report: ReplayReport = { match: differences.length > 0 ? 'different' : agreement, differences };
   return { world: shown.world, travel, start, report, delay };
 }

@@ -7,6 +7,7 @@ import type { HostFileChange, HostFilesView, SwarmFile } from '../../protocol/ho
 import type { CallOrigin, HostNetworkInfo, LoadOrder, NetworkCall, WorldReply } from '../../protocol/network-call.ts';
 import type { Decisions, DirectoryEntry } from '../../protocol/replay.ts';
 import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
+import type { Start } from '../../protocol/start.ts';
 
 export interface World {
   readonly now: Micros;
@@ -67,6 +68,8 @@ export interface World {
   idLocator(): (id: string) => number | null;
   /** Captures the whole state for `SessionPlatform.restoreWorld`. */
   checkpoint(): WorldCheckpoint;
+  /** True if a pass over the whole state, as for a checkpoint, takes long enough to interrupt playing. */
+  readonly isLarge?: boolean;
 }
 
 /** Conditions that stop `advance` early. */
@@ -85,6 +88,10 @@ export interface AdvanceOptions {
 
 /** A saved simulation state. Its content is private to the engine. */
 export interface WorldCheckpoint {
-  /** The number of objects that only this checkpoint holds, as a measure of memory. */
-  readonly weight: number;
+  /** Later checkpoints have greater numbers. */
+  readonly serial: number;
+  /** The estimated bytes that it holds on to, by the serial number of the checkpoint that first held them. */
+  readonly bytes: ReadonlyMap<number, number>;
+  /** Set if it holds no state, because the simulation is formed again from this scenario. */
+  readonly start?: Start;
 }

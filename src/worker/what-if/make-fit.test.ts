@@ -10,7 +10,7 @@ import { makeFit } from './make-fit.ts';
 
 const start = scenarioNamed('first-swarm')!;
 const turn = createMessageTurn();
-const platform = { restoreWorld: (kept: { weight: number }) => Cluster.restore(kept as Checkpoint), turn };
+const platform = { restoreWorld: (kept: unknown) => Cluster.restore(kept as Checkpoint), turn };
 
 class Ground {
   readonly world = Cluster.create(start);

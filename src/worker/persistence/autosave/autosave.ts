@@ -5,7 +5,7 @@
 import { t } from '@lingui/core/macro';
 import type { SavedView } from '../../../protocol/autosave.ts';
 import type { ReplayReport } from '../../../protocol/replay.ts';
-import { outcomeOf } from '../outcome.ts';
+import { quickOutcomeOf } from '../outcome.ts';
 import { saveBranches } from '../saved-branches.ts';
 import type { Autosave, AutosaveSource, OnFailed, RestoredEntry, SavedPace } from './autosave-api.ts';
 import type { SavedShells } from './autosave-entry.ts';
@@ -166,8 +166,8 @@ class Autosaver implements Autosave {
       at,
       executed,
       hash,
-      outcome: outcomeOf(branch.world, inputs),
-      ...saveBranches(travel, inputs),
+      outcome: quickOutcomeOf(branch.world, inputs),
+      ...saveBranches(travel, inputs, quickOutcomeOf),
       shown: isPast ? shown.now : null,
       playing,
       speed,

@@ -1,0 +1,55 @@
+import { expect, test, vi } from 'vitest';
+import { scenarioOfSize } from '../../content/scenarios/scenarios.ts';
+import type { Checkpoint } from '../../engine/checkpoint.ts';
+import { Cluster } from '../../engine/cluster.ts';
+import { outcomeOf, quickOutcomeOf } from '../persistence/outcome.ts';
+import { TimeTravel } from './time-travel.ts';
+
+const SECOND = 1_000_000;
+
+/** A small cluster that claims to be large. */
+function open() {
+  const start = scenarioOfSize(5, 10);
+  const world = Cluster.create(start);
+  vi.spyOn(world, 'isLarge', 'get').mockReturnValue(true);
+  const checkpoint = vi.spyOn(world, 'checkpoint');
+  return { world, checkpoint, travel: new TimeTravel(start, world, (kept) => Cluster.restore(kept as Checkpoint)) };
+}
+
+test('a large cluster is not copied while it plays, and rewinds to the same states', () => {
+  const { world, checkpoint, travel } = open();
+  const hashes = new Map([[world.now, world.eventHash]]);
+  for (let turn = 1; turn <= 20; turn++) {
+    world.advance(world.now + 30 * SECOND);
+    const fault = { kind: turn % 2 ? 'power-off' : 'power-on', machine: world.machines[4]!.name } as const;
+    world.fault(fault);
+    travel.branch.recording.note(world, { kind: 'fault', fault });
+    world.advance(world.now + SECOND);
+    hashes.set(world.now, world.eventHash);
+    travel.saveCheckpoint(() => 0);
+  }
+  expect(checkpoint).not.toHaveBeenCalled();
+  const times = [...hashes.keys()];
+  for (const at of [18, 17, 0, 3].map((turn) => times[turn]!)) {
+    travel.look({ at });
+    expect(travel.shown.eventHash).toBe(hashes.get(at));
+  }
+  expect(travel.branch.checkpoints.before(times[18]!).at).toBe(times[18]! - 60 * SECOND);
+});
+
+test("a large cluster's autosave keeps the decisions without taking a snapshot", () => {
+  const { world } = open();
+  const { summary, ...steering } = outcomeOf(world, []);
+  const snapshot = vi.spyOn(world, 'snapshot');
+  expect(summary).toBeDefined();
+  expect(quickOutcomeOf(world, [])).toEqual(steering);
+  expect(snapshot).not.toHaveBeenCalled();
+});
+
+test("a resting cluster's next checkpoint adds a fraction of the first", () => {
+  const world = Cluster.create(scenarioOfSize(5, 100));
+  const first = world.checkpoint();
+  world.advance(world.now + 60 * SECOND);
+  const { bytes, serial } = world.checkpoint();
+  expect(bytes.get(serial)).toBeLessThan(bytes.get(first.serial)! / 5);
+});
