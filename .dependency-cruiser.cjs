@@ -57,7 +57,7 @@ module.exports = {
     {
       name: 'engine-parts-do-not-know-the-root',
       severity: 'error',
-      from: { path: '^src/engine/[^/]+/', pathNot: '\\.(test|bench)\\.ts$' },
+      from: { path: '^src/engine/(?!snapshot/)[^/]+/', pathNot: '\\.(test|bench)\\.ts$' },
       to: { path: '^src/engine/(machine|cluster)\\.ts$' },
     },
     ...uiLayers.slice(1).map((layer, index) => ({

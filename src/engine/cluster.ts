@@ -43,7 +43,8 @@ import { peek } from './peek.ts';
 import { referenceManager } from './reference-manager.ts';
 import { httpGet } from './runtime/programs/sockets.ts';
 import { initialRegistry } from './runtime/registry.ts';
-import { messageView, SnapshotBuilder } from './snapshot-builder.ts';
+import { messageView } from './snapshot/message-rows.ts';
+import { SnapshotBuilder } from './snapshot-builder.ts';
 
 /** The complete state of a simulation. Plain data. */
 export interface ClusterState {

@@ -81,8 +81,18 @@ export function votesInFlight(
 /** Counts the task containers that really run, whatever the managers believe. */
 export function runningContainers({ machines }: Pick<Snapshot, 'machines'>): number {
   let count = 0;
-  for (const { power, containers } of machines)
-    if (power) for (const { state, taskId } of containers) if (state === 'running' && taskId !== null) count++;
+  for (const { power, containers } of machines) if (power) count += runningAmong(containers);
+  return count;
+}
+
+const runningByList = new WeakMap<MachineView['containers'], number>();
+
+function runningAmong(containers: MachineView['containers']): number {
+  let count = runningByList.get(containers);
+  if (count === undefined) {
+    count = containers.filter(({ state, taskId }) => state === 'running' && taskId !== null).length;
+    runningByList.set(containers, count);
+  }
   return count;
 }
 

@@ -2,6 +2,7 @@
  * Builds the network part of a snapshot. Nodes count their changes (`NodeNetwork.revisions`), so unchanged lists are
  * neither rebuilt nor compared and keep their identity.
  */
+import { keepRows } from '../../lib/keep-rows.ts';
 import type {
   BalancerView,
   EndpointView,
@@ -23,6 +24,8 @@ interface CachedRows {
   balancers: readonly BalancerView[];
   pointers: readonly PointerView[];
 }
+
+const TABLES = ['gossip', 'overlays', 'endpoints', 'balancers', 'pointers'] as const;
 
 export class NetworkViewBuilder {
   private readonly known = new Map<string, CachedRows>();
@@ -46,11 +49,11 @@ export class NetworkViewBuilder {
     for (const node of nodes) this.refresh(node, changed);
     const all = [...this.known.values()];
     const next: { -readonly [K in keyof NetworkView]: NetworkView[K] } = { ...this.view };
-    if (changed.has('gossip')) next.gossip = all.flatMap(({ gossip }) => gossip);
-    if (changed.has('overlays')) next.overlays = all.flatMap(({ overlays }) => overlays);
-    if (changed.has('endpoints')) next.endpoints = all.flatMap(({ endpoints }) => endpoints);
-    if (changed.has('balancers')) next.balancers = all.flatMap(({ balancers }) => balancers);
-    if (changed.has('pointers')) next.pointers = all.flatMap(({ pointers }) => pointers);
+    if (changed.has('gossip')) next.gossip = joined(all.map(({ gossip }) => gossip));
+    if (changed.has('overlays')) next.overlays = joined(all.map(({ overlays }) => overlays));
+    if (changed.has('endpoints')) next.endpoints = joined(all.map(({ endpoints }) => endpoints));
+    if (changed.has('balancers')) next.balancers = joined(all.map(({ balancers }) => balancers));
+    if (changed.has('pointers')) next.pointers = joined(all.map(({ pointers }) => pointers));
     const isMoved = this.flowsAt !== fabric.moves;
     if (isMoved) next.flows = fabric.flows();
     const loads = fabric.loads();
@@ -78,34 +81,35 @@ export class NetworkViewBuilder {
       known = { revisions: none, gossip: [], overlays: [], endpoints: [], balancers: [], pointers: [] };
       this.known.set(node.machine, known);
     }
+    if (isSameRevisions(known.revisions, revisions)) return;
+    const before = { ...known };
     if (known.revisions.gossip !== revisions.gossip) {
-      known.gossip = reuseRows(known.gossip, gossipOf(node), networkKeys.gossip);
-      changed.add('gossip');
+      known.gossip = keepRows(known.gossip, gossipOf(node), networkKeys.gossip);
     }
     if (known.revisions.sandboxes !== revisions.sandboxes) {
-      known.overlays = reuseRows(known.overlays, overlaysOf(node), networkKeys.overlays);
-      known.endpoints = reuseRows(known.endpoints, endpointsOf(node), networkKeys.endpoints);
-      changed.add('overlays').add('endpoints');
+      known.overlays = keepRows(known.overlays, overlaysOf(node), networkKeys.overlays);
+      known.endpoints = keepRows(known.endpoints, endpointsOf(node), networkKeys.endpoints);
     }
     if (known.revisions.balancers !== revisions.balancers) {
-      known.balancers = reuseRows(known.balancers, balancersOf(node), networkKeys.balancers);
-      changed.add('balancers');
+      known.balancers = keepRows(known.balancers, balancersOf(node), networkKeys.balancers);
     }
     if (known.revisions.pointers !== revisions.pointers || known.revisions.balancers !== revisions.balancers) {
-      known.pointers = reuseRows(known.pointers, pointersOf(node), networkKeys.pointers);
-      changed.add('pointers');
+      known.pointers = keepRows(known.pointers, pointersOf(node), networkKeys.pointers);
     }
+    for (const table of TABLES) if (known[table] !== before[table]) changed.add(table);
     known.revisions = { ...revisions };
   }
 }
 
-/** Reuses the objects of unchanged rows. A change usually affects only one row. */
-function reuseRows<Row>(before: readonly Row[], after: readonly Row[], keyOf: (row: Row) => string): readonly Row[] {
-  const old = new Map(before.map((row) => [keyOf(row), row]));
-  return after.map((row) => {
-    const known = old.get(keyOf(row));
-    return known && JSON.stringify(known) === JSON.stringify(row) ? known : row;
-  });
+/** `concat` copies whole lists at once, which `flat` does not. */
+function joined<Row>(lists: readonly (readonly Row[])[]): Row[] {
+  return ([] as Row[]).concat(...lists);
+}
+
+function isSameRevisions(a: Revisions, b: Revisions): boolean {
+  return (
+    a.gossip === b.gossip && a.sandboxes === b.sandboxes && a.balancers === b.balancers && a.pointers === b.pointers
+  );
 }
 
 function gossipOf(node: NodeNetwork): GossipView[] {

@@ -176,8 +176,18 @@ describe('live invariants', () => {
     expect(said(...pictures)).toEqual(expected);
   });
 
-  it('are never violated in a swarm under faults', () => {
+  it('are never violated in a swarm under faults, and count as checks without a history do', () => {
     const cluster = Cluster.create({ ...scenarioNamed('10x40')!, seed: 7 });
+    const body = {
+      Name: 'front',
+      TaskTemplate: { ContainerSpec: { Image: 'nginx:1.26' } },
+      Mode: { Replicated: { Replicas: 6 } },
+      EndpointSpec: { Ports: [{ TargetPort: 80 }] },
+    };
+    cluster.request('node1', { method: 'POST', path: '/services/create', body });
+    cluster.advance(cluster.now + 10_000_000);
+    const front = cluster.snapshot().tasks.findLast(({ serviceName }) => serviceName === 'front')!;
+    cluster.fault({ kind: 'power-off', machine: front.machine! });
     const checks = new LiveInvariants();
     let dice = 12345;
     const roll = (sides: number) => {
@@ -197,11 +207,16 @@ describe('live invariants', () => {
         cluster.fault(faults[Math.min(2, roll(5))] ?? faults[0]!);
       }
       cluster.advance(cluster.now + 1_000_000);
-      for (const { state, words, told } of checks.look(cluster.snapshot())) {
+      const snapshot = cluster.snapshot();
+      const fresh = new LiveInvariants();
+      const results = checks.look(snapshot);
+      fresh.look(snapshot);
+      expect(checks.look(snapshot)).toEqual(fresh.look(snapshot));
+      for (const { state, words, told } of results) {
         expect(state, `${words}: ${told} at ${cluster.now}`).not.toBe('broken');
         seen.add(state);
       }
     }
-    expect([...seen].sort()).toContain('holds');
+    expect([...seen].sort()).toEqual(expect.arrayContaining(['holds', 'lags']));
   }, 60_000);
 });

@@ -5,47 +5,21 @@
  * Simplified: checks snapshots, not events, so a violation that comes and goes between two snapshots is missed. `npm run simulate`
  * checks more invariants, after every event.
  */
-import { plural, t } from '@lingui/core/macro';
-import type { Micros } from '../../protocol/events.ts';
-import type { CheckView, MachineView, RaftView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
+import { t } from '@lingui/core/macro';
+import { changedRows } from '../../lib/row-changes.ts';
+import type { CheckView, Snapshot } from '../../protocol/snapshot.ts';
+import { broken, type Check, type CheckInput, type Finding, holds, type Manager } from './live-check.ts';
+import { addressesDiffer, backendsRun } from './network-checks.ts';
+import { oneTaskPerSlot, taskStatesGoForward } from './task-checks.ts';
 
-/** The result of a check. `told` is its explanation. */
-interface Finding {
-  state: CheckView['state'];
-  told: string;
-}
-
-interface Check {
-  id: string;
-  words: string;
-  look(input: CheckInput): Finding | null;
-}
-
-/** A snapshot, with values that several checks derive from it. */
-interface CheckInput {
-  snapshot: Snapshot;
-  managers: readonly Manager[];
-  /** True if the node and task tables come from the same leader as in the previous snapshot. */
-  isLed: boolean;
-}
-
-interface Manager {
-  name: string;
-  raft: RaftView;
-}
-
-/** A load balancer that is out of date for this long has missed the change: gossip does a full sync every 30 s. */
-const LATEST_NEWS: Micros = 120_000_000;
 /** The number of terms whose leaders are remembered. */
 const TERMS_KEPT = 200;
-
-const holds = (told: string): Finding => ({ state: 'holds', told });
-const broken = (told: string): Finding => ({ state: 'broken', told });
 
 export class LiveInvariants {
   #last: readonly CheckView[] = [];
   /** Raft id and term of the leader in the previous snapshot. */
   #leader: string | null = null;
+  #previous: Snapshot | null = null;
   readonly #checks: readonly Check[] = [
     oneLeaderPerTerm(),
     {
@@ -55,12 +29,8 @@ export class LiveInvariants {
     },
     committedStays(),
     taskStatesGoForward(),
-    {
-      id: 'one-task-per-slot',
-      words: t`Each slot has at most one task with desired state Running`,
-      look: oneTaskPerSlot,
-    },
-    { id: 'addresses', words: t`No two tasks have the same address on a network`, look: addressesDiffer },
+    oneTaskPerSlot(),
+    addressesDiffer(),
     backendsRun(),
   ];
 
@@ -68,11 +38,16 @@ export class LiveInvariants {
   look(snapshot: Snapshot): readonly CheckView[] {
     const leading = snapshot.machines.find(({ name }) => name === snapshot.quorum?.leader)?.raft;
     const leader = leading ? `${leading.raftId} ${leading.term}` : null;
+    const managers: Manager[] = [];
+    for (const { name, power, raft } of snapshot.machines) if (raft && power) managers.push({ name, raft });
     const input: CheckInput = {
       snapshot,
-      managers: snapshot.machines.flatMap(({ name, power, raft }) => (raft && power ? [{ name, raft }] : [])),
+      managers,
       isLed: leader !== null && leader === this.#leader,
+      tasks: changedRows(this.#previous?.tasks ?? [], snapshot.tasks),
+      endpoints: changedRows(this.#previous?.network?.endpoints ?? [], snapshot.network?.endpoints ?? []),
     };
+    this.#previous = snapshot;
     this.#leader = leader;
     const views = this.#checks.map(({ id, words, look }): CheckView => {
       const found = look(input) ?? { state: 'idle', told: t`nothing to check` };
@@ -182,153 +157,4 @@ function committedStays(): Check {
       return holds(t`commit index ${Math.max(...managers.map(({ raft }) => raft.commitIndex))}`);
     },
   };
-}
-
-const stateOrder: readonly TaskView['state'][] = [
-  'new',
-  'pending',
-  'allocated',
-  'assigned',
-  'accepted',
-  'preparing',
-  'ready',
-  'starting',
-  'running',
-  'complete',
-  'shutdown',
-  'failed',
-  'rejected',
-  'remove',
-  'orphaned',
-];
-const rankOf = new Map(stateOrder.map((state, rank) => [state, rank]));
-
-/** swarmkit: design/task_model.md. Checked under one leader only, because a new one may have to catch up first. */
-function taskStatesGoForward(): Check {
-  let before: readonly TaskView[] = [];
-  return {
-    id: 'states-forward',
-    words: t`The state of a task only moves forward`,
-    look({ snapshot: { tasks }, isLed }) {
-      const was = before;
-      before = tasks;
-      if (tasks.length === 0) return null;
-      const told = holds(plural(tasks.length, { one: '# task', other: '# tasks' }));
-      if (!isLed || was === tasks) return told;
-      // Rows keep their order, so most are the same object at the same index.
-      let old: Map<string, TaskView> | null = null;
-      for (const [index, task] of tasks.entries()) {
-        if (was[index] === task) continue;
-        old ??= new Map(was.map((row) => [row.id, row]));
-        const known = old.get(task.id);
-        if (known && rankOf.get(task.state)! < rankOf.get(known.state)!)
-          return broken(t`${task.serviceName}.${task.slot} went from ${known.state} back to ${task.state}`);
-      }
-      return told;
-    },
-  };
-}
-
-/** swarmkit: manager/orchestrator/replicated. An update that starts the new task first has two for a while. */
-function oneTaskPerSlot({ snapshot, isLed }: CheckInput): Finding | null {
-  const { services, tasks } = snapshot;
-  const replicated = new Map(
-    services.filter(({ mode }) => mode === 'replicated').map((service) => [service.id, service]),
-  );
-  if (replicated.size === 0) return null;
-  if (!isLed) return holds(t`no leader`);
-  const taken = new Map<string, TaskView>();
-  let twice = 0;
-  for (const task of tasks) {
-    if (task.desiredState !== 'running' || rankOf.get(task.state)! > rankOf.get('running')!) continue;
-    const service = task.serviceId === null ? undefined : replicated.get(task.serviceId);
-    if (!service) continue;
-    const slot = `${service.id} ${task.slot}`;
-    if (taken.has(slot)) {
-      const isUpdating = /updating|rollback_started|paused/.test(service.updateStatus?.state ?? '');
-      if (!isUpdating) return broken(t`${service.name}.${task.slot} has two tasks with desired state Running`);
-      twice++;
-    }
-    taken.set(slot, task);
-  }
-  const slots = plural(taken.size, { one: '# slot', other: '# slots' });
-  return holds(twice > 0 ? t`${slots}; a start-first update runs two tasks in ${twice}` : slots);
-}
-
-/** swarmkit: manager/allocator. A task that should be running shares its addresses with no other. */
-function addressesDiffer({ snapshot }: CheckInput): Finding | null {
-  const endpoints = snapshot.network?.endpoints ?? [];
-  if (endpoints.length === 0) return null;
-  const wanted = new Set(snapshot.tasks.filter(({ desiredState }) => desiredState === 'running').map(({ id }) => id));
-  const owners = new Map<string, string>();
-  for (const { task, name, interfaces } of endpoints) {
-    if (task === null || !wanted.has(task)) continue;
-    for (const { kind, network, networkName, address } of interfaces) {
-      if (kind !== 'overlay') continue;
-      const key = `${network} ${address}`;
-      const owner = owners.get(key);
-      if (owner !== undefined) return broken(t`${owner} and ${name} have ${address} on ${networkName}`);
-      owners.set(key, name);
-    }
-  }
-  return owners.size > 0 ? holds(plural(owners.size, { one: '# address', other: '# addresses' })) : null;
-}
-
-/**
- * moby: libnetwork/service_linux.go. Every backend is a running container, allowing for the time that gossip takes to
- * report an exit.
- */
-function backendsRun(): Check {
-  /** Since when each reachable load balancer has been out of date. */
-  const since = new Map<string, Micros>();
-  return {
-    id: 'backends',
-    words: t`Load balancers send only to tasks that exist`,
-    look({ snapshot }) {
-      const { network, now, machines, links = [] } = snapshot;
-      if (!network || network.balancers.length === 0) return null;
-      const hears = new Set(links.length > 0 ? [] : machines.filter(canHear).map(({ name }) => name));
-      const present = new Set(
-        network.endpoints.flatMap(({ task, machine }) => (task !== null && hasPower(machines, machine) ? [task] : [])),
-      );
-      const late = new Set<string>();
-      let backends = 0;
-      for (const { key, machine, destinations } of network.balancers) {
-        if (!hasPower(machines, machine)) continue;
-        for (const { task, endpoint, weight, name } of destinations) {
-          backends++;
-          if (task === null || weight === 0 || present.has(task)) continue;
-          const news = `${key} ${endpoint}`;
-          late.add(news);
-          if (!hears.has(machine)) since.delete(news);
-          else if (!since.has(news)) since.set(news, now);
-          else if (now - since.get(news)! > LATEST_NEWS)
-            return broken(t`${machine} still sends to ${name}, which is gone`);
-        }
-      }
-      for (const news of since.keys()) if (!late.has(news)) since.delete(news);
-      if (late.size === 0) return holds(plural(backends, { one: '# backend', other: '# backends' }));
-      return { state: 'lags', told: t`gossip has yet to remove ${late.size} of ${backends} backends` };
-    },
-  };
-}
-
-function hasPower(machines: readonly MachineView[], name: string): boolean {
-  return poweredOf(machines).has(name);
-}
-
-const powered = new WeakMap<readonly MachineView[], Set<string>>();
-
-function poweredOf(machines: readonly MachineView[]): Set<string> {
-  let names = powered.get(machines);
-  if (!names) {
-    names = new Set(machines.filter(({ power }) => power).map(({ name }) => name));
-    powered.set(machines, names);
-  }
-  return names;
-}
-
-/** Returns true if no fault keeps gossip from reaching the node. */
-function canHear({ power, cable, daemon, closedPorts, troubles }: MachineView): boolean {
-  return power && cable && daemon === 'running' && closedPorts.length === 0 && !troubles?.paused;
 }

@@ -1,7 +1,8 @@
 /**
  * Computes the delta between two snapshots. The engine replaces rows and never edits them, so rows are compared by
- * identity, and an identical list is not traversed.
+ * identity, and only those that differ are read.
  */
+import { changedRows } from '../../lib/row-changes.ts';
 import type { NetworkView } from '../../protocol/network-view.ts';
 import {
   type MessageView,
@@ -19,10 +20,10 @@ function diffRows<Row, Key>(
   keyOf: (row: Row) => Key,
   isSame: (a: Row, b: Row) => boolean = Object.is,
 ): RowChanges<Row, Key> {
-  if (before === after) return { changed: [], removed: [] };
-  const old = new Map(before.map((row) => [keyOf(row), row]));
+  const { removed, added } = changedRows(before, after);
+  const old = new Map(removed.map((row) => [keyOf(row), row]));
   const changed: Row[] = [];
-  for (const row of after) {
+  for (const row of added) {
     const key = keyOf(row);
     const known = old.get(key);
     if (known === undefined || !isSame(known, row)) changed.push(row);

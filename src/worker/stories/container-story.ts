@@ -3,6 +3,7 @@ import type { TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import type { StoryStep, TaskProblem } from '../../protocol/story.ts';
 import { eventRefOf, objectId, type Reading, SECOND, type StoryBase } from './story.ts';
+import { createdTasks } from './story-tasks.ts';
 import { isAbandoned, nameOf, placementOf, progressOf, slotOf } from './task-progress.ts';
 
 export interface ContainerStory extends StoryBase {
@@ -19,11 +20,11 @@ export function noteContainerEvent(story: ContainerStory, event: TraceEvent): Co
 }
 
 export function readContainerStory(story: ContainerStory, snapshot: Snapshot): Reading {
-  const { trigger, progress, oldTasks, exitCode } = story;
+  const { trigger, progress, exitCode } = story;
   if (!snapshot.services.some(({ id }) => id === story.task.serviceId)) return null;
   const task = nameOf(story.task);
   const slot = slotOf(story.task);
-  const replacements = snapshot.tasks.filter((one) => !oldTasks.has(one.id) && slotOf(one) === slot);
+  const replacements = createdTasks(story, snapshot).filter((one) => slotOf(one) === slot);
   const { starting, started, problem } = progressOf(replacements, snapshot);
   const finish = (node: string | null, found: TaskProblem | null): Reading => ({
     steps,

@@ -22,6 +22,7 @@ import {
   type StoryBase,
   toSeconds,
 } from './story.ts';
+import { createdTasks, tasksOn } from './story-tasks.ts';
 import { byName, hasEnded, isAbandoned, nameOf, placementOf, progressOf, slotOf } from './task-progress.ts';
 
 export interface LostNode {
@@ -131,7 +132,10 @@ export function readNodeStory(story: NodeStory, snapshot: Snapshot): Reading {
     (snapshot.now < story.change.at + BOOT || returning.some(({ daemon }) => daemon === 'starting'));
   if (!reach.hasQuorum && !isBooting) return readQuorumLoss(story, snapshot, reach);
 
-  const states = new Map(snapshot.nodes.map(({ machine, state }) => [machine, state]));
+  const names = namesOf(story.lost);
+  const states = new Map(
+    snapshot.nodes.filter(({ machine }) => names.has(machine)).map(({ machine, state }) => [machine, state]),
+  );
   // A node that has left the swarm, or was Down before the story began, is not waited for.
   const lost = story.lost.filter(
     ({ name, down }) => states.has(name) && (down !== null || states.get(name) !== 'down'),
@@ -356,18 +360,16 @@ function readHeartbeats(
 type LostTasks = ReturnType<typeof lostTasks>;
 
 /** A silent node cannot report that its tasks have ended, so the store keeps them in their last state. */
-function lostTasks({ lost, oldTasks }: NodeStory, snapshot: Snapshot) {
-  const names = namesOf(lost);
+function lostTasks(story: NodeStory, snapshot: Snapshot) {
+  const names = namesOf(story.lost);
   const isOnLostNode = (machine: string | null): boolean => machine !== null && names.has(machine);
-  const all = snapshot.tasks.filter(
-    (task) => isOnLostNode(task.machine) && !hasEnded(task) && task.desiredState !== 'remove',
-  );
+  const all = tasksOn(story, snapshot, names).filter((task) => !hasEnded(task) && task.desiredState !== 'remove');
   const replicated = [...new Map(all.filter(({ slot }) => slot > 0).map((task) => [slotOf(task), task])).values()].sort(
     byName,
   );
   const slots = new Set(replicated.map(slotOf));
-  const replacements = snapshot.tasks.filter(
-    (task) => !oldTasks.has(task.id) && !isOnLostNode(task.machine) && slots.has(slotOf(task)),
+  const replacements = createdTasks(story, snapshot).filter(
+    (task) => !isOnLostNode(task.machine) && slots.has(slotOf(task)),
   );
   const global = all.filter(({ slot }) => slot === 0).length;
   return { replicated, global, replacements, progress: progressOf(replacements, snapshot) };
@@ -408,12 +410,10 @@ function readRescheduling({ now }: Snapshot, lost: readonly LostNode[], tasks: L
 }
 
 /** A node that returns before it is marked Down reports that its containers died, and those tasks are restarted. */
-function readRecovery({ returned, oldTasks, change }: NodeStory, snapshot: Snapshot, steps: StoryStep[]): Draft | null {
+function readRecovery(story: NodeStory, snapshot: Snapshot, steps: StoryStep[]): Draft | null {
+  const { returned, change } = story;
   if (returned.length === 0) return null;
-  const { starting } = progressOf(
-    snapshot.tasks.filter(({ id }) => !oldTasks.has(id)),
-    snapshot,
-  );
+  const { starting } = progressOf(createdTasks(story, snapshot), snapshot);
   if (!starting[0]) return null;
   return {
     step: steps.at(-1) ?? 'rejoins',

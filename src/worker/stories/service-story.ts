@@ -3,6 +3,7 @@ import type { TraceEvent } from '../../protocol/events.ts';
 import type { ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import type { ServiceChange, StoryStep } from '../../protocol/story.ts';
 import { eventRefOf, objectId, type Reading, SECOND, type StoryBase } from './story.ts';
+import { createdTasks, tasksToRemove } from './story-tasks.ts';
 import { byName, hasEnded, nameOf, placementOf, progressOf } from './task-progress.ts';
 
 export interface ServiceStory extends StoryBase {
@@ -39,13 +40,15 @@ function hasSlotsToChange({ id, mode }: ServiceView, replicas: number | null, ta
 }
 
 export function readServiceStory(story: ServiceStory, snapshot: Snapshot): Reading {
-  const { trigger, progress, oldTasks, changes } = story;
+  const { trigger, progress, changes } = story;
   const services = [...changes.values()];
   const shrinks = services.every(isShrinking);
   const steps: StoryStep[] = shrinks ? ['stored', 'stopped'] : ['stored', 'created', 'scheduled', 'started'];
-  const own = snapshot.tasks.filter(({ serviceId }) => changes.has(serviceId ?? ''));
-  const created = own.filter(({ id }) => !oldTasks.has(id));
-  const stopping = own.filter((task) => task.desiredState === 'remove' && !hasEnded(task)).sort(byName);
+  const isOwn = ({ serviceId }: TaskView): boolean => changes.has(serviceId ?? '');
+  const created = createdTasks(story, snapshot).filter(isOwn);
+  const stopping = tasksToRemove(story, snapshot)
+    .filter((task) => isOwn(task) && !hasEnded(task))
+    .sort(byName);
   const { pending, starting, started, problem } = progressOf(created, snapshot);
 
   if (pending[0])
@@ -74,8 +77,9 @@ export function readServiceStory(story: ServiceStory, snapshot: Snapshot): Readi
     };
 
   const stored = snapshot.services.filter(({ id }) => changes.has(id));
-  const isAwaited = stored.some((service) => hasSlotsToChange(service, changes.get(service.id)?.to ?? null, own));
-  if (created.length === 0 && (isAwaited || snapshot.now - trigger.at < RECONCILED_WITHIN)) {
+  const isAwaited = (): boolean =>
+    stored.some((service) => hasSlotsToChange(service, changes.get(service.id)?.to ?? null, snapshot.tasks));
+  if (created.length === 0 && (snapshot.now - trigger.at < RECONCILED_WITHIN || isAwaited())) {
     // Slow motion begins only after the commit, so that the command's answer is not held up.
     const isStored = stored.some(({ id, desired }) => changes.get(id)?.from !== desired);
     return {

@@ -3,6 +3,7 @@ import type { TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { StoryOutcome, StoryStep } from '../../protocol/story.ts';
 import { type EventRef, eventRefOf, objectId, type Reading, SECOND, type StoryBase } from './story.ts';
+import { createdTasks } from './story-tasks.ts';
 import { byName, hasFailed, isWanted, nameOf } from './task-progress.ts';
 
 export interface UpdateStory extends StoryBase {
@@ -26,11 +27,13 @@ export function noteUpdateEvent(story: UpdateStory, event: TraceEvent): UpdateSt
 }
 
 export function readUpdateStory(story: UpdateStory, snapshot: Snapshot): Reading {
-  const { trigger, progress, oldTasks, status, statusSet } = story;
+  const { trigger, progress, status, statusSet } = story;
   const row = snapshot.services.find(({ id }) => id === story.serviceId);
   if (!row) return null;
   const { name: service, image, desired: total } = row;
-  const created = snapshot.tasks.filter(({ id, serviceId }) => serviceId === row.id && !oldTasks.has(id)).sort(byName);
+  const created = createdTasks(story, snapshot)
+    .filter(({ serviceId }) => serviceId === row.id)
+    .sort(byName);
   const wanted = created.filter(isWanted);
   const underWay = wanted.filter(({ state }) => state !== 'running');
   const done = wanted.length - underWay.length;

@@ -1,0 +1,34 @@
+/** The rows of the swarm's settings and of its networks. */
+import type { ClusterView, SwarmNetworkView } from '../../protocol/snapshot.ts';
+import { DEFAULT_POOLS } from '../manager/allocator/allocator.ts';
+import { unconvergedNodes } from '../manager/ca/root-rotation.ts';
+import { settingsOf, theCluster } from '../manager/controlapi/cluster.ts';
+import type { Store } from '../store/store.ts';
+
+export function clusterView(store: Store): ClusterView | null {
+  const cluster = theCluster(store);
+  if (!cluster) return null;
+  const { id, spec, rootCa, rootRotation, defaultAddressPool, subnetSize } = cluster;
+  return {
+    id,
+    settings: settingsOf(spec),
+    rootDigest: rootCa.digest,
+    rootRotation: rootRotation && { left: unconvergedNodes(store, cluster).length, nodes: store.count('node') },
+    addressPools: defaultAddressPool.length > 0 ? defaultAddressPool : DEFAULT_POOLS,
+    subnetSize,
+  };
+}
+
+export function networkViews(store: Store): SwarmNetworkView[] {
+  return [...store.all('network')]
+    .filter(({ predefined }) => !predefined)
+    .map(({ id, spec, allocated }) => ({
+      id,
+      name: spec.annotations.name,
+      driver: spec.driver,
+      subnet: allocated?.configs[0]?.subnet ?? '',
+      ingress: spec.ingress,
+      internal: spec.internal,
+      stack: spec.annotations.labels['com.docker.stack.namespace'] ?? null,
+    }));
+}

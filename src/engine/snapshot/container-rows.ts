@@ -1,0 +1,79 @@
+/** The rows of a machine's containers and volumes. */
+import { keepList } from '../../lib/keep-rows.ts';
+import type { ContainerView, VolumeView } from '../../protocol/snapshot.ts';
+import { behaviourView } from '../runtime/behaviour-view.ts';
+import type { Container, Volume } from '../runtime/container.ts';
+import { runsStandIn } from '../runtime/programs/launch.ts';
+import { ANONYMOUS_VOLUME } from '../runtime/volumes.ts';
+
+/** Returns `known` itself while no row has changed. */
+export function containerViews(containers: Iterable<Container>, known: ContainerView[]): ContainerView[] {
+  const views: ContainerView[] = [];
+  for (const container of containers) {
+    const shown = known[views.length];
+    views.push(shown && describes(shown, container) ? shown : containerView(container));
+  }
+  return keepList(known, views);
+}
+
+function containerView(container: Container): ContainerView {
+  const { id, config, state, exitCode, taskId, startedAt, finishedAt } = container;
+  return {
+    id,
+    name: config.name,
+    image: config.image,
+    state,
+    exitCode,
+    taskId,
+    startedAt,
+    finishedAt,
+    ...healthOf(container),
+    ...composeOf(config.labels),
+    ...behaviourView(container),
+  };
+}
+
+/** Reads the labels that Docker Compose sets. A container of `docker compose run` uses its own name. */
+function composeOf(labels: Readonly<Record<string, string>>): Pick<ContainerView, 'compose'> {
+  const service = labels['com.docker.compose.service'];
+  if (service === undefined || labels['com.docker.compose.oneoff'] === 'True') return {};
+  return { compose: { service, number: Number(labels['com.docker.compose.container-number'] ?? 1) } };
+}
+
+/** Returns true if the row still matches the container. */
+function describes(view: ContainerView, container: Container): boolean {
+  return (
+    view.id === container.id &&
+    view.state === container.state &&
+    view.startedAt === container.startedAt &&
+    view.finishedAt === container.finishedAt &&
+    view.exitCode === container.exitCode &&
+    Boolean(view.standIn) === runsStandIn(container) &&
+    view.health === healthOf(container).health &&
+    view.name === container.config.name
+  );
+}
+
+/** Returns the container's health status, if it has a health check. */
+function healthOf({ health: { status } }: Container): Pick<ContainerView, 'health'> {
+  return status === 'none' ? {} : { health: status };
+}
+
+export function volumeViews(volumes: ReadonlyMap<string, Volume>, containers: Iterable<Container>): VolumeView[] {
+  const users = new Map<string, string[]>();
+  for (const { id, config } of containers)
+    for (const { type, source } of config.mounts)
+      if (type === 'volume') users.set(source, [...(users.get(source) ?? []), id]);
+  return [...volumes.values()].map(({ name, labels, createdAt, content, files }) => ({
+    name,
+    anonymous: ANONYMOUS_VOLUME in labels,
+    createdAt,
+    empty: isEmpty(content) && isEmpty(files),
+    containers: users.get(name) ?? [],
+  }));
+}
+
+function isEmpty(record: Readonly<Record<string, unknown>>): boolean {
+  for (const _ in record) return false;
+  return true;
+}

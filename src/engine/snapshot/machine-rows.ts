@@ -1,0 +1,107 @@
+/** The rows of the machines. A row is rebuilt only if something has happened on its machine. */
+import { keep, keepList } from '../../lib/keep-rows.ts';
+import type { MachineView } from '../../protocol/snapshot.ts';
+import { wallTime } from '../hardware/clock.ts';
+import { SYNC_TIME } from '../hardware/disk.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { Machine } from '../machine.ts';
+import type { Config, Secret } from '../store/objects.ts';
+import { containerViews, volumeViews } from './container-rows.ts';
+import type { RaftRows } from './raft-rows.ts';
+
+interface MachineRow {
+  /** `Machine.activity` when the view was built. */
+  activity: number;
+  view: MachineView;
+}
+
+export class MachineRows {
+  private readonly kernel: Kernel;
+  private readonly raft: RaftRows;
+  private readonly rows = new Map<Machine, MachineRow>();
+  private views: MachineView[] = [];
+
+  constructor(kernel: Kernel, raft: RaftRows) {
+    this.kernel = kernel;
+    this.raft = raft;
+  }
+
+  build(machines: readonly Machine[]): MachineView[] {
+    this.views = keepList(
+      this.views,
+      machines.map((machine) => this.viewOf(machine)),
+    );
+    return this.views;
+  }
+
+  private viewOf(machine: Machine): MachineView {
+    const { activity } = machine;
+    const known = this.rows.get(machine);
+    const isIdle = known?.activity === activity;
+    // A manager's timers and a registry's volume also change through events on other machines.
+    if (isIdle && known.view.raft === null && !known.view.volumes) return known.view;
+    const containers = isIdle
+      ? known.view.containers
+      : containerViews(machine.containers(), known?.view.containers ?? []);
+    const view = keep(known?.view, this.machineView(machine, containers));
+    this.rows.set(machine, { activity, view });
+    return view;
+  }
+
+  private machineView(machine: Machine, containers: MachineView['containers']): MachineView {
+    const { name } = machine;
+    const hardware = machine.hardwareState;
+    const { swarm } = machine;
+    const { manager } = swarm;
+    return {
+      name,
+      address: hardware.address,
+      power: hardware.power,
+      daemon: machine.state.daemon,
+      cable: hardware.cable,
+      closedPorts: hardware.closedPorts.map((closed) => ({ ...closed })),
+      ...this.activeFaults(machine),
+      ...(hardware.extraAddresses && { extraAddresses: hardware.extraAddresses }),
+      ...(hardware.mtu && { mtu: hardware.mtu }),
+      cpus: hardware.cpus,
+      memoryBytes: hardware.memoryBytes,
+      ...(hardware.architecture && { architecture: hardware.architecture }),
+      swarm: swarm.state.localState,
+      nodeId: swarm.state.identity?.nodeId ?? null,
+      role: swarm.state.identity?.role ?? null,
+      isLeader: manager?.isLeading ?? false,
+      raft: manager ? this.raft.viewOf(manager.raftNode) : null,
+      sessionWith: swarm.agent?.sessionWith ?? null,
+      containers,
+      ...diskViews(machine),
+      downSince: hardware.downSince,
+    };
+  }
+
+  /** Returns the faults in effect on a machine, if it has any. */
+  private activeFaults({ name, hardwareState: { disk, clock } }: Machine): Pick<MachineView, 'troubles'> {
+    const ahead = clock.rate === 1 ? wallTime(clock, this.kernel.now) - this.kernel.now : 0;
+    const troubles: NonNullable<MachineView['troubles']> = {
+      ...(this.kernel.isFrozen(name) && { paused: true }),
+      ...(disk.full && { diskFull: true }),
+      ...(disk.syncTime > SYNC_TIME && { diskSync: disk.syncTime / 1000 }),
+      ...(clock.rate !== 1 && { clockRate: clock.rate }),
+      ...(ahead !== 0 && { clockOffset: ahead / 1_000_000 }),
+    };
+    return Object.keys(troubles).length > 0 ? { troubles } : {};
+  }
+}
+
+/** Returns the data that a machine stores for its containers. Fields are absent when empty. */
+function diskViews(machine: Machine): Pick<MachineView, 'volumes' | 'secrets' | 'configs'> {
+  const { volumes, containers } = machine.runtime.state;
+  const { secrets = {}, configs = {} } = machine.swarm.state.agent ?? {};
+  const names = (files: Readonly<Record<string, Secret | Config>>): string[] =>
+    Object.values(files).map(({ spec }) => spec.annotations.name);
+  const [secretNames, configNames] = [names(secrets), names(configs)];
+  return {
+    ...(volumes.size > 0 && { volumes: volumeViews(volumes, containers.values()) }),
+    ...(secretNames.length > 0 && { secrets: secretNames }),
+    ...(configNames.length > 0 && { configs: configNames }),
+  };
+}

@@ -1,0 +1,80 @@
+/** The rows of the swarm's nodes, as one manager knows them. */
+import { keep, keepList } from '../../lib/keep-rows.ts';
+import type { NodeView } from '../../protocol/snapshot.ts';
+import type { Manager } from '../manager/manager.ts';
+import type { Node } from '../store/objects.ts';
+
+type Member = ReturnType<Manager['raftNode']['members']>[number];
+
+export class NodeRows {
+  private readonly hostOf: (nodeId: string) => string | null;
+  private nodes: readonly Node[] = [];
+  private views: NodeView[] = [];
+
+  /** `hostOf` finds the machine of a node that has not described itself yet. */
+  constructor(hostOf: (nodeId: string) => string | null) {
+    this.hostOf = hostOf;
+  }
+
+  build(manager: Manager): NodeView[] {
+    const members = new Map(manager.raftNode.members().map((member) => [member.nodeId, member]));
+    const nodes = [...manager.store.all('node')];
+    let byId: Map<string, NodeView> | undefined;
+    const views = nodes.map((node, at) => {
+      const member = members.get(node.id);
+      const silence = node.status.state === 'down' || !node.description ? null : manager.silenceOf(node.id);
+      let known = this.views[at];
+      // The row of a worker whose heartbeats arrive follows from the stored node alone.
+      const isPlain = !member && !silence && node.description && known?.manager === null && !known.silence;
+      if (known && isPlain && this.nodes[at] === node) return known;
+      if (known?.id !== node.id) known = (byId ??= new Map(this.views.map((view) => [view.id, view]))).get(node.id);
+      return keep(known, this.nodeView(node, silence, member, manager.isLeading));
+    });
+    this.nodes = nodes;
+    this.views = keepList(this.views, views);
+    return this.views;
+  }
+
+  private nodeView(
+    node: Node,
+    silence: NodeView['silence'] | null,
+    member: Member | undefined,
+    isLeading: boolean,
+  ): NodeView {
+    return {
+      id: node.id,
+      machine: node.description?.hostname ?? this.hostOf(node.id) ?? '',
+      role: node.role,
+      availability: node.spec.availability,
+      state: node.status.state,
+      message: node.status.message,
+      address: node.status.address,
+      labels: node.spec.annotations.labels,
+      ...engineInfo(node),
+      certificate: certificateView(node),
+      ...(silence && { silence }),
+      ...(node.spec.desiredRole !== node.role && { becomes: node.spec.desiredRole }),
+      manager: member
+        ? {
+            leader: member.leader,
+            // Only the leader hears from every member, so another manager's last contact says nothing about them.
+            reachability: !isLeading ? 'unknown' : member.reachable ? 'reachable' : 'unreachable',
+            address: member.address,
+          }
+        : null,
+    };
+  }
+}
+
+function engineInfo({ description }: Node): Pick<NodeView, 'engineLabels' | 'genericResources'> {
+  const { engineLabels = {}, resources } = description ?? {};
+  return {
+    ...(Object.keys(engineLabels).length > 0 && { engineLabels }),
+    ...(resources && resources.generic.length > 0 && { genericResources: resources.generic }),
+  };
+}
+
+function certificateView({ certificate }: Node): NonNullable<NodeView['certificate']> {
+  const { issuedAt, expiresAt, state } = certificate;
+  return { issuedAt, expiresAt, renewing: state === 'rotate' };
+}

@@ -1,0 +1,81 @@
+/** A manager's Raft state and newest log entries, as the page shows them. */
+import type { RaftView } from '../../protocol/snapshot.ts';
+import { entryNote } from '../manager/describe-entry.ts';
+import { RAFT_TIMING, type RaftNode } from '../manager/raft-node.ts';
+import type { Entry } from '../raft/types.ts';
+
+/** How many of a manager's newest log entries the snapshot includes. */
+const ENTRIES_SHOWN = 12;
+
+export class RaftRows {
+  private readonly notes = new WeakMap<Entry, string>();
+  private readonly hostOf: (nodeId: string) => string | null;
+
+  constructor(hostOf: (nodeId: string) => string | null) {
+    this.hostOf = hostOf;
+  }
+
+  viewOf(node: RaftNode): RaftView {
+    const { raft, state } = node;
+    const { role, term, vote, leader, log, votes, progress } = raft.state;
+    const tick = node.tickLength;
+    const base = RAFT_TIMING[state.profile].electionTicks;
+    const { electionElapsed, randomizedElectionTimeout } = raft.state;
+    const timeout = randomizedElectionTimeout * tick;
+    const ends = state.lastTick + Math.max(0, randomizedElectionTimeout - electionElapsed) * tick;
+    const nameOf = (id: string): string => node.machineOf(id) ?? id;
+    const granted: string[] = [];
+    const rejected: string[] = [];
+    for (const [id, yes] of votes) (yes ? granted : rejected).push(nameOf(id));
+    const peers: RaftView['peers'] = [];
+    if (role === 'leader') {
+      for (const [id, { match, next, recentActive }] of progress) {
+        if (id === state.raftId) continue;
+        peers.push({
+          machine: nameOf(id),
+          lastHeard: state.peers[id]?.lastHeard ?? 0,
+          matchIndex: match,
+          nextIndex: next,
+          active: recentActive,
+        });
+      }
+    }
+    const last = log.offset + log.entries.length;
+    const memberIds = [...raft.state.configuration.members.keys()];
+    return {
+      raftId: state.raftId,
+      role: role === 'pre-candidate' ? 'candidate' : role,
+      term,
+      votedFor: vote === null ? null : nameOf(vote),
+      leader,
+      ...(leader !== null && { leaderMachine: nameOf(leader) }),
+      commitIndex: log.commit,
+      lastApplied: log.applied,
+      lastIndex: last,
+      firstIndex: log.offset + 1,
+      entries: log.entries
+        .slice(-ENTRIES_SHOWN)
+        .map((entry) => ({ index: entry.index, term: entry.term, note: this.noteOf(entry) })),
+      electionTimerStarted: ends - timeout,
+      electionTimeout: timeout,
+      electionTimeoutBase: base * tick,
+      votesGranted: role === 'follower' ? [] : granted,
+      votesRejected: rejected,
+      refusals: state.refusals,
+      ...(state.restored && { restored: state.restored }),
+      members: memberIds.map(nameOf),
+      memberIds,
+      peers,
+    };
+  }
+
+  /** Entries are immutable, so each one's description is computed once. */
+  private noteOf(entry: Entry): string {
+    let note = this.notes.get(entry);
+    if (note === undefined) {
+      note = entryNote(entry, this.hostOf);
+      this.notes.set(entry, note);
+    }
+    return note;
+  }
+}

@@ -1,0 +1,57 @@
+/** The rows of the services. */
+import { keepRows } from '../../lib/keep-rows.ts';
+import { labelFields, type ServiceView } from '../../protocol/snapshot.ts';
+import { isJob } from '../manager/orchestrator/service.ts';
+import type { Service } from '../store/objects.ts';
+import type { Store } from '../store/store.ts';
+import { type TaskRows, withoutDigest } from './task-rows.ts';
+
+export class ServiceRows {
+  private readonly hues = new Map<string, number>();
+  private views: ServiceView[] = [];
+
+  /** `tasks` must have followed the store. */
+  build(store: Store, tasks: TaskRows): ServiceView[] {
+    const downNodes: string[] = [];
+    for (const { id, status } of store.all('node')) if (status.state === 'down') downNodes.push(id);
+    const views = [...store.all('service')].map((service) => this.serviceView(service, tasks, downNodes));
+    this.views = keepRows(this.views, views, ({ id }) => id);
+    return this.views;
+  }
+
+  private serviceView(service: Service, tasks: TaskRows, downNodes: readonly string[]): ServiceView {
+    // Tasks of a job's earlier iterations do not count.
+    const counts = tasks.countsOf(service.id, isJob(service) ? service.jobIteration : null);
+    return {
+      id: service.id,
+      name: service.spec.annotations.name,
+      mode: service.spec.mode.kind,
+      image: withoutDigest(service.spec.task.container.image),
+      ...labelFields(service.spec.annotations.labels),
+      ...counts.figures(service, downNodes),
+      ports: (service.endpoint?.ports ?? []).map(({ publishedPort, targetPort, protocol, publishMode }) => ({
+        published: publishedPort,
+        target: targetPort,
+        protocol,
+        mode: publishMode,
+      })),
+      ...attachmentsOf(service),
+      updateStatus: service.updateStatus
+        ? { state: service.updateStatus.state, message: service.updateStatus.message }
+        : null,
+      hueIndex: this.hueOf(service),
+    };
+  }
+
+  private hueOf(service: Service): number {
+    let hue = this.hues.get(service.id);
+    if (hue === undefined) this.hues.set(service.id, (hue = this.hues.size));
+    return hue;
+  }
+}
+
+function attachmentsOf({ spec: { task } }: Service): Pick<ServiceView, 'networks' | 'mounts'> {
+  const networks = task.networks.map(({ target, aliases }) => ({ id: target, aliases }));
+  const mounts = task.container.mounts.map(({ type, source, target }) => ({ type, source, target }));
+  return { ...(networks.length > 0 && { networks }), ...(mounts.length > 0 && { mounts }) };
+}

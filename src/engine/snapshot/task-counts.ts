@@ -1,0 +1,76 @@
+/** The figures of a service's row, kept up to date as its tasks come, change and go. */
+import type { ServiceView } from '../../protocol/snapshot.ts';
+import { type Service, type Task, TaskState } from '../store/objects.ts';
+
+/** Identifies a slot within its service: by number, or by node for global services. */
+export type SlotKey = number | string;
+
+export function slotKey(task: Task): SlotKey {
+  return task.slot > 0 || task.jobIteration !== null ? task.slot : task.nodeId;
+}
+
+export class TaskCounts {
+  private wanted = 0;
+  private running = 0;
+  private completed = 0;
+  private unfit = 0;
+  private readonly runningByNode = new Map<string, number>();
+  private readonly wantedBySlot = new Map<SlotKey, number>();
+  /** The tasks that ended by themselves. */
+  private readonly endedBySlot = new Map<SlotKey, number>();
+
+  /** Counts a task in, or with -1 out again. */
+  count(task: Task, by: 1 | -1): void {
+    const { desiredState, status } = task;
+    if (desiredState <= TaskState.complete) {
+      this.wanted += by;
+      addTo(this.wantedBySlot, slotKey(task), by);
+      if (status.state === TaskState.pending && status.err !== '') this.unfit += by;
+    }
+    if (status.state === TaskState.running && desiredState <= TaskState.running) {
+      this.running += by;
+      addTo(this.runningByNode, task.nodeId, by);
+    }
+    if (status.state === TaskState.complete) this.completed += by;
+    if (desiredState === TaskState.shutdown && hasEndedItself(task)) addTo(this.endedBySlot, slotKey(task), by);
+  }
+
+  /** Tasks on nodes that are down do not count as running. */
+  figures(
+    { spec: { mode } }: Service,
+    downNodes: Iterable<string>,
+  ): Pick<ServiceView, 'desired' | 'running' | 'completed' | 'left' | 'unfit'> {
+    const { wanted, completed, unfit } = this;
+    let { running } = this;
+    for (const node of downNodes) running -= this.runningByNode.get(node) ?? 0;
+    const left = this.slotsLeft(mode);
+    return {
+      desired:
+        mode.kind === 'replicated' ? mode.replicas : mode.kind === 'replicated-job' ? mode.totalCompletions : wanted,
+      running,
+      ...(mode.kind.endsWith('-job') && { completed }),
+      ...(left > 0 && { left }),
+      ...(unfit > 0 && { unfit }),
+    };
+  }
+
+  /**
+   * Counts the slots whose task ended by itself and has no successor. A permitted restart replaces the task in the same
+   * turn, so these are the slots whose restart policy forbids one.
+   */
+  private slotsLeft(mode: Service['spec']['mode']): number {
+    let left = 0;
+    for (const slot of this.endedBySlot.keys()) if (!this.wantedBySlot.has(slot)) left++;
+    // A slot that was scaled away keeps its old failures for a while, but no replica is missing.
+    return mode.kind === 'replicated' ? Math.min(left, Math.max(0, mode.replicas - this.wantedBySlot.size)) : left;
+  }
+}
+
+const hasEndedItself = ({ status: { state } }: Task): boolean =>
+  state === TaskState.complete || state === TaskState.failed || state === TaskState.rejected;
+
+function addTo<Key>(counts: Map<Key, number>, key: Key, by: number): void {
+  const count = (counts.get(key) ?? 0) + by;
+  if (count === 0) counts.delete(key);
+  else counts.set(key, count);
+}
