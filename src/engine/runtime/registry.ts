@@ -8,11 +8,13 @@
  */
 
 import type { Micros } from '../../protocol/events.ts';
-import { hex32 } from '../kernel/ids.ts';
+import { HEX } from '../kernel/ids.ts';
 import { seconds } from '../kernel/time.ts';
 import type { Image } from './container.ts';
 import { exampleImage } from './example-images.ts';
 import { metadataOf } from './image-metadata.ts';
+
+const FIRST_LANES = Int32Array.from({ length: 8 }, (_, lane) => 0x811c9dc5 ^ Math.imul(lane + 1, 0x9e3779b9));
 
 /** The metadata of an unknown image. */
 const UNKNOWN = {
@@ -127,12 +129,17 @@ function builtBefore(name: string): Micros {
 
 /** 64 hex digits that depend on all of `text` (FNV-1a, eight lanes). Not a cryptographic hash; nothing here needs one. */
 export function hash64(text: string): string {
-  let out = '';
-  for (let lane = 0; lane < 8; lane++) {
-    let h = (0x811c9dc5 ^ Math.imul(lane + 1, 0x9e3779b9)) >>> 0;
-    for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), 0x01000193) >>> 0;
-    h = Math.imul(h ^ (h >>> 15), 0x2c1b3c6d) >>> 0;
-    out += hex32(h ^ (h >>> 13));
+  // Every endpoint id comes from here, so the text is read once and the result is built in one piece.
+  const lanes = FIRST_LANES.slice();
+  for (let i = 0; i < text.length; i++) {
+    const code = text.charCodeAt(i);
+    for (let lane = 0; lane < 8; lane++) lanes[lane] = Math.imul(lanes[lane]! ^ code, 0x01000193);
   }
-  return out;
+  const digits = new Array<number>(64);
+  for (let lane = 0; lane < 8; lane++) {
+    const mixed = Math.imul(lanes[lane]! ^ (lanes[lane]! >>> 15), 0x2c1b3c6d);
+    const bits = mixed ^ (mixed >>> 13);
+    for (let i = 0; i < 8; i++) digits[8 * lane + i] = HEX.charCodeAt((bits >>> (28 - 4 * i)) & 15);
+  }
+  return String.fromCharCode(...digits);
 }
