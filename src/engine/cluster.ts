@@ -38,6 +38,7 @@ import { ATTACH_TIMER } from './network/attachments.ts';
 import { Fabric } from './network/flows/fabric.ts';
 import { type FabricState, initialFabric } from './network/flows/flow-state.ts';
 import { GOSSIP_EVENTS, type GossipTimer } from './network/gossip/network-db.ts';
+import { ProbePause } from './network/gossip/probe-pause.ts';
 import { registerContainerReplies } from './network/process-sockets.ts';
 import { peek } from './peek.ts';
 import { referenceManager } from './reference-manager.ts';
@@ -87,6 +88,7 @@ export class Cluster {
   readonly machines: Machine[];
   /** The data plane: flows between clients, containers and machines. */
   readonly fabric: Fabric;
+  readonly probePause: ProbePause;
   private readonly connections: Connections;
   private readonly state: ClusterState;
   private readonly byName = new Map<string, Machine>();
@@ -105,6 +107,7 @@ export class Cluster {
       reply: (reply) => this.replies.push(reply),
     });
     this.machines = state.machines.map((machine) => this.assemble(machine));
+    this.probePause = new ProbePause(this.kernel, this.hardware, () => this.machines.map(({ network }) => network.db));
     this.builder = new SnapshotBuilder(this);
     for (const event of retainedEvents(state.kernel.trace)) this.builder.noteEvent(event);
     this.register();

@@ -21,4 +21,5 @@ export function withPrebuiltGossip(cluster: Cluster, joinNodes: () => void): voi
   hardware.onMessage = deliver;
 
   shareMembership(cluster.machines.map(({ network }) => network.db));
+  cluster.probePause.watch();
 }

@@ -106,6 +106,8 @@ export class Membership {
   private failedList: readonly Member[] | null = null;
   private dumped: MemberTable | null = null;
   private readonly peerCounts = new Map<string, number>();
+  /** No failure record is older than this. */
+  private oldestDoubt: Micros = 0;
   /** The names of the members that are not in the roster. */
   private newcomers: string[] | null = null;
   /** Member names by address. A restarted daemon has a new name. */
@@ -348,9 +350,14 @@ export class Membership {
   /** Forgets members that failed or left before the given time. */
   forget(before: Micros): void {
     const { members, doubts } = this.state;
+    if (before <= this.oldestDoubt) return;
     const known = doubts.size;
+    this.oldestDoubt = this.host.now;
     for (const [name, { since }] of doubts) {
-      if (since >= before || isPresent(this.member(name)!)) continue;
+      if (since >= before || isPresent(this.member(name)!)) {
+        this.oldestDoubt = Math.min(this.oldestDoubt, since);
+        continue;
+      }
       forgetMember(members, name);
       doubts.delete(name);
     }

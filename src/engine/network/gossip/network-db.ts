@@ -61,6 +61,8 @@ export interface NetworkDbState {
   /** The sequence number of the last probe, and the probe in progress. */
   seq: number;
   probe: { seq: number; target: string; timer: number } | null;
+  /** Set while probes are paused (`probe-pause.ts`). `since` is the time of the first probe that was left out. */
+  probePause: { since: Micros | null } | null;
   /** Indirect pings sent for other nodes, with the requester to forward the ack to. */
   forwarded: Map<number, { seq: number; asker: string }>;
   /** The offset of this node's ticks within the interval. */
@@ -114,6 +116,7 @@ export function initialNetworkDb(): NetworkDbState {
     networkClock: 0,
     seq: 0,
     probe: null,
+    probePause: null,
     forwarded: new Map(),
     phase: 0,
     ticking: false,
@@ -464,6 +467,10 @@ export class NetworkDb {
   }
 
   private probe(): void {
+    if (this.state.probePause) {
+      this.state.probePause.since = this.kernel.now;
+      return;
+    }
     this.schedule(GOSSIP.probeInterval, 'gossip.probe', {});
     const { probe } = this.state;
     if (probe) {
@@ -507,7 +514,7 @@ export class NetworkDb {
     if (failed.length === 0) return;
     this.membership.forget(this.kernel.now - GOSSIP.reapNode);
     const { machine } = this.pick(failed, 1)[0]!;
-    if (this.hasRoster && this.hardware.blocked(this.machine, machine, GOSSIP_PORT, 'tcp')) return;
+    if (this.roster && this.hardware.blocked(this.machine, machine, GOSSIP_PORT, 'tcp')) return;
     this.pushPull(machine, true);
   }
 
@@ -721,8 +728,49 @@ export class NetworkDb {
 
   // ---- messages that would change nothing
 
-  private get hasRoster(): boolean {
-    return this.state.membership.members.roster !== null;
+  get roster(): Roster | null {
+    return this.state.membership.members.roster;
+  }
+
+  /** Stops the probe timer when it next fires. */
+  pauseProbes(): void {
+    this.state.probePause = { since: null };
+  }
+
+  /** Restarts the probe timer at the time and position that it would have reached. */
+  resumeProbes(): void {
+    const since = this.state.probePause?.since ?? null;
+    this.state.probePause = null;
+    if (since === null) return;
+    const { probeInterval } = GOSSIP;
+    const missed = Math.floor((this.kernel.now - since) / probeInterval) + 1;
+    this.state.membership.roundAt += missed;
+    this.kernel.because(0, () => this.schedule(since + missed * probeInterval - this.kernel.now, 'gossip.probe', {}));
+  }
+
+  /** True if this node has nothing to send or await, and reaches `other` with the same key. */
+  isIdleLike(other: NetworkDb): boolean {
+    const { probe, primaryKey } = this.state;
+    return (
+      probe === null &&
+      this.hasNoBroadcasts &&
+      primaryKey === other.state.primaryKey &&
+      this.canDecrypt(primaryKey) &&
+      this.hardware.isHealthyPath(this.machine, other.machine, GOSSIP_PORT, 'udp') &&
+      !this.kernel.isFrozen(this.machine)
+    );
+  }
+
+  /**
+   * True if this node has no member left to suspect, clear or reconnect to. `names` and `machines` are those of the
+   * running nodes, and `gone` are the roster's other members.
+   */
+  agreesWith(names: ReadonlySet<string>, machines: ReadonlySet<string>, gone: readonly Member[]): boolean {
+    const { members } = this.state.membership;
+    if (members.roster && !gone.every(({ name }) => members.changes.has(name))) return false;
+    return changedMembers(members).every(({ name, machine, state }) =>
+      state === 'alive' ? names.has(name) : state === 'left' || (state === 'failed' && !machines.has(machine)),
+    );
   }
 
   /**
@@ -730,7 +778,7 @@ export class NetworkDb {
    * Returns null otherwise, and always without a roster.
    */
   private healthyPeer({ machine, name }: Member, protocol: 'tcp' | 'udp'): NetworkDb | null {
-    if (!this.hasRoster || !this.hardware.isHealthyPath(this.machine, machine, GOSSIP_PORT, protocol)) return null;
+    if (!this.roster || !this.hardware.isHealthyPath(this.machine, machine, GOSSIP_PORT, protocol)) return null;
     const peer = this.host.peer(machine);
     const understands = peer.canDecrypt(this.state.primaryKey) && this.canDecrypt(peer.state.primaryKey);
     return understands && peer.name === name ? peer : null;
@@ -777,7 +825,7 @@ export class NetworkDb {
 
   /** Picks `count` random peers, from one network or from all. */
   private pickPeers(count: number, network?: string, except?: string): Member[] {
-    const drawn = this.hasRoster && this.membership.drawPeers(count, this.kernel.random('gossip'), network, except);
+    const drawn = this.roster && this.membership.drawPeers(count, this.kernel.random('gossip'), network, except);
     if (drawn) return drawn;
     const peers = network === undefined ? this.membership.peers() : this.peersOf(network);
     return this.pick(except === undefined ? peers : peers.filter(({ name }) => name !== except), count);
