@@ -6,7 +6,7 @@
  * one write transaction is in progress at a time, so each starts from the latest applied state.
  *
  * The tables and the task indexes (by service, node and slot) are rebuilt from the objects, which are immutable and
- * shared.
+ * shared. A task never changes its service or slot.
  */
 import type { Micros } from '../../protocol/events.ts';
 import type { Meta, ObjectKind, Service, StoreObject, StoreObjects, Task } from './objects.ts';
@@ -71,6 +71,8 @@ export class Store implements StoreReader {
   readonly state: StoreState;
   private byService = new Map<string, Map<string, Task>>();
   private byNode = new Map<string, Map<string, Task>>();
+  /** By service and slot. A service is indexed when one of its slots is first read. */
+  private bySlot = new Map<string, Map<number, string[]>>();
   private readonly listeners: ((events: readonly StoreEvent[]) => void)[] = [];
 
   constructor(state: StoreState) {
@@ -106,7 +108,14 @@ export class Store implements StoreReader {
   }
 
   tasksOfSlot(serviceId: string, slot: number): Task[] {
-    return this.tasksOfService(serviceId).filter((task) => task.slot === slot);
+    const tasks = this.byService.get(serviceId);
+    if (!tasks) return [];
+    let slots = this.bySlot.get(serviceId);
+    if (!slots) {
+      this.bySlot.set(serviceId, (slots = new Map()));
+      for (const task of tasks.values()) addToSlot(slots, task);
+    }
+    return (slots.get(slot) ?? []).map((id) => tasks.get(id)!);
   }
 
   /** Subscribes to the changes of each applied entry, delivered once all of them are in the tables (`EventCommit`). */
@@ -157,6 +166,8 @@ export class Store implements StoreReader {
       // The service's list keeps its order, so that it is the same as after a restore.
       if (old && (old as Task).nodeId !== object.nodeId) this.byNode.get((old as Task).nodeId)?.delete(old.id);
       this.index(object);
+      const slots = old ? undefined : this.bySlot.get(object.serviceId);
+      if (slots) addToSlot(slots, object);
     }
     return { action: change.action, kind: object.kind, id: object.id, object, old };
   }
@@ -164,6 +175,7 @@ export class Store implements StoreReader {
   private reindex(): void {
     this.byService = new Map();
     this.byNode = new Map();
+    this.bySlot = new Map();
     for (const task of this.state.tables.task.values()) this.index(task);
   }
 
@@ -173,8 +185,14 @@ export class Store implements StoreReader {
   }
 
   private unindex(task: Task): void {
-    this.byService.get(task.serviceId)?.delete(task.id);
     this.byNode.get(task.nodeId)?.delete(task.id);
+    const slots = this.bySlot.get(task.serviceId);
+    if (slots) removeFromSlot(slots, task);
+    const ofService = this.byService.get(task.serviceId);
+    ofService?.delete(task.id);
+    if (ofService?.size !== 0) return;
+    this.byService.delete(task.serviceId);
+    this.bySlot.delete(task.serviceId);
   }
 }
 
@@ -187,7 +205,9 @@ export class Transaction implements StoreReader {
   /** The leader's wall time, because other machines read what is written. */
   readonly now: Micros;
   private readonly overlay = new Map<string, StoreChange>();
-  private readonly newIds: { [K in ObjectKind]?: string[] } = {};
+  private readonly newIds: { [K in ObjectKind]?: Set<string> } = {};
+  /** The ids of the new tasks of all services, by slot. */
+  private readonly newBySlot = new Map<number, string[]>();
 
   constructor(base: Store, now: Micros) {
     this.base = base;
@@ -228,7 +248,7 @@ export class Transaction implements StoreReader {
   }
 
   tasksOfService(serviceId: string): Task[] {
-    return this.tasksWhere(this.base.tasksOfService(serviceId), (task) => task.serviceId === serviceId);
+    return this.withOwnWrites(this.base.tasksOfService(serviceId), serviceId, this.newIds.task);
   }
 
   tasksOfNode(nodeId: string): Task[] {
@@ -236,7 +256,7 @@ export class Transaction implements StoreReader {
   }
 
   tasksOfSlot(serviceId: string, slot: number): Task[] {
-    return this.tasksOfService(serviceId).filter((task) => task.slot === slot);
+    return this.withOwnWrites(this.base.tasksOfSlot(serviceId, slot), serviceId, this.newBySlot.get(slot));
   }
 
   /** Adds an object; its id must be new. */
@@ -244,7 +264,8 @@ export class Transaction implements StoreReader {
     if (this.get(object.kind, object.id)) throw new Error(`store: ${object.kind} ${object.id} exists`);
     const meta = { version: this.base.state.version, createdAt: this.now, updatedAt: this.now };
     this.overlay.set(object.id, { action: 'create', object: withMeta(object, meta) });
-    (this.newIds[object.kind] ??= []).push(object.id);
+    (this.newIds[object.kind] ??= new Set()).add(object.id);
+    if (object.kind === 'task') addToSlot(this.newBySlot, object);
   }
 
   /** Replaces an existing object. */
@@ -258,9 +279,15 @@ export class Transaction implements StoreReader {
 
   /** Removes an existing object. */
   remove(kind: ObjectKind, id: string): void {
-    if (!this.get(kind, id)) throw new Error(`store: ${kind} ${id} is not there`);
-    if (this.base.get(kind, id)) this.overlay.set(id, { action: 'remove', kind, id });
-    else this.overlay.delete(id);
+    const object: StoreObject | undefined = this.get(kind, id);
+    if (!object) throw new Error(`store: ${kind} ${id} is not there`);
+    if (this.base.get(kind, id)) {
+      this.overlay.set(id, { action: 'remove', kind, id });
+      return;
+    }
+    this.overlay.delete(id);
+    this.newIds[kind]?.delete(id);
+    if (object.kind === 'task') removeFromSlot(this.newBySlot, object);
   }
 
   /** How many objects this transaction has changed so far. `Batch` in swarmkit splits at 200. */
@@ -271,6 +298,21 @@ export class Transaction implements StoreReader {
   /** Returns the changes, in the order in which their objects were first touched. */
   changes(): StoreChange[] {
     return [...this.overlay.values()];
+  }
+
+  /** Returns the stored tasks as this transaction leaves them, followed by the service's tasks among the new ones. */
+  private withOwnWrites(stored: Task[], serviceId: string, newIds: Iterable<string> = []): Task[] {
+    if (this.overlay.size === 0) return stored;
+    const tasks: Task[] = [];
+    for (const task of stored) {
+      const change = this.overlay.get(task.id);
+      if (change?.action !== 'remove') tasks.push((change?.object as Task | undefined) ?? task);
+    }
+    for (const id of newIds) {
+      const task = this.get('task', id);
+      if (task?.serviceId === serviceId) tasks.push(task);
+    }
+    return tasks;
   }
 
   private tasksWhere(base: Task[], belongs: (task: Task) => boolean): Task[] {
@@ -329,6 +371,18 @@ function into(index: Map<string, Map<string, Task>>, key: string, task: Task): v
   let tasks = index.get(key);
   if (!tasks) index.set(key, (tasks = new Map()));
   tasks.set(task.id, task);
+}
+
+function addToSlot(slots: Map<number, string[]>, { slot, id }: Task): void {
+  const ids = slots.get(slot);
+  if (ids) ids.push(id);
+  else slots.set(slot, [id]);
+}
+
+function removeFromSlot(slots: Map<number, string[]>, { slot, id }: Task): void {
+  const others = slots.get(slot)?.filter((other) => other !== id) ?? [];
+  if (others.length > 0) slots.set(slot, others);
+  else slots.delete(slot);
 }
 
 function cloneTables(tables: Tables): Tables {

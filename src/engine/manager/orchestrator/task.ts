@@ -109,12 +109,12 @@ export function taskRefs(task: Task): ObjectRef[] {
  */
 export function isTaskDirty(service: Service, task: Task, node: Node | undefined): boolean {
   if (service.specVersion === task.specVersion) return false;
-  const wanted = service.spec.task;
-  if (placementAloneChanged(wanted, task.spec) && node && fitsNode(service, node)) return false;
+  const difference = specDifference(service.spec.task, task.spec);
+  if (difference.placementAlone && node && fitsNode(service, node)) return false;
   const { state } = task.status;
   const hasImage = task.desiredState <= TaskState.running && state >= TaskState.ready && state <= TaskState.running;
   return (
-    !sameTaskSpec(hasImage ? taskWithRegistryAuth(wanted, task.spec.container.registryAuth) : wanted, task.spec) ||
+    (hasImage ? difference.besidesLogin : difference.any) ||
     (task.endpoint !== null && !deepEqual(service.spec.endpoint ?? DEFAULT_ENDPOINT, task.endpoint.spec))
   );
 }
@@ -145,6 +145,31 @@ export function taskTimestamp({ status }: Task): Micros {
 /** Sorts tasks by creation. The lists by node come in order of assignment. */
 export function inOrderOfCreation(tasks: readonly Task[]): Task[] {
   return tasks.toSorted((a, b) => a.meta.createdAt - b.meta.createdAt || a.slot - b.slot || (a.id < b.id ? -1 : 1));
+}
+
+/** How a task's spec differs from its service's. */
+interface SpecDifference {
+  readonly any: boolean;
+  readonly besidesLogin: boolean;
+  readonly placementAlone: boolean;
+}
+
+/** By wanted and actual spec. Specs are immutable and shared by all tasks of a version, so each pair is compared once. */
+const differences = new WeakMap<TaskSpec, WeakMap<TaskSpec, SpecDifference>>();
+
+function specDifference(wanted: TaskSpec, actual: TaskSpec): SpecDifference {
+  let ofWanted = differences.get(wanted);
+  if (!ofWanted) differences.set(wanted, (ofWanted = new WeakMap()));
+  let difference = ofWanted.get(actual);
+  if (!difference) {
+    difference = {
+      any: !sameTaskSpec(wanted, actual),
+      besidesLogin: !sameTaskSpec(taskWithRegistryAuth(wanted, actual.container.registryAuth), actual),
+      placementAlone: placementAloneChanged(wanted, actual),
+    };
+    ofWanted.set(actual, difference);
+  }
+  return difference;
 }
 
 function placementAloneChanged(wanted: TaskSpec, actual: TaskSpec): boolean {

@@ -66,7 +66,9 @@ export class NodeInfo {
     const { task } = counted;
     if (counted.active) this.countActive(task.serviceId, -1);
     for (const port of hostPorts(task)) count(this.hostPorts, port, -1);
-    this.setNode(this.node);
+    this.freeCpus += task.spec.reservations.nanoCpus;
+    this.freeMemory += task.spec.reservations.memoryBytes;
+    if (counted.generic.length > 0) this.setNode(this.node);
     return true;
   }
 

@@ -47,6 +47,7 @@ export class Pipeline {
   refusals(nodes: Iterable<NodeInfo>, most: number): RejectedNode[] {
     const refused: RejectedNode[] = [];
     for (const node of nodes) {
+      if (this.firstRejection(node) === null) continue;
       const failing = this.filters.filter((filter) => !filter.check(node)).map(({ name }) => name);
       const codes = failing.map((name) => rejectionOf(name, this.task, node));
       const [first, ...also] = failing.map((name, i): [FilterName, string] => [name, rejectionText(codes[i]!)]);

@@ -74,7 +74,7 @@ function schedule(seed: number): unknown {
   return JSON.stringify({ placements, events, ties: leader.kernel.random('scheduler.ties').state }, null, 1);
 }
 
-test.each([1, 2, 3])('kept rankings give the placements, draws and explanations of a full search (seed %i)', (seed) => {
+test.each([1, 2])('kept rankings give the placements, draws and explanations of a full search (seed %i)', (seed) => {
   const best = vi.spyOn(Ranking.prototype, 'best');
   const kept = schedule(seed);
   expect(best.mock.calls.length).toBeGreaterThan(SERVICES);

@@ -14,7 +14,7 @@ import type { Service, Task } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
 import type { StoreEvent, StoreReader, Transaction } from '../../store/store.ts';
 import { CHANGES_PER_TURN, isJob } from '../orchestrator/service.ts';
-import { bySlot, slotKey } from '../orchestrator/slot.ts';
+import { slotKey, slotTasks } from '../orchestrator/slot.ts';
 import { isTerminal, taskRefs, taskTimestamp } from '../orchestrator/task.ts';
 import { reasonFields } from '../orchestrator/task-reason.ts';
 import type { LeaderContext, Subsystem } from '../subsystem.ts';
@@ -91,10 +91,9 @@ export class TaskReaper implements Subsystem<TaskReaperState> {
       // It may have been assigned since, in which case it is deleted once it has stopped on its node.
       if (task && isRemovable(task)) this.remove(transaction, task, { code: 'marked-for-removal' });
     }
-    const slots: SlotsByService = new Map();
     for (const [key, slot] of state.dirty) {
       if (this.isFull(transaction)) return;
-      if (this.pruneSlot(transaction, slot, slots)) state.dirty.delete(key);
+      if (this.pruneSlot(transaction, slot)) state.dirty.delete(key);
     }
   }
 
@@ -106,12 +105,12 @@ export class TaskReaper implements Subsystem<TaskReaperState> {
   }
 
   /** Returns false if the slot must be checked again because several of its tasks are still running. */
-  private pruneSlot(transaction: Transaction, slot: DirtySlot, slots: SlotsByService): boolean {
+  private pruneSlot(transaction: Transaction, slot: DirtySlot): boolean {
     const service = transaction.get('service', slot.serviceId);
     if (!service) return true;
     const limit = historyLimit(transaction, service);
     if (limit < 0) return true;
-    const tasks = historyOf(transaction, service, slot, slots);
+    const tasks = historyOf(transaction, service, slot);
     let surplus = tasks.length - limit;
     if (surplus <= 0) return true;
     let running = 0;
@@ -141,15 +140,10 @@ function historyLimit(reader: StoreReader, service: Service): number {
   return cluster?.spec.taskHistoryLimit ?? DEFAULT_HISTORY_LIMIT;
 }
 
-/** Each service's tasks by slot, computed once per turn. */
-type SlotsByService = Map<string, ReadonlyMap<string, readonly Task[]>>;
-
 /** The tasks of a slot, oldest report first. Those of jobs are never pruned. */
-function historyOf(reader: StoreReader, service: Service, slot: DirtySlot, slots: SlotsByService): readonly Task[] {
+function historyOf(reader: StoreReader, service: Service, slot: DirtySlot): readonly Task[] {
   if (isJob(service)) return [];
-  let ofService = slots.get(service.id);
-  if (!ofService) slots.set(service.id, (ofService = bySlot(service, reader.tasksOfService(service.id))));
-  const tasks = ofService.get(slotKey(service, slot)) ?? [];
+  const tasks = slotTasks(reader, service, slotKey(service, slot));
   return tasks.toSorted((a, b) => taskTimestamp(a) - taskTimestamp(b));
 }
 

@@ -56,6 +56,7 @@ function resumeDelay(context: LeaderContext, transaction: Transaction, task: Tas
 
 /** All tasks of the newest spec version but the first count as restarts. */
 function rebuildHistory(service: Service, slot: readonly Task[], restarts: RestartSupervisor): void {
+  if (slot.length === 1) return;
   const newest = Math.max(...slot.map((task) => task.specVersion));
   const current = inOrderOfCreation(slot.filter((task) => task.specVersion === newest));
   for (const task of current.slice(1)) restarts.recordRestart(service, task);

@@ -16,7 +16,7 @@ import type { StoreEvent, StoreReader, Transaction } from '../../../store/store.
 import type { LeaderContext } from '../../subsystem.ts';
 import type { RestartSupervisor } from '../restart/restart.ts';
 import { CHANGES_PER_TURN, DEFAULT_UPDATE, isPerNode } from '../service.ts';
-import { slotKey } from '../slot.ts';
+import { slotTasks } from '../slot.ts';
 import { createTask, isTaskDirty, isTerminal, newTask, setDesiredState } from '../task.ts';
 
 /** A worker that is not idle. */
@@ -144,11 +144,12 @@ export class UpdateSupervisor {
 
   onCommit(events: readonly StoreEvent[]): void {
     if (this.state.updates.size === 0) return;
+    const awaited = this.awaitedTasks();
     for (const { kind, action, object } of events) {
       if (kind !== 'task') continue;
       const task = object as Task;
       const update = this.state.updates.get(task.serviceId);
-      if (update) this.taskChanged(update, task, action === 'remove');
+      if (update) this.taskChanged(update, task, action === 'remove', awaited.has(task.id));
     }
   }
 
@@ -185,7 +186,15 @@ export class UpdateSupervisor {
     return true;
   }
 
-  private taskChanged(update: Update, task: Task, removed: boolean): void {
+  /** Returns the ids of the tasks that workers are waiting for to run. */
+  private awaitedTasks(): Set<string> {
+    const ids = new Set<string>();
+    for (const { workers } of this.state.updates.values())
+      for (const work of workers) if (work?.step === 'running') ids.add(work.taskId);
+    return ids;
+  }
+
+  private taskChanged(update: Update, task: Task, removed: boolean, awaited: boolean): void {
     const startedAt = update.updatedTasks.get(task.id);
     if (startedAt === undefined) return;
     const { now } = this.context;
@@ -193,7 +202,6 @@ export class UpdateSupervisor {
     const watched = update.config.failureAction !== 'continue' && isTerminal(task) && !update.failed.has(task.id);
     const inTime = startedAt === null || now - startedAt <= this.monitorPeriod(update);
     if (watched && inTime && !update.unevaluated.includes(task.id)) update.unevaluated.push(task.id);
-    const awaited = update.workers.some((work) => work?.step === 'running' && work.taskId === task.id);
     if (!removed && !awaited && update.unevaluated.length === 0) return;
     update.cause = this.context.cause;
     this.wake(update.serviceId);
@@ -444,8 +452,7 @@ export class UpdateSupervisor {
   // ---- slots
 
   private tasksInSlot(reader: StoreReader, service: Service, slot: string): readonly Task[] {
-    const tasks = reader.tasksOfService(service.id).filter((task) => slotKey(service, task) === slot);
-    return this.restarts.updatableTasks(tasks, service);
+    return this.restarts.updatableTasks(slotTasks(reader, service, slot), service);
   }
 
   private isSlotDirty(reader: StoreReader, service: Service, tasks: readonly Task[]): boolean {
