@@ -139,7 +139,7 @@ export type AutosaveOutcome =
   | { is: 'stopped' };
 
 export type PageCallResult =
-  | { call: 'load'; snapshot: Snapshot }
+  | { call: 'load'; now: Micros }
   | { call: 'run'; result: RunResult }
   /** `eventCount`: a snapshot with this many events shows the outcome. */
   | { call: 'button'; result: ButtonResult; eventCount: number }

@@ -512,9 +512,9 @@ describe('clusters', () => {
         return commands;
       };
       const page = new Page({ loadCommands });
-      const { snapshot } = await page.call({ call: 'load', start: 'test', paused: true });
+      const { now } = await page.call({ call: 'load', start: 'test', paused: true });
       await page.wall(40 + turns);
-      expect(page.world!.now).toBe(snapshot.now);
+      expect(page.world!.now).toBe(now);
       page.session.receive({ type: 'terminal-type', host: 'node1', command: 'docker service scale -d web=6' });
       await page.call({ call: 'advance', seconds: 5 });
       expect(page.world!.snapshot().services[0]!.desired).toBe(6);

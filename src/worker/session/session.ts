@@ -259,7 +259,7 @@ export class Session {
       case 'load': {
         const snapshot = await this.load(call.start, call.paused, call.clients);
         if (!snapshot) throw new CallError(t`there is no start named "${String(call.start)}"`);
-        return { call: 'load', snapshot };
+        return { call: 'load', now: snapshot.now };
       }
       case 'run':
         return {

@@ -44,7 +44,7 @@ function answer({ id, call }: Extract<PageMessage, { type: 'call' }>): void {
     const [machines = 50, tasks = 1000] = (name.match(/\d+/g) ?? []).map(Number);
     snapshot = snapshotOf(machines, tasks);
     post({ type: 'world', snapshot, time: time(), start: start as Exclude<typeof start, string> });
-    post({ type: 'result', id, result: { call: 'load', snapshot: { ...snapshot, machines: [], tasks: [] } } });
+    post({ type: 'result', id, result: { call: 'load', now: snapshot.now } });
     lastWall = performance.now();
     setInterval(play, PICTURE_MS);
   } else if (call.call === 'snapshot')

@@ -82,9 +82,9 @@ export async function beginScene(show: Scene): Promise<void> {
   const mine = take;
   set({ scene: show, next: 0, busy: true, unknownScene: null });
   began = [];
-  const { snapshot } = await call<'load'>({ call: 'load', start: show.start, paused: true });
+  const { now } = await call<'load'>({ call: 'load', start: show.start, paused: true });
   if (mine !== take) return;
-  clock = snapshot.now;
+  clock = now;
   useCluster.getState().setView(show.view);
   set({ busy: false });
 }
