@@ -224,7 +224,7 @@ function receive(message: WorkerMessage): void {
       return;
     case 'delta':
       store.applyDelta(message.delta, message.events, message.time);
-      confirmDrawn(message.sequence);
+      confirmDrawn(message.sequence, message.events.length > 0);
       return;
     case 'branches':
       store.showBranch(message.branches, message.current, message.keep, message.events);
@@ -293,7 +293,8 @@ let confirming = false;
 /** A hidden page gets no animation frames, but still needs an occasional snapshot. */
 const HIDDEN_PAGE_MS = 250;
 
-function confirmDrawn(sequence: number): void {
+/** A snapshot without events rarely changes the page, so no frame is requested for it: even an empty one restyles every animation. */
+function confirmDrawn(sequence: number, hasEvents: boolean): void {
   drawnSequence = sequence;
   if (confirming) return;
   confirming = true;
@@ -308,5 +309,6 @@ function confirmDrawn(sequence: number): void {
     send({ type: 'drawn', sequence: drawnSequence });
   };
   if (document.hidden) setTimeout(confirm, HIDDEN_PAGE_MS);
-  else requestAnimationFrame(confirm);
+  else if (hasEvents) requestAnimationFrame(confirm);
+  else setTimeout(confirm);
 }

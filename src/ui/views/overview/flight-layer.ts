@@ -19,6 +19,8 @@ interface Drawing {
   extras: HTMLElement[];
   route: Flight['route'] | null;
   look: string;
+  /** Kept because `getAnimations()` would force a style recalculation. */
+  animation: Animation | null;
   isRinged: boolean;
 }
 
@@ -123,7 +125,7 @@ export class FlightLayer {
       trail.setAttribute('class', flight.failed ? 'overview-trail failed' : 'overview-trail');
       this.#trails.append(trail);
     }
-    const drawing: Drawing = { marker, trail, extras: [], route: null, look: '', isRinged: false };
+    const drawing: Drawing = { marker, trail, extras: [], route: null, look: '', animation: null, isRinged: false };
     this.#drawings.set(flight, drawing);
     return drawing;
   }
@@ -191,8 +193,8 @@ export class FlightLayer {
       marker.style.width = width > 0 ? `${width}px` : '';
       marker.classList.toggle('failed', isThere && failed);
       marker.classList.toggle('cross', text === '✕');
-      for (const animation of marker.getAnimations()) animation.cancel();
-      if (glides) glide(marker, flight, inside);
+      drawing.animation?.cancel();
+      drawing.animation = glides ? glide(marker, flight, inside) : null;
     }
     if (!glides) moveTo(marker, inside(at));
     if (isThere && route.target && label && !drawing.isRinged) this.#ring(route.target.box, drawing);
@@ -219,15 +221,15 @@ function glide(
   marker: HTMLElement,
   { route, length, progress, end, travelMs }: Flight,
   inside: (point: Point) => Point,
-): void {
+): Animation | null {
   const [from, to] = [progress * length, end * length];
-  if (to <= from) return;
+  if (to <= from) return null;
   const corners = route.line.map((_, index) => lengthOf(route.line.slice(0, index + 1)));
   const keyframes = [from, ...corners.filter((distance) => distance > from && distance < to), to].map((distance) => ({
     offset: (distance - from) / (to - from),
     transform: translation(inside(pointAlong(route.line, distance))),
   }));
-  marker.animate(keyframes, { duration: (end - progress) * travelMs, fill: 'forwards' });
+  return marker.animate(keyframes, { duration: (end - progress) * travelMs, fill: 'forwards' });
 }
 
 function moveTo(element: HTMLElement, point: Point): void {
