@@ -105,9 +105,10 @@ function describeServiceProblem({ services, tasks, nodes }: Cluster): CaptionTex
     ({ state, desiredState, err }) => state === 'pending' && err && desiredState !== 'shutdown',
   );
   const place = ({ slot, nodeId }: TaskView): number | string | null => slot || nodeId;
-  const filled = new Set(own.filter(({ state }) => state === 'running').map(place));
-  const failed = own
-    .filter((task) => (task.state === 'failed' || task.state === 'rejected') && !filled.has(place(task)))
+  const failures = own.filter(({ state }) => state === 'failed' || state === 'rejected');
+  const filled = new Set(failures.length > 0 ? own.filter(({ state }) => state === 'running').map(place) : []);
+  const failed = failures
+    .filter((task) => !filled.has(place(task)))
     .reduce<TaskView | undefined>((latest, task) => (latest && latest.since > task.since ? latest : task), undefined);
   const culprit = unscheduled ?? failed;
   const why = culprit ? (`task:${culprit.id}` as const) : (`service:${row.id}` as const);
@@ -195,6 +196,16 @@ function describeView({ services, nodes, machines }: Cluster, view: ViewId): Cap
   );
 }
 
+const busyByTasks = new WeakMap<Cluster['tasks'], ReadonlySet<string | null>>();
+
+/** Returns the ids of the nodes that run a task. Most snapshots change no task, so the result is cached. */
+function busyNodes(tasks: Cluster['tasks']): ReadonlySet<string | null> {
+  const busy =
+    busyByTasks.get(tasks) ?? new Set(tasks.filter(({ state }) => state === 'running').map(({ nodeId }) => nodeId));
+  busyByTasks.set(tasks, busy);
+  return busy;
+}
+
 function describeOverview(cluster: Cluster, reach: Reachability, invites: boolean): CaptionText {
   const { nodes, services } = cluster;
   const down = nodes.filter(({ state }) => state === 'down').map(({ machine }) => machine);
@@ -238,7 +249,7 @@ function describeOverview(cluster: Cluster, reach: Reachability, invites: boolea
   if (count === 0) return say(lead, t`Add a service to see its tasks scheduled.`);
   if (count > 1) return say(lead, t`The Application view shows how they connect.`);
   const tasks = services.reduce((sum, { running }) => sum + running, 0);
-  const busy = new Set(cluster.tasks.filter(({ state }) => state === 'running').map(({ nodeId }) => nodeId));
+  const busy = busyNodes(cluster.tasks);
   const node =
     tasks >= size
       ? nodes.findLast(({ id, state, availability }) => state === 'ready' && availability === 'active' && !busy.has(id))

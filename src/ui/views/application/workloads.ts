@@ -52,6 +52,7 @@ export function networksOf({ networks = [], network }: Snapshot): Map<string, Ne
 
 export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, NetworkInfo>): WorkloadInfo[] {
   const nodes = nodesByService(snapshot);
+  const powered = snapshot.machines.filter(({ power }) => power).map(({ name }) => name);
   const known = (ids: readonly string[]): string[] => [...new Set(ids)].filter((id) => networks.has(id));
   const services = snapshot.services.map((service): WorkloadInfo => {
     const { id, name, image, hueIndex, desired, completed, ports, networks: attached = [], mounts = [] } = service;
@@ -64,7 +65,7 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
       hueIndex,
       running,
       replicas: { achieved: completed ?? running, desired, isJob: completed !== undefined },
-      nodes: snapshot.machines.map((machine) => machine.name).filter((node) => nodes.get(id)?.has(node)),
+      nodes: powered.filter((node) => nodes.get(id)?.has(node)),
       networks: known(attached.map((network) => network.id)),
       dnsNames: [name, ...attached.flatMap(({ aliases }) => aliases)].map((one) => one.toLowerCase()),
       mounts: mounts.filter(({ type }) => type === 'volume' || type === 'bind'),
@@ -103,8 +104,8 @@ function nodesByService(snapshot: Snapshot): Map<string, Set<string>> {
   const nodes = new Map<string, Set<string>>();
   for (const { serviceId, state, desiredState, machine } of snapshot.tasks) {
     if (serviceId === null || machine === null || state !== 'running') continue;
-    if (desiredState === 'shutdown' || desiredState === 'remove' || !machineNamed(snapshot, machine)?.power) continue;
-    nodes.set(serviceId, (nodes.get(serviceId) ?? new Set<string>()).add(machine));
+    if (desiredState === 'shutdown' || desiredState === 'remove') continue;
+    if (!nodes.get(serviceId)?.add(machine)) nodes.set(serviceId, new Set([machine]));
   }
   return nodes;
 }

@@ -38,7 +38,7 @@ function findGaps(snapshot: Snapshot): Map<string, Gap> {
     for (const { kind, network: on } of interfaces) {
       if (kind !== 'overlay') continue;
       const key = `${on} ${service}`;
-      takers.set(key, [...(takers.get(key) ?? []), task]);
+      if (!takers.get(key)?.push(task)) takers.set(key, [task]);
     }
   }
   for (const balancer of network.balancers) {

@@ -1,5 +1,6 @@
 /** Collects what the picture of a route shows: the nodes, their port, and the tasks that could answer. */
 import type { ObjectRef } from '../../../protocol/events.ts';
+import type { EndpointView } from '../../../protocol/network-view.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { nodeProblem, withoutIds } from './names.ts';
 import { openPorts } from './published-ports.ts';
@@ -41,34 +42,47 @@ export function routeModel(
   const usesPort = route?.via === 'mesh' || route?.via === 'host-port' || route?.via === 'port';
   const port = route ? (usesPort && route.flow.target.port) || null : (fallback.port ?? null);
   const open = openPorts(snapshot.network);
-  const tasks = new Map<string, DiagramTask[]>();
-  const add = (node: string, task: DiagramTask) => tasks.set(node, [...(tasks.get(node) ?? []), task]);
-  const powered = new Set(snapshot.machines.filter(({ power }) => power).map(({ name }) => name));
+  const candidates = new Map<string, EndpointView[]>();
+  const chosen = route?.task;
   for (const endpoint of snapshot.network?.endpoints ?? []) {
-    const ref: ObjectRef = endpoint.task ? `task:${endpoint.task}` : `container:${endpoint.container}`;
     const isCandidate = service
       ? endpoint.service === service.id
       : endpoint.ports.some((one) => one.published === port);
-    if (powered.has(endpoint.machine) && (isCandidate || ref === route?.task?.ref))
-      add(endpoint.machine, { ref, name: withoutIds(endpoint.name), isGone: false });
+    if (!isCandidate && !(endpoint.machine === chosen?.machine && refOf(endpoint) === chosen.ref)) continue;
+    if (!candidates.get(endpoint.machine)?.push(endpoint)) candidates.set(endpoint.machine, [endpoint]);
   }
-  const chosen = route?.task;
-  if (chosen?.machine && !tasks.get(chosen.machine)?.some(({ ref }) => ref === chosen.ref))
-    add(chosen.machine, { ref: chosen.ref, name: chosen.name, isGone: true });
   const shown = new Set([...machines.map(({ name }) => name), route?.entry, chosen?.machine]);
   const nodes = snapshot.machines
     .filter(({ name }) => shown.has(name))
     .map((machine): DiagramNode => {
       const isOpen = machine.power && open.get(machine.name)?.some((one) => one.port === port);
+      let tasks: DiagramTask[] | undefined;
       return {
         name: machine.name,
         problem: nodeProblem(snapshot, machine),
         isUp: machine.power,
         port: port === null ? null : isOpen ? 'open' : 'closed',
-        tasks: (tasks.get(machine.name) ?? []).sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true })),
+        // The picture has room for a dozen nodes, so the tasks of the others are never named and sorted.
+        get tasks() {
+          tasks ??= tasksOn(machine, candidates.get(machine.name) ?? [], route);
+          return tasks;
+        },
       };
     });
   return { nodes, service, port, network: networkOf(snapshot, route, service, port) };
+}
+
+const refOf = ({ task, container }: EndpointView): ObjectRef => (task ? `task:${task}` : `container:${container}`);
+const compareNames = new Intl.Collator('en', { numeric: true }).compare;
+
+function tasksOn(machine: MachineView, endpoints: readonly EndpointView[], route: Route | null): DiagramTask[] {
+  const tasks = (machine.power ? endpoints : []).map(
+    (endpoint): DiagramTask => ({ ref: refOf(endpoint), name: withoutIds(endpoint.name), isGone: false }),
+  );
+  const chosen = route?.task;
+  if (chosen?.machine === machine.name && !tasks.some(({ ref }) => ref === chosen.ref))
+    tasks.push({ ref: chosen.ref, name: chosen.name, isGone: true });
+  return tasks.sort((a, b) => compareNames(a.name, b.name));
 }
 
 function networkOf(

@@ -30,7 +30,6 @@ export interface StorageMark {
 
 /** Returns the items that get an icon. Anonymous volumes are removed with their containers, so they get none. */
 export function storageOf(machine: MachineView): StorageItem[] {
-  const running = new Set(machine.containers.filter(({ state }) => state === 'running').map(({ id }) => id));
   const volumes = (machine.volumes ?? [])
     .filter((volume) => !volume.anonymous)
     .map(
@@ -38,7 +37,7 @@ export function storageOf(machine: MachineView): StorageItem[] {
         kind: 'volume',
         name,
         empty,
-        idle: !containers.some((id) => running.has(id)),
+        idle: !machine.containers.some(({ id, state }) => state === 'running' && containers.includes(id)),
       }),
     );
   const held = (kind: 'secret' | 'config', names: readonly string[] = []) =>
