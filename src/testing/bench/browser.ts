@@ -14,6 +14,7 @@ import { references, targets } from './reference-figures.ts';
 /** The part of `window.swarmscope` that this benchmark uses. */
 interface ScriptingApi {
   ready: Promise<void>;
+  painted(): Promise<void>;
   time: {
     pause(): Promise<void>;
     play(): Promise<void>;
@@ -46,7 +47,7 @@ const RECORDINGS = 3;
 const RECORDING_SECONDS = 10;
 /** A frame is on time within this many milliseconds: the display's 16.7 plus clock jitter. */
 const IN_TIME = 17;
-const VIEWPORT = { width: 1366, height: 650 };
+export const VIEWPORT = { width: 1366, height: 650 };
 /**
  * With this latency between workers and managers, updating 1,000 tasks 100 at a time keeps about 200 messages in
  * flight.
@@ -79,6 +80,23 @@ export const browser: Section = {
 async function withBuiltPage(
   measure: (chrome: Browser, address: string, outDir: string) => Promise<Measurement[]>,
 ): Promise<Measurement[]> {
+  const { chrome, address, outDir, close } = await serveBuiltPage();
+  try {
+    return await measure(chrome, address, outDir);
+  } finally {
+    await close();
+  }
+}
+
+interface ServedPage {
+  chrome: Browser;
+  address: string;
+  outDir: string;
+  close(): Promise<void>;
+}
+
+/** Builds and serves the page, and starts a Chromium with these further flags. */
+export async function serveBuiltPage(flags: readonly string[] = []): Promise<ServedPage> {
   const root = resolve(dirname(process.argv[1]!), '../../..');
   const outDir = join(root, 'node_modules', '.cache', 'swarmscope', 'bench-page');
   await build({ root, logLevel: 'error', build: { outDir, emptyOutDir: true } });
@@ -87,14 +105,13 @@ async function withBuiltPage(
   const { findChromium } = (await import(join(root, 'src/tooling/chromium.mjs'))) as {
     findChromium(): Promise<string>;
   };
-  const args = ['--no-sandbox', '--disable-gpu', '--disable-background-networking', '--no-first-run'];
+  const args = ['--no-sandbox', '--disable-gpu', '--disable-background-networking', '--no-first-run', ...flags];
   const chrome = await chromium.launch({ executablePath: await findChromium(), args });
-  try {
-    return await measure(chrome, address, outDir);
-  } finally {
+  const close = async (): Promise<void> => {
     await chrome.close();
     await server.close();
-  }
+  };
+  return { chrome, address, outDir, close };
 }
 
 // ---- opening
@@ -440,7 +457,7 @@ async function taskTime(page: Page, timeDomain: 'timeTicks' | 'threadTicks'): Pr
 }
 
 /** Runs in the page: records the intervals between frames for `seconds`. */
-function frameTimes(seconds: number): Promise<number[]> {
+export function frameTimes(seconds: number): Promise<number[]> {
   return new Promise((done) => {
     const times: number[] = [];
     let last = 0;

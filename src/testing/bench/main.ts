@@ -9,8 +9,8 @@ import { checkpoints } from './checkpoints.ts';
 import { commandsSection } from './commands.ts';
 import { drawing } from './drawing/drawing.ts';
 import { heap } from './heap.ts';
-import { largeSwarm } from './large-swarm.ts';
-import { type Measurement, reaches, report, type Section } from './measurement.ts';
+import { largeClusters } from './large-clusters/large-clusters.ts';
+import { type Measurement, reaches, report, reportRow, type Section } from './measurement.ts';
 import { placement } from './placement.ts';
 import { proposals } from './proposals.ts';
 import { requests } from './requests.ts';
@@ -27,31 +27,41 @@ const sections: readonly Section[] = [
   placement,
   proposals,
   snapshots,
-  largeSwarm,
   checkpoints,
   seeking,
   requests,
   commandsSection,
   firstScreen,
   browser,
+  largeClusters,
   ...drawing,
   watching,
 ];
 
 const args = process.argv.slice(2);
 const only = args[0] === '--only' ? args[1] : undefined;
-if (args.length > 0 && !sections.some(({ name }) => name === only)) {
+const chosen = sections.filter(
+  ({ name, aliases = [] }) => args.length === 0 || [name, ...aliases].some((known) => known === only),
+);
+if (chosen.length === 0) {
   console.error(`usage: npm run bench -- [--only ${sections.map(({ name }) => name).join('|')}]`);
   process.exit(2);
 }
 
 console.log(`Node.js ${process.version}, ${cpus().length} cores (${cpus()[0]?.model ?? 'unknown'})`);
 const all: Measurement[] = [];
-for (const section of sections) {
-  if (only !== undefined && section.name !== only) continue;
+for (const section of chosen) {
   const measurements = await section.run();
-  console.log(report(section.title, measurements));
-  all.push(...measurements);
+  if (Array.isArray(measurements)) {
+    console.log(report(section.title, measurements));
+    all.push(...measurements);
+    continue;
+  }
+  console.log(`\n${section.title}`);
+  for await (const measurement of measurements) {
+    console.log(reportRow(measurement));
+    all.push(measurement);
+  }
 }
 const aimed = all.filter((measurement) => reaches(measurement) !== null);
 console.log(`\n${aimed.filter(reaches).length} of ${aimed.length} aims reached`);

@@ -3,7 +3,7 @@
 export interface Measurement {
   what: string;
   unit: string;
-  /** One value per run. */
+  /** One value per run; none if measuring failed. */
   values: number[];
   /** Which direction is better; `none` for a figure without a target. */
   better: 'more' | 'less' | 'none';
@@ -15,8 +15,11 @@ export interface Measurement {
 /** A part of the benchmark that can be run by itself. */
 export interface Section {
   name: string;
+  /** Former names that `--only` still accepts. */
+  aliases?: readonly string[];
   title: string;
-  run(): Measurement[] | Promise<Measurement[]>;
+  /** A long section yields its rows, so that each is printed as soon as it is measured. */
+  run(): Measurement[] | Promise<Measurement[]> | AsyncGenerator<Measurement>;
 }
 
 export function median(values: readonly number[]): number {
@@ -48,28 +51,29 @@ export function repeat<T>(runs: number, work: (run: number) => T): T[] {
 /** Returns true if the median meets the target, or null if there is none. */
 export function reaches({ values, better, aim }: Measurement): boolean | null {
   if (aim === undefined || better === 'none') return null;
+  if (values.length === 0) return false;
   return better === 'more' ? median(values) >= aim : median(values) <= aim;
 }
 
 /** Formats a section's measurements in columns. */
 export function report(title: string, measurements: readonly Measurement[]): string {
-  const rows = measurements.map((measurement) => {
-    const { what, unit, values, better, aim, beside } = measurement;
-    const spread = values.length > 1 ? `${figure(Math.min(...values))}-${figure(Math.max(...values))}` : '';
-    const mark = { true: 'reached', false: 'MISSED', null: '' }[
-      String(reaches(measurement)) as 'true' | 'false' | 'null'
-    ];
-    const aimed = aim === undefined ? '' : `aim ${better === 'more' ? '>=' : '<='} ${figure(aim)} ${mark}`;
-    return [what, `${figure(median(values))} ${unit}`, spread, aimed, beside ?? ''];
-  });
-  const widths = [0, 1, 2, 3].map((column) => Math.max(...rows.map((row) => row[column]!.length)));
-  const lines = rows.map((row) =>
-    row
-      .map((cell, column) => cell.padEnd(widths[column] ?? 0))
-      .join('  ')
-      .trimEnd(),
-  );
-  return [`\n${title}`, ...lines.map((line) => `  ${line}`)].join('\n');
+  const widths = [0, 1, 2, 3].map((column) => Math.max(...measurements.map((row) => cellsOf(row)[column]!.length)));
+  return [`\n${title}`, ...measurements.map((row) => reportRow(row, widths))].join('\n');
+}
+
+/** Formats one measurement. The default widths are for rows that are printed one at a time. */
+export function reportRow(measurement: Measurement, widths: readonly number[] = [66, 14, 14, 20]): string {
+  const cells = cellsOf(measurement).map((cell, column) => cell.padEnd(widths[column] ?? 0));
+  return `  ${cells.join('  ').trimEnd()}`;
+}
+
+function cellsOf(measurement: Measurement): string[] {
+  const { what, unit, values, better, aim, beside = '' } = measurement;
+  const result = values.length > 0 ? `${figure(median(values))} ${unit}` : 'no result';
+  const spread = values.length > 1 ? `${figure(Math.min(...values))}-${figure(Math.max(...values))}` : '';
+  const mark = reaches(measurement) === null ? '' : reaches(measurement) ? 'reached' : 'MISSED';
+  const aimed = aim === undefined ? '' : `aim ${better === 'more' ? '>=' : '<='} ${figure(aim)} ${mark}`;
+  return [what, result, spread, aimed, beside];
 }
 
 /** Formats a number with three significant digits and thousands separators. */

@@ -4,7 +4,7 @@
  */
 import { benchPlacement } from '../../engine/manager/scheduler/scheduler.bench.ts';
 import { type Measurement, repeat, type Section } from './measurement.ts';
-import { references, targets } from './reference-figures.ts';
+import { largeClusterTargets, references, targets } from './reference-figures.ts';
 
 const RUNS = 5;
 
@@ -18,7 +18,7 @@ export const placement: Section = {
     },
     {
       ...place('10,000 tasks on 1,000 machines, one by one', 1000, 10_000, true),
-      aim: targets.placementMilliseconds,
+      aim: largeClusterTargets.placementMilliseconds,
       beside: references.placement,
     },
     { ...place('1,000 tasks on 1,000 machines, one by one', 1000, 1000, true), beside: 'SwarmKit 95-131 ms' },

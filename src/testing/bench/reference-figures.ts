@@ -31,6 +31,28 @@ export const targets = {
   tenThousandTasksMilliseconds: 1000,
 } as const;
 
+/** The targets for large simulated clusters. Unless a size is named, it is 1,000 nodes with 30,000 tasks. */
+export const largeClusterTargets = {
+  /** 200 nodes with 5,000 tasks, as a multiple of the time for 5 nodes with 50 tasks. */
+  firstPictureOf200: 2,
+  firstPictureOf1000: 5,
+  /** Virtual seconds per second while playing at speed 1. */
+  realTime: 0.97,
+  framesPerSecond: 58,
+  /** Virtual seconds per second in `time.advance`, at rest. */
+  advanceRate: 20,
+  /** From a fault to the frame that shows it. */
+  faultMilliseconds: 100,
+  /** 10,000 tasks on 1,000 nodes, one by one. */
+  placementMilliseconds: 250,
+  /** 50 nodes with 1,000 tasks. */
+  tabMegabytes: 350,
+  /** The most that still counts as flat, as a multiple of the memory after the first virtual hour. */
+  memoryGrowth: 1.05,
+  /** The time or memory for ten times the nodes and tasks, as a multiple. */
+  tenfoldCost: 15,
+} as const;
+
 /** The measured figures of other systems. */
 export const references = {
   queue: 'plain JavaScript on a quiet machine: 5.3',
