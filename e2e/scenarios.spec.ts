@@ -2,7 +2,7 @@
 import { expect } from '@playwright/test';
 import { test } from './support/swarm-page.ts';
 
-test('the dialog creates the scenarios that it names, and any size from 1 to 50 nodes', async ({ swarm }) => {
+test('the dialog creates the scenarios that it names, and a custom size', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await swarm.clickOn('machine:node2');
@@ -31,9 +31,9 @@ test('the dialog creates the scenarios that it names, and any size from 1 to 50 
   await swarm.terminal('node1').waitForPrompt();
 
   await swarm.scenarioButton.click();
-  await dialog.getByRole('spinbutton', { name: 'Nodes', exact: true }).fill('51');
+  await dialog.getByRole('spinbutton', { name: 'Nodes', exact: true }).fill('1001');
   await dialog.getByRole('button', { name: 'Create cluster', exact: true }).click();
-  await expect(dialog, 'more than 50 nodes are refused').toBeVisible();
+  await expect(dialog.getByRole('alert')).toHaveText('A simulated cluster can have 1 to 1,000 nodes.');
   await dialog.getByRole('spinbutton', { name: 'Nodes', exact: true }).fill('7');
   await dialog.getByRole('spinbutton', { name: 'Managers' }).fill('1');
   await dialog.getByRole('spinbutton', { name: 'Replicas of web' }).fill('21');
@@ -83,6 +83,32 @@ test('blank hosts become a swarm through typed commands @long', async ({ swarm }
   await expect(swarm.raftTitle).toContainText('2 of 2 managers');
   expect(await swarm.pixels()).not.toBe(alone);
   await expect(swarm.card('node4')).toContainText('Not in a swarm');
+});
+
+test('cancelling a large cluster keeps the previous one', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open();
+  const before = await swarm.snapshot();
+  // Cancel is pressed as soon as it appears, so that a fast machine cannot finish first.
+  await page.evaluate(() => {
+    new MutationObserver((_, observer) => {
+      const dialog = document.querySelector('dialog [role="progressbar"]')?.closest('dialog');
+      const cancel = [...(dialog?.querySelectorAll('button') ?? [])].find((button) => button.textContent === 'Cancel');
+      if (!cancel) return;
+      observer.disconnect();
+      cancel.click();
+      document.body.dataset.cancelled = 'true';
+    }).observe(document.body, { childList: true, subtree: true });
+  });
+  await swarm.scenarioButton.click();
+  const dialog = page.getByRole('dialog', { name: 'New cluster' });
+  await dialog.getByRole('button', { name: '1,000 nodes, 30,000 tasks' }).click();
+  await expect(page.locator('body')).toHaveAttribute('data-cancelled', 'true');
+  await expect(page.getByRole('progressbar', { name: 'Creating the swarm' })).toBeHidden();
+  await expect(dialog.getByRole('alert')).toBeHidden();
+  await dialog.getByRole('button', { name: 'Close' }).click();
+  await expect(swarm.scenarioButton).toHaveText(/^A first swarm/);
+  expect((await swarm.snapshot()).tasks).toEqual(before.tasks);
 });
 
 test('the URL sets the size: 50 nodes with 1,000 tasks @long', async ({ swarm }) => {

@@ -26,7 +26,7 @@ import { clientTargets } from './client-targets.ts';
 import { registryUsers, storePush } from './cluster-registries.ts';
 import { directoryOf, idLocator } from './directory.ts';
 import { applyFault } from './faults.ts';
-import { formCluster, type OnFormed } from './form-cluster.ts';
+import { formCluster } from './form-cluster.ts';
 import { Hardware, type HardwareState, initialHardware } from './hardware/hardware.ts';
 import { changeHostFiles } from './host-files.ts';
 import { hex32 } from './kernel/ids.ts';
@@ -41,6 +41,7 @@ import { GOSSIP_EVENTS, type GossipTimer } from './network/gossip/network-db.ts'
 import { ProbePause } from './network/gossip/probe-pause.ts';
 import { registerContainerReplies } from './network/process-sockets.ts';
 import { peek } from './peek.ts';
+import { complete, type Progress } from './progress.ts';
 import { referenceManager } from './reference-manager.ts';
 import { httpGet } from './runtime/programs/sockets.ts';
 import { initialRegistry } from './runtime/registry.ts';
@@ -123,9 +124,14 @@ export class Cluster {
    * creates the services and advances until they run. Throws if that fails, which is a bug in the scenario or the
    * engine.
    */
-  static create(start: Start, onFormed?: OnFormed): Cluster {
+  static create(start: Start): Cluster {
+    return complete(Cluster.forming(start));
+  }
+
+  /** Does the work of `create` in steps. */
+  static *forming(start: Start): Progress<Cluster> {
     const cluster = Cluster.blank(start);
-    formCluster(cluster, start, onFormed);
+    yield* formCluster(cluster, start);
     return cluster;
   }
 

@@ -6,6 +6,7 @@
 
 import type { ApiResponse } from '../protocol/api.ts';
 import type { Node, ServiceSpec } from '../protocol/engine-api.ts';
+import type { Micros } from '../protocol/events.ts';
 import type { Start, StartHost, StartRequest, StartService } from '../protocol/start.ts';
 import type { Cluster } from './cluster.ts';
 import { exampleRequests } from './example-requests.ts';
@@ -13,6 +14,7 @@ import { milliseconds, seconds } from './kernel/time.ts';
 import type { Manager } from './manager/manager.ts';
 import { withPrebuiltGossip } from './prebuilt-gossip.ts';
 import { scalePrebuilt } from './prebuilt-tasks.ts';
+import { between, type Progress } from './progress.ts';
 import { TaskState } from './store/objects.ts';
 
 /** A scenario that is not running after this much virtual time has failed. */
@@ -42,17 +44,14 @@ interface DaemonRequest {
   readonly query?: Record<string, string>;
 }
 
-/** Reports the progress of the setup from 0 to 1. Joined machines and running tasks count equally. */
-export type OnFormed = (share: number) => void;
-
-export function formCluster(cluster: Cluster, start: Start, onFormed: OnFormed = () => {}): void {
+/** Joined machines and running tasks count equally towards the progress. */
+export function* formCluster(cluster: Cluster, start: Start): Progress {
   const [first] = start.hosts;
   if (!first || start.managers === 0) return;
-  const join = (): void => joinNodes(cluster, start, (joined) => onFormed(joined / 2));
-  if (start.prebuilt) withPrebuiltGossip(cluster, join);
-  else join();
+  const joins = joinNodes(cluster, start);
+  yield* between(0, 0.5, start.prebuilt ? withPrebuiltGossip(cluster, joins) : joins);
   for (const host of start.hosts) if (host.labels || host.availability) describeNode(cluster, first.name, host);
-  if (start.prebuilt) prebuildServices(cluster, first.name, start.services, (built) => onFormed((1 + built) / 2));
+  if (start.prebuilt) yield* between(0.5, 1, prebuildServices(cluster, first.name, start.services));
   else
     for (const service of start.services) must(cluster, first.name, 'POST', '/services/create', serviceBody(service));
   if (start.example) {
@@ -62,17 +61,12 @@ export function formCluster(cluster: Cluster, start: Start, onFormed: OnFormed =
   if (start.requests) makeObjects(cluster, first.name, start.requests);
   // Imported services may stay pending forever, as they did in their own swarm.
   if (start.requests) cluster.advance(cluster.now + SETTLING_TIME);
-  else
-    waitFor(cluster, () => {
-      const running = runningShare(cluster);
-      onFormed((1 + running) / 2);
-      return running === 1;
-    });
+  else yield* between(0.5, 1, waitUntilRunning(cluster));
   if (start.example) cluster.advance(cluster.now + WARM_UP_TIME);
 }
 
 /** Initialises the swarm on the first host, and joins the other managers and the workers. */
-function joinNodes(cluster: Cluster, start: Start, onJoined: OnFormed): void {
+function* joinNodes(cluster: Cluster, start: Start): Progress {
   const [first, ...rest] = start.hosts as [StartHost, ...StartHost[]];
   must(cluster, first.name, 'POST', '/swarm/init', {
     ListenAddr: '0.0.0.0:2377',
@@ -95,17 +89,12 @@ function joinNodes(cluster: Cluster, start: Start, onJoined: OnFormed): void {
   for (const join of joins.slice(0, start.managers - 1)) mustAll(cluster, [join]);
   for (let from = start.managers - 1; from < joins.length; from += together) {
     mustAll(cluster, joins.slice(from, from + together));
-    onJoined(Math.min(1, (from + together) / joins.length));
+    yield Math.min(1, (from + together) / joins.length);
   }
 }
 
 /** Starts one task of each replicated service, and copies it. */
-function prebuildServices(
-  cluster: Cluster,
-  manager: string,
-  services: readonly StartService[],
-  onBuilt: OnFormed,
-): void {
+function* prebuildServices(cluster: Cluster, manager: string, services: readonly StartService[]): Progress {
   for (const [index, service] of services.entries()) {
     const { name, mode, replicas = 1 } = service;
     must(cluster, manager, 'POST', '/services/create', serviceBody({ ...service, replicas: Math.min(replicas, 1) }));
@@ -113,7 +102,11 @@ function prebuildServices(
     waitFor(cluster, () => runningShare(cluster) === 1);
     const leader = leaderOf(cluster)!;
     const small = leader.store.byName('service', name)!;
-    scalePrebuilt(cluster, leader, small, replicas, (copied) => onBuilt((index + copied) / services.length));
+    yield* between(
+      index / services.length,
+      (index + 1) / services.length,
+      scalePrebuilt(cluster, leader, small, replicas),
+    );
     waitFor(cluster, () => leader.store.get('service', small.id) !== small);
   }
   cluster.advance(cluster.now + ASSIGNMENT_TIME);
@@ -275,8 +268,18 @@ function askAll(cluster: Cluster, asks: readonly DaemonRequest[]): ApiResponse[]
 
 function waitFor(cluster: Cluster, done: () => boolean): void {
   const limit = cluster.now + FORMATION_TIMEOUT;
-  while (!done()) {
-    if (cluster.now > limit) throw new Error(`start: not there after ${FORMATION_TIMEOUT / 1e6} s`);
-    cluster.advance(cluster.now + POLL, { stopOnReply: true });
+  while (!done()) poll(cluster, limit);
+}
+
+function* waitUntilRunning(cluster: Cluster): Progress {
+  const limit = cluster.now + FORMATION_TIMEOUT;
+  for (let running = runningShare(cluster); running < 1; running = runningShare(cluster)) {
+    yield running;
+    poll(cluster, limit);
   }
+}
+
+function poll(cluster: Cluster, limit: Micros): void {
+  if (cluster.now > limit) throw new Error(`start: not there after ${FORMATION_TIMEOUT / 1e6} s`);
+  cluster.advance(cluster.now + POLL, { stopOnReply: true });
 }

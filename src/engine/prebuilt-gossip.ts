@@ -5,18 +5,19 @@
 import type { Cluster } from './cluster.ts';
 import { milliseconds } from './kernel/time.ts';
 import { shareMembership } from './network/gossip/converge.ts';
+import type { Progress } from './progress.ts';
 
 /** The time for the last nodes to get their ingress addresses, and for their first gossip messages to arrive. */
 const LAST_MESSAGES_TIME = milliseconds(300);
 
 /** Runs `joinNodes` while no gossip is delivered, and then tells every node of all the others. */
-export function withPrebuiltGossip(cluster: Cluster, joinNodes: () => void): void {
+export function* withPrebuiltGossip(cluster: Cluster, joinNodes: Progress): Progress {
   const { hardware } = cluster;
   const deliver = hardware.onMessage;
   hardware.onMessage = (envelope) => {
     if (!envelope.kind.startsWith('gossip.')) deliver(envelope);
   };
-  joinNodes();
+  yield* joinNodes;
   cluster.advance(cluster.now + LAST_MESSAGES_TIME);
   hardware.onMessage = deliver;
 

@@ -13,6 +13,7 @@ import type { Machine } from './machine.ts';
 import type { Manager } from './manager/manager.ts';
 import { addInterface } from './network/interfaces.ts';
 import type { Sandbox } from './network/node-state.ts';
+import type { Progress } from './progress.ts';
 import type { Container } from './runtime/container.ts';
 import { containerName } from './runtime/task-executor.ts';
 import type { Service, Task } from './store/objects.ts';
@@ -35,13 +36,7 @@ interface Target {
 }
 
 /** If the service's task cannot be copied, only its number of replicas is raised, and the orchestrator does the rest. */
-export function scalePrebuilt(
-  cluster: Cluster,
-  leader: Manager,
-  service: Service,
-  replicas: number,
-  onCopied: (share: number) => void,
-): void {
+export function* scalePrebuilt(cluster: Cluster, leader: Manager, service: Service, replicas: number): Progress {
   const scaled: Service = { ...service, spec: { ...service.spec, mode: { kind: 'replicated', replicas } } };
   const task = leader.store.tasksOfService(service.id)[0]!;
   const targets = targetsOf(cluster, leader, task);
@@ -59,7 +54,7 @@ export function scalePrebuilt(
       if (slot > 1) copies[slot - 2] = copyTask(original, target, slot, addresses.next().value!, random);
     target.machine.activity++;
     target.machine.network.revisions.sandboxes++;
-    onCopied((position + 1) / targets.length);
+    yield (position + 1) / targets.length;
   }
   leader.writePrebuilt([scaled, ...copies]);
 }

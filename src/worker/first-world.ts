@@ -35,7 +35,7 @@ function firstMomentOnly(): Session {
     wallNow: () => 0,
     later: () => {},
     turn: () => Promise.resolve(),
-    createWorld: (start, onFormed) => Cluster.create(start, onFormed),
+    createWorld: (start) => Cluster.create(start),
     restoreWorld: notHere,
     loadCommands: notHere,
     startNamed: scenarioNamed,

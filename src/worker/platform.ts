@@ -16,8 +16,9 @@ export interface SessionPlatform extends AutosavePlatform {
    * own clock.
    */
   unixNow?(): number;
-  /** `onFormed` reports progress from 0 to 1, because a large cluster takes a while to form. */
-  createWorld(start: Start, onFormed?: (share: number) => void): World;
+  createWorld(start: Start): World;
+  /** Creates a cluster in steps that yield the progress from 0 to 1. Without it, forming cannot be cancelled. */
+  formWorld?(start: Start): Iterator<number, World>;
   restoreWorld(checkpoint: WorldCheckpoint): World;
   startNamed(name: string): Start | null;
   /** Loads the code that runs commands. It is lazy, so that the first snapshot does not wait for it. */

@@ -27,7 +27,7 @@ describe('scenarios', () => {
     expect([start?.managers, start?.workers, start?.hosts.length]).toEqual([managers, workers, hosts]);
   });
 
-  it.each(['', 'nonsense', '0x10', '0+3', '30+30', '5x'])('%j names no scenario', (name) => {
+  it.each(['', 'nonsense', '0x10', '0+3', '3+998', '5x'])('%j names no scenario', (name) => {
     expect(scenarioNamed(name)).toBeNull();
   });
 

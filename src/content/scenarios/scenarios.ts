@@ -16,7 +16,7 @@ import { votingAppRequests } from './voting-app-requests.ts';
 /** The scenario that the page opens with. */
 export const defaultScenario = 'first-swarm';
 
-/** The most nodes in the dialog's custom size and in a `MANAGERS+WORKERS` name. */
+/** The most hosts that a lesson or `--nodes` can ask for, and the most managers of a size. */
 export const maxMachines = 50;
 /** The most tasks in a `NODESxTASKS` name. */
 export const maxTasks = 50_000;
@@ -143,16 +143,41 @@ function titleOfSize(managers: number, workers: number, tasks: number): string {
 export function scenarioNamed(name: string): Start | null {
   const named = scenarios.find((start) => start.name === name);
   if (named) return named;
-  const size = /^(\d{1,4})x(\d{1,6})$/.exec(name);
-  if (size) return sizedWithin(Number(size[1]), Number(size[2]));
-  const split = /^(\d{1,2})\+(\d{1,3})$/.exec(name);
-  if (!split) return null;
-  const [managers, workers] = [Number(split[1]), Number(split[2])];
-  if (managers < 1 || managers + workers > maxMachines) return null;
-  return { ...scenarioOfSize(managers + workers, 0, managers), name };
+  const size = sizeNamed(name);
+  if (!size || sizeProblem(size)) return null;
+  const start = scenarioOfSize(size.nodes, size.tasks, size.managers);
+  return name.includes('+') ? { ...start, name } : start;
 }
 
-/** Benchmarks use sizes beyond the dialog's 50 nodes. */
-function sizedWithin(machines: number, tasks: number): Start | null {
-  return machines >= 1 && machines <= 1000 && tasks <= maxTasks ? scenarioOfSize(machines, tasks) : null;
+/** The most nodes of a size. */
+export const maxNodes = 1000;
+
+export interface ClusterSize {
+  nodes: number;
+  managers: number;
+  tasks: number;
+}
+
+function sizeNamed(name: string): ClusterSize | null {
+  const match = /^(\d+)([x+])(\d+)$/.exec(name);
+  if (!match) return null;
+  const [first, second] = [Number(match[1]), Number(match[3])];
+  return match[2] === 'x'
+    ? { nodes: first, managers: managersFor(first), tasks: second }
+    : { nodes: first + second, managers: first, tasks: 0 };
+}
+
+/** Names the limit that a size exceeds, or returns null if there is none. */
+export function sizeProblem({ nodes, managers, tasks }: ClusterSize): string | null {
+  if (nodes < 1 || nodes > maxNodes) return plural(maxNodes, { other: 'A simulated cluster can have 1 to # nodes.' });
+  if (managers < 1 || managers > maxMachines)
+    return plural(maxMachines, { other: 'A simulated cluster can have 1 to # managers.' });
+  if (tasks < 0 || tasks > maxTasks) return plural(maxTasks, { other: 'A new cluster can have 0 to # tasks.' });
+  return null;
+}
+
+/** Names the limit that a name such as `2000x10` exceeds, or returns null if there is none. */
+export function limitExceededBy(name: string): string | null {
+  const size = sizeNamed(name);
+  return size && sizeProblem(size);
 }

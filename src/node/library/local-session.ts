@@ -20,7 +20,7 @@ const platform: SessionPlatform = {
   wallNow: () => performance.now(),
   later: (callback, ms) => void setTimeout(callback, ms),
   turn: () => new Promise((resolve) => void setImmediate(resolve)),
-  createWorld: (start, onFormed) => Cluster.create(start, onFormed),
+  createWorld: (start) => Cluster.create(start),
   restoreWorld: (checkpoint) => Cluster.restore(checkpoint as Checkpoint),
   startNamed: scenarioNamed,
   loadCommands: () => import('../../worker/commands.ts'),

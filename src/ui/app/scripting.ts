@@ -3,7 +3,7 @@
  * seconds. It is documented in docs/scripting.md.
  */
 
-import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
+import { limitExceededBy, scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Start } from '../../protocol/start.ts';
 import { createScripting, type Scripting } from '../../scripting/scripting.ts';
 import { type Shared, shareMoment } from '../actions/share-link.ts';
@@ -68,7 +68,7 @@ export function createSwarmscope(): Swarmscope {
     share: shareMoment,
     async load(start) {
       const known = typeof start === 'string' ? scenarioNamed(start) : start;
-      if (!known) throw new Error(`There is no start named "${String(start)}".`);
+      if (!known) throw new Error(limitExceededBy(String(start)) ?? `There is no start named "${String(start)}".`);
       await load(known);
     },
     ready: firstPaint,

@@ -1,6 +1,6 @@
 /** Reads the scenario that the URL asks for. */
 import { t } from '@lingui/core/macro';
-import { defaultScenario, scenarioNamed } from '../../content/scenarios/scenarios.ts';
+import { defaultScenario, limitExceededBy, scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Start } from '../../protocol/start.ts';
 
 /** The session storage key of a scenario that was imported from a watched swarm. */
@@ -14,7 +14,7 @@ export function scenarioFromUrl(search: string): Start | null {
   const name = new URLSearchParams(search.replaceAll('+', '%2B')).get('start');
   if (name === null || name === '') return null;
   const start = scenarioNamed(name);
-  if (!start) throw new Error(t`There is no scenario named "${name}".`);
+  if (!start) throw new Error(limitExceededBy(name) ?? t`There is no scenario named "${name}".`);
   return start;
 }
 

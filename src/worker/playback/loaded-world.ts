@@ -20,9 +20,6 @@ import type { TerminalSessions } from '../terminals/terminal-sessions.ts';
 import { LiveInvariants } from './live-invariants.ts';
 import type { Inputs } from './page-network.ts';
 
-/** Progress is reported once forming a cluster has taken this much wall time. */
-const FORMING_MS = 400;
-
 type TerminalMessage = Extract<PageMessage, { type: `terminal-${string}` }>;
 
 /** Callbacks from a loaded simulation to its session. */
@@ -69,18 +66,21 @@ export class LoadedWorld {
   /** True once this simulation has been replaced. */
   isGone = false;
 
-  /** `travel` is given for a session that has already been replayed. */
+  /** `from` is a cluster that has just formed, or the history of a session that has been replayed. */
   constructor(
     platform: SessionPlatform,
     listener: WorldListener,
     start: Start,
-    travel?: TimeTravel,
+    from: World | TimeTravel,
     shells: SavedShells | null = null,
   ) {
     this.#platform = platform;
     this.#listener = listener;
     this.start = start;
-    this.travel = travel ?? new TimeTravel(start, this.#form(start), (checkpoint) => platform.restoreWorld(checkpoint));
+    this.travel =
+      from instanceof TimeTravel
+        ? from
+        : new TimeTravel(start, from, (checkpoint) => platform.restoreWorld(checkpoint));
     this.restoredShells = shells;
     this.inputs = {
       before: () => listener.beforeInput(this),
@@ -99,20 +99,6 @@ export class LoadedWorld {
       opened: (document) => listener.post({ type: 'editor-open', document }),
       gone: (editor) => listener.post({ type: 'editor-gone', editor }),
     });
-  }
-
-  /** Reports progress for large clusters only. For a small one the progress bar would just flash. */
-  #form(start: Start): World {
-    const platform = this.#platform;
-    const since = platform.wallNow();
-    let isTold = false;
-    const world = platform.createWorld(start, (share) => {
-      if (platform.wallNow() - since < FORMING_MS) return;
-      isTold = true;
-      this.#listener.post({ type: 'opening', world: { from: 'start', share } });
-    });
-    if (isTold) this.#listener.post({ type: 'opening', world: null });
-    return world;
   }
 
   /** The snapshot of the live end, even while the past is shown. */

@@ -26,7 +26,7 @@ export interface OpenerHost {
   /** Sends a message to all pages. */
   post(message: WorkerMessage): void;
   /** Begins a new cluster; `clients` starts client traffic to its published ports. */
-  loadNew(start: Start, clients: boolean): void;
+  loadNew(start: Start, clients: boolean): Promise<unknown>;
   /** Replaces the current simulation with a replayed one. */
   load(start: Start, opened: OpenedSession, shells?: SavedShells | null): Playback;
 }
@@ -50,7 +50,7 @@ export class SessionOpener {
   async open({ moment, otherwise, clients = false }: OpenCall): Promise<Opened> {
     const opened = await ('kept' in moment ? this.#openAutosave(moment.kept) : this.#openShared(moment));
     const isOpened = opened.failure === null && (!opened.kept || opened.kept.is === 'here');
-    if (!isOpened && !this.#host.hasWorld() && otherwise) this.#host.loadNew(otherwise, clients);
+    if (!isOpened && !this.#host.hasWorld() && otherwise) await this.#host.loadNew(otherwise, clients);
     return opened;
   }
 

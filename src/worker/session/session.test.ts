@@ -718,7 +718,7 @@ describe('forming a cluster', () => {
     let wall = 0;
     const page = new Page({
       wallNow: () => (wall += 300),
-      createWorld: (given, onFormed) => Cluster.create(given, onFormed),
+      formWorld: (given) => Cluster.forming(given),
     });
     await page.call({ call: 'load', start: 'test' });
     const worlds = page.of('opening').map(({ world }) => world);
@@ -727,6 +727,49 @@ describe('forming a cluster', () => {
     expect(shares).toEqual([...shares].sort((a, b) => a - b));
     expect(shares.at(-1)).toBe(1);
     expect(worlds.at(-1)).toBeNull();
+  });
+
+  /** A page whose clusters form slowly. `meanwhile` runs once, after the first step of the scenario named `other`. */
+  function slowPage(meanwhile: (page: Page) => void): Page {
+    let wall = 0;
+    const page: Page = new Page({
+      wallNow: () => wall,
+      startNamed: (name) => ({ ...start, name }),
+      *formWorld(given) {
+        wall += 1000;
+        yield 0;
+        if (given.name === 'other') meanwhile(page);
+        return yield* Cluster.forming(given);
+      },
+    });
+    return page;
+  }
+
+  test('keeps the previous cluster if it is cancelled, and can be tried again', async () => {
+    const page = slowPage(({ session }) => session.receive({ type: 'open-stop' }));
+    await page.call({ call: 'load', start: 'test', paused: true });
+    await page.call({ call: 'fault', fault: { kind: 'power-off', machine: 'node3' } });
+    const before = await page.call({ call: 'snapshot' });
+    await expect(page.call({ call: 'load', start: 'other' })).rejects.toThrow('Creating the cluster was cancelled.');
+    expect(await page.call({ call: 'snapshot' })).toEqual(before);
+    expect(page.of('opening').at(-1)?.world).toBeNull();
+    await page.call({ call: 'load', start: 'third' });
+    expect(page.of('world').map((world) => world.start.name)).toEqual(['test', 'third']);
+  });
+
+  test('loads the default scenario if the first cluster is cancelled', async () => {
+    const page = slowPage(({ session }) => session.receive({ type: 'open-stop' }));
+    await page.call({ call: 'load', start: 'other' });
+    expect(page.of('world').map((world) => world.start.name)).toEqual(['first-swarm']);
+  });
+
+  test('holds other calls until the cluster is there', async () => {
+    let early: Promise<unknown> | undefined;
+    const page = slowPage((page) => {
+      early = page.call({ call: 'fault', fault: { kind: 'power-off', machine: 'node3' } });
+    });
+    await page.call({ call: 'load', start: 'other', paused: true });
+    expect(await early).toMatchObject({ result: { ok: true } });
   });
 
   test('reports no progress if it is fast', async () => {

@@ -6,6 +6,7 @@
  */
 
 import { t } from '@lingui/core/macro';
+import { defaultScenario } from '../../content/scenarios/scenarios.ts';
 import { retrying } from '../../lib/retry.ts';
 import type { ApiChunk, ApiClient, ApiRequest } from '../../protocol/api.ts';
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
@@ -20,6 +21,7 @@ import type {
   WorkerMessage,
 } from '../../protocol/worker-messages.ts';
 import { startAmbientClients } from '../history/ambient-clients.ts';
+import { TimeTravel } from '../history/time-travel.ts';
 import type { SavedShells } from '../persistence/autosave/autosave-entry.ts';
 import { LazyAutosave } from '../persistence/autosave/lazy-autosave.ts';
 import { CallError, type SessionPlatform } from '../platform.ts';
@@ -28,9 +30,10 @@ import { LoadedWorld, type WorldListener } from '../playback/loaded-world.ts';
 import { Pacer } from '../playback/pacer.ts';
 import { PageView } from '../playback/page-view.ts';
 import { Playback, type PlaybackHost } from '../playback/playback.ts';
-import type { OpenedSession } from '../replay/replay-session.ts';
 import { share } from '../sharing/share.ts';
+import type { World } from '../simulation/world.ts';
 import type { TypedCommand } from '../terminals/command-runner.ts';
+import { ClusterFormer } from './cluster-former.ts';
 import { alignSides, syncFollower } from './comparison.ts';
 import type { SessionContext } from './session-context.ts';
 import { DEFAULT_COLUMNS, SessionInputs } from './session-inputs.ts';
@@ -68,6 +71,7 @@ export class Session {
   #crashed: Extract<WorkerMessage, { type: 'crashed' }> | null = null;
   readonly #autosave: LazyAutosave;
   readonly #opener: SessionOpener;
+  readonly #former: ClusterFormer;
   /** Serialises operations on the simulation. */
   #work: Promise<unknown> = Promise.resolve();
 
@@ -77,6 +81,7 @@ export class Session {
     this.#pacer = leader ? leader.#pacer : new Pacer();
     const post = (message: WorkerMessage): void => this.#postAll(message);
     this.#autosave = new LazyAutosave(platform, post);
+    this.#former = new ClusterFormer(platform, post);
     this.#context = {
       platform,
       pacer: this.#pacer,
@@ -108,10 +113,10 @@ export class Session {
       autosave: this.#autosave,
       hasWorld: () => this.#playback !== null,
       post,
-      loadNew: (start, clients) => this.#load(start, undefined, null, clients),
+      loadNew: (start, clients) => this.#loadNew(start, clients),
       load: (start, opened, shells) => {
         this.#endCompare();
-        return this.#load(start, opened, shells);
+        return this.#load(start, opened.travel, shells);
       },
     });
   }
@@ -128,7 +133,11 @@ export class Session {
     this.#playback?.show(page);
     if (this.#crashed) post(this.#crashed);
     return {
-      receive: (message) => this.#receive(page, message),
+      receive: (message) => {
+        if (message.type !== 'open-stop') return this.#former.whenIdle(() => this.#receive(page, message));
+        this.#opener.stop();
+        this.#former.cancel();
+      },
       close: () => {
         page.network?.closeAllChannels();
         this.#pages.delete(page);
@@ -146,8 +155,7 @@ export class Session {
     const start = typeof startOrName === 'string' ? this.#platform.startNamed(startOrName) : startOrName;
     return this.#exclusive(async () => {
       if (!start) return null;
-      this.#endCompare();
-      const snapshot = this.#load(start, undefined, null, clients).loaded.travel.shown.snapshot();
+      const snapshot = (await this.#loadNew(start, clients)).loaded.travel.shown.snapshot();
       if (paused) this.#setTime({ type: 'time', playing: false });
       return snapshot;
     });
@@ -158,7 +166,7 @@ export class Session {
     return this.#inputs.openStream(host, request, onChunk);
   }
 
-  #receive(page: PageView, message: PageMessage): void {
+  #receive(page: PageView, message: Exclude<PageMessage, { type: 'open-stop' }>): void {
     if (this.#crashed && !(message.type === 'call' && ['load', 'open'].includes(message.call.call))) {
       if (message.type === 'call') fail(page, message.id, t`the simulation has stopped`);
       return;
@@ -191,10 +199,9 @@ export class Session {
     }
   }
 
-  #handle(page: PageView, message: Exclude<PageMessage, { type: 'call' }>): void {
+  #handle(page: PageView, message: Exclude<PageMessage, { type: 'call' | 'open-stop' }>): void {
     if (message.type === 'time') this.#setTime(message);
     else if (message.type === 'view') this.#autosave.setView(message.view);
-    else if (message.type === 'open-stop') this.#opener.stop();
     else if (message.type === 'drawn') page.drawn = message.sequence;
     else if (message.type === 'channel-close') page.network?.closeChannel(message.channel);
     else if (message.type === 'editor-close') this.#playback?.loaded.editors.close(message.editor, message.exit);
@@ -342,17 +349,28 @@ export class Session {
     return result;
   }
 
-  /** `opened` is a session that has already been replayed. It starts paused. */
-  #load(
-    start: Start,
-    opened?: Pick<OpenedSession, 'world' | 'travel'>,
-    shells: SavedShells | null = null,
-    clients = false,
-  ): Playback {
-    const loaded = this.#orRefuse(() => new LoadedWorld(this.#platform, this.#listener, start, opened?.travel, shells));
+  /** The current cluster stays until the new one has formed. If there is none, cancelling loads the default scenario. */
+  async #loadNew(start: Start, clients: boolean): Promise<Playback> {
+    try {
+      const world = await this.#former.form(start).catch((error: unknown) => this.#refuse(error));
+      if (world) {
+        this.#endCompare();
+        return this.#load(start, world, null, clients);
+      }
+      const fallback = this.#playback ? null : this.#platform.startNamed(defaultScenario);
+      if (fallback) return this.#load(fallback, this.#platform.createWorld(fallback), null, clients);
+      throw new CallError(t`Creating the cluster was cancelled.`);
+    } finally {
+      this.#former.finish();
+    }
+  }
+
+  /** `from` is a new cluster, or the history of a replayed session, which starts paused. */
+  #load(start: Start, from: World | TimeTravel, shells: SavedShells | null = null, clients = false): Playback {
+    const loaded = new LoadedWorld(this.#platform, this.#listener, start, from, shells);
     this.#playback?.loaded.leave();
     this.#crashed = null;
-    if (!this.#leader) this.#pacer.playing = opened === undefined;
+    if (!this.#leader) this.#pacer.playing = !(from instanceof TimeTravel);
     if (clients) startAmbientClients(loaded.travel);
     const playback = new Playback(this.#host, loaded);
     this.#playback = playback;
@@ -362,14 +380,8 @@ export class Session {
   }
 
   /** A scenario that cannot be formed must not stop the cluster that it was to replace or to be compared with. */
-  #orRefuse(form: () => LoadedWorld): LoadedWorld {
-    try {
-      return form();
-    } catch (error) {
-      if (!(error instanceof Error) || !(this.#playback || this.#leader)) throw error;
-      this.#postAll({ type: 'opening', world: null });
-      throw new CallError(error.message);
-    }
+  #refuse(error: unknown): never {
+    throw error instanceof Error && (this.#playback || this.#leader) ? new CallError(error.message) : error;
   }
 
   get #listener(): WorldListener {
@@ -479,14 +491,14 @@ export class Session {
       if (!beside) throw new CallError(t`there is no other branch ${wanted.branch}`);
       this.#endCompare();
       const other = new Session(this.#platform, this);
-      other.#load(start, { world: beside.branch.world, travel: beside });
+      other.#load(start, beside);
       this.#follower = other;
       return this.#exclusive(() => syncFollower(this.#context));
     }
     await this.load(wanted.left.start);
     this.#pacer.playing = false;
     const other = new Session(this.#platform, this);
-    other.#load(wanted.right.start);
+    await other.#loadNew(wanted.right.start, false);
     this.#follower = other;
     this.#mirrorsInputs = true;
     await Promise.all([this.#inputs.prepare(wanted.left), other.#inputs.prepare(wanted.right)]);

@@ -1,6 +1,6 @@
 /** The "New cluster" dialog: a named scenario, a custom size, a copy of a real swarm, or an autosaved cluster. */
 import { t } from '@lingui/core/macro';
-import { type JSX, useState } from 'react';
+import { type JSX, useRef, useState } from 'react';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import type { Start } from '../../../protocol/start.ts';
 import { Dialog } from '../../components/dialog.tsx';
@@ -8,7 +8,8 @@ import SavedClusterList from '../../features/sharing/autosave/saved-cluster-list
 import { useCluster } from '../../state/cluster-store.ts';
 import { usePanels } from '../../state/panels.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
-import { loadScenario } from '../../state/worker-client.ts';
+import { loadScenario, send } from '../../state/worker-client.ts';
+import { FormingDialog } from './forming-dialog.tsx';
 import PasteForm from './paste-form.tsx';
 import { SizeForm } from './size-form.tsx';
 
@@ -29,45 +30,59 @@ const descriptions: Readonly<Record<string, string>> = {
 export default function NewClusterDialog(): JSX.Element {
   const current = useCluster((state) => state.start?.name);
   const [failure, setFailure] = useState(() => usePanels.getState().scenarioFailure);
+  const [chosenTitle, setChosenTitle] = useState('');
+  const isCancelled = useRef(false);
   const close = (): void => usePanels.getState().set({ dialog: null, scenarioFailure: '' });
   const create = (start: Start, command?: string): void => {
     const finish = (): void => {
       close();
       if (command) typeCommand(start.hosts[0]!.name, command);
     };
-    loadScenario(start, { clients: true }).then(finish, (error: Error) => setFailure(error.message));
+    setChosenTitle(start.title);
+    setFailure('');
+    isCancelled.current = false;
+    loadScenario(start, { clients: true }).then(finish, (error: Error) => {
+      if (!isCancelled.current) setFailure(error.message);
+    });
+  };
+  const cancel = (): void => {
+    isCancelled.current = true;
+    send({ type: 'open-stop' });
   };
   return (
-    <Dialog title={t`New cluster`} onClose={close} width="w-[760px] min-[1200px]:w-[1160px]">
-      {failure && (
-        <p role="alert" className="mb-3 rounded-control bg-danger-soft px-3 py-2 font-semibold text-danger">
-          {failure}
-        </p>
-      )}
-      <p className="mb-3 text-t2">{t`Choose a scenario. It replaces the cluster that is running now.`}</p>
-      <ul
-        aria-label={t`Scenarios`}
-        className="grid gap-2 min-[480px]:grid-cols-2 min-[720px]:grid-cols-3 min-[1200px]:grid-cols-6"
-      >
-        {scenarios.map((start) => (
-          <li key={start.name} className="flex">
-            <button
-              type="button"
-              onClick={() => create(start)}
-              aria-current={start.name === current ? 'true' : undefined}
-              className="flex w-full flex-col gap-1 rounded-card border border-line2 bg-stage px-3 py-2.5 text-left hover:bg-raise aria-[current]:border-accent aria-[current]:ring-1 aria-[current]:ring-accent"
-            >
-              <span className="text-large font-bold">{start.title}</span>
-              <span className="flex-1 text-small text-t2">{descriptions[start.name]}</span>
-              <Hosts start={start} />
-            </button>
-          </li>
-        ))}
-      </ul>
-      <SizeForm onCreate={create} />
-      <PasteForm onCreate={create} />
-      <SavedClusterList onOpened={close} />
-    </Dialog>
+    <>
+      <Dialog title={t`New cluster`} onClose={close} width="w-[760px] min-[1200px]:w-[1160px]">
+        {failure && (
+          <p role="alert" className="mb-3 rounded-control bg-danger-soft px-3 py-2 font-semibold text-danger">
+            {failure}
+          </p>
+        )}
+        <p className="mb-3 text-t2">{t`Choose a scenario. It replaces the cluster that is running now.`}</p>
+        <ul
+          aria-label={t`Scenarios`}
+          className="grid gap-2 min-[480px]:grid-cols-2 min-[720px]:grid-cols-3 min-[1200px]:grid-cols-6"
+        >
+          {scenarios.map((start) => (
+            <li key={start.name} className="flex">
+              <button
+                type="button"
+                onClick={() => create(start)}
+                aria-current={start.name === current ? 'true' : undefined}
+                className="flex w-full flex-col gap-1 rounded-card border border-line2 bg-stage px-3 py-2.5 text-left hover:bg-raise aria-[current]:border-accent aria-[current]:ring-1 aria-[current]:ring-accent"
+              >
+                <span className="text-large font-bold">{start.title}</span>
+                <span className="flex-1 text-small text-t2">{descriptions[start.name]}</span>
+                <Hosts start={start} />
+              </button>
+            </li>
+          ))}
+        </ul>
+        <SizeForm onCreate={create} />
+        <PasteForm onCreate={create} />
+        <SavedClusterList onOpened={close} />
+      </Dialog>
+      <FormingDialog title={chosenTitle || t`New cluster`} onCancel={cancel} />
+    </>
   );
 }
 

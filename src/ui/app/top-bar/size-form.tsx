@@ -1,34 +1,57 @@
-/** Creates a cluster with any number of nodes, managers and tasks. */
+/** Creates a cluster with any number of nodes, managers and tasks, or one of three large sizes. */
 import { t } from '@lingui/core/macro';
 import { type FormEvent, type JSX, useId, useState } from 'react';
-import { managersFor, maxMachines, scenarioOfSize } from '../../../content/scenarios/scenarios.ts';
+import { managersFor, maxNodes, maxTasks, scenarioOfSize, sizeProblem } from '../../../content/scenarios/scenarios.ts';
 import type { Start } from '../../../protocol/start.ts';
 import { Button } from '../../components/button.tsx';
 
 const MAX_MANAGERS = 9;
-const MAX_TASKS = 2000;
+const largeScenarios = [scenarioOfSize(50, 1000), scenarioOfSize(200, 5000), scenarioOfSize(maxNodes, 30_000)];
 
 export function SizeForm({ onCreate }: { onCreate: (start: Start) => void }): JSX.Element {
   const [nodes, setNodes] = useState(12);
   const [chosenManagers, setManagers] = useState<number | null>(null);
   const [tasks, setTasks] = useState(0);
+  const [problem, setProblem] = useState<string | null>(null);
   const titleId = useId();
-  const mostManagers = Math.min(nodes || MAX_MANAGERS, MAX_MANAGERS);
+  const largeId = useId();
+  const mostManagers = nodes >= 1 ? Math.min(nodes, MAX_MANAGERS) : MAX_MANAGERS;
   const managers = Math.min(chosenManagers ?? managersFor(nodes || 1), mostManagers);
-  const submit = (event: FormEvent): void => {
+  const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
-    onCreate(scenarioOfSize(nodes, tasks, managers));
+    const exceeded = sizeProblem({ nodes, managers, tasks });
+    setProblem(exceeded);
+    // The browser reports empty fields and fractions.
+    if (!exceeded && event.currentTarget.reportValidity()) onCreate(scenarioOfSize(nodes, tasks, managers));
   };
   return (
-    <form onSubmit={submit} aria-labelledby={titleId} className="mt-4">
-      <h3 id={titleId} className="mb-1 font-[650]">{t`Custom size`}</h3>
-      <div className="flex flex-wrap items-end gap-x-3 gap-y-2">
-        <NumberField label={t`Nodes`} value={nodes} min={1} max={maxMachines} onChange={setNodes} />
-        <NumberField label={t`Managers`} value={managers} min={1} max={mostManagers} onChange={setManagers} />
-        <NumberField label={t`Replicas of web`} value={tasks} min={0} max={MAX_TASKS} onChange={setTasks} />
-        <Button type="submit">{t`Create cluster`}</Button>
-      </div>
-    </form>
+    <div className="mt-4 flex flex-wrap gap-x-10 gap-y-4">
+      <form noValidate onSubmit={submit} onChange={() => setProblem(null)} aria-labelledby={titleId}>
+        <h3 id={titleId} className="mb-1 font-[650]">{t`Custom size`}</h3>
+        <div className="flex flex-wrap items-end gap-x-3 gap-y-2">
+          <NumberField label={t`Nodes`} value={nodes} min={1} max={maxNodes} onChange={setNodes} />
+          <NumberField label={t`Managers`} value={managers} min={1} max={mostManagers} onChange={setManagers} />
+          <NumberField label={t`Replicas of web`} value={tasks} min={0} max={maxTasks} onChange={setTasks} />
+          <Button type="submit">{t`Create cluster`}</Button>
+        </div>
+        {problem && (
+          <p role="alert" className="mt-2 font-semibold text-danger">
+            {problem}
+          </p>
+        )}
+      </form>
+      <section aria-labelledby={largeId}>
+        <h3 id={largeId} className="mb-1 font-[650]">{t`Large clusters`}</h3>
+        <p className="text-caption text-t2">{t`The largest needs a few seconds to start, and much memory.`}</p>
+        <div className="flex flex-wrap gap-2">
+          {largeScenarios.map((start) => (
+            <Button key={start.name} onClick={() => onCreate(start)}>
+              {start.title}
+            </Button>
+          ))}
+        </div>
+      </section>
+    </div>
   );
 }
 

@@ -1,7 +1,9 @@
-/** Shows the progress of a session that takes a while to open. */
+/** Shows the progress of a cluster that takes a while to open. */
 import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
 import type { OpeningWorld } from '../../../protocol/worker-messages.ts';
 import { Button } from '../../components/button.tsx';
+import { useCluster } from '../../state/cluster-store.ts';
 import { usePanels } from '../../state/panels.ts';
 import { send } from '../../state/worker-client.ts';
 
@@ -11,13 +13,29 @@ const titles: Readonly<Record<OpeningWorld['from'], string>> = {
   kept: t`Restoring your cluster`,
 };
 
-export function OpeningProgress() {
+export function OpeningProgress(): JSX.Element | null {
   const opening = usePanels((state) => state.opening);
-  if (!opening) return null;
-  const percent = Math.round(opening.share * 100);
-  const title = titles[opening.from];
+  const isChoosing = usePanels((state) => state.dialog === 'starts');
+  const isFirst = useCluster((state) => state.snapshot === null);
+  // The "New cluster" dialog shows the progress of forming itself.
+  if (!opening || (isChoosing && opening.from === 'start')) return null;
   return (
     <div className="fixed inset-x-0 top-0 z-30 mx-auto mt-16 w-72 rounded-card border border-line2 bg-chrome p-4 shadow-overlay">
+      <OpeningBar opening={opening} />
+      {(opening.from === 'kept' || (opening.from === 'start' && isFirst)) && (
+        <Button className="mt-3" onClick={() => send({ type: 'open-stop' })}>
+          {opening.from === 'kept' ? t`Start a new cluster instead` : t`Cancel`}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+export function OpeningBar({ opening }: { opening: OpeningWorld }): JSX.Element {
+  const percent = Math.floor(opening.share * 100);
+  const title = titles[opening.from];
+  return (
+    <>
       <p className="mb-2">
         {title} <span className="float-right font-mono">{percent} %</span>
       </p>
@@ -31,11 +49,6 @@ export function OpeningProgress() {
       >
         <div className="h-1 bg-accent" style={{ width: `${percent}%` }} />
       </div>
-      {opening.from === 'kept' && (
-        <Button className="mt-3" onClick={() => send({ type: 'open-stop' })}>
-          {t`Start a new cluster instead`}
-        </Button>
-      )}
-    </div>
+    </>
   );
 }

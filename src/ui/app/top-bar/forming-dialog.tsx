@@ -1,0 +1,21 @@
+/** Shows the progress of the chosen cluster above the "New cluster" dialog, if it takes a while to form. */
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import { Button } from '../../components/button.tsx';
+import { Dialog } from '../../components/dialog.tsx';
+import { OpeningBar } from '../../features/sharing/opening-progress.tsx';
+import { usePanels } from '../../state/panels.ts';
+
+export function FormingDialog({ title, onCancel }: { title: string; onCancel: () => void }): JSX.Element | null {
+  const opening = usePanels((state) => state.opening);
+  if (opening?.from !== 'start') return null;
+  return (
+    <Dialog title={title} onClose={onCancel} width="w-[400px]">
+      <OpeningBar opening={opening} />
+      <div className="mt-4 flex items-center justify-between gap-3">
+        <p className="text-small text-t2">{t`If you cancel, your current cluster stays as it is.`}</p>
+        <Button className="shrink-0" disabled={opening.share === 1} onClick={onCancel}>{t`Cancel`}</Button>
+      </div>
+    </Dialog>
+  );
+}
