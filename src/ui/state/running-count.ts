@@ -1,6 +1,7 @@
 /** Counts the tasks that really run. After a failure this differs from the managers' count until they notice. */
+
+import { changedRows } from '../../lib/row-changes.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
-import { changedRows } from './row-changes.ts';
 import { nodeWithId, taskWithId } from './rows.ts';
 
 type Counts = Map<string, number>;
@@ -31,8 +32,8 @@ export function reallyRunning(snapshot: Snapshot, service: ServiceView): number 
 /** Counts again only on the hosts whose containers, tasks or node have changed. */
 function updateTally(before: Tally, snapshot: Snapshot): Tally {
   const { machines, nodes, tasks } = snapshot;
-  const { gone, come } = changedRows(before.tasks, tasks);
-  const changed = gone.concat(come);
+  const { removed, added } = changedRows(before.tasks, tasks);
+  const changed = removed.concat(added);
   const touched = new Set(changed.map(({ machine }) => machine));
   // The task of a removed node names no host, but may still have a container on any.
   const isAnywhere = changed.some(({ machine, nodeId }) => machine === null && nodeId !== null);

@@ -1,6 +1,7 @@
 /** Groups the task rows by node. A node whose rows are unchanged keeps the same list. */
+
+import { changedRows } from '../../../../../lib/row-changes.ts';
 import type { TaskView } from '../../../../../protocol/snapshot.ts';
-import { changedRows } from '../../../../state/row-changes.ts';
 
 export interface GroupedTasks {
   all: readonly TaskView[];
@@ -12,8 +13,8 @@ const empty: GroupedTasks = { all: [], on: new Map() };
 
 export function groupTasks(all: readonly TaskView[], before: GroupedTasks = empty): GroupedTasks {
   if (all === before.all) return before;
-  const { gone, come } = changedRows(before.all, all);
-  const dropped = new Set(gone);
+  const { removed, added } = changedRows(before.all, all);
+  const dropped = new Set(removed);
   const rebuilt = new Map<string | null, TaskView[]>();
   const listOf = (machine: string | null): TaskView[] => {
     let list = rebuilt.get(machine);
@@ -23,7 +24,7 @@ export function groupTasks(all: readonly TaskView[], before: GroupedTasks = empt
     }
     return list;
   };
-  for (const { machine } of gone) listOf(machine);
-  for (const task of come) listOf(task.machine).push(task);
+  for (const { machine } of removed) listOf(machine);
+  for (const task of added) listOf(task.machine).push(task);
   return { all, on: new Map([...before.on, ...rebuilt]) };
 }

@@ -462,12 +462,14 @@ function layGroups(mark: MachineMark, tasks: VisibleTask[], measure: Measure): v
   let y = inner.y;
   for (const [index, [service, list]] of [...byService].entries()) {
     const width = Math.max(2, inner.w - labelWidth);
-    const height = Math.max(2, mark.level === 'dot' ? rowHeight : rowHeight - 3);
+    const isShared = mark.level === 'dot' && labelWidth === 0;
+    const ownHeight = isShared ? tileRowHeight(inner.h, byService.size, list.length / tasks.length) : rowHeight;
+    const height = isShared ? ownHeight : Math.max(2, rowHeight - 3);
     const dot = dotPitch(list.length, width, height, Math.max(1.5, Math.min(10, height)));
     const columns = Math.max(1, Math.floor(width / dot));
     const group: TaskGroup = {
       service,
-      box: { x: inner.x, y, w: inner.w, h: rowHeight },
+      box: { x: inner.x, y, w: inner.w, h: ownHeight },
       dot,
       columns,
       label: labels[index]!,
@@ -487,8 +489,14 @@ function layGroups(mark: MachineMark, tasks: VisibleTask[], measure: Measure): v
       })),
     };
     mark.groups.push(group);
-    y += rowHeight;
+    y += ownHeight;
   }
+}
+
+/** In a tile, each service gets a thin row, and the remaining height by its share of the tasks. */
+function tileRowHeight(height: number, rows: number, share: number): number {
+  const least = Math.min(1.5, height / rows);
+  return least + (height - least * rows) * share;
 }
 
 /** `web 75`, or `web 70/75` when not all run; shorter where there is less room. */
