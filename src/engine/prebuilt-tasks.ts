@@ -14,7 +14,7 @@ import type { Manager } from './manager/manager.ts';
 import { addInterface } from './network/interfaces.ts';
 import type { Sandbox } from './network/node-state.ts';
 import type { Progress } from './progress.ts';
-import type { Container } from './runtime/container.ts';
+import type { Container, ProcessState } from './runtime/container.ts';
 import { containerName } from './runtime/task-executor.ts';
 import type { Service, Task } from './store/objects.ts';
 
@@ -41,7 +41,8 @@ export function* scalePrebuilt(cluster: Cluster, leader: Manager, service: Servi
   const task = leader.store.tasksOfService(service.id)[0]!;
   const targets = targetsOf(cluster, leader, task);
   const { machine } = targets[0]!;
-  const container = machine.runtime.ofTask(task.id)!;
+  // V8 keeps a parsed object in its compact form, whose copies take a fraction of the time and memory.
+  const container: Container = JSON.parse(JSON.stringify(machine.runtime.ofTask(task.id)));
   const original = { task, machine, container, sandbox: machine.network.ofTask(task.id)! };
   if (!canCopy(original, targets)) return leader.writePrebuilt([scaled]);
 
@@ -111,7 +112,10 @@ function copyTask(
   return task;
 }
 
-/** The copy shares the parts that are replaced rather than edited, such as log lines and most of the configuration. */
+/**
+ * The copy shares the parts that are replaced rather than edited, such as log lines and most of the configuration. It is
+ * built field by field, because that is much faster than a spread and gives it the hidden class of other containers.
+ */
 function copyContainer(original: Container, task: Task): Container {
   const { id, pid } = task.status.container!;
   const name = containerName(task);
@@ -122,22 +126,36 @@ function copyContainer(original: Container, task: Task): Container {
     'com.docker.swarm.task.name': name,
   };
   return {
-    ...original,
     id,
-    pid,
-    taskId: task.id,
     config: { ...original.config, name, hostname: id.slice(0, 12), labels },
-    health: { ...original.health },
-    processes: original.processes.map((process) => ({
-      ...process,
-      program: { name: process.program.name, state: copyState(process.program.state).copy },
-      connections: [],
-    })),
+    imageId: original.imageId,
+    state: 'running',
+    exitCode: 0,
+    error: '',
+    oomKilled: false,
+    pid,
+    createdAt: original.createdAt,
+    startedAt: original.startedAt,
+    finishedAt: null,
+    health: { status: 'none', failingStreak: 0 },
+    taskId: task.id,
+    run: original.run,
+    attached: original.attached,
+    stoppedByUser: false,
+    restarts: 0,
+    processes: original.processes.map(copyProcess),
+    listening: original.listening,
+    nextProcess: original.nextProcess,
     layer: {},
     files: {},
-    unfinished: { ...original.unfinished },
-    logs: [...original.logs],
+    unfinished: { stdout: '', stderr: '' },
+    logs: original.logs.slice(),
   };
+}
+
+function copyProcess({ number, program, token, env, tty, stdin }: ProcessState): ProcessState {
+  const copy = { name: program.name, state: copyState(program.state).copy };
+  return { number, program: copy, token, env, tty, stdin, ending: false, connections: [] };
 }
 
 /** The copy has no interface yet. */

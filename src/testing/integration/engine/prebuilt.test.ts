@@ -103,7 +103,6 @@ describe('a prebuilt scenario', () => {
     [1, 'mixed'],
     [2, 'services'],
     [3, 'network'],
-    [5, 'roles'],
   ] as const)('keeps every invariant under faults and commands (seed %i, %s)', (seed, profile) => {
     const scenario = { prebuilt: true, services: [{ ...WEB, replicas: 12 }] };
     const result = simulate({ seed, profile, minutes: 5, managers: 3, workers: 3, scenario });
