@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { maxTasks, scenarioOfSize } from '../../content/scenarios/scenarios.ts';
+import { validateSession } from '../../worker/persistence/session-file.ts';
+import { decodeLink } from '../../worker/sharing/decode-link.ts';
+import { connect } from './page-calls.ts';
+
+test('a prebuilt cluster reopens exactly after a restart and a scale', async () => {
+  const call = connect();
+  await call({ call: 'load', start: { ...scenarioOfSize(6, 24), prebuilt: true, subnetSize: 20 }, paused: true });
+  await call({ call: 'run', host: 'node6', command: 'sudo systemctl restart docker' });
+  await call({ call: 'run', host: 'node1', command: 'docker service scale web=30' });
+  const { link } = await call({ call: 'share', lens: 'overview' });
+
+  const reopened = connect();
+  expect(await reopened({ call: 'open', moment: { link } })).toMatchObject({
+    failure: null,
+    replay: { match: 'exact' },
+  });
+  const { result } = await reopened({ call: 'run', host: 'node1', command: 'docker service ls' });
+  expect(result.screen).toContain('30/30');
+});
+
+test('saved work may start from the largest scenario', async () => {
+  const call = connect();
+  await call({ call: 'load', start: '1x1', paused: true });
+  const saved = await decodeLink((await call({ call: 'share', lens: 'overview' })).link);
+  const start = scenarioOfSize(1000, maxTasks);
+  expect(validateSession({ ...saved, start }).start).toEqual(start);
+});
