@@ -148,7 +148,7 @@ export const swarmMutants: readonly Mutant[] = [
     name: 'scaling down removes one task too many',
     file: 'src/engine/manager/orchestrator/replicated/replicated.ts',
     find: 'const surplus = kept.slice(wanted)',
-    replace: 'const surplus = kept.slice(wanted < running.size ? Math.max(0, wanted - 1) : wanted)',
+    replace: 'const surplus = kept.slice(wanted < ordered.length ? Math.max(0, wanted - 1) : wanted)',
     invariants: ['S9', 'S4'],
     profile: 'services',
     seed: 1,

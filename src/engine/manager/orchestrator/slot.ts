@@ -31,3 +31,15 @@ export function bySlot(service: Service, tasks: readonly Task[]): Map<string, Ta
   }
   return slots;
 }
+
+/** Like `bySlot` for a replicated service, without building a key for each task. */
+export function numberedSlots(tasks: readonly Task[]): Task[][] {
+  const byNumber: Task[][] = [];
+  const slots: Task[][] = [];
+  for (const task of tasks) {
+    const slot = byNumber[task.slot];
+    if (slot) slot.push(task);
+    else slots.push((byNumber[task.slot] = [task]));
+  }
+  return slots;
+}

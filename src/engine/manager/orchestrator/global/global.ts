@@ -189,7 +189,7 @@ export class GlobalOrchestrator implements Subsystem<GlobalState> {
     const service = transaction.get('service', id);
     if (!service) return true;
     const slots = bySlot(service, transaction.tasksOfService(id));
-    const toUpdate = new Map<string, readonly Task[]>();
+    const toUpdate: (readonly Task[])[] = [];
     for (const node of transaction.all('node')) {
       if (transaction.size >= CHANGES_PER_TURN) return false;
       if (isInvalidNode(node)) continue;
@@ -199,14 +199,14 @@ export class GlobalOrchestrator implements Subsystem<GlobalState> {
       if (!fitsNode(service, node)) this.shutDown(transaction, tasks, { code: 'constraints-unmet' }, cause);
       else if (node.spec.availability === 'pause') continue;
       else if (tasks.length === 0) this.addTask(transaction, service, node, { code: 'global-task-missing' }, cause);
-      else toUpdate.set(key, tasks);
+      else toUpdate.push(tasks);
     }
     // The remaining tasks are on nodes that are down, drained or removed.
     for (const tasks of slots.values()) {
       if (transaction.size >= CHANGES_PER_TURN) return false;
       this.shutDown(transaction, tasks, { code: 'node-unavailable' }, cause);
     }
-    if (toUpdate.size > 0) this.updates.update(transaction, service, toUpdate, cause);
+    if (toUpdate.length > 0) this.updates.update(transaction, service, toUpdate, cause);
     return true;
   }
 

@@ -78,19 +78,19 @@ describe('scaling', () => {
 
 describe('the order in which slots are kept', () => {
   const service = testService('s');
-  const slot = (number: number, nodeId: string, state: keyof typeof TaskState = 'running'): [string, Task[]] => {
+  const slot = (number: number, nodeId: string, state: keyof typeof TaskState = 'running'): Task[] => {
     const task = testTask(`t${number}`, service, { slot: number, nodeId });
-    return [`slot:${number}`, [{ ...task, status: { ...task.status, state: TaskState[state] } }]];
+    return [{ ...task, status: { ...task.status, state: TaskState[state] } }];
   };
-  test.each<[string, [string, Task[]][], number[]]>([
+  test.each<[string, Task[][], number[]]>([
     ['the highest numbers go first', [slot(3, 'c'), slot(1, 'a'), slot(2, 'b')], [1, 2, 3]],
     ['of the fullest node first', [slot(1, 'a'), slot(2, 'a'), slot(3, 'a'), slot(4, 'b')], [1, 4, 2, 3]],
     ['those that do not run go first', [slot(1, 'a', 'preparing'), slot(2, 'b'), slot(3, 'c')], [2, 3, 1]],
     ['balance matters more than running', [slot(1, 'a'), slot(2, 'a'), slot(3, 'b', 'preparing')], [1, 3, 2]],
     ['those on no node go first of all', [slot(1, '', 'pending'), slot(2, 'a'), slot(3, 'a')], [2, 3, 1]],
-    ['as do slots with two tasks', [['slot:1', [...slot(1, 'a')[1], ...slot(1, 'b')[1]]], slot(2, 'c')], [2, 1]],
+    ['as do slots with two tasks', [[...slot(1, 'a'), ...slot(1, 'b')], slot(2, 'c')], [2, 1]],
   ])('%s', (_, given, expected) => {
-    expect(slotsToKeepFirst(given).map(([, tasks]) => tasks[0]!.slot)).toEqual(expected);
+    expect(slotsToKeepFirst(given).map((tasks) => tasks[0]!.slot)).toEqual(expected);
   });
 });
 

@@ -12,7 +12,7 @@ import type { StoreEvent, Transaction } from '../../../store/store.ts';
 import type { LeaderContext, Subsystem } from '../../subsystem.ts';
 import { initialRestarts, type RestartState, RestartSupervisor } from '../restart/restart.ts';
 import { CHANGES_PER_TURN, isReplicated, removeServiceTasks } from '../service.ts';
-import { bySlot } from '../slot.ts';
+import { numberedSlots } from '../slot.ts';
 import {
   createTask,
   inOrderOfCreation,
@@ -42,8 +42,8 @@ export interface ReplicatedState {
 /** A service whose missing replicas take several turns. */
 interface Filling {
   serviceId: string;
-  /** Slots that had a task when it began. */
-  running: ReadonlyMap<string, unknown>;
+  /** By number, the slots that had a task when it began. */
+  running: readonly unknown[];
   /** How many tasks remain to be created, and the first slot to try. */
   missing: number;
   from: number;
@@ -220,25 +220,25 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
     if (filling?.serviceId === service.id && transaction.size === 0)
       return this.addTasks(transaction, service, filling, new Set(), cause);
     const wanted = service.spec.mode.replicas;
-    const running = new Map<string, readonly Task[]>();
+    const running: (readonly Task[])[] = [];
     const dead: Task[] = [];
-    for (const [key, tasks] of bySlot(service, transaction.tasksOfService(service.id))) {
+    for (const tasks of numberedSlots(transaction.tasksOfService(service.id))) {
       const updatable = this.restarts.updatableTasks(tasks, service);
-      if (updatable.length > 0) running.set(key, updatable);
+      if (updatable.length > 0) running[tasks[0]!.slot] = updatable;
       else dead.push(...tasks);
     }
-    const ordered = [...running].toSorted(([, a], [, b]) => a[0]!.slot - b[0]!.slot);
-    const kept = wanted < running.size ? slotsToKeepFirst(ordered) : ordered;
-    this.updates.update(transaction, service, new Map(kept.slice(0, wanted)), cause);
-    const surplus = kept.slice(wanted).flatMap(([, tasks]) => tasks);
+    const ordered = running.filter((tasks) => tasks !== undefined);
+    const kept = wanted < ordered.length ? slotsToKeepFirst(ordered) : ordered;
+    this.updates.update(transaction, service, kept.slice(0, wanted), cause);
+    const surplus = kept.slice(wanted).flat();
     const added = new Set<number>();
-    const missing = { serviceId: service.id, running, missing: wanted - running.size, from: 1 };
+    const missing = { serviceId: service.id, running, missing: wanted - ordered.length, from: 1 };
     const done =
       this.addTasks(transaction, service, missing, added, cause) &&
       this.removeSurplus(transaction, surplus, cause) &&
       this.deleteDead(transaction, dead, added);
     // Slots with only finished tasks are evaluated every time, because whether they count also depends on the clock.
-    const isLive = ([, [task]]: [string, readonly Task[]]): boolean => task!.desiredState <= TaskState.running;
+    const isLive = (tasks: readonly Task[]): boolean => tasks[0]!.desiredState <= TaskState.running;
     if (this.filling && (dead.length > 0 || !ordered.every(isLive))) this.filling = null;
     return done;
   }
@@ -252,7 +252,7 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
     cause: EventId,
   ): boolean {
     for (let slot = filling.from; added.size < filling.missing; slot++) {
-      if (filling.running.has(`slot:${slot}`)) continue;
+      if (filling.running[slot]) continue;
       if (transaction.size >= CHANGES_PER_TURN) {
         this.filling = { ...filling, missing: filling.missing - added.size, from: slot };
         return false;

@@ -16,7 +16,7 @@ import type { StoreEvent, StoreReader, Transaction } from '../../../store/store.
 import type { LeaderContext } from '../../subsystem.ts';
 import type { RestartSupervisor } from '../restart/restart.ts';
 import { CHANGES_PER_TURN, DEFAULT_UPDATE, isPerNode } from '../service.ts';
-import { slotTasks } from '../slot.ts';
+import { slotKey, slotTasks } from '../slot.ts';
 import { createTask, isTaskDirty, isTerminal, newTask, setDesiredState } from '../task.ts';
 
 /** A worker that is not idle. */
@@ -82,14 +82,9 @@ export class UpdateSupervisor {
 
   /**
    * Starts updating these slots to the service's spec. Does nothing if an update to that spec is running, and cancels
-   * an update to another. `slots` maps each slot's key to its updatable tasks.
+   * an update to another. `slots` has each slot's updatable tasks.
    */
-  update(
-    transaction: Transaction,
-    service: Service,
-    slots: ReadonlyMap<string, readonly Task[]>,
-    cause: EventId,
-  ): void {
+  update(transaction: Transaction, service: Service, slots: readonly (readonly Task[])[], cause: EventId): void {
     const running = this.state.updates.get(service.id);
     if (running) {
       if (deepEqual(running.spec, service.spec)) return;
@@ -97,7 +92,7 @@ export class UpdateSupervisor {
     }
     const status = service.updateStatus?.state;
     if (status === 'paused' || status === 'rollback_paused') return;
-    const dirty = [...slots].filter(([, tasks]) => this.isSlotDirty(transaction, service, tasks)).map(([key]) => key);
+    const dirty = slots.filter((tasks) => this.isSlotDirty(transaction, service, tasks));
     if (dirty.length === 0) {
       if (status === 'updating' || status === 'rollback_started') this.complete(transaction, service.id, cause);
       return;
@@ -112,14 +107,16 @@ export class UpdateSupervisor {
     const rollback = status === 'rollback_started';
     const config = (rollback ? service.spec.rollback : service.spec.update) ?? DEFAULT_UPDATE;
     const workers = config.parallelism === 0 ? dirty.length : Math.min(config.parallelism, dirty.length);
+    const keyOf = (tasks: readonly Task[]): string => slotKey(service, tasks[0]!);
+    const begun = dirty.filter((tasks) => tasks.some((task) => !this.isDirty(transaction, service, task)));
     this.state.updates.set(service.id, {
       serviceId: service.id,
       spec: service.spec,
       rollback,
       config,
       dirtySlots: dirty.length,
-      queue: this.shuffled(dirty, service.spec.annotations.name),
-      begun: new Set(dirty.filter((key) => slots.get(key)!.some((task) => !this.isDirty(transaction, service, task)))),
+      queue: this.shuffled(dirty.map(keyOf), service.spec.annotations.name),
+      begun: new Set(begun.map(keyOf)),
       workers: new Array<null>(workers).fill(null),
       phase: 'slots',
       updatedTasks: new Map(),
