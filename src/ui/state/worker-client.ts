@@ -224,7 +224,7 @@ function receive(message: WorkerMessage): void {
       return;
     case 'delta':
       store.applyDelta(message.delta, message.events, message.time);
-      confirmDrawn(message.sequence, message.events.length > 0);
+      confirmDrawn(message.sequence);
       return;
     case 'branches':
       store.showBranch(message.branches, message.current, message.keep, message.events);
@@ -293,8 +293,7 @@ let confirming = false;
 /** A hidden page gets no animation frames, but still needs an occasional snapshot. */
 const HIDDEN_PAGE_MS = 250;
 
-/** A snapshot without events rarely changes the page, so no frame is requested for it: even an empty one restyles every animation. */
-function confirmDrawn(sequence: number, hasEvents: boolean): void {
+function confirmDrawn(sequence: number): void {
   drawnSequence = sequence;
   if (confirming) return;
   confirming = true;
@@ -309,6 +308,5 @@ function confirmDrawn(sequence: number, hasEvents: boolean): void {
     send({ type: 'drawn', sequence: drawnSequence });
   };
   if (document.hidden) setTimeout(confirm, HIDDEN_PAGE_MS);
-  else if (hasEvents) requestAnimationFrame(confirm);
-  else setTimeout(confirm);
+  else requestAnimationFrame(confirm);
 }
