@@ -18,6 +18,7 @@ import type { EngineSettings, ExtraAddress } from '../../protocol/faults.ts';
 import type { LinkFailure } from '../../protocol/reasons.ts';
 import type { MessageView } from '../../protocol/snapshot.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import { Renewal } from '../kernel/renewal.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
 import type { Channel } from './channel.ts';
 import { type ClockState, monotonicTime, trueClock, wallTime } from './clock.ts';
@@ -160,6 +161,7 @@ export function initialHardware(): HardwareState {
 }
 
 export class Hardware {
+  private readonly renewal = new Renewal();
   readonly kernel: Kernel;
   readonly state: HardwareState;
   /** Notifies observers that a message was sent. Its outcome is not known yet. */
@@ -529,6 +531,7 @@ export class Hardware {
       return;
     }
     if (!envelope.quiet) this.state.inFlight.delete(envelope.id);
+    if (this.renewal.isDue(this.state.inFlight)) this.state.inFlight = new Map(this.state.inFlight);
     if (from !== to && !envelope.quiet) this.passed.push(envelope);
     if (this.passed.length > 2 * MAX_PASSED_MESSAGES) this.passed.splice(0, MAX_PASSED_MESSAGES);
     // The operating system buffers messages for a frozen process. Packets between containers bypass it.

@@ -38,6 +38,8 @@ export function initialDecisions(): DecisionState {
 
 export class DecisionLog {
   private readonly state: DecisionState;
+  /** The last result of `all`, which autosave asks for twice a second. */
+  private grouped: Decisions | null = null;
 
   constructor(state: DecisionState) {
     this.state = state;
@@ -61,6 +63,7 @@ export class DecisionLog {
     const isPosition = typeof value === 'number' && topic !== LEADER;
     if (this.count(topic) >= MAX_DECISIONS || (isPosition && value > MAX_DRAW_POSITION)) return;
     log.push(topic, subject, value);
+    this.grouped = null;
     for (const key of [topic, `${topic}\n${subject}`]) counts.set(key, this.count(key) + 1);
     if (ID_TOPICS.includes(topic)) used.add(`${topic}\n${value}`);
   }
@@ -76,7 +79,13 @@ export class DecisionLog {
     return !isDue(host, ELECTION_WINDOW) && Object.keys(wins).some((winner) => isDue(winner, lead));
   }
 
+  /** The result is shared between calls and must not be changed. */
   all(): Decisions {
+    this.grouped ??= this.group();
+    return this.grouped;
+  }
+
+  private group(): Decisions {
     const { log } = this.state;
     const topics = new Map<string, Map<string, Value[]>>();
     for (let i = 0; i < log.length; i += 3) {

@@ -8,6 +8,7 @@
  * discarded once that has ended (`endIncarnation`), like the timers of a machine that loses power. Owners `a`, `a/b`
  * and `a/c` form one *group*, `a`, which has its own clock (`setRate`) and can be paused (`freeze`).
  */
+
 import type { EventPayloads } from '../../protocol/event-payloads.ts';
 import type { EventId, EventKind, EventOf, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import type { Decisions } from '../../protocol/replay.ts';
@@ -21,6 +22,7 @@ import {
   popEvent,
 } from './event-queue.ts';
 import { drawn, Random, type RandomState, seedStream, streamAt } from './random.ts';
+import { Renewal } from './renewal.ts';
 import { foldExecuted, initialTrace, record, type TraceState } from './trace.ts';
 
 /** The kernel's complete state. Plain data. */
@@ -94,6 +96,7 @@ function groupOf(owner: string): string {
 }
 
 export class Kernel {
+  private readonly renewal = new Renewal();
   readonly state: KernelState;
   readonly decisions: DecisionLog;
   /** The trace event that causes whatever is being done now. */
@@ -148,6 +151,7 @@ export class Kernel {
   /** Cancels a scheduled event. Does nothing if it has already run. */
   cancel(handle: number): void {
     const { state } = this;
+    if (this.renewal.isDue(state.cancelled)) state.cancelled = new Set(state.cancelled);
     if (handle > 0) state.cancelled.add(handle);
     if (handle > state.lastCancelled) state.lastCancelled = handle;
   }

@@ -77,7 +77,7 @@ export const browser: Section = {
     ]),
 };
 
-async function withBuiltPage(
+export async function withBuiltPage(
   measure: (chrome: Browser, address: string, outDir: string) => Promise<Measurement[]>,
 ): Promise<Measurement[]> {
   const { chrome, address, outDir, close } = await serveBuiltPage();

@@ -16,6 +16,7 @@ import { proposals } from './proposals.ts';
 import { requests } from './requests.ts';
 import { seeking } from './seeking.ts';
 import { snapshots } from './snapshots.ts';
+import { tabMemory } from './tab-memory.ts';
 import { virtualTime } from './virtual-time.ts';
 import { watching } from './watching/watching.ts';
 
@@ -33,6 +34,7 @@ const sections: readonly Section[] = [
   commandsSection,
   firstScreen,
   browser,
+  tabMemory,
   largeClusters,
   ...drawing,
   watching,
