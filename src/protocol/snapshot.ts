@@ -192,6 +192,11 @@ export interface ServiceView {
   /** Tasks wanted and running, as `docker service ls` counts them. */
   desired: number;
   running: number;
+  /**
+   * Watched swarms only: the running tasks whose node is in the swarm and not Down. Docker keeps counting the others in
+   * `running`, because their node can no longer report that they have ended.
+   */
+  live?: number;
   /** Jobs: tasks that have completed, of `desired` in all. */
   completed?: number;
   /** Slots whose task has ended and is not started again, because the restart policy allows no more. Absent: none. */

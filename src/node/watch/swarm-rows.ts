@@ -95,6 +95,8 @@ export function readNode(value: unknown): NodeRow | null {
   const role = word(spec, 'Role', ['worker', 'manager']);
   const manager = Object.hasOwn(fields, 'ManagerStatus') ? readManager(inner(fields, 'ManagerStatus')) : null;
   const address = text(status, 'Addr');
+  const engineLabels = labels(inner(description, 'Engine'), 'Labels');
+  const architecture = text(inner(description, 'Platform'), 'Architecture');
   return {
     id,
     hostname: text(description, 'Hostname', id.slice(0, 12)) || id.slice(0, 12),
@@ -107,6 +109,7 @@ export function readNode(value: unknown): NodeRow | null {
       message: text(status, 'Message'),
       address,
       labels: labels(spec, 'Labels'),
+      ...(Object.keys(engineLabels).length > 0 && { engineLabels }),
       manager,
     },
     machine: {
@@ -118,6 +121,7 @@ export function readNode(value: unknown): NodeRow | null {
       closedPorts: [],
       cpus: Math.round(number(resources, 'NanoCPUs') / 1e7) / 100,
       memoryBytes: number(resources, 'MemoryBytes'),
+      ...(architecture !== '' && architecture !== 'x86_64' && { architecture }),
       swarm: 'active',
       nodeId: id,
       role,

@@ -166,6 +166,7 @@ export class SwarmState {
     this.#quorumChanged = true;
     this.#emitNode(known, next);
     if (known?.machine.name !== name) this.#renameTasks(row.id, name);
+    if (isLive(known) !== isLive(next)) this.#recountServices();
   }
 
   removeNode(id: string): void {
@@ -178,6 +179,7 @@ export class SwarmState {
     this.#quorumChanged = true;
     this.#emit('node.removed', nodeRefs(known), 0, { hostname: known.machine.name });
     this.#renameTasks(id, null);
+    this.#recountServices();
   }
 
   /** Managers, and those that are to become one. */
@@ -392,6 +394,10 @@ export class SwarmState {
     }
   }
 
+  #recountServices(): void {
+    for (const id of this.#services.keys()) this.#recountService(id);
+  }
+
   #recountService(id: string): void {
     const known = this.#services.get(id);
     if (!known) return;
@@ -409,12 +415,16 @@ export class SwarmState {
       ({ view }) => view.desiredState === 'running' || view.desiredState === 'complete',
     ).length;
     const left = slotsLeft(tasks);
+    const running = tasks.filter(({ view }) => view.state === 'running');
+    const unfit = tasks.filter(({ view }) => isUnfit(view)).length;
     return {
       ...row.view,
       ...(left > 0 && { left }),
+      ...(unfit > 0 && { unfit }),
       desired: row.replicas ?? wanted,
       // Counted as docker does, including tasks on nodes that are down and tasks that are being stopped.
-      running: tasks.filter(({ view }) => view.state === 'running').length,
+      running: running.length,
+      live: running.filter(({ view }) => isLive(this.#nodes.get(view.nodeId ?? ''))).length,
       ...(row.job && { completed: tasks.filter(({ view }) => view.state === 'complete').length }),
       hueIndex,
     };
@@ -556,6 +566,12 @@ function slotsLeft(tasks: readonly KnownTask[]): number {
 }
 
 const endedItself: ReadonlySet<string> = new Set(['complete', 'failed', 'rejected']);
+
+/** A node in the state `unknown` counts as live, because every node has that state for a moment after an election. */
+const isLive = (known: KnownNode | undefined): boolean => known !== undefined && known.node.state !== 'down';
+
+const isUnfit = ({ state, desiredState, err }: TaskView): boolean =>
+  state === 'pending' && err !== '' && !ended.has(desiredState);
 
 const rowOf = ({ row }: KnownTask): TaskRow => row;
 
