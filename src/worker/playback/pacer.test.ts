@@ -210,6 +210,27 @@ describe('a tick', () => {
     expect([0, 16, 32, 90_000].map((wall) => pacer.tick(wall))).toEqual([0, 16, 16, 100]);
   });
 
+  test('catches up on a burst of work and on a stall, but on no more than a second', () => {
+    const pacer = new Pacer();
+    const play = (wall: number, most = Number.POSITIVE_INFINITY): number => {
+      const wanted = pacer.tick(wall);
+      pacer.finish(wanted, Math.min(wanted, most));
+      return Math.min(wanted, most);
+    };
+    expect([play(0), play(16, 1), play(32), play(282), play(298), play(314)]).toEqual([0, 1, 31, 100, 100, 82]);
+    for (let wall = 400; wall <= 5000; wall += 100) play(wall, 0);
+    expect(Array.from({ length: 20 }, () => play(5000)).reduce((sum, played) => sum + played)).toBe(1000);
+  });
+
+  test('does not catch up at another speed', () => {
+    const pacer = new Pacer();
+    pacer.speed = 1000;
+    pacer.tick(0);
+    pacer.finish(pacer.tick(16), 1);
+    pacer.speed = 1;
+    expect(pacer.tick(32)).toBe(16);
+  });
+
   test('is empty while paused, and the paused time is not caught up', () => {
     const pacer = new Pacer();
     pacer.tick(0);

@@ -73,6 +73,8 @@ const MAX_SKIP_RATE = 100;
 
 /** Time does not leap after the platform was suspended (a hidden tab, a sleeping laptop). */
 const LONGEST_TICK_MS = 100;
+/** Later ticks catch up on this much wall time, lost to a burst of events or a checkpoint. A longer gap is a suspension. */
+const LONGEST_BACKLOG_MS = 1000;
 
 /** While nothing limits the rate, the limit is rechecked this often in virtual time. */
 const CALM_SLICE: Micros = 200_000;
@@ -147,6 +149,10 @@ export class Pacer {
   #waiting: string | null = null;
   /** The share of the wanted time that recent ticks really played. */
   #retained = 1;
+  /** The current tick: the wall time since the last one, all that is due, and the rate that it began with. */
+  #due = { elapsedMs: 0, totalMs: 0, rate: 0 };
+  /** The wall time that the last tick left unplayed. */
+  #backlogMs = 0;
 
   get speed(): number {
     return this.#speed;
@@ -264,12 +270,17 @@ export class Pacer {
     this.#limits.delete(simulation);
   }
 
-  /** Starts a tick at wall time `wallMs`. Returns how much wall time it has to play. */
+  /** Starts a tick at wall time `wallMs`. Returns how much wall time it has to play. Without `finish`, all that is due is dropped. */
   tick(wallMs: number): number {
     this.#wall = wallMs;
     const elapsed = this.#lastTick === null ? 0 : Math.max(0, wallMs - this.#lastTick);
     this.#lastTick = wallMs;
-    return this.playing ? Math.min(elapsed, LONGEST_TICK_MS) : 0;
+    const { rate } = this;
+    const elapsedMs = elapsed > LONGEST_BACKLOG_MS ? LONGEST_TICK_MS : elapsed;
+    const totalMs = this.playing ? elapsedMs + (rate === this.#due.rate ? this.#backlogMs : 0) : 0;
+    this.#due = { elapsedMs, totalMs, rate };
+    this.#backlogMs = 0;
+    return Math.min(totalMs, LONGEST_TICK_MS);
   }
 
   /** Returns how much virtual time may pass for `wallMs` before the rate has to be decided again. */
@@ -287,7 +298,11 @@ export class Pacer {
   /** Notes that only `doneMs` of `wantedMs` wall time could be played. */
   finish(wantedMs: number, doneMs: number): void {
     this.#story.played(doneMs);
-    if (wantedMs > 0 && this.playing) this.#retained = this.#retained * 0.9 + (doneMs / wantedMs) * 0.1;
+    if (wantedMs <= 0 || !this.playing) return;
+    const { elapsedMs, totalMs, rate } = this.#due;
+    // Slow motion and skips are timed for the viewer, not against the wall clock.
+    if (rate === this.#speed) this.#backlogMs = Math.min(LONGEST_BACKLOG_MS, Math.max(0, totalMs - doneMs));
+    this.#retained = this.#retained * 0.9 + Math.min(1, doneMs / (elapsedMs || wantedMs)) * 0.1;
   }
 
   /** `newest` is the time of the branch's live end while the past is shown. */

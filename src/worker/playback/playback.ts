@@ -122,7 +122,7 @@ export class Playback {
     if (pacer.isSkipping !== wasSkipping) this.#host.timeChanged();
   }
 
-  /** Plays `wallMs` of wall time. Whatever is left at `deadline` is dropped. */
+  /** Plays `wallMs` of wall time. The pacer is told what is left at `deadline`. */
   async #play(wallMs: number, deadline: number): Promise<void> {
     const { travel, driver } = this.loaded;
     const { platform, pacer, breakpoints: stops, isLed } = this.#host;
