@@ -217,6 +217,8 @@ export type PageMessage =
       stepByStep?: boolean;
       /** Pauses once, exactly at this virtual time. Null cancels that. */
       pauseAt?: Micros | null;
+      /** A number for this request. Deltas repeat the latest one that has been handled. */
+      timeRequest?: number;
     }
   /** The page's view state, for autosave. */
   | { type: 'view'; view: SavedView }
@@ -248,7 +250,14 @@ export type WorkerMessage =
   | { type: 'result'; id: number; result: PageCallResult }
   | { type: 'failed'; id: number; message: string }
   | { type: 'world'; snapshot: Snapshot; time: TimeState; start: Start }
-  | { type: 'delta'; sequence: number; delta: SnapshotDelta; events: TraceEvent[]; time: TimeState }
+  | {
+      type: 'delta';
+      sequence: number;
+      delta: SnapshotDelta;
+      events: TraceEvent[];
+      time: TimeState;
+      timeRequest?: number;
+    }
   /**
    * The world's courses, and which one is shown. Of the events that the page knows, those after `keep` belong to another branch;
    * `events` are this one's (the newest, if there are very many).

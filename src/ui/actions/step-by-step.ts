@@ -3,7 +3,7 @@ import type { Micros } from '../../protocol/events.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { useStories } from '../state/stories.ts';
 import { send } from '../state/worker-client.ts';
-import { lookAt } from './time-control.ts';
+import { lookAt, setPlaying } from './time-control.ts';
 
 export function setStepByStep(stepByStep: boolean): void {
   useStories.setState({ stepByStep });
@@ -25,8 +25,7 @@ export function playNextCaption(): void {
   const state = useCluster.getState();
   if (state.time.playing) return;
   if (state.snapshot?.story) pausesOfStory().push(state.snapshot.now);
-  // `setPlaying` would wait for a frame that shows time running, but the next pause can come before any frame.
-  send({ type: 'time', playing: true });
+  setPlaying(true);
 }
 
 /** Rewinds to the story's previous pause. Returns false if there is none at or after `earliest`. */

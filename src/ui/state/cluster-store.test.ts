@@ -156,6 +156,16 @@ describe('a playback request', () => {
     expect(wantedTime(useCluster.getState())).toEqual({ speed: 3, playing: true, autoSlow: true, pace: everyPace });
   });
 
+  it('to play is dropped if the worker has paused again before the next snapshot', () => {
+    const pausedAfter = (requests: number): boolean => {
+      useCluster.getState().applyDelta({ now: 0, eventCount: 0 }, [], time({ playing: false }), requests);
+      return !wantedTime(useCluster.getState()).playing;
+    };
+    useCluster.getState().requestTime({ playing: true });
+    const { timeRequests } = useCluster.getState();
+    expect([pausedAfter(timeRequests - 1), pausedAfter(timeRequests)]).toEqual([false, true]);
+  });
+
   it('is dropped when another cluster is loaded', () => {
     useCluster.getState().requestTime({ playing: false });
     useCluster.getState().loadSession(empty, time(), scenarioNamed('blank')!);

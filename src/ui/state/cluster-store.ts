@@ -43,6 +43,8 @@ export interface ClusterState {
   time: TimeState;
   /** Playback changes that the worker has not confirmed yet. Controls show them at once, so a second press builds on the first. */
   requestedTime: TimeRequest;
+  /** Counts the playback requests, which gives each its number. */
+  timeRequests: number;
   /** Edited in place; `eventsVersion` changes with it. */
   events: EventLog;
   eventsVersion: number;
@@ -74,7 +76,8 @@ export interface ClusterState {
   showRecorded(snapshot: Snapshot, time: TimeState, start: Start, events: readonly TraceEvent[]): void;
   /** Starts the clock of a recorded snapshot. */
   beginTime(time: TimeState): void;
-  applyDelta(delta: SnapshotDelta, events: TraceEvent[], time: TimeState): void;
+  /** `timeRequest` is the number of the latest playback request that the worker has handled. */
+  applyDelta(delta: SnapshotDelta, events: TraceEvent[], time: TimeState, timeRequest?: number): void;
   requestTime(request: TimeRequest): void;
   setStops(stops: readonly string[]): void;
   stoppedAt(condition: string, event: TraceEvent): void;
@@ -116,6 +119,7 @@ export const useCluster = create<ClusterState>()((set, get) => ({
   start: null,
   isRecorded: false,
   time: timeAtStart,
+  timeRequests: 0,
   requestedTime: {},
   events: createEventLog(),
   eventsVersion: 0,
@@ -167,7 +171,7 @@ export const useCluster = create<ClusterState>()((set, get) => ({
     resetVirtualNow(time);
     set({ time, isRecorded: false });
   },
-  applyDelta(delta, events, time) {
+  applyDelta(delta, events, time, timeRequest) {
     const { snapshot, events: log, withheld } = get();
     if (!snapshot) return;
     noteTime(time);
@@ -180,7 +184,7 @@ export const useCluster = create<ClusterState>()((set, get) => ({
       withheld: withheld && { ...withheld, truth },
       time: sameTimeState(state.time, shownTime) ? state.time : shownTime,
       stopped: state.stopped?.event.at === delta.now && !time.playing ? state.stopped : null,
-      requestedTime: unconfirmed(state.requestedTime, time),
+      requestedTime: unconfirmed(state.requestedTime, time, timeRequest === state.timeRequests),
       eventsVersion: events.length > 0 ? state.eventsVersion + 1 : state.eventsVersion,
     }));
   },
@@ -191,7 +195,8 @@ export const useCluster = create<ClusterState>()((set, get) => ({
   setStops: (stops) => set({ stops }),
   stoppedAt: (condition, event) =>
     set({ stopped: { condition, event }, selection: `event:${event.id}`, isInspecting: true }),
-  requestTime: (request) => set((state) => ({ requestedTime: { ...state.requestedTime, ...request } })),
+  requestTime: (request) =>
+    set((state) => ({ requestedTime: { ...state.requestedTime, ...request }, timeRequests: state.timeRequests + 1 })),
   addOlderEvents(sessionNumber, older) {
     const { events, sessionNumber: current, withheld } = get();
     if (sessionNumber !== current || withheld) return;
@@ -263,10 +268,11 @@ export function wantedTime({
   return { playing: time.playing, speed: time.speed, autoSlow: time.autoSlow, pace: time.pace, ...request };
 }
 
-/** Returns the requested changes that `time` does not reflect yet. */
-function unconfirmed(request: TimeRequest, time: TimeState): TimeRequest {
+/** Returns the requested changes that `time` does not reflect yet. A handled request may have been undone since. */
+function unconfirmed(request: TimeRequest, time: TimeState, isHandled: boolean): TimeRequest {
   const names = Object.keys(request) as (keyof TimeRequest)[];
   if (names.length === 0) return request;
+  if (isHandled) return {};
   return Object.fromEntries(
     names.filter((name) => !sameRequest(request, time, name)).map((name) => [name, request[name]]),
   );

@@ -163,7 +163,7 @@ export function onFaultCaused(listener: (fault: Fault) => void): () => void {
 /** Asks the worker to pause, play or change the pace. */
 export function requestPlayback(request: TimeRequest): void {
   useCluster.getState().requestTime(request);
-  send({ type: 'time', ...request });
+  send({ type: 'time', ...request, timeRequest: useCluster.getState().timeRequests });
 }
 
 /** Fetches events from the worker's longer log, optionally only those about one object. */
@@ -223,7 +223,7 @@ function receive(message: WorkerMessage): void {
       void fetchHistory(useCluster.getState().sessionNumber, message.snapshot.eventCount);
       return;
     case 'delta':
-      store.applyDelta(message.delta, message.events, message.time);
+      store.applyDelta(message.delta, message.events, message.time, message.timeRequest);
       confirmDrawn(message.sequence);
       return;
     case 'branches':

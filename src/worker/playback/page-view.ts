@@ -27,6 +27,8 @@ export class PageView {
   drawn = 0;
   /** True if the page has not received the latest playback state. */
   timeChanged = false;
+  /** The number of the page's latest playback request. */
+  timeRequest = 0;
   #sequence = 0;
   #published: Snapshot | null = null;
   /** The number of executed events and the wall time at the last publish. */
@@ -85,7 +87,7 @@ export class PageView {
     this.#events = [];
     this.timeChanged = false;
     this.#sequence++;
-    this.post({ type: 'delta', sequence: this.#sequence, delta, events, time });
+    this.post({ type: 'delta', sequence: this.#sequence, delta, events, time, timeRequest: this.timeRequest });
   }
 
   get #isNews(): boolean {

@@ -200,8 +200,10 @@ export class Session {
   }
 
   #handle(page: PageView, message: Exclude<PageMessage, { type: 'call' | 'open-stop' }>): void {
-    if (message.type === 'time') this.#setTime(message);
-    else if (message.type === 'view') this.#autosave.setView(message.view);
+    if (message.type === 'time') {
+      page.timeRequest = message.timeRequest ?? page.timeRequest;
+      this.#setTime(message);
+    } else if (message.type === 'view') this.#autosave.setView(message.view);
     else if (message.type === 'drawn') page.drawn = message.sequence;
     else if (message.type === 'channel-close') page.network?.closeChannel(message.channel);
     else if (message.type === 'editor-close') this.#playback?.loaded.editors.close(message.editor, message.exit);
