@@ -89,17 +89,17 @@ test('a link opens a scene, and the arrow keys move through the captions of its 
   await expect(strip).toContainText('A worker fails 0/3');
   await expect(strip).not.toContainText('…');
   await page.evaluate(() => window.swarmscope.time.speed(100));
-  const phase = async () => (await swarm.snapshot()).story?.phase.is;
+  const currentStep = page.getByRole('list', { name: 'Steps' }).locator('[aria-current]');
   const waiting = page.getByRole('button', { name: 'Next', exact: true, disabled: false });
   for (const [key, caption] of [
-    ['ArrowRight', 'failed'],
-    ['ArrowRight', 'heartbeats'],
-    ['PageDown', 'down'],
-    ['ArrowLeft', 'heartbeats'],
-    ['ArrowRight', 'down'],
+    ['ArrowRight', 'Node fails'],
+    ['ArrowRight', 'Heartbeats missed'],
+    ['PageDown', 'marked Down'],
+    ['ArrowLeft', 'Heartbeats missed'],
+    ['ArrowRight', 'marked Down'],
   ] as const) {
     await page.keyboard.press(key);
-    await expect.poll(phase).toBe(caption);
+    await expect(currentStep).toContainText(caption);
     await expect(waiting).toBeVisible();
   }
 });
