@@ -51,6 +51,7 @@ function testDaemon(pieces: readonly Buffer[] = []): DaemonClient & { reached: A
       return { status: 200, headers: {}, body: request.method === 'GET' ? web : {} };
     },
     get: async () => web,
+    close: () => {},
     events: () => ({ ended: new Promise(() => {}), close: () => {} }),
   };
 }

@@ -8,7 +8,7 @@ describe('the arguments of watch', () => {
     [
       '',
       {
-        endpoint: { kind: 'unix', path: '/var/run/docker.sock' },
+        managers: [{ endpoint: { kind: 'unix', path: '/var/run/docker.sock' } }],
         port: 8080,
         host: '127.0.0.1',
         token: null,
@@ -17,9 +17,9 @@ describe('the arguments of watch', () => {
     ],
     [
       '--docker tcp://10.0.0.1:2376 --tls certs',
-      { endpoint: { kind: 'tcp', host: '10.0.0.1', port: 2376, tls: { folder: 'certs' } } },
+      { managers: [{ endpoint: { kind: 'tcp', host: '10.0.0.1', port: 2376, tls: { folder: 'certs' } } }] },
     ],
-    ['--docker=tcp://[::1]:2375', { endpoint: { kind: 'tcp', host: '::1', port: 2375, tls: null } }],
+    ['--docker=tcp://[::1]:2375', { managers: [{ endpoint: { kind: 'tcp', host: '::1', port: 2375, tls: null } }] }],
     ['--host 0.0.0.0', { host: '0.0.0.0', token: 'made-up' }],
     ['--host 0.0.0.0 --token abc --allow-write', { token: 'abc', allowWrite: true }],
   ])('%j', (line, options) => {

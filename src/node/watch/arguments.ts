@@ -1,12 +1,11 @@
 /** Parses the arguments of `npm run watch`. */
 import { isIP } from 'node:net';
 import { isLoopbackName } from '../serve/access-control.ts';
-import { type Endpoint, parseEndpoint } from './daemon-client.ts';
+import { type Manager, parseEndpoint } from './daemon-client.ts';
 
 export interface WatchArguments {
-  endpoint: Endpoint;
-  /** The address as the user typed it, for messages. */
-  address: string;
+  /** In the order in which they are tried. Never empty. */
+  managers: readonly Manager[];
   port: number;
   host: string;
   /** Required from every client. Null if the server listens on loopback only. */
@@ -54,7 +53,7 @@ export function readArguments(argv: readonly string[], randomToken: () => string
   const host = given.get('host') ?? '127.0.0.1';
   if (host !== 'localhost' && isIP(host) === 0) return invalid(`--host must be an IP address: ${host}`);
   const token = given.get('token') ?? (isLoopbackName(host) ? null : randomToken());
-  return { ok: true, options: { endpoint, address, port: Number(port), host, token, allowWrite } };
+  return { ok: true, options: { managers: [{ address, endpoint }], port: Number(port), host, token, allowWrite } };
 }
 
 function invalid(message: string): ReadArguments {

@@ -15,6 +15,12 @@ export type Endpoint =
   | { kind: 'unix'; path: string }
   | { kind: 'tcp'; host: string; port: number; tls: { folder: string } | null };
 
+/** A manager's daemon. `address` names it in messages. */
+export interface Manager {
+  address: string;
+  endpoint: Endpoint;
+}
+
 export interface DaemonClient {
   /** Returns the parsed body of a GET. Rejects with `DaemonError`. */
   get(path: string, query?: Readonly<Record<string, string>>): Promise<unknown>;
@@ -27,6 +33,8 @@ export interface DaemonClient {
     query: Readonly<Record<string, string>>,
     onEvent: (event: unknown) => void,
   ): { ended: Promise<string>; close(): void };
+  /** Ends all connections. */
+  close(): void;
 }
 
 /** A streamed response. */
@@ -68,7 +76,7 @@ export function parseEndpoint(address: string, tlsFolder: string | null): Endpoi
   return { kind: 'tcp', host, port: Number(tcp[2]), tls: tlsFolder === null ? null : { folder: tlsFolder } };
 }
 
-export function connectDaemon(endpoint: Endpoint): DaemonClient {
+export function connectDaemon(endpoint: Endpoint, { answerMs = ANSWER_MS } = {}): DaemonClient {
   const tls = endpoint.kind === 'tcp' ? endpoint.tls : null;
   const { request: open, Agent } = tls ? https : http;
   const agent = new Agent({ keepAlive: true, maxSockets: CONNECTIONS });
@@ -95,10 +103,10 @@ export function connectDaemon(endpoint: Endpoint): DaemonClient {
           ...headers,
           ...(bytes && { 'Content-Type': 'application/json', 'Content-Length': String(bytes.length) }),
         },
-        timeout: ANSWER_MS,
+        timeout: answerMs,
       });
       sent.once('error', (error) => reject(new DaemonError(error.message)));
-      sent.once('timeout', () => sent.destroy(new Error(`no answer for ${ANSWER_MS / 1000} s`)));
+      sent.once('timeout', () => sent.destroy(new Error(`no answer for ${answerMs / 1000} s`)));
       sent.once('response', (answer) => {
         const isText = /json/.test(answer.headers['content-type'] ?? '');
         readAll(answer, isText ? 'utf8' : 'latin1').then(
@@ -157,6 +165,7 @@ export function connectDaemon(endpoint: Endpoint): DaemonClient {
         );
       return { ended, close };
     },
+    close: () => agent.destroy(),
   };
 }
 

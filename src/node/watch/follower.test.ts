@@ -43,6 +43,7 @@ async function settled(): Promise<void> {
 
 /** A daemon whose objects the test changes. */
 class TestDaemon implements DaemonClient {
+  readonly close = (): void => {};
   nodes = new Map<string, object>();
   services = new Map<string, object>();
   tasks = new Map<string, { ServiceID: string }>();

@@ -36,7 +36,8 @@ async function main(): Promise<void> {
 
 const counted = ({ length }: readonly unknown[], what: string): string => `${length} ${what}${length === 1 ? '' : 's'}`;
 
-function print({ address, host, port, token, allowWrite }: WatchArguments): void {
+function print({ managers, host, port, token, allowWrite }: WatchArguments): void {
+  const address = managers.map((manager) => manager.address).join(', ');
   const name = host === '0.0.0.0' || host === '::' ? 'THIS-MACHINE' : host.includes(':') ? `[${host}]` : host;
   console.log(
     `\n  Watching the swarm behind ${address}${allowWrite ? '; commands in the page may change it' : ', read-only'}`,

@@ -6,6 +6,7 @@ import { SwarmState } from './swarm-state.ts';
 import { WatchSession } from './watch-session.ts';
 
 const daemon: DaemonClient = {
+  close: () => {},
   request: async () => ({ status: 200, headers: {}, body: [] }),
   get: async () => [],
   stream: () => {

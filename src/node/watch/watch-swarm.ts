@@ -28,11 +28,12 @@ export async function watchSwarm(
   options: Omit<WatchArguments, 'port'> & { port: number },
   dist: string,
 ): Promise<WatchedSwarm> {
-  const daemon = connectDaemon(options.endpoint);
+  const { address, endpoint } = options.managers[0]!;
+  const daemon = connectDaemon(endpoint);
   const swarm = new SwarmState(wall.now());
   const follower = new Follower(daemon, swarm, wall);
   await follower.start();
-  const session = new WatchSession({ swarm, daemon, wall, allowWrite: options.allowWrite, title: options.address });
+  const session = new WatchSession({ swarm, daemon, wall, allowWrite: options.allowWrite, title: address });
   follower.onChange = () => session.changed();
   const stopClock = session.run();
   const server = createPageServer({ session, access: createAccessControl(options.token), dist });

@@ -39,7 +39,13 @@ export const watching: Section = {
     const port = await swarm.listen();
     const begun = performance.now();
     const endpoint = { kind: 'tcp' as const, host: '127.0.0.1', port, tls: null };
-    const options = { endpoint, address: 'made up', host: '127.0.0.1', port: 0, token: null, allowWrite: false };
+    const options = {
+      managers: [{ endpoint, address: 'made up' }],
+      host: '127.0.0.1',
+      port: 0,
+      token: null,
+      allowWrite: false,
+    };
     const watched = await watchSwarm(options, dist);
     const first: Measurement = {
       what: 'first complete picture',

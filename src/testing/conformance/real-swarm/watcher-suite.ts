@@ -125,7 +125,13 @@ export async function compareWithWatcher(): Promise<number> {
   startSwarm({ hosts: 5, managers: 3 });
   const path = socketOf(WATCHED);
   const watched = await watchSwarm(
-    { endpoint: { kind: 'unix', path }, address: path, port: 0, host: '127.0.0.1', token: null, allowWrite: false },
+    {
+      managers: [{ endpoint: { kind: 'unix', path }, address: path }],
+      port: 0,
+      host: '127.0.0.1',
+      token: null,
+      allowWrite: false,
+    },
     'dist',
   );
   const steps = new Steps(watched);
