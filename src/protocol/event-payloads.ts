@@ -19,6 +19,7 @@ import type {
   VoteRefusal,
 } from './reasons.ts';
 import type { ClusterSettings, NodeView, RaftRole, ServiceView, TaskStateName } from './snapshot.ts';
+import type { StaleCause } from './stale-cause.ts';
 
 type Empty = Record<never, never>;
 type Named = { name: string };
@@ -36,7 +37,7 @@ export interface InputPayloads {
   /** The daemon refused an object of the scenario. */
   'start.refused': { path: string; name: string; message: string };
   'watch.began': { nodes: number; services: number };
-  'watch.lost': { reason: string };
+  'watch.lost': { reason: string; cause?: StaleCause };
   'watch.returned': Empty;
 }
 

@@ -8,6 +8,7 @@ import type { EventId, Micros } from './events.ts';
 import type { ExtraAddress } from './faults.ts';
 import type { NetworkView } from './network-view.ts';
 import type { LinkFailure, VoteRefusal } from './reasons.ts';
+import type { StaleCause } from './stale-cause.ts';
 import type { StoryView } from './story.ts';
 
 /** Names of task states, as Docker spells them. */
@@ -373,10 +374,22 @@ export interface Snapshot {
   story?: StoryView | null;
   /** The nodes' network state, and packets; the same object while nothing in it has changed. */
   network?: NetworkView;
-  /** Set while a watched swarm's daemon does not answer, so that this snapshot is the last known state. */
-  stale?: { since: Micros; reason: string } | null;
+  /** Set while a watched swarm cannot be read, so that this snapshot is the last known state. */
+  stale?: StaleView | null;
   /** An internal error of the engine, which has stopped the simulation. */
   error: { message: string; at: Micros; event: EventId } | null;
+}
+
+export interface StaleView {
+  cause: StaleCause;
+  /** The error, in English. */
+  reason: string;
+  /** When the watcher noticed. */
+  since: Micros;
+  /** When the swarm last answered, which gives the age of the data. Null if it has never been read. */
+  lastGoodAt: Micros | null;
+  /** The address of the daemon that `cause` and `reason` are about. */
+  manager: string;
 }
 
 /** Lists of the network whose rows are sent one by one, by their row's own id (`networkKeys`). */

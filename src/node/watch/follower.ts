@@ -338,7 +338,7 @@ export class Follower {
     this.#stream?.close();
     this.#forgetTimer();
     this.#swarm.setTime(this.#wall.now());
-    this.#swarm.setStale(reason);
+    this.#swarm.setStale({ cause: 'unreachable', reason, lastGoodAt: null, manager: '' });
     this.onChange();
     this.#forgetTimer = this.#wall.later(() => void this.#connect(), this.#pause);
     this.#pause = Math.min(LONGEST_PAUSE_MS, this.#pause * 2);

@@ -14,6 +14,7 @@ import type {
   ServiceView,
   Snapshot,
   SnapshotDelta,
+  StaleView,
   SwarmNetworkView,
   TaskStateName,
   TaskView,
@@ -109,17 +110,16 @@ export class SwarmState {
     this.#now = Math.max(this.#now, Math.round((wallMs - this.epochMs) * 1000));
   }
 
-  /** Marks the state as stale with a reason, or as current again with null. */
-  setStale(reason: string | null): void {
-    if (this.#stale?.reason === reason || (this.#stale === null && reason === null)) return;
+  /** Marks the state as stale, or as current again with null. */
+  setStale(outage: Omit<StaleView, 'since'> | null): void {
+    const before = this.#stale;
+    const stale = outage && { ...outage, since: before?.since ?? this.#now };
+    if (isSame(before, stale)) return;
+    this.#stale = stale;
     this.#staleChanged = true;
-    if (this.#stale && reason !== null) {
-      this.#stale = { ...this.#stale, reason };
-      return;
-    }
-    this.#stale = reason === null ? null : { since: this.#now, reason };
-    if (reason === null) this.#emit('watch.returned', [], 0, {});
-    else this.#emit('watch.lost', [], 0, { reason });
+    if (stale === null) this.#emit('watch.returned', [], 0, {});
+    else if (stale.cause !== before?.cause)
+      this.#emit('watch.lost', [], 0, { reason: stale.reason, cause: stale.cause });
   }
 
   /** Ends the first read. Later changes emit events. */
