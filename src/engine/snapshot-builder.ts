@@ -7,13 +7,14 @@
  */
 
 import { keep } from '../lib/keep-rows.ts';
-import type { TraceEvent } from '../protocol/events.ts';
-import type { LinkView, QuorumView, Snapshot } from '../protocol/snapshot.ts';
+import type { EventId, TraceEvent } from '../protocol/events.ts';
+import type { LinkView, NodeView, QuorumView, Snapshot } from '../protocol/snapshot.ts';
 import type { Hardware } from './hardware/hardware.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import type { Machine } from './machine.ts';
 import type { Manager } from './manager/manager.ts';
 import type { Fabric } from './network/flows/fabric.ts';
+import type { NodeNetwork } from './network/node-network.ts';
 import { NetworkViewBuilder } from './network/view-builder.ts';
 import { referenceManager } from './reference-manager.ts';
 import { clusterView, networkViews } from './snapshot/cluster-rows.ts';
@@ -40,6 +41,13 @@ type StoreRows = Required<Pick<Snapshot, 'services' | 'cluster' | 'networks'>>;
 
 type SwarmRows = StoreRows & Pick<Snapshot, 'nodes' | 'tasks'>;
 
+/** The machines that have not been removed, as of a trace event. */
+interface Roll {
+  event: EventId;
+  present: readonly Machine[];
+  networks: readonly NodeNetwork[];
+}
+
 const NO_SWARM: SwarmRows = { nodes: [], services: [], tasks: [], cluster: null, networks: [] };
 
 export class SnapshotBuilder {
@@ -49,8 +57,9 @@ export class SnapshotBuilder {
   private readonly services = new ServiceRows();
   private readonly tasks = new TaskRows();
   private readonly network = new NetworkViewBuilder();
-  /** The machines that have not been removed. */
-  private present: readonly Machine[] = [];
+  private roll: Roll | null = null;
+  /** The rows of the nodes, with the moment at which they were built. */
+  private nodeRows: { moment: string; views: NodeView[] } | null = null;
   /** With the store and version that the rows were built from. */
   private fromStore: { rows: StoreRows; store: Store; version: number } | null = null;
   private quorum: QuorumView | null = null;
@@ -68,8 +77,7 @@ export class SnapshotBuilder {
 
   build(): Snapshot {
     const { kernel, hardware, fabric, epochMs } = this.source;
-    const present = this.source.machines.filter(({ hardwareState }) => !hardwareState.removed);
-    this.present = present;
+    const { present, networks: nodeNetworks } = this.takeRoll();
     const managers = present.filter(({ swarm }) => swarm.manager !== null);
     const manager = referenceManager(managers);
     const leaderlessSince = this.quorum?.leaderlessSince ?? kernel.now;
@@ -90,18 +98,28 @@ export class SnapshotBuilder {
       cluster,
       networks,
       links: this.links,
-      network: this.network.build(
-        present.map(({ network }) => network),
-        fabric,
-      ),
+      network: this.network.build(nodeNetworks, fabric),
       error: null,
     };
+  }
+
+  /** No machine comes or goes without a trace event. */
+  private takeRoll(): Roll {
+    const event = this.source.kernel.state.trace.lastId;
+    if (this.roll?.event === event) return this.roll;
+    const present = this.source.machines.filter(({ hardwareState }) => !hardwareState.removed);
+    this.roll = { event, present, networks: present.map(({ network }) => network) };
+    return this.roll;
   }
 
   private swarmRows(manager: Manager): SwarmRows {
     const { store } = manager;
     const rows = this.storeRows(store);
-    const nodes = this.nodes.build(manager);
+    // Overdue heartbeats depend on the time. One frame takes several snapshots of the same moment.
+    const { now, executed, trace } = this.source.kernel.state;
+    const moment = `${now} ${executed} ${trace.lastId} ${store.state.version}`;
+    if (this.nodeRows?.moment !== moment) this.nodeRows = { moment, views: this.nodes.build(manager) };
+    const nodes = this.nodeRows.views;
     return { ...rows, nodes, tasks: this.tasks.build(store, nodes) };
   }
 
@@ -121,6 +139,6 @@ export class SnapshotBuilder {
   }
 
   private hostOf(nodeId: string): string | null {
-    return this.present.find(({ swarm }) => swarm.state.identity?.nodeId === nodeId)?.name ?? null;
+    return this.takeRoll().present.find(({ swarm }) => swarm.state.identity?.nodeId === nodeId)?.name ?? null;
   }
 }

@@ -75,12 +75,13 @@ export function changedRows<Row>(before: readonly Row[], after: readonly Row[]):
 /** Filters successive versions of a list, and tests only the rows that are new. */
 export class RowFilter<Row> {
   readonly #matches: (row: Row) => boolean;
-  #rows: readonly Row[] = [];
+  #rows: readonly Row[];
   /** The positions in `#rows` of the rows that match, ascending. */
   #positions: number[] = [];
 
-  /** `matches` must depend on nothing but the row. */
-  constructor(matches: (row: Row) => boolean) {
+  /** `matches` must depend on nothing but the row. `rejected` are rows that are known not to match. */
+  constructor(matches: (row: Row) => boolean, rejected: readonly Row[] = []) {
+    this.#rows = rejected;
     this.#matches = matches;
   }
 

@@ -3,7 +3,6 @@ import type { TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import type { StoryStep, TaskProblem } from '../../protocol/story.ts';
 import { eventRefOf, objectId, type Reading, SECOND, type StoryBase } from './story.ts';
-import { createdTasks } from './story-tasks.ts';
 import { isAbandoned, nameOf, placementOf, progressOf, slotOf } from './task-progress.ts';
 
 export interface ContainerStory extends StoryBase {
@@ -24,7 +23,7 @@ export function readContainerStory(story: ContainerStory, snapshot: Snapshot): R
   if (!snapshot.services.some(({ id }) => id === story.task.serviceId)) return null;
   const task = nameOf(story.task);
   const slot = slotOf(story.task);
-  const replacements = createdTasks(story, snapshot).filter((one) => slotOf(one) === slot);
+  const replacements = story.tasks.created(snapshot).filter((one) => slotOf(one) === slot);
   const { starting, started, problem } = progressOf(replacements, snapshot);
   const finish = (node: string | null, found: TaskProblem | null): Reading => ({
     steps,

@@ -22,7 +22,6 @@ import {
   type StoryBase,
   toSeconds,
 } from './story.ts';
-import { createdTasks, tasksOn } from './story-tasks.ts';
 import { byName, hasEnded, isAbandoned, nameOf, placementOf, progressOf, slotOf } from './task-progress.ts';
 
 export interface LostNode {
@@ -363,14 +362,14 @@ type LostTasks = ReturnType<typeof lostTasks>;
 function lostTasks(story: NodeStory, snapshot: Snapshot) {
   const names = namesOf(story.lost);
   const isOnLostNode = (machine: string | null): boolean => machine !== null && names.has(machine);
-  const all = tasksOn(story, snapshot, names).filter((task) => !hasEnded(task) && task.desiredState !== 'remove');
+  const all = story.tasks.on(names, snapshot).filter((task) => !hasEnded(task) && task.desiredState !== 'remove');
   const replicated = [...new Map(all.filter(({ slot }) => slot > 0).map((task) => [slotOf(task), task])).values()].sort(
     byName,
   );
   const slots = new Set(replicated.map(slotOf));
-  const replacements = createdTasks(story, snapshot).filter(
-    (task) => !isOnLostNode(task.machine) && slots.has(slotOf(task)),
-  );
+  const replacements = story.tasks
+    .created(snapshot)
+    .filter((task) => !isOnLostNode(task.machine) && slots.has(slotOf(task)));
   const global = all.filter(({ slot }) => slot === 0).length;
   return { replicated, global, replacements, progress: progressOf(replacements, snapshot) };
 }
@@ -413,7 +412,7 @@ function readRescheduling({ now }: Snapshot, lost: readonly LostNode[], tasks: L
 function readRecovery(story: NodeStory, snapshot: Snapshot, steps: StoryStep[]): Draft | null {
   const { returned, change } = story;
   if (returned.length === 0) return null;
-  const { starting } = progressOf(createdTasks(story, snapshot), snapshot);
+  const { starting } = progressOf(story.tasks.created(snapshot), snapshot);
   if (!starting[0]) return null;
   return {
     step: steps.at(-1) ?? 'rejoins',

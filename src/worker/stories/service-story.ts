@@ -3,7 +3,6 @@ import type { TraceEvent } from '../../protocol/events.ts';
 import type { ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import type { ServiceChange, StoryStep } from '../../protocol/story.ts';
 import { eventRefOf, objectId, type Reading, SECOND, type StoryBase } from './story.ts';
-import { createdTasks, tasksToRemove } from './story-tasks.ts';
 import { byName, hasEnded, nameOf, placementOf, progressOf } from './task-progress.ts';
 
 export interface ServiceStory extends StoryBase {
@@ -45,8 +44,9 @@ export function readServiceStory(story: ServiceStory, snapshot: Snapshot): Readi
   const shrinks = services.every(isShrinking);
   const steps: StoryStep[] = shrinks ? ['stored', 'stopped'] : ['stored', 'created', 'scheduled', 'started'];
   const isOwn = ({ serviceId }: TaskView): boolean => changes.has(serviceId ?? '');
-  const created = createdTasks(story, snapshot).filter(isOwn);
-  const stopping = tasksToRemove(story, snapshot)
+  const created = story.tasks.created(snapshot).filter(isOwn);
+  const stopping = story.tasks
+    .toRemove(snapshot)
     .filter((task) => isOwn(task) && !hasEnded(task))
     .sort(byName);
   const { pending, starting, started, problem } = progressOf(created, snapshot);

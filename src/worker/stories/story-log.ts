@@ -241,7 +241,7 @@ export class StoryLog {
       if (ongoing && lost.length > 0 && ongoing.returned.length === 0) return { ...ongoing, ...shared };
       return {
         ...beginStory(event, events, snapshot),
-        ...(ongoing && { oldTasks: ongoing.oldTasks }),
+        ...(ongoing && { tasks: ongoing.tasks }),
         ...shared,
         kind: 'nodes',
         returned: lost.length > 0 ? [] : back,
@@ -269,7 +269,7 @@ export class StoryLog {
       // Scaling up twice in a row is told as one change, including the tasks that are still starting.
       if (ongoing?.kind === 'service' && earlier && !isShrinking(earlier) && !isShrinking(change)) {
         const changes = new Map(ongoing.changes).set(serviceId, { ...change, from: earlier.from });
-        return { ...begun, oldTasks: ongoing.oldTasks, changes };
+        return { ...begun, tasks: ongoing.tasks, changes };
       }
       return { ...begun, changes: new Map([[serviceId, change]]) };
     }

@@ -1,34 +1,34 @@
 /** Picks a story's tasks from a snapshot. A story is read many times a second, so only changed rows are tested again. */
 import { RowFilter } from '../../lib/row-changes.ts';
 import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
-import type { StoryBase } from './story.ts';
 
-/** A story's filters by name. Its successive records share `oldTasks`. */
-const filters = new WeakMap<StoryBase['oldTasks'], Map<string, RowFilter<TaskView>>>();
+export class StoryTasks {
+  readonly #created: RowFilter<TaskView>;
+  readonly #toRemove = new RowFilter<TaskView>(({ desiredState }) => desiredState === 'remove');
+  #onMachines: { names: string; filter: RowFilter<TaskView> } | null = null;
 
-/** Tasks in the snapshot's order. `name` must say everything that `matches` depends on. */
-function tasksWhere(
-  { oldTasks }: StoryBase,
-  { tasks }: Snapshot,
-  name: string,
-  matches: (task: TaskView) => boolean,
-): TaskView[] {
-  const own = filters.get(oldTasks) ?? new Map<string, RowFilter<TaskView>>();
-  const filter = own.get(name) ?? new RowFilter(matches);
-  filters.set(oldTasks, own.set(name, filter));
-  return filter.of(tasks);
-}
+  /** `old` are the tasks that existed before the story. Their ids are not collected until a task changes. */
+  constructor(old: readonly TaskView[]) {
+    let ids: Set<string> | undefined;
+    this.#created = new RowFilter((task) => {
+      ids ??= new Set(old.map(({ id }) => id));
+      return !ids.has(task.id);
+    }, old);
+  }
 
-/** The tasks that were created during the story. */
-export function createdTasks(story: StoryBase, snapshot: Snapshot): TaskView[] {
-  const { oldTasks } = story;
-  return tasksWhere(story, snapshot, 'created', ({ id }) => !oldTasks.has(id));
-}
+  /** The tasks that were created during the story. */
+  created({ tasks }: Snapshot): TaskView[] {
+    return this.#created.of(tasks);
+  }
 
-export function tasksOn(story: StoryBase, snapshot: Snapshot, machines: ReadonlySet<string>): TaskView[] {
-  return tasksWhere(story, snapshot, `on ${[...machines]}`, ({ machine }) => machine !== null && machines.has(machine));
-}
+  toRemove({ tasks }: Snapshot): TaskView[] {
+    return this.#toRemove.of(tasks);
+  }
 
-export function tasksToRemove(story: StoryBase, snapshot: Snapshot): TaskView[] {
-  return tasksWhere(story, snapshot, 'to remove', ({ desiredState }) => desiredState === 'remove');
+  on(machines: ReadonlySet<string>, { tasks }: Snapshot): TaskView[] {
+    const names = [...machines].join(' ');
+    if (this.#onMachines?.names !== names)
+      this.#onMachines = { names, filter: new RowFilter(({ machine }) => machine !== null && machines.has(machine)) };
+    return this.#onMachines.filter.of(tasks);
+  }
 }

@@ -6,6 +6,7 @@ import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { StoryOutcome, StoryPhase, StoryStep } from '../../protocol/story.ts';
 import type { PaceChange } from '../../protocol/worker-messages.ts';
+import { StoryTasks } from './story-tasks.ts';
 
 export const SECOND: Micros = 1_000_000;
 
@@ -21,8 +22,8 @@ export interface StoryBase {
   trigger: EventRef;
   /** The latest event that moved the story on. */
   progress: EventRef;
-  /** Tasks that existed before the trigger. All others were created during the story. */
-  oldTasks: ReadonlySet<string>;
+  /** Shared by the story's successive records. */
+  tasks: StoryTasks;
 }
 
 /** How fast time should pass during a phase, so that its caption can be read and its wait is not sat through. */
@@ -79,8 +80,9 @@ export function objectId({ objects }: TraceEvent, kind: 'task' | 'service'): str
 
 /** `events` are the trigger and what followed it up to the snapshot. */
 export function beginStory(trigger: TraceEvent, events: readonly TraceEvent[], snapshot: Snapshot): StoryBase {
-  const oldTasks = new Set(snapshot.tasks.map(({ id }) => id));
+  const created = new Set<string | undefined>();
   for (const event of events)
-    if (event.kind === 'task.created' && event.id > trigger.id) oldTasks.delete(objectId(event, 'task') ?? '');
-  return { trigger: eventRefOf(trigger), progress: eventRefOf(trigger), oldTasks };
+    if (event.kind === 'task.created' && event.id > trigger.id) created.add(objectId(event, 'task'));
+  const old = created.size > 0 ? snapshot.tasks.filter(({ id }) => !created.has(id)) : snapshot.tasks;
+  return { trigger: eventRefOf(trigger), progress: eventRefOf(trigger), tasks: new StoryTasks(old) };
 }

@@ -3,7 +3,6 @@ import type { TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { StoryOutcome, StoryStep } from '../../protocol/story.ts';
 import { type EventRef, eventRefOf, objectId, type Reading, SECOND, type StoryBase } from './story.ts';
-import { createdTasks } from './story-tasks.ts';
 import { byName, hasFailed, isWanted, nameOf } from './task-progress.ts';
 
 export interface UpdateStory extends StoryBase {
@@ -31,7 +30,8 @@ export function readUpdateStory(story: UpdateStory, snapshot: Snapshot): Reading
   const row = snapshot.services.find(({ id }) => id === story.serviceId);
   if (!row) return null;
   const { name: service, image, desired: total } = row;
-  const created = createdTasks(story, snapshot)
+  const created = story.tasks
+    .created(snapshot)
     .filter(({ serviceId }) => serviceId === row.id)
     .sort(byName);
   const wanted = created.filter(isWanted);
@@ -99,9 +99,10 @@ export function readUpdateStory(story: UpdateStory, snapshot: Snapshot): Reading
 }
 
 /** Returns true if the latest task of every slot ran `image` when the update began. */
-function ranOnly(image: string, { serviceId, oldTasks }: UpdateStory, { tasks }: Snapshot): boolean {
-  const old = tasks.filter((task) => task.serviceId === serviceId && oldTasks.has(task.id));
-  const replaced = old.filter(({ successor }) => successor !== null && !oldTasks.has(successor));
+function ranOnly(image: string, { serviceId, tasks }: UpdateStory, snapshot: Snapshot): boolean {
+  const created = new Set(tasks.created(snapshot).map(({ id }) => id));
+  const old = snapshot.tasks.filter((task) => task.serviceId === serviceId && !created.has(task.id));
+  const replaced = old.filter(({ successor }) => successor !== null && created.has(successor));
   const latest = new Map(
     replaced.sort((a, b) => a.createdAt - b.createdAt).map((task) => [task.slot || task.nodeId, task.image]),
   );
