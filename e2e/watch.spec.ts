@@ -97,10 +97,10 @@ test("the page shows the daemon's data, says what is unavailable, and confirms c
 
   await test.step('the daemon goes away and comes back as another swarm', async () => {
     swarm.kill();
-    await expect(shown.page.getByText(/No response since/)).toBeVisible({ timeout: 20_000 });
+    await expect(shown.page.getByText(/Last known state from/)).toBeVisible({ timeout: 20_000 });
     await expect(running).toHaveCount(5);
     swarm = await startSwarm();
-    await expect(shown.page.getByText(/No response since/)).toHaveCount(0, { timeout: 40_000 });
+    await expect(shown.page.getByText(/Last known state from/)).toHaveCount(0, { timeout: 40_000 });
     await expect(running).toHaveCount(0);
   });
 

@@ -14,6 +14,7 @@ import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { lazyWithRetry } from '../components/lazy.tsx';
 import { forgetEditors, startEditors } from '../features/terminal/editor/open-editors.ts';
 import { startFollowingLiveHost } from '../features/terminal/terminal-host.ts';
+import { setWallClock } from '../narration/time-text.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { usePanels } from '../state/panels.ts';
 import { forgetPreviews, startPreviews } from '../state/preview-state.ts';
@@ -39,6 +40,7 @@ function begin(): void {
   startPreviews();
   useCluster.subscribe((state, before) => {
     if (state.sessionNumber === before.sessionNumber) return;
+    setWallClock(state.start?.watched && state.snapshot ? state.snapshot.epochMs : null);
     forgetTerminals();
     forgetEditors();
     forgetPreviews();

@@ -13,6 +13,7 @@ import { Overview } from '../views/overview/overview-view.tsx';
 import { ApplicationView, NetworkView, RaftView, SchedulerView } from './lazy-parts.ts';
 import { Withheld } from './withheld.tsx';
 
+const WatchedCaption = lazyWithRetry(() => import('../features/caption/watched-caption.tsx'));
 const SideBySide = lazyWithRetry(() => import('../features/comparison/side-by-side.tsx'));
 const CutStrip = lazyWithRetry(() => import('../views/canvas/tools/cut-strip.tsx'));
 const ViewOverlays = lazyWithRetry(() => import('../views/canvas/tools/view-overlays.tsx'));
@@ -31,7 +32,10 @@ export function ViewOrComparison() {
   );
 }
 
-export function ViewArea() {
+/** `isWall`: the view fills a wall display, which has no controls. */
+export function ViewArea({ isWall = false }: { isWall?: boolean }) {
+  const isWatched = useWatched() !== undefined;
+  const isStale = useCluster((state) => Boolean(state.snapshot?.stale));
   const hasPainted = useAfterFirstPaint();
   const hasFlags = useGoalFlags((state) => state.flags.length > 0);
   const isOverview = useCluster((state) => state.view === 'cluster');
@@ -61,7 +65,13 @@ export function ViewArea() {
   useEffect(markViewMounted, []);
   return (
     <div className="relative flex min-h-0 min-w-0 flex-1 flex-col bg-stage">
-      <Caption />
+      {isWatched ? (
+        <Suspense fallback={<div className="h-[72px] flex-none" />}>
+          <WatchedCaption hasControls={!isWall} />
+        </Suspense>
+      ) : (
+        <Caption />
+      )}
       <Suspense fallback={null}>{hasCuts && <CutStrip />}</Suspense>
       <div className="min-h-0 flex-1 overflow-x-hidden overflow-y-auto [scrollbar-width:none]">
         <div
@@ -70,7 +80,11 @@ export function ViewArea() {
           aria-label={t`The swarm`}
           className={`relative isolate h-full ${hasCuts ? 'min-h-[calc(var(--least-picture)-28px)]' : 'min-h-(--least-picture)'}`}
         >
-          <div ref={content} className="h-full">
+          <div
+            ref={content}
+            data-stale={isStale || undefined}
+            className="h-full data-stale:*:opacity-70 data-stale:grayscale"
+          >
             <Suspense fallback={<div aria-busy="true" />}>
               <CurrentView />
             </Suspense>

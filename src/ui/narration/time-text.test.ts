@@ -1,5 +1,5 @@
-import { describe, expect, it } from 'vitest';
-import { decimalsFor, rateText, spanText, timeText } from './time-text.ts';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { decimalsFor, rateText, setWallClock, spanText, timeText } from './time-text.ts';
 
 describe('times', () => {
   it.each([
@@ -35,4 +35,16 @@ describe('times', () => {
   it('shows more decimals the slower time runs', () => {
     expect([1000, 10, 1, 0.01, 0.001, 0.000_05].map(decimalsFor)).toEqual([0, 1, 2, 3, 4, 6]);
   });
+});
+
+it('gives wall-clock times for a watched swarm, with the date if it is not today', () => {
+  const connected = new Date(2026, 2, 14, 9, 5, 0);
+  vi.setSystemTime(connected);
+  setWallClock(connected.getTime());
+  onTestFinished(() => {
+    setWallClock(null);
+    vi.useRealTimers();
+  });
+  expect(timeText(67.8e6)).toBe('09:06:07');
+  expect(timeText(-86_400e6)).toBe('Mar 13, 2026 09:05:00');
 });

@@ -1,9 +1,26 @@
 /** Formats virtual times and rates: `0:56.62`, `1:02:03.4`, `×0.02`, `1/1000`. */
 import { plural } from '@lingui/core/macro';
+import { i18n } from '#i18n';
 import type { Micros } from '../../protocol/events.ts';
 
-/** Returns minutes and seconds with the given decimals, and hours if there are any. */
+/** The Unix time in milliseconds at time 0 while times are wall-clock times, and null while they are virtual. */
+let wallEpochMs: number | null = null;
+
+/** Makes `timeText` give wall-clock times, as a watched swarm needs, or virtual times again with null. */
+export function setWallClock(epochMs: number | null): void {
+  wallEpochMs = epochMs;
+}
+
+/** Returns the local time of day to the second, after the date if that is not today. */
+function wallTimeText(date: Date): string {
+  const time = date.toTimeString().slice(0, 8);
+  if (date.toDateString() === new Date().toDateString()) return time;
+  return `${date.toLocaleDateString(i18n.locale, { dateStyle: 'medium' })} ${time}`;
+}
+
+/** Returns minutes and seconds with the given decimals, and hours if there are any. See also `setWallClock`. */
 export function timeText(at: Micros, decimals = 2): string {
+  if (wallEpochMs !== null) return wallTimeText(new Date(wallEpochMs + at / 1000));
   const unit = 10 ** decimals;
   const units = Math.floor((Math.max(at, 0) / 1e6) * unit + 1e-6);
   const seconds = Math.floor(units / unit);

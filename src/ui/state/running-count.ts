@@ -20,10 +20,10 @@ interface Tally extends Pick<Snapshot, 'machines' | 'nodes' | 'tasks'> {
 
 let latest: Tally = { machines: [], nodes: [], tasks: [], hosts: new Map(), total: new Map() };
 
-/** Returns the number of the service's containers that run. On a watched swarm only the managers' count is known. */
+/** Returns the number of the service's containers that run. On a watched swarm, that is its running tasks on live nodes. */
 export function reallyRunning(snapshot: Snapshot, service: ServiceView): number {
   const { machines, nodes, tasks } = snapshot;
-  if (machines[0]?.known === 'node') return service.running;
+  if (machines[0]?.known === 'node') return service.live ?? service.running;
   if (latest.machines !== machines || latest.nodes !== nodes || latest.tasks !== tasks)
     latest = updateTally(latest, snapshot);
   return latest.total.get(service.id) ?? 0;

@@ -2,13 +2,15 @@
 import { t } from '@lingui/core/macro';
 import type { ServiceView } from '../../protocol/snapshot.ts';
 
-type Counted = Pick<ServiceView, 'running' | 'desired' | 'completed'>;
+type Counted = Pick<ServiceView, 'running' | 'live' | 'desired' | 'completed'>;
 
 /** Returns `4/6`. */
-export const countText = ({ running, completed, desired }: Counted): string => `${completed ?? running}/${desired}`;
+export const countText = ({ running, live, completed, desired }: Counted): string =>
+  `${completed ?? live ?? running}/${desired}`;
 
 /** Returns `4 of 6 running` or `3 of 4 completed, 1 running`. */
-export function countWords({ running, desired, completed }: Counted): string {
+export function countWords({ running: counted, live, desired, completed }: Counted): string {
+  const running = live ?? counted;
   if (completed === undefined) return t`${running} of ${desired} running`;
   return running > 0
     ? t`${completed} of ${desired} completed, ${running} running`

@@ -97,14 +97,12 @@ function ScenarioButton() {
   const stale = useCluster((state) => state.snapshot?.stale ?? null);
   const watched = useWatched();
   if (watched) {
-    const time = timeText(stale?.since ?? 0, 0);
+    const time = timeText(stale?.lastGoodAt ?? stale?.since ?? 0, 0);
     return (
       <span title={stale?.reason ?? title} className="flex min-w-0 items-baseline gap-2 px-2 text-t2">
         <span className="truncate">{title}</span>
         {!watched.allowWrite && <span className="flex-none text-caption max-[720px]:hidden">{t`read-only`}</span>}
-        {stale && (
-          <span className="flex-none text-caption font-semibold text-danger">{t`No response since ${time}`}</span>
-        )}
+        {stale && <span className="flex-none text-caption font-semibold text-danger">{t`Stale since ${time}`}</span>}
       </span>
     );
   }

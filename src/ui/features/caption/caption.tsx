@@ -53,15 +53,7 @@ export function Caption() {
         <div className="col-start-2 row-start-2 flex items-center justify-end gap-1 @max-[640px]:col-start-1 @max-[640px]:row-start-3 @max-[640px]:justify-start @max-[640px]:gap-0">
           {text.why && <WhyButton subject={text.why} />}
           {parts && isSimulated && <parts.StepByStepToggle className="@max-[720px]:hidden" />}
-          <Popover
-            variant="quiet"
-            size="small"
-            icon={SlidersHorizontal}
-            aria-label={t`Caption options`}
-            title={t`Caption options`}
-            placement="bottom end"
-            content={() => <CaptionOptions />}
-          />
+          <OptionsButton />
         </div>
       </div>
     </div>
@@ -88,7 +80,21 @@ function KillLeaderButton({ isPrimary }: { isPrimary: boolean }) {
   );
 }
 
-function WhyButton({ subject }: { subject: ObjectRef }) {
+export function OptionsButton() {
+  return (
+    <Popover
+      variant="quiet"
+      size="small"
+      icon={SlidersHorizontal}
+      aria-label={t`Caption options`}
+      title={t`Caption options`}
+      placement="bottom end"
+      content={() => <CaptionOptions />}
+    />
+  );
+}
+
+export function WhyButton({ subject }: { subject: ObjectRef }) {
   const open = (): void => {
     usePanels.getState().set({ inspectorTab: 'why' });
     useCluster.getState().select(subject);
@@ -114,24 +120,29 @@ function useStoryParts(): StoryParts | null {
   return parts;
 }
 
-function useStoryText(story: StoryView | null, parts: StoryParts | null): CaptionText | null {
+export function useStoryText(story: StoryView | null, parts: StoryParts | null): CaptionText | null {
   const level = usePanels((state) => state.narratorLevel);
   const skips = useCluster(({ time }) => time.autoSlow && time.pace.waiting);
   if (!story || !parts) return null;
   return parts.describeStory(story, eventWithId(useCluster.getState().events.list, story.cause), level, skips);
 }
 
-function useIdleText(isShown: boolean): CaptionText {
-  const view = useCluster((state) => state.view);
-  const isWithheld = useCluster((state) => state.withheld !== null);
-  const isGuided = useIsGuided();
-  const cluster = useCluster(
+/** Returns the rows that a caption is made from, as the same object while none of them changes. */
+export function useClusterRows(isShown: boolean): Cluster | null {
+  return useCluster(
     useShallow(({ snapshot }): Cluster | null => {
       if (!snapshot || !isShown) return null;
       const { machines, nodes, services, tasks, quorum, links = noLinks, stale = null } = snapshot;
       return { machines, nodes, services, tasks, quorum, links, stale };
     }),
   );
+}
+
+function useIdleText(isShown: boolean): CaptionText {
+  const view = useCluster((state) => state.view);
+  const isWithheld = useCluster((state) => state.withheld !== null);
+  const isGuided = useIsGuided();
+  const cluster = useClusterRows(isShown);
   return useMemo(() => {
     if (isWithheld && view !== 'cluster') return say(t`Find the cause in the terminal.`);
     if (isWithheld && !cluster?.nodes.length)

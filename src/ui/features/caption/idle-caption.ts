@@ -33,8 +33,7 @@ function withQuorumAsCause(text: CaptionText | null, { total, leader }: Reachabi
 const isWatched = ({ machines }: Cluster): boolean => machines[0]?.known === 'node';
 
 function describeControlPlane(cluster: Cluster, reach: Reachability, invites: boolean): CaptionText | null {
-  const { machines, stale } = cluster;
-  if (stale) return say(t`The watched swarm does not answer.`, t`This is its last known state.`, stale.reason);
+  const { machines } = cluster;
   const locked = machines.find(({ swarm, power }) => power && swarm === 'locked')?.name;
   if (locked) return say(t`${locked} is locked.`, t`It rejoins the swarm when you run docker swarm unlock on it.`);
   const first = machines.find((machine) => !isLaptop(machine) || reach.total > 0);
@@ -93,7 +92,7 @@ export function countMismatchText(running: number, reported: number): string {
   });
 }
 
-function describeServiceProblem({ services, tasks, nodes }: Cluster): CaptionText | null {
+export function describeServiceProblem({ services, tasks, nodes }: Cluster): CaptionText | null {
   const isBusy = (state = ''): boolean => state !== '' && !state.endsWith('completed');
   const row = services.find(
     ({ running, desired, completed, updateStatus }) => (completed ?? running) < desired || isBusy(updateStatus?.state),
@@ -144,7 +143,7 @@ function describeRaft({ quorum }: Cluster, reach: Reachability): CaptionText {
   );
 }
 
-function tolerance({ group, needed, total }: Reachability): string {
+export function tolerance({ group, needed, total }: Reachability): string {
   if (total === 1) return t`With one manager, nobody can take over.`;
   const spare = group.length - needed;
   if (spare === 0) return t`One more manager failure would cost the quorum.`;

@@ -84,7 +84,10 @@ function allRows(snapshot: Snapshot, inspected: Inspected): DetailRows {
     case 'container':
       return containerRows(snapshot, inspected.machine, inspected.container);
     case 'swarm':
-      return { main: quorumRows(inspected.quorum), more: inspected.cluster ? clusterRows(inspected.cluster) : [] };
+      return {
+        main: snapshot.stale ? [] : quorumRows(inspected.quorum),
+        more: inspected.cluster ? clusterRows(inspected.cluster) : [],
+      };
     case 'event':
       return { main: eventRows(snapshot, inspected.event), more: [] };
     case 'gone':

@@ -1,6 +1,14 @@
 /** The inspector's heading: what kind of object is selected, its name, and its state in one line. */
 import { t } from '@lingui/core/macro';
-import type { MachineView, NodeView, QuorumView, ServiceView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
+import type {
+  MachineView,
+  NodeView,
+  QuorumView,
+  ServiceView,
+  Snapshot,
+  StaleView,
+  TaskView,
+} from '../../../protocol/snapshot.ts';
 import { nodeStateText, shortContainerName, shortId, taskStateText } from '../../narration/docker-terms.ts';
 import { namesOf } from '../../narration/event-subjects.ts';
 import { sentenceOf } from '../../narration/sentences.ts';
@@ -61,7 +69,11 @@ export function summaryOf(snapshot: Snapshot, inspected: Inspected): Summary {
       };
     }
     case 'swarm':
-      return { type: t`Swarm`, title: t`Quorum and settings`, ...quorumStatus(inspected.quorum) };
+      return {
+        type: t`Swarm`,
+        title: t`Quorum and settings`,
+        ...(snapshot.stale ? staleStatus(snapshot.stale) : quorumStatus(inspected.quorum)),
+      };
     case 'event': {
       const time = timeText(inspected.event.at);
       const { lead, rest } = sentenceOf(inspected.event, namesOf(snapshot));
@@ -110,11 +122,19 @@ export function taskStatus(task: TaskView, host: MachineView | undefined): Statu
   return { status: node ? t`${state} on ${node}` : state, isFailing };
 }
 
-function serviceStatus({ running: counted, desired, completed }: ServiceView, running: number): Status {
+function serviceStatus({ running: counted, desired, completed, live }: ServiceView, running: number): Status {
   if (completed !== undefined) return fine(t`Completed: ${completed} of ${desired}. Running: ${counted}.`);
+  if (live !== undefined && live < counted)
+    return {
+      status: t`${running} of ${desired} running. Docker counts ${counted}, including tasks on lost nodes.`,
+      isFailing: running < desired,
+    };
   if (running < counted) return failing(t`${running} of ${desired} running. The managers still count ${counted}.`);
   return { status: t`${counted} of ${desired} running`, isFailing: counted < desired };
 }
+
+const staleStatus = ({ cause }: StaleView): Status =>
+  failing(cause === 'lost-quorum' ? t`No quorum. The swarm accepts no changes.` : t`The current state is unknown.`);
 
 function quorumStatus({ members, needed, leader }: QuorumView): Status {
   if (members.filter(({ reachable }) => reachable).length < needed)

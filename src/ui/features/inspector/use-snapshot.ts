@@ -2,6 +2,7 @@
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
+import { withoutStaleLeader } from '../../state/last-known.ts';
 
 const REFRESH_MS = 200;
 const read = (): Snapshot | null => useCluster.getState().snapshot;
@@ -9,5 +10,6 @@ const read = (): Snapshot | null => useCluster.getState().snapshot;
 export function useSlowSnapshot(): Snapshot | null {
   useThrottled(useCluster.subscribe, read, REFRESH_MS);
   // A render for another reason, such as a new selection, must not see an older snapshot.
-  return read();
+  const snapshot = read();
+  return snapshot && withoutStaleLeader(snapshot);
 }

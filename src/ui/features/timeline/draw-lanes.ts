@@ -111,8 +111,9 @@ function drawAxis(context: CanvasRenderingContext2D, view: LanesView): void {
       context.fillRect(x, major ? axisHeight - 8 : axisHeight - 4, 1, major ? 8 : 4);
       if (!major || x > most || x < least || x < taken) continue;
       context.fillStyle = t2;
-      context.fillText(timeText(at, decimals), x, 9);
-      taken = x + 60;
+      const label = timeText(at, decimals);
+      context.fillText(label, x, 9);
+      taken = x + Math.max(60, label.length * 7.5 + 6);
     }
   }
 }

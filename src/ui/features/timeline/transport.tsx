@@ -67,6 +67,7 @@ interface ClockProps {
 
 /** The virtual clock. It is updated on every beat, outside React, and shows fractions only while paused or in slow motion. */
 export function Clock({ className = '', leastDigits = 7, mostDecimals = 3 }: ClockProps) {
+  const isWatched = useWatched() !== undefined;
   const ref = useRef<HTMLTimeElement>(null);
   useEffect(() => {
     let shown = '';
@@ -85,7 +86,7 @@ export function Clock({ className = '', leastDigits = 7, mostDecimals = 3 }: Clo
     <time
       ref={ref}
       role="timer"
-      aria-label={t`Virtual time`}
+      aria-label={isWatched ? t`Time of day` : t`Virtual time`}
       aria-live="off"
       className={`block h-6 flex-none overflow-hidden text-center text-lens leading-6 font-semibold whitespace-nowrap contain-strict ${className}`}
     />

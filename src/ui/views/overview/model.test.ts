@@ -3,6 +3,7 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { LAPTOP } from '../../../protocol/start.ts';
 import { modelOf, testCluster, web } from '../../../testing/fixtures/ui/overview.ts';
 import { taskOf, withMachine, withNode } from '../../../testing/fixtures/ui/snapshots.ts';
+import { staleView, watchedSwarm } from '../../../testing/fixtures/ui/watched.ts';
 import { overviewModel } from './model.ts';
 
 const steady = testCluster(3, 2, web(5));
@@ -98,6 +99,15 @@ describe('the model of the Overview', () => {
     const model = overviewModel(headless, headless, new Map([['web', 3]]));
     expect(model.nodes[3]?.tiles).toMatchObject([{ label: 'web.4', hueIndex: 3, look: 'running' }]);
     expect(model.raft).toMatchObject({ titles: ['Raft: no manager is running'], hasQuorum: false });
+  });
+
+  it.each([
+    ['lost-quorum', 'Raft: quorum lost'],
+    ['unreachable', 'Raft: state unknown'],
+  ] as const)('names no leader and counts no managers while a watched swarm is stale: %s', (cause, title) => {
+    const { nodes, raft } = modelOf({ ...watchedSwarm(), stale: staleView(cause) });
+    expect(nodes.map(({ role }) => role)).toEqual(['Manager', 'Manager', 'Manager', 'Worker']);
+    expect(raft?.titles).toEqual([title]);
   });
 
   it('draws a watched swarm, which reports no containers, from its tasks and services', () => {

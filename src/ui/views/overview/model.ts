@@ -223,10 +223,15 @@ function networksOf({ networks = [], network }: Snapshot): NetworkModel[] {
 }
 
 function raftOf(snapshot: Snapshot): RaftModel | null {
-  const { quorum, machines } = snapshot;
+  const { quorum, machines, stale } = snapshot;
   if (!quorum) {
     if (!machines.some(({ role, known }) => role === 'manager' && known !== 'node')) return null;
     return { titles: [t`Raft: no manager is running`], hasQuorum: false, links: [], showsHeartbeats: false };
+  }
+  if (stale) {
+    const isLost = stale.cause === 'lost-quorum';
+    const titles = [isLost ? t`Raft: quorum lost` : t`Raft: state unknown`];
+    return { titles, hasQuorum: false, links: [], showsHeartbeats: false };
   }
   const { members, needed, term, leader } = quorum;
   // `quorum.leader` is set a moment after the vote, when the winner has committed its first entry.

@@ -36,7 +36,7 @@ export const isAlive = ({ power, daemon }: MachineView): boolean => power && dae
 
 export function nodeStatus(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): NodeStatus {
   const raft = isAlive(machine) ? machine.raft : null;
-  const role = roleOf(machine, node);
+  const role = roleOf(snapshot.stale ? { ...machine, isLeader: false } : machine, node);
   return {
     ...role,
     hasTimer: raft?.role === 'follower' && raft.electionTimeout > 0,

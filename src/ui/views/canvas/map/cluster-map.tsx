@@ -13,6 +13,7 @@ import { filterSnapshot, useFilter } from '../../../state/filter.ts';
 import { firstPaint, useAfterFirstPaint } from '../../../state/first-paint.ts';
 import { fontsLoaded } from '../../../state/fonts.ts';
 import { useMedia } from '../../../state/hooks.ts';
+import { withoutStaleLeader } from '../../../state/last-known.ts';
 import { usePanels } from '../../../state/panels.ts';
 import { usePreview } from '../../../state/preview-state.ts';
 import { throttled } from '../../../state/throttle.ts';
@@ -83,7 +84,11 @@ export default function ClusterMap(): JSX.Element {
       const { snapshot, theme, selection, picked, hover, time } = useCluster.getState();
       painter.current?.update({
         snapshot:
-          snapshot && filterSnapshot(withPreview(snapshot, usePreview.getState().preview), useFilter.getState().text),
+          snapshot &&
+          filterSnapshot(
+            withPreview(withoutStaleLeader(snapshot), usePreview.getState().preview),
+            useFilter.getState().text,
+          ),
         theme,
         selection,
         picked,

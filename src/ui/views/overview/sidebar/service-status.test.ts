@@ -25,3 +25,8 @@ test.each<[Partial<ServiceView>, string]>([
   const service = { ...web, ...change };
   expect(serviceStatus(service, service.running).note).toBe(note);
 });
+
+test("gives Docker's count beside that of a watched swarm's live nodes, and fails only if tasks are missing", () => {
+  expect(serviceStatus({ ...web, live: 4 }, 4)).toMatchObject({ count: 4, note: 'Docker: 6/6', isFailing: true });
+  expect(serviceStatus({ ...web, running: 8, live: 6 }, 6)).toMatchObject({ note: 'Docker: 8/6', isFailing: false });
+});

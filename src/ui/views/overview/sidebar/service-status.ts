@@ -23,6 +23,10 @@ export function serviceStatus(service: ServiceView, running: number): ServiceSta
     const summary = t`${name}: ${completed} of ${desired} completed`;
     return { count: completed, note: jobNote(service, running), summary, isFailing: isStuck };
   }
+  if (service.live !== undefined && running !== counted) {
+    const summary = t`${name}: ${running} of ${desired} running, Docker counts ${counted}`;
+    return { count: running, note: t`Docker: ${counted}/${desired}`, summary, isFailing: running < desired };
+  }
   if (running !== counted) {
     const summary = t`${name}: ${running} of ${desired} running, the managers still count ${counted}`;
     return {
