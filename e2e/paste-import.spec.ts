@@ -29,7 +29,7 @@ test('other text is refused, and a copy that will differ asks first @long', asyn
     .getByRole('textbox')
     .fill(`${'a'.repeat(25)} * one Ready Active Leader\n${'b'.repeat(25)} two Down Active`);
   await dialog.getByRole('button', { name: 'Import', exact: true }).click();
-  await expect(dialog.getByRole('status')).toContainText('two has the status down, but its copy starts as Ready.');
+  await expect(dialog.getByRole('status')).toContainText('two is down or unreachable, so its copy starts powered off.');
   await expect(dialog.getByRole('button', { name: 'Import anyway' })).toBeInViewport({ ratio: 1 });
   await dialog.getByRole('button', { name: 'Import anyway' }).click();
   await expect(swarm.scenarioButton).toContainText('Imported swarm, 2 nodes');

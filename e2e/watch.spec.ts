@@ -99,14 +99,20 @@ test("the page shows the daemon's data, says what is unavailable, and confirms c
     swarm.kill();
     await expect(shown.page.getByText(/Last known state from/)).toBeVisible({ timeout: 20_000 });
     await expect(running).toHaveCount(5);
+    await shown.page.getByRole('button', { name: 'Continue in the simulator' }).click();
+    const failure = shown.page.getByRole('dialog', { name: 'Could not copy the swarm' });
+    await failure.getByRole('button', { name: 'Close' }).click();
     swarm = await startSwarm();
     await expect(shown.page.getByText(/Last known state from/)).toHaveCount(0, { timeout: 40_000 });
     await expect(running).toHaveCount(0);
   });
 
   await test.step('the swarm continues in the simulator', async () => {
+    const secretive = { ...spec, Mode: { Replicated: { Replicas: 1 } } };
+    expect((await request('POST', '/v1.41/services/create', secretive)).status).toBe(201);
     await shown.page.getByRole('button', { name: 'Continue in the simulator' }).click();
     await shown.page.waitForURL(/simulate/);
     await expect(shown.scenarioButton).toContainText('5');
+    await expect(shown.page.getByRole('dialog', { name: 'About this copy' })).toContainText('stay masked');
   });
 });

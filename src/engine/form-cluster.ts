@@ -51,6 +51,7 @@ export function* formCluster(cluster: Cluster, start: Start): Progress {
   const joins = joinNodes(cluster, start);
   yield* between(0, 0.5, start.prebuilt ? withPrebuiltGossip(cluster, joins) : joins);
   for (const host of start.hosts) if (host.labels || host.availability) describeNode(cluster, first.name, host);
+  powerOffHosts(cluster, start.hosts);
   if (start.prebuilt) yield* between(0.5, 1, prebuildServices(cluster, first.name, start.services));
   else
     for (const service of start.services) must(cluster, first.name, 'POST', '/services/create', serviceBody(service));
@@ -92,6 +93,20 @@ function* joinNodes(cluster: Cluster, start: Start): Progress {
     yield Math.min(1, (from + together) / joins.length);
   }
 }
+
+/** Cuts the power of the hosts that start without it, and waits until the leader has marked their nodes as Down. */
+function powerOffHosts(cluster: Cluster, hosts: readonly StartHost[]): void {
+  const names = hosts.filter(({ poweredOff }) => poweredOff).map(({ name }) => name);
+  if (names.length === 0) return;
+  // A node gets its host name with its first session.
+  waitFor(cluster, () => nodesIn(cluster).every(({ status }) => status.state === 'ready'));
+  for (const name of names) cluster.kernel.because(0, () => cluster.machine(name)!.powerOff());
+  waitFor(cluster, () =>
+    nodesIn(cluster).every((node) => node.status.state === 'down' || !names.includes(node.description?.hostname ?? '')),
+  );
+}
+
+const nodesIn = (cluster: Cluster) => [...(leaderOf(cluster)?.store.all('node') ?? [])];
 
 /** Starts one task of each replicated service, and copies it. */
 function* prebuildServices(cluster: Cluster, manager: string, services: readonly StartService[]): Progress {
@@ -194,18 +209,23 @@ function leaderOf(cluster: Cluster): Manager | null {
   return cluster.machines.find((machine) => machine.swarm.manager?.isLeading)?.swarm.manager ?? null;
 }
 
-/** Returns the fraction of desired tasks that are running. It is 1 only when every node is ready too. */
+/** Returns the fraction of desired tasks that are running. It is 1 only when every node that has power is ready too. */
 function runningShare(cluster: Cluster): number {
   const leader = leaderOf(cluster);
   if (!leader) return 0;
   const { store } = leader;
-  for (const node of store.all('node')) if (node.status.state !== 'ready') return 0;
+  let ready = 0;
+  for (const { status, description } of store.all('node')) {
+    if (status.state === 'ready') ready++;
+    else if (!cluster.start.hosts.some(({ name, poweredOff }) => poweredOff && name === description?.hostname))
+      return 0;
+  }
   let wanted = 0;
   let missing = 0;
   for (const service of store.all('service')) {
     const tasks = store.tasksOfService(service.id);
     const { mode } = service.spec;
-    const count = mode.kind === 'replicated' ? mode.replicas : store.count('node');
+    const count = mode.kind === 'replicated' ? mode.replicas : ready;
     wanted += count;
     missing += Math.max(0, count - tasks.length);
     for (const task of tasks) if (task.status.state < TaskState.running) missing++;

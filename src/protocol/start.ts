@@ -27,6 +27,8 @@ export interface StartHost {
   architecture?: string;
   /** The daemon's labels, which constraints match as `engine.labels.KEY`. */
   engineLabels?: Readonly<Record<string, string>>;
+  /** It joins the swarm and then loses power, so its node is Down. The first host and a majority of the managers must stay on. */
+  poweredOff?: boolean;
 }
 
 /** An Engine API request that creates an object of the scenario. */

@@ -102,6 +102,7 @@ const host = v.looseObject({
   labels: v.optional(texts),
   architecture: v.optional(text),
   engineLabels: v.optional(texts),
+  poweredOff: v.optional(flag),
 });
 
 const service = v.looseObject({
@@ -130,6 +131,12 @@ const start: v.GenericSchema<unknown, Start> = v.pipe(
     files: v.optional(texts),
   }),
   v.check(({ hosts, managers, workers }) => managers + workers <= hosts.length, 'There are more nodes than hosts'),
+  v.check(
+    ({ hosts, managers }) =>
+      !hosts.some(({ poweredOff }, index) => poweredOff && (index === 0 || managers === 0)) &&
+      2 * hosts.slice(0, managers).filter(({ poweredOff }) => poweredOff).length < Math.max(managers, 1),
+    'Only hosts of a swarm can start powered off, and neither the first nor half of the managers',
+  ),
   v.check(
     ({ hosts }) => new Set(hosts.flatMap(({ name, address }) => [name, address])).size === 2 * hosts.length,
     'Two hosts have the same name or address',

@@ -5,7 +5,21 @@ import { type Fields, inner, labels, number, text, word } from '../../protocol/u
 
 export const hostnameOf = (node: Fields): string => text(inner(node, 'Description'), 'Hostname');
 
+const isManager = (node: Fields): boolean => text(inner(node, 'Spec'), 'Role') === 'manager';
+
+export const isLost = (node: Fields): boolean =>
+  text(inner(node, 'Status'), 'State') === 'down' ||
+  text(inner(node, 'ManagerStatus'), 'Reachability') === 'unreachable';
+
+/** Returns the nodes whose copies start powered off. A swarm forms only with its first node and a majority of its managers. */
+function poweredOffAmong(nodes: readonly Fields[]): Set<Fields> {
+  const lost = nodes.slice(1).filter(isLost);
+  const tolerated = Math.floor((nodes.filter(isManager).length - 1) / 2);
+  return new Set([...lost.filter(isManager).slice(0, tolerated), ...lost.filter((node) => !isManager(node))]);
+}
+
 export function importedHosts(nodes: readonly Fields[], notes: string[]): StartHost[] {
+  const off = poweredOffAmong(nodes);
   const taken = new Set<string>();
   const renamed: string[] = [];
   const hosts = nodes.map((node, index): StartHost => {
@@ -14,8 +28,8 @@ export function importedHosts(nodes: readonly Fields[], notes: string[]): StartH
     for (let twin = 2; taken.has(name); twin++) name = `${wanted}-${twin}`;
     taken.add(name);
     if (name !== hostnameOf(node)) renamed.push(`${hostnameOf(node) || text(node, 'ID')} → ${name}`);
-    notes.push(...notesOn(node, name));
-    return hostOf(node, name, `192.168.99.${101 + index}`);
+    notes.push(...notesOn(node, name, off.has(node)));
+    return { ...hostOf(node, name, `192.168.99.${101 + index}`), ...(off.has(node) && { poweredOff: true }) };
   });
   const names = renamed.join(', ');
   if (names) notes.push(t`These hosts are renamed, also in constraints: ${names}.`);
@@ -44,12 +58,14 @@ function hostOf(node: Fields, name: string, address: string): StartHost {
   };
 }
 
-function notesOn(node: Fields, name: string): string[] {
+function notesOn(node: Fields, name: string, isPoweredOff: boolean): string[] {
   const state = text(inner(node, 'Status'), 'State');
   const description = inner(node, 'Description');
   const system = text(inner(description, 'Platform'), 'OS');
   const notes: string[] = [];
-  if (state !== '' && state !== 'ready') notes.push(t`${name} has the status ${state}, but its copy starts as Ready.`);
+  if (isPoweredOff) notes.push(t`${name} is down or unreachable, so its copy starts powered off.`);
+  else if (state !== '' && state !== 'ready')
+    notes.push(t`${name} has the status ${state}, but its copy starts as Ready.`);
   else if (text(inner(node, 'ManagerStatus'), 'Reachability') === 'unreachable')
     notes.push(t`${name} is an unreachable manager, but its copy starts as reachable.`);
   if (system !== '' && system !== 'linux') notes.push(t`${name} runs ${system}, but its copy runs Linux.`);

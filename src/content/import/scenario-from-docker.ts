@@ -6,7 +6,7 @@
 import { plural, t } from '@lingui/core/macro';
 import type { Start } from '../../protocol/start.ts';
 import { type Fields, fieldsOf, flag, idOf, inner, time, word } from '../../protocol/untrusted.ts';
-import { constraintRewriter, hostnameOf, importedHosts } from './imported-hosts.ts';
+import { constraintRewriter, hostnameOf, importedHosts, isLost } from './imported-hosts.ts';
 import { importedObjects } from './imported-objects.ts';
 
 /** Untrusted JSON lists of the swarm's objects. */
@@ -33,7 +33,10 @@ export function scenarioFromDocker(objects: DockerObjects, seed = 1): FromDocker
     return { ok: false, message: t`No nodes were found. Include the output of docker node inspect.` };
   const managers = nodes.filter((node) => word(inner(node, 'Spec'), 'Role', ['worker', 'manager']) === 'manager');
   if (managers.length === 0) return { ok: false, message: t`None of the nodes is a manager.` };
-  const leader = managers.find((node) => flag(inner(node, 'ManagerStatus'), 'Leader')) ?? managers[0]!;
+  const leader =
+    managers.find((node) => flag(inner(node, 'ManagerStatus'), 'Leader')) ??
+    managers.find((node) => !isLost(node)) ??
+    managers[0]!;
   const ordered = [
     leader,
     ...managers.filter((node) => node !== leader),

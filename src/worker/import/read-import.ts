@@ -4,6 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import { composeText } from '../../content/import/compose-text.ts';
+import { problemsInCopy } from '../../content/import/problems-in-copy.ts';
 import { readDockerOutput } from '../../content/import/read-docker-output.ts';
 import { scenarioFromDocker } from '../../content/import/scenario-from-docker.ts';
 import { hostsNamed } from '../../content/scenarios/scenarios.ts';
@@ -78,23 +79,4 @@ function describedSwarm(text: string, notes: string[]): Start {
   return result.start;
 }
 
-/** Names the objects that the daemon rejected, the images that are stand-ins, and the services whose tasks fail or wait. */
-function problemsIn(world: World): string[] {
-  const notes: string[] = [];
-  for (const event of world.events()) {
-    if (event.kind !== 'start.refused') continue;
-    const { name, message } = event.data;
-    notes.push(t`${name} is left out, because Docker rejects it: ${message}`);
-  }
-  const { machines, services, tasks } = world.snapshot();
-  const standIns = machines.flatMap(({ containers }) => containers.filter(({ standIn }) => standIn));
-  const images = [...new Set(standIns.map(({ image }) => image.replace(/@sha256:.*$/, '')))].join(', ');
-  if (images)
-    notes.push(t`No real image runs here. These are played by a stand-in that only answers requests: ${images}.`);
-  for (const { id, name, running, desired } of services) {
-    const reason = tasks.findLast((task) => task.serviceId === id && task.err !== '')?.err;
-    if (reason && (running < desired || desired === 0))
-      notes.push(t`Not every task of ${name} runs in the copy: ${reason}`);
-  }
-  return notes;
-}
+const problemsIn = (world: World): string[] => problemsInCopy(world.events(), world.snapshot());

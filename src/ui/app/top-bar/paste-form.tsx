@@ -6,6 +6,7 @@ import type { Start } from '../../../protocol/start.ts';
 import type { ImportPlan } from '../../../protocol/worker-messages.ts';
 import { Button } from '../../components/button.tsx';
 import { call } from '../../state/worker-client.ts';
+import { Differences } from './differences.tsx';
 
 const COMMANDS = [
   'docker node inspect $(docker node ls -q)',
@@ -81,19 +82,5 @@ export default function PasteForm({ onCreate }: { onCreate: (start: Start, comma
         </Button>
       </form>
     </details>
-  );
-}
-
-function Differences({ notes }: { notes: readonly string[] }): JSX.Element {
-  const distinct = [...new Set(notes)];
-  return (
-    <div role="status" className="text-small">
-      <p className="font-semibold">{t`Some things will differ in the simulator:`}</p>
-      <ul className="list-disc pl-5 text-t2">
-        {distinct.map((note) => (
-          <li key={note}>{note}</li>
-        ))}
-      </ul>
-    </div>
   );
 }

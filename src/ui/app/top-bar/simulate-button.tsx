@@ -1,29 +1,48 @@
 /** Turns the current state of a watched swarm into a scenario and opens it in the simulator, where failures can be tried safely. */
 import { t } from '@lingui/core/macro';
-import { useState } from 'react';
-import { scenarioFromDocker } from '../../../content/import/scenario-from-docker.ts';
+import { type JSX, useState } from 'react';
+import { copyWatchedSwarm } from '../../../content/import/copy-watched-swarm.ts';
+import type { ApiResponse } from '../../../protocol/api.ts';
 import { Button } from '../../components/button.tsx';
-import { IMPORTED_SCENARIO_KEY } from '../../state/requested-scenario.ts';
+import { Dialog } from '../../components/dialog.tsx';
+import { storeCopy } from '../../state/swarm-copy.ts';
 import { call } from '../../state/worker-client.ts';
 
-export default function SimulateButton() {
-  const [failure, setFailure] = useState('');
-  const simulate = async () => {
-    const read = async (path: string) =>
-      (await call<'request'>({ call: 'request', host: '', request: { method: 'GET', path } })).response.body;
-    const [nodes, services, networks] = await Promise.all(['/nodes', '/services', '/networks'].map(read));
-    const result = scenarioFromDocker({ nodes, services, networks });
-    if (!result.ok) throw new Error(result.message);
-    sessionStorage.setItem(IMPORTED_SCENARIO_KEY, JSON.stringify(result.start));
-    location.assign('?simulate');
+const get = async (path: string): Promise<ApiResponse> =>
+  (await call<'request'>({ call: 'request', host: '', request: { method: 'GET', path } })).response;
+
+export default function SimulateButton(): JSX.Element {
+  const [failure, setFailure] = useState<string | null>(null);
+  const [isReading, setReading] = useState(false);
+  const simulate = (): void => {
+    setFailure(null);
+    setReading(true);
+    copyWatchedSwarm(get)
+      .then((copy) => {
+        storeCopy(copy);
+        location.assign('?simulate');
+      })
+      .catch((error: Error) => setFailure(error.message))
+      .finally(() => setReading(false));
   };
   return (
-    <Button
-      tooltip={failure || t`Copies this swarm into the simulator, where you can try anything safely`}
-      onClick={() => void simulate().catch((error: Error) => setFailure(error.message))}
-      className="mr-1"
-    >
-      {failure ? t`Could not copy the swarm` : t`Continue in the simulator`}
-    </Button>
+    <>
+      <Button
+        tooltip={t`Copies this swarm into the simulator, where you can try anything safely`}
+        onClick={simulate}
+        disabled={isReading}
+        className="mr-1"
+      >
+        {isReading ? t`Reading the swarm…` : t`Continue in the simulator`}
+      </Button>
+      {failure !== null && (
+        <Dialog title={t`Could not copy the swarm`} onClose={() => setFailure(null)}>
+          <p role="alert" className="mb-3 rounded-control bg-danger-soft px-3 py-2 text-danger">
+            {failure}
+          </p>
+          <Button variant="primary" onClick={simulate}>{t`Try again`}</Button>
+        </Dialog>
+      )}
+    </>
   );
 }

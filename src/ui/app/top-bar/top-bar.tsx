@@ -16,6 +16,7 @@ import { MoreMenu } from './more-menu.tsx';
 import { ViewTabs } from './view-tabs.tsx';
 
 const SimulateButton = lazyWithRetry(() => import('./simulate-button.tsx'));
+const CopyNotes = lazyWithRetry(() => import('./copy-notes.tsx'));
 const ToolsMenu = lazyWithRetry(() => import('../../views/canvas/tools/tools-menu.tsx'));
 
 export function TopBar() {
@@ -60,11 +61,13 @@ export function PhoneTopBar() {
 function Actions({ iconsOnly }: { iconsOnly: boolean }) {
   const watched = useWatched();
   const hasPainted = useAfterFirstPaint();
+  const isCopy = useCluster((state) => state.start?.name === 'taken-home');
   const set = usePanels((state) => state.set);
   const dialogButton = { variant: 'quiet', 'aria-haspopup': 'dialog', className: 'font-semibold text-t1!' } as const;
   return (
     <div className="ml-auto flex flex-none items-center">
       <Suspense fallback={null}>{hasPainted && <ToolsMenu iconOnly={iconsOnly} />}</Suspense>
+      <Suspense fallback={null}>{hasPainted && isCopy && <CopyNotes />}</Suspense>
       {watched ? (
         <Suspense fallback={null}>
           <SimulateButton />

@@ -13,7 +13,7 @@ export function clustersToRestore(): string[] {
     if (/[?&]embed\b/.test(search)) return [];
     const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
     const isReload = navigation !== undefined && navigation.type !== 'navigate';
-    const asks = hash.startsWith('#s=') || /[?&](start|lesson|scene)=/.test(search);
+    const asks = hash.startsWith('#s=') || /[?&]((start|lesson|scene)=|simulate\b)/.test(search);
     // Otherwise a reload before the first autosave would restore the previous cluster.
     if (asks && !isReload) sessionStorage.removeItem(savedClusterKey);
     const ids = isReload ? [sessionStorage[savedClusterKey]] : [];

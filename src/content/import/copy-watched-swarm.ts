@@ -1,0 +1,37 @@
+/** Reads a watched swarm through its Engine API and turns it into a scenario, for "Continue in the simulator". */
+import { t } from '@lingui/core/macro';
+import type { ApiResponse } from '../../protocol/api.ts';
+import type { Start } from '../../protocol/start.ts';
+import { fieldsOf, inner, text } from '../../protocol/untrusted.ts';
+import { scenarioFromDocker } from './scenario-from-docker.ts';
+
+/** The watcher puts this in place of a credential. */
+const MASK = '••••••';
+
+export interface SwarmCopy {
+  start: Start;
+  /** How the copy differs from the original. */
+  notes: string[];
+}
+
+/** Rejects with a message for the user if the swarm cannot be read. */
+export async function copyWatchedSwarm(
+  get: (path: string) => Promise<Pick<ApiResponse, 'status' | 'body'>>,
+): Promise<SwarmCopy> {
+  const read = async (path: string): Promise<unknown[]> => {
+    const { status, body } = await get(path);
+    if (status === 200 && Array.isArray(body)) return body;
+    throw new Error(text(fieldsOf(body), 'message') || t`The daemon answered ${path} with the status ${status}.`);
+  };
+  const [nodes, services, networks] = await Promise.all([read('/nodes'), read('/services'), read('/networks')]);
+  const result = scenarioFromDocker({ nodes, services, networks });
+  if (!result.ok) throw new Error(result.message);
+  const { start, notes } = result;
+  const masked = services
+    .map((service) => inner(fieldsOf(service), 'Spec'))
+    .filter((spec) => JSON.stringify(spec).includes(MASK))
+    .map((spec) => text(spec, 'Name'))
+    .join(', ');
+  if (masked) notes.push(t`Masked values stay masked in the copies of these services: ${masked}.`);
+  return { start, notes };
+}
