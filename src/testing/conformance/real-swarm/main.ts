@@ -1,22 +1,29 @@
 /**
- * `npm run test:real -- [--against-simulator]` compares the watcher, or the simulator, with a real Docker Swarm that it starts on this
- * machine. Exits with 1 if they differ, and with 2 if the comparison could not run.
+ * `npm run test:real -- [--outage | --against-simulator]` compares the watcher, or the simulator, with a real Docker Swarm that it starts on this
+ * machine. `--outage` runs only the watcher's steps for an outage. Exits with 1 if they differ, and with 2
+ * if the comparison could not run.
  */
-import { checkPrerequisites } from './real-hosts.ts';
+import { checkOutages } from './outage-suite.ts';
+import { checkPrerequisites, startSwarm } from './real-hosts.ts';
 import { compareWithSimulator } from './simulator-suite.ts';
 import { compareWithWatcher } from './watcher-suite.ts';
 
 const [option, ...more] = process.argv.slice(2);
-if ((option !== undefined && option !== '--against-simulator') || more.length > 0) {
-  console.error('usage: npm run test:real -- [--against-simulator]');
+if ((option !== undefined && option !== '--outage' && option !== '--against-simulator') || more.length > 0) {
+  console.error('usage: npm run test:real -- [--outage | --against-simulator]');
   process.exit(2);
 }
 // Without a handler, a signal would skip the exit hook that stops the swarm.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(2));
 
+async function checkWatcher(): Promise<number> {
+  startSwarm({ hosts: 5, managers: 3 });
+  return (option === '--outage' ? 0 : await compareWithWatcher()) + (await checkOutages());
+}
+
 try {
   checkPrerequisites();
-  const differing = await (option === undefined ? compareWithWatcher() : compareWithSimulator());
+  const differing = await (option === '--against-simulator' ? compareWithSimulator() : checkWatcher());
   console.log(differing === 0 ? 'test:real: all steps agree' : `test:real: ${differing} steps differ`);
   process.exit(differing === 0 ? 0 : 1);
 } catch (error) {

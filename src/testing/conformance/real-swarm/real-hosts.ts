@@ -5,6 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { type WatchedSwarm, watchSwarm } from '../../../node/watch/watch-swarm.ts';
 
 const customTool = process.env.SWARMSCOPE_REAL_SWARM;
 // npm runs its scripts in the project's root.
@@ -59,3 +60,9 @@ export function powerOn(host: number): void {
 }
 
 export const socketOf = (host: number): string => join(folder, `n${host}`, 'docker.sock');
+
+/** Starts a read-only watcher that is given the sockets of these hosts, in this order. */
+export function watchHosts(...hosts: number[]): Promise<WatchedSwarm> {
+  const managers = hosts.map(socketOf).map((path) => ({ address: path, endpoint: { kind: 'unix', path } as const }));
+  return watchSwarm({ managers, port: 0, host: '127.0.0.1', token: null, allowWrite: false }, 'dist');
+}

@@ -1,15 +1,14 @@
 /**
  * Runs the watcher on a real swarm. After each step its snapshot must converge to the output of `docker node ls`, `service ls` and
- * `service ps`. At the end its events must actual reported every task exactly once.
+ * `service ps`. At the end its events must have reported every task exactly once.
  */
 
-import { type WatchedSwarm, wall, watchSwarm } from '../../../node/watch/watch-swarm.ts';
+import type { WatchedSwarm } from '../../../node/watch/watch-swarm.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { docker as dockerOn, powerOff, powerOn, socketOf, startSwarm } from './real-hosts.ts';
+import { docker as dockerOn, powerOff, powerOn, watchHosts } from './real-hosts.ts';
+import { Report } from './report.ts';
 
-/** The time that the snapshot may take to converge. */
-const TIMEOUT_SECONDS = 90;
 /** The manager whose daemon is watched: a follower, so that the leader can be killed. */
 const WATCHED = 2;
 
@@ -76,32 +75,20 @@ export function eventProblems(events: readonly TraceEvent[], taskIds: Iterable<s
 }
 
 /** Runs steps in order and counts those that fail. */
-class Steps {
-  failed = 0;
-  /** Every task that docker has cliLines. */
+class Steps extends Report {
+  /** Every task that docker has listed. */
   readonly taskIds = new Set<string>();
   readonly #watched: WatchedSwarm;
 
   constructor(watched: WatchedSwarm) {
+    super();
     this.#watched = watched;
   }
 
   /** The docker client's output must match `until` before the two views are compared. */
   async step(name: string, act: () => void, until = /^/): Promise<void> {
     act();
-    const startedAt = wall.now();
-    let difference: string[] = [];
-    do {
-      await new Promise((resolve) => setTimeout(resolve, 300));
-      difference = this.#difference(until);
-    } while (difference.length > 0 && wall.now() - startedAt < TIMEOUT_SECONDS * 1000);
-    this.report(`${name} (${((wall.now() - startedAt) / 1000).toFixed(1)} s)`, difference);
-  }
-
-  report(name: string, differences: readonly string[]): void {
-    if (differences.length > 0) this.failed++;
-    console.log(`${differences.length === 0 ? 'ok  ' : 'FAIL'} ${name}`);
-    for (const line of differences) console.log(`     ${line}`);
+    await this.eventually(name, () => this.#difference(until));
   }
 
   #difference(until: RegExp): string[] {
@@ -120,31 +107,20 @@ class Steps {
   }
 }
 
-/** Starts a swarm and runs all steps. Returns the number that failed. */
+/** Runs all steps on a new swarm of three managers and two workers. Returns the number that failed. */
 export async function compareWithWatcher(): Promise<number> {
-  startSwarm({ hosts: 5, managers: 3 });
-  const path = socketOf(WATCHED);
-  const watched = await watchSwarm(
-    {
-      managers: [{ endpoint: { kind: 'unix', path }, address: path }],
-      port: 0,
-      host: '127.0.0.1',
-      token: null,
-      allowWrite: false,
-    },
-    'dist',
-  );
+  const watched = await watchHosts(WATCHED);
   const steps = new Steps(watched);
   try {
     await playAll(steps);
     const { tasks, stale } = watched.swarm.snapshot();
-    steps.report('the watcher is connected', stale ? [stale.reason] : []);
-    steps.report(
+    steps.add('the watcher is connected', stale ? [stale.reason] : []);
+    steps.add(
       `${tasks.length} tasks, each once`,
       tasks.length === new Set(tasks.map(({ id }) => id)).size ? [] : ['a task is listed twice'],
     );
     const events = watched.session.record.events({ limit: Number.POSITIVE_INFINITY });
-    steps.report(`${steps.taskIds.size} tasks were each reported once`, eventProblems(events, steps.taskIds));
+    steps.add(`${steps.taskIds.size} tasks were each reported once`, eventProblems(events, steps.taskIds));
   } finally {
     watched.close();
   }
