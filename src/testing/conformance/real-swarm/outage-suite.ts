@@ -35,7 +35,7 @@ export async function checkOutages(): Promise<number> {
 
 function countsOfDb({ services }: Snapshot): object {
   const db = services.find(({ name }) => name === 'db');
-  return { live: db?.live ?? db?.running, docker: db && `${db.running}/${db.desired}` };
+  return { live: db?.live, docker: db && `${db.running}/${db.desired}` };
 }
 
 async function maskedLogs({ report, page, snapshot }: Outage): Promise<void> {
