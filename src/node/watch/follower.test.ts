@@ -1,9 +1,12 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { ApiResponse } from '../../protocol/api.ts';
+import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
-import { type DaemonClient, DaemonError } from './daemon-client.ts';
-import { Follower, type WallClock } from './follower.ts';
+import { type DaemonClient, DaemonError, type DaemonStream } from './daemon-client.ts';
+import { Follower } from './follower.ts';
+import { ManagerPool } from './manager-pool.ts';
+import type { BytesReader } from './stream-chunks.ts';
 import { SwarmState } from './swarm-state.ts';
+import type { WallClock } from './wall-clock.ts';
 
 const NODE1 = 'n1aaaaaaaaaaaaaaaaaaaaaaa';
 const NODE2 = 'n2bbbbbbbbbbbbbbbbbbbbbbb';
@@ -38,7 +41,7 @@ class TestWall implements WallClock {
 
 /** Lets pending promises settle. */
 async function settled(): Promise<void> {
-  for (let turn = 0; turn < 20; turn++) await Promise.resolve();
+  for (let turn = 0; turn < 40; turn++) await Promise.resolve();
 }
 
 /** A daemon whose objects the test changes. */
@@ -55,8 +58,9 @@ class TestDaemon implements DaemonClient {
   request(): Promise<ApiResponse> {
     throw new Error('a follower only reads');
   }
-  stream(): never {
-    throw new Error('a follower follows events alone');
+  stream({ path, query }: ApiRequest, read: BytesReader): DaemonStream {
+    const done = this.get(path, query).then((body) => read(Buffer.from(JSON.stringify(body))));
+    return { response: done.then(() => ({ status: 200, headers: {}, body: null })), done, close: () => {} };
   }
   async get(path: string, query: Readonly<Record<string, string>> = {}): Promise<unknown> {
     this.asked.push(path);
@@ -143,7 +147,7 @@ describe('following a swarm', () => {
     daemon.tasks.set('t1', task('t1', 1, 'running'));
     wall = new TestWall();
     swarm = new SwarmState(wall.now());
-    follower = new Follower(daemon, swarm, wall);
+    follower = new Follower(new ManagerPool([{ address: 'm2', client: daemon }], wall), swarm, wall);
     await follower.start();
   });
   const services = () => swarm.snapshot().services.map(({ name, running, desired }) => `${name} ${running}/${desired}`);
@@ -180,8 +184,8 @@ describe('following a swarm', () => {
   it('polls rarely while nothing happens', async () => {
     daemon.asked.length = 0;
     await wall.pass(60_000);
-    // Every ten seconds the tasks of the service, and the managers.
-    expect(daemon.asked.length).toBeLessThanOrEqual(12);
+    // The managers every 3 s, the service's tasks every 10 s, and three lists every 15 s.
+    expect(daemon.asked.length).toBeLessThanOrEqual(20 + 6 + 12);
   });
 
   it('follows a scaling to its end', async () => {
@@ -267,7 +271,7 @@ describe('following a swarm', () => {
     const waiting = (id: string, Err?: string) => ({ ...task(id, 1, 'pending'), Status: { State: 'pending', Err } });
     daemon.tasks.set('t1', waiting('t1', 'no suitable node'));
     const other = new SwarmState(wall.now());
-    await new Follower(daemon, other, wall).start();
+    await new Follower(new ManagerPool([{ address: 'm2', client: daemon }], wall), other, wall).start();
     const reasons = (events: TraceEvent[]) => events.map(({ kind, data }) => `${kind} ${data?.err ?? ''}`);
     expect(reasons(other.takeEvents())).toEqual(['watch.began ', 'task.state no suitable node']);
     swarm.takeEvents();
@@ -339,7 +343,7 @@ describe('following a swarm', () => {
     expect(tasks()).toEqual(['t1 running on m1']);
     daemon.asked.length = 0;
     await wall.pass(120_000);
-    expect(daemon.asked.filter((path) => path === '/info').length).toBeLessThan(10);
+    expect(daemon.asked.filter((path) => path === '/nodes').length).toBeLessThan(20);
     daemon.isUp = true;
     daemon.tasks.delete('t1');
     daemon.tasks.set('t7', task('t7', 1, 'running', 'running', NODE2));

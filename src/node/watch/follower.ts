@@ -1,25 +1,27 @@
 /**
  * Mirrors a real swarm. After one full read, it rereads the objects that events name, and polls what has no event: the
- * tasks of changing services, and the managers' reachability and leader. If the daemon is lost, the last state is kept
- * and marked stale, and the follower reconnects with backoff.
+ * tasks of changing services, and the managers' reachability and leader. A periodic listing catches what the event
+ * stream has missed. If the swarm cannot be read, the last state is kept and marked stale until a manager answers.
  * Source: Engine API 1.41, `/events` (scope swarm: node, service) and the list endpoints.
  */
 
 import { fieldsOf, idOf, inner, text } from '../../protocol/untrusted.ts';
 import { type DaemonClient, DaemonError } from './daemon-client.ts';
+import type { ManagerPool } from './manager-pool.ts';
+import { minorityIn, type Outage, outageOf } from './outage.ts';
 import { readNetworks, readNode, readService, readTask, versionOf } from './swarm-rows.ts';
 import type { SwarmState } from './swarm-state.ts';
-
-export interface WallClock {
-  /** Unix milliseconds. */
-  now(): number;
-  /** Calls back after `ms` milliseconds. Returns a function that cancels the timer. */
-  later(callback: () => void, ms: number): () => void;
-}
+import type { WallClock } from './wall-clock.ts';
 
 /** The polling intervals for the tasks of a changing service and of a steady one. */
 const RESTLESS_MS = 400;
 const QUIET_MS = 10_000;
+/** The polling interval for managers. This request also shows whether the swarm still answers. */
+const MANAGERS_MS = 3000;
+/** The interval between listings, and the time that one may take. Together they bound the age of unmarked data. */
+const LISTING_MS = 15_000;
+/** A silent event stream is replaced after this long, because it cannot be told from a dead one. */
+const SILENT_STREAM_MS = 60_000;
 /** The polling interval for managers while their reachability disagrees with their nodes' states. */
 const RESTLESS_MANAGERS_MS = 1000;
 /** A service counts as changing for this long after an event, because its tasks may not have reacted yet. */
@@ -33,9 +35,10 @@ const AT_ONCE = 6;
 /** Events and responses within this time are handled in one pass. */
 const WAKE_MS = 5;
 const FIRST_PAUSE_MS = 500;
-const LONGEST_PAUSE_MS = 30_000;
+const LONGEST_PAUSE_MS = 10_000;
 
 export class Follower {
+  readonly #pool: ManagerPool;
   readonly #daemon: DaemonClient;
   readonly #swarm: SwarmState;
   readonly #wall: WallClock;
@@ -45,6 +48,12 @@ export class Follower {
   readonly #due = new Map<string, number>();
   /** When the managers are to be read again (Unix ms). */
   #managersDue = 0;
+  /** When the nodes, services and networks are to be listed again (Unix ms). */
+  #listingDue = 0;
+  /** When the event stream was opened or last delivered an event (Unix ms). */
+  #heardAt = 0;
+  /** When the swarm last answered (Unix ms). */
+  #lastGoodAt: number | null = null;
   /** Until when each service is polled as changing because of a recent event (Unix ms). */
   readonly #watchful = new Map<string, number>();
   /** Services whose task list has come back empty once. */
@@ -58,6 +67,10 @@ export class Follower {
   #connection = 0;
   #stream: { close(): void } | null = null;
   #forgetTimer: () => void = () => {};
+  /** Cancel the search for a manager, and the time limits of running requests. */
+  readonly #cancels = new Set<() => void>();
+  /** Resolves `start`. */
+  #onSettled: () => void = () => {};
   /** Services that are read often. */
   readonly #changing = new Set<string>();
   #networksDue = false;
@@ -66,49 +79,70 @@ export class Follower {
   #isConnected = false;
   #isOver = false;
 
-  constructor(daemon: DaemonClient, swarm: SwarmState, wall: WallClock) {
-    this.#daemon = daemon;
+  constructor(pool: ManagerPool, swarm: SwarmState, wall: WallClock) {
+    this.#pool = pool;
+    this.#daemon = pool.client;
     this.#swarm = swarm;
     this.#wall = wall;
   }
 
   /** Begins to follow; resolves after the first full reading, or the first failure. */
-  async start(): Promise<void> {
-    await this.#connect();
+  start(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#onSettled = resolve;
+      this.#search(null);
+    });
   }
 
   close(): void {
     this.#isOver = true;
-    this.#connection += 1;
-    this.#stream?.close();
-    this.#forgetTimer();
+    this.#disconnect();
   }
 
-  async #connect(): Promise<void> {
-    const connection = ++this.#connection;
+  #search(lost: Outage | null): void {
+    const cancel = this.#pool.search(lost, {
+      isManager: (id) => this.#swarm.managerIds().includes(id),
+      onOutage: (outage, address) => this.#markStale(outage, address),
+      onFound: (nodeId) => void this.#connect(nodeId),
+    });
+    this.#cancels.add(cancel);
+  }
+
+  async #connect(nodeId: string | null): Promise<void> {
+    this.#disconnect();
+    const connection = this.#connection;
     this.#nodes.clear();
     this.#services.clear();
     this.#working.clear();
     try {
       // Subscribes to events first, so that changes during the full read are not missed.
-      const stream = this.#daemon.events(
-        { filters: JSON.stringify({ type: ['node', 'service', 'container', 'network'] }) },
-        (event) => {
-          if (connection === this.#connection) this.#receiveEvent(event);
-        },
-      );
-      this.#stream = stream;
-      void stream.ended.then((reason) => this.#lost(connection, reason));
-      await this.#readAll(connection);
+      this.#subscribe(connection);
+      await this.#readAll(connection, nodeId);
     } catch (error) {
       if (!(error instanceof DaemonError)) throw error;
-      this.#lost(connection, error.message);
+      this.#lost(connection, outageOf(error));
     }
   }
 
-  async #readAll(connection: number): Promise<void> {
-    const [info, nodes, services, tasks, networks] = await Promise.all([
-      this.#getOrGone('/info'),
+  /** Opens the event stream, in place of the previous one. */
+  #subscribe(connection: number): void {
+    const previous = this.#stream;
+    const stream = this.#daemon.events(
+      { filters: JSON.stringify({ type: ['node', 'service', 'container', 'network'] }) },
+      (event) => {
+        if (connection === this.#connection) this.#receiveEvent(event);
+      },
+    );
+    this.#stream = stream;
+    this.#heardAt = this.#wall.now();
+    previous?.close();
+    void stream.ended.then((reason) => {
+      if (stream === this.#stream) this.#lost(connection, { cause: 'unreachable', reason });
+    });
+  }
+
+  async #readAll(connection: number, nodeId: string | null): Promise<void> {
+    const [nodes, services, tasks, networks] = await Promise.all([
       this.#daemon.get('/nodes'),
       this.#daemon.get('/services'),
       this.#daemon.get('/tasks'),
@@ -117,7 +151,7 @@ export class Follower {
     if (connection !== this.#connection) return;
     const swarm = this.#swarm;
     swarm.setTime(this.#wall.now());
-    swarm.setHere(idOf(inner(fieldsOf(info), 'Swarm'), 'NodeID'));
+    swarm.setHere(nodeId);
     swarm.setNodes(rowsOf(nodes, readNode));
     this.#planManagers();
     swarm.setNetworks(readNetworks(networks));
@@ -134,22 +168,25 @@ export class Follower {
     swarm.firstReadingDone();
     this.#pause = FIRST_PAUSE_MS;
     this.#isConnected = true;
+    this.#lastGoodAt = this.#wall.now();
+    this.#listingDue = this.#wall.now() + LISTING_MS;
     this.onChange();
+    this.#onSettled();
     this.#work();
   }
 
   #receiveEvent(event: unknown): void {
+    this.#heardAt = this.#wall.now();
     const fields = fieldsOf(event);
+    // Every run of a health check emits three of these, and none changes a task.
+    if (text(fields, 'Action').startsWith('exec_')) return;
     const actor = inner(fields, 'Actor');
     const id = idOf(actor);
     const kind = text(fields, 'Type');
     if (kind === 'service' && id !== null) {
-      this.#services.add(id);
-      this.#pollSoon(id, 0);
+      this.#noteService(id);
     } else if (kind === 'node' && id !== null) {
-      this.#nodes.add(id);
-      // Its tasks may be orphaned or rescheduled at once.
-      for (const service of this.#swarm.serviceIds()) this.#pollSoon(service, 200);
+      this.#noteNodes([id]);
     } else if (kind === 'network') {
       // Every container that starts or stops connects or disconnects; only the swarm's own events change the list.
       if (text(fields, 'scope') !== 'swarm') return;
@@ -160,6 +197,18 @@ export class Follower {
       this.#pollSoon(service, 20);
     }
     this.#wake();
+  }
+
+  #noteService(id: string): void {
+    this.#services.add(id);
+    this.#pollSoon(id, 0);
+  }
+
+  #noteNodes(ids: readonly string[]): void {
+    if (ids.length === 0) return;
+    for (const id of ids) this.#nodes.add(id);
+    // Their tasks may be orphaned or rescheduled at once.
+    for (const service of this.#swarm.serviceIds()) this.#pollSoon(service, 200);
   }
 
   /** Schedules a read of the service's tasks within `ms`. */
@@ -185,25 +234,36 @@ export class Follower {
     this.#forgetTimer();
     const connection = this.#connection;
     const now = this.#wall.now();
+    // These two never wait for other requests, which may hang.
+    if (this.#managersDue <= now) {
+      this.#managersDue = now + MANAGERS_MS;
+      if (!this.#working.has('managers')) this.#run(connection, 'managers', () => this.#readManagers(connection));
+    }
+    if (this.#listingDue <= now) {
+      this.#listingDue = now + LISTING_MS;
+      if (!this.#working.has('listing')) this.#run(connection, 'listing', () => this.#list(connection));
+    }
+    const next = Math.min(this.#managersDue, this.#listingDue, this.#startReads(connection, now));
+    this.#forgetTimer = this.#wall.later(() => this.#work(), Math.max(10, next - now));
+  }
+
+  /** Returns when the next read is due, or infinity if that depends on a running request. */
+  #startReads(connection: number, now: number): number {
+    let next = Number.POSITIVE_INFINITY;
     for (const id of this.#nodes) {
       if (this.#working.has(`node ${id}`)) continue;
-      if (!this.#begin(connection, `node ${id}`, () => this.#readNode(connection, id))) return;
+      if (!this.#begin(connection, `node ${id}`, () => this.#readNode(connection, id))) return next;
       this.#nodes.delete(id);
     }
     for (const id of this.#services) {
       if (this.#working.has(`service ${id}`)) continue;
-      if (!this.#begin(connection, `service ${id}`, () => this.#readService(connection, id))) return;
+      if (!this.#begin(connection, `service ${id}`, () => this.#readService(connection, id))) return next;
       this.#services.delete(id);
     }
     if (this.#networksDue && !this.#working.has('networks')) {
-      if (!this.#begin(connection, 'networks', () => this.#readNetworks(connection))) return;
+      if (!this.#begin(connection, 'networks', () => this.#readNetworks(connection))) return next;
       this.#networksDue = false;
     }
-    if (this.#managersDue <= now && !this.#working.has('managers')) {
-      if (!this.#begin(connection, 'managers', () => this.#readManagers(connection))) return;
-      this.#managersDue = now + QUIET_MS;
-    }
-    let next = Math.max(now, this.#managersDue);
     for (const [id, due] of this.#due) {
       if (due > now) next = Math.min(next, due);
       else if (!this.#working.has(`tasks ${id}`)) {
@@ -212,21 +272,26 @@ export class Follower {
         this.#due.set(id, now + QUIET_MS);
         if (!this.#begin(connection, `tasks ${id}`, () => this.#readTasks(connection, id))) {
           this.#due.set(id, due);
-          return;
+          return next;
         }
       }
     }
-    this.#forgetTimer = this.#wall.later(() => this.#work(), Math.max(10, next - now));
+    return next;
   }
 
   /** Returns false if too many requests are running. Each finished request starts another pass. */
   #begin(connection: number, name: string, ask: () => Promise<void>): boolean {
     if (this.#working.size >= AT_ONCE) return false;
+    this.#run(connection, name, ask);
+    return true;
+  }
+
+  #run(connection: number, name: string, ask: () => Promise<void>): void {
     this.#working.add(name);
     ask()
       .catch((error: unknown) => {
         if (!(error instanceof DaemonError)) throw error;
-        this.#lost(connection, error.message);
+        this.#lost(connection, outageOf(error));
       })
       .finally(() => {
         if (connection !== this.#connection) return;
@@ -234,7 +299,42 @@ export class Follower {
         this.onChange();
         this.#wake();
       });
-    return true;
+  }
+
+  /** Awaits a request, and then cancels its time limit. */
+  async #within<Value>(cancelLimit: () => void, request: Promise<Value>): Promise<Value> {
+    this.#cancels.add(cancelLimit);
+    try {
+      return await request;
+    } finally {
+      if (this.#cancels.delete(cancelLimit)) cancelLimit();
+    }
+  }
+
+  /**
+   * Lists nodes, services and networks. What differs from the mirror is read again as if an event had named it, because
+   * the listing may be older than a read that overtook it.
+   */
+  async #list(connection: number): Promise<void> {
+    if (this.#wall.now() - this.#heardAt >= SILENT_STREAM_MS) this.#subscribe(connection);
+    const reason = `a listing took more than ${LISTING_MS / 1000} s`;
+    const [nodes, services] = await this.#within(
+      this.#wall.later(() => this.#lost(connection, { cause: 'stalled', reason }), LISTING_MS),
+      Promise.all([this.#daemon.get('/nodes'), this.#daemon.get('/services'), this.#readNetworks(connection)]),
+    );
+    if (connection !== this.#connection) return;
+    const swarm = this.#swarm;
+    const changedNodes = differing(rowsOf(nodes, readNode), swarm.nodeIds(), (row) => swarm.hasNode(row));
+    const changedServices = differing(rowsOf(services, readService), swarm.serviceIds(), (row) =>
+      swarm.hasService(row),
+    );
+    const isUnannounced =
+      changedNodes.some((id) => !this.#nodes.has(id) && !this.#working.has(`node ${id}`)) ||
+      changedServices.some((id) => !this.#services.has(id) && !this.#working.has(`service ${id}`));
+    // A change without an event means that the stream is dead, although its connection is open.
+    if (isUnannounced) this.#subscribe(connection);
+    this.#noteNodes(changedNodes);
+    for (const id of changedServices) this.#noteService(id);
   }
 
   async #readNode(connection: number, id: string): Promise<void> {
@@ -244,15 +344,22 @@ export class Follower {
     const row = value === null ? null : readNode(value);
     if (row) this.#swarm.putNode(row);
     else this.#swarm.removeNode(id);
-    this.#planManagers();
+    if (this.#swarm.areManagersChanging())
+      this.#managersDue = Math.min(this.#managersDue, this.#wall.now() + RESTLESS_MANAGERS_MS);
   }
 
   async #readManagers(connection: number): Promise<void> {
-    const nodes = await this.#daemon.get('/nodes', { filters: JSON.stringify({ id: this.#swarm.managerIds() }) });
+    const nodes = await this.#within(
+      this.#pool.timeRequest((outage) => this.#lost(connection, outage)),
+      this.#daemon.get('/nodes', { filters: JSON.stringify({ id: this.#swarm.managerIds() }) }),
+    );
     if (connection !== this.#connection) return;
     this.#swarm.setTime(this.#wall.now());
     for (const row of rowsOf(nodes, readNode)) this.#swarm.putNode(row);
+    this.#lastGoodAt = this.#wall.now();
     this.#planManagers();
+    const minority = minorityIn(nodes);
+    if (minority) this.#lost(connection, minority);
   }
 
   async #readNetworks(connection: number): Promise<void> {
@@ -263,7 +370,7 @@ export class Follower {
   }
 
   #planManagers(): void {
-    const pause = this.#swarm.areManagersChanging() ? RESTLESS_MANAGERS_MS : QUIET_MS;
+    const pause = this.#swarm.areManagersChanging() ? RESTLESS_MANAGERS_MS : MANAGERS_MS;
     this.#managersDue = this.#wall.now() + pause;
   }
 
@@ -331,18 +438,42 @@ export class Follower {
     }
   }
 
-  #lost(connection: number, reason: string): void {
+  #lost(connection: number, outage: Outage): void {
     if (connection !== this.#connection || this.#isOver) return;
+    this.#disconnect();
+    this.#markStale(outage, this.#pool.address);
+    this.#forgetTimer = this.#wall.later(() => this.#search(outage), this.#pause);
+    this.#pause = Math.min(LONGEST_PAUSE_MS, this.#pause * 2);
+  }
+
+  #disconnect(): void {
     this.#connection += 1;
     this.#isConnected = false;
     this.#stream?.close();
+    this.#stream = null;
     this.#forgetTimer();
-    this.#swarm.setTime(this.#wall.now());
-    this.#swarm.setStale({ cause: 'unreachable', reason, lastGoodAt: null, manager: '' });
-    this.onChange();
-    this.#forgetTimer = this.#wall.later(() => void this.#connect(), this.#pause);
-    this.#pause = Math.min(LONGEST_PAUSE_MS, this.#pause * 2);
+    for (const cancel of this.#cancels) cancel();
+    this.#cancels.clear();
   }
+
+  #markStale(outage: Outage, manager: string): void {
+    const swarm = this.#swarm;
+    const lastGoodAt = this.#lastGoodAt === null ? null : Math.round((this.#lastGoodAt - swarm.epochMs) * 1000);
+    swarm.setTime(this.#wall.now());
+    swarm.setStale({ ...outage, lastGoodAt, manager });
+    this.onChange();
+    this.#onSettled();
+  }
+}
+
+/** Returns the ids of the rows that are new or changed, and the known ids that are not listed. */
+function differing<Row extends { id: string }>(
+  rows: readonly Row[],
+  knownIds: readonly string[],
+  isKnown: (row: Row) => boolean,
+): string[] {
+  const listed = new Set(rows.map(({ id }) => id));
+  return [...rows.filter((row) => !isKnown(row)).map(({ id }) => id), ...knownIds.filter((id) => !listed.has(id))];
 }
 
 function rowsOf<Row>(values: unknown, read: (value: unknown) => Row | null): Row[] {

@@ -234,6 +234,20 @@ export class SwarmState {
     this.setTasks(id, []);
   }
 
+  nodeIds(): string[] {
+    return [...this.#nodes.keys()];
+  }
+
+  /** Returns true if the node is known in exactly this state. */
+  hasNode(row: NodeRow): boolean {
+    return isSame(this.#nodes.get(row.id)?.row, row);
+  }
+
+  /** Returns true if the service is known in exactly this state. */
+  hasService(row: ServiceRow): boolean {
+    return isSame(this.#services.get(row.id)?.row, row);
+  }
+
   serviceIds(): string[] {
     return [...this.#services.keys()];
   }

@@ -20,9 +20,9 @@ import { TerminalSession } from '../../shell/terminal-session.ts';
 import { diffSnapshots, isOnlyLater } from '../../worker/playback/snapshot-delta.ts';
 import { createApiProxy } from './api-proxy.ts';
 import type { DaemonClient } from './daemon-client.ts';
-import type { WallClock } from './follower.ts';
 import { mergeDeltas, SnapshotHistory } from './snapshot-history.ts';
 import type { SwarmState } from './swarm-state.ts';
+import type { WallClock } from './wall-clock.ts';
 import { completers, watchShell } from './watch-shell.ts';
 
 /** The minimum interval between a page's snapshots. */

@@ -7,7 +7,7 @@ import type { NetworkClient } from '../../protocol/network-call.ts';
 import { createHostFiles, MemoryFiles } from '../../shell/os/memory-files.ts';
 import type { Completer, Program } from '../../shell/process.ts';
 import { Shell } from '../../shell/shell.ts';
-import type { WallClock } from './follower.ts';
+import type { WallClock } from './wall-clock.ts';
 
 const programs: ReadonlyMap<string, Program> = new Map([['docker', docker], ...editors]);
 

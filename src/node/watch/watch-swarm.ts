@@ -4,8 +4,10 @@ import { createAccessControl } from '../serve/access-control.ts';
 import { createPageServer } from '../serve/page-server.ts';
 import type { WatchArguments } from './arguments.ts';
 import { connectDaemon } from './daemon-client.ts';
-import { Follower, type WallClock } from './follower.ts';
+import { Follower } from './follower.ts';
+import { ManagerPool } from './manager-pool.ts';
 import { SwarmState } from './swarm-state.ts';
+import type { WallClock } from './wall-clock.ts';
 import { WatchSession } from './watch-session.ts';
 
 export interface WatchedSwarm {
@@ -28,12 +30,14 @@ export async function watchSwarm(
   options: Omit<WatchArguments, 'port'> & { port: number },
   dist: string,
 ): Promise<WatchedSwarm> {
-  const { address, endpoint } = options.managers[0]!;
-  const daemon = connectDaemon(endpoint);
+  const managers = options.managers.map(({ address, endpoint }) => ({ address, client: connectDaemon(endpoint) }));
+  const pool = new ManagerPool(managers, wall);
+  const daemon = pool.client;
   const swarm = new SwarmState(wall.now());
-  const follower = new Follower(daemon, swarm, wall);
+  const follower = new Follower(pool, swarm, wall);
   await follower.start();
-  const session = new WatchSession({ swarm, daemon, wall, allowWrite: options.allowWrite, title: address });
+  const title = managers.map(({ address }) => address).join(', ');
+  const session = new WatchSession({ swarm, daemon, wall, allowWrite: options.allowWrite, title });
   follower.onChange = () => session.changed();
   const stopClock = session.run();
   const server = createPageServer({ session, access: createAccessControl(options.token), dist });
@@ -47,6 +51,7 @@ export async function watchSwarm(
     server,
     close() {
       follower.close();
+      daemon.close();
       stopClock();
       server.close();
       server.closeAllConnections();

@@ -1,0 +1,264 @@
+/**
+ * Chooses which of the given managers the watcher talks to. During an outage it keeps probing all of them, and takes
+ * the first that has a leader and belongs to the same swarm.
+ */
+import { fieldsOf, idOf, inner, text } from '../../protocol/untrusted.ts';
+import { type DaemonClient, DaemonError } from './daemon-client.ts';
+import { minorityIn, type Outage, outageOf } from './outage.ts';
+import { parseJson } from './stream-chunks.ts';
+import type { WallClock } from './wall-clock.ts';
+
+export interface ManagerClient {
+  address: string;
+  client: DaemonClient;
+}
+
+export interface Search {
+  /** Tells whether a node is a manager of the watched swarm, as far as is known. */
+  isManager(nodeId: string): boolean;
+  /** Called with the most telling outage whenever a probe has failed. */
+  onOutage(outage: Outage, address: string): void;
+  /** Called at most once, with the node of the manager that is now in use. */
+  onFound(nodeId: string | null): void;
+}
+
+/** A small request counts as hanging after this long, or after three times its usual time on a slow link. */
+const PATIENCE_MS = 2000;
+/** The first request also pays for a TLS or SSH handshake, on a link of unknown speed. */
+const FIRST_PATIENCE_MS = 5000;
+const LONGEST_PATIENCE_MS = 10_000;
+/** A probe outlasts the daemon's own limit of 20 s, so that the daemon's error arrives. */
+const PROBE_MS = 25_000;
+const MAX_PROBE_BYTES = 16 * 1024 * 1024;
+/** Probes overlap, because only a new request reveals that the manager has given up waiting for a leader. */
+const PROBE_PAUSE_MS = 2500;
+/** Probes of a daemon that is unreachable or refuses back off to this interval. */
+const LONGEST_PAUSE_MS = 10_000;
+/** The most telling cause first: a manager that answers knows more about the swarm than one that does not. */
+const CAUSES: readonly Outage['cause'][] = ['lost-quorum', 'stalled', 'unreachable', 'refused'];
+const OTHER_SWARM: Outage = { cause: 'refused', reason: 'this manager belongs to another swarm' };
+
+type Cancel = () => void;
+
+export class ManagerPool {
+  readonly #managers: readonly ManagerClient[];
+  readonly #wall: WallClock;
+  #current: ManagerClient;
+  /** The id of the swarm that was found first. */
+  #clusterId: string | null = null;
+  /** Managers that turned out to belong to another swarm. */
+  readonly #foreign = new Set<ManagerClient>();
+  /** Managers that have named the watched swarm as theirs. */
+  readonly #verified = new Set<ManagerClient>();
+  #patience = FIRST_PATIENCE_MS;
+
+  /** Sends each request to the manager in use. A failed request is never repeated, because it may have had an effect. */
+  readonly client: DaemonClient = {
+    get: async (path, query) => this.#usable().get(path, query),
+    request: async (request) => this.#usable().request(request),
+    stream: (request, read) => this.#usable().stream(request, read),
+    events: (query, onEvent) => this.#usable().events(query, onEvent),
+    close: () => {
+      for (const { client } of this.#managers) client.close();
+    },
+  };
+
+  /** `managers` is in order of preference. */
+  constructor(managers: readonly ManagerClient[], wall: WallClock) {
+    const [first] = managers;
+    if (!first) throw new Error('no manager to watch');
+    this.#managers = managers;
+    this.#current = first;
+    this.#wall = wall;
+  }
+
+  /** The address of the manager in use. */
+  get address(): string {
+    return this.#current.address;
+  }
+
+  /** Times a small request to the manager in use. Call the result when it has ended. */
+  timeRequest(onHang: (outage: Outage) => void): Cancel {
+    const begun = this.#wall.now();
+    const cancel = this.#whenHanging(this.#current, onHang);
+    return () => {
+      cancel();
+      this.#noteLatency(begun);
+    };
+  }
+
+  /** Probes the managers until one can be used. `lost` is what went wrong with the one in use, which is tried last. */
+  search(lost: Outage | null, { isManager, onOutage, onFound }: Search): Cancel {
+    const first = lost ? this.#managers.indexOf(this.#current) + 1 : 0;
+    const waiting = [...this.#managers.slice(first), ...this.#managers.slice(0, first)];
+    const outages = new Map<ManagerClient, Outage>(lost ? [[this.#current, lost]] : []);
+    const running = new Set<Cancel>();
+    let isOver = false;
+    const stop = () => {
+      isOver = true;
+      for (const cancel of running) cancel();
+    };
+
+    const report = (manager: ManagerClient, outage: Outage) => {
+      // Requests hang again after a leader without a majority has stepped down. The quorum is still lost.
+      if (outage.cause !== 'stalled' || outages.get(manager)?.cause !== 'lost-quorum') outages.set(manager, outage);
+      // At the start, nothing is wrong until every manager has been tried.
+      if (!lost && outages.size < this.#managers.length) return;
+      const [worst, telling] = [...outages].reduce((a, b) => (rankOf(b[1]) < rankOf(a[1]) ? b : a));
+      onOutage(telling, worst.address);
+    };
+
+    const probe = (manager: ManagerClient, pause: number, isFirst: boolean) => {
+      let hasFailed = false;
+      const fail = (outage: Outage) => {
+        if (isOver) return;
+        report(manager, this.#foreign.has(manager) ? OTHER_SWARM : outage);
+        if (hasFailed) return;
+        hasFailed = true;
+        const isAnswering = outage.cause === 'lost-quorum' || outage.cause === 'stalled';
+        const wait = isAnswering ? PROBE_PAUSE_MS : pause;
+        const cancelRetry = this.#wall.later(() => {
+          running.delete(cancelRetry);
+          probe(manager, Math.min(LONGEST_PAUSE_MS, wait * 2), false);
+        }, wait);
+        running.add(cancelRetry);
+        if (isFirst) probeNext();
+      };
+      const cancelTimer = this.#whenHanging(manager, fail);
+      const nodes = this.#ask(manager, '/nodes', { filters: JSON.stringify({ role: ['manager'] }) });
+      const cancel = () => {
+        running.delete(cancel);
+        cancelTimer();
+        nodes.cancel();
+      };
+      running.add(cancel);
+      void nodes.body
+        .then((body) => minorityIn(parseJson(body)), failureOf)
+        .then(async (outage) => {
+          if (isOver) return;
+          // Without a leader, a manager does not name its swarm, but it still names its node.
+          const needsIdentity = !outage || (outage.cause === 'lost-quorum' && this.#isUnverified(manager));
+          if (!needsIdentity) return fail(outage);
+          const begun = this.#wall.now();
+          const info = inner(fieldsOf(await manager.client.get('/info')), 'Swarm');
+          if (isOver) return;
+          const nodeId = idOf(info, 'NodeID');
+          if (outage) return fail(nodeId !== null && isManager(nodeId) ? outage : OTHER_SWARM);
+          const error = text(info, 'Error');
+          const clusterId = idOf(inner(info, 'Cluster'));
+          if (clusterId === null && error !== '') return fail({ cause: 'stalled', reason: error });
+          if (!this.#admit(manager, clusterId)) return fail(OTHER_SWARM);
+          this.#noteLatency(begun);
+          stop();
+          onFound(nodeId);
+        })
+        .catch((error: unknown) => fail(failureOf(error)))
+        .finally(cancel);
+    };
+
+    const probeNext = () => {
+      const manager = waiting.shift();
+      if (manager) probe(manager, PROBE_PAUSE_MS / 4, true);
+    };
+    probeNext();
+    return stop;
+  }
+
+  #isUnverified(manager: ManagerClient): boolean {
+    return this.#managers.length > 1 && this.#verified.size > 0 && !this.#verified.has(manager);
+  }
+
+  /** Puts a manager in use unless it belongs to another swarm. A single address stands for whichever swarm is there. */
+  #admit(manager: ManagerClient, clusterId: string | null): boolean {
+    const isFree = this.#verified.size === 0 || this.#managers.length === 1;
+    const isSame = clusterId === this.#clusterId && (clusterId !== null || manager === this.#current);
+    if (!isFree && !isSame) {
+      this.#foreign.add(manager);
+      return false;
+    }
+    this.#foreign.delete(manager);
+    this.#verified.add(manager);
+    this.#clusterId = clusterId;
+    this.#current = manager;
+    return true;
+  }
+
+  #usable(): DaemonClient {
+    if (this.#foreign.has(this.#current)) throw new DaemonError(OTHER_SWARM.reason);
+    return this.#current.client;
+  }
+
+  #noteLatency(begun: number): void {
+    this.#patience = Math.min(LONGEST_PATIENCE_MS, Math.max(PATIENCE_MS, 3 * (this.#wall.now() - begun)));
+  }
+
+  /** Calls back unless cancelled in time. A ping at half time tells a stalled swarm from an unreachable daemon. */
+  #whenHanging(manager: ManagerClient, onHang: (outage: Outage) => void): Cancel {
+    const patience = this.#patience;
+    const seconds = Math.round(patience / 1000);
+    let outage: Outage = { cause: 'unreachable', reason: `no answer for ${seconds} s` };
+    let cancelPing: Cancel = () => {};
+    const cancelHalf = this.#wall.later(() => {
+      const ping = this.#ask(manager, '/_ping', {});
+      cancelPing = ping.cancel;
+      ping.body.then(
+        () => {
+          outage = { cause: 'stalled', reason: 'the daemon answers, but requests about the swarm hang' };
+        },
+        (error: unknown) => {
+          outage = failureOf(error);
+        },
+      );
+    }, patience / 2);
+    const cancelEnd = this.#wall.later(() => onHang(outage), patience);
+    return () => {
+      cancelHalf();
+      cancelEnd();
+      cancelPing();
+    };
+  }
+
+  /** Sends a GET on a connection of its own, so that it never queues behind requests that hang. */
+  #ask(
+    { client }: ManagerClient,
+    path: string,
+    query: Record<string, string>,
+  ): { body: Promise<string>; cancel: Cancel } {
+    const parts: Uint8Array[] = [];
+    let bytes = 0;
+    const stream = client.stream({ method: 'GET', path, query }, (part) => {
+      bytes += part.length;
+      if (bytes > MAX_PROBE_BYTES) throw new Error('the answer is too long');
+      parts.push(part);
+    });
+    let isLate = false;
+    const cancelTimer = this.#wall.later(() => {
+      isLate = true;
+      stream.close();
+    }, PROBE_MS);
+    const body = Promise.all([stream.response, stream.done])
+      .catch((error: Error) => {
+        throw new DaemonError(isLate ? `no answer for ${PROBE_MS / 1000} s` : error.message);
+      })
+      .then(([{ status, body }]) => {
+        if (isLate) throw new DaemonError(`no answer for ${PROBE_MS / 1000} s`);
+        if (status !== 200) throw new DaemonError(text(fieldsOf(body), 'message') || `${path}: ${status}`, status);
+        return Buffer.concat(parts).toString();
+      })
+      .finally(cancelTimer);
+    return {
+      body,
+      cancel() {
+        cancelTimer();
+        stream.close();
+      },
+    };
+  }
+}
+
+const rankOf = ({ cause }: Outage): number => CAUSES.indexOf(cause);
+
+function failureOf(error: unknown): Outage {
+  if (error instanceof DaemonError) return outageOf(error);
+  throw error;
+}

@@ -1,0 +1,30 @@
+/**
+ * Tells from a manager's answers why a swarm cannot be read. Without a leader, `/_ping` still answers, while requests
+ * about the swarm hang for up to 20 s and later fail at once.
+ * Source: `swarmkit: manager/state/raft/raft.go LeaderConn`; `moby: daemon/cluster/cluster.go swarmRequestTimeout`.
+ */
+import type { StaleView } from '../../protocol/snapshot.ts';
+import { fieldsOf, inner, text } from '../../protocol/untrusted.ts';
+import type { DaemonError } from './daemon-client.ts';
+
+export type Outage = Pick<StaleView, 'cause' | 'reason'>;
+
+const NO_LEADER = /does not have a leader|deadline ?exceeded/i;
+/** A manager answers so while it still forwards requests to a leader that has gone. */
+const LEADER_CHANGING = /code = (Unavailable|Canceled)|lost leader status|no elected cluster leader/i;
+
+export function outageOf({ status, message: reason }: DaemonError): Outage {
+  if (status === null) return { cause: 'unreachable', reason };
+  if (NO_LEADER.test(reason)) return { cause: 'lost-quorum', reason };
+  return { cause: LEADER_CHANGING.test(reason) ? 'stalled' : 'refused', reason };
+}
+
+/** A leader that has lost its majority answers reads until it steps down, but its list of nodes shows the loss. */
+export function minorityIn(nodes: unknown): Outage | null {
+  const members = (Array.isArray(nodes) ? nodes : [])
+    .map((node) => text(inner(fieldsOf(node), 'ManagerStatus'), 'Reachability'))
+    .filter((reachability) => reachability === 'reachable' || reachability === 'unreachable');
+  const reachable = members.filter((reachability) => reachability === 'reachable').length;
+  if (members.length === 0 || reachable > members.length / 2) return null;
+  return { cause: 'lost-quorum', reason: `the leader reaches only ${reachable} of ${members.length} managers` };
+}
