@@ -10,6 +10,8 @@ RUN node src/tooling/pack.mjs
 FROM node:20-bookworm-slim
 WORKDIR /swarmscope
 ENV NODE_ENV=production
+# For ssh:// addresses.
+RUN apt-get update && apt-get install -y --no-install-recommends openssh-client && rm -rf /var/lib/apt/lists/*
 COPY --from=build /swarmscope/dist dist
 COPY --from=build /swarmscope/dist-command dist-command
 EXPOSE 8080

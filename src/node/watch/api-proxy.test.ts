@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ApiChunk, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import { classifyRequest, createApiProxy } from './api-proxy.ts';
-import type { DaemonClient } from './daemon-client.ts';
+import { type DaemonClient, DaemonError } from './daemon-client.ts';
 import { MASK } from './mask-credentials.ts';
 
 const asked = (method: ApiRequest['method'], path: string, body?: unknown): ApiRequest => ({ method, path, body });
@@ -122,6 +122,33 @@ describe('the API proxy', () => {
     const request = asked('GET', '/services/web/logs');
     await createApiProxy({ daemon, confirm: null }).stream(request, (chunk) => chunks.push(chunk)).done;
     expect(chunks).toEqual([{ stream: 'stdout', text: `connecting as me with ${MASK}\n` }]);
+  });
+
+  it('leaves the prefix of a log line intact', async () => {
+    const prefix = 'com.docker.swarm.node.id=n,com.docker.swarm.service.id=s,com.docker.swarm.task.id=t ';
+    const text = `${prefix}connecting with docker\n`;
+    const daemon = testDaemon([Buffer.from([2, 0, 0, 0, 0, 0, 0, text.length]), Buffer.from(text)]);
+    daemon.get = async () => ({ Spec: { Env: ['POSTGRES_PASSWORD=docker'] } });
+    const chunks: ApiChunk[] = [];
+    const request = { ...asked('GET', '/services/db/logs'), query: { details: '1' } };
+    await createApiProxy({ daemon, confirm: null }).stream(request, (chunk) => chunks.push(chunk)).done;
+    expect(chunks).toEqual([{ stream: 'stderr', text: `${prefix}connecting with ${MASK}\n` }]);
+  });
+
+  it('reads no logs whose credentials it could not learn', async () => {
+    const daemon = testDaemon();
+    daemon.get = () => Promise.reject(new DaemonError('busy', 503));
+    const stream = createApiProxy({ daemon, confirm: null }).stream(asked('GET', '/services/db/logs'), () => {});
+    await Promise.all([expect(stream.response).rejects.toThrow('busy'), expect(stream.done).rejects.toThrow('busy')]);
+    expect(daemon.reached).toEqual([]);
+  });
+
+  it('reads neither logs as an object nor an object as logs, which would escape masking', async () => {
+    const daemon = testDaemon();
+    const proxy = createApiProxy({ daemon, confirm: null });
+    const logs = await proxy.request(asked('GET', '/services/web/logs'));
+    const config = await proxy.stream(asked('GET', '/configs/site'), () => {}).response;
+    expect([logs.status, config.status, daemon.reached]).toEqual([403, 403, []]);
   });
 
   it('opens no other streams', async () => {

@@ -3,10 +3,11 @@
  * writing is enabled, it also allows a few changes, each after the user has confirmed it. Every other path is rejected
  * here and never reaches the daemon.
  */
-import type { ApiChunk, ApiClient, ApiRequest, ApiResponse } from '../../protocol/api.ts';
+import type { ApiClient, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import { ConnectionError } from '../../protocol/api.ts';
 import { type DaemonClient, DaemonError } from './daemon-client.ts';
-import { hiddenValues, MASK, mask, maskLine, unmask } from './mask-credentials.ts';
+import { MASK, mask, unmask } from './mask-credentials.ts';
+import { createLogMask } from './mask-logs.ts';
 import { jsonLines, outputPieces } from './stream-chunks.ts';
 
 const ID = '[A-Za-z0-9][A-Za-z0-9_.-]{0,127}';
@@ -21,6 +22,9 @@ const writes: readonly [ApiRequest['method'], RegExp][] = [
   ['POST', new RegExp(`^/(services|nodes)/${ID}/update$`)],
   ['DELETE', new RegExp(`^/(services|nodes)/${ID}$`)],
 ];
+
+/** These are masked piece by piece, and everything else as one object, so neither may be read in the other's way. */
+const STREAMED = new RegExp(`^/(events|(services|tasks)/${ID}/logs)$`);
 
 export type RequestClass = 'read' | 'write' | 'refused';
 
@@ -41,6 +45,7 @@ export function createApiProxy({ daemon, confirm }: ApiProxyOptions): ApiClient 
   const request = async (asked: ApiRequest): Promise<ApiResponse> => {
     const verdict = classifyRequest(asked);
     if (verdict === 'refused') return errorResponse(403, `not through this page: ${asked.method} ${asked.path}`);
+    if (STREAMED.test(asked.path)) return errorResponse(403, `only as a stream through this page: ${asked.path}`);
     try {
       if (verdict === 'read') {
         const { status, headers, body } = await daemon.request(withoutHeaders(asked));
@@ -59,17 +64,18 @@ export function createApiProxy({ daemon, confirm }: ApiProxyOptions): ApiClient 
     request,
     stream(asked, onChunk) {
       const refused =
-        classifyRequest(asked) === 'read'
+        classifyRequest(asked) === 'read' && STREAMED.test(asked.path)
           ? null
           : errorResponse(403, `not through this page: ${asked.method} ${asked.path}`);
       if (refused)
         return { response: Promise.resolve(refused), done: Promise.resolve(), cancel: nothing, send: nothing };
       let isCancelled = false;
-      const opened = credentialsOf(daemon, asked.path).then((known) => {
+      const opened = ownerOfLogs(daemon, asked.path).then((owner) => {
+        const maskLogs = createLogMask(owner, asked.query);
         const read =
           asked.path === '/events'
             ? jsonLines((json) => onChunk({ json: mask(json) }))
-            : outputPieces((chunk) => onChunk(maskOutput(chunk, known)));
+            : outputPieces((chunk) => onChunk('json' in chunk ? chunk : { ...chunk, text: maskLogs(chunk.text) }));
         const stream = daemon.stream(withoutHeaders(asked), read);
         if (isCancelled) stream.close();
         return stream;
@@ -94,20 +100,16 @@ function disconnected(error: unknown): never {
   throw error instanceof DaemonError ? new ConnectionError(error.message) : error;
 }
 
-/** Masks a container's output line by line. */
-function maskOutput(chunk: ApiChunk, known: readonly string[]): ApiChunk {
-  return 'json' in chunk ? chunk : { ...chunk, text: chunk.text.replace(/[^\r\n]+/g, (line) => maskLine(line, known)) };
-}
-
-/** Returns the masked values of the service or task whose logs are requested. */
-async function credentialsOf(daemon: DaemonClient, path: string): Promise<readonly string[]> {
+/** Returns the service or task whose logs are requested. */
+async function ownerOfLogs(daemon: DaemonClient, path: string): Promise<unknown> {
   const object = /^(.*)\/logs$/.exec(path)?.[1];
-  if (object === undefined) return [];
+  if (object === undefined) return null;
   try {
-    return hiddenValues(await daemon.get(object));
+    return await daemon.get(object);
   } catch (error) {
-    // The logs request itself will report that the object does not exist.
-    if (error instanceof DaemonError && error.status !== null) return [];
+    // The logs request itself will report that the object does not exist. After any other error, the logs might
+    // arrive although their credentials are unknown.
+    if (error instanceof DaemonError && error.status === 404) return null;
     throw error;
   }
 }

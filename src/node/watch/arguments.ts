@@ -1,7 +1,9 @@
 /** Parses the arguments of `npm run watch`. */
 import { isIP } from 'node:net';
 import { isLoopbackName } from '../serve/access-control.ts';
-import { type Manager, parseEndpoint } from './daemon-client.ts';
+import type { Manager } from './daemon-client.ts';
+import { ConnectionSettingError } from './endpoint.ts';
+import { resolveManagers, type Surroundings } from './resolve-managers.ts';
 
 export interface WatchArguments {
   /** In the order in which they are tried. Never empty. */
@@ -15,45 +17,75 @@ export interface WatchArguments {
 
 export type ReadArguments = { ok: true; options: WatchArguments } | { ok: false; message: string };
 
-export const USAGE = `usage: swarmscope watch [--docker ADDRESS] [--tls FOLDER] [--port 8080] [--allow-write] [--host H --token T]
+export const USAGE = `usage: swarmscope watch [--docker ADDRESS]... [--tls FOLDER] [--port 8080] [--allow-write] [--host H --token T]
 
-  --docker A      a manager's daemon: unix:///var/run/docker.sock (default), tcp://HOST:2376
+  --docker A, -H  a manager's daemon: unix:///PATH, tcp://HOST[:PORT], https://HOST[:PORT],
+                  ssh://[USER@]HOST[:PORT] or npipe:////./pipe/NAME; repeat it to fail over
+  --context C, -c a Docker context instead of an address; repeat it to fail over
+  --config FOLDER the docker client's configuration (default ~/.docker)
   --tls FOLDER    with ca.pem, cert.pem and key.pem for a daemon over TLS
+  --tlsverify, --tlscacert FILE, --tlscert FILE, --tlskey FILE
+                  TLS with the docker client's flags
   --port P        the page is at this port (default 8080)
   --allow-write   commands in the page may change the swarm; each asks first
   --host H        listen on this address instead of loopback; a token is then asked
   --token T       the token; made up and printed when missing
   --help, --version
 
+Without --docker or --context, it connects where the docker client would: DOCKER_HOST, DOCKER_CONTEXT,
+the current context, then the local socket. DOCKER_TLS_VERIFY, DOCKER_CERT_PATH and DOCKER_CONFIG apply.
+
 In a checkout: npm run watch -- [OPTION...]`;
 
-const VALUED = ['docker', 'tls', 'port', 'host', 'token'];
+const VALUED = ['docker', 'context', 'config', 'tls', 'tlscacert', 'tlscert', 'tlskey', 'port', 'host', 'token'];
+const SWITCHES = ['--allow-write', '--tlsverify'];
 
 /** `randomToken` is called if a token is needed and none was given. */
-export function readArguments(argv: readonly string[], randomToken: () => string): ReadArguments {
-  const given = new Map<string, string>();
-  let allowWrite = false;
+export function readArguments(
+  argv: readonly string[],
+  randomToken: () => string,
+  surroundings: Surroundings,
+): ReadArguments {
+  const given = new Map<string, string[]>();
+  const switches = new Set<string>();
   for (let i = 0; i < argv.length; i++) {
-    if (argv[i] === '--allow-write') {
-      allowWrite = true;
+    const word = argv[i]!.replace(/^-H(?==|$)/, '--docker').replace(/^-c(?==|$)/, '--context');
+    if (SWITCHES.includes(word)) {
+      switches.add(word);
       continue;
     }
-    const match = /^--([a-z-]+)(?:=(.*))?$/s.exec(argv[i]!);
+    const match = /^--([a-z-]+)(?:=(.*))?$/s.exec(word);
     const name = match?.[1] ?? '';
-    if (!VALUED.includes(name)) return invalid(`unknown argument: ${argv[i]}`);
+    if (!VALUED.includes(name)) return invalid(`unknown argument: ${word}`);
     const value = match?.[2] ?? argv[++i];
     if (value === undefined || value === '') return invalid(`--${name} needs a value`);
-    given.set(name, value);
+    given.set(name, [...(given.get(name) ?? []), value]);
   }
-  const address = given.get('docker') ?? 'unix:///var/run/docker.sock';
-  const endpoint = parseEndpoint(address, given.get('tls') ?? null);
-  if (typeof endpoint === 'string') return invalid(endpoint);
-  const port = given.get('port') ?? '8080';
+  const last = (name: string): string | undefined => given.get(name)?.at(-1);
+  const port = last('port') ?? '8080';
   if (!/^\d{1,5}$/.test(port) || Number(port) < 1 || Number(port) > 65_535) return invalid(`--port must be 1 to 65535`);
-  const host = given.get('host') ?? '127.0.0.1';
+  const host = last('host') ?? '127.0.0.1';
+  if (host.includes('://')) return invalid("--host is where the page listens; give the daemon's address with --docker");
   if (host !== 'localhost' && isIP(host) === 0) return invalid(`--host must be an IP address: ${host}`);
-  const token = given.get('token') ?? (isLoopbackName(host) ? null : randomToken());
-  return { ok: true, options: { managers: [{ address, endpoint }], port: Number(port), host, token, allowWrite } };
+  const token = last('token') ?? (isLoopbackName(host) ? null : randomToken());
+  const flags = {
+    addresses: given.get('docker') ?? [],
+    contexts: given.get('context') ?? [],
+    config: last('config'),
+    tlsFolder: last('tls'),
+    tlsVerify: switches.has('--tlsverify'),
+    ca: last('tlscacert'),
+    cert: last('tlscert'),
+    key: last('tlskey'),
+  };
+  try {
+    const managers = resolveManagers(flags, surroundings);
+    const allowWrite = switches.has('--allow-write');
+    return { ok: true, options: { managers, port: Number(port), host, token, allowWrite } };
+  } catch (error) {
+    if (error instanceof ConnectionSettingError) return { ok: false, message: error.message };
+    throw error;
+  }
 }
 
 function invalid(message: string): ReadArguments {

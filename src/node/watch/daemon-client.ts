@@ -1,19 +1,17 @@
 /**
  * The watcher's client for a manager's Engine API: bounded requests, and the event stream. It connects over a Unix
- * socket, TCP, or TLS with the files of `docker --tlsverify`. A response that is too long or too slow is an error, so
+ * socket, a named pipe, TCP, TLS or SSH. A response that is too long or too slow is an error, so
  * the daemon cannot stall the watcher.
  */
-import { readFileSync } from 'node:fs';
 import http from 'node:http';
 import https from 'node:https';
-import { join } from 'node:path';
 import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
+import { explainFailure } from './certificates.ts';
+import type { Endpoint } from './endpoint.ts';
+import { type SshCommand, SshConnection } from './ssh-connection.ts';
 import { type BytesReader, jsonLines, parseJson } from './stream-chunks.ts';
 
-/** Where a daemon listens. */
-export type Endpoint =
-  | { kind: 'unix'; path: string }
-  | { kind: 'tcp'; host: string; port: number; tls: { folder: string } | null };
+export type { Endpoint };
 
 /** A manager's daemon. `address` names it in messages. */
 export interface Manager {
@@ -61,37 +59,48 @@ export class DaemonError extends Error {
 const MAX_ANSWER_BYTES = 256 * 1024 * 1024;
 const ANSWER_MS = 30_000;
 const CONNECTIONS = 8;
+/** TCP probes an idle connection after this time, which keeps it open in a NAT and reveals a dead peer. */
+const KEEP_ALIVE_MS = 10_000;
 
-/**
- * Parses `unix:///var/run/docker.sock` or `tcp://host:2376`. A string result is an error message. `tlsFolder` holds
- * ca.pem, cert.pem and key.pem.
- */
-export function parseEndpoint(address: string, tlsFolder: string | null): Endpoint | string {
-  const unix = /^unix:\/\/(\/.+)$/.exec(address);
-  if (unix) return { kind: 'unix', path: unix[1]! };
-  const tcp = /^(?:tcp|https?):\/\/(\[[0-9a-f:]+\]|[^/:@]+):(\d+)\/?$/i.exec(address);
-  if (!tcp || Number(tcp[2]) > 65_535)
-    return `not an address of a daemon: ${address} (unix:///PATH or tcp://HOST:PORT)`;
-  const host = tcp[1]!.replace(/^\[|\]$/g, '');
-  return { kind: 'tcp', host, port: Number(tcp[2]), tls: tlsFolder === null ? null : { folder: tlsFolder } };
+export interface ClientOptions {
+  /** How long the daemon may take to begin an answer. */
+  answerMs?: number;
+  ssh?: SshCommand;
 }
 
-export function connectDaemon(endpoint: Endpoint, { answerMs = ANSWER_MS } = {}): DaemonClient {
-  const tls = endpoint.kind === 'tcp' ? endpoint.tls : null;
-  const { request: open, Agent } = tls ? https : http;
-  const agent = new Agent({ keepAlive: true, maxSockets: CONNECTIONS });
-  const where = endpoint.kind === 'unix' ? { socketPath: endpoint.path } : { host: endpoint.host, port: endpoint.port };
-  // A Unix socket has no host name of its own.
-  const host: Record<string, string> = endpoint.kind === 'unix' ? { Host: 'docker' } : {};
-  const files = tls && {
-    ca: readFileSync(join(tls.folder, 'ca.pem')),
-    cert: readFileSync(join(tls.folder, 'cert.pem')),
-    key: readFileSync(join(tls.folder, 'key.pem')),
-  };
+function createAgent(endpoint: Endpoint, ssh: SshCommand, options: http.AgentOptions): http.Agent {
+  if (endpoint.kind === 'tcp' && endpoint.tls) {
+    const { verify, ...files } = endpoint.tls;
+    return new https.Agent({ ...options, ...files, rejectUnauthorized: verify });
+  }
+  const agent = new http.Agent(options);
+  if (endpoint.kind !== 'ssh') return agent;
+  return Object.assign(agent, { createConnection: () => new SshConnection(endpoint, ssh) });
+}
+
+/** Connects at the first request. */
+export function connectDaemon(
+  endpoint: Endpoint,
+  { answerMs = ANSWER_MS, ssh = ['ssh'] }: ClientOptions = {},
+): DaemonClient {
+  const tcp = endpoint.kind === 'tcp' ? endpoint : null;
+  const open = tcp?.tls ? https.request : http.request;
+  const agent = createAgent(endpoint, ssh, { keepAlive: true, keepAliveMsecs: KEEP_ALIVE_MS, maxSockets: CONNECTIONS });
+  const streamAgent = createAgent(endpoint, ssh, {});
+  const where = endpoint.kind === 'unix' ? { socketPath: endpoint.path } : tcp && { host: tcp.host, port: tcp.port };
+  // A socket has no host name of its own.
+  const host: Record<string, string> = tcp ? {} : { Host: 'docker' };
+  let isClientClosed = false;
 
   const send = (method: string, path: string, query: Readonly<Record<string, string>>, more: http.RequestOptions) => {
     const text = new URLSearchParams(query).toString();
-    return open({ ...where, ...files, agent, method, path: `${path}${text && '?'}${text}`, ...more });
+    const sent = open({ ...where, agent, method, path: `${tcp?.basePath ?? ''}${path}${text && '?'}${text}`, ...more });
+    sent.once('socket', (socket) => {
+      // The agent opens new connections for requests that were waiting when it was destroyed.
+      if (isClientClosed) sent.destroy(new Error('the connection was closed'));
+      else socket.setKeepAlive(true, KEEP_ALIVE_MS);
+    });
+    return sent;
   };
 
   const request = ({ method, path, query = {}, headers = {}, body }: ApiRequest): Promise<ApiResponse> =>
@@ -103,11 +112,16 @@ export function connectDaemon(endpoint: Endpoint, { answerMs = ANSWER_MS } = {})
           ...headers,
           ...(bytes && { 'Content-Type': 'application/json', 'Content-Length': String(bytes.length) }),
         },
-        timeout: answerMs,
       });
-      sent.once('error', (error) => reject(new DaemonError(error.message)));
-      sent.once('timeout', () => sent.destroy(new Error(`no answer for ${answerMs / 1000} s`)));
+      // A socket's own timeout would not cover SSH.
+      let timer: NodeJS.Timeout | undefined;
+      sent.once('socket', () => {
+        timer = setTimeout(() => sent.destroy(new Error(`no answer for ${answerMs / 1000} s`)), answerMs);
+      });
+      sent.once('close', () => clearTimeout(timer));
+      sent.on('error', (error) => reject(new DaemonError(explainFailure(error))));
       sent.once('response', (answer) => {
+        clearTimeout(timer);
         const isText = /json/.test(answer.headers['content-type'] ?? '');
         readAll(answer, isText ? 'utf8' : 'latin1').then(
           (text) => resolve(responseOf(answer, text)),
@@ -119,10 +133,10 @@ export function connectDaemon(endpoint: Endpoint, { answerMs = ANSWER_MS } = {})
 
   const stream = ({ method, path, query = {} }: ApiRequest, read: BytesReader): DaemonStream => {
     // A stream gets its own connection without a timeout, because chunks may be hours apart.
-    const sent = send(method, path, query, { agent: false, headers: host });
+    const sent = send(method, path, query, { agent: streamAgent, headers: host });
     let isClosed = false;
     const answered = new Promise<http.IncomingMessage>((resolve, reject) => {
-      sent.on('error', (error) => reject(new DaemonError(error.message)));
+      sent.on('error', (error) => reject(new DaemonError(explainFailure(error))));
       sent.once('response', resolve);
     });
     sent.end();
@@ -165,7 +179,11 @@ export function connectDaemon(endpoint: Endpoint, { answerMs = ANSWER_MS } = {})
         );
       return { ended, close };
     },
-    close: () => agent.destroy(),
+    close() {
+      isClientClosed = true;
+      agent.destroy();
+      streamAgent.destroy();
+    },
   };
 }
 
@@ -207,5 +225,8 @@ function responseOf(answer: http.IncomingMessage, text: string): ApiResponse {
 
 function messageOf(body: unknown): string {
   const message = typeof body === 'object' && body !== null && 'message' in body ? body.message : body;
-  return typeof message === 'string' ? message.slice(0, 400) : '';
+  if (typeof message !== 'string') return '';
+  if (message.startsWith('Client sent an HTTP request to an HTTPS server'))
+    return 'the daemon uses TLS on this port; give --tls FOLDER or set DOCKER_TLS_VERIFY=1';
+  return message.trim().slice(0, 400);
 }

@@ -3,6 +3,7 @@
  * enabled.
  */
 import { randomBytes } from 'node:crypto';
+import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { builtPage } from '../serve/built-page.ts';
 import { runCommand } from '../serve/command.ts';
@@ -10,7 +11,8 @@ import { readArguments, USAGE, type WatchArguments } from './arguments.ts';
 import { watchSwarm } from './watch-swarm.ts';
 
 async function main(): Promise<void> {
-  const read = readArguments(process.argv.slice(2), () => randomBytes(12).toString('base64url'));
+  const surroundings = { env: process.env, home: homedir(), platform: process.platform };
+  const read = readArguments(process.argv.slice(2), () => randomBytes(12).toString('base64url'), surroundings);
   if (!read.ok) {
     console.error(`watch: ${read.message}`);
     process.exitCode = 2;
@@ -42,6 +44,9 @@ function print({ managers, host, port, token, allowWrite }: WatchArguments): voi
   console.log(
     `\n  Watching the swarm behind ${address}${allowWrite ? '; commands in the page may change it' : ', read-only'}`,
   );
+  for (const { address, endpoint } of managers)
+    if (endpoint.kind === 'tcp' && endpoint.tls?.verify === false)
+      console.log(`  warning: the certificate of ${address} is not verified`);
   console.log(`  the page: http://${name}:${port}/${token === null ? '' : `?token=${encodeURIComponent(token)}`}`);
 }
 

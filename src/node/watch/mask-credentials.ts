@@ -39,6 +39,9 @@ export function maskLine(line: string, known: readonly string[] = []): string {
     );
 }
 
+/** Whether a text has a word such as "password" or "token". */
+export const mentionsCredential = (text: string): boolean => SECRET_NAME.test(text);
+
 /** Returns the values that `mask` would hide, longest first. Programs also write them to their logs. */
 export function hiddenValues(value: unknown): string[] {
   const found = new Set<string>();
