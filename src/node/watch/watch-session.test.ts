@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { WorkerMessage } from '../../protocol/worker-messages.ts';
 import type { DaemonClient } from './daemon-client.ts';
 import { readNode, readService, readTask } from './swarm-rows.ts';
@@ -133,6 +133,21 @@ describe('a page that watches', () => {
       id: 7,
       message: 'A real swarm is watched: only a simulated one can do this.',
     });
+  });
+
+  it('is told in the terminal when another manager takes its commands', async () => {
+    const { page, said, swarm } = watched();
+    const output = () => said.map((one) => (one.type === 'terminal-output' ? one.data : '')).join('');
+    const list = async (times: number) => {
+      page.receive({ type: 'terminal-input', host: 'm1', data: 'docker secret ls\r' });
+      await vi.waitFor(() => expect(output().match(/UPDATED/g)).toHaveLength(times), { timeout: 20_000 });
+      return output().match(/Commands now go to .*\./g);
+    };
+    expect(await list(1)).toBeNull();
+    swarm.putNode(readNode({ ID: 'n2', Spec: { Role: 'manager' }, Description: { Hostname: 'm2' } })!);
+    swarm.setHere('n2');
+    await list(2);
+    expect(await list(3)).toEqual(['Commands now go to the manager m2.']);
   });
 
   it('may not change the swarm through a panel’s request', async () => {

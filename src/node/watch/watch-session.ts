@@ -4,7 +4,7 @@
  * rejected with a message.
  */
 
-import type { ApiRequest } from '../../protocol/api.ts';
+import type { ApiClient, ApiRequest } from '../../protocol/api.ts';
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot, SnapshotDelta } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
@@ -326,11 +326,25 @@ class WatchPage {
         write(`\r\nThis changes a real swarm: ${this.#wordsFor(change)}. Go on? [y/N] `);
         this.#question = resolve;
       });
-    const shell = watchShell(
-      this.#terminalName,
-      createApiProxy({ daemon, confirm: allowWrite ? confirm : null }),
-      wall,
-    );
+    const proxy = createApiProxy({ daemon, confirm: allowWrite ? confirm : null });
+    // The prompt keeps its host's name, so the first request after a fail-over says who answers it.
+    let host = this.#terminalName;
+    const announceHost = () => {
+      const current = terminalHost(this.#options.swarm);
+      if (current !== host) write(`Commands now go to the manager ${current}.\r\n`);
+      host = current;
+    };
+    const api: ApiClient = {
+      request(request) {
+        announceHost();
+        return proxy.request(request);
+      },
+      stream(request, onChunk) {
+        announceHost();
+        return proxy.stream(request, onChunk);
+      },
+    };
+    const shell = watchShell(this.#terminalName, api, wall);
     this.#terminal = new TerminalSession(shell, completers, write, this.#size.columns, this.#size.rows);
     return this.#terminal;
   }
