@@ -133,6 +133,11 @@ describe('the order of settings', () => {
     expect(resolve('-H m1', { DOCKER_CERT_PATH: '~/certs' })).toMatchObject([{ endpoint: { tls: null } }]);
   });
 
+  it('TLS does not change the default port, as with the docker client', () => {
+    write('.docker', pems);
+    expect(resolve('-H tcp://m1 --tlsverify')).toMatchObject([{ endpoint: { port: 2375, tls: { verify: true } } }]);
+  });
+
   it('an error names where the setting came from', () => {
     write('.docker', { 'config.json': '{' });
     expect(resolve('')).toBe('~/.docker/config.json is not a JSON object');
@@ -218,7 +223,7 @@ describe('SSH', () => {
 
   it('reports why ssh failed', async () => {
     await expect(through('ssh://stranger@manager1').get('/info')).rejects.toThrow(
-      /^ssh: stranger@manager1: Permission denied \(publickey\)\.$/,
+      /^ssh: stranger@manager1: Permission denied \(publickey\)$/,
     );
   });
 

@@ -89,7 +89,7 @@ export function connectDaemon(
   const streamAgent = createAgent(endpoint, ssh, {});
   const where = endpoint.kind === 'unix' ? { socketPath: endpoint.path } : tcp && { host: tcp.host, port: tcp.port };
   // A socket has no host name of its own.
-  const host: Record<string, string> = tcp ? {} : { Host: 'docker' };
+  const host: Record<string, string> = tcp ? {} : { Host: 'localhost' };
   let isClientClosed = false;
 
   const send = (method: string, path: string, query: Readonly<Record<string, string>>, more: http.RequestOptions) => {

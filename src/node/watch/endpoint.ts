@@ -73,7 +73,8 @@ export function parseEndpoint(address: string, tlsSource: TlsSource): Endpoint {
   return {
     kind: 'tcp',
     host: host || 'localhost',
-    port: port ?? (tls ? TLS_PORT : PLAIN_PORT),
+    // The docker client (28.2) completes `tcp://HOST` with 2375 even if TLS is on.
+    port: port ?? (scheme === 'https' ? TLS_PORT : PLAIN_PORT),
     tls,
     ...(path && { basePath: path }),
   };

@@ -52,7 +52,7 @@ export class SshConnection extends Duplex {
     child.on('close', (status, signal) => {
       if (status === 0) return void this.push(null);
       const reason = printed.trim().split('\n').at(-1) || `ended with ${signal ?? `status ${status}`}`;
-      this.destroy(new Error(`ssh: ${reason.replace(/^ssh: /, '')}`));
+      this.destroy(new Error(`ssh: ${reason.replace(/^ssh: |\.$/g, '')}`));
     });
   }
 
