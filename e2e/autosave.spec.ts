@@ -179,7 +179,7 @@ test('a URL that names a scenario wins, except on a reload @long', async ({ swar
 test('a lesson resumes at its step @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.openRunning('./?lesson=one-machine');
-  await page.getByRole('button', { name: 'Show me' }).click();
+  await page.getByRole('button', { name: /docker compose up/ }).click();
   await page.getByRole('button', { name: 'Next', exact: true }).click();
   await expect(page.getByText('Step 2 of')).toBeVisible();
   await waitForAutosave(page);

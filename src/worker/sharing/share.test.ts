@@ -188,7 +188,7 @@ describe('invalid sessions', () => {
       { ...whole, branch: 1, branches: [firstBranch, { ...firstBranch, id: 2, from: { ...fork, inputs: 1 } }] },
       'parts',
     ],
-    ['an outcome without a summary', { ...whole, outcome: { engine: 1, decisions: {}, rejected: [] } }, 'parts'],
+    ['an incomplete summary', { ...whole, outcome: { engine: 1, decisions: {}, rejected: [], summary: {} } }, 'parts'],
     ['a decision out of reach', { ...whole, start: { ...start, decisions: { ids: { web: [1e12] } } } }, 'parts'],
     ['inputs of no kind', { ...whole, inputs: [{ at: 1, after: 1, kind: 'eval' }] }, 'is invalid'],
     ['inputs after its end', { ...whole, inputs: [{ at: 9e6, after: 1, kind: 'abandon' }] }, 'is invalid'],

@@ -36,9 +36,9 @@ describe('a read that is peeked', () => {
 
   test.each(['node1', 'node2', 'node4'])('on %s changes nothing and answers as the daemon does', async (host) => {
     const world = Cluster.create(start);
-    const before = structuredClone(world.checkpoint());
+    const before = structuredClone(world.checkpoint().state);
     const peeked = requests.map((request) => world.peek(host, request)?.response);
-    expect(structuredClone(world.checkpoint())).toEqual(before);
+    expect(structuredClone(world.checkpoint().state)).toEqual(before);
 
     const driver = new WorldDriver(world, { turn: createMessageTurn() });
     const sent = Promise.all(requests.map((request) => driver.client(host).request(request)));
