@@ -77,7 +77,7 @@ export interface RaftPayloads {
 
 type RaftMemberChange = { raftId: string; nodeId: string | null };
 
-export type NodeChanges = { availability?: Change<Availability>; role?: Change<NodeRole> };
+export type NodeChanges = { availability?: Change<Availability>; role?: Change<NodeRole>; labels?: EntryChanges };
 
 /** Hosts, daemons, node objects and agents. */
 export interface NodePayloads {
@@ -158,7 +158,33 @@ export type SpecChanges = {
   image?: Change<string> | string;
   previousImage?: string;
   forced?: boolean;
+  /** Watched swarms only: the other settings that changed. */
+  settings?: SettingChange[];
+  /** Watched swarms only: the task template changed, which usually starts a rolling update. */
+  newTemplate?: true;
 };
+
+export type SettingName =
+  | 'image-digest'
+  | 'environment'
+  | 'command'
+  | 'ports'
+  | 'networks'
+  | 'mounts'
+  | 'secrets'
+  | 'configs'
+  | 'constraints'
+  | 'resources'
+  | 'health-check'
+  | 'restart-policy'
+  | 'update-policy'
+  | 'labels'
+  | 'container-labels';
+
+/** The names of the entries that differ, such as variables. Their values are left out, because they may be secret. */
+export type EntryChanges = { added?: string[]; removed?: string[]; changed?: string[] };
+export type SettingChange = { setting: SettingName } & EntryChanges;
+
 type UpdateStep = { name: string; state: UpdateStateName; message: string };
 
 export interface ServicePayloads {

@@ -370,7 +370,7 @@ export interface Snapshot {
   links?: readonly LinkView[];
   /** The invariants, checked on this snapshot; the same object while no result has changed. Added by the worker. */
   checks?: readonly CheckView[];
-  /** The story at this time, if there is one. Added by the worker. */
+  /** The story at this time, if there is one. Added by the worker, or by the watcher of a real swarm. */
   story?: StoryView | null;
   /** The nodes' network state, and packets; the same object while nothing in it has changed. */
   network?: NetworkView;

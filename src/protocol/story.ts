@@ -2,6 +2,7 @@
  * A story is a sequence of steps that the worker recognises in the engine's events and snapshots, such as a leader's failure and
  * everything that follows from it. It crosses to the page as codes and figures; the page supplies the words.
  */
+import type { SpecChanges } from './event-payloads.ts';
 import type { EventId, Micros } from './events.ts';
 import type { Outage } from './reachability.ts';
 
@@ -101,7 +102,49 @@ export type StoryPhase =
   | { is: 'updating'; service: string; tasks: string[]; done: number; total: number }
   | { is: 'monitoring'; service: string }
   /** `error` is empty if the rollback was asked for. */
-  | { is: 'rolling-back'; service: string; error: string };
+  | { is: 'rolling-back'; service: string; error: string }
+  | { is: 'watched'; now: WatchedPhase };
+
+export interface UpdateFigures {
+  service: string;
+  /** Empty if the update was already running when it was first seen. */
+  changes: SpecChanges;
+  isRollback: boolean;
+  done: number;
+  total: number;
+  /** The error of the first new task that failed, or empty. */
+  failure: string;
+}
+
+/** The latest end of a task. Its slot has had `count` ends within `seconds`. */
+export interface CrashFigures {
+  task: string;
+  node: string | null;
+  exitCode: number | null;
+  error: string;
+  count: number;
+  seconds: number;
+}
+
+type ChangeFigures = { service: string; changes: SpecChanges; live: number; desired: number };
+
+/** The phases that the Engine API of a real swarm reveals. `unfit` is the scheduler's error, or empty. */
+export type WatchedPhase =
+  | { is: 'node-down'; nodes: string[]; tasks: string[] }
+  | { is: 'tasks-moving'; nodes: string[]; placements: Placement[] }
+  | ({ is: 'spec-changed' } & ChangeFigures)
+  | ({ is: 'update-running'; tasks: string[]; unfit: string } & UpdateFigures)
+  | ({ is: 'crashed'; next: { node: string | null; isDelayed: boolean; isRunning: boolean } | null } & CrashFigures);
+
+/** How a story of a real swarm ended. */
+export type WatchedOutcome =
+  | { is: 'node-down'; nodes: string[]; moved: Placement[]; missing: string[]; error: string; globalTasks: number }
+  | { is: 'node-ready'; node: string; availability: ReturnedNode['availability'] }
+  | ({ is: 'spec-changed'; unfit: string } & ChangeFigures)
+  | ({ is: 'update-paused' } & UpdateFigures)
+  | ({ is: 'update-completed'; seconds: number | null } & UpdateFigures)
+  /** `runsOn` is null if no task has replaced it. */
+  | ({ is: 'crashed'; runsOn: string | null } & CrashFigures);
 
 /** How a story ended. Durations are virtual seconds since the trigger. */
 export type StoryOutcome =
@@ -117,6 +160,7 @@ export type StoryOutcome =
       /** The whole swarm has no task that could be rebalanced. */
       hasNoTasks?: true;
     }
+  | { is: 'watched'; result: WatchedOutcome }
   | { is: 'quorum'; quorum: QuorumFigures; containers: number }
   | { is: 'container'; task: string; exitCode: number; node: string | null; problem: TaskProblem | null }
   | { is: 'service'; services: ServiceChange[]; started: number; nodes: number; problem: TaskProblem | null }

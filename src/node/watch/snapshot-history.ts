@@ -102,6 +102,7 @@ export function mergeDeltas(deltas: readonly SnapshotDelta[]): SnapshotDelta {
   );
   const quorum = deltas.findLast((delta) => delta.quorum !== undefined)?.quorum;
   const networks = deltas.findLast((delta) => delta.networks !== undefined)?.networks;
+  const story = deltas.findLast((delta) => delta.story !== undefined)?.story;
   const stale = deltas.findLast((delta) => delta.stale !== undefined)?.stale;
   return {
     now: last.now,
@@ -116,6 +117,7 @@ export function mergeDeltas(deltas: readonly SnapshotDelta[]): SnapshotDelta {
     removedTasks: tasks.removed,
     ...(quorum !== undefined && { quorum }),
     ...(networks && { networks }),
+    ...(story !== undefined && { story }),
     ...(stale !== undefined && { stale }),
   };
 }

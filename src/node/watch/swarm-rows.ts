@@ -28,6 +28,8 @@ import {
   time,
   word,
 } from '../../protocol/untrusted.ts';
+import { mask } from './mask-credentials.ts';
+import { type SpecSummary, summariseSpec } from './spec-changes.ts';
 
 /** A node as the store of the watched swarm has it. */
 export interface NodeRow {
@@ -47,8 +49,9 @@ export interface ServiceRow {
   /** The desired number of tasks. Null for a global service. */
   replicas: number | null;
   job: boolean;
-  /** The service's spec as JSON, for comparison only. */
-  spec: string;
+  spec: SpecSummary;
+  /** When its latest update started and completed (Unix ms). */
+  update: { startedAt: number | null; completedAt: number | null };
   /** A job's current iteration. */
   iteration: number;
 }
@@ -63,9 +66,6 @@ export interface TaskRow {
   version: string;
   view: Omit<TaskView, 'serviceName' | 'machine' | 'lastEvent' | 'successor'>;
 }
-
-/** Of longer specs only this much is compared. */
-const MAX_SPEC = 20_000;
 
 const taskStates: readonly [TaskStateName, ...TaskStateName[]] = [
   'new',
@@ -95,7 +95,7 @@ export function readNode(value: unknown): NodeRow | null {
   const role = word(spec, 'Role', ['worker', 'manager']);
   const manager = Object.hasOwn(fields, 'ManagerStatus') ? readManager(inner(fields, 'ManagerStatus')) : null;
   const address = text(status, 'Addr');
-  const engineLabels = labels(inner(description, 'Engine'), 'Labels');
+  const engineLabels = shownLabels(inner(description, 'Engine'));
   const architecture = text(inner(description, 'Platform'), 'Architecture');
   return {
     id,
@@ -108,7 +108,7 @@ export function readNode(value: unknown): NodeRow | null {
       state: word(status, 'State', ['unknown', 'down', 'ready', 'disconnected']),
       message: text(status, 'Message'),
       address,
-      labels: labels(spec, 'Labels'),
+      labels: shownLabels(spec),
       ...(Object.keys(engineLabels).length > 0 && { engineLabels }),
       manager,
     },
@@ -156,14 +156,15 @@ export function readService(value: unknown): ServiceRow | null {
     createdAt: time(fields, 'CreatedAt') ?? 0,
     replicas,
     job: mode.endsWith('job'),
-    spec: JSON.stringify(spec).slice(0, MAX_SPEC),
+    spec: summariseSpec(spec),
+    update: { startedAt: time(update, 'StartedAt'), completedAt: time(update, 'CompletedAt') },
     iteration: number(inner(inner(fields, 'JobStatus'), 'JobIteration'), 'Index'),
     view: {
       id,
       name: text(spec, 'Name', id.slice(0, 12)),
       mode,
       image: withoutDigest(text(container, 'Image')),
-      ...labelFields(labels(spec, 'Labels')),
+      ...labelFields(shownLabels(spec)),
       ports: list(inner(fields, 'Endpoint'), 'Ports').map((port) => ({
         published: number(port, 'PublishedPort'),
         target: number(port, 'TargetPort'),
@@ -265,5 +266,9 @@ export function readTask(value: unknown, epochMs: number): TaskRow | null {
     },
   };
 }
+
+/** Snapshots go to the page, so their labels are masked like those in any other response. */
+const shownLabels = (fields: Fields): Record<string, string> =>
+  labels({ Labels: mask(labels(fields, 'Labels')) }, 'Labels');
 
 const withoutDigest = (image: string): string => image.replace(/@sha256:.*$/, '');

@@ -5,7 +5,7 @@
  * service.
  */
 
-import type { EventPayloads, SpecChanges, UpdateStateName } from '../../protocol/event-payloads.ts';
+import type { EventPayloads, UpdateStateName } from '../../protocol/event-payloads.ts';
 import type { EventId, EventKind, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import type {
   MachineView,
@@ -19,7 +19,10 @@ import type {
   TaskStateName,
   TaskView,
 } from '../../protocol/snapshot.ts';
+import type { StoryView } from '../../protocol/story.ts';
 import { failedTaskOf } from '../../protocol/update-message.ts';
+import { entryChanges, specChanges } from './spec-changes.ts';
+import { WatchedStories } from './stories/watched-stories.ts';
 import type { NodeRow, ServiceRow, TaskRow } from './swarm-rows.ts';
 
 /** Tasks that belong to no service (containers attached to networks) are kept under this name. */
@@ -99,6 +102,21 @@ export class SwarmState {
   #stale: Snapshot['stale'] = null;
   /** The node of the watched daemon. */
   #here: string | null = null;
+  readonly #stories = new WatchedStories({
+    now: () => this.#now,
+    nodes: () => [...this.#nodes.values()].map(({ node }) => node),
+    services: () => [...this.#services.values()].map(({ view }) => view),
+    service: (id) => this.#services.get(id)?.view,
+    tasksOf: (id) => [...(this.#tasks.get(id)?.values() ?? [])].map(({ view }) => view),
+    updateTimes: (id) => {
+      const { startedAt = null, completedAt = null } = this.#services.get(id)?.row.update ?? {};
+      const micros = (ms: number | null) => (ms === null ? null : Math.round((ms - this.epochMs) * 1000));
+      return { startedAt: micros(startedAt), completedAt: micros(completedAt) };
+    },
+  });
+  /** The story as of the last delta, and the events since. */
+  #story: StoryView | null = null;
+  #untold: TraceEvent[] = [];
 
   /** `epochMs` is the Unix time in milliseconds at snapshot time 0. */
   constructor(epochMs: number) {
@@ -310,6 +328,9 @@ export class SwarmState {
       services.take(),
       tasks.take(),
     ];
+    const story = this.#stories.update(this.#untold.splice(0));
+    const storyChanged = !isSame(story, this.#story);
+    if (storyChanged) this.#story = story;
     const delta: SnapshotDelta = {
       now: this.#now,
       eventCount: this.#lastId,
@@ -323,6 +344,7 @@ export class SwarmState {
       ...(taskRows.removed && { removedTasks: taskRows.removed }),
       ...(this.#networksChanged && { networks: this.#networks }),
       ...(this.#quorumChanged && { quorum: this.#quorum() }),
+      ...(storyChanged && { story }),
       ...(this.#staleChanged && { stale: this.#stale ?? null }),
     };
     this.#networksChanged = false;
@@ -345,6 +367,7 @@ export class SwarmState {
       tasks: [...this.#tasks.values()].flatMap((tasks) => [...tasks.values()].map(({ view }) => view)),
       quorum: this.#quorum(),
       messages: [],
+      story: this.#story,
       stale: this.#stale,
       error: null,
     };
@@ -470,7 +493,9 @@ export class SwarmState {
   #emit<Kind extends EventKind>(kind: Kind, objects: ObjectRef[], cause: EventId, data: EventPayloads[Kind]): EventId {
     if (this.#isFirst && !kind.startsWith('watch.')) return 0;
     this.#lastId += 1;
-    this.#events.push({ id: this.#lastId, at: this.#now, kind, cause, objects, data } as TraceEvent);
+    const event = { id: this.#lastId, at: this.#now, kind, cause, objects, data } as TraceEvent;
+    this.#events.push(event);
+    this.#untold.push(event);
     return this.#lastId;
   }
 
@@ -489,6 +514,8 @@ export class SwarmState {
       this.#emit('node.availability', refs, 0, { hostname, availability: node.availability, from: was.availability });
     if (was.role !== node.role)
       this.#emit('node.role', refs, 0, { hostname, role: node.role, from: was.role, to: node.role });
+    const labels = entryChanges(was.labels, node.labels);
+    if (labels) this.#emit('node.updated', refs, 0, { hostname, labels });
     if (!was.manager?.leader && node.manager?.leader) this.#emit('manager.leader.started', refs, 0, { hostname });
   }
 
@@ -498,9 +525,10 @@ export class SwarmState {
     const status = updateStatus?.state;
     const was = old?.view.updateStatus?.state;
     if (!old) next.lastEvent = this.#emit('service.created', refs, 0, { name, image, mode: next.view.mode });
-    else if (old.row.spec !== next.row.spec)
-      next.lastEvent = this.#emit('service.updated', refs, 0, { name, ...specChanges(old.view, next.view) });
-    if (updateStatus && status !== was)
+    else if (old.row.spec.digest !== next.row.spec.digest)
+      next.lastEvent = this.#emit('service.updated', refs, 0, { name, ...specChanges(old.row, next.row) });
+    // A short update can be over before it is read, and then differs from the previous one only in its start time.
+    if (updateStatus && (status !== was || old?.row.update.startedAt !== next.row.update.startedAt))
       next.lastEvent = this.#emit('service.update-status', refs, next.lastEvent, {
         service: name,
         state: updateStatus.state as UpdateStateName,
@@ -554,15 +582,6 @@ export class SwarmState {
     };
     known.lastEvent = this.#emit('task.state', taskRefs(known.view), known.lastEvent, data);
   }
-}
-
-function specChanges(old: ServiceView, next: ServiceView): SpecChanges {
-  const isScaled = next.mode === 'replicated' && old.desired !== next.desired;
-  return {
-    ...(isScaled && { replicas: { from: old.desired, to: next.desired } }),
-    image: next.image,
-    ...(old.image !== next.image && { previousImage: old.image }),
-  };
 }
 
 /** Natural order: node2 before node10. */

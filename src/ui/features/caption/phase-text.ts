@@ -1,8 +1,10 @@
 /** The caption for each phase of a story: what matters now, then what comes next. */
 import { plural, t } from '@lingui/core/macro';
 import type { Outage } from '../../../protocol/reachability.ts';
-import type { Placement, ReturnedNode, ServiceChange, StoryPhase } from '../../../protocol/story.ts';
+import type { ReturnedNode, ServiceChange, StoryPhase } from '../../../protocol/story.ts';
 import { countMismatchText } from './idle-caption.ts';
+import { describePlacements } from './placement-text.ts';
+import { describeWatchedPhase } from './watched-story-text.ts';
 import { type CaptionText, duration, listOf, say } from './wording.ts';
 
 type Phase<Name extends StoryPhase['is']> = Extract<StoryPhase, { is: Name }>;
@@ -13,6 +15,8 @@ const SKIPPED_FROM = 5;
 /** `skips`: auto speed is allowed to skip waits. */
 export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
   switch (phase.is) {
+    case 'watched':
+      return describeWatchedPhase(phase.now);
     case 'failed':
       return describeFailure(phase);
     case 'timers': {
@@ -248,14 +252,6 @@ function describeAvailability({ availability }: ReturnedNode): string {
 export function describeRejoined({ name: node, role }: ReturnedNode): string {
   if (role === 'leader') return t`${node} has rejoined as the leader.`;
   return role === 'follower' ? t`${node} has rejoined as a follower.` : t`${node} has rejoined as a worker.`;
-}
-
-/** `web.1 on node3 and web.6 on node2`, or counts when there are many. */
-export function describePlacements(placements: readonly Placement[]): string {
-  if (placements.length <= 3) return listOf(placements.map(({ task, node }) => t`${task} on ${node}`));
-  const count = placements.length;
-  const nodes = new Set(placements.map(({ node }) => node)).size;
-  return plural(nodes, { one: `${count} tasks on one node`, other: `${count} tasks on # nodes` });
 }
 
 function describeChanges(changes: readonly ServiceChange[]): string {

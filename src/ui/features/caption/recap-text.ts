@@ -1,7 +1,9 @@
 /** The recap at the end of a story: two or three sentences with its real figures. */
 import { plural, t } from '@lingui/core/macro';
 import type { StoryOutcome, StoryRecap, TaskProblem } from '../../../protocol/story.ts';
-import { describePlacements, describeRejoined } from './phase-text.ts';
+import { describeRejoined } from './phase-text.ts';
+import { describePlacements } from './placement-text.ts';
+import { describeWatchedOutcome } from './watched-story-text.ts';
 import { type CaptionText, duration, listOf, say } from './wording.ts';
 
 type Outcome<Name extends StoryOutcome['is']> = Extract<StoryOutcome, { is: Name }>;
@@ -15,6 +17,8 @@ export function describeRecap({ outcome, seconds, requests }: StoryRecap): Capti
 
 function describeOutcome(outcome: StoryOutcome, time: string): string[] {
   switch (outcome.is) {
+    case 'watched':
+      return describeWatchedOutcome(outcome.result);
     case 'nodes':
       return describeNodes(outcome, time);
     case 'quorum': {

@@ -1,6 +1,7 @@
 /** Picks the few events that label the scrubber, and places them so that they do not overlap. */
 import { plural, t } from '@lingui/core/macro';
 import type { EventId, EventOf, Micros, TraceEvent } from '../../../protocol/events.ts';
+import { changePhrases } from '../../narration/change-summary.ts';
 
 export interface Milestone {
   id: EventId;
@@ -45,7 +46,7 @@ function describeFault(kind: string, node: string): Description {
 }
 
 function describe(event: TraceEvent): Description {
-  const node = (event.kind === 'node.state' ? event.data.hostname : event.machine) ?? '';
+  const node = ('hostname' in event.data ? event.data.hostname : null) ?? event.machine ?? '';
   switch (event.kind) {
     case 'swarm.init':
       return step(t`Swarm created`);
@@ -70,7 +71,8 @@ function serviceLabel(event: EventOf<`service.${'created' | 'updated' | 'rolled-
   if (event.kind === 'service.created') return t`${service} created`;
   if (event.kind === 'service.removed') return t`${service} removed`;
   if (event.kind === 'service.rolled-back') return t`${service} rollback started`;
-  return event.data.replicas && !event.data.image ? t`${service} scaled` : t`${service} update started`;
+  const [change] = changePhrases(event.data);
+  return change ? `${service}: ${change}` : t`${service} update started`;
 }
 
 /** Events this close together can belong to one command. */

@@ -1,6 +1,8 @@
 /** Sentences for commands, faults and client connections, and for the connection to a watched swarm. */
+
 import { plural, t } from '@lingui/core/macro';
 import type { InputPayloads } from '../../../protocol/event-payloads.ts';
+import type { StaleCause } from '../../../protocol/stale-cause.ts';
 import type { SentenceTable } from '../event-subjects.ts';
 import { dockerErrorText } from '../reasons.ts';
 import { say } from '../sentence.ts';
@@ -30,7 +32,20 @@ export const inputSentences: SentenceTable<InputPayloads> = {
       t`Connected to the swarm.`,
       t`It has ${plural(nodes, { one: '# node', other: '# nodes' })} and ${plural(services, { one: '# service', other: '# services' })}.`,
     ),
-  'watch.lost': ({ reason }) =>
-    say(t`The Docker daemon is not responding.`, t`The page shows the last known state.`, dockerErrorText(reason)),
-  'watch.returned': () => say(t`The Docker daemon is responding again.`, t`The page has reloaded the swarm's state.`),
+  'watch.lost': ({ reason, cause = 'unreachable' }) =>
+    say(outageText(cause), t`The page shows the last known state.`, dockerErrorText(reason)),
+  'watch.returned': () => say(t`The swarm can be read again.`, t`The page has reloaded the swarm's state.`),
 };
+
+function outageText(cause: StaleCause): string {
+  switch (cause) {
+    case 'lost-quorum':
+      return t`The quorum is lost.`;
+    case 'stalled':
+      return t`The Docker daemon answers, but its requests about the swarm hang.`;
+    case 'refused':
+      return t`The Docker daemon refuses to show this swarm.`;
+    case 'unreachable':
+      return t`The Docker daemon is not responding.`;
+  }
+}

@@ -1,6 +1,7 @@
 /** Sentences for hosts, daemons, node objects and agents. */
 import { t } from '@lingui/core/macro';
 import type { NodePayloads } from '../../../protocol/event-payloads.ts';
+import { settingPhrase } from '../change-summary.ts';
 import { nodeStateText } from '../docker-terms.ts';
 import type { SentenceTable } from '../event-subjects.ts';
 import { sessionEndText } from '../reasons.ts';
@@ -38,7 +39,9 @@ export const nodeSentences: SentenceTable<NodePayloads> = {
         ),
   'node.joined': ({ role }, { node }) =>
     say(role === 'manager' ? t`${node} joined the swarm as a manager.` : t`${node} joined the swarm as a worker.`),
-  'node.updated': ({ availability, role }, { node }) => {
+  'node.updated': ({ availability, role, labels }, { node }) => {
+    const summary = labels && settingPhrase({ setting: 'labels', ...labels });
+    if (summary) return say(t`The leader accepted a new spec for ${node}.`, t`Changes: ${summary}.`);
     if (role)
       return say(
         role.to === 'manager'

@@ -1,6 +1,7 @@
 /** Sentences for services and their rolling updates. */
 import { t } from '@lingui/core/macro';
 import type { ServicePayloads, SpecChanges } from '../../../protocol/event-payloads.ts';
+import { settingPhrase } from '../change-summary.ts';
 import { shortImageName, withoutPrefixLength } from '../docker-terms.ts';
 import type { SentenceTable } from '../event-subjects.ts';
 import { imageChange } from '../image-change.ts';
@@ -18,6 +19,8 @@ function specChanges(payload: SpecChanges): string[] {
     const [from, to] = [shortImageName(image.from), shortImageName(image.to)];
     if (from !== to) changes.push(t`Image: ${from} → ${to}.`);
   }
+  const summary = payload.settings?.map(settingPhrase).join(', ');
+  if (summary) changes.push(t`Changes: ${summary}.`);
   if (forced) changes.push(t`A forced update replaces every task.`);
   return changes;
 }
