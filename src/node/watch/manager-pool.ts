@@ -92,6 +92,8 @@ export class ManagerPool {
     const first = lost ? this.#managers.indexOf(this.#current) + 1 : 0;
     const waiting = [...this.#managers.slice(first), ...this.#managers.slice(0, first)];
     const outages = new Map<ManagerClient, Outage>(lost ? [[this.#current, lost]] : []);
+    /** Identifies each manager's newest probe. */
+    const latest = new Map<ManagerClient, unknown>();
     const running = new Set<Cancel>();
     let isOver = false;
     const stop = () => {
@@ -112,7 +114,11 @@ export class ManagerPool {
       let hasFailed = false;
       const fail = (outage: Outage) => {
         if (isOver) return;
-        report(manager, this.#foreign.has(manager) ? OTHER_SWARM : outage);
+        // The end of a probe that newer ones have overtaken matters only if it reveals something new.
+        const revealsLoss = outage.cause === 'lost-quorum' && outages.get(manager)?.cause !== 'lost-quorum';
+        const isWrongSwarm = outage === OTHER_SWARM || this.#foreign.has(manager);
+        const isLatest = latest.get(manager) === fail;
+        if (isLatest || revealsLoss || isWrongSwarm) report(manager, isWrongSwarm ? OTHER_SWARM : outage);
         if (hasFailed) return;
         hasFailed = true;
         const isAnswering = outage.cause === 'lost-quorum' || outage.cause === 'stalled';
@@ -124,6 +130,7 @@ export class ManagerPool {
         running.add(cancelRetry);
         if (isFirst) probeNext();
       };
+      latest.set(manager, fail);
       const cancelTimer = this.#whenHanging(manager, fail);
       const nodes = this.#ask(manager, '/nodes', { filters: JSON.stringify({ role: ['manager'] }) });
       const cancel = () => {

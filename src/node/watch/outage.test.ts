@@ -246,6 +246,14 @@ describe('a lost quorum', () => {
     expect(stale()).toMatchObject({ cause: 'lost-quorum', reason: DEADLINE });
   });
 
+  it('keeps its cause while old probes run out of time', async () => {
+    const daemon = new FakeDaemon('m1');
+    const { swarm, pass } = await watch(daemon);
+    daemon.mode = 'hanging';
+    await pass(60_000);
+    expect(swarm.takeEvents().filter(({ kind }) => kind === 'watch.lost')).toHaveLength(1);
+  });
+
   it('is seen in the node list of a leader that has not stepped down yet', async () => {
     const daemon = new FakeDaemon('m1');
     const { swarm, pass, stale } = await watch(daemon);
