@@ -1,9 +1,10 @@
 /**
- * Reads the URL parameters that choose what the page shows: `?view=raft` (or its older name `?lens=`), `?paused`, and
+ * Reads the URL parameters that choose what the page shows: `?view=raft` (or its older name `?lens=`), `?paused`, `?filter=`, and
  * `?embed=time,terminal`, which lists the parts of a page that is embedded in a slide or an article.
  */
 
 import { useCluster, type ViewId } from '../state/cluster-store.ts';
+import { useFilter } from '../state/filter.ts';
 import { viewNamed } from '../state/views.ts';
 import { setPlaying } from './time-control.ts';
 
@@ -35,10 +36,12 @@ export function applyRequestedView(search: string): void {
   const wanted = new URLSearchParams(search);
   const view = viewIn(search);
   if (view) useCluster.getState().setView(view);
-  if (!wanted.has('paused')) return;
+  const filter = wanted.get('filter');
+  if (!wanted.has('paused') && filter === null) return;
   const forget = useCluster.subscribe(({ snapshot }) => {
     if (!snapshot) return;
     forget();
-    setPlaying(false);
+    if (filter !== null) useFilter.getState().setText(filter);
+    if (wanted.has('paused')) setPlaying(false);
   });
 }

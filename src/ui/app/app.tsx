@@ -76,7 +76,8 @@ export function App() {
 
 function Overlays() {
   const dialog = usePanels((state) => state.dialog);
-  const crash = useCluster((state) => state.crash);
+  // A watched swarm has no simulation that could crash. Its caption reports a lost connection.
+  const crash = useCluster((state) => (state.start?.watched ? null : state.crash));
   const hasMenu = useCluster((state) => state.menu !== null);
   const presenting = usePanels((state) => state.presenting);
   const hasRestoreNotice = usePanels((state) => state.autosaveNotice !== null || state.differences.length > 0);

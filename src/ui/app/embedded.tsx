@@ -9,8 +9,10 @@ import { Scrubber } from '../features/timeline/scrubber.tsx';
 import { StepButtons } from '../features/timeline/transport.tsx';
 import { useAfterFirstPaint } from '../state/first-paint.ts';
 import { useMedia } from '../state/hooks.ts';
+import { useWatched } from '../state/watched.ts';
 import { ViewTabs } from './top-bar/view-tabs.tsx';
 import { ViewArea } from './view-area.tsx';
+import { Wall } from './wall.tsx';
 
 const Inspector = lazyWithRetry(() => import('../features/inspector/inspector.tsx'));
 
@@ -18,6 +20,13 @@ export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
   const hasPainted = useAfterFirstPaint();
   const isNarrow = useMedia('(max-width: 720px)');
   const has = (part: EmbeddedPart) => parts.includes(part);
+  const isWatched = useWatched() !== undefined;
+  if (isWatched && parts.length === 0)
+    return (
+      <Wall>
+        <FullPageLink />
+      </Wall>
+    );
   return (
     <div className="flex h-dvh flex-col overflow-hidden bg-stage">
       <header className={has('lenses') ? 'flex h-10 flex-none justify-center border-b border-line bg-chrome' : ''}>

@@ -1,7 +1,7 @@
 /** Presentation mode: the caption, the view, the scrubber and the last command, scaled up for the back of a classroom. */
 import { t } from '@lingui/core/macro';
 import { Minimize2 } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import { onClicker } from '../actions/clicker.ts';
 import { playNextCaption, setStepByStep, stepStoryBack } from '../actions/step-by-step.ts';
 import { Button } from '../components/button.tsx';
@@ -12,17 +12,14 @@ import { useStories } from '../state/stories.ts';
 import { useWatched } from '../state/watched.ts';
 import { CommandAndResult, LastCommand } from './last-command.tsx';
 import { ViewTabs } from './top-bar/view-tabs.tsx';
+import { useZoom } from './use-zoom.ts';
 import { ViewArea } from './view-area.tsx';
 
 /** The page is laid out at this size and zoomed to fill the window. At 1920x1080 that doubles it, so no text is below 24 px. */
 const LAYOUT = { width: 960, height: 540 } as const;
 
-function zoomNow(): number {
-  return Math.max(1, Math.min(innerWidth / LAYOUT.width, innerHeight / LAYOUT.height));
-}
-
 export function Presentation() {
-  const zoom = useZoom();
+  const zoom = useZoom(LAYOUT);
   const isPresenting = usePanels((state) => state.presenting);
   useStoriesByClicker();
   return (
@@ -72,14 +69,4 @@ function useStoriesByClicker(): void {
       setStepByStep(before);
     };
   }, [isWatched]);
-}
-
-function useZoom(): number {
-  const [zoom, setZoom] = useState(zoomNow);
-  useEffect(() => {
-    const update = () => setZoom(zoomNow());
-    addEventListener('resize', update);
-    return () => removeEventListener('resize', update);
-  }, []);
-  return zoom;
 }

@@ -3,10 +3,11 @@
  * cannot be read, the caption says why, and how old the picture is.
  */
 import { ClockAlert } from 'lucide-react';
-import { type JSX, useMemo } from 'react';
+import { type JSX, useEffect, useMemo } from 'react';
 import type { StaleView } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useShownStory } from '../../state/stories.ts';
+import { browserPage, monitorWatcherLink } from '../../state/watcher-link.ts';
 import { OptionsButton, useClusterRows, useStoryText, WhyButton } from './caption.tsx';
 import { FittedText } from './fitted-text.tsx';
 import { describeCluster } from './idle-caption.ts';
@@ -15,6 +16,7 @@ import { ageText, describeProblems, describeStale, withLiveCounts } from './watc
 
 /** `hasControls` is false on a wall display, which nobody operates. */
 export default function WatchedCaption({ hasControls }: { hasControls: boolean }): JSX.Element | null {
+  useEffect(() => monitorWatcherLink(browserPage()), []);
   const cluster = useClusterRows(true);
   const view = useCluster((state) => state.view);
   const stale = cluster?.stale;

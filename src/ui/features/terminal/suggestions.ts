@@ -56,7 +56,9 @@ function serviceOfInterest(snapshot: Snapshot, selection: ObjectRef | null): Ser
   const { services } = snapshot;
   return (
     serviceWithId(snapshot, kind === 'task' ? (taskWithId(snapshot, id)?.serviceId ?? null) : id) ??
-    services.find(({ updateStatus, running, desired }) => updateStatus?.state === 'paused' || running < desired) ??
+    services.find(
+      ({ updateStatus, live, running, desired }) => updateStatus?.state === 'paused' || (live ?? running) < desired,
+    ) ??
     services.find(({ ports }) => ports.length > 0) ??
     services[0]
   );

@@ -7,7 +7,7 @@ import type { EventId, Micros, TraceEvent } from '../../../protocol/events.ts';
 import { serviceIdentity } from '../../look/identity.ts';
 import { fontMono, fontUi, palettes, type Theme } from '../../look/palette.ts';
 import { weightOf } from '../../narration/event-weight.ts';
-import { type TimelineLane, timelineLaneOf, timelineLanes } from '../../narration/lanes.ts';
+import { type TimelineLane, timelineLaneOf } from '../../narration/lanes.ts';
 import { timeText } from '../../narration/time-text.ts';
 import type { Activity } from '../../state/activity.ts';
 import { firstEventAt } from '../../state/event-log.ts';
@@ -20,6 +20,7 @@ import {
   laneNameWidth,
   laneStep,
   laneY,
+  shownLanes,
   startOf,
   timeToX,
 } from './lane-geometry.ts';
@@ -50,13 +51,8 @@ export interface LanesView {
   hueOf: (event: TraceEvent) => number | null;
 }
 
-const indexOf = new Map(timelineLanes.map((lane, index) => [lane, index]));
-const laneIndex = (lane: TimelineLane): number => indexOf.get(lane) ?? 0;
-/** The lane of lost messages. */
-const lossLane = laneIndex('network');
-const inputLanes = [laneIndex('commands'), laneIndex('faults')];
-const taskLane = laneIndex('tasks');
-const nodeLane = laneIndex('nodes');
+const laneIndex = (lane: TimelineLane): number => Math.max(0, shownLanes().indexOf(lane));
+const isInputLane = (index: number): boolean => index === laneIndex('commands') || index === laneIndex('faults');
 
 /** Draws all lanes. Hit-testing uses `eventAtPoint`. */
 export function drawLanes(context: CanvasRenderingContext2D, events: readonly TraceEvent[], view: LanesView): void {
@@ -73,7 +69,7 @@ export function drawLanes(context: CanvasRenderingContext2D, events: readonly Tr
   context.rect(laneNameWidth, 0, right - laneNameWidth + 8, view.height);
   context.clip();
   drawFolds(context, view);
-  if (view.activity) {
+  if (view.activity && shownLanes().includes('traffic')) {
     const row = (lane: TimelineLane) => ({ y: laneY(laneIndex(lane), view), height: laneStep(view) });
     drawTraffic(context, view.activity.counts, view, row('traffic'));
     drawHeartbeats(context, view.activity.heartbeats, view, row('heartbeats'));
@@ -85,7 +81,7 @@ export function drawLanes(context: CanvasRenderingContext2D, events: readonly Tr
 function drawLaneLines(context: CanvasRenderingContext2D, view: LanesView): void {
   const step = laneStep(view);
   context.fillStyle = palettes[view.theme].line;
-  for (let index = 1; index <= timelineLanes.length; index++) {
+  for (let index = 1; index <= shownLanes().length; index++) {
     context.fillRect(laneNameWidth, Math.round(axisHeight + step * index), endX(view) - laneNameWidth, 1);
   }
 }
@@ -176,9 +172,9 @@ const isFaint = (event: TraceEvent, view: LanesView) =>
  * the selection.
  */
 function drawEvents(context: CanvasRenderingContext2D, events: readonly TraceEvent[], view: LanesView): void {
-  const heavy: TraceEvent[][] = timelineLanes.map(() => []);
-  const column = timelineLanes.map(() => Number.NaN);
-  const nearColumn = timelineLanes.map(() => Number.NaN);
+  const heavy: TraceEvent[][] = shownLanes().map(() => []);
+  const column = shownLanes().map(() => Number.NaN);
+  const nearColumn = shownLanes().map(() => Number.NaN);
   const near: [event: TraceEvent, x: number, lane: number][] = [];
   const first = firstEventAt(events, startOf(view));
   for (let index = first; index < events.length; index++) {
@@ -186,7 +182,7 @@ function drawEvents(context: CanvasRenderingContext2D, events: readonly TraceEve
     if (event.at > view.end) break;
     if (isLoss(event) && event.id !== view.selected) continue;
     const lane = laneIndex(timelineLaneOf(event.kind));
-    if (inputLanes.includes(lane) || weightOf(event) >= 2 || event.id === view.selected) {
+    if (isInputLane(lane) || weightOf(event) >= 2 || event.id === view.selected) {
       heavy[lane]?.push(event);
       continue;
     }
@@ -213,7 +209,7 @@ function drawEvents(context: CanvasRenderingContext2D, events: readonly TraceEve
 /** Draws each run of lost messages as a cross, or a line between two crosses, with a label if there is room. */
 function drawLosses(context: CanvasRenderingContext2D, found: readonly Losses[], view: LanesView): void {
   const { t1, t2, line2, stage } = palettes[view.theme];
-  const y = laneY(lossLane, view);
+  const y = laneY(laneIndex('network'), view);
   const least = laneNameWidth + 6;
   context.font = `400 12px ${fontUi}`;
   const stretches = found.map((losses) => {
@@ -332,8 +328,8 @@ function drawMark(
   view: LanesView,
 ): void {
   const { t1, t2, t3, stage } = palettes[view.theme];
-  const hue = lane === taskLane ? view.hueOf(event) : null;
-  if (inputLanes.includes(lane)) {
+  const hue = lane === laneIndex('tasks') ? view.hueOf(event) : null;
+  if (isInputLane(lane)) {
     context.fillStyle = t1;
     diamond(context, x, y, 5.5);
   } else if (isLoss(event) || event.kind === 'packet.failed') {
@@ -348,7 +344,7 @@ function drawMark(
     context.lineWidth = 1.25;
     context.fillRect(x - 3, y - 5, 6, 10);
     context.strokeRect(x - 3, y - 5, 6, 10);
-  } else if (heavy && lane === nodeLane) {
+  } else if (heavy && lane === laneIndex('nodes')) {
     context.fillStyle = stage;
     context.strokeStyle = t1;
     context.lineWidth = 2;
@@ -395,7 +391,7 @@ export function eventAtPoint(
   y: number,
 ): TraceEvent | null {
   const lane = Math.floor((y - axisHeight) / laneStep(view));
-  if (lane < 0 || lane >= timelineLanes.length || x < laneNameWidth) return null;
+  if (lane < 0 || lane >= shownLanes().length || x < laneNameWidth) return null;
   let best: TraceEvent | null = null;
   let bestScore = 8;
   for (let index = firstEventAt(events, startOf(view)); index < events.length; index++) {

@@ -1,6 +1,7 @@
 /** Converts between times, lanes and CSS pixels, for both drawing and hit-testing. */
 import type { Micros } from '../../../protocol/events.ts';
-import { timelineLanes } from '../../narration/lanes.ts';
+import { type TimelineLane, timelineLanes } from '../../narration/lanes.ts';
+import { watchedNow } from '../../state/watched.ts';
 import { plainScale, type TimeScale } from './time-scale.ts';
 
 /** From the playhead to the right edge. */
@@ -8,6 +9,12 @@ export const rightMargin = 48;
 /** Width of the column of lane names. */
 export const laneNameWidth = 112;
 export const axisHeight = 24;
+
+/** A real swarm reveals no faults, packets or heartbeats. */
+const watchedLanes: readonly TimelineLane[] = ['commands', 'raft', 'nodes', 'scheduling', 'tasks'];
+
+/** Returns the lanes from top to bottom. */
+export const shownLanes = (): readonly TimelineLane[] => (watchedNow() ? watchedLanes : timelineLanes);
 
 /** The geometry of the lanes. */
 export interface LaneGeometry {
@@ -47,7 +54,7 @@ export function xToTime(x: number, view: Omit<LaneGeometry, 'height'>): Micros {
 
 /** Returns the height of a lane. */
 export function laneStep(view: Pick<LaneGeometry, 'height'>): number {
-  return (view.height - axisHeight) / timelineLanes.length;
+  return (view.height - axisHeight) / shownLanes().length;
 }
 
 /** Returns the y of a lane's middle. */

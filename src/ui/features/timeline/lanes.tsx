@@ -7,7 +7,6 @@ import { type Bookmark, bookmarksOf, goToBookmark, useBookmarks } from '../../ac
 import { lookAt, scrubTo } from '../../actions/time-control.ts';
 import { namesOf } from '../../narration/event-subjects.ts';
 import { laneNames } from '../../narration/lane-names.ts';
-import { timelineLanes } from '../../narration/lanes.ts';
 import { sentenceText } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { activity } from '../../state/activity.ts';
@@ -17,7 +16,7 @@ import { onTick } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 import { spanFor } from '../../views/canvas/time-axis.ts';
 import { drawLanes, eventAtPoint, forgetWidths, type LanesView } from './draw-lanes.ts';
-import { axisHeight, endX, laneNameWidth, timeToX, xToTime } from './lane-geometry.ts';
+import { axisHeight, endX, laneNameWidth, shownLanes, timeToX, xToTime } from './lane-geometry.ts';
 import { aboutSelection } from './selection-events.ts';
 import { shortLabel } from './short-label.ts';
 import { foldedScale, plainScale, type TimeScale } from './time-scale.ts';
@@ -156,7 +155,7 @@ function LaneNames() {
       className="pointer-events-none absolute bottom-0 left-0 flex flex-col text-caption text-t2"
       style={{ top: axisHeight, width: laneNameWidth }}
     >
-      {timelineLanes.map((lane) => (
+      {shownLanes().map((lane) => (
         <span key={lane} className="flex min-h-0 flex-1 items-center pl-4 leading-none">
           {laneNames[lane]}
         </span>

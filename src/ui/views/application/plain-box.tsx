@@ -1,7 +1,9 @@
 /** The boxes that are no member of their group: clients, references to other groups, unknown names and empty networks. */
+
 import { t } from '@lingui/core/macro';
 import { MonitorSmartphone } from 'lucide-react';
 import type { JSX } from 'react';
+import { watchedNow } from '../../state/watched.ts';
 import type { Box, Group } from './diagram.ts';
 import { fitText } from './fit-text.ts';
 import type { Density, Rect } from './layout/types.ts';
@@ -64,6 +66,8 @@ export function PlainBox({ box, group, rect, density, isActive }: Props): JSX.El
 function textsOf(box: Props['box'], { links, stack }: Group): [string, Line[]] {
   switch (box.kind) {
     case 'clients': {
+      // A real swarm does not reveal its clients, only where they can connect.
+      if (watchedNow()) return [t`Published`, []];
       const rows = [...links.values()].flatMap(({ from, ports }) =>
         from === null ? ports.flatMap(({ connection }) => connection ?? []) : [],
       );

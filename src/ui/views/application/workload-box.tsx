@@ -102,12 +102,16 @@ function Details(props: { workload: WorkloadInfo; density: Density; width: numbe
   const { workload, density, width, isShort } = props;
   const { text: size, nodeLines } = looks[density];
   const font: Font = { size };
-  const { image, running, nodes } = workload;
+  const { image, running, nodes, dockerCount: counted } = workload;
+  const desired = workload.replicas?.desired ?? 0;
   const shortImage = image.slice(image.lastIndexOf('/') + 1);
   const isDown = running === 0 || nodes.length === 0;
-  const lines = isDown
-    ? [firstThatFits([t`No running task`, t`Not running`], width, font)]
-    : nodeLinesOf(nodes, width, font, nodeLines);
+  const lines =
+    counted !== undefined
+      ? [t`Docker: ${counted}/${desired}`]
+      : isDown
+        ? [firstThatFits([t`No running task`, t`Not running`], width, font)]
+        : nodeLinesOf(nodes, width, font, nodeLines);
   const isOneLine = nodeLines === 1;
   const room = isOneLine ? width - textWidth(lines[0]!, font) - 12 : width;
   const fitted = firstThatFits([image, shortImage], room, font, 0);
@@ -121,7 +125,7 @@ function Details(props: { workload: WorkloadInfo; density: Density; width: numbe
     >
       <span className="whitespace-pre text-t2">{imageLines.join('\n')}</span>
       {lines.map((line) => (
-        <span key={line} className={isDown && isShort ? 'text-danger' : ''}>
+        <span key={line} className={(isDown || counted !== undefined) && isShort ? 'text-danger' : ''}>
           {line}
         </span>
       ))}

@@ -15,6 +15,8 @@ export interface WorkloadInfo {
   readonly hueIndex: number;
   /** Containers that really run; after a failure the managers may still count more. */
   readonly running: number;
+  /** Docker's own count of a watched service, if it differs from `running`. */
+  readonly dockerCount?: number;
   /** Null for a standalone container. For a job, `achieved` counts completed tasks. */
   readonly replicas: { readonly achieved: number; readonly desired: number; readonly isJob: boolean } | null;
   /** Names of the live nodes that run it. */
@@ -64,6 +66,7 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
       image,
       hueIndex,
       running,
+      ...(service.live !== undefined && service.running !== running && { dockerCount: service.running }),
       replicas: { achieved: completed ?? running, desired, isJob: completed !== undefined },
       nodes: powered.filter((node) => nodes.get(id)?.has(node)),
       networks: known(attached.map((network) => network.id)),

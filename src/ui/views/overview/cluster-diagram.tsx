@@ -7,6 +7,7 @@ import { isLaptop } from '../../../protocol/start.ts';
 import { useCanFault } from '../../actions/quick-actions.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { usePanels } from '../../state/panels.ts';
+import { useWatched } from '../../state/watched.ts';
 import { tileInset } from './card-layout.ts';
 import type { Density } from './density.ts';
 import { FlightLayer } from './flight-layer.ts';
@@ -23,6 +24,7 @@ import './overview.css';
 export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: Measure }): JSX.Element {
   const { model, density, width, height, tray } = layout;
   const canKill = useCanFault();
+  const isWatched = useWatched() !== undefined;
   // A lesson gives its own instructions.
   const hasLesson = usePanels((state) => state.lesson !== null);
   const reducedMotion = useMedia('(prefers-reduced-motion: reduce)');
@@ -50,13 +52,13 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
       {...diagramHandlers}
     >
       <RaftBands layout={layout} />
-      {!model.raft && !hasLesson && <NoSwarmHint layout={layout} />}
+      {!model.raft && !hasLesson && !isWatched && <NoSwarmHint layout={layout} />}
       {cards.map((card) => (
         <NodeCard key={card.node.name} card={card} density={density} canKill={canKill} />
       ))}
       <svg aria-hidden="true" width={width} height={height} fill="none" className="overview-lines">
         <RaftArcs layout={layout} />
-        <ClientLines layout={layout} />
+        {!isWatched && <ClientLines layout={layout} />}
         {model.networks.map((network) => (
           <NetworkLine key={network.id} layout={layout} network={network} />
         ))}

@@ -110,6 +110,19 @@ describe('the model of the Overview', () => {
     expect(raft?.titles).toEqual([title]);
   });
 
+  it("shows a watched swarm's host-mode ports where their tasks run, and no port on a node that is Down", () => {
+    const swarm = watchedSwarm();
+    const modes = ['ingress', 'host'] as const;
+    const services = swarm.services.map((service, index) => ({
+      ...service,
+      ports: [{ published: 80 + index, target: 80, protocol: 'tcp' as const, mode: modes[index]! }],
+    }));
+    const published = { ...swarm, services };
+    expect(nodeOf(published, 'node1')).toMatchObject({ ports: [80], hostPorts: [] });
+    expect(nodeOf(published, 'node4')).toMatchObject({ ports: [80, 81], hostPorts: [81] });
+    expect(nodeOf(withNode(published, 'node4', { state: 'down' }), 'node4').ports).toEqual([]);
+  });
+
   it('draws a watched swarm, which reports no containers, from its tasks and services', () => {
     const watched = withMachine(steady, 'node4', { known: 'node', containers: [] });
     expect(nodeOf(watched, 'node4').tiles).toMatchObject([

@@ -189,10 +189,12 @@ function linkNotes(
   return notes;
 }
 
-function portsOf(
-  machine: MachineView,
-  { services, network }: Snapshot,
-): Pick<NodeModel, 'ports' | 'hostPorts' | 'hasMeshPort'> {
+function portsOf(machine: MachineView, snapshot: Snapshot): Pick<NodeModel, 'ports' | 'hostPorts' | 'hasMeshPort'> {
+  const { services, network, tasks } = snapshot;
+  const isReported = machine.known === 'node';
+  // Whether a real node that is Down still listens is unknown.
+  if (isReported && nodeWithId(snapshot, machine.nodeId)?.state === 'down')
+    return { ports: [], hostPorts: [], hasMeshPort: false };
   const isMember = machine.role !== null;
   const isHere = (row: { machine: string }): boolean => row.machine === machine.name;
   const mesh = [
@@ -200,8 +202,14 @@ function portsOf(
     // The routing mesh keeps working when no manager is left to list the services.
     ...(network?.balancers.filter(isHere).flatMap(({ ports }) => ports) ?? []),
   ];
-  const own = network?.endpoints.filter(isHere).flatMap(({ ports }) => ports.filter(({ mode }) => mode === 'host'));
-  const ports = new Set([...mesh, ...(own ?? [])].map(({ published }) => published).filter((port) => port > 0));
+  const listeners = isReported
+    ? tasks.flatMap(
+        (task) =>
+          (task.machine === machine.name && task.state === 'running' && serviceWithId(snapshot, task.serviceId)) || [],
+      )
+    : (network?.endpoints.filter(isHere) ?? []);
+  const own = listeners.flatMap(({ ports }) => ports.filter(({ mode }) => mode === 'host'));
+  const ports = new Set([...mesh, ...own].map(({ published }) => published).filter((port) => port > 0));
   const sorted = [...ports].sort((a, b) => a - b);
   const hostPorts = sorted.filter((port) => !mesh.some(({ published }) => published === port));
   return { ports: sorted, hostPorts, hasMeshPort: mesh.length > 0 };

@@ -15,6 +15,8 @@ import { serviceStatus } from './service-status.ts';
 interface Props {
   service: ServiceView;
   isCompact: boolean;
+  /** Replaces the name and image of a compact row, which then takes the height that it needs. */
+  label?: JSX.Element;
 }
 
 /** About how many characters fit on the two lines of a row, and on the first line of a card. */
@@ -30,7 +32,7 @@ function imageLabel(image: string, room: number): string {
   return [short, short.split(':')[0]!].find((label) => label.length <= room) ?? '';
 }
 
-export const ServiceRow = memo(function ServiceRow({ service, isCompact }: Props): JSX.Element {
+export const ServiceRow = memo(function ServiceRow({ service, isCompact, label }: Props): JSX.Element {
   const { id, name, image, desired, mode } = service;
   const ref: ObjectRef = `service:${id}`;
   const running = useCluster(({ snapshot }) => (snapshot ? reallyRunning(snapshot, service) : 0));
@@ -56,7 +58,7 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact }: Props
       }}
       className={`flex ${isSelected ? 'bg-raise' : ''} ${
         isCompact
-          ? 'min-h-[31px] shrink basis-11 items-center gap-1 pr-1 pl-1.5 max-[720px]:min-h-13'
+          ? `min-h-[31px] ${label ? 'flex-none' : 'shrink basis-11'} items-center gap-1 pr-1 pl-1.5 max-[720px]:min-h-13`
           : 'flex-none flex-col gap-1 rounded-card border border-node-edge px-2 pt-1 pb-2 max-[720px]:flex-row max-[720px]:items-center max-[720px]:gap-3 max-[720px]:py-1'
       } ${isCompact || isSelected ? '' : 'bg-node'}`}
     >
@@ -70,7 +72,7 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact }: Props
         >
           <Swatch hueIndex={service.hueIndex} />
           {isCompact ? (
-            <RowLabel name={name} image={image} note={note} noteColour={noteColour} />
+            (label ?? <RowLabel name={name} image={image} note={note} noteColour={noteColour} />)
           ) : (
             <CardLabel name={name} image={image} />
           )}

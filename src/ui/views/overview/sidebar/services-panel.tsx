@@ -1,7 +1,7 @@
 /** The list of services, with the buttons that scale them and add services and nodes. */
 import { t } from '@lingui/core/macro';
 import { Plus } from 'lucide-react';
-import { type ComponentProps, type JSX, memo } from 'react';
+import { type ComponentProps, type JSX, memo, Suspense } from 'react';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { addNode, useCanChange, useCanFault } from '../../../actions/quick-actions.ts';
 import { lazyWithRetry } from '../../../components/lazy.tsx';
@@ -9,9 +9,11 @@ import { Menu, type MenuSection } from '../../../components/menu.tsx';
 import { Popover } from '../../../components/popover.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useFiltered } from '../../../state/filter.ts';
+import { useWatched } from '../../../state/watched.ts';
 import { FilterControl } from '../../canvas/controls/filter-control.tsx';
 import { ServiceRow } from './service-row.tsx';
 
+const WatchedServices = lazyWithRetry(() => import('./watched-services.tsx'));
 const AddServiceForm = lazyWithRetry(() => import('./add-service-form.tsx'));
 
 /** More services than this are shown as one-line rows instead of cards. */
@@ -21,7 +23,8 @@ const noServices: readonly ServiceView[] = [];
 
 export const ServicesPanel = memo(function ServicesPanel({ hasAddButtons }: { hasAddButtons: boolean }): JSX.Element {
   const services = useFiltered((snapshot) => snapshot?.services ?? noServices);
-  const isCompact = services.length > MAX_CARDS;
+  const isWatched = useWatched() !== undefined;
+  const isCompact = isWatched || services.length > MAX_CARDS;
   return (
     <section aria-label={t`Services`} className={`flex min-h-0 flex-1 flex-col ${isCompact ? 'gap-1' : 'gap-1.5'}`}>
       <div className="flex flex-none items-center justify-between gap-2">
@@ -36,11 +39,15 @@ export const ServicesPanel = memo(function ServicesPanel({ hasAddButtons }: { ha
             isCompact ? 'divide-y divide-line rounded-card border border-node-edge bg-node' : 'gap-1.5'
           }`}
         >
-          {services
-            .toSorted((a, b) => a.hueIndex - b.hueIndex)
-            .map((service) => (
-              <ServiceRow key={service.id} service={service} isCompact={isCompact} />
-            ))}
+          {isWatched ? (
+            <Suspense fallback={null}>
+              <WatchedServices services={services} />
+            </Suspense>
+          ) : (
+            services
+              .toSorted((a, b) => a.hueIndex - b.hueIndex)
+              .map((service) => <ServiceRow key={service.id} service={service} isCompact={isCompact} />)
+          )}
         </ul>
       )}
       {hasAddButtons && (
@@ -92,6 +99,7 @@ function nodeRoles(): MenuSection[] {
 function NoServices(): JSX.Element {
   const reason = useCluster(({ snapshot, withheld }) => {
     if (snapshot?.services.length) return t`No service matches the filter.`;
+    if (snapshot?.stale?.lastGoodAt === null) return t`The swarm has not been read yet.`;
     if (withheld) return t`No tasks are running.`;
     if (snapshot?.quorum) return t`No services yet.`;
     const hasSwarm = snapshot?.machines.some(({ role }) => role !== null);
