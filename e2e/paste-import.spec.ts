@@ -33,5 +33,5 @@ test('other text is refused, and a copy that will differ asks first @long', asyn
   await expect(dialog.getByRole('button', { name: 'Import anyway' })).toBeInViewport({ ratio: 1 });
   await dialog.getByRole('button', { name: 'Import anyway' }).click();
   await expect(swarm.scenarioButton).toContainText('Imported swarm, 2 nodes');
-  await expect(swarm.card('two')).toContainText('Worker');
+  await expect(swarm.card('two')).toContainText('Marked Down');
 });

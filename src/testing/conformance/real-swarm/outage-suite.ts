@@ -90,7 +90,8 @@ async function failOver({ report, page, snapshot }: Outage): Promise<void> {
     unlessEqual(snapshot().services.find(({ name }) => name === 'later')?.running, 1),
   );
   const names = await page.run("docker service ls --filter name=later --format '{{.Name}}'");
-  report.add('commands go to the other manager', unlessEqual(names.trim(), 'later'));
+  const isAnnounced = /^Commands now go to the manager node[23]\.\nlater\n$/.test(names);
+  report.add('commands go to the other manager', isAnnounced ? [] : [`the terminal shows: ${names}`]);
 }
 
 async function lostQuorum({ report, page, snapshot }: Outage): Promise<void> {
