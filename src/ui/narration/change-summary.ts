@@ -1,31 +1,12 @@
 /** Says in a few words what an update has changed in a service's spec. */
 import { t } from '@lingui/core/macro';
 import type { EntryChanges, SettingChange, SettingName, SpecChanges } from '../../protocol/event-payloads.ts';
-import { shortImageName } from './docker-terms.ts';
-import { imageChange } from './image-change.ts';
+import { mainChanges } from './main-changes.ts';
 
-/** Returns phrases such as `replicas 4 to 8` and `image v1 to v2`, most important first. */
+/** Returns a phrase for each change, most important first. */
 export function changePhrases(changes: SpecChanges): string[] {
-  const { replicas, forced, settings = [] } = changes;
-  const image = imageChange(changes);
-  const phrases: string[] = [];
-  if (image) {
-    const [from, to] = distinguish(shortImageName(image.from), shortImageName(image.to));
-    phrases.push(from === to ? settingPhrase({ setting: 'image-digest' }) : t`image ${from} to ${to}`);
-  }
-  if (replicas) {
-    const { from, to } = replicas;
-    phrases.push(t`replicas ${from} to ${to}`);
-  }
-  phrases.push(...settings.map(settingPhrase));
-  if (forced) phrases.push(t`forced update`);
-  return phrases;
-}
-
-/** Two versions of one image are told apart by their tags. */
-function distinguish(from: string, to: string): [string, string] {
-  const [before, after] = [from, to].map((image) => /^(.*):([^:/]+)$/.exec(image));
-  return before && after && before[1] === after[1] ? [before[2]!, after[2]!] : [from, to];
+  const { forced, settings = [] } = changes;
+  return [...mainChanges(changes), ...settings.map(settingPhrase), ...(forced ? [t`forced update`] : [])];
 }
 
 /** `environment (MODE added)`, or `command changed` for a setting without named entries. */

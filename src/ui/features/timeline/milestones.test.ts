@@ -56,14 +56,14 @@ it('says what an update changed, and who was elected on a watched swarm', () => 
     event(1, 'service.updated', 'node1', { name: 'web', replicas: { from: 4, to: 8 }, image: 'web:v1' }),
     event(10, 'service.updated', 'node1', { name: 'web', image: 'hub:5000/web:v2', previousImage: 'hub:5000/web:v1' }),
     event(20, 'service.updated', 'node1', { name: 'web', image: { from: 'nginx:1', to: 'httpd:2' } }),
-    event(30, 'service.updated', 'node1', { name: 'web', settings: [{ setting: 'environment', added: ['MODE'] }] }),
+    event(30, 'service.updated', 'node1', { name: 'web', settings: [{ setting: 'labels', added: ['team'] }] }),
     event(40, 'manager.leader.started', undefined, { hostname: 'm2' }),
   ];
   expect(milestonesOf(events).map(({ label }) => label)).toEqual([
     'web: replicas 4 to 8',
     'web: image v1 to v2',
     'web: image nginx:1 to httpd:2',
-    'web: environment (MODE added)',
+    'web changed',
     'm2 elected',
   ]);
 });

@@ -1,7 +1,7 @@
 /** Picks the few events that label the scrubber, and places them so that they do not overlap. */
 import { plural, t } from '@lingui/core/macro';
 import type { EventId, EventOf, Micros, TraceEvent } from '../../../protocol/events.ts';
-import { changePhrases } from '../../narration/change-summary.ts';
+import { mainChanges } from '../../narration/main-changes.ts';
 
 export interface Milestone {
   id: EventId;
@@ -71,8 +71,9 @@ function serviceLabel(event: EventOf<`service.${'created' | 'updated' | 'rolled-
   if (event.kind === 'service.created') return t`${service} created`;
   if (event.kind === 'service.removed') return t`${service} removed`;
   if (event.kind === 'service.rolled-back') return t`${service} rollback started`;
-  const [change] = changePhrases(event.data);
-  return change ? `${service}: ${change}` : t`${service} update started`;
+  const [change] = mainChanges(event.data);
+  if (change) return `${service}: ${change}`;
+  return event.data.settings && !event.data.newTemplate ? t`${service} changed` : t`${service} update started`;
 }
 
 /** Events this close together can belong to one command. */

@@ -1,0 +1,26 @@
+/** Names the changes of a service that fit on the scrubber. `change-summary.ts`, which is loaded later, has the others. */
+import { t } from '@lingui/core/macro';
+import type { SpecChanges } from '../../protocol/event-payloads.ts';
+import { shortImageName } from './docker-terms.ts';
+import { imageChange } from './image-change.ts';
+
+/** Returns phrases such as `image v1 to v2` and `replicas 4 to 8`. */
+export function mainChanges(changes: SpecChanges): string[] {
+  const image = imageChange(changes);
+  const phrases: string[] = [];
+  if (image) {
+    const [from, to] = distinguish(shortImageName(image.from), shortImageName(image.to));
+    if (from !== to) phrases.push(t`image ${from} to ${to}`);
+  }
+  if (changes.replicas) {
+    const { from, to } = changes.replicas;
+    phrases.push(t`replicas ${from} to ${to}`);
+  }
+  return phrases;
+}
+
+/** Two versions of one image are told apart by their tags. */
+function distinguish(from: string, to: string): [string, string] {
+  const [before, after] = [from, to].map((image) => /^(.*):([^:/]+)$/.exec(image));
+  return before && after && before[1] === after[1] ? [before[2]!, after[2]!] : [from, to];
+}
