@@ -162,6 +162,8 @@ export type SpecChanges = {
   settings?: SettingChange[];
   /** Watched swarms only: the task template changed, which usually starts a rolling update. */
   newTemplate?: true;
+  /** Watched swarms only: a rollback has restored this spec. */
+  rollback?: true;
 };
 
 export type SettingName =

@@ -526,7 +526,11 @@ export class SwarmState {
     const was = old?.view.updateStatus?.state;
     if (!old) next.lastEvent = this.#emit('service.created', refs, 0, { name, image, mode: next.view.mode });
     else if (old.row.spec.digest !== next.row.spec.digest)
-      next.lastEvent = this.#emit('service.updated', refs, 0, { name, ...specChanges(old.row, next.row) });
+      next.lastEvent = this.#emit('service.updated', refs, 0, {
+        name,
+        ...specChanges(old.row, next.row),
+        ...(status?.startsWith('rollback') && { rollback: true }),
+      });
     // A short update can be over before it is read, and then differs from the previous one only in its start time.
     if (updateStatus && (status !== was || old?.row.update.startedAt !== next.row.update.startedAt))
       next.lastEvent = this.#emit('service.update-status', refs, next.lastEvent, {

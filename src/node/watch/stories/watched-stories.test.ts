@@ -140,7 +140,7 @@ describe('a change of a service', () => {
     putTask('c', 1, 'n1', 'rejected', 'shutdown', 'No such image');
     putService({ tag: 'v2', status: { State: 'paused', StartedAt } });
     expect(captionAfter(1)).toBe(
-      'The update of web is paused at 0 of 2. Changes: image v1 to v2. A new task failed: No such image.',
+      'The update of web is paused. Changes: image v1 to v2. A new task failed: No such image.',
     );
   });
 

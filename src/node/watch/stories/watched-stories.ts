@@ -86,7 +86,7 @@ export class WatchedStories {
     }
     const ongoing = this.#ongoing('change', id, ChangeStory);
     // A rollback restores the previous spec, and continues the story of the update.
-    if (ongoing && service.updateStatus?.state.startsWith('rollback')) ongoing.changes = changes;
+    if (ongoing && changes.rollback) ongoing.changes = changes;
     else this.#begin('change', id, new ChangeStory(eventRefOf(event), id, changes));
   }
 

@@ -65,11 +65,9 @@ export function describeWatchedOutcome(outcome: WatchedOutcome): string[] {
     case 'spec-changed':
       return [describeSpec(outcome), describeCount(outcome), describeUnfit(outcome.unfit)];
     case 'update-paused': {
-      const { service, done, total } = outcome;
+      const { service } = outcome;
       return [
-        outcome.isRollback
-          ? t`The rollback of ${service} is paused.`
-          : t`The update of ${service} is paused at ${done} of ${total}.`,
+        outcome.isRollback ? t`The rollback of ${service} is paused.` : t`The update of ${service} is paused.`,
         describeChanges(outcome),
         describeFailure(outcome),
       ];

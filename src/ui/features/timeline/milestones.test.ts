@@ -58,6 +58,8 @@ it('says what an update changed, and who was elected on a watched swarm', () => 
     event(20, 'service.updated', 'node1', { name: 'web', image: { from: 'nginx:1', to: 'httpd:2' } }),
     event(30, 'service.updated', 'node1', { name: 'web', settings: [{ setting: 'labels', added: ['team'] }] }),
     event(40, 'manager.leader.started', undefined, { hostname: 'm2' }),
+    event(50, 'service.update-status', 'node1', { service: 'web', state: 'paused' }),
+    event(60, 'service.updated', 'node1', { name: 'web', newTemplate: true, rollback: true }),
   ];
   expect(milestonesOf(events).map(({ label }) => label)).toEqual([
     'web: replicas 4 to 8',
@@ -65,5 +67,7 @@ it('says what an update changed, and who was elected on a watched swarm', () => 
     'web: image nginx:1 to httpd:2',
     'web changed',
     'm2 elected',
+    'web update paused',
+    'web rollback started',
   ]);
 });

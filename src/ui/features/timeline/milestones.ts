@@ -56,6 +56,10 @@ function describe(event: TraceEvent): Description {
       return event.data.state === 'down' ? failure(t`${node} marked Down`) : null;
     case 'input.fault':
       return describeFault(event.data.kind, node);
+    case 'service.update-status': {
+      const { service, state } = event.data;
+      return state === 'paused' ? failure(t`${service} update paused`) : null;
+    }
     case 'service.created':
     case 'service.updated':
     case 'service.rolled-back':
@@ -70,7 +74,7 @@ function serviceLabel(event: EventOf<`service.${'created' | 'updated' | 'rolled-
   const service = event.data.name;
   if (event.kind === 'service.created') return t`${service} created`;
   if (event.kind === 'service.removed') return t`${service} removed`;
-  if (event.kind === 'service.rolled-back') return t`${service} rollback started`;
+  if (event.kind === 'service.rolled-back' || event.data.rollback) return t`${service} rollback started`;
   const [change] = mainChanges(event.data);
   if (change) return `${service}: ${change}`;
   return event.data.settings && !event.data.newTemplate ? t`${service} changed` : t`${service} update started`;

@@ -28,7 +28,11 @@ function specChanges(payload: SpecChanges): string[] {
 export const serviceSentences: SentenceTable<ServicePayloads> = {
   'service.created': ({ name, replicas }) =>
     say(t`The service ${name} was created.`, replicas === undefined ? '' : t`Desired replicas: ${replicas}.`),
-  'service.updated': ({ name, ...changes }) => say(t`The service ${name} has a new spec.`, ...specChanges(changes)),
+  'service.updated': ({ name, ...changes }) =>
+    say(
+      changes.rollback ? t`The service ${name} returned to its previous spec.` : t`The service ${name} has a new spec.`,
+      ...specChanges(changes),
+    ),
   'service.rolled-back': ({ name, ...changes }) =>
     say(t`The service ${name} returned to its previous spec.`, ...specChanges(changes)),
   'service.removed': ({ name }) => say(t`The service ${name} was removed.`),
