@@ -515,6 +515,7 @@ export class Cluster {
         return world.epochMs;
       },
       preVote: world.start.preVote ?? false,
+      prebuilt: world.start.prebuilt,
       registryUsers: (port) => registryUsers(this.machines, port),
       gossipPeer: (name) => this.byName.get(name)!.network.db,
       storePush: (name, image) => storePush(this.machines, name, image),

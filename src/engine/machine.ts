@@ -61,6 +61,8 @@ export interface MachineState {
 export interface MachineOutlet {
   readonly epochMs: number;
   readonly preVote: boolean;
+  /** The value of `Start.prebuilt`. */
+  readonly prebuilt?: boolean | undefined;
   registryUsers: RegistryUsers;
   gossipPeer(machine: string): NetworkDb;
   storePush(name: string, image: Image): void;
@@ -208,6 +210,7 @@ export class Machine {
       executor: this.executor,
       profile: state.profile,
       preVote: outlet.preVote,
+      prebuilt: outlet.prebuilt,
     });
     this.publisher = new LogPublisher(hardware, name, state.logs.publisher, this.runtime, () => this.swarm.agent);
     this.logs = new LogClient(kernel, hardware, name, state.logs.client, () => this.leaderMachine(), {

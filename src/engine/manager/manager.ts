@@ -48,6 +48,8 @@ export interface ManagerHost {
   raftForgotten(): void;
   /** The value of `Start.preVote`. */
   readonly preVote: boolean;
+  /** The value of `Start.prebuilt`. */
+  readonly prebuilt?: boolean | undefined;
   /** Called when an entry was applied or leadership changed. */
   progressed(): void;
   /** Called with the store events of each entry applied here. */
@@ -372,6 +374,7 @@ export class Manager implements ManagerView {
       nodeId: this.nodeId,
       raftId: raftNode.state.raftId,
       tickLength: raftNode.tickLength,
+      prebuilt: this.host.prebuilt,
       silenceOf: (host) => this.hardware.silenceBetween(host, machine),
       requestWrite: (name, data) => this.requestWrite(name, data),
       schedule: (name: string, delay: Micros, kind: string, data?: unknown): number =>

@@ -12,7 +12,7 @@ import { withRegistryAuth } from '../../store/registry-auth.ts';
 import type { StoreReader } from '../../store/store.ts';
 import { type ControlFailure, outOfSequence, refuse } from './control-errors.ts';
 import type { ControlRequest, ControlResult, Filters, ServiceWithCounts } from './control-request.ts';
-import { checkTaskLimit } from './limits.ts';
+import { checkEndpointLimit, checkTaskLimit } from './limits.ts';
 import { among, hasLabels, startsWith } from './list-filters.ts';
 import { find } from './lookup.ts';
 import { checkFiles, checkIngress, checkNetworks, checkPorts } from './validate-references.ts';
@@ -68,7 +68,8 @@ export function createService({ tx, leader }: WriteContext, spec: ServiceSpec): 
     checkPorts(tx, spec) ??
     checkIngress(tx, spec) ??
     checkFiles(tx, spec) ??
-    checkTaskLimit(tx, spec);
+    checkTaskLimit(tx, spec) ??
+    (leader.prebuilt ? checkEndpointLimit(tx, spec) : null);
   if (error) return error;
   const { name } = spec.annotations;
   if (tx.byName('service', name))
@@ -113,7 +114,10 @@ export function updateService(context: WriteContext, request: Update): ControlRe
   const wanted = withRegistryAuth(spec, spec.task.container.registryAuth ?? kept);
   const changed = request.rollback ? rolledBack(context, old) : withSpec(old, wanted, request.version);
   if ('error' in changed) return changed;
-  const misfit = checkIngress(tx, changed.spec) ?? checkTaskLimit(tx, changed.spec, old.id);
+  const misfit =
+    checkIngress(tx, changed.spec) ??
+    checkTaskLimit(tx, changed.spec, old.id) ??
+    (leader.prebuilt ? checkEndpointLimit(tx, changed.spec, old.id) : null);
   if (misfit) return misfit;
   if (request.version !== old.meta.version) return outOfSequence();
   const { name } = spec.annotations;
