@@ -12,11 +12,13 @@ import type { AdvanceOptions, World } from '../simulation/world.ts';
 import { concernsStories } from '../stories/story-log.ts';
 import { STORY_INTERVAL, StoryTracker } from '../stories/story-tracker.ts';
 import type { Breakpoints } from './breakpoints.ts';
+import { FrameSnapshot } from './frame-snapshot.ts';
 import { isNotable, waitedFor } from './idle-wait.ts';
 import { LiveInvariants } from './live-invariants.ts';
 import type { LoadedWorld } from './loaded-world.ts';
 import { limitIn, type Pacer } from './pacer.ts';
 import type { PageView } from './page-view.ts';
+import { PublishThrottle } from './publish-throttle.ts';
 
 /** The parts of the session that a playback uses. They outlive it when another cluster is loaded. */
 export interface PlaybackHost {
@@ -64,6 +66,8 @@ export class Playback {
   /** Playing pauses once at this time. */
   pauseAt: Micros | null = null;
   readonly #stories: StoryTracker;
+  readonly #frame = new FrameSnapshot();
+  readonly #throttle = new PublishThrottle();
   /** The pacer was last told of a story in progress, so it must also be told of its end. */
   #isPacing = false;
   /** Invariants whose violation has been reported. */
@@ -80,7 +84,12 @@ export class Playback {
   constructor(host: PlaybackHost, loaded: LoadedWorld) {
     this.#host = host;
     this.loaded = loaded;
-    this.#stories = new StoryTracker(loaded.travel);
+    this.#stories = new StoryTracker(loaded.travel, (world) => this.#snapshotOf(world));
+  }
+
+  /** While paused, no later frame would make up for an outdated snapshot, so none is shared. */
+  #snapshotOf(world: World): Snapshot {
+    return this.#host.pacer.playing ? this.#frame.of(world) : world.snapshot();
   }
 
   /** Sends the first snapshot to all pages. */
@@ -101,6 +110,7 @@ export class Playback {
   async tick(budget: number): Promise<void> {
     const { platform, pacer, isLed } = this.#host;
     const startedAt = platform.wallNow();
+    this.#frame.clear();
     this.alignClock();
     if (!isLed) this.#lookAhead();
     await this.#play(isLed ? 0 : pacer.tick(startedAt), startedAt + budget);
@@ -372,7 +382,7 @@ export class Playback {
   /** Tells the pacer about the shown state. In step-by-step mode, a new caption pauses time if `mayPause` is set. */
   #notice(mayPause: boolean): void {
     const { pacer, isLed } = this.#host;
-    const snapshot = this.loaded.travel.shown.snapshot();
+    const snapshot = this.#snapshotOf(this.loaded.travel.shown);
     pacer.notice(limitIn(snapshot, pacer.watchPackets), this.#host);
     const { view, pacing } = this.#stories.storyAt(snapshot);
     this.#isPacing = view !== null && view.phase.is !== 'recap';
@@ -437,6 +447,14 @@ export class Playback {
     if (event) this.#host.post({ type: 'stopped', condition, event });
   }
 
+  /** Publishes at the end of a tick. While playing, a costly delta is followed by frames without one. */
+  publishFrame(): void {
+    const { platform, pacer, pages, isLed } = this.#host;
+    const isUrgent = !pacer.playing || isLed || [...pages].some((page) => page.timeChanged);
+    if (isUrgent || this.#throttle.isDue(platform.wallNow())) this.publish();
+    this.#frame.clear();
+  }
+
   /** Sends a delta to each page that has drawn the previous one. */
   publish(): void {
     const { platform, pacer, pages } = this.#host;
@@ -447,10 +465,12 @@ export class Playback {
       if (platform.logViolation && wall - this.#checkedAt >= UNWATCHED_CHECK_MS) this.#checked(world.snapshot());
       return;
     }
-    const snapshot = this.#checked(this.#withStory(world.snapshot()));
+    const snapshot = this.#checked(this.#withStory(this.#snapshotOf(world)));
     const passed = world.takePassedMessages();
     for (const page of pages) page.notePassed(passed);
     for (const page of waiting) page.publish(snapshot, world.executed, wall, this.#timeState);
+    this.#throttle.note(wall, platform.wallNow());
+    this.#frame.clear();
   }
 
   get #timeState(): TimeState {

@@ -477,7 +477,7 @@ export class Session {
     const startedAt = this.#platform.wallNow();
     await playback.tick(this.#follower ? TICK_BUDGET_MS / 2 : TICK_BUDGET_MS);
     this.#autosave.saveProgress(playback.loaded, this.#pace, startedAt);
-    playback.publish();
+    playback.publishFrame();
     const spent = this.#platform.wallNow() - startedAt;
     // While paused, only a message from a page (`drawn` included) causes a tick.
     if (this.#pacer.playing && !this.#leader && !this.#tickIsSet) this.#setTick(Math.max(0, FRAME_MS - spent));

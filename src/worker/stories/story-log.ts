@@ -70,6 +70,7 @@ export class StoryLog {
   readonly #coveredServices = new Set<string | null>();
   /** The latest commands and faults. A container exit that one of them caused always gets a story. */
   #inputs: EventId[] = [];
+  #lastRead: { story: Story; snapshot: Snapshot; reading: Reading } | null = null;
 
   /** `entries`: the history that a new branch shares with its parent. */
   constructor(snapshot: Snapshot, entries: Entry[] = []) {
@@ -128,7 +129,7 @@ export class StoryLog {
   storyAt(snapshot: Snapshot): StoryState {
     const entry = this.#entries[this.#indexAt(snapshot)];
     const story = entry?.story;
-    const reading = story && read(story, snapshot);
+    const reading = story && this.#read(story, snapshot);
     if (!reading)
       return { view: entry?.recap && !isOutdated(entry.recap, snapshot) ? entry.recap : null, pacing: null };
     if ('outcome' in reading) return { view: recapOf(story, reading, entry.requests, snapshot), pacing: null };
@@ -138,6 +139,13 @@ export class StoryLog {
       view: { trigger, startedAt, steps, step: Math.max(0, steps.indexOf(step)), nodes, phase, cause },
       pacing: pacing ? { ...pacing, key: `${trigger} ${pacing.key}` } : null,
     };
+  }
+
+  /** A frame asks for the same reading several times. */
+  #read(story: Story, snapshot: Snapshot): Reading {
+    if (this.#lastRead?.story !== story || this.#lastRead.snapshot !== snapshot)
+      this.#lastRead = { story, snapshot, reading: read(story, snapshot) };
+    return this.#lastRead.reading;
   }
 
   get #requests(): RequestCounts | null {
@@ -165,7 +173,7 @@ export class StoryLog {
     const requests = this.#requests;
     const story = before.kind === 'nodes' ? noteRejoining(before, snapshot) : before;
     if (story !== before) this.#push({ ...moment, story, requests, recap: null });
-    const reading = read(story, snapshot);
+    const reading = this.#read(story, snapshot);
     if (reading && 'outcome' in reading)
       this.#push({ ...moment, story: null, requests: null, recap: recapOf(story, reading, requests, snapshot) });
     else if (!reading || snapshot.now - story.progress.at > PATIENCE) this.#clear(moment.event, moment.at);

@@ -3,6 +3,7 @@ import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { StoryView } from '../../protocol/story.ts';
 import type { Branch, TimeTravel } from '../history/time-travel.ts';
+import type { World } from '../simulation/world.ts';
 import { SECOND } from './story.ts';
 import { concernsStories, StoryLog, type StoryState } from './story-log.ts';
 
@@ -11,11 +12,13 @@ export const STORY_INTERVAL: Micros = SECOND / 2;
 
 export class StoryTracker {
   readonly #travel: TimeTravel;
+  readonly #snapshotOf: (world: World) => Snapshot;
   readonly #logs = new WeakMap<Branch, StoryLog>();
   #observedAt: Micros = 0;
   #view: StoryView | null = null;
 
-  constructor(travel: TimeTravel) {
+  constructor(travel: TimeTravel, snapshotOf: (world: World) => Snapshot) {
+    this.#snapshotOf = snapshotOf;
     this.#travel = travel;
     this.#logs.set(travel.branch, new StoryLog(travel.branch.world.snapshot()));
   }
@@ -42,7 +45,7 @@ export class StoryTracker {
     const isDue = log.hasStory && (events.length > 0 || Math.abs(world.now - this.#observedAt) >= STORY_INTERVAL);
     if (!isDue && !events.some((event) => concernsStories(event, false))) return;
     this.#observedAt = world.now;
-    log.observe(events, world.snapshot());
+    log.observe(events, this.#snapshotOf(world));
   }
 
   /** The current branch has just been forked from `parent`. */
