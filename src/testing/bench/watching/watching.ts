@@ -225,7 +225,7 @@ function anHour(): Measurement[] {
   };
   for (let service = 0; service < SERVICES; service++) change(service, 'running');
   picture.firstReadingDone();
-  const noDaemon = { get: never, request: never, stream: never, events: never };
+  const noDaemon = { get: never, request: never, stream: never, events: never, close: () => {} };
   const session = new WatchSession({
     swarm: picture,
     daemon: noDaemon,
