@@ -1,6 +1,7 @@
 /** Reads a watched swarm through its Engine API and turns it into a scenario, for "Continue in the simulator". */
 import { t } from '@lingui/core/macro';
 import type { ApiResponse } from '../../protocol/api.ts';
+import type { StaleCause } from '../../protocol/stale-cause.ts';
 import type { Start } from '../../protocol/start.ts';
 import { fieldsOf, inner, text } from '../../protocol/untrusted.ts';
 import { scenarioFromDocker } from './scenario-from-docker.ts';
@@ -17,7 +18,11 @@ export interface SwarmCopy {
 /** Rejects with a message for the user if the swarm cannot be read. */
 export async function copyWatchedSwarm(
   get: (path: string) => Promise<Pick<ApiResponse, 'status' | 'body'>>,
+  outage?: StaleCause,
 ): Promise<SwarmCopy> {
+  // The daemon would hang for 20 s, and might then only say "context deadline exceeded".
+  if (outage === 'lost-quorum')
+    throw new Error(t`The swarm has lost its quorum. It can be copied when a majority of the managers is back.`);
   const read = async (path: string): Promise<unknown[]> => {
     const { status, body } = await get(path);
     if (status === 200 && Array.isArray(body)) return body;

@@ -105,11 +105,11 @@ async function lostQuorum({ report, page, snapshot }: Outage): Promise<void> {
   await report.eventually('the cause is a lost quorum', () => unlessEqual(snapshot().stale?.cause, 'lost-quorum'));
   const causes = new Set<string | undefined>();
   const sampler = setInterval(() => causes.add(snapshot().stale?.cause), 50);
-  const failure = await copyWatchedSwarm((path) => page.get(path)).then(
+  const failure = await copyWatchedSwarm((path) => page.get(path), snapshot().stale?.cause).then(
     () => 'none',
     (error: Error) => error.message,
   );
-  report.add('copying fails with the reason', /leader|quorum/i.test(failure) ? [] : [`its error: ${failure}`]);
+  report.add('copying fails with the reason', /lost its quorum/.test(failure) ? [] : [`its error: ${failure}`]);
   // Long enough for the watcher to try the dead managers again, whose errors must not replace the cause.
   await new Promise((resolve) => setTimeout(resolve, Math.max(5000, killedAt + 45_000 - wall.now())));
   clearInterval(sampler);

@@ -71,6 +71,11 @@ describe('the copy of a watched swarm', () => {
     expect(notes).toEqual(['Masked values stay masked in the copies of these services: db.']);
   });
 
+  it('names a lost quorum at once, without waiting for the daemon to time out', async () => {
+    const hang = () => new Promise<never>(() => {});
+    await expect(copyWatchedSwarm(hang, 'lost-quorum')).rejects.toThrow('The swarm has lost its quorum');
+  });
+
   it("fails with the daemon's reason", async () => {
     const refuse = async () => ({ status: 503, body: { message: 'The swarm does not have a leader.' } });
     await expect(copyWatchedSwarm(refuse)).rejects.toThrow('The swarm does not have a leader.');

@@ -5,6 +5,7 @@ import { copyWatchedSwarm } from '../../../content/import/copy-watched-swarm.ts'
 import type { ApiResponse } from '../../../protocol/api.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
+import { useCluster } from '../../state/cluster-store.ts';
 import { storeCopy } from '../../state/swarm-copy.ts';
 import { call } from '../../state/worker-client.ts';
 
@@ -17,7 +18,7 @@ export default function SimulateButton(): JSX.Element {
   const simulate = (): void => {
     setFailure(null);
     setReading(true);
-    copyWatchedSwarm(get)
+    copyWatchedSwarm(get, useCluster.getState().snapshot?.stale?.cause)
       .then((copy) => {
         storeCopy(copy);
         location.assign('?simulate');
