@@ -99,6 +99,8 @@ test("the page shows the daemon's data, says what is unavailable, and confirms c
     swarm.kill();
     await expect(shown.page.getByText(/Last known state from/)).toBeVisible({ timeout: 20_000 });
     await expect(running).toHaveCount(5);
+    await expect(shown.stage.locator('[data-stale]')).toHaveCSS('filter', 'grayscale(1)');
+    await expect(shown.card('node1')).not.toContainText('Leader');
     await shown.page.getByRole('button', { name: 'Continue in the simulator' }).click();
     const failure = shown.page.getByRole('dialog', { name: 'Could not copy the swarm' });
     await failure.getByRole('button', { name: 'Close' }).click();

@@ -46,7 +46,7 @@ export function Wall({ children }: { children: ReactNode }): JSX.Element {
         <ViewArea isWall />
       </main>
       <footer className="flex flex-none items-center gap-3 border-t border-line bg-chrome pr-2 pl-5 text-t2">
-        {isStale ? <b className="text-danger">{t`Reconnecting`}</b> : <b className="text-t1">{t`Live`}</b>}
+        {isStale ? <b className="text-danger">{t`Stale`}</b> : <b className="text-t1">{t`Live`}</b>}
         {!isStale && <Clock />}
         <span className="truncate">{title}</span>
         <span className="grow truncate">{filter && t`Filter: ${filter}`}</span>

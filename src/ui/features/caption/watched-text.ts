@@ -12,7 +12,7 @@ export function describeStale({ cause, reason, manager, lastGoodAt }: StaleView)
     case 'lost-quorum':
       return say(
         t`The swarm has lost its quorum.`,
-        t`${manager} reports that there is no leader.`,
+        t`${manager} reports that too few managers are in contact.`,
         t`Running containers continue, but nothing is changed or replaced until a majority of the managers is back.`,
       );
     case 'stalled':

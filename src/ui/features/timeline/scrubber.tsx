@@ -84,7 +84,7 @@ function useHeld<Value>(value: Value, isHeld: boolean): Value {
 
 function LiveNote({ showsPast }: { showsPast: boolean }) {
   const isStale = useCluster((state) => Boolean(state.snapshot?.stale));
-  const text = showsPast ? t`Recorded` : isStale ? t`Reconnecting` : t`Live`;
+  const text = showsPast ? t`Recorded` : isStale ? t`Stale` : t`Live`;
   return <span className="flex-none px-2 text-small text-t2">{text}</span>;
 }
 

@@ -30,3 +30,8 @@ test("gives Docker's count beside that of a watched swarm's live nodes, and fail
   expect(serviceStatus({ ...web, live: 4 }, 4)).toMatchObject({ count: 4, note: 'Docker: 6/6', isFailing: true });
   expect(serviceStatus({ ...web, running: 8, live: 6 }, 6)).toMatchObject({ note: 'Docker: 8/6', isFailing: false });
 });
+
+test('a paused update of a watched service is a failure', () => {
+  const paused = { ...web, running: 5, live: 5, updateStatus: { state: 'paused', message: '' } };
+  expect(serviceStatus(paused, 5)).toMatchObject({ note: 'update paused', isFailing: true });
+});

@@ -11,21 +11,22 @@ export interface ServiceStatus {
   longNote?: string;
   /** The same as a sentence. */
   summary: string;
-  /** Tasks have died or cannot be placed. */
+  /** Tasks have died or cannot be placed, or a watched service's update is paused. */
   isFailing: boolean;
 }
 
 /** `running` counts the containers that really run. */
 export function serviceStatus(service: ServiceView, running: number): ServiceStatus {
   const { name, desired, completed, running: counted, unfit = 0, left = 0 } = service;
-  const isStuck = unfit > 0 || left > 0;
+  const isPaused = service.live !== undefined && service.updateStatus?.state.endsWith('paused') === true;
+  const isStuck = unfit > 0 || left > 0 || isPaused;
   if (completed !== undefined) {
     const summary = t`${name}: ${completed} of ${desired} completed`;
     return { count: completed, note: jobNote(service, running), summary, isFailing: isStuck };
   }
   if (service.live !== undefined && running !== counted) {
     const summary = t`${name}: ${running} of ${desired} running, Docker counts ${counted}`;
-    return { count: running, note: t`Docker: ${counted}/${desired}`, summary, isFailing: running < desired };
+    return { count: running, note: t`Docker: ${counted}/${desired}`, summary, isFailing: running < desired || isStuck };
   }
   if (running !== counted) {
     const summary = t`${name}: ${running} of ${desired} running, the managers still count ${counted}`;

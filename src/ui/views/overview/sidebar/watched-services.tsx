@@ -35,16 +35,16 @@ function Label({ service }: { service: ServiceView }): JSX.Element {
   const published = new Set(
     ports
       .filter((port) => port.published > 0)
-      .map((port) => `:${port.published}${port.protocol === 'tcp' ? '' : `/${port.protocol}`}`),
+      .map((port) => `${port.published}${port.protocol === 'tcp' ? '' : `/${port.protocol}`}`),
   );
+  const port = [...published].join(', ');
   return (
     <span className="grid min-w-0 py-1 text-caption leading-[15px] text-t2 wrap-anywhere">
       <span className="text-small leading-[15px] font-bold text-t1">
         {stack && name.startsWith(`${stack}_`) ? name.slice(stack.length + 1) : name}
       </span>{' '}
-      <span>
-        {image.slice(image.lastIndexOf('/') + 1)}{' '}
-        {published.size > 0 && <span className="inline-block font-mono">{[...published].join(' ')}</span>}
+      <span className="flex flex-wrap gap-x-2">
+        <span>{image.slice(image.lastIndexOf('/') + 1)}</span> {port && <span>{t`Port ${port}`}</span>}
       </span>{' '}
       {note && <span className={isFailing ? 'font-semibold text-danger' : ''}>{note}</span>}
     </span>
