@@ -1,5 +1,5 @@
 /**
- * The caption of a watched swarm. What is wrong now always comes first, and a story is told beside it. While the swarm
+ * The caption of a watched swarm. What is wrong now always comes first, and a story is told below it. While the swarm
  * cannot be read, the caption says why, and how old the picture is.
  */
 import { ClockAlert } from 'lucide-react';
@@ -36,16 +36,20 @@ export default function WatchedCaption({ hasControls }: { hasControls: boolean }
       className={`@container flex-none ${problems ? 'bg-danger-soft shadow-[inset_5px_0_0_var(--danger)]' : ''}`}
     >
       <div className="grid h-[72px] grid-cols-[minmax(0,1fr)_auto] grid-rows-[42px_24px] gap-x-4 px-5 pt-1 @max-[640px]:h-auto @max-[640px]:grid-rows-[84px_auto] @max-[640px]:gap-x-0 @max-[640px]:px-3">
-        <div className="col-span-2 flex min-h-0 gap-4">
-          <FittedText text={text} className="flex-1" />
-          {problems && told && (
-            <FittedText text={told} className="flex-1 border-l border-line2 pl-4 text-t2 @max-[1000px]:hidden" />
-          )}
-        </div>
+        <FittedText text={text} className={stale || story ? 'col-span-2' : 'row-span-2'} />
         {stale && <Age stale={stale} />}
-        {story && <storyParts.StepBar story={story} className="flex" />}
+        {story && (
+          <div className="flex min-w-0 items-center gap-5">
+            <storyParts.StepBar story={story} className="flex flex-none @max-[1000px]:flex-1" />
+            {problems && told && (
+              <p title={`${told.lead} ${told.rest}`} className="truncate text-t2 @max-[1000px]:hidden">
+                {told.lead} {told.rest}
+              </p>
+            )}
+          </div>
+        )}
         {hasControls && (
-          <div className="col-start-2 flex items-center justify-end gap-1">
+          <div className="col-start-2 row-start-2 flex items-center justify-end gap-1">
             {why && <WhyButton subject={why} />}
             <OptionsButton />
           </div>
