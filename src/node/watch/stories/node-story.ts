@@ -38,6 +38,8 @@ export class NodeDownStory implements Story {
     const nodes = down.map(({ machine }) => machine);
     const lost = [...this.#lost.values()].sort(byName);
     const slots = this.#slots(lost, new Set(down.map(({ id }) => id)), swarm);
+    // A replacement that keeps failing would never end this story. The story of its failure takes over.
+    if (slots.some(({ hasFailed }) => hasFailed)) return null;
     const steps: StoryStep[] = slots.length > 0 ? ['down', 'rescheduled', 'started'] : ['down'];
     const base = { steps, nodes, cause: this.#latest.id };
     const replacements = slots.flatMap(({ replacement }) => replacement ?? []);
@@ -73,7 +75,12 @@ export class NodeDownStory implements Story {
           bySlot.set(slotOf(task), [...(bySlot.get(slotOf(task)) ?? []), task]);
     return lost.flatMap((task) => {
       const tasks = bySlot.get(slotOf(task));
-      return tasks ? { task, replacement: tasks.find((one) => isWanted(one) && !downIds.has(one.nodeId ?? '')) } : [];
+      if (!tasks) return [];
+      const elsewhere = tasks.filter(({ nodeId }) => !downIds.has(nodeId ?? ''));
+      const hasFailed = elsewhere.some(
+        ({ state, createdAt }) => (state === 'failed' || state === 'rejected') && createdAt > task.createdAt,
+      );
+      return { task, replacement: elsewhere.find(isWanted), hasFailed };
     });
   }
 }

@@ -92,6 +92,17 @@ describe('a node that is marked Down', () => {
     expect(captionAfter(9)).toBe('n2 is marked Down. Not replaced: web.2. Scheduler: no suitable node.');
   });
 
+  it('gives way to the failures of a replacement that cannot start', () => {
+    putNode('n2', 'down');
+    captionAfter(1);
+    putTask('b', 2, 'n2', 'running', 'shutdown');
+    putTask('c', 2, 'n3', 'preparing');
+    captionAfter(1);
+    putTask('c', 2, 'n3', 'rejected', 'shutdown', 'No such image');
+    putTask('d', 2, 'n3', 'ready', 'ready');
+    expect(captionAfter(1)).toContain('No such image');
+  });
+
   it('shares its story with a second one', () => {
     putNode('n1', 'down');
     captionAfter(1);
