@@ -13,7 +13,8 @@ async function expectSolved(lesson, way) {
   expect(problem, log.slice(-40).join('\n')).toBeNull();
 }
 
-const RELEASED_IDS = `leader-dies votes-and-timers odd-numbers split-brain quorum-lost shop shop-bad-day drupal-and-postgres
+const RELEASED_IDS =
+  `leader-dies votes-and-timers odd-numbers split-brain quorum-lost shop shop-bad-day drupal-and-postgres
   names-and-vips routing-mesh dns-round-robin one-port-one-service front-and-back
   create-and-scale self-healing no-rebalancing global-and-labels drain promote-demote stack
   compose-to-stack rolling-update update-paused health secrets-and-configs volumes images voting-by-hand
