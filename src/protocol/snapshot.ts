@@ -202,6 +202,8 @@ export interface ServiceView {
   completed?: number;
   /** Slots whose task has ended and is not started again, because the restart policy allows no more. Absent: none. */
   left?: number;
+  /** Watched swarms only: slots in which no task has run since one failed or was rejected. Absent: none. */
+  failed?: number;
   /** The number of tasks for which the scheduler has found no node. Absent: none. */
   unfit?: number;
   ports: { published: number; target: number; protocol: 'tcp' | 'udp' | 'sctp'; mode: 'ingress' | 'host' }[];

@@ -452,11 +452,13 @@ export class SwarmState {
       ({ view }) => view.desiredState === 'running' || view.desiredState === 'complete',
     ).length;
     const left = slotsLeft(tasks);
+    const failed = slotsFailed(tasks);
     const running = tasks.filter(({ view }) => view.state === 'running');
     const unfit = tasks.filter(({ view }) => isUnfit(view)).length;
     return {
       ...row.view,
       ...(left > 0 && { left }),
+      ...(failed > 0 && { failed }),
       ...(unfit > 0 && { unfit }),
       desired: row.replicas ?? wanted,
       // Counted as docker does, including tasks on nodes that are down and tasks that are being stopped.
@@ -595,11 +597,24 @@ const byName = (a: NodeRow, b: NodeRow): number => names.compare(a.hostname, b.h
 /** Slots in which a task has ended by itself and none is to follow: the restart policy allows no more. */
 function slotsLeft(tasks: readonly KnownTask[]): number {
   const left = new Set<string>();
-  for (const { row, view } of tasks)
+  // Only the latest task counts: an earlier failure says nothing about a slot whose node was then lost or drained.
+  for (const { row, view } of [...tasks].sort((a, b) => a.view.since - b.view.since)) {
     if (view.desiredState === 'shutdown' && endedItself.has(view.state)) left.add(slotOf(row));
+    else left.delete(slotOf(row));
+  }
   for (const { row, view } of tasks)
     if (!ended.has(view.desiredState) || view.desiredState === 'complete') left.delete(slotOf(row));
   return left.size;
+}
+
+/** Slots whose last task to be started has failed or was rejected, and in which none has run since. */
+function slotsFailed(tasks: readonly KnownTask[]): number {
+  const failed = new Set<string>();
+  for (const { row, view } of [...tasks].sort((a, b) => a.view.since - b.view.since)) {
+    if (view.state === 'failed' || view.state === 'rejected') failed.add(slotOf(row));
+    else if (view.state === 'running' || view.state === 'shutdown') failed.delete(slotOf(row));
+  }
+  return failed.size;
 }
 
 const endedItself: ReadonlySet<string> = new Set(['complete', 'failed', 'rejected']);

@@ -35,3 +35,10 @@ test('a paused update of a watched service is a failure', () => {
   const paused = { ...web, running: 5, live: 5, updateStatus: { state: 'paused', message: '' } };
   expect(serviceStatus(paused, 5)).toMatchObject({ note: 'update paused', isFailing: true });
 });
+
+test('a watched service that is short of tasks is failing only after a failure', () => {
+  const short = { ...web, running: 5, live: 5 };
+  expect(serviceStatus(short, 5).isFailing).toBe(false);
+  expect(serviceStatus({ ...short, failed: 1 }, 5).isFailing).toBe(true);
+  expect(serviceStatus({ ...web, live: 6, failed: 1 }, 6).isFailing).toBe(false);
+});

@@ -17,7 +17,7 @@ export interface ServiceStatus {
 
 /** `running` counts the containers that really run. */
 export function serviceStatus(service: ServiceView, running: number): ServiceStatus {
-  const { name, desired, completed, running: counted, unfit = 0, left = 0 } = service;
+  const { name, desired, completed, running: counted, unfit = 0, left = 0, failed = 0 } = service;
   const isPaused = service.live !== undefined && service.updateStatus?.state.endsWith('paused') === true;
   const isStuck = unfit > 0 || left > 0 || isPaused;
   if (completed !== undefined) {
@@ -39,7 +39,12 @@ export function serviceStatus(service: ServiceView, running: number): ServiceSta
     };
   }
   const summary = t`${name}: ${running} of ${desired} running`;
-  return { count: running, note: progressNote(service), summary, isFailing: isStuck };
+  return {
+    count: running,
+    note: progressNote(service),
+    summary,
+    isFailing: isStuck || (failed > 0 && running < desired),
+  };
 }
 
 function jobNote(service: ServiceView, running: number): string {
