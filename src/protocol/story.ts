@@ -122,6 +122,8 @@ export interface CrashFigures {
   node: string | null;
   exitCode: number | null;
   error: string;
+  /** The task was rejected, so its container never ran. */
+  isRejected?: boolean;
   count: number;
   seconds: number;
 }

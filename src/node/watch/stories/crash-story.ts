@@ -67,7 +67,8 @@ export class CrashStory implements Story {
     if (!service || slot.length === 0) return null;
     const now = swarm.now();
     const { machine: node, exitCode, err: error } = task;
-    const crash: CrashFigures = { task: nameOf(task), node, exitCode, error, count, seconds };
+    const isRejected = task.state === 'rejected';
+    const crash: CrashFigures = { task: nameOf(task), node, exitCode, error, isRejected, count, seconds };
     const base = { steps, cause: event.id };
     const next = slot.find((one) => one.id !== task.id && isWanted(one));
     if (!next) {

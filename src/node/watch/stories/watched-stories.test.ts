@@ -199,6 +199,26 @@ describe('a task that ends by itself', () => {
     expect(captionAfter(6)).toMatch(/^web\.1 is running again, as a new task on n1\./);
   });
 
+  it('could not be started if it is rejected, however often', () => {
+    const reject = (id: string, next: string) => {
+      putTask(id, 1, 'n1', 'rejected', 'shutdown', 'No such image');
+      putTask(next, 1, 'n1', 'ready', 'ready');
+      return captionAfter(6);
+    };
+    expect(reject('a', 'c')).toMatch(/^web\.1 could not be started\. Last error: No such image\./);
+    reject('c', 'd');
+    expect(reject('d', 'e')).toMatch(/^web\.1 could not be started: 3 attempts failed in 12 s\./);
+  });
+
+  it('counts against its service only until a later task has run', () => {
+    crash('a', 'c');
+    captionAfter(6);
+    expect(swarm.snapshot().services[0]?.failed).toBe(1);
+    putTask('c', 1, 'n1', 'running', 'shutdown');
+    const { failed, left } = swarm.snapshot().services[0]!;
+    expect([failed, left]).toEqual([undefined, undefined]);
+  });
+
   it('may have no replacement', () => {
     putTask('a', 1, 'n1', 'failed', 'shutdown', 'task: non-zero exit (1)');
     expect(captionAfter(6)).toMatch(/No new task has replaced it\.$/);

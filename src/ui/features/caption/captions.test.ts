@@ -21,6 +21,15 @@ function snapshotAfter(seconds, ...killed) {
 describe('at rest', () => {
   const healthy = snapshotAfter(0);
 
+  test('a swarm whose workers are nameless tiles says how to kill one', () => {
+    const workers = Array.from({ length: 195 }, (_, n) => ({ ...healthy.nodes[4], machine: `node${n + 6}` }));
+    const large = { ...healthy, nodes: [...healthy.nodes, ...workers] };
+    expect(describeCluster(large, 'cluster', true).rest).toMatch(
+      /^To kill a worker, run docker-machine kill node200\./,
+    );
+    expect(describeCluster(large, 'cluster', false).rest).toBe('');
+  });
+
   test.each([
     [
       'cluster',

@@ -205,6 +205,9 @@ function busyNodes(tasks: Cluster['tasks']): ReadonlySet<string | null> {
   return busy;
 }
 
+/** In a swarm of this size, the workers are tiles without a name or a button. */
+const NAMELESS_FROM = 100;
+
 function describeOverview(cluster: Cluster, reach: Reachability, invites: boolean): CaptionText {
   const { nodes, services } = cluster;
   const down = nodes.filter(({ state }) => state === 'down').map(({ machine }) => machine);
@@ -246,6 +249,12 @@ function describeOverview(cluster: Cluster, reach: Reachability, invites: boolea
   if (isWatched(cluster)) return say(lead, t`It is a real swarm, shown as its managers report it.`);
   if (!invites) return say(lead);
   if (count === 0) return say(lead, t`Add a service to see its tasks scheduled.`);
+  const worker = size >= NAMELESS_FROM && nodes.findLast(({ role }) => role === 'worker')?.machine;
+  if (worker)
+    return say(
+      lead,
+      t`To kill a worker, run docker-machine kill ${worker}. On a red tile, a dash means powered off, and a cross means Down.`,
+    );
   if (count > 1) return say(lead, t`The Application view shows how they connect.`);
   const tasks = services.reduce((sum, { running }) => sum + running, 0);
   const busy = busyNodes(cluster.tasks);

@@ -10,9 +10,8 @@ import { useShownStory } from '../../state/stories.ts';
 import { browserPage, monitorWatcherLink } from '../../state/watcher-link.ts';
 import { OptionsButton, useClusterRows, useStoryText, WhyButton } from './caption.tsx';
 import { FittedText } from './fitted-text.tsx';
-import { describeCluster } from './idle-caption.ts';
 import * as storyParts from './story-parts.ts';
-import { ageText, describeProblems, describeStale, withLiveCounts } from './watched-text.ts';
+import { ageText, describeHealthy, describeProblems, describeStale } from './watched-text.ts';
 
 /** `hasControls` is false on a wall display, which nobody operates. */
 export default function WatchedCaption({ hasControls }: { hasControls: boolean }): JSX.Element | null {
@@ -24,11 +23,11 @@ export default function WatchedCaption({ hasControls }: { hasControls: boolean }
   const story = stale ? null : shown;
   const told = useStoryText(story, storyParts);
   const problems = useMemo(
-    () => cluster && (cluster.stale ? describeStale(cluster.stale) : describeProblems(cluster)),
+    () => cluster && (cluster.stale ? describeStale(cluster.stale, cluster.nodes) : describeProblems(cluster)),
     [cluster],
   );
   if (!cluster) return null;
-  const text = problems ?? told ?? describeCluster(withLiveCounts(cluster), view, false);
+  const text = problems ?? told ?? describeHealthy(cluster, view);
   const why = text.why ?? told?.why;
   return (
     <div

@@ -120,6 +120,13 @@ const LOOP_FROM = 3;
 function describeCrash(crash: CrashFigures): [string, string] {
   const { task, node, count } = crash;
   const time = duration(crash.seconds);
+  if (crash.isRejected)
+    return [
+      count > 1
+        ? t`${task} could not be started: ${count} attempts failed in ${time}.`
+        : t`${task} could not be started.`,
+      describeEnd(crash),
+    ];
   if (count >= LOOP_FROM)
     return [t`${task} is in a crash loop: it ended ${count} times in ${time}.`, describeEnd(crash)];
   if (count > 1) return [t`${task} has ended again.`, describeEnd(crash)];

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { taskOf, withNode } from '../../../testing/fixtures/ui/snapshots.ts';
 import { staleView, watchedSwarm } from '../../../testing/fixtures/ui/watched.ts';
-import { ageText, describeProblems, describeStale } from './watched-text.ts';
+import { ageText, describeHealthy, describeProblems, describeStale } from './watched-text.ts';
 
 const healthy = watchedSwarm();
 const workerDown = withNode(healthy, 'node4', { state: 'down' });
@@ -53,6 +53,11 @@ describe('the problems of a watched swarm', () => {
   });
 });
 
+test('a healthy swarm is called so, unless a job is still under way', () => {
+  expect(describeHealthy(healthy, 'cluster').lead).toBe('All nodes are Ready, and every service has all its tasks.');
+  expect(describeHealthy(withServices(healthy, { completed: 1 }), 'cluster').lead).toMatch(/^The job web/);
+});
+
 describe('a stale picture', () => {
   test.each([
     ['lost-quorum', 'The swarm has lost its quorum.'],
@@ -60,7 +65,17 @@ describe('a stale picture', () => {
     ['unreachable', 'No response from tcp://m1:2376.'],
     ['refused', 'The swarm cannot be read from tcp://m1:2376.'],
   ] as const)('%s reads "%s"', (cause, lead) => {
-    expect(describeStale(staleView(cause)).lead).toBe(lead);
+    expect(describeStale(staleView(cause), healthy.nodes).lead).toBe(lead);
+  });
+
+  test('a lost quorum names the managers that were last reported unreachable, if any', () => {
+    const manager = { leader: false, reachability: 'unreachable', address: '' } as const;
+    const { nodes } = withNode(withNode(healthy, 'node2', { manager }), 'node3', { manager });
+    const stale = staleView('lost-quorum');
+    expect(describeStale(stale, nodes).rest).toMatch(
+      /^Last reported unreachable: node2 and node3\. Containers on working/,
+    );
+    expect(describeStale(stale, healthy.nodes).rest).toMatch(/^tcp:\/\/m1:2376 reports that too few managers/);
   });
 
   test('its age counts from the last answer, not from when it was noticed', () => {

@@ -4,16 +4,24 @@ import type { Micros } from '../../../protocol/events.ts';
 import { reachabilityOf } from '../../../protocol/reachability.ts';
 import type { NodeView, ServiceView, StaleView } from '../../../protocol/snapshot.ts';
 import { spanText, timeText } from '../../narration/time-text.ts';
-import { type Cluster, describeServiceProblem, tolerance } from './idle-caption.ts';
+import type { ViewId } from '../../state/cluster-store.ts';
+import { type Cluster, describeCluster, describeServiceProblem, tolerance } from './idle-caption.ts';
 import { type CaptionText, listOf, say } from './wording.ts';
 
-export function describeStale({ cause, reason, manager, lastGoodAt }: StaleView): CaptionText {
+/** `nodes` are the last known ones. */
+export function describeStale(
+  { cause, reason, manager, lastGoodAt }: StaleView,
+  nodes: readonly NodeView[],
+): CaptionText {
+  const unreachable = namesOf(nodes.filter(isUnreachable));
   switch (cause) {
     case 'lost-quorum':
       return say(
         t`The swarm has lost its quorum.`,
-        t`${manager} reports that too few managers are in contact.`,
-        t`Running containers continue, but nothing is changed or replaced until a majority of the managers is back.`,
+        unreachable
+          ? t`Last reported unreachable: ${unreachable}.`
+          : t`${manager} reports that too few managers are in contact.`,
+        t`Containers on working nodes keep running, but nothing is changed or replaced until a majority of the managers is back.`,
       );
     case 'stalled':
       return say(
@@ -44,7 +52,7 @@ export function ageText({ lastGoodAt }: StaleView, now: Micros): string {
 const liveCount = ({ live, running }: ServiceView): number => live ?? running;
 
 /** Returns the cluster with only the tasks on live nodes counted as running. */
-export const withLiveCounts = (cluster: Cluster): Cluster => ({
+const withLiveCounts = (cluster: Cluster): Cluster => ({
   ...cluster,
   services: cluster.services.map((service) => ({ ...service, running: liveCount(service) })),
 });
@@ -87,6 +95,15 @@ export function describeProblems(cluster: Cluster): CaptionText | null {
   );
   const node = (lost[0] ?? silent[0])?.machine;
   return { ...text, why: explained?.why ?? (node ? `machine:${node}` : 'swarm:quorum') };
+}
+
+/** Describes a swarm in which `describeProblems` finds nothing. */
+export function describeHealthy(cluster: Cluster, view: ViewId): CaptionText {
+  const { nodes, services } = cluster;
+  const text = describeCluster(withLiveCounts(cluster), view, false);
+  const isServing = services.length > 0 && describeServiceProblem(withLiveCounts(cluster)) === null;
+  if (view !== 'cluster' || !isServing || nodes.length === 0) return text;
+  return say(t`All nodes are Ready, and every service has all its tasks.`, text.lead, text.rest);
 }
 
 const isUnreachable = ({ manager }: NodeView): boolean => manager?.reachability === 'unreachable';
