@@ -45,6 +45,7 @@ export class MemoryFiles implements FileSystem {
   #data: MemoryFilesData;
   #now: () => number;
   #lastWritten = Number.NEGATIVE_INFINITY;
+  #revision = 0;
 
   constructor(data: MemoryFilesData, now: () => number) {
     this.#data = data;
@@ -55,9 +56,15 @@ export class MemoryFiles implements FileSystem {
     return this.#data;
   }
 
+  /** Grows with every change that is made through this object. */
+  get revision(): number {
+    return this.#revision;
+  }
+
   /** Swaps in another disk. Everyone who holds this file system sees the new one. */
   changeDisk(data: MemoryFilesData): void {
     this.#data = data;
+    this.#revision++;
   }
 
   /** Virtual time may not advance between commands, so each write is at least a microsecond later than the last. */
@@ -77,17 +84,20 @@ export class MemoryFiles implements FileSystem {
     if (this.isDirectory(path)) throw new Error(`a directory is no file: ${path}`);
     this.makeDirectory(parentOf(path));
     this.#data.files[path] = { text, modifiedMs: this.#nextTimestamp() };
+    this.#revision++;
   }
 
   remove(path: string): boolean {
     if (path in this.#data.files) {
       delete this.#data.files[path];
+      this.#revision++;
       return true;
     }
     if (!(path in this.#data.directories) || path === '/') return false;
     for (const other of Object.keys(this.#data.files)) if (other.startsWith(`${path}/`)) delete this.#data.files[other];
     for (const other of Object.keys(this.#data.directories))
       if (other === path || other.startsWith(`${path}/`)) delete this.#data.directories[other];
+    this.#revision++;
     return true;
   }
 
@@ -99,6 +109,7 @@ export class MemoryFiles implements FileSystem {
     if (path in this.#data.directories) return;
     if (path !== '/') this.makeDirectory(parentOf(path));
     this.#data.directories[path] = this.#now();
+    this.#revision++;
   }
 
   list(path: string): string[] | null {
@@ -116,6 +127,7 @@ export class MemoryFiles implements FileSystem {
     const file = this.#data.files[path];
     if (file) file.modifiedMs = unixMs;
     else if (path in this.#data.directories) this.#data.directories[path] = unixMs;
+    this.#revision++;
   }
 
   modifiedAt(path: string): number | null {

@@ -78,6 +78,8 @@ export class CommandRunner {
   readonly #homeFiles: Readonly<Record<string, string>>;
   /** The saved disks of hosts that this cluster does not have. They are saved again, so that no file is lost. */
   readonly #spareDisks: Record<string, MemoryFilesData>;
+  /** What saved work needs of each host's disk at a revision. Null for a fresh disk. */
+  readonly #savedDisks = new Map<string, { revision: number; disk: MemoryFilesData | null }>();
   /** One list shared by all hosts. Hosts that are created later are appended. */
   readonly #machines: Machine[] = [];
   /** Called when a program has changed a node's power or daemon. */
@@ -190,9 +192,23 @@ export class CommandRunner {
 
   /** The disks that differ from a fresh host's, which is all that saved work needs. */
   changedFiles(): Record<string, MemoryFilesData> {
-    const changed = Object.entries(this.files()).filter(([host, disk]) => !this.#isFresh(host, disk));
+    const changed: [string, MemoryFilesData][] = [];
+    for (const [host, { files }] of this.#hosts) {
+      const disk = this.#changedDisk(host, files as MemoryFiles);
+      if (disk) changed.push([host, disk]);
+    }
     const spare = Object.entries(this.#spareDisks).filter(([host]) => !this.#hosts.has(host));
     return Object.fromEntries([...changed, ...spare]);
+  }
+
+  /** Autosave asks before every acknowledgement, so a disk is compared again only after a change. */
+  #changedDisk(host: string, { revision, data }: MemoryFiles): MemoryFilesData | null {
+    const known = this.#savedDisks.get(host);
+    if (known?.revision === revision) return known.disk;
+    const own = withoutExamples(data);
+    const disk = this.#isFresh(host, own) ? null : own;
+    this.#savedDisks.set(host, { revision, disk });
+    return disk;
   }
 
   #isFresh(host: string, { files, directories, removed }: MemoryFilesData): boolean {

@@ -33,6 +33,10 @@ export class SharedFiles extends MemoryFiles {
     this.bindSources = new BindSources(driver, host, this.#plain, now);
   }
 
+  override get revision(): number {
+    return super.revision + this.#plain.revision;
+  }
+
   override changeDisk(data: MemoryFilesData): void {
     super.changeDisk(data);
     this.#plain.changeDisk(data);
