@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { maxTasks, scenarioOfSize } from '../../content/scenarios/scenarios.ts';
 import { validateSession } from '../../worker/persistence/session-file.ts';
@@ -26,4 +27,15 @@ test('saved work may start from the largest scenario', async () => {
   const saved = await decodeLink((await call({ call: 'share', lens: 'overview' })).link);
   const start = scenarioOfSize(1000, maxTasks);
   expect(validateSession({ ...saved, start }).start).toEqual(start);
+});
+
+test('the sample of a prebuilt cluster opens with its tasks', async () => {
+  const sample = (name) => readFileSync(new URL(`../testdata/saved-v2/${name}`, import.meta.url), 'utf8');
+  const call = connect();
+  expect(await call({ call: 'open', moment: { file: sample('prebuilt.json') } })).toMatchObject({ failure: null });
+  const { snapshot } = await call({ call: 'snapshot' });
+  const running = snapshot.tasks.filter(({ state }) => state === 'running');
+  expect(running.map(({ slot, machine, id }) => `${slot} ${machine} ${id}`).sort()).toEqual(
+    sample('prebuilt-tasks.txt').trim().split('\n'),
+  );
 });

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Progress } from '../progress.ts';
 import { mergeProgress, readProgressFile, writeProgressFile } from './progress-file.ts';
@@ -15,6 +16,12 @@ describe('a progress file', () => {
     ['as big-endian UTF-16', Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()],
   ])('opens %s', (_, bytes) => {
     expect(readProgressFile(bytes)).toEqual(school);
+  });
+
+  it('of format 1 keeps opening', () => {
+    const sample = readFileSync(new URL('../../../../testing/testdata/saved-v2/progress.json', import.meta.url));
+    const done = ['stack', 'incident-1-drained'];
+    expect(readProgressFile(sample)).toEqual({ done, steps: { drain: 3 }, points: 80, last: 'drain' });
   });
 
   it.each([
