@@ -25,7 +25,10 @@ async function take(swarm: SwarmPage): Promise<void> {
   await expect(lesson.getByRole('heading', { level: 3 })).toHaveText('Lesson complete');
 }
 
-test('recorded actions become a lesson, which can be taken at once or from a file', async ({ swarm, context }) => {
+test('recorded actions become a lesson, which can be taken at once or from a file @long', async ({
+  swarm,
+  context,
+}) => {
   const { page } = swarm;
   await swarm.open();
   await swarm.run('node1', 'docker service scale -d web=5');

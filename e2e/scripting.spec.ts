@@ -151,7 +151,7 @@ test('invalid calls are refused with a message, and the simulation continues', a
     'no such fault: melt',
     'link-cut needs the other host',
     'There is no start named "nowhere".',
-    'There is no start named "0x5".',
+    'A simulated cluster can have 1 to 1,000 nodes.',
   ]);
   expect((await swarm.advance(5)).virtualSeconds).toBe(5);
   await expect(page.getByRole('dialog')).toBeHidden();
