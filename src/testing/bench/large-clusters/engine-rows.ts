@@ -43,17 +43,21 @@ export async function scalingRows(budget: TimeBudget): Promise<Measurement[]> {
   return budget.measure(50, rows, (limit) =>
     interruptAfter(limit, () => {
       const enoughAt = performance.now() + limit * 400;
-      const small = repeat(RUNS, () => costsOf(100, 3000));
-      const large = [costsOf(1000, 30_000)];
+      const kept: Cluster[] = [];
+      const small = repeat(RUNS, () => costsOf(100, 3000, kept));
+      const large = [costsOf(1000, 30_000, kept)];
       // Fewer runs are better than none within the limit.
-      while (large.length < RUNS && performance.now() < enoughAt) large.push(costsOf(1000, 30_000));
+      while (large.length < RUNS && performance.now() < enoughAt) large.push(costsOf(1000, 30_000, kept));
       return rows.map((_, row) => large.map((costs) => costs[row]! / median(small.map((costs) => costs[row]!))));
     }),
   );
 }
 
-/** Returns the time of each phase, followed by the memory that the cluster holds after each. */
-function costsOf(nodes: number, tasks: number): number[] {
+/**
+ * Returns the time of each phase, followed by the memory that the cluster holds after each. The cluster stays in `kept`:
+ * V8 may free a dropped one late, and that would be subtracted from the next one's memory.
+ */
+function costsOf(nodes: number, tasks: number, kept: Cluster[]): number[] {
   const start = scenarioOfSize(nodes, tasks);
   const bare = heldBytes();
   const times: number[] = [];
@@ -66,6 +70,7 @@ function costsOf(nodes: number, tasks: number): number[] {
   };
   phase(() => {
     cluster = Cluster.create(start);
+    kept.push(cluster);
   });
   phase(() => cluster.advance(cluster.now + RESTING_TIME));
   phase(() => {
