@@ -56,6 +56,8 @@ test("a clicker's keys play a scene, the same way each time, with notes in a sec
 });
 
 test('each scene produces the same events, however long the presenter waits between steps @long', async ({ swarm }) => {
+  // Nine scenes play twice, and their stories slow down for every vote.
+  test.slow();
   const { page } = swarm;
   await swarm.openRunning();
   await page.getByRole('button', { name: 'Learn' }).click();
