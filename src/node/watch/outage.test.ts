@@ -58,7 +58,7 @@ class FakeDaemon {
     answer(response, found ? 200 : 404, found ?? { message: 'not found' });
   });
   readonly nodeId: string;
-  /** What ends the wait for each request that is on its way, by path. */
+  /** The callback that ends the wait for each pending request, by path. */
   readonly #waits: { path: string; end: () => void }[] = [];
   #onEvent: () => void = () => {};
 

@@ -22,7 +22,7 @@ export interface ConnectionFlags {
   key?: string;
 }
 
-/** What the process inherits. An empty variable counts as unset. */
+/** The process's environment. An empty variable counts as unset. */
 export interface Surroundings {
   env: Readonly<Record<string, string | undefined>>;
   home: string;

@@ -10,7 +10,7 @@ export interface NamedObject {
   ref: ObjectRef;
   /** Other refs under which a view may draw it. A service is also drawn as its tasks. */
   parts: readonly ObjectRef[];
-  /** What stands for it in a view that does not draw it. */
+  /** Its substitute in a view that does not draw it. */
   owner: ObjectRef | null;
   /** Nodes have no colour of their own. */
   colour: string | null;

@@ -24,7 +24,7 @@ export interface Exercise {
   /** The first hint, which says where to look. The commands of `findings` follow it. */
   clue: string;
   findings: readonly Finding[];
-  /** What the repair step says about the means at hand, if the report mentioned any. */
+  /** The repair step's reminder of any resources that the report mentioned. */
   reminder?: string;
   /** A hint for the repair. */
   remedy: string;
@@ -34,7 +34,7 @@ export interface Exercise {
   buttons?: readonly string[];
   goals: readonly Goal[];
   solution: readonly string[];
-  /** What happened, and why Swarm behaved as it did. */
+  /** The explanation of the fault and of Swarm's behaviour. */
   debrief: readonly string[];
 }
 

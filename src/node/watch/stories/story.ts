@@ -1,4 +1,4 @@
-/** What the stories of a watched swarm have in common. */
+/** The types shared by the stories of a watched swarm. */
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import type { NodeView, ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import type { StoryStep, WatchedOutcome, WatchedPhase } from '../../../protocol/story.ts';

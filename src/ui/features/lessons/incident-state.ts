@@ -1,4 +1,4 @@
-/** What an incident adds to a lesson: its fault is hidden until the learner names the cause, and fixing it earns points. */
+/** The state of an incident: its fault is hidden until the learner names the cause, and fixing it earns points. */
 import { create } from 'zustand';
 import type { CauseId } from '../../../content/lessons/incidents/causes.ts';
 import type { Incident } from '../../../content/lessons/incidents/incident.ts';

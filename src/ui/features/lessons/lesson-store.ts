@@ -5,7 +5,7 @@ import type { StepState } from '../../../content/lessons/step-watch.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { onProgressFromOtherTab, type Progress, readProgress, writeProgress } from './progress.ts';
 
-/** What the learner has done in one step. It is kept when they go back. */
+/** The learner's progress in one step. It is kept when they go back. */
 export interface Visit {
   /** The cluster at the step's start, which decides who `{{leader}}` and `{{follower}}` are. */
   start: Snapshot | null;
