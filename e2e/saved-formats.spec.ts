@@ -1,6 +1,13 @@
-/** Work saved in format 1 opens in the page as a user opens it: links, an embed, a session file, a lesson file, and browser storage. */
+/** Work saved by earlier releases opens in the page as a user opens it: links, embeds, session, lesson and progress files, and browser storage. */
+import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { expectedFacts, observedFacts, savedSamples } from '../src/testing/saved-work/saved-samples.ts';
+import {
+  expectedFacts,
+  isSlow,
+  observedFacts,
+  progressSamples,
+  savedSamples,
+} from '../src/testing/saved-work/saved-samples.ts';
 import { test } from './support/swarm-page.ts';
 
 /** Writes a dump of localStorage and IndexedDB from an empty page, so that the app is not running meanwhile. */
@@ -23,6 +30,33 @@ async function restoreStorage(page, dump) {
   }, dump);
 }
 
+/** Describes the end of every branch, and then shows the saved one again. */
+function branchEnds(page) {
+  return page.evaluate(async () => {
+    const { swarmscope } = window;
+    const saved = (await swarmscope.snapshot()).now;
+    const lines: string[] = [];
+    let shown = 1;
+    for (const { id, from } of swarmscope.branches()) {
+      await swarmscope.branch(id);
+      const { now, quorum, tasks } = await swarmscope.snapshot();
+      if (now === saved) shown = id;
+      const running = tasks
+        .filter(({ state }) => state === 'running')
+        .map((one) => `${one.serviceName}@${one.machine}`);
+      const { marks = [] } = JSON.parse((await swarmscope.share()).file);
+      lines.push(
+        `${id} from ${from ? `${from.branch} at ${from.at}` : 'the start'} to ${now / 1e6}`,
+        `${id} led by ${quorum?.leader}`,
+        `${id} runs ${running.sort().join(' ')}`,
+        ...marks.map(({ at, name }) => `${id} bookmark ${at / 1e6} ${name}`),
+      );
+    }
+    await swarmscope.branch(shown);
+    return lines;
+  });
+}
+
 const openers = {
   link: (swarm, { text }) => swarm.openRunning(`./${text}`),
   async embed(swarm, { text }) {
@@ -43,6 +77,7 @@ const openers = {
     const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
     await expect(lesson.getByRole('heading', { level: 2 })).toHaveText(facts.lessonTitle);
     await expect(lesson.getByRole('heading', { level: 3 })).toHaveText(facts.stepTitle);
+    for (const phrase of facts.lessonSays ?? []) await expect(lesson).toContainText(phrase);
     // A lesson's clock runs, so go back to where it began.
     await expect.poll(async () => (await swarm.snapshot()).now / 1e6).toBeGreaterThanOrEqual(facts.seconds);
     await page.evaluate(async (seconds) => {
@@ -55,14 +90,17 @@ const openers = {
     await restoreStorage(page, JSON.parse(text));
     await swarm.openRunning();
     await page.getByRole('button', { name: 'Learn' }).click();
-    await expect(page.getByRole('dialog')).toContainText('Less, and then a loss');
+    await expect(page.getByRole('dialog')).toContainText(facts.ownLessonTitle ?? 'Less, and then a loss');
     await page.keyboard.press('Escape');
     expect(await page.evaluate(() => JSON.parse(localStorage['swarmscope.lessons']))).toMatchObject(facts.progress);
   },
 };
 
 for (const sample of savedSamples) {
-  test(`${sample.fixture} opens at the state that was saved`, async ({ swarm, page }) => {
+  test(`${sample.fixture} opens at the state that was saved${isSlow(sample) ? ' @long' : ''}`, async ({
+    swarm,
+    page,
+  }) => {
     const { facts } = sample;
     await openers[sample.kind](swarm, sample);
     await expect.poll(async () => (await swarm.snapshot()).now / 1e6).toBe(facts.seconds);
@@ -73,8 +111,23 @@ for (const sample of savedSamples) {
     expect((await page.evaluate(() => window.swarmscope.branches())).length).toBeGreaterThanOrEqual(
       facts.branches ?? 1,
     );
+    if (facts.branchEnds) expect(await branchEnds(page)).toEqual(facts.branchEnds);
     const observed = await observedFacts(sample, await swarm.snapshot(), (host, command) => swarm.run(host, command));
     expect(observed).toEqual(expectedFacts(sample));
+  });
+}
+
+for (const { fixture, path, facts } of progressSamples) {
+  test(`${fixture} is imported whole`, async ({ swarm, page }) => {
+    await swarm.open();
+    await page.getByRole('button', { name: 'Learn' }).click();
+    const progress = page.getByRole('region', { name: 'Your progress' });
+    await progress.locator('input[type=file]').setInputFiles(path);
+    await expect(progress.getByRole('status')).toBeVisible();
+    const download = page.waitForEvent('download');
+    await progress.getByRole('button', { name: 'Export progress' }).click();
+    const { done, steps, points, last } = JSON.parse(readFileSync(await (await download).path(), 'utf8'));
+    expect({ done: done.toSorted(), steps, points, last }).toEqual(facts.progress);
   });
 }
 

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { RunResult } from '../../protocol/worker-messages.ts';
 
-const folder = fileURLToPath(new URL('../testdata/saved-v1/', import.meta.url));
+const FOLDERS = ['saved-v1', 'saved-v2'];
 
 /** The state of the cluster as a user sees it. */
 export interface ClusterFacts {
@@ -14,34 +14,58 @@ export interface ClusterFacts {
   tasks: string[];
   /** Output by command line. */
   commands: Record<string, string[]>;
-  /** Contents by path, in the shell of the sample's host. */
+  /** Contents by path, in the shell of the sample's host. `HOST:PATH` names a file on another host. */
   files: Record<string, string>;
 }
 
-export interface SavedSample {
-  kind: 'link' | 'embed' | 'session' | 'lesson' | 'storage';
-  /** File name of the saved item. */
+interface SavedItem {
+  /** The item's folder and file name. */
   fixture: string;
   path: string;
   text: string;
+}
+
+/** A saved item that holds a cluster. */
+export interface SavedSample extends SavedItem {
+  kind: 'link' | 'embed' | 'session' | 'lesson' | 'storage';
   ask: { host: string };
   facts: ClusterFacts & {
     lens: string;
     bookmarks: string[];
     branches?: number;
+    /** For each branch: its origin and end, its leader, its running tasks and its bookmarks. */
+    branchEnds?: string[];
     lessonTitle?: string;
     stepTitle?: string;
+    /** Phrases in the lesson's first step. */
+    lessonSays?: string[];
+    ownLessonTitle?: string;
     progress?: unknown;
   };
 }
 
-export const savedSamples: readonly SavedSample[] = readdirSync(folder)
-  .filter((name) => name.endsWith('.facts.json'))
-  .map((name) => {
-    const sample = JSON.parse(readFileSync(folder + name, 'utf8')) as SavedSample;
-    const path = folder + sample.fixture;
-    return { ...sample, path, text: readFileSync(path, 'utf8').trim() };
-  });
+/** An exported progress file. Its finished lessons are sorted in the facts. */
+export interface ProgressSample extends SavedItem {
+  kind: 'progress';
+  facts: { progress: unknown };
+}
+
+const allSamples = FOLDERS.flatMap((name) => {
+  const folder = fileURLToPath(new URL(`../testdata/${name}/`, import.meta.url));
+  return readdirSync(folder)
+    .filter((file) => file.endsWith('.facts.json'))
+    .map((file) => {
+      const sample = JSON.parse(readFileSync(folder + file, 'utf8')) as SavedSample | ProgressSample;
+      const path = folder + sample.fixture;
+      return { ...sample, fixture: `${name}/${sample.fixture}`, path, text: readFileSync(path, 'utf8').trim() };
+    });
+});
+
+export const savedSamples: readonly SavedSample[] = allSamples.filter((sample) => sample.kind !== 'progress');
+export const progressSamples: readonly ProgressSample[] = allSamples.filter((sample) => sample.kind === 'progress');
+
+/** Returns true for a sample that takes seconds to open in the page, and so belongs to the long browser tests. */
+export const isSlow = ({ facts }: SavedSample): boolean => facts.machines.length > 50;
 
 /** Ages and column widths depend on when a command runs, not on the saved state. */
 const comparable = (line: string): string =>
@@ -69,6 +93,9 @@ export async function observedFacts(
   };
   for (const command of Object.keys(facts.commands))
     observed.commands[command] = (await run(ask.host, command)).screen.split('\n').map(comparable);
-  for (const path of Object.keys(facts.files)) observed.files[path] = (await run(ask.host, `cat ${path}`)).screen;
+  for (const name of Object.keys(facts.files)) {
+    const [, host = ask.host, path] = /^(?:([\w.-]+):)?(.+)$/.exec(name)!;
+    observed.files[name] = (await run(host, `cat ${path}`)).screen;
+  }
   return observed;
 }
