@@ -40,13 +40,13 @@ export function LogTable({ managers, logs, now, width }: Props): JSX.Element {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the table.
     <section aria-label={t`Replicated log`} tabIndex={0} className="relative min-h-0 flex-1 overflow-auto px-3">
-      <table className="w-full table-fixed border-separate border-spacing-0 text-small">
+      <table className="w-full table-fixed border-separate border-spacing-0 text-small in-data-projector:text-large">
         <thead>
-          <tr className="h-13 align-top text-caption text-t2">
+          <tr className="h-13 align-top text-caption text-t2 in-data-projector:text-body">
             <th scope="col" className="text-left font-normal" style={{ width: NAME_WIDTH }}>{t`Index`}</th>
             {indexes.map((index) => (
               <th key={index} scope="col" className={`px-1 font-normal wrap-anywhere ${commitLine(index)}`}>
-                <b className="block text-t1">{index}</b>
+                <b className="block text-t1 in-data-projector:text-large">{index}</b>
                 {entryText(noteAt(index))}
               </th>
             ))}
@@ -101,7 +101,8 @@ function stateText(state: Exclude<EntryState, 'missing'>): string {
 function Entry({ raft, index }: { raft: RaftView | undefined; index: number }): JSX.Element {
   const theme = useCluster((state) => state.theme);
   const state = entryState(raft, index);
-  const cell = 'flex h-6 items-center justify-center gap-1 rounded-control border text-caption';
+  const cell =
+    'flex h-6 items-center justify-center gap-1 rounded-control border text-caption in-data-projector:h-8 in-data-projector:text-large';
   if (state === 'missing') return <div className="h-6" />;
   const entry = raft?.entries.find((one) => one.index === index);
   if (!entry || state === 'compacted') return <div className={`${cell} border-line text-t2`}>{stateText(state)}</div>;
@@ -130,7 +131,7 @@ function Progress({ manager, leader, now }: { manager: Manager; leader: RaftView
   return (
     <>
       <span className="block">
-        <b className="text-small text-t1">{peer.matchIndex}</b> {t`(next: ${next})`}
+        <b className="text-small text-t1 in-data-projector:text-large">{peer.matchIndex}</b> {t`(next: ${next})`}
       </span>
       {now - peer.lastHeard > SILENCE ? (
         <span className="text-danger">{t`No reply for ${silence}`}</span>
