@@ -72,7 +72,9 @@ export function ensureSession(host: string): Session {
     session = { sink: null, history: '', ...defaultSize };
     sessions.set(host, session);
     send({ type: 'terminal-open', host, columns: session.columns, rows: session.rows });
-    if (sessions.size === 1) printNote(host, t`Type a docker command, or help for examples.`);
+    // A scene would show the hint as the output of its first command.
+    if (sessions.size === 1 && !usePanels.getState().presenting)
+      printNote(host, t`Type a docker command, or help for examples.`);
   }
   return session;
 }
