@@ -21,18 +21,18 @@ test("a clicker's keys play a scene, the same way each time, with notes in a sec
   const leaders: string[] = [];
   for (let round = 0; round < 2; round++) {
     await notes.getByRole('button', { name: /The leader is isolated/ }).click();
-    await expect(strip).toContainText('The leader is isolated 0/4');
+    await expect(strip).toContainText('The leader is isolated 0/7');
     await expect(strip).not.toContainText('…');
     await page.bringToFront();
     for (const step of [1, 2, 3]) {
       await page.keyboard.press('PageDown');
-      await expect(strip).toContainText(`isolated ${step}/4`);
+      await expect(strip).toContainText(`isolated ${step}/7`);
       await expect(strip).not.toContainText('…', { timeout: 30_000 });
     }
     leaders.push(await swarm.leader());
   }
   expect(leaders[1]).toBe(leaders[0]);
-  await expect(notes.getByText(/^Next: Once reconnected/)).toBeVisible();
+  await expect(notes.getByText(/^Next: It keeps starting elections/)).toBeVisible();
   await swarm.blur();
   await page.keyboard.press('b');
   await expect(page.getByRole('img', { name: /Blank screen/ })).toBeVisible();
@@ -50,7 +50,7 @@ test("a clicker's keys play a scene, the same way each time, with notes in a sec
   await page.keyboard.press('s');
   await expect(spot).toBeHidden();
   await page.keyboard.press('PageUp');
-  await expect(strip).toContainText('isolated 2/4');
+  await expect(strip).toContainText('isolated 2/7');
   await strip.getByRole('button', { name: 'End', exact: true }).click();
   await expect(strip).toBeHidden();
 });
@@ -82,6 +82,30 @@ test('each scene produces the same events, however long the presenter waits betw
       round[id] = (await page.evaluate(() => window.swarmscope.share())).hash;
     }
   expect(rounds[1]).toEqual(rounds[0]);
+});
+
+test('scenes open with the log or the clients that their notes describe', async ({ swarm }) => {
+  const { page } = swarm;
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.goto('./?scene=dies-mid-commit');
+  const strip = page.getByRole('complementary', { name: 'Presenter' });
+  await expect(strip).toContainText('mid-commit 0/6');
+  await expect(strip).not.toContainText('…');
+  await page.getByRole('button', { name: 'Step by step' }).click();
+  await page.evaluate(() => window.swarmscope.time.speed(100));
+  for (const step of [1, 2, 3, 4, 5]) {
+    await page.keyboard.press('PageDown');
+    await expect(strip).toContainText(`mid-commit ${step}/6`);
+    await expect(strip).not.toContainText('…', { timeout: 30_000 });
+  }
+  const log = page.getByRole('region', { name: 'Replicated log' });
+  const entry = log.getByRole('row', { name: /^node2/ }).locator('[data-log-index="36"]');
+  await expect(entry).toContainText('Applied');
+  await expect(log.getByRole('table')).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press('Shift+Digit1');
+  await expect(page.getByRole('tab', { name: 'Messages', selected: true })).toBeVisible();
+  await page.keyboard.press('Shift+Digit6');
+  await expect(page.getByText('2 req/s')).toBeVisible();
 });
 
 test('a link opens a scene, and the arrow keys move through the captions of its story', async ({ swarm }) => {

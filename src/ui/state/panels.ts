@@ -36,6 +36,8 @@ export interface PanelState {
   terminalHeight: number | null;
   inspectorWidth: number | null;
   inspectorTab: InspectorTab;
+  /** The panel beside the Raft view's ring, where there is room for only one. */
+  raftPanel: 'messages' | 'log';
   dialog: OpenDialog;
   /** The lesson being taken, by its id. */
   lesson: string | null;
@@ -93,6 +95,7 @@ export const usePanels = create<PanelState>()((set) => ({
   terminalHeight: null,
   inspectorWidth: null,
   inspectorTab: 'facts',
+  raftPanel: 'messages',
   dialog: null,
   lesson: null,
   editingLesson: false,

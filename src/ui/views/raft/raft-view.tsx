@@ -113,7 +113,7 @@ interface DetailsProps {
 }
 
 function Details({ managers, now, width, showsBoth, className }: DetailsProps): JSX.Element {
-  const [tab, setTab] = useState<'messages' | 'log'>('messages');
+  const tab = usePanels((state) => state.raftPanel);
   const [collapse, setCollapse] = useState(true);
   const logs = useLastKnownLogs(managers, now);
   const showsChart = showsBoth || tab === 'messages';
@@ -133,7 +133,7 @@ function Details({ managers, now, width, showsBoth, className }: DetailsProps): 
               { id: 'log', label: t`Replicated log` },
             ]}
             active={tab}
-            onChange={setTab}
+            onChange={(raftPanel) => usePanels.getState().set({ raftPanel })}
             controls="raft-details"
             className="flex gap-4 px-3"
             tabClass={(active) =>

@@ -82,10 +82,11 @@ export async function beginScene(show: Scene): Promise<void> {
   const mine = take;
   set({ scene: show, next: 0, busy: true, unknownScene: null });
   began = [];
-  const { now } = await call<'load'>({ call: 'load', start: show.start, paused: true });
+  const { now } = await call<'load'>({ call: 'load', start: show.start, paused: true, clients: show.clients });
   if (mine !== take) return;
   clock = now;
   useCluster.getState().setView(show.view);
+  usePanels.getState().set({ raftPanel: show.raftPanel ?? 'messages' });
   set({ busy: false });
 }
 
