@@ -8,7 +8,7 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { WorldDriver } from '../../../worker/simulation/world-driver.ts';
 import { type CommandResult, CommandRunner } from '../../../worker/terminals/command-runner.ts';
 
-/** What the class has seen when a step ends. */
+/** The snapshots, events and command result of one step of a scene. */
 interface Stop {
   scene: Scene;
   before: Snapshot;
