@@ -10,6 +10,7 @@ test('an update goes through the slots two at a time, and failed tasks are repla
   await swarm.view('Scheduler').click();
   const lane = (slot: number) => page.getByRole('button', { name: new RegExp(`^web\\.${slot}: `) });
   await expect(lane(6)).toBeVisible();
+  await expect(swarm.stage.getByText('This view shows what the managers believe.')).toBeVisible();
   await expect(lane(1)).toHaveAccessibleName(/^web\.1: Running on node\d$/);
 
   const command = 'docker service update -d --image nginx:1.27 --update-parallelism 2 --update-delay 3s web';

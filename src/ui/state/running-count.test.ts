@@ -1,17 +1,10 @@
 import { expect, it } from 'vitest';
-import type { MachineView, Snapshot } from '../../protocol/snapshot.ts';
-import { steadySwarm, withMachine, withNode } from '../../testing/fixtures/ui/snapshots.ts';
-import { reallyRunning } from './running-count.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import { steadySwarm, withMachine, withNode, withTaskContainers } from '../../testing/fixtures/ui/snapshots.ts';
+import { taskCounts } from './running-count.ts';
 
-const bare = steadySwarm({ managers: 1, workers: 2, services: [{ name: 'web', replicas: 6 }] });
-const withRunningContainers = (machine: MachineView): MachineView => ({
-  ...machine,
-  containers: bare.tasks
-    .filter((task) => task.machine === machine.name)
-    .map(({ id }) => ({ id, taskId: id, state: 'running' }) as MachineView['containers'][number]),
-});
-const steady: Snapshot = { ...bare, machines: bare.machines.map(withRunningContainers) };
-const count = (snapshot: Snapshot): number => reallyRunning(snapshot, steady.services[0]!);
+const steady = withTaskContainers(steadySwarm({ managers: 1, workers: 2, services: [{ name: 'web', replicas: 6 }] }));
+const count = (snapshot: Snapshot): number => taskCounts(snapshot, steady.services[0]!).running;
 
 it('follows changes of power, tasks and nodes in any order', () => {
   const off = withMachine(steady, 'node2', { power: false });

@@ -1,8 +1,9 @@
 /** Counts the tasks that really run. After a failure this differs from the managers' count until they notice. */
 
 import { changedRows } from '../../lib/row-changes.ts';
-import type { MachineView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
-import { nodeWithId, taskWithId } from './rows.ts';
+import type { MachineView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
+import { isUnreachable } from './actual-state.ts';
+import { machineNamed, nodeWithId, taskWithId } from './rows.ts';
 
 type Counts = Map<string, number>;
 
@@ -20,13 +21,76 @@ interface Tally extends Pick<Snapshot, 'machines' | 'nodes' | 'tasks'> {
 
 let latest: Tally = { machines: [], nodes: [], tasks: [], hosts: new Map(), total: new Map() };
 
-/** Returns the number of the service's containers that run. On a watched swarm, that is its running tasks on live nodes. */
-export function reallyRunning(snapshot: Snapshot, service: ServiceView): number {
+export interface TaskCounts {
+  /** The containers that run. On a watched swarm, the running tasks on nodes that are not Down. */
+  running: number;
+  /** Watched swarms only: those of `running` whose node is unreachable. */
+  unconfirmed: number;
+  /** Slots whose task has exited with code 0 and is not restarted, as in a one-shot service. Always 0 for a job. */
+  finished: number;
+}
+
+export function taskCounts(snapshot: Snapshot, service: ServiceView): TaskCounts {
+  const { id, left = 0, completed } = service;
+  const finished = left > 0 && completed === undefined ? Math.min(left, finishedTasks(snapshot.tasks).get(id) ?? 0) : 0;
+  if (!isWatched(snapshot)) return { running: tallyOf(snapshot).total.get(id) ?? 0, unconfirmed: 0, finished };
+  return {
+    running: service.live ?? service.running,
+    unconfirmed: reportOf(snapshot).unconfirmed.get(id) ?? 0,
+    finished,
+  };
+}
+
+/** Returns the names of the hosts that are known to run a task of the service, in the order of the snapshot. */
+export function hostsRunning(snapshot: Snapshot, { id }: ServiceView): string[] {
+  const hosts = isWatched(snapshot) ? reportOf(snapshot).hosts : tallyOf(snapshot).hosts;
+  return snapshot.machines.filter(({ name }) => hosts.get(name)?.counts.has(id)).map(({ name }) => name);
+}
+
+const isWatched = ({ machines }: Snapshot): boolean => machines[0]?.known === 'node';
+const isStopping = ({ desiredState }: TaskView): boolean => desiredState === 'shutdown' || desiredState === 'remove';
+const countOne = (counts: Counts, service: string): Counts => counts.set(service, (counts.get(service) ?? 0) + 1);
+
+const finishedByTasks = new WeakMap<readonly TaskView[], Counts>();
+
+function finishedTasks(tasks: readonly TaskView[]): Counts {
+  let counts = finishedByTasks.get(tasks);
+  if (counts) return counts;
+  finishedByTasks.set(tasks, (counts = new Map()));
+  for (const { serviceId, state, desiredState, successor } of tasks)
+    if (serviceId && state === 'complete' && desiredState === 'shutdown' && successor === null)
+      countOne(counts, serviceId);
+  return counts;
+}
+
+/** The running tasks that a watched swarm reports: by host where the node answers, and in total where it is unreachable. */
+interface Report extends Pick<Snapshot, 'nodes' | 'tasks'> {
+  hosts: Map<string, { counts: Counts }>;
+  unconfirmed: Counts;
+}
+
+let report: Report | undefined;
+
+function reportOf(snapshot: Snapshot): Report {
+  const { nodes, tasks } = snapshot;
+  if (report?.nodes === nodes && report.tasks === tasks) return report;
+  report = { nodes, tasks, hosts: new Map(), unconfirmed: new Map() };
+  for (const task of tasks) {
+    const { serviceId, state, machine, nodeId } = task;
+    if (serviceId === null || machine === null || state !== 'running') continue;
+    const node = nodeWithId(snapshot, nodeId);
+    if (isUnreachable(machineNamed(snapshot, machine), node)) countOne(report.unconfirmed, serviceId);
+    else if (node?.state !== 'down' && !isStopping(task))
+      report.hosts.set(machine, { counts: countOne(report.hosts.get(machine)?.counts ?? new Map(), serviceId) });
+  }
+  return report;
+}
+
+function tallyOf(snapshot: Snapshot): Tally {
   const { machines, nodes, tasks } = snapshot;
-  if (machines[0]?.known === 'node') return service.live ?? service.running;
   if (latest.machines !== machines || latest.nodes !== nodes || latest.tasks !== tasks)
     latest = updateTally(latest, snapshot);
-  return latest.total.get(service.id) ?? 0;
+  return latest;
 }
 
 /** Counts again only on the hosts whose containers, tasks or node have changed. */
@@ -65,8 +129,7 @@ function countContainers(snapshot: Snapshot, containers: MachineView['containers
   for (const { state, health, taskId } of containers) {
     const task = state === 'running' && health !== 'starting' ? taskWithId(snapshot, taskId) : undefined;
     if (!task?.serviceId) continue;
-    const isStopping = task.desiredState === 'shutdown' || task.desiredState === 'remove';
-    if (isDown || !isStopping) counts.set(task.serviceId, (counts.get(task.serviceId) ?? 0) + 1);
+    if (isDown || !isStopping(task)) countOne(counts, task.serviceId);
   }
   return counts;
 }

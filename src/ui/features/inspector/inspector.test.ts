@@ -73,15 +73,20 @@ describe('the event log', () => {
 });
 
 describe('the status line', () => {
-  const host = { power: true, daemon: 'running', cable: true, isLeader: false };
-  const node = { role: 'manager', state: 'ready', availability: 'active' };
+  const host = { power: true, daemon: 'running', cable: true, isLeader: false, nodeId: 'n2', containers: [] };
+  const node = { id: 'n2', role: 'manager', state: 'ready', availability: 'active' };
 
   it.each([
     ['running', 'running', true, 'Running on node2'],
     ['running', 'shutdown', true, 'Current state: Running. Desired state: Shutdown.'],
     ['running', 'running', false, 'node2 is powered off, but the managers still list this task as Running.'],
   ])('of a task that is %s, desired %s, power %s', (state, desiredState, power, text) => {
-    expect(taskStatus({ state, desiredState, machine: 'node2', err: '' }, { ...host, power }).status).toBe(text);
+    expect(
+      taskStatus(
+        { state, desiredState, machine: 'node2', nodeId: 'n2', containerId: null, err: '' },
+        { ...host, power },
+      ).status,
+    ).toBe(text);
   });
   it.each([
     ['Not in a swarm', host, undefined],

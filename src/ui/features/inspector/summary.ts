@@ -13,8 +13,10 @@ import { nodeStateText, shortContainerName, shortId, taskStateText } from '../..
 import { namesOf } from '../../narration/event-subjects.ts';
 import { sentenceOf } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
-import { machineNamed, splitRef, taskName } from '../../state/rows.ts';
-import { reallyRunning } from '../../state/running-count.ts';
+import { hasLeft, isUnreachable, liveContainer, type StopCause, stopCause } from '../../state/actual-state.ts';
+import { machineNamed, nodeWithId, splitRef, taskName } from '../../state/rows.ts';
+import { type TaskCounts, taskCounts } from '../../state/running-count.ts';
+import { missingTasks } from '../../state/service-status.ts';
 import type { Inspected } from './subject.ts';
 
 interface Status {
@@ -38,13 +40,17 @@ export function summaryOf(snapshot: Snapshot, inspected: Inspected): Summary {
       return {
         type: t`Task`,
         title: taskName(inspected.task),
-        ...taskStatus(inspected.task, machineNamed(snapshot, inspected.task.machine)),
+        ...taskStatus(
+          inspected.task,
+          machineNamed(snapshot, inspected.task.machine),
+          nodeWithId(snapshot, inspected.task.nodeId),
+        ),
       };
     case 'service':
       return {
         type: t`Service`,
         title: inspected.service.name,
-        ...serviceStatus(inspected.service, reallyRunning(snapshot, inspected.service)),
+        ...serviceStatus(inspected.service, taskCounts(snapshot, inspected.service)),
       };
     case 'container': {
       const { name: node, power } = inspected.machine;
@@ -96,13 +102,16 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined): St
   const faults = [
     !machine.power && t`Powered off`,
     machine.power && machine.daemon === 'stopped' && t`Daemon stopped`,
+    node && hasLeft(machine, node.id) && t`Left the swarm`,
+    isUnreachable(machine, node) && t`Unreachable`,
     machine.troubles?.paused && t`Daemon frozen`,
     !machine.cable && t`Disconnected`,
     machine.swarm === 'locked' && t`Locked`,
     machine.swarm === 'error' && t`Swarm error`,
   ].filter((fault) => typeof fault === 'string');
   if (!node) return { status: [...faults, t`Not in a swarm`].join(' · '), isFailing: faults.length > 0 };
-  const role = machine.isLeader ? t`Leader` : node.role === 'manager' ? t`Manager` : t`Worker`;
+  const role =
+    machine.isLeader && !hasLeft(machine, node.id) ? t`Leader` : node.role === 'manager' ? t`Manager` : t`Worker`;
   const state = faults.length > 0 && node.state === 'ready' ? t`Still listed as Ready` : nodeStateText(node.state);
   const availability = node.availability === 'active' ? [] : [nodeStateText(node.availability)];
   return {
@@ -111,26 +120,51 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined): St
   };
 }
 
-export function taskStatus(task: TaskView, host: MachineView | undefined): Status {
+const stillListed: Record<StopCause, (node: string) => string> = {
+  'host-removed': (node) => t`${node} no longer exists, but the managers still list this task as Running.`,
+  'powered-off': (node) => t`${node} is powered off, but the managers still list this task as Running.`,
+  left: (node) => t`${node} left the swarm, but the managers still list this task as Running.`,
+  'daemon-stopped': (node) =>
+    t`The daemon on ${node} is not running, but the managers still list this task as Running.`,
+  'container-ended': (node) =>
+    t`Its container on ${node} has stopped, but the managers still list this task as Running.`,
+};
+
+export function taskStatus(task: TaskView, host: MachineView | undefined, assigned?: NodeView): Status {
   const node = task.machine;
   const [state, desired] = [taskStateText(task.state), taskStateText(task.desiredState)];
-  if (node && host && !host.power && task.state === 'running')
-    return failing(t`${node} is powered off, but the managers still list this task as Running.`);
+  if (node && task.state === 'running') {
+    const cause = stopCause(task, host);
+    if (cause) return failing(stillListed[cause](node));
+    if (liveContainer(task, host)?.state === 'paused')
+      return failing(t`Its container on ${node} is paused, but the managers still list this task as Running.`);
+    if (isUnreachable(host, assigned) || (host?.known === 'node' && assigned?.state === 'down'))
+      return failing(t`Last reported as Running. The leader has no contact with ${node}.`);
+  }
   const isFailing = task.state === 'failed' || task.state === 'rejected' || task.err !== '';
   if (task.state !== task.desiredState)
     return { status: t`Current state: ${state}. Desired state: ${desired}.`, isFailing };
   return { status: node ? t`${state} on ${node}` : state, isFailing };
 }
 
-function serviceStatus({ running: counted, desired, completed, live }: ServiceView, running: number): Status {
+function serviceStatus(service: ServiceView, counts: TaskCounts): Status {
+  const { running: counted, desired, completed, live } = service;
+  const { running, unconfirmed, finished } = counts;
   if (completed !== undefined) return fine(t`Completed: ${completed} of ${desired}. Running: ${counted}.`);
+  if (unconfirmed > 0) return failing(t`${running} of ${desired} running. On unreachable nodes: ${unconfirmed}.`);
   if (live !== undefined && live < counted)
     return {
       status: t`${running} of ${desired} running. Docker counts ${counted}, including tasks on lost nodes.`,
-      isFailing: running < desired,
+      isFailing: missingTasks(service, counts) > 0,
     };
-  if (running < counted) return failing(t`${running} of ${desired} running. The managers still count ${counted}.`);
-  return { status: t`${counted} of ${desired} running`, isFailing: counted < desired };
+  if (running !== counted)
+    return {
+      status: t`${running} of ${desired} running. The managers still count ${counted}.`,
+      isFailing: running < counted,
+    };
+  const status =
+    finished > 0 ? t`${counted} of ${desired} running. Completed: ${finished}.` : t`${counted} of ${desired} running`;
+  return { status, isFailing: missingTasks(service, counts) > 0 };
 }
 
 const staleStatus = ({ cause }: StaleView): Status =>

@@ -29,7 +29,7 @@ interface Props {
 }
 
 export function WorkloadBox({ workload, rect, density, isActive }: Props): JSX.Element {
-  const { ref, name, stack, replicas, mounts } = workload;
+  const { ref, name, stack, replicas, mounts, isShort } = workload;
   const theme = useCluster((state) => state.theme);
   const isSelected = useCluster((state) => state.selection === ref);
   const isHovered = useCluster((state) => state.hover === ref);
@@ -38,7 +38,6 @@ export function WorkloadBox({ workload, rect, density, isActive }: Props): JSX.E
   const { boxHeight, volumeHeight } = metricsOf[density];
   const inner = rect.width - 2 * look.padding - 2;
   const count = replicas ? `${replicas.achieved}/${replicas.desired}` : '';
-  const isShort = replicas !== null && !replicas.isJob && replicas.achieved < replicas.desired;
   const hasInlineVolume = mounts.length > 0 && volumeHeight === 0;
   const countSize = Math.max(12, look.name - 2);
   const countWidth = textWidth(count, { size: countSize, style: 'bold' }) + (isShort ? 8 : 0);
@@ -82,12 +81,7 @@ export function WorkloadBox({ workload, rect, density, isActive }: Props): JSX.E
           </span>
           {look.nodeLines > 0 && (
             <span className="flex min-h-0 flex-1 items-center" style={{ paddingInline: look.padding }}>
-              <Details
-                workload={workload}
-                density={density}
-                width={title.isAlone ? inner - countWidth - 2 : inner}
-                isShort={isShort}
-              />
+              <Details workload={workload} density={density} width={title.isAlone ? inner - countWidth - 2 : inner} />
               {title.isAlone && counter}
             </span>
           )}
@@ -98,20 +92,18 @@ export function WorkloadBox({ workload, rect, density, isActive }: Props): JSX.E
   );
 }
 
-function Details(props: { workload: WorkloadInfo; density: Density; width: number; isShort: boolean }): JSX.Element {
-  const { workload, density, width, isShort } = props;
+function Details(props: { workload: WorkloadInfo; density: Density; width: number }): JSX.Element {
+  const { workload, density, width } = props;
   const { text: size, nodeLines } = looks[density];
   const font: Font = { size };
-  const { image, running, nodes, dockerCount: counted } = workload;
-  const desired = workload.replicas?.desired ?? 0;
+  const { image, running, nodes, note, isShort } = workload;
   const shortImage = image.slice(image.lastIndexOf('/') + 1);
   const isDown = running === 0 || nodes.length === 0;
-  const lines =
-    counted !== undefined
-      ? [t`Docker: ${counted}/${desired}`]
-      : isDown
-        ? [firstThatFits([t`No running task`, t`Not running`], width, font)]
-        : nodeLinesOf(nodes, width, font, nodeLines);
+  const lines = note
+    ? [fitText(note, width, font)]
+    : isDown
+      ? [firstThatFits([t`No running task`, t`Not running`], width, font)]
+      : nodeLinesOf(nodes, width, font, nodeLines);
   const isOneLine = nodeLines === 1;
   const room = isOneLine ? width - textWidth(lines[0]!, font) - 12 : width;
   const fitted = firstThatFits([image, shortImage], room, font, 0);
@@ -125,7 +117,7 @@ function Details(props: { workload: WorkloadInfo; density: Density; width: numbe
     >
       <span className="whitespace-pre text-t2">{imageLines.join('\n')}</span>
       {lines.map((line) => (
-        <span key={line} className={(isDown || counted !== undefined) && isShort ? 'text-danger' : ''}>
+        <span key={line} className={(isDown || note) && isShort ? 'text-danger' : ''}>
           {line}
         </span>
       ))}
@@ -162,7 +154,7 @@ function Volumes({ mounts, stack, width }: Pick<WorkloadInfo, 'mounts' | 'stack'
 }
 
 /** Everything that the box knows, including what it has no room for. */
-function factsOf({ replicas, image, nodes, mounts }: WorkloadInfo): string[] {
+function factsOf({ replicas, note, image, nodes, mounts }: WorkloadInfo): string[] {
   const { achieved = 0, desired = 0, isJob } = replicas ?? {};
   const tasks = isJob ? t`${achieved} of ${desired} tasks completed` : t`${achieved} of ${desired} tasks running`;
   const names = nodes.join(', ');
@@ -172,6 +164,7 @@ function factsOf({ replicas, image, nodes, mounts }: WorkloadInfo): string[] {
   );
   return [
     replicas ? tasks : t`Standalone container`,
+    ...(note ? [note] : []),
     ...(nodes.length > 0 ? [where] : []),
     t`Image ${image}`,
     ...stored,

@@ -4,7 +4,8 @@ import type { EndpointView } from '../../../protocol/network-view.ts';
 import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
 import { machineNamed } from '../../state/rows.ts';
-import { reallyRunning } from '../../state/running-count.ts';
+import { hostsRunning, taskCounts } from '../../state/running-count.ts';
+import { missingTasks, serviceStatus } from '../../state/service-status.ts';
 
 /** A service or a standalone container. */
 export interface WorkloadInfo {
@@ -15,11 +16,13 @@ export interface WorkloadInfo {
   readonly hueIndex: number;
   /** Containers that really run; after a failure the managers may still count more. */
   readonly running: number;
-  /** Docker's own count of a watched service, if it differs from `running`. */
-  readonly dockerCount?: number;
+  /** Tasks that should run are missing or unconfirmed. */
+  readonly isShort: boolean;
+  /** Replaces the list of nodes: the managers' count where it differs, or that tasks are unconfirmed or completed. May be empty. */
+  readonly note: string;
   /** Null for a standalone container. For a job, `achieved` counts completed tasks. */
   readonly replicas: { readonly achieved: number; readonly desired: number; readonly isJob: boolean } | null;
-  /** Names of the live nodes that run it. */
+  /** Names of the nodes that are known to run it. */
   readonly nodes: readonly string[];
   /** Ids, without the ingress network. */
   readonly networks: readonly string[];
@@ -53,12 +56,15 @@ export function networksOf({ networks = [], network }: Snapshot): Map<string, Ne
 }
 
 export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, NetworkInfo>): WorkloadInfo[] {
-  const nodes = nodesByService(snapshot);
-  const powered = snapshot.machines.filter(({ power }) => power).map(({ name }) => name);
   const known = (ids: readonly string[]): string[] => [...new Set(ids)].filter((id) => networks.has(id));
   const services = snapshot.services.map((service): WorkloadInfo => {
     const { id, name, image, hueIndex, desired, completed, ports, networks: attached = [], mounts = [] } = service;
-    const running = reallyRunning(snapshot, service);
+    const counts = taskCounts(snapshot, service);
+    const { running, unconfirmed, finished } = counts;
+    const status = serviceStatus(service, counts);
+    const isJob = completed !== undefined;
+    const isShort = !isJob && (missingTasks(service, counts) > 0 || unconfirmed > 0);
+    const hasNote = !isJob && (running < service.running || unconfirmed > 0 || (finished > 0 && running === 0));
     return {
       ref: `service:${id}`,
       name,
@@ -66,9 +72,10 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
       image,
       hueIndex,
       running,
-      ...(service.live !== undefined && service.running !== running && { dockerCount: service.running }),
-      replicas: { achieved: completed ?? running, desired, isJob: completed !== undefined },
-      nodes: powered.filter((node) => nodes.get(id)?.has(node)),
+      isShort,
+      note: hasNote ? (status.longNote ?? status.note) : '',
+      replicas: { achieved: completed ?? running, desired, isJob },
+      nodes: hostsRunning(snapshot, service),
       networks: known(attached.map((network) => network.id)),
       dnsNames: [name, ...attached.flatMap(({ aliases }) => aliases)].map((one) => one.toLowerCase()),
       mounts: mounts.filter(({ type }) => type === 'volume' || type === 'bind'),
@@ -89,6 +96,8 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
         image: container.image,
         hueIndex: NO_SERVICE,
         running: 1,
+        isShort: false,
+        note: '',
         replicas: null,
         nodes: [machine.name],
         networks: known(interfaces.map(({ network }) => network)),
@@ -102,16 +111,6 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
 }
 
 const isStandalone = ({ service }: EndpointView): boolean => service === null;
-
-function nodesByService(snapshot: Snapshot): Map<string, Set<string>> {
-  const nodes = new Map<string, Set<string>>();
-  for (const { serviceId, state, desiredState, machine } of snapshot.tasks) {
-    if (serviceId === null || machine === null || state !== 'running') continue;
-    if (desiredState === 'shutdown' || desiredState === 'remove') continue;
-    if (!nodes.get(serviceId)?.add(machine)) nodes.set(serviceId, new Set([machine]));
-  }
-  return nodes;
-}
 
 /** Returns true for the front end of the example voting app, by the same rule as the engine's catalogue of images. */
 export const takesVotes = ({ image }: WorkloadInfo): boolean => /(^|[/_-])vote([:@]|$)/.test(image);

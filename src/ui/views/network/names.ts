@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { FlowView, Hop, PacketStage } from '../../../protocol/network-view.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
+import { hasLeft } from '../../state/actual-state.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
 
 /** Shortens container names in a text: `web.1.TASK_ID` becomes `web.1`, and a global task's `web.NODE_ID.TASK_ID` becomes `web`. */
@@ -55,5 +56,7 @@ export function nodeProblem(snapshot: Snapshot, machine: MachineView): string {
     const ports = machine.closedPorts.map(({ port, protocol }) => `${port}/${protocol}`).join(', ');
     return t`${ports} blocked`;
   }
-  return nodeOfMachine(snapshot, machine.name) ? '' : t`Not in the swarm`;
+  const node = nodeOfMachine(snapshot, machine.name);
+  if (!node) return t`Not in the swarm`;
+  return hasLeft(machine, node.id) ? t`Left the swarm` : '';
 }

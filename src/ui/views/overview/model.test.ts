@@ -25,7 +25,7 @@ describe('the model of the Overview', () => {
 
   it("shows the laptop as the user's computer until it joins a swarm", () => {
     const laptop = { ...steady.machines[3]!, ...LAPTOP };
-    const outside = { ...steady, quorum: null, machines: [{ ...laptop, swarm: 'inactive' as const }] };
+    const outside = { ...steady, quorum: null, machines: [{ ...laptop, swarm: 'inactive' as const, nodeId: null }] };
     expect(words(outside, 'laptop')).toEqual([
       'Your computer',
       LAPTOP.address,

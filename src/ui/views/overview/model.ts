@@ -6,7 +6,8 @@ import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import type { MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
-import { machineNamed, nodeWithId, serviceWithId, taskWithId } from '../../state/rows.ts';
+import { isUnreachable } from '../../state/actual-state.ts';
+import { machineNamed, nodeOfMachine, nodeWithId, serviceWithId, taskWithId } from '../../state/rows.ts';
 import { GHOST_MICROS, hasEnded, isVisible, isWantedDown } from '../canvas/map/scene/task-look.ts';
 import { cutsOf, type OddLink } from '../canvas/tools/cuts.ts';
 import { isAlive, type NodeStatus, type Note, nodeStatus } from './node-status.ts';
@@ -74,7 +75,7 @@ export function overviewModel(snapshot: Snapshot, shown: Shown, hues: ReadonlyMa
   const nodes = shown.machines
     .map((machine): NodeModel => {
       const { name, address, power } = machine;
-      const status = nodeStatus(machine, nodeWithId(snapshot, machine.nodeId), snapshot);
+      const status = nodeStatus(machine, nodeOfMachine(snapshot, name), snapshot);
       const partition = letters.get(name) ?? null;
       return {
         ...status,
@@ -117,10 +118,12 @@ function tilesByMachine(
     // A task on a node that was deleted is neither on a card nor waiting for one.
     if (!machine && (task.nodeId !== null || isWantedDown(task))) continue;
     const replacedOn = taskWithId(snapshot, task.successor)?.machine ?? null;
+    const node = nodeWithId(snapshot, task.nodeId);
     const tile = taskTile(task, {
       service: serviceWithId(snapshot, task.serviceId),
       machine,
-      nodeIsDown: nodeWithId(snapshot, task.nodeId)?.state === 'down',
+      nodeIsDown: node?.state === 'down',
+      nodeIsUnreachable: isUnreachable(machine, node),
       replacedOn: replacedOn === task.machine ? null : replacedOn,
       showsImage: updating.has(task.serviceId),
       ingress: snapshot.networks?.find(({ ingress }) => ingress)?.id,
@@ -132,8 +135,10 @@ function tilesByMachine(
   if (shown.tasks !== snapshot.tasks) return tiles;
   for (const machine of shown.machines) {
     for (const container of machine.containers) {
+      // The task of a node that was removed names no host any more.
       const isUnaccounted =
-        container.taskId === null || (container.state === 'running' && !taskWithId(snapshot, container.taskId));
+        container.taskId === null ||
+        (container.state === 'running' && !taskWithId(snapshot, container.taskId)?.machine);
       if (isUnaccounted)
         add(
           machine.name,

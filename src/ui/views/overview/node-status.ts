@@ -3,9 +3,11 @@ import { plural, t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import type { MachineView, NodeView, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
+import { nodeStateText } from '../../narration/docker-terms.ts';
 import { spanText } from '../../narration/time-text.ts';
+import { hasLeft, isStranger, isUnreachable } from '../../state/actual-state.ts';
 
-export type NodeTone = 'leader' | 'candidate' | 'member' | 'failed' | 'outside' | 'laptop';
+export type NodeTone = 'leader' | 'candidate' | 'member' | 'failed' | 'unreachable' | 'outside' | 'laptop';
 
 export type Countdown = 'election' | 'down';
 
@@ -34,6 +36,7 @@ const LABEL_LINES = 2;
 
 export const isAlive = ({ power, daemon }: MachineView): boolean => power && daemon === 'running';
 
+/** `node` is the host's own node or, if the managers know none, the one that it was before it left. */
 export function nodeStatus(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): NodeStatus {
   const raft = isAlive(machine) ? machine.raft : null;
   const role = roleOf(snapshot.stale ? { ...machine, isLeader: false } : machine, node);
@@ -55,15 +58,18 @@ function roleOf(machine: MachineView, node: NodeView | undefined): Pick<NodeStat
   if (!machine.power) return { role: t`Powered off`, tone: 'failed' };
   if (machine.daemon === 'stopped') return { role: t`Daemon stopped`, tone: 'failed' };
   if (machine.daemon === 'starting') return { role: t`Daemon starting`, tone: 'outside' };
+  if (machine.swarm === 'inactive' && node) return { role: t`Left the swarm`, tone: 'failed' };
   if (machine.swarm === 'inactive' && isLaptop(machine)) return { role: t`Your computer`, tone: 'laptop' };
   if (machine.swarm === 'inactive') return { role: t`Not in a swarm`, tone: 'outside' };
   if (machine.swarm === 'locked') return { role: t`Locked`, tone: 'failed' };
   if (machine.swarm === 'error') return { role: t`Swarm error`, tone: 'failed' };
   if (machine.isLeader || machine.raft?.role === 'leader') return { role: t`Leader`, tone: 'leader' };
   if (machine.raft?.role === 'candidate') return { role: t`Candidate`, tone: 'candidate' };
-  const role = machine.role ?? node?.role;
+  const role = machine.role ?? (machine.nodeId === null ? undefined : node?.role);
   if (!role) return { role: t`Joining`, tone: 'outside' };
-  return { role: role === 'manager' ? t`Manager` : t`Worker`, tone: node?.state === 'down' ? 'failed' : 'member' };
+  const isDown = node?.state === 'down' && !hasLeft(machine, node.id);
+  const tone = isDown ? 'failed' : isUnreachable(machine, node) ? 'unreachable' : 'member';
+  return { role: role === 'manager' ? t`Manager` : t`Worker`, tone };
 }
 
 function laptopNote(): Note {
@@ -91,14 +97,18 @@ function raftNotes(raft: RaftView, now: Micros): Note[] {
 
 /** Reports what the managers have recorded about the node. */
 function membershipNotes(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): Note[] {
+  if (node && hasLeft(machine, node.id)) return formerNodeNotes(machine, node);
   if (machine.swarm === 'inactive' && machine.power)
     return [{ text: machine.address, tone: 'plain', hint: t`Its IP address` }];
   if (!node) {
-    const isStranger = machine.swarm === 'active' && machine.power && snapshot.nodes.length > 0;
     const hint = t`The managers of the swarm that is shown have no record of this node.`;
-    return isStranger ? [{ text: t`Not in this swarm`, tone: 'plain', hint }] : [];
+    return isStranger(machine, node, snapshot) ? [{ text: t`Not in this swarm`, tone: 'plain', hint }] : [];
   }
   const notes = livenessNotes(machine, node, snapshot);
+  if (snapshot.nodes.some((other) => other.machine === machine.name && other.id !== node.id)) {
+    const hint = t`It left and joined again as a new node. The old node and its tasks stay listed until docker node rm removes it.`;
+    notes.push({ text: t`Rejoined with a new ID`, tone: 'plain', hint });
+  }
   if (node.availability === 'drain')
     notes.push({ text: 'Drain', tone: 'accent', hint: t`It gets no new tasks, and its tasks are replaced elsewhere.` });
   if (node.availability === 'pause')
@@ -108,23 +118,36 @@ function membershipNotes(machine: MachineView, node: NodeView | undefined, snaps
   return notes;
 }
 
+/** Leaving tells the managers nothing, so they treat the node like one that has failed. */
+function formerNodeNotes(machine: MachineView, node: NodeView): Note[] {
+  const hint = t`The managers are not told when a node leaves. They mark it Down, and list it until docker node rm removes it.`;
+  const left: Note[] = machine.swarm === 'inactive' ? [] : [{ text: t`Left this swarm`, tone: 'danger', hint }];
+  if (node.state === 'down') return [...left, { text: t`Marked Down`, tone: 'danger', hint }];
+  if (node.silence) return [...left, downCountdown()];
+  return node.state === 'ready' ? [...left, { text: t`Still listed as Ready`, tone: 'plain', hint }] : left;
+}
+
+function downCountdown(): Note {
+  const hint = t`The leader gets no heartbeat from it, and marks it Down when this time is up.`;
+  return { text: countdownText('down', 30_000_000), tone: 'danger', countdown: 'down', hint };
+}
+
 function livenessNotes(machine: MachineView, node: NodeView, { links = [] }: Snapshot): Note[] {
   if (node.state === 'down')
     return [{ text: t`Marked Down`, tone: 'danger', hint: t`The leader got no heartbeat from it in time.` }];
   if (machine.isLeader) return [];
+  if (isUnreachable(machine, node)) {
+    const text = node.manager?.reachability === 'unreachable' ? t`Unreachable` : nodeStateText(node.state);
+    const hint = t`The leader has no contact with it, so its tasks may have stopped. After an election, this is normal for a few seconds.`;
+    return [{ text, tone: 'danger', hint }];
+  }
   const isCutOff = !machine.cable || links.some(({ from, cut }) => cut && from === machine.name);
   // A new leader sets every node to Unknown until it registers again, which a healthy node does within seconds.
   if ((node.state === 'unknown' || node.state === 'disconnected') && isAlive(machine) && !isCutOff) {
     const hint = t`Every node must register with a new leader. Until then, docker node ls lists it as Unknown.`;
     return [{ text: t`Unknown: reconnecting`, tone: 'plain', hint }];
   }
-  if (node.silence) {
-    const hint = t`The leader gets no heartbeat from it, and marks it Down when this time is up.`;
-    return [{ text: countdownText('down', 30_000_000), tone: 'danger', countdown: 'down', hint }];
-  }
-  return machine.known === 'node' && node.manager?.reachability === 'unreachable'
-    ? [{ text: t`Unreachable`, tone: 'danger' }]
-    : [];
+  return node.silence ? [downCountdown()] : [];
 }
 
 function faultNotes({ cable, troubles = {}, closedPorts }: MachineView): Note[] {

@@ -1,6 +1,6 @@
 /** One task or container: its name, its state and the button that kills it. */
 import { t } from '@lingui/core/macro';
-import { Check, Hourglass, type LucideIcon, Minus, Plus, TriangleAlert, X } from 'lucide-react';
+import { Check, CircleHelp, Hourglass, type LucideIcon, Minus, Plus, TriangleAlert, X } from 'lucide-react';
 import type { CSSProperties, JSX } from 'react';
 import { killContainer, killTask } from '../../actions/quick-actions.ts';
 import { Tooltip } from '../../components/tooltip.tsx';
@@ -17,6 +17,7 @@ import type { Tile, TileLook } from './tiles.ts';
 const icons: Partial<Record<TileLook, LucideIcon>> = {
   starting: Hourglass,
   pending: Hourglass,
+  unconfirmed: CircleHelp,
   failed: TriangleAlert,
   ended: Check,
   comes: Plus,

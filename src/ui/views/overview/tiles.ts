@@ -6,11 +6,24 @@ import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { ContainerView, MachineView, ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
+import { liveContainer, stopCause } from '../../state/actual-state.ts';
 import { taskName } from '../../state/rows.ts';
 import { hasEnded, isWantedDown, type PreviewedTask } from '../canvas/map/scene/task-look.ts';
 
-/** `ailing` runs but is unhealthy, paused or given up by the managers. `comes` and `goes` belong to the preview of a command. */
-export type TileLook = 'running' | 'ailing' | 'starting' | 'pending' | 'failed' | 'ended' | 'comes' | 'goes';
+/**
+ * `ailing` runs but is unhealthy, paused or given up by the managers. `unconfirmed` is on an unreachable node of a watched swarm.
+ * `comes` and `goes` belong to the preview of a command.
+ */
+export type TileLook =
+  | 'running'
+  | 'ailing'
+  | 'unconfirmed'
+  | 'starting'
+  | 'pending'
+  | 'failed'
+  | 'ended'
+  | 'comes'
+  | 'goes';
 
 export interface Tile {
   ref: ObjectRef;
@@ -48,6 +61,7 @@ export interface TaskContext {
   machine: MachineView | undefined;
   /** The managers have marked the task's node as Down. */
   nodeIsDown: boolean;
+  nodeIsUnreachable: boolean;
   /** Node of the task that replaced this one. */
   replacedOn: string | null;
   /** The service's tasks differ in their images, so each names its own. */
@@ -60,7 +74,8 @@ export interface TaskContext {
 export function taskTile(task: TaskView, context: TaskContext): Tile {
   const { service, machine } = context;
   const container = machine?.containers.find(({ taskId }) => taskId === task.id);
-  const runs = machine?.power === true && (container?.state === 'running' || container?.state === 'paused');
+  const runs = container !== undefined && container === liveContainer(task, machine);
+  const isOnlyListed = task.state === 'running' && stopCause(task, machine) !== null;
   return {
     ref: `task:${task.id}`,
     slot: slotOf(task),
@@ -71,7 +86,7 @@ export function taskTile(task: TaskView, context: TaskContext): Tile {
     hueIndex: service?.hueIndex ?? NO_SERVICE,
     ...taskState(task, container, context),
     image: shortImage(task.image),
-    facts: [task.image, task.err].filter(Boolean),
+    facts: [task.image, task.err, isOnlyListed ? t`The managers still list it as Running.` : ''].filter(Boolean),
     outdated: service !== undefined && task.image !== service.image,
     unplaceable: isUnplaceable(task),
     container: container?.id ?? null,
@@ -94,7 +109,7 @@ export function slotOf(task: TaskView): string {
 }
 
 function taskState(task: TaskView, container: ContainerView | undefined, context: TaskContext): State {
-  const { machine, nodeIsDown, replacedOn } = context;
+  const { machine, nodeIsDown, nodeIsUnreachable, replacedOn } = context;
   const { preview } = task as Partial<PreviewedTask>;
   if (preview === 'comes') return { look: 'comes', states: [t`Would be added`, t`New`] };
   if (preview === 'goes') return { look: 'goes', states: [t`Would be stopped`, t`Would stop`] };
@@ -104,11 +119,13 @@ function taskState(task: TaskView, container: ContainerView | undefined, context
   if (hasEnded(task.state)) return { look: 'ended', states: [...replaced, dockerState] };
   if (!machine)
     return { look: 'pending', states: isUnplaceable(task) ? [t`No suitable node`, dockerState] : [dockerState] };
-  const hasExited = container?.state === 'exited' || container?.state === 'dead';
-  if (hasExited && isWantedDown(task) && !nodeIsDown) return { look: 'ended', states: [...replaced, t`Stopped`] };
-  if (hasExited || (!machine.power && container)) return { look: 'failed', states: [...replaced, t`Stopped`] };
+  const cause = stopCause(task, machine);
+  if (cause === 'container-ended' && isWantedDown(task) && !nodeIsDown)
+    return { look: 'ended', states: [...replaced, t`Stopped`] };
+  if (cause && (container || task.state === 'running')) return { look: 'failed', states: [...replaced, t`Stopped`] };
   if (nodeIsDown && container?.state === 'running') return { look: 'ailing', states: [t`Still running`, t`Running`] };
-  if (nodeIsDown || !machine.power) return { look: 'failed', states: [...replaced, t`Lost`] };
+  if (nodeIsDown || cause) return { look: 'failed', states: [...replaced, t`Lost`] };
+  if (nodeIsUnreachable) return { look: 'unconfirmed', states: [t`Unconfirmed`] };
   if (isWantedDown(task)) return { look: 'starting', states: [t`Stopping`] };
   if (task.state === 'ready' && task.desiredState === 'ready')
     return { look: 'starting', states: [t`Waiting to start`, t`Waiting`] };

@@ -50,6 +50,11 @@ export default function SchedulerView(): JSX.Element {
           </div>{' '}
         </div>
       )}
+      {service && (
+        <p className="flex-none border-b border-line px-4 py-0.5 text-caption text-t2">
+          {t`This view shows what the managers believe. A task listed as Running may already have stopped.`}
+        </p>
+      )}
       {service ? (
         <div key={service.id} className={isWide ? 'flex min-h-0 flex-1' : undefined}>
           <PlacementPanel service={service} nodes={nodes} className={isWide ? 'w-[54%] flex-none' : ''} />

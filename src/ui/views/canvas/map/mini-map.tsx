@@ -34,7 +34,7 @@ function Shown({ scene }: { scene: Scene }): JSX.Element {
     const palette = currentPalette(theme);
     for (const { box, info } of scene.machines) {
       const [w, h] = [Math.max(1.5, box.w * scale - 1), Math.max(1.5, box.h * scale - 1)];
-      const isThere = info.alive && !info.down;
+      const isThere = info.alive && !info.down && !info.left && !info.unreachable;
       ctx.fillStyle = info.leads ? palette.t1 : info.role === 'manager' ? palette.t3 : palette.line2;
       ctx.strokeStyle = palette.t2;
       ctx.lineWidth = 1;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { ObjectRef } from '../../../../protocol/events.ts';
-import { situations, withContainers } from '../../../../testing/fixtures/ui/snapshots.ts';
+import { situations, withContainers, withTaskContainers } from '../../../../testing/fixtures/ui/snapshots.ts';
 import { keyAction, linesOf } from './outline.tsx';
 import { layoutScene } from './scene/layout.ts';
 
 const measure = (text: string, size: number) => text.length * size * 0.54;
-const snapshot = situations['node-down']!();
+const snapshot = withTaskContainers(situations['node-down']!());
 const scene = layoutScene(snapshot, { width: 1056, height: 392, zoom: 1, measure }, snapshot.now, null);
 const open = (...refs: string[]) =>
   new Set(['outline:machines', 'outline:waiting', 'outline:services', ...refs] as ObjectRef[]);
@@ -28,10 +28,10 @@ describe('the outline', () => {
       'Pending tasks, 1',
       '  api.4, pending',
       'Services, 4',
-      '  web, replicated, 8 of 9 running, web:1.0',
-      '  api, replicated, 5 of 6 running, api:1.0',
-      '  queue, replicated, 4 of 4 running, queue:1.0',
-      '  thumb, replicated, 4 of 5 running, thumb:1.0',
+      '  web: 8 of 9 running, replicated, web:1.0',
+      '  api: 5 of 6 running, replicated, api:1.0',
+      '  queue: 4 of 4 running, replicated, queue:1.0',
+      '  thumb: 4 of 5 running, replicated, thumb:1.0',
     ]);
   });
 

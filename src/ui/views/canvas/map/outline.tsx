@@ -7,7 +7,8 @@ import { type JSX, type KeyboardEvent, memo, useEffect, useMemo, useRef, useStat
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { taskWithId } from '../../../state/rows.ts';
-import { countWords } from '../../../state/service-count.ts';
+import { taskCounts } from '../../../state/running-count.ts';
+import { serviceStatus } from '../../../state/service-status.ts';
 import type { Scene } from './scene/layout.ts';
 import type { MachineMark, TaskMark } from './scene/scene.ts';
 import { isStandalone } from './scene/standalone-containers.ts';
@@ -46,7 +47,10 @@ export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null
   const [current, setCurrent] = useState<ObjectRef | null>(null);
   const [stays, setStays] = useState(false);
   const tree = useRef<HTMLDivElement>(null);
-  const lines = useMemo(() => (scene ? linesOf(scene, open) : []), [scene, open]);
+  const lines = useMemo(
+    () => (scene ? linesOf(scene, open, useCluster.getState().snapshot ?? scene.from) : []),
+    [scene, open],
+  );
   const active = lines.some((line) => line.ref === current) ? current : (lines[0]?.ref ?? null);
 
   const go = (ref: ObjectRef | undefined) => {
@@ -187,7 +191,7 @@ const OutlineLine = memo(
 );
 
 /** Returns the visible lines from top to bottom. */
-export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>): Line[] {
+export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>, unfiltered = scene.from): Line[] {
   const lines: Line[] = [];
   const waiting = scene.tray;
   const branches = 2 + (waiting ? 1 : 0);
@@ -219,7 +223,7 @@ export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>): Line[] {
         ref: `service:${service.id}`,
         parent: SERVICES,
         level: 2,
-        label: `${service.name}, ${service.mode}, ${countWords(service)}, ${service.image}`,
+        label: `${serviceStatus(service, taskCounts(unfiltered, service)).summary}, ${service.mode}, ${service.image}`,
         expanded: null,
         position: index + 1,
         of: scene.from.services.length,

@@ -9,8 +9,7 @@ import { Button } from '../../../components/button.tsx';
 import { Tooltip } from '../../../components/tooltip.tsx';
 import { serviceIdentity } from '../../../look/identity.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { reallyRunning } from '../../../state/running-count.ts';
-import { serviceStatus } from './service-status.ts';
+import { useServiceStatus } from './use-service-status.ts';
 
 interface Props {
   service: ServiceView;
@@ -35,10 +34,9 @@ function imageLabel(image: string, room: number): string {
 export const ServiceRow = memo(function ServiceRow({ service, isCompact, label }: Props): JSX.Element {
   const { id, name, image, desired, mode } = service;
   const ref: ObjectRef = `service:${id}`;
-  const running = useCluster(({ snapshot }) => (snapshot ? reallyRunning(snapshot, service) : 0));
   const isSelected = useCluster(({ selection, picked }) => selection === ref || picked.includes(ref));
   const isScalable = useCanChange() && (mode === 'replicated' || mode === 'replicated-job');
-  const status = serviceStatus(service, running);
+  const status = useServiceStatus(service);
   const { count, longNote, summary, isFailing } = status;
   // An incident hides why tasks are missing.
   const note = useCluster((state) => state.withheld !== null) ? '' : status.note;

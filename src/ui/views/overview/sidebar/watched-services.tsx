@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { Fragment, type JSX } from 'react';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { ServiceRow } from './service-row.tsx';
-import { serviceStatus } from './service-status.ts';
+import { useServiceStatus } from './use-service-status.ts';
 
 /** Returns list items. */
 export default function WatchedServices({ services }: { services: readonly ServiceView[] }): JSX.Element {
@@ -30,8 +30,8 @@ export default function WatchedServices({ services }: { services: readonly Servi
 }
 
 function Label({ service }: { service: ServiceView }): JSX.Element {
-  const { name, stack, image, ports, live, running } = service;
-  const { note, isFailing } = serviceStatus(service, live ?? running);
+  const { name, stack, image, ports } = service;
+  const { note, isFailing } = useServiceStatus(service);
   const published = new Set(
     ports
       .filter((port) => port.published > 0)

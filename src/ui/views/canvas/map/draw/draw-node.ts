@@ -132,6 +132,7 @@ function drawOutline(
   ctx.lineJoin = 'miter';
   if (info.down) stroke(ctx, palette.danger, 2, [5, 4]);
   else if (!info.power) stroke(ctx, palette.danger, 2, [2, 4]);
+  else if (info.left || info.unreachable) stroke(ctx, palette.danger, 2, [3, 2]);
   else if (small && (info.silence || !info.alive || !info.cable)) stroke(ctx, palette.danger, 2, [3, 2]);
   else if (info.leads) stroke(ctx, palette.t1, small ? 1.5 : 2, []);
   else if (info.candidate) stroke(ctx, palette.t1, small ? 1.5 : 2.5, small ? [3, 2] : [8, 5]);

@@ -4,8 +4,9 @@
  */
 import type { Micros } from '../../../../../protocol/events.ts';
 import type { MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../../../../protocol/snapshot.ts';
+import { isStranger } from '../../../../state/actual-state.ts';
 import type { Box } from '../../../../state/geometry.ts';
-import { taskWithId } from '../../../../state/rows.ts';
+import { nodeWithId, taskWithId } from '../../../../state/rows.ts';
 import { type GroupedTasks, groupTasks } from './grouped-tasks.ts';
 import { monogramsOf } from './monograms.ts';
 import { type NodeInfo, nodeInfo } from './node-info.ts';
@@ -56,7 +57,7 @@ export function layoutScene(
   whole: Scene | null = null,
 ): Scene {
   const nodeOf = nodesByMachine(snapshot);
-  const info = snapshot.machines.map((machine) => infoOf(machine, nodeOf.get(machine.name)));
+  const info = snapshot.machines.map((machine) => infoOf(machine, nodeOf.get(machine.name), snapshot));
   const managers = snapshot.machines.filter((_, index) => info[index]!.role === 'manager').map(({ name }) => name);
   const workers = snapshot.machines.filter((_, index) => info[index]!.role === 'worker').map(({ name }) => name);
   const outside = snapshot.machines.filter((_, index) => info[index]!.role === null).map(({ name }) => name);
@@ -84,7 +85,7 @@ export function layoutScene(
     const isOf = (mark: MachineMark | null): boolean => {
       const source = mark && sources.get(mark);
       if (!source || source.machine !== machine || source.node !== node || source.tasks !== tasks) return false;
-      return !source.isFleeting;
+      return !source.isFleeting && source.info === info[index];
     };
     const box = positions.boxes.get(name)!;
     const last = canKeep ? (before!.byName.get(name) ?? null) : null;
@@ -96,10 +97,10 @@ export function layoutScene(
     for (const { until } of visible)
       if (until !== null && (nextExpiry === null || until < nextExpiry)) nextExpiry = until;
     const isFleeting = visible.some(({ until, task }) => until !== null || task.successor !== null);
-    const lone = standaloneContainersOn(machine);
+    const lone = standaloneContainersOn(machine, node);
     const input = { machine, info: info[index]!, box, tasks: lone.length > 0 ? [...visible, ...lone] : visible };
     const mark = layoutNode(input, positions, options, before?.byName.get(name) ?? null);
-    sources.set(mark, { machine, node, tasks, isFleeting });
+    sources.set(mark, { machine, node, info: input.info, tasks, isFleeting });
     return mark;
   });
   const byName = new Map(machines.map((mark) => [mark.name, mark]));
@@ -126,7 +127,7 @@ export function layoutScene(
 /** The rows that a node's mark was made from. A fleeting mark expires by itself or depends on a task on another node. */
 const sources = new WeakMap<
   MachineMark,
-  { machine: MachineView; node: NodeView | undefined; tasks: readonly TaskView[]; isFleeting: boolean }
+  { machine: MachineView; node: NodeView | undefined; info: NodeInfo; tasks: readonly TaskView[]; isFleeting: boolean }
 >();
 const noTasks: readonly TaskView[] = [];
 
@@ -134,13 +135,14 @@ function touches(a: Box, b: Box): boolean {
   return a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
 }
 
-const infoCache = new WeakMap<MachineView, { node: NodeView | undefined; info: NodeInfo }>();
+const infoCache = new WeakMap<MachineView, { node: NodeView | undefined; stranger: boolean; info: NodeInfo }>();
 
-function infoOf(machine: MachineView, node: NodeView | undefined): NodeInfo {
+function infoOf(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): NodeInfo {
+  const stranger = isStranger(machine, node, snapshot);
   const known = infoCache.get(machine);
-  if (known && known.node === node) return known.info;
-  const info = nodeInfo(machine, node);
-  infoCache.set(machine, { node, info });
+  if (known && known.node === node && known.stranger === stranger) return known.info;
+  const info = nodeInfo(machine, node, stranger);
+  infoCache.set(machine, { node, stranger, info });
   return info;
 }
 
@@ -204,7 +206,9 @@ function visibleOn(tasks: readonly TaskView[], { machine, node, services, now, s
     if (!isVisible(task, now)) continue;
     const successor = taskWithId(snapshot, task.successor)?.machine ?? null;
     const service = services.get(task.serviceId ?? '') ?? unknownService(task);
-    visible.push({ task, service, look: taskLook(task, machine, node, successor), until: ghostUntil(task) });
+    // A host that has joined again still shows the tasks of its former node.
+    const assigned = task.nodeId === node?.id ? node : nodeWithId(snapshot, task.nodeId);
+    visible.push({ task, service, look: taskLook(task, machine, assigned, successor), until: ghostUntil(task) });
   }
   return visible.sort(byServiceThenSlot);
 }

@@ -36,7 +36,7 @@ describe('machineFacts', () => {
     ['a drained leader', leader, {}, { availability: 'drain' }, 'Leader', ['Drain']],
     ['paused and unknown', worker, {}, { availability: 'pause', state: 'unknown' }, 'Unknown', ['Pause']],
     ['a leader without power leads no more', leader, { power: false }, {}, 'manager', ['powered off']],
-    ['in no swarm', worker, { role: null, swarm: 'inactive' }, {}, 'not in a swarm', []],
+    ['left, but still listed', worker, { role: null, swarm: 'inactive' }, {}, 'left the swarm', []],
     ['a clock set wrong', worker, { troubles: { clockOffset: -90 } }, {}, 'worker', ['clock 1 min 30 s behind']],
     ['port closed', worker, { closedPorts: [{ port: 2377, protocol: 'tcp' }] }, {}, 'worker', ['2377/tcp blocked']],
   ];
@@ -44,6 +44,10 @@ describe('machineFacts', () => {
     const info = nodeInfo({ ...machine, ...change }, { ...nodeOf(machine), ...nodeChange });
     expect([info.title.text, info.notes]).toEqual([title, notes]);
     expect(info.sentence).toContain(machine.name);
+  });
+
+  it('says that a host is in no swarm', () => {
+    expect(nodeInfo({ ...worker, role: null, swarm: 'inactive' }, undefined).title.text).toBe('not in a swarm');
   });
 
   it('says that a disconnected node still runs its containers', () => {

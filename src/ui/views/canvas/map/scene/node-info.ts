@@ -5,6 +5,7 @@
 import { t } from '@lingui/core/macro';
 import type { MachineView, NodeView } from '../../../../../protocol/snapshot.ts';
 import { spanText, timeText } from '../../../../narration/time-text.ts';
+import { hasLeft, isUnreachable } from '../../../../state/actual-state.ts';
 import { type StorageItem, storageOf, storageText } from './node-storage.ts';
 
 /** The widest text that the countdown can have. */
@@ -28,6 +29,10 @@ export interface NodeInfo {
   candidate: boolean;
   /** The managers have marked it Down, so it is hatched and crossed. */
   down: boolean;
+  /** The host has left the swarm, but the managers still list its node. */
+  left: boolean;
+  /** The leader of a watched swarm has no contact with it, but has not marked it Down. */
+  unreachable: boolean;
   /** The host has power and a running daemon. */
   alive: boolean;
   power: boolean;
@@ -48,23 +53,30 @@ export interface NodeInfo {
   sentence: string;
 }
 
-/** Describes a node from the rows of its host and its node object. */
-export function nodeInfo(machine: MachineView, node: NodeView | undefined): NodeInfo {
+/** Describes a node from the rows of its host and its node object. `isStranger`: the managers have no record of it. */
+export function nodeInfo(machine: MachineView, node: NodeView | undefined, isStranger = false): NodeInfo {
   const role = machine.role ?? (machine.swarm === 'inactive' ? null : (node?.role ?? null));
   const alive = machine.power && machine.daemon === 'running';
   const down = node?.state === 'down' && role !== null;
   const leads = machine.isLeader && alive;
   const candidate = alive && machine.raft?.role === 'candidate';
-  const titles = titleCandidates(machine, node, { role, down, leads, candidate });
+  const left = node !== undefined && hasLeft(machine, node.id);
+  const titles = titleCandidates(machine, node, { role, down, left, leads, candidate });
   const title = titles[0] ?? { text: '', glyph: null, strong: false };
   const rest = titles.slice(1).filter((other) => other.strong);
-  const notes = [...hostNotes(machine, down), ...rest.map((other) => other.text)];
+  const notes = [
+    ...hostNotes(machine, down),
+    ...(isStranger ? [t`not in this swarm`] : []),
+    ...rest.map((other) => other.text),
+  ];
   const storage = storageOf(machine);
   return {
     role,
     leads,
     candidate,
     down,
+    left,
+    unreachable: isUnreachable(machine, node),
     alive,
     power: machine.power,
     cable: machine.cable,
@@ -88,10 +100,11 @@ type Title = NodeInfo['title'];
 function titleCandidates(
   machine: MachineView,
   node: NodeView | undefined,
-  is: { role: 'manager' | 'worker' | null; down: boolean; leads: boolean; candidate: boolean },
+  is: { role: 'manager' | 'worker' | null; down: boolean; left: boolean; leads: boolean; candidate: boolean },
 ): Title[] {
   const titles: Title[] = [];
   const add = (text: string, glyph: TitleGlyph = null, strong = true) => titles.push({ text, glyph, strong });
+  if (is.left) add(t`left the swarm`);
   if (is.role === null) {
     add(swarmWords[machine.swarm], null, false);
     return titles;

@@ -4,8 +4,9 @@
  */
 import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../../../../protocol/events.ts';
-import type { ContainerView, MachineView, TaskView } from '../../../../../protocol/snapshot.ts';
+import type { ContainerView, MachineView, NodeView, TaskView } from '../../../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../../../look/identity.ts';
+import { shortContainerName } from '../../../../narration/docker-terms.ts';
 import type { VisibleTask } from './node-layout.ts';
 import type { ServiceMark } from './scene.ts';
 import type { EndGlyph, TaskLook } from './task-look.ts';
@@ -36,16 +37,20 @@ export const standaloneGroup: ServiceMark = {
   hueIndex: NO_SERVICE,
 };
 
-/** Returns the host's standalone containers in order of creation. */
-export function standaloneContainersOn(machine: MachineView): VisibleTask[] {
+/**
+ * Returns the host's standalone containers in order of creation. Without a `node`, because it was removed or no manager runs, no task
+ * stands for the containers that still run there, so they are included.
+ */
+export function standaloneContainersOn(machine: MachineView, node: NodeView | undefined): VisibleTask[] {
   const lone: VisibleTask[] = [];
-  for (const container of machine.containers) if (container.taskId === null) lone.push(visibleOf(container, machine));
+  for (const container of machine.containers)
+    if (container.taskId === null || (!node && container.state === 'running')) lone.push(visibleOf(container, machine));
   return lone;
 }
 
 function visibleOf(container: ContainerView, { name: machine, power }: MachineView): VisibleTask {
   const { id, compose } = container;
-  const name = compose?.service ?? container.name;
+  const name = compose?.service ?? shortContainerName(container.name);
   const [state, look] = lookOf(container, power);
   const said = [compose ? `${name}.${compose.number}` : name, t`standalone container`, state];
   return {

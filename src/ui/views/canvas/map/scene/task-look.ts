@@ -5,6 +5,7 @@
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../../../protocol/events.ts';
 import type { MachineView, NodeView, TaskStateName, TaskView } from '../../../../../protocol/snapshot.ts';
+import { isUnreachable, liveContainer, stopCause } from '../../../../state/actual-state.ts';
 import { shortMachineName } from './node-info.ts';
 
 /** How long a dead task stays visible, in virtual time. */
@@ -25,8 +26,8 @@ export interface TaskLook {
   /**
    * planned: hollow and dashed. working: hollow with a solid edge and a progress bar. running: filled.
    * lost: dotted with a cross; the swarm has given it up. expected: hollow and finely dashed; it does not exist yet.
-   * dark: dotted; its host is off or its container has ended, but the swarm still counts it. ended: hollow with an
-   * icon.
+   * dark: dotted; the swarm still counts it, but its container does not run or, with a question mark, is unconfirmed.
+   * ended: hollow with an icon.
    */
   kind: 'planned' | 'working' | 'running' | 'lost' | 'dark' | 'ended' | 'expected';
   glyph: EndGlyph | null;
@@ -105,7 +106,7 @@ export function isVisible(task: TaskView, now: Micros): boolean {
   return until === null || now < until;
 }
 
-/** Returns how a task is drawn. `successorMachine` is the host of its replacement. */
+/** Returns how a task is drawn. `node` is the one that it was assigned to, and `successorMachine` is the host of its replacement. */
 export function taskLook(
   task: TaskView,
   machine: MachineView | undefined,
@@ -126,20 +127,22 @@ export function taskLook(
       words: goesTo.length > 0 ? goesTo : endWords(state),
     };
   }
+  const container = liveContainer(task, machine);
+  const runs = container?.state === 'running';
   const lost = node?.state === 'down' && rank[state] >= rank.assigned;
   if (lost) {
-    return { ...look, kind: 'lost', glyph: 'cross', stillRuns: runsIn(machine, task), words: goesTo };
+    return { ...look, kind: 'lost', glyph: 'cross', stillRuns: runs, words: goesTo };
   }
   const wantedDown = isWantedDown(task);
   const wish = wantedDown ? differenceWords(task) : [];
-  if (
-    machine &&
-    rank[state] >= rank.accepted &&
-    (!machine.power || (state === 'running' && hasEndedUnseen(machine, task)))
-  ) {
-    return { ...look, kind: 'dark', flagged: wantedDown, words: wish };
+  if (rank[state] >= rank.accepted) {
+    if (stopCause(task, machine)) return { ...look, kind: 'dark', flagged: wantedDown, words: wish };
+    if (isUnreachable(machine, node))
+      return { ...look, kind: 'dark', glyph: 'question', flagged: wantedDown, words: wish };
   }
-  if (state === 'running') return { ...look, kind: 'running', flagged: wantedDown, words: wish };
+  if (container && !runs) return { ...look, kind: 'dark', stillRuns: true, flagged: wantedDown, words: ['paused'] };
+  if (state === 'running' || (runs && container.health !== 'starting'))
+    return { ...look, kind: 'running', flagged: wantedDown, words: wish };
   if (rank[state] < rank.accepted) {
     const words = state === 'assigned' ? [state] : [];
     return { ...look, flagged: wantedDown, words: wantedDown ? wish : words };
@@ -158,19 +161,6 @@ function endWords(state: TaskStateName): string[] {
   return state === 'failed' || state === 'rejected' ? [state] : [];
 }
 
-function runsIn(machine: MachineView | undefined, task: TaskView): boolean {
-  return (
-    machine?.power === true &&
-    machine.containers.some((container) => container.taskId === task.id && container.state === 'running')
-  );
-}
-
-/** Returns true if the container has ended while the managers still count the task as running. */
-function hasEndedUnseen(machine: MachineView, task: TaskView): boolean {
-  const container = machine.containers.find(({ taskId }) => taskId === task.id);
-  return container?.state === 'exited' || container?.state === 'dead';
-}
-
 function arrowWords(machine: string): string[] {
   const short = shortMachineName(machine);
   return short === machine ? [`→ ${machine}`, '→'] : [`→ ${machine}`, `→ ${short}`];
@@ -181,14 +171,19 @@ function differenceWords(task: TaskView): string[] {
   return [`${task.state} → ${task.desiredState}`, `→ ${task.desiredState}`, '→ ■'];
 }
 
+function darkReason({ glyph, stillRuns }: TaskLook): string {
+  if (glyph === 'question') return t`unconfirmed, because its node is unreachable`;
+  return stillRuns ? t`its container is paused` : t`its container is gone, but the managers do not know yet`;
+}
+
 /** One task as a sentence for the outline. */
 export function taskSentence(task: TaskView, look: TaskLook, successorMachine: string | null): string {
   const { serviceName, slot, state, desiredState, err, id } = task;
   const name = slot > 0 ? `${serviceName}.${slot}` : serviceName || id.slice(0, 12);
   if (previewOf(task)) return `${name}, ${look.words[0]}`;
   const parts = [name, look.kind === 'lost' ? t`node is Down, last reported as ${state}` : state];
-  if (look.kind === 'dark') parts.push(t`its container is gone, but the managers do not know yet`);
-  if (look.stillRuns) parts.push(t`its container is still running`);
+  if (look.kind === 'dark') parts.push(darkReason(look));
+  else if (look.stillRuns) parts.push(t`its container is still running`);
   if (isWantedDown(task) && !hasEnded(state)) parts.push(t`desired state: ${desiredState}`);
   if (err) parts.push(err);
   if (successorMachine !== null) parts.push(t`replaced on ${successorMachine}`);

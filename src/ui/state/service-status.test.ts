@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest';
+import type { ServiceView } from '../../protocol/snapshot.ts';
+import { serviceStatus } from './service-status.ts';
+
+const statusOf = (service: ServiceView, running: number, more = {}) =>
+  serviceStatus(service, { running, unconfirmed: 0, finished: 0, ...more });
+
+const web = { name: 'web', mode: 'replicated', desired: 6, running: 6, updateStatus: null } as ServiceView;
+
+test("gives both counts while the managers' count is out of date", () => {
+  expect(statusOf(web, 4)).toEqual({
+    count: 4,
+    note: '6 reported',
+    longNote: 'managers see 6',
+    summary: 'web: 4 of 6 running, the managers still count 6',
+    isFailing: true,
+  });
+});
+
+test.each<[Partial<ServiceView>, string]>([
+  [{}, ''],
+  [{ running: 4 }, '2 starting'],
+  [{ running: 4, unfit: 2 }, '2 pending'],
+  [{ updateStatus: { state: 'rollback_completed', message: '' } }, ''],
+  [{ mode: 'global-job', desired: 0, running: 0, completed: 0 }, 'no tasks'],
+  [{ mode: 'replicated-job', running: 0, completed: 6 }, 'completed'],
+])('%j is noted as "%s"', (change, note) => {
+  const service = { ...web, ...change };
+  expect(statusOf(service, service.running).note).toBe(note);
+});
+
+test("gives Docker's count beside that of a watched swarm's live nodes, and fails only if tasks are missing", () => {
+  expect(statusOf({ ...web, live: 4 }, 4)).toMatchObject({ count: 4, note: 'Docker: 6/6', isFailing: true });
+  expect(statusOf({ ...web, running: 8, live: 6 }, 6)).toMatchObject({ note: 'Docker: 8/6', isFailing: false });
+});
+
+test('a paused update of a watched service is a failure', () => {
+  const paused = { ...web, running: 5, live: 5, updateStatus: { state: 'paused', message: '' } };
+  expect(statusOf(paused, 5)).toMatchObject({ note: 'update paused', isFailing: true });
+});
+
+test('a watched service that is short of tasks is failing only after a failure', () => {
+  const short = { ...web, running: 5, live: 5 };
+  expect(statusOf(short, 5).isFailing).toBe(false);
+  expect(statusOf({ ...short, failed: 1 }, 5).isFailing).toBe(true);
+  expect(statusOf({ ...web, live: 6, failed: 1 }, 6).isFailing).toBe(false);
+});
+
+test('tasks on unreachable nodes are unconfirmed', () => {
+  const status = statusOf({ ...web, live: 6 }, 6, { unconfirmed: 2 });
+  expect(status).toMatchObject({ count: 6, note: '2 unconfirmed', isFailing: true });
+});
+
+test.each<[Partial<ServiceView>, number, string, boolean]>([
+  [{ running: 0, left: 6 }, 6, 'completed', false],
+  [{ running: 0, live: 0, left: 6 }, 6, 'completed', false],
+  [{ mode: 'global', desired: 0, running: 0, left: 5 }, 5, 'completed', false],
+  [{ running: 4, left: 2 }, 2, '2 completed', false],
+  [{ running: 3, left: 2 }, 2, '1 starting', false],
+  [{ running: 0, left: 6 }, 5, '1 not restarted', true],
+])('a one-shot service %j with %i finished tasks is noted as "%s"', (change, finished, note, isFailing) => {
+  const service = { ...web, ...change };
+  expect(statusOf(service, service.running, { finished })).toMatchObject({ note, isFailing });
+});
