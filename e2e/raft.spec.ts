@@ -41,6 +41,15 @@ test('killing the leader runs down the timers and shows the election as a sequen
   await expect(row).toContainText('Term 3');
 });
 
+test('the status line stops counting a follower as soon as it is killed', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open('./?lens=raft');
+  const status = page.locator('[data-raft-status]');
+  await expect(status).toContainText('3 of 3 in contact');
+  await page.getByRole('button', { name: 'Kill node3', exact: true }).click();
+  await expect(status).toContainText('2 of 3 in contact');
+});
+
 test('a manager can be selected, has a context menu, and its links can be cut @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('./?lens=raft');

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../../engine/cluster.ts';
-import { managersOf } from './managers.ts';
+import type { Fault } from '../../../protocol/faults.ts';
+import { contactTally, managersOf, newestWithRole } from './managers.ts';
 
 test('a powered-off manager is shown only while it is a member of the Raft group', () => {
   const cluster = Cluster.create(scenarioNamed('first-swarm'));
@@ -12,4 +13,24 @@ test('a powered-off manager is shown only while it is a member of the Raft group
   expect(namesWith(quorum)).toEqual(['node1', 'node2', 'node3']);
   expect(namesWith(null)).toEqual(['node1', 'node2', 'node3']);
   expect(namesWith({ ...quorum!, members })).toEqual(['node1', 'node2']);
+});
+
+test.each<[Fault, string[]]>([
+  [{ kind: 'power-off', machine: 'node4' }, ['node1', 'node2', 'node3']],
+  [{ kind: 'link-cut', from: 'node2', to: 'node3' }, ['node1', 'node2', 'node3']],
+  [{ kind: 'power-off', machine: 'node3' }, ['node1', 'node2']],
+  [{ kind: 'daemon-stop', machine: 'node3' }, ['node1', 'node2']],
+  [{ kind: 'daemon-pause', machine: 'node3' }, ['node1', 'node2']],
+  [{ kind: 'cable-cut', machine: 'node3' }, ['node1', 'node2']],
+  [{ kind: 'link-cut', from: 'node3', to: 'node1' }, ['node1', 'node2']],
+  [{ kind: 'link-clog', from: 'node1', to: 'node3' }, ['node1', 'node2']],
+  [{ kind: 'cable-cut', machine: 'node1' }, ['node1']],
+  [{ kind: 'partition', machines: ['node1'] }, ['node1']],
+])('at the moment of %j, the leader is in contact with %j', (fault, names) => {
+  const cluster = Cluster.create(scenarioNamed('first-swarm'));
+  cluster.fault(fault);
+  const snapshot = cluster.snapshot();
+  const managers = managersOf(snapshot);
+  const { yes } = contactTally(newestWithRole(managers, 'leader')!, managers, snapshot.links ?? [], snapshot.now);
+  expect(yes.toSorted()).toEqual(names);
 });

@@ -1,6 +1,6 @@
 /** Reads the managers and the state of their election from a snapshot. */
 import type { Micros } from '../../../protocol/events.ts';
-import type { MachineView, RaftRole, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
+import type { LinkView, MachineView, RaftRole, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
 
 /** A manager's Raft role, or the reason why it runs no Raft. */
 export type ManagerStatus = RaftRole | 'off' | 'stopped' | 'locked' | 'paused' | 'starting';
@@ -68,10 +68,27 @@ export function voteTally({ votesGranted, votesRejected, members }: RaftView): T
 /** A follower answers every heartbeat, so two missed answers mean that the leader has lost contact. */
 export const SILENCE: Micros = 2_200_000;
 
-/** Counts the leader and the followers that answer its heartbeats. */
-export function contactTally(leader: string, { peers, members }: RaftView, now: Micros): Tally {
-  const answers = (name: string): boolean =>
-    name === leader || peers.some(({ machine, lastHeard }) => machine === name && now - lastHeard <= SILENCE);
+/**
+ * Counts the leader and the followers that answer its heartbeats. A follower that is down or cut off drops out at once, before the
+ * leader can notice. Any other fault, such as packet loss, shows as silence.
+ */
+export function contactTally(
+  leader: Manager & { raft: RaftView },
+  managers: readonly Manager[],
+  links: readonly LinkView[],
+  now: Micros,
+): Tally {
+  const { peers, members } = leader.raft;
+  const isBlocked = (from: string, to: string): boolean =>
+    links.some((link) => link.from === from && link.to === to && (link.cut || link.clogged));
+  const canAnswer = (name: string): boolean =>
+    leader.connected &&
+    managers.some((manager) => manager.name === name && manager.connected && isRunning(manager)) &&
+    !isBlocked(leader.name, name) &&
+    !isBlocked(name, leader.name);
+  const wasHeard = (name: string): boolean =>
+    peers.some(({ machine, lastHeard }) => machine === name && now - lastHeard <= SILENCE);
+  const answers = (name: string): boolean => name === leader.name || (canAnswer(name) && wasHeard(name));
   return {
     yes: members.filter(answers),
     no: members.filter((name) => !answers(name)),

@@ -3,10 +3,13 @@ import { plural, t } from '@lingui/core/macro';
 import { Check, X } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
+import type { LinkView } from '../../../protocol/snapshot.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { contactTally, isRunning, type Manager, newestWithRole, quorumOf, type Tally, voteTally } from './managers.ts';
 
 export function RaftStatus({ managers, now }: { managers: readonly Manager[]; now: Micros }): JSX.Element {
-  const { title, detail, tally, isHealthy } = statusOf(managers, now);
+  const links = useCluster((state) => state.snapshot?.links);
+  const { title, detail, tally, isHealthy } = statusOf(managers, links ?? [], now);
   return (
     <div data-raft-status="" className="flex min-h-8 flex-wrap items-center gap-x-3 px-4">
       <b className={`text-large ${isHealthy ? 'text-accent' : 'text-danger'}`}>{title}</b>
@@ -25,12 +28,12 @@ interface Status {
   isHealthy: boolean;
 }
 
-function statusOf(managers: readonly Manager[], now: Micros): Status {
+function statusOf(managers: readonly Manager[], links: readonly LinkView[], now: Micros): Status {
   const leader = newestWithRole(managers, 'leader');
   if (leader) {
     const { name, raft } = leader;
     const { term } = raft;
-    const tally = contactTally(name, raft, now);
+    const tally = contactTally(leader, managers, links, now);
     const { quorum } = tally;
     const [count, total] = [tally.yes.length, tally.members.length];
     const detail = t`${count} of ${total} in contact, quorum is ${quorum}`;
