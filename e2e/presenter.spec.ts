@@ -1,6 +1,7 @@
 /** A lecture: rehearsed scenes by a clicker's keys, notes in a second window, blank screen and spotlight. */
 import { expect } from '@playwright/test';
 import { lectureScenes } from '../src/content/scenarios/lecture-scenes.ts';
+import { phoneSize } from './support/layout-checks.ts';
 import { test } from './support/swarm-page.ts';
 
 test("a clicker's keys play a scene, the same way each time, with notes in a second window", async ({
@@ -129,3 +130,23 @@ test('a link opens a scene, and the arrow keys move through the captions of its 
     await expect(waiting).toBeVisible();
   }
 });
+
+for (const size of [phoneSize, { width: 1024, height: 768 }])
+  test(`at ${size.width}x${size.height} the presenter's bar covers neither the log nor the time controls`, async ({
+    swarm,
+  }) => {
+    const { page } = swarm;
+    await page.setViewportSize(size);
+    await page.goto('./?scene=far-behind');
+    const strip = page.getByRole('complementary', { name: 'Presenter' });
+    await expect(strip).toContainText('far behind 0/3');
+    await expect(strip).not.toContainText('…');
+    await expect(strip).toBeInViewport({ ratio: 1 });
+    const { y: top } = (await strip.boundingBox())!;
+    const table = page.getByRole('region', { name: 'Replicated log' }).getByRole('table');
+    for (const part of [swarm.timeBar, table]) {
+      const { y, height } = (await part.boundingBox())!;
+      expect(y + height).toBeLessThanOrEqual(top + 1);
+      await expect(part).toBeInViewport({ ratio: 0.99 });
+    }
+  });

@@ -54,8 +54,9 @@ export function App() {
     // A part that cannot be loaded now is requested again when it is needed, and reports the failure then.
     loadRemainingParts({ autosave }).catch((error) => console.debug('Prefetching the page failed:', error));
   }, [hasPainted]);
+  // The layout shrinks to leave room for the presenter's bar, the only overlay that can be in the flow.
   return (
-    <>
+    <div className="flex h-dvh flex-col">
       <Suspense fallback={null}>
         {embedded ? (
           <Embedded parts={embedded} />
@@ -70,7 +71,7 @@ export function App() {
       <Suspense fallback={null}>
         <Overlays />
       </Suspense>
-    </>
+    </div>
   );
 }
 

@@ -1,6 +1,6 @@
 /** The Raft view: the ring of managers beside the message sequence chart and the replicated log. */
 import { t } from '@lingui/core/macro';
-import { type JSX, useMemo, useRef, useState } from 'react';
+import { type JSX, useEffect, useMemo, useRef, useState } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
 import type { RaftView as RaftState } from '../../../protocol/snapshot.ts';
 import { TabList } from '../../components/tabs.tsx';
@@ -20,6 +20,8 @@ import { SequenceChart } from './sequence-chart.tsx';
 const TWO_COLUMNS = 820;
 /** In a taller region, the chart and the log are both shown. */
 const BOTH_PANELS = 620;
+/** The ring's height where the chart stands below it. */
+const RING_HEIGHT = 290;
 
 startMessageLog();
 
@@ -67,8 +69,14 @@ function RingPanel({ managers, now, isWide }: { managers: Manager[]; now: Micros
         <RaftStatus managers={managers} now={now} />
         {isFiltered && <FilterControl />}
       </div>
-      <div ref={area} className={isWide ? 'min-h-0 flex-1 overflow-auto' : 'overflow-x-auto'}>
-        {width > 0 && <Ring managers={managers} matching={matching} width={width} height={isWide ? height : 290} />}
+      <div
+        ref={area}
+        className={isWide ? 'min-h-0 flex-1 overflow-auto' : 'overflow-x-auto'}
+        style={{ minHeight: isWide ? undefined : RING_HEIGHT }}
+      >
+        {width > 0 && (
+          <Ring managers={managers} matching={matching} width={width} height={isWide ? height : RING_HEIGHT} />
+        )}
       </div>
       <Legend />
     </section>
@@ -116,12 +124,17 @@ function Details({ managers, now, width, showsBoth, className }: DetailsProps): 
   const tab = usePanels((state) => state.raftPanel);
   const [collapse, setCollapse] = useState(true);
   const logs = useLastKnownLogs(managers, now);
+  const panel = useRef<HTMLDivElement>(null);
+  // In a narrow region the log starts out of sight below the ring, also when a scene opens with it.
+  useEffect(() => {
+    if (tab === 'log') panel.current?.scrollIntoView({ block: 'nearest' });
+  }, [tab]);
   const showsChart = showsBoth || tab === 'messages';
   const chart = <SequenceChart names={managers.map(({ name }) => name).join(' ')} collapse={collapse} />;
   const log = <LogTable managers={managers} logs={logs} now={now} width={width} />;
   const heading = 'flex h-8 items-center px-3 font-semibold';
   return (
-    <div className={`flex min-w-0 flex-none flex-col border-line ${className}`}>
+    <div ref={panel} className={`flex min-w-0 flex-none flex-col border-line ${className}`}>
       <div className="flex flex-none flex-wrap items-center justify-between pr-3">
         {showsBoth ? (
           <h2 className={heading}>{t`Messages`}</h2>

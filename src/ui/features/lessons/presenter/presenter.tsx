@@ -35,9 +35,10 @@ export default function Presenter() {
   }));
   return (
     <>
+      {/* The bar floats over the top bar where that has room for it. Otherwise it is the last row of the page. */}
       <aside
         aria-label={t`Presenter`}
-        className="fixed top-0.5 right-16 z-20 max-[1100px]:top-auto max-[1100px]:right-3 max-[1100px]:bottom-14 flex max-w-[calc(100vw-24px)] flex-wrap items-center gap-1.5 rounded-card border border-line2 bg-chrome p-1"
+        className="flex flex-none flex-wrap items-center justify-end gap-1.5 border-t border-line2 bg-chrome p-1 min-[1100px]:fixed min-[1100px]:top-0.5 min-[1100px]:right-16 min-[1100px]:z-20 min-[1100px]:rounded-card min-[1100px]:border"
       >
         {unknownScene && (
           <p role="alert" className="max-w-64 truncate px-2 text-danger">{t`There is no scene “${unknownScene}”.`}</p>
