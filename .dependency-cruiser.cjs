@@ -9,10 +9,11 @@ const mayImport = {
   shell: ['lib', 'protocol'],
   cli: ['shell', 'lib', 'protocol'],
   content: ['lib', 'protocol'],
+  diagnosis: ['lib', 'protocol'],
   scripting: ['lib', 'protocol'],
-  worker: ['content', 'cli', 'shell', 'engine', 'lib', 'protocol'],
-  node: ['scripting', 'worker', 'content', 'cli', 'shell', 'engine', 'lib', 'protocol'],
-  ui: ['scripting', 'worker', 'content', 'lib', 'protocol'],
+  worker: ['diagnosis', 'content', 'cli', 'shell', 'engine', 'lib', 'protocol'],
+  node: ['scripting', 'worker', 'diagnosis', 'content', 'cli', 'shell', 'engine', 'lib', 'protocol'],
+  ui: ['scripting', 'worker', 'diagnosis', 'content', 'lib', 'protocol'],
 };
 
 /** The layers of `src/engine`, from the bottom. A layer imports only from those before it. */

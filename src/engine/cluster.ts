@@ -14,6 +14,7 @@ import type { CallOrigin, HostNetworkInfo, LoadOrder, NetworkCall, WorldReply } 
 import type { Decisions, DirectoryEntry } from '../protocol/replay.ts';
 import type { MessageView, Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
+import type { RequestCount } from '../protocol/story.ts';
 import { type Checkpoint, Checkpointer, stateOf } from './checkpoint.ts';
 import {
   Connections,
@@ -37,6 +38,7 @@ import { initialMachine, Machine, type MachineEvent, type MachineState } from '.
 import { ATTACH_TIMER } from './network/attachments.ts';
 import { Fabric } from './network/flows/fabric.ts';
 import { type FabricState, initialFabric } from './network/flows/flow-state.ts';
+import { requestsBetween } from './network/flows/request-tally.ts';
 import { GOSSIP_EVENTS, type GossipTimer } from './network/gossip/network-db.ts';
 import { ProbePause } from './network/gossip/probe-pause.ts';
 import { registerContainerReplies } from './network/process-sockets.ts';
@@ -60,6 +62,8 @@ export interface ClusterState {
   /** Ids of the newest requests that were answered with an error. */
   rejected: number[];
   start: Start;
+  /** The last event of forming the scenario. */
+  formedAt: EventId;
 }
 
 /** Conditions on which `advance` stops early. */
@@ -132,6 +136,7 @@ export class Cluster {
   static *forming(start: Start): Progress<Cluster> {
     const cluster = Cluster.blank(start);
     yield* formCluster(cluster, start);
+    cluster.state.formedAt = cluster.lastEventId;
     return cluster;
   }
 
@@ -147,6 +152,7 @@ export class Cluster {
       epochMs: SIMULATION_EPOCH_MS,
       nextRequest: 1,
       rejected: [],
+      formedAt: 0,
       start,
     };
     const kernel = new Kernel(kernelState);
@@ -218,6 +224,16 @@ export class Cluster {
   /** Id of the newest trace event. */
   get lastEventId(): EventId {
     return this.state.kernel.trace.lastId;
+  }
+
+  /** The last event of forming the scenario. */
+  get formedAt(): EventId {
+    return this.state.formedAt;
+  }
+
+  /** Counts the load generators' requests that ended between two events. Null if the first is too long ago. */
+  requestsBetween(from: EventId, to: EventId): RequestCount | null {
+    return requestsBetween(this.state.fabric.tally, from, to);
   }
 
   /** Queue events run so far. */

@@ -1,5 +1,6 @@
 /** The connections that containers and clients have opened, and the paths of single requests through the services. */
 import type { Micros } from './events.ts';
+import type { DropDetail } from './hop-rules.ts';
 import type { CallFailure } from './network-call.ts';
 import type { DropReason, FlowGoal } from './network-view.ts';
 
@@ -20,6 +21,13 @@ export interface ConnectionFailure {
   readonly connected: boolean;
 }
 
+/** Failures of one connection for the same reason, with no long pause between them. `at` is the time of the latest. */
+export interface FailureRun extends ConnectionFailure {
+  readonly detail: DropDetail | null;
+  readonly since: Micros;
+  readonly count: number;
+}
+
 /** All requests from one workload to one name and port, or from all clients to one published port. */
 export interface ConnectionView {
   readonly key: string;
@@ -38,6 +46,8 @@ export interface ConnectionView {
   /** HTTP status of the last answer; 0 for other protocols. */
   readonly lastStatus: number;
   readonly lastFailure: ConnectionFailure | null;
+  /** The latest run of failures for each reason. Absent: none. */
+  readonly failures?: readonly FailureRun[];
 }
 
 /** One end of a hop: a container, and the workload that it belongs to. */

@@ -160,7 +160,7 @@ export type SpecChanges = {
   forced?: boolean;
   /** Watched swarms only: the other settings that changed. */
   settings?: SettingChange[];
-  /** Watched swarms only: the task template changed, which usually starts a rolling update. */
+  /** The task template changed, which usually starts a rolling update. */
   newTemplate?: true;
   /** Watched swarms only: a rollback has restored this spec. */
   rollback?: true;
@@ -278,7 +278,14 @@ export type PullRefusal = 'no-login' | 'wrong-login' | 'platform';
 /** The container runtime of one host. `name` is the container's full name. */
 export interface RuntimePayloads {
   'container.started': { name: string; image: string };
-  'container.exited': { name: string; exitCode: number };
+  /** `log` has its last lines. `failedCheck` is the output of the health check that made it unhealthy. */
+  'container.exited': {
+    name: string;
+    exitCode: number;
+    serviceId?: string;
+    log?: readonly string[];
+    failedCheck?: string;
+  };
   'container.health': { name: string; status: 'none' | 'starting' | 'healthy' | 'unhealthy' };
   'container.removed': Named;
   /** `neededBytes` is null for a program that allocates without end. Without a limit, `limitBytes` is 0. */

@@ -23,18 +23,15 @@ type ReachabilityInput = Pick<Snapshot, 'machines' | 'quorum' | 'links'>;
 
 export function reachabilityOf({ machines, quorum, links }: ReachabilityInput): Reachability {
   // While no manager runs there is no member list, but stopped managers still know their role.
-  const members = new Set(
-    quorum?.members.map(({ machine }) => machine) ??
-      machines.filter(({ role }) => role === 'manager').map(({ name }) => name),
-  );
-  const needed = Math.floor(members.size / 2) + 1;
-  const running = machines.filter((machine) => members.has(machine.name) && isRunningManager(machine, quorum));
+  const total = quorum?.members.length ?? machines.filter(({ role }) => role === 'manager').length;
+  const needed = Math.floor(total / 2) + 1;
+  const running = machines.filter((machine) => isRunningMember(machine, quorum));
   const groupOf = (manager: MachineView): MachineView[] => running.filter((peer) => areConnected(manager, peer, links));
   const leaders = running.filter(({ isLeader }) => isLeader).sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
   const leader = leaders.find((manager) => groupOf(manager).length >= needed);
   const group = leader ? groupOf(leader) : (running.map(groupOf).sort((a, b) => b.length - a.length)[0] ?? []);
   return {
-    total: members.size,
+    total,
     needed,
     group,
     hasQuorum: group.length >= needed,
@@ -96,9 +93,13 @@ function runningAmong(containers: MachineView['containers']): number {
   return count;
 }
 
-function isRunningManager(machine: MachineView, quorum: ReachabilityInput['quorum']): boolean {
-  if (machine.known === 'node') return quorum?.members.some((m) => m.machine === machine.name && m.reachable) ?? false;
-  return machine.power && machine.daemon === 'running' && !machine.troubles?.paused && machine.raft !== null;
+function isRunningMember(machine: MachineView, quorum: ReachabilityInput['quorum']): boolean {
+  const { name, known, raft, power, daemon, troubles } = machine;
+  if (known === 'node') return quorum?.members.some((member) => member.machine === name && member.reachable) ?? false;
+  if (raft === null || !power || daemon !== 'running' || troubles?.paused) return false;
+  return (
+    quorum?.members.some((member) => member.machine === name && (member.raftId ?? raft.raftId) === raft.raftId) ?? false
+  );
 }
 
 const cutsByLinks = new WeakMap<readonly LinkView[], ReadonlySet<string>>();

@@ -6,6 +6,7 @@
 
 import type { EventId, Micros } from './events.ts';
 import type { ExtraAddress } from './faults.ts';
+import type { Finding } from './finding.ts';
 import type { NetworkView } from './network-view.ts';
 import type { LinkFailure, VoteRefusal } from './reasons.ts';
 import type { StaleCause } from './stale-cause.ts';
@@ -131,6 +132,8 @@ export interface ContainerView {
   finishedAt: Micros | null;
   /** The result of its health check. Absent if it has none. */
   health?: 'starting' | 'healthy' | 'unhealthy';
+  /** Present while its health checks fail: when the first of them ended, and the output of the latest. */
+  failedCheck?: { since: Micros; output: string };
   /** True while a generic stand-in runs in place of the image's software. */
   standIn?: true;
   /** The settings that define its behaviour, as `name: value`. Absent if it has none. */
@@ -313,7 +316,8 @@ export const defaultLink = { cut: false, clogged: false, delayMs: 0.2, jitterMs:
 
 /** Quorum, in words and numbers. */
 export interface QuorumView {
-  members: { machine: string; reachable: boolean; leader: boolean }[];
+  /** `raftId` tells a member from a later manager on the same host. Absent for a watched swarm. */
+  members: { machine: string; reachable: boolean; leader: boolean; raftId?: string }[];
   needed: number;
   /** Machine that leads, or null. */
   leader: string | null;
@@ -374,6 +378,8 @@ export interface Snapshot {
   checks?: readonly CheckView[];
   /** The story at this time, if there is one. Added by the worker, or by the watcher of a real swarm. */
   story?: StoryView | null;
+  /** What is wrong, under way or surprising now, most important first. Added together with `story`. */
+  findings?: readonly Finding[];
   /** The nodes' network state, and packets; the same object while nothing in it has changed. */
   network?: NetworkView;
   /** Set while a watched swarm cannot be read, so that this snapshot is the last known state. */
@@ -445,6 +451,7 @@ export interface SnapshotDelta {
   checks?: readonly CheckView[];
   network?: NetworkDelta;
   story?: StoryView | null;
+  findings?: readonly Finding[];
   stale?: Snapshot['stale'];
   error?: Snapshot['error'];
 }

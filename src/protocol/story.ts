@@ -1,10 +1,10 @@
 /**
- * A story is a sequence of steps that the worker recognises in the engine's events and snapshots, such as a leader's failure and
- * everything that follows from it. It crosses to the page as codes and figures; the page supplies the words.
+ * A story says how findings with one cause began and ended, such as a leader's failure and everything that follows from it. It
+ * crosses to the page as codes and figures; the page supplies the words.
  */
 import type { SpecChanges } from './event-payloads.ts';
 import type { EventId, Micros } from './events.ts';
-import type { Outage } from './reachability.ts';
+import type { NodeOutage, QuorumFigures } from './finding.ts';
 
 /** One entry of the step bar. */
 export type StoryStep =
@@ -34,7 +34,18 @@ export type StoryStep =
   | 'slots'
   | 'completed'
   | 'paused'
-  | 'rolled-back';
+  | 'rolled-back'
+  | 'new-cluster'
+  | 'node-leaves'
+  | 'partition'
+  | 'heals'
+  | 'unseated'
+  | 'leader-steps-down'
+  | 'drained'
+  | 'crash-loop'
+  | 'job-runs'
+  | 'job-completed'
+  | 'rollback-starts';
 
 /** A task by name (`web.3`) and the node it is assigned to. */
 export interface Placement {
@@ -48,13 +59,6 @@ export interface TaskProblem {
   task: string;
   count: number;
   error: string;
-}
-
-/** How many managers can reach each other, out of how many, and how many a majority takes. */
-export interface QuorumFigures {
-  reachable: number;
-  total: number;
-  needed: number;
 }
 
 /** A service that was created (`from` is null) or scaled. `to` is null for a global service. */
@@ -74,86 +78,86 @@ export interface ReturnedNode {
 
 /** The situation that the caption describes. A step has one phase or a few. Durations are virtual seconds. */
 export type StoryPhase =
-  | { is: 'failed'; nodes: string[]; outage: Outage; role: 'leader' | 'manager' | 'worker'; quorum: QuorumFigures }
-  | { is: 'timers'; first: string; seconds: number }
-  | { is: 'election'; candidates: string[]; term: number; votes: number; needed: number }
-  | { is: 'split-vote'; term: number; needed: number; seconds: number }
+  /** `outage` is the worst node's, and all nodes' if `isAlike`. `leader` is the one that reaches a majority now, if any. */
+  | {
+      is: 'failed';
+      nodes: string[];
+      outage: NodeOutage;
+      isAlike: boolean;
+      role: 'leader' | 'manager' | 'worker';
+      quorum: QuorumFigures;
+      leader: string | null;
+    }
+  /** `by` is a manager that returned with a higher term. */
+  | { is: 'stepped-down'; leader: string; by: { node: string; term: number } | null }
+  /** `missLeader`: the managers still believe in a leader that is gone. */
+  | { is: 'timers'; first: string; seconds: number; missLeader: boolean }
+  /** `isHandover`: the leader asked the candidate to take over. */
+  | { is: 'election'; candidates: string[]; term: number; votes: number; needed: number; isHandover: boolean }
+  /** No candidate has a majority. The answers of the `awaited` managers could still give one; without any, the vote is split. */
+  | { is: 'split-vote'; term: number; needed: number; seconds: number; awaited: string[] }
   | { is: 'majority'; leader: string; term: number; votes: number; total: number }
   | { is: 'unknown-nodes'; leader: string }
   /** `running` containers really run, while the managers count `counted`. `seconds` is null until the leader has a deadline. */
-  | { is: 'heartbeats'; node: string; seconds: number | null; running: number; counted: number }
-  | { is: 'down'; node: string; seconds: number; tasks: string[] }
-  | { is: 'rescheduling'; placements: Placement[] }
+  | { is: 'heartbeats'; node: string; hasLeft: boolean; seconds: number | null; running: number; counted: number }
+  /** A watched swarm does not show when the node failed, so `seconds` is null. */
+  | { is: 'down'; node: string; hasLeft: boolean; seconds: number | null; tasks: string[] }
+  /** `isDelayed`: the new tasks wait for the restart delay. */
+  | { is: 'rescheduling'; placements: Placement[]; isDelayed: boolean }
+  | { is: 'draining'; node: string; tasks: string[] }
   | { is: 'quorum-lost'; nodes: string[]; quorum: QuorumFigures }
   | { is: 'stepping-down'; leader: string }
   | { is: 'no-leader'; quorum: QuorumFigures }
   | { is: 'changes-refused' }
   | { is: 'still-serving'; containers: number }
   | { is: 'returning'; nodes: string[]; isManager: boolean }
+  /** `ahead` is a manager whose term is higher than the leader's. */
+  | { is: 'healed'; nodes: string[]; ahead: { node: string; term: number; leaderTerm: number } | null }
   | { is: 'rejoined'; node: ReturnedNode }
   | { is: 'recovering'; tasks: string[] }
-  | { is: 'task-failed'; task: string; node: string; exitCode: number }
-  | { is: 'restart-delay'; placement: Placement }
+  | { is: 'task-failed'; task: string; node: string; exitCode: number | null }
+  | { is: 'restart-delay'; placement: Placement; isDelayed: boolean }
+  /** New tasks have only just started, and may still exit. */
+  | { is: 'verifying'; tasks: string[] }
+  | { is: 'job'; service: string; completed: number; running: number; total: number }
   | { is: 'storing' | 'stored'; services: ServiceChange[] }
   | { is: 'created'; tasks: string[] }
   | { is: 'scheduled'; placements: Placement[] }
   | { is: 'stopping'; tasks: string[] }
-  | { is: 'update-started'; service: string; image: string }
-  | { is: 'updating'; service: string; tasks: string[]; done: number; total: number }
+  | { is: 'update-started'; service: string; image: string; changes: SpecChanges }
+  /** `isDelayed`: the update delay is running. `error` is that of the first new task that failed. */
+  | {
+      is: 'updating';
+      service: string;
+      tasks: string[];
+      done: number;
+      total: number;
+      changes: SpecChanges;
+      isDelayed: boolean;
+      error: string;
+    }
   | { is: 'monitoring'; service: string }
   /** `error` is empty if the rollback was asked for. */
-  | { is: 'rolling-back'; service: string; error: string }
-  | { is: 'watched'; now: WatchedPhase };
+  | { is: 'rolling-back'; service: string; error: string; done: number; total: number };
 
-export interface UpdateFigures {
-  service: string;
-  /** Empty if the update was already running when it was first seen. */
-  changes: SpecChanges;
-  isRollback: boolean;
-  done: number;
-  total: number;
-  /** The error of the first new task that failed, or empty. */
-  failure: string;
-}
-
-/** The latest end of a task. Its slot has had `count` ends within `seconds`. */
-export interface CrashFigures {
-  task: string;
-  node: string | null;
-  exitCode: number | null;
-  error: string;
-  /** The task was rejected, so its container never ran. */
-  isRejected?: boolean;
-  count: number;
+export interface Election {
+  leader: string;
+  term: number;
+  rounds: number;
   seconds: number;
 }
 
-type ChangeFigures = { service: string; changes: SpecChanges; live: number; desired: number };
-
-/** The phases that the Engine API of a real swarm reveals. `unfit` is the scheduler's error, or empty. */
-export type WatchedPhase =
-  | { is: 'node-down'; nodes: string[]; tasks: string[] }
-  | { is: 'tasks-moving'; nodes: string[]; placements: Placement[] }
-  | ({ is: 'spec-changed' } & ChangeFigures)
-  | ({ is: 'update-running'; tasks: string[]; unfit: string } & UpdateFigures)
-  | ({ is: 'crashed'; next: { node: string | null; isDelayed: boolean; isRunning: boolean } | null } & CrashFigures);
-
-/** How a story of a real swarm ended. */
-export type WatchedOutcome =
-  | { is: 'node-down'; nodes: string[]; moved: Placement[]; missing: string[]; error: string; globalTasks: number }
-  | { is: 'node-ready'; node: string; availability: ReturnedNode['availability'] }
-  | ({ is: 'spec-changed'; unfit: string } & ChangeFigures)
-  | ({ is: 'update-paused' } & UpdateFigures)
-  | ({ is: 'update-completed'; seconds: number | null } & UpdateFigures)
-  /** `runsOn` is null if no task has replaced it. */
-  | ({ is: 'crashed'; runsOn: string | null } & CrashFigures);
-
-/** How a story ended. Durations are virtual seconds since the trigger. */
+/** How a story ended. Durations are virtual seconds since the failure or command that they follow from. */
 export type StoryOutcome =
   | {
       is: 'nodes';
-      election: { leader: string; term: number; rounds: number; seconds: number } | null;
-      down: { nodes: string[]; seconds: number } | null;
+      election: Election | null;
+      /** `seconds` is null on a watched swarm. `left`: the nodes left the swarm. */
+      down: { nodes: string[]; seconds: number | null; left: boolean } | null;
+      /** The old containers that still run on nodes that are cut off or frozen. */
+      stillRunning: number;
+      /** The leader that had to step down because a manager returned with a higher term. */
+      unseated: string | null;
       moved: Placement[];
       /** Tasks of global services on the lost nodes. They are not replaced. */
       globalTasks: number;
@@ -162,9 +166,14 @@ export type StoryOutcome =
       /** The whole swarm has no task that could be rebalanced. */
       hasNoTasks?: true;
     }
-  | { is: 'watched'; result: WatchedOutcome }
+  /** `docker swarm init --force-new-cluster` has made one manager the leader. */
+  | { is: 'new-cluster'; leader: string }
+  | { is: 'drain'; node: string; moved: Placement[]; globalTasks: number; problem: TaskProblem | null }
+  | { is: 'job'; service: string; completed: number; problem: TaskProblem | null }
+  /** The spec changed, and no task had to be replaced. */
+  | { is: 'changed'; service: string; changes: SpecChanges }
   | { is: 'quorum'; quorum: QuorumFigures; containers: number }
-  | { is: 'container'; task: string; exitCode: number; node: string | null; problem: TaskProblem | null }
+  | { is: 'container'; task: string; exitCode: number | null; node: string | null; problem: TaskProblem | null }
   | { is: 'service'; services: ServiceChange[]; started: number; nodes: number; problem: TaskProblem | null }
   | {
       is: 'update';
@@ -172,18 +181,27 @@ export type StoryOutcome =
       image: string;
       /** The replaced tasks ran the same image, so something else has changed. */
       keepsImage: boolean;
+      changes: SpecChanges;
       result: 'completed' | 'paused' | 'rolled-back' | 'blocked';
       done: number;
       total: number;
       error: string;
     };
 
+export interface RequestCount {
+  failed: number;
+  total: number;
+}
+
 export interface StoryRecap {
   is: 'recap';
   outcome: StoryOutcome;
   seconds: number;
   /** Client requests that ended during the story. Null if there were none, or if they were not counted from the start. */
-  requests: { failed: number; total: number } | null;
+  requests: RequestCount | null;
+  endedAt: Micros;
+  /** The id of the finding that keeps the story from its last step, if one does. */
+  blockedBy: string | null;
 }
 
 export interface StoryView {
@@ -198,4 +216,6 @@ export interface StoryView {
   phase: StoryPhase | StoryRecap;
   /** The event that explains the phase; "Why?" opens it. */
   cause: EventId;
+  /** The ids of the current findings that belong to this story. */
+  findings: string[];
 }

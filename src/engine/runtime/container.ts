@@ -171,7 +171,13 @@ export interface Container {
   createdAt: Micros;
   startedAt: Micros | null;
   finishedAt: Micros | null;
-  health: { status: 'none' | 'starting' | 'healthy' | 'unhealthy'; failingStreak: number; log?: readonly Probe[] };
+  health: {
+    status: 'none' | 'starting' | 'healthy' | 'unhealthy';
+    failingStreak: number;
+    /** When the first check of the failing streak ended. */
+    failingSince?: Micros;
+    log?: readonly Probe[];
+  };
   /** The health check in progress, with its start time and output so far. */
   probing?: { execID: string; startedAt: Micros; output: string };
   /** The task it belongs to, or null. */

@@ -104,7 +104,8 @@ export class HealthChecks {
     if (exitCode === 0) container.health = { status: 'healthy', failingStreak: 0, log };
     else if (was !== 'starting' || this.kernel.now - (container.startedAt ?? 0) >= startPeriod) {
       const failingStreak = container.health.failingStreak + 1;
-      container.health = { status: failingStreak >= retries ? 'unhealthy' : was, failingStreak, log };
+      const { failingSince = this.kernel.now } = container.health;
+      container.health = { status: failingStreak >= retries ? 'unhealthy' : was, failingStreak, failingSince, log };
     }
     if (container.health.status !== was) this.owner.changed(container);
     this.scheduleNext(container);

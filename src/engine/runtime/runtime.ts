@@ -28,6 +28,7 @@ import {
 import { cannotRemove, NETWORKING_FAILED } from './container-errors.ts';
 import { ContainerFiles, type FileTree, type MountedFile } from './container-files.ts';
 import { finishLines, logText } from './container-log.ts';
+import { exitEvidence } from './exit-evidence.ts';
 import { HealthChecks, PROBE } from './health-checks.ts';
 import { withImageDefaults } from './image-defaults.ts';
 import { type ImageState, ImageStore } from './images.ts';
@@ -691,6 +692,7 @@ export class Runtime {
     this.kernel.begin('container.exited', this.machine, this.objectsOf(container), {
       name: container.config.name,
       exitCode: code,
+      ...exitEvidence(container),
     });
     this.event(container, 'die', { exitCode: String(code) });
     this.mountEvents(container, 'unmount');

@@ -3,6 +3,7 @@ import { keepList } from '../../lib/keep-rows.ts';
 import type { ContainerView, VolumeView } from '../../protocol/snapshot.ts';
 import { behaviourView } from '../runtime/behaviour-view.ts';
 import type { Container, Volume } from '../runtime/container.ts';
+import { failedCheckOf } from '../runtime/exit-evidence.ts';
 import { runsStandIn } from '../runtime/programs/launch.ts';
 import { ANONYMOUS_VOLUME } from '../runtime/volumes.ts';
 
@@ -50,13 +51,17 @@ function describes(view: ContainerView, container: Container): boolean {
     view.exitCode === container.exitCode &&
     Boolean(view.standIn) === runsStandIn(container) &&
     view.health === healthOf(container).health &&
+    view.failedCheck?.output === failedCheckOf(container)?.output &&
     view.name === container.config.name
   );
 }
 
 /** Returns the container's health status, if it has a health check. */
-function healthOf({ health: { status } }: Container): Pick<ContainerView, 'health'> {
-  return status === 'none' ? {} : { health: status };
+function healthOf(container: Container): Pick<ContainerView, 'health' | 'failedCheck'> {
+  const { status } = container.health;
+  if (status === 'none') return {};
+  const failedCheck = failedCheckOf(container);
+  return { health: status, ...(failedCheck && { failedCheck }) };
 }
 
 export function volumeViews(volumes: ReadonlyMap<string, Volume>, containers: Iterable<Container>): VolumeView[] {

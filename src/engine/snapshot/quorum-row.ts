@@ -20,6 +20,7 @@ export function quorumView(
     const isUp = machine?.answers === true && machine.hardwareState.cable;
     return {
       machine: name,
+      raftId: member.raftId,
       // Raft needs both directions of a link, for requests and replies.
       reachable: isUp && !hardware.link(speaker, name).cut && !hardware.link(name, speaker).cut,
       leader: machine?.swarm.manager?.isLeading ?? false,

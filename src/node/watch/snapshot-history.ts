@@ -103,6 +103,7 @@ export function mergeDeltas(deltas: readonly SnapshotDelta[]): SnapshotDelta {
   const quorum = deltas.findLast((delta) => delta.quorum !== undefined)?.quorum;
   const networks = deltas.findLast((delta) => delta.networks !== undefined)?.networks;
   const story = deltas.findLast((delta) => delta.story !== undefined)?.story;
+  const findings = deltas.findLast((delta) => delta.findings !== undefined)?.findings;
   const stale = deltas.findLast((delta) => delta.stale !== undefined)?.stale;
   return {
     now: last.now,
@@ -118,6 +119,7 @@ export function mergeDeltas(deltas: readonly SnapshotDelta[]): SnapshotDelta {
     ...(quorum !== undefined && { quorum }),
     ...(networks && { networks }),
     ...(story !== undefined && { story }),
+    ...(findings && { findings }),
     ...(stale !== undefined && { stale }),
   };
 }

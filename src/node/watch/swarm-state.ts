@@ -5,6 +5,7 @@
  * service.
  */
 
+import { Diagnosis, type Verdict } from '../../diagnosis/diagnosis.ts';
 import type { EventPayloads, UpdateStateName } from '../../protocol/event-payloads.ts';
 import type { EventId, EventKind, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import type {
@@ -19,10 +20,8 @@ import type {
   TaskStateName,
   TaskView,
 } from '../../protocol/snapshot.ts';
-import type { StoryView } from '../../protocol/story.ts';
 import { failedTaskOf } from '../../protocol/update-message.ts';
 import { entryChanges, specChanges } from './spec-changes.ts';
-import { WatchedStories } from './stories/watched-stories.ts';
 import type { NodeRow, ServiceRow, TaskRow } from './swarm-rows.ts';
 
 /** Tasks that belong to no service (containers attached to networks) are kept under this name. */
@@ -102,21 +101,11 @@ export class SwarmState {
   #stale: Snapshot['stale'] = null;
   /** The node of the watched daemon. */
   #here: string | null = null;
-  readonly #stories = new WatchedStories({
-    now: () => this.#now,
-    nodes: () => [...this.#nodes.values()].map(({ node }) => node),
-    services: () => [...this.#services.values()].map(({ view }) => view),
-    service: (id) => this.#services.get(id)?.view,
-    tasksOf: (id) => [...(this.#tasks.get(id)?.values() ?? [])].map(({ view }) => view),
-    updateTimes: (id) => {
-      const { startedAt = null, completedAt = null } = this.#services.get(id)?.row.update ?? {};
-      const micros = (ms: number | null) => (ms === null ? null : Math.round((ms - this.epochMs) * 1000));
-      return { startedAt: micros(startedAt), completedAt: micros(completedAt) };
-    },
-  });
-  /** The story as of the last delta, and the events since. */
-  #story: StoryView | null = null;
-  #untold: TraceEvent[] = [];
+  readonly #diagnosis = new Diagnosis();
+  /** The diagnosis as of the last delta. */
+  #verdict: Verdict = { findings: [], story: null, pacing: null };
+  /** All tasks as of the last delta, which is listed again only when one has changed. */
+  #taskRows: TaskView[] | null = null;
 
   /** `epochMs` is the Unix time in milliseconds at snapshot time 0. */
   constructor(epochMs: number) {
@@ -145,6 +134,7 @@ export class SwarmState {
     if (!this.#isFirst) return;
     this.#isFirst = false;
     this.#emit('watch.began', [], 0, { nodes: this.#nodes.size, services: this.#services.size });
+    this.#diagnosis.history.adopt(this.#allTasks());
     // Tasks that already have an error report it now, because nothing else would until they change.
     for (const tasks of this.#tasks.values())
       for (const known of tasks.values())
@@ -328,9 +318,10 @@ export class SwarmState {
       services.take(),
       tasks.take(),
     ];
-    const story = this.#stories.update(this.#untold.splice(0));
-    const storyChanged = !isSame(story, this.#story);
-    if (storyChanged) this.#story = story;
+    if (taskRows.changed || taskRows.removed) this.#taskRows = null;
+    const told = this.#verdict;
+    this.#verdict = this.#diagnosis.of(this.#state(this.#taskRows ?? this.#allTasks()));
+    const { story, findings } = this.#verdict;
     const delta: SnapshotDelta = {
       now: this.#now,
       eventCount: this.#lastId,
@@ -344,7 +335,8 @@ export class SwarmState {
       ...(taskRows.removed && { removedTasks: taskRows.removed }),
       ...(this.#networksChanged && { networks: this.#networks }),
       ...(this.#quorumChanged && { quorum: this.#quorum() }),
-      ...(storyChanged && { story }),
+      ...(story !== told.story && { story }),
+      ...(findings !== told.findings && { findings }),
       ...(this.#staleChanged && { stale: this.#stale ?? null }),
     };
     this.#networksChanged = false;
@@ -355,6 +347,16 @@ export class SwarmState {
 
   /** Builds a full snapshot, in time proportional to the rows. Prefer `takeDelta` where it is enough. */
   snapshot(): Snapshot {
+    const { story, findings } = this.#verdict;
+    return { ...this.#state(this.#allTasks()), story, findings };
+  }
+
+  #allTasks(): TaskView[] {
+    this.#taskRows = [...this.#tasks.values()].flatMap((tasks) => [...tasks.values()].map(({ view }) => view));
+    return this.#taskRows;
+  }
+
+  #state(tasks: TaskView[]): Snapshot {
     return {
       now: this.#now,
       epochMs: this.epochMs,
@@ -364,10 +366,9 @@ export class SwarmState {
       machines: [...this.#nodes.values()].map(({ machine }) => machine),
       nodes: [...this.#nodes.values()].map(({ node }) => node),
       services: [...this.#services.values()].map(({ view }) => view),
-      tasks: [...this.#tasks.values()].flatMap((tasks) => [...tasks.values()].map(({ view }) => view)),
+      tasks,
       quorum: this.#quorum(),
       messages: [],
-      story: this.#story,
       stale: this.#stale,
       error: null,
     };
@@ -497,7 +498,7 @@ export class SwarmState {
     this.#lastId += 1;
     const event = { id: this.#lastId, at: this.#now, kind, cause, objects, data } as TraceEvent;
     this.#events.push(event);
-    this.#untold.push(event);
+    this.#diagnosis.note(event);
     return this.#lastId;
   }
 

@@ -9,18 +9,20 @@ export function dropRemedy(detail: DropDetail | undefined): string[] {
       const { network, mtu } = detail;
       return network === null ? [t`Give all hosts on a network the same MTU.`] : mtuRemedy(network, mtu);
     }
-    case 'idle-timeout': {
-      const { service } = detail;
-      return [
-        t`IPVS, the load balancer behind a virtual IP, forgets an idle connection without telling either end.`,
-        t`Send TCP keepalives sooner with --sysctl net.ipv4.tcp_keepalive_time=600, or bypass the virtual IP of ${service} with --endpoint-mode dnsrr.`,
-      ];
-    }
+    case 'idle-timeout':
+      return idleRemedy(detail.service);
     case 'subnet-overlap':
       return overlapRemedy(detail.network, detail.ingress);
     default:
       return [];
   }
+}
+
+export function idleRemedy(service: string): string[] {
+  return [
+    t`IPVS, the load balancer behind a virtual IP, forgets an idle connection without telling either end.`,
+    t`Send TCP keepalives sooner with --sysctl net.ipv4.tcp_keepalive_time=600, or bypass the virtual IP of ${service} with --endpoint-mode dnsrr.`,
+  ];
 }
 
 export function mtuRemedy(network: string, mtu: number): string[] {

@@ -3,13 +3,13 @@
  * in a millisecond (votes, scheduling decisions, a watched packet, the steps of a story) and skips waits. Each kind has its own switch.
  */
 import { t } from '@lingui/core/macro';
+import type { Pacing } from '../../diagnosis/stories/telling.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { FlowView } from '../../protocol/network-view.ts';
 import { reachabilityOf, votesInFlight } from '../../protocol/reachability.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Pace, PaceChange, TimeState } from '../../protocol/worker-messages.ts';
-import type { Pacing } from '../stories/story.ts';
-import { SKIP_FACTOR, StoryPace } from '../stories/story-pace.ts';
+import { SKIP_FACTOR, StoryPace } from './story-pace.ts';
 
 /** The activity in the swarm that limits the rate. */
 export type PaceReason =

@@ -3,14 +3,13 @@
  * breakpoints. It sends each page snapshots no faster than the page draws them.
  */
 import { t } from '@lingui/core/macro';
+import type { Verdict } from '../../diagnosis/diagnosis.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { CheckView, Snapshot } from '../../protocol/snapshot.ts';
 import type { AdvanceResult, LookTarget, TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
 import type { TimeTravel } from '../history/time-travel.ts';
 import { CallError, type SessionPlatform } from '../platform.ts';
 import type { AdvanceOptions, World } from '../simulation/world.ts';
-import { concernsStories } from '../stories/story-log.ts';
-import { STORY_INTERVAL, StoryTracker } from '../stories/story-tracker.ts';
 import type { Breakpoints } from './breakpoints.ts';
 import { FrameSnapshot } from './frame-snapshot.ts';
 import { isNotable, waitedFor } from './idle-wait.ts';
@@ -19,6 +18,7 @@ import type { LoadedWorld } from './loaded-world.ts';
 import { limitIn, type Pacer } from './pacer.ts';
 import type { PageView } from './page-view.ts';
 import { PublishThrottle } from './publish-throttle.ts';
+import { concernsStories, diagnose, noteEvents } from './world-diagnosis.ts';
 
 /** The parts of the session that a playback uses. They outlive it when another cluster is loaded. */
 export interface PlaybackHost {
@@ -65,7 +65,8 @@ export class Playback {
   readonly loaded: LoadedWorld;
   /** Playing pauses once at this time. */
   pauseAt: Micros | null = null;
-  readonly #stories: StoryTracker;
+  /** A story was moving when the simulation was last diagnosed. */
+  #hasStory = false;
   readonly #frame = new FrameSnapshot();
   readonly #throttle = new PublishThrottle();
   /** The pacer was last told of a story in progress, so it must also be told of its end. */
@@ -84,7 +85,6 @@ export class Playback {
   constructor(host: PlaybackHost, loaded: LoadedWorld) {
     this.#host = host;
     this.loaded = loaded;
-    this.#stories = new StoryTracker(loaded.travel, (world) => this.#snapshotOf(world));
   }
 
   /** While paused, no later frame would make up for an outdated snapshot, so none is shared. */
@@ -178,8 +178,6 @@ export class Playback {
     let events = 0;
     let pauseAt = startedAt + ADVANCE_BUDGET_MS;
     while (travel.shown.now < until) {
-      // A story is looked at often enough for the figures of its recap to be those of its end.
-      const next = this.#stories.hasStory ? Math.min(until, travel.shown.now + STORY_INTERVAL) : until;
       const { stopOn } = stops;
       driver.stopOn = stopOn;
       const isOver = (): boolean => platform.wallNow() >= pauseAt || stops.isMet;
@@ -187,7 +185,7 @@ export class Playback {
         travel.playPast(Math.min(until, travel.shown.now + ADVANCE_SLICE, driver.world.now), {
           ...(stopOn && { stopOn }),
         });
-      else events += await driver.advance(next, isOver, ADVANCE_SLICE);
+      else events += await driver.advance(until, isOver, ADVANCE_SLICE);
       driver.stopOn = undefined;
       const isStopped = this.#stopIfMet();
       this.#collectEvents();
@@ -254,7 +252,7 @@ export class Playback {
     const { stopOn } = stops;
     const [watches, skips] = [pacer.watchesDecisions, pacer.isSkipping];
     const { watchesStories } = pacer;
-    const { hasStory } = this.#stories;
+    const hasStory = this.#hasStory;
     if (!watches && !skips && !watchesStories) return stopOn;
     return (event) => {
       const isDecision = watches && event.kind === 'scheduler.decision';
@@ -338,9 +336,7 @@ export class Playback {
     if (!travel.isPast) return;
     const { lastEventId } = travel.shown;
     travel.shown.takeEvents();
-    const parent = travel.branch;
     const { id, world } = travel.fork();
-    this.#stories.forkedFrom(parent);
     driver.rebind(world);
     terminals?.powerMayHaveChanged();
     terminals?.noteAll(t`rewound to ${(world.now / 1e6).toFixed(1)} s; this is now branch ${id}`);
@@ -384,8 +380,8 @@ export class Playback {
     const { pacer, isLed } = this.#host;
     const snapshot = this.#snapshotOf(this.loaded.travel.shown);
     pacer.notice(limitIn(snapshot, pacer.watchPackets), this.#host);
-    const { view, pacing } = this.#stories.storyAt(snapshot);
-    this.#isPacing = view !== null && view.phase.is !== 'recap';
+    const { pacing } = this.#diagnose(snapshot);
+    this.#isPacing = this.#hasStory;
     if (isLed || !pacer.followStory(pacing)) return;
     if (mayPause && pacer.stepByStep) pacer.playing = false;
     this.#host.timeChanged();
@@ -396,7 +392,7 @@ export class Playback {
   /** Sends a page its first snapshot of this simulation. */
   show(page: PageView): void {
     const { travel, driver, inputs, start, terminals, editors } = this.loaded;
-    const snapshot = this.#withStory(travel.shown.snapshot());
+    const snapshot = this.snapshot();
     page.begin(driver, inputs, snapshot, travel.shown.executed, this.#host.platform.wallNow());
     page.post({ type: 'world', snapshot, time: this.#timeState, start });
     if (travel.views().length > 1) page.post(branches(travel, 0));
@@ -412,18 +408,30 @@ export class Playback {
     const fresh = travel.isPast ? travel.shown.takeEvents() : newest;
     if (fresh.some(isNotable)) pacer.noteEvent(platform.wallNow());
     const matters = (event: TraceEvent): boolean => canChangeMood(event) || concernsStories(event, false);
-    if (pacer.mood !== 'calm' || this.#isPacing || this.#stories.hasStory || fresh.some(matters)) this.#notice(true);
+    if (pacer.mood !== 'calm' || this.#isPacing || this.#hasStory || fresh.some(matters)) this.#notice(true);
   }
 
   #collectEvents(): TraceEvent[] {
     const fresh = this.loaded.driver.world.takeEvents();
     for (const page of this.#host.pages) page.note(fresh);
-    this.#stories.observe(fresh);
+    noteEvents(this.loaded.driver.world, fresh);
     return fresh;
   }
 
-  #withStory(snapshot: Snapshot): Snapshot {
-    return { ...snapshot, story: this.#stories.storyAt(snapshot).view };
+  /** The state that is shown, with its findings and its story. */
+  snapshot(): Snapshot {
+    return this.#explained(this.loaded.travel.shown.snapshot());
+  }
+
+  #explained(snapshot: Snapshot): Snapshot {
+    const { story, findings } = this.#diagnose(snapshot);
+    return { ...snapshot, story, findings };
+  }
+
+  #diagnose(snapshot: Snapshot): Verdict {
+    const verdict = diagnose(this.loaded.travel.shown, snapshot);
+    this.#hasStory = verdict.story !== null && verdict.story.phase.is !== 'recap';
+    return verdict;
   }
 
   /** Adds the invariants to a snapshot. The first violation of each is logged, or stops time where the platform has no log. */
@@ -465,7 +473,7 @@ export class Playback {
       if (platform.logViolation && wall - this.#checkedAt >= UNWATCHED_CHECK_MS) this.#checked(world.snapshot());
       return;
     }
-    const snapshot = this.#checked(this.#withStory(this.#snapshotOf(world)));
+    const snapshot = this.#checked(this.#explained(this.#snapshotOf(world)));
     const passed = world.takePassedMessages();
     for (const page of pages) page.notePassed(passed);
     for (const page of waiting) page.publish(snapshot, world.executed, wall, this.#timeState);

@@ -59,6 +59,7 @@ export function diffSnapshots(before: Snapshot, after: Snapshot): SnapshotDelta 
     ...(before.checks !== after.checks && { checks: after.checks ?? [] }),
     ...(before.networks !== after.networks && { networks: after.networks ?? [] }),
     ...(before.story !== after.story && { story: after.story ?? null }),
+    ...(before.findings !== after.findings && { findings: after.findings ?? [] }),
     ...(before.links !== after.links && { links: after.links ?? [] }),
     ...(before.stale !== after.stale && { stale: after.stale ?? null }),
     ...(before.error !== after.error && { error: after.error }),

@@ -291,7 +291,7 @@ export class Session {
       case 'editor':
         return { call: 'editor', answer: this.#loaded.editors.answer(call.editor, call.question) };
       case 'snapshot':
-        return { call: 'snapshot', snapshot: this.#loaded.travel.shown.snapshot() };
+        return { call: 'snapshot', snapshot: this.#current.snapshot() };
       case 'moment': {
         const { now, eventCount } = this.#loaded.travel.shown.snapshot();
         return { call: 'moment', now, eventCount };

@@ -8,6 +8,7 @@ import type { CallOrigin, HostNetworkInfo, LoadOrder, NetworkCall, WorldReply } 
 import type { Decisions, DirectoryEntry } from '../../protocol/replay.ts';
 import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
+import type { RequestCount } from '../../protocol/story.ts';
 
 export interface World {
   readonly now: Micros;
@@ -55,6 +56,10 @@ export interface World {
   readonly executed: number;
   /** The newest event of the trace. */
   readonly lastEventId: EventId;
+  /** The last event of forming the scenario. */
+  readonly formedAt?: EventId;
+  /** Counts the load generators' requests that ended between two events. Null if the first is too long ago. */
+  requestsBetween?(from: EventId, to: EventId): RequestCount | null;
   /** The random decisions so far. */
   decisions(): Decisions;
   /** Repeats the decisions of a saved run from now on; null ends that. */

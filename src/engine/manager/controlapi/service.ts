@@ -180,6 +180,7 @@ function changes(old: ServiceSpec, spec: ServiceSpec): SpecChanges {
   if (old.task.container.image !== spec.task.container.image)
     payload.image = { from: old.task.container.image, to: spec.task.container.image };
   if (old.task.forceUpdate !== spec.task.forceUpdate) payload.forced = true;
+  if (!deepEqual(old.task, spec.task)) payload.newTemplate = true;
   return payload;
 }
 

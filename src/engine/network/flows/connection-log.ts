@@ -2,8 +2,15 @@
  * Counts requests by source and target. The log only observes: it emits no event, schedules nothing and draws no random
  * number, so it cannot affect the simulation.
  */
-import type { ConnectionFailure, ConnectionView, HopEnd, Workload } from '../../../protocol/connection-view.ts';
+import type {
+  ConnectionFailure,
+  ConnectionView,
+  FailureRun,
+  HopEnd,
+  Workload,
+} from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
+import type { DropDetail } from '../../../protocol/hop-rules.ts';
 import type { FlowGoal } from '../../../protocol/network-view.ts';
 import type { Sandbox } from '../node-state.ts';
 
@@ -65,10 +72,11 @@ export class ConnectionLog {
     record.network = network;
   }
 
-  failed(ends: FlowEnds, target: FlowGoal, failure: ConnectionFailure): void {
+  failed(ends: FlowEnds, target: FlowGoal, failure: ConnectionFailure, detail: DropDetail | null): void {
     const record = this.touch(ends, target);
     record.failed++;
     record.lastFailure = failure;
+    record.failures = withFailure(record.failures ?? [], { ...failure, detail, since: failure.at, count: 1 });
   }
 
   private touch(ends: FlowEnds, target: FlowGoal): ConnectionRecord {
@@ -99,6 +107,21 @@ export class ConnectionLog {
     records.set(key, record);
     return record;
   }
+}
+
+const MAX_RUNS = 8;
+/** A failure that comes this long after the last one of its kind begins a new run. */
+const RUN_GAP: Micros = 20_000_000;
+
+const reasonOf = ({ reason, drop, detail }: FailureRun): string =>
+  `${drop ?? reason} ${detail?.code} ${detail && 'node' in detail ? detail.node : ''}`;
+
+function withFailure(runs: readonly FailureRun[], failure: FailureRun): FailureRun[] {
+  const reason = reasonOf(failure);
+  const before = runs.find((run) => reasonOf(run) === reason);
+  const continues = before !== undefined && failure.at - before.at <= RUN_GAP;
+  const run = continues ? { ...failure, since: before.since, count: before.count + 1 } : failure;
+  return [...runs.filter((other) => other !== before), run].slice(-MAX_RUNS);
 }
 
 function lastActive({ lastSuccessAt, lastFailure }: ConnectionView): Micros {

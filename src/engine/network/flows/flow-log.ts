@@ -49,7 +49,7 @@ export class FlowLog {
       return;
     }
     const failure = { at: now, reason: result.reason, drop: flow.dropped?.reason ?? null, connected: ends.to !== null };
-    this.connections.failed(ends, flow.target, failure);
+    this.connections.failed(ends, flow.target, failure, flow.dropped?.detailCode ?? null);
     this.traces.ended(flow, { ok: false, failure });
   }
 

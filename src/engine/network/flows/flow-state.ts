@@ -21,6 +21,7 @@ import type {
 import type { LoadRequest, ReplyTo } from '../fabric-api.ts';
 import type { ConnectionRecord, FlowEnds } from './connection-log.ts';
 import type { RecentRequests } from './recent-requests.ts';
+import { initialTally, type RequestTally } from './request-tally.ts';
 import type { FlowTracing, RequestTrace } from './request-traces.ts';
 
 /** A packet's current addresses and ports. */
@@ -207,6 +208,7 @@ export interface FabricState {
   /** Oldest first. */
   traces: RequestTrace[];
   requests: RecentRequests;
+  tally: RequestTally;
 }
 
 export function initialFabric(): FabricState {
@@ -223,6 +225,7 @@ export function initialFabric(): FabricState {
     connections: new Map(),
     traces: [],
     requests: { count: 0, list: [] },
+    tally: initialTally(),
   };
 }
 

@@ -9,6 +9,7 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import type { FlowResult } from '../../runtime/programs/sockets.ts';
 import type { FlowRequest, LoadRequest } from '../fabric-api.ts';
 import type { FabricState, Load } from './flow-state.ts';
+import { countRequest } from './request-tally.ts';
 
 const SECOND: Micros = 1_000_000;
 /** Number of responses that the latency figures are computed from. */
@@ -125,6 +126,7 @@ export class LoadGenerators {
     if (!load) return;
     this.rollSecond(load);
     load.inFlight--;
+    countRequest(this.state.tally, this.kernel.state.trace.lastId, result.ok);
     if (result.ok) {
       load.answered++;
       load.second.answered++;

@@ -1,37 +1,27 @@
 /**
- * The caption above the view says what matters most now and what comes next: the current phase of a story, or else the state of the
- * cluster. Its height depends only on its width, so the picture below never jumps.
+ * The caption above the view says what matters most now and what comes next: the current phase of a story, a finding, or else
+ * the state of the cluster. Its height depends only on its width, so the picture below never jumps.
  */
 import { t } from '@lingui/core/macro';
 import { SlidersHorizontal } from 'lucide-react';
-import { useEffect, useMemo, useState } from 'react';
-import { useShallow } from 'zustand/react/shallow';
+import { useEffect, useState } from 'react';
 import { retrying } from '../../../lib/retry.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
-import type { StoryView } from '../../../protocol/story.ts';
 import { killLeader, useCanFault } from '../../actions/quick-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { Popover } from '../../components/popover.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
-import { eventWithId } from '../../state/event-log.ts';
 import { firstPaint } from '../../state/first-paint.ts';
 import { usePanels } from '../../state/panels.ts';
-import { useShownStory } from '../../state/stories.ts';
 import { FittedText } from './fitted-text.tsx';
-import { type Cluster, describeCluster } from './idle-caption.ts';
-import { type CaptionText, say } from './wording.ts';
-
-type StoryParts = typeof import('./story-parts.ts');
+import { type StoryParts, useCaption, useIsGuided } from './use-caption.ts';
 
 const CaptionOptions = lazyWithRetry(() => import('./caption-options.tsx'));
 
 export function Caption() {
   const parts = useStoryParts();
-  const shown = useShownStory();
-  const story = parts && shown;
-  const resting = useIdleText(story === null);
-  const text = useStoryText(story, parts) ?? resting;
+  const { text, story } = useCaption(parts);
   const isSimulated = useCanFault();
   // A recap is long. In a narrow caption it takes the room of the step bar.
   const isRecap = story?.phase.is === 'recap';
@@ -40,14 +30,14 @@ export function Caption() {
     <div className="@container flex-none in-data-reading:hidden">
       <div className="grid h-[72px] grid-cols-[minmax(0,1fr)_auto] grid-rows-[42px_24px] gap-x-4 px-5 pt-1 @max-[640px]:h-auto @max-[640px]:grid-rows-[60px_22px_auto] @max-[640px]:gap-x-0 @max-[640px]:px-3 @max-[640px]:pb-1">
         <FittedText text={text} className={`col-start-1 row-start-1 @max-[640px]:col-end-3 ${rows}`} />
-        {story && (
+        {story && parts && (
           <parts.StepBar
             story={story}
             className={`col-start-1 row-start-2 flex @max-[640px]:col-end-3 ${isRecap ? '@max-[1240px]:hidden' : ''}`}
           />
         )}
         <div className="col-start-2 row-start-1 flex items-center justify-end gap-2 @max-[640px]:row-start-3 @max-[640px]:gap-1">
-          {story && <parts.StoryButtons story={story} />}
+          {story && parts && <parts.StoryButtons story={story} />}
           {isSimulated && <KillLeaderButton isPrimary={story === null} />}
         </div>
         <div className="col-start-2 row-start-2 flex items-center justify-end gap-1 @max-[640px]:col-start-1 @max-[640px]:row-start-3 @max-[640px]:justify-start @max-[640px]:gap-0">
@@ -106,10 +96,7 @@ export function WhyButton({ subject }: { subject: ObjectRef }) {
   );
 }
 
-/** A lesson or a presenter says what to do next. */
-const useIsGuided = (): boolean => usePanels(({ lesson, presenting }) => lesson !== null || presenting);
-
-/** Until the parts have arrived, and if they never do, the caption describes the cluster instead. */
+/** Until the parts have arrived, and if they never do, the caption says only that something is going on. */
 function useStoryParts(): StoryParts | null {
   const [parts, setParts] = useState<StoryParts | null>(null);
   useEffect(() => {
@@ -119,38 +106,3 @@ function useStoryParts(): StoryParts | null {
   }, []);
   return parts;
 }
-
-export function useStoryText(story: StoryView | null, parts: StoryParts | null): CaptionText | null {
-  const level = usePanels((state) => state.narratorLevel);
-  const skips = useCluster(({ time }) => time.autoSlow && time.pace.waiting);
-  if (!story || !parts) return null;
-  return parts.describeStory(story, eventWithId(useCluster.getState().events.list, story.cause), level, skips);
-}
-
-/** Returns the rows that a caption is made from, as the same object while none of them changes. */
-export function useClusterRows(isShown: boolean): Cluster | null {
-  return useCluster(
-    useShallow(({ snapshot }): Cluster | null => {
-      if (!snapshot || !isShown) return null;
-      const { machines, nodes, services, tasks, quorum, links = noLinks, stale = null } = snapshot;
-      return { machines, nodes, services, tasks, quorum, links, stale };
-    }),
-  );
-}
-
-function useIdleText(isShown: boolean): CaptionText {
-  const view = useCluster((state) => state.view);
-  const isWithheld = useCluster((state) => state.withheld !== null);
-  const isGuided = useIsGuided();
-  const cluster = useClusterRows(isShown);
-  return useMemo(() => {
-    if (isWithheld && view !== 'cluster') return say(t`Find the cause in the terminal.`);
-    if (isWithheld && !cluster?.nodes.length)
-      return say(t`No manager reports anything.`, t`Find the cause in the terminal.`);
-    if (isWithheld)
-      return say(t`The picture shows only what the managers last reported.`, t`Find the cause in the terminal.`);
-    return cluster ? describeCluster(cluster, view, !isGuided) : say(t`The cluster is starting.`);
-  }, [cluster, view, isWithheld, isGuided]);
-}
-
-const noLinks: NonNullable<Cluster['links']> = [];

@@ -1,6 +1,6 @@
 /** The caption's text in a box of fixed size. It takes the largest type that fits, and scrolls as a last resort, so nothing is cut off. */
 import { useLayoutEffect, useRef } from 'react';
-import type { CaptionText } from './wording.ts';
+import type { CaptionText } from '../../narration/wording.ts';
 
 const SIZES = [19, 18, 17, 16, 15, 14, 13];
 
@@ -15,7 +15,7 @@ function fitType(box: HTMLElement): void {
   else box.removeAttribute('tabindex');
 }
 
-export function FittedText({ text: { lead, rest }, className }: { text: CaptionText; className: string }) {
+export function FittedText({ text: { lead, rest, isAlarming }, className }: { text: CaptionText; className: string }) {
   const box = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new text has to be measured again
   useLayoutEffect(() => {
@@ -39,7 +39,7 @@ export function FittedText({ text: { lead, rest }, className }: { text: CaptionT
     >
       <p className="flex min-h-[42px] items-center">
         <span>
-          <b>{lead}</b> {rest}
+          <b className={isAlarming ? 'text-danger' : undefined}>{lead}</b> {rest}
         </span>
       </p>
     </div>

@@ -1,38 +1,29 @@
-/**
- * Describes the cluster while no story is being told. It needs nothing but a snapshot, so it also serves a watched swarm and a session
- * that was opened in the middle of a failure. Problems come first; a healthy cluster is described as the current view shows it.
- */
+/** Describes a cluster in which nothing is wrong or under way, as the current view shows it. */
 
 import { plural, t } from '@lingui/core/macro';
-import { i18n } from '#i18n';
-import { outageOf, type Reachability, reachabilityOf, runningContainers } from '../../../protocol/reachability.ts';
-import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
+import { type Reachability, reachabilityOf } from '../../../protocol/reachability.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
+import { type CaptionText, say } from '../../narration/wording.ts';
 import type { ViewId } from '../../state/cluster-store.ts';
-import { type CaptionText, listOf, say } from './wording.ts';
 
-export type Cluster = Pick<Snapshot, 'machines' | 'nodes' | 'services' | 'tasks' | 'quorum' | 'links' | 'stale'>;
+export type Cluster = Pick<Snapshot, 'machines' | 'nodes' | 'services' | 'quorum' | 'links'>;
 
 /** `invites`: the caption may suggest what to try. A lesson or a presenter makes its own suggestions. */
 export function describeCluster(cluster: Cluster, view: ViewId, invites: boolean): CaptionText {
   const reach = reachabilityOf(cluster);
   return (
-    withQuorumAsCause(describeControlPlane(cluster, reach, invites), reach) ??
-    describeSilentNodes(cluster, reach) ??
+    describeFormation(cluster, reach, invites) ??
+    describeUnknownNodes(cluster) ??
     (view === 'raft' ? describeRaft(cluster, reach) : null) ??
-    describeServiceProblem(cluster) ??
     describeView(cluster, view) ??
-    describeOverview(cluster, reach, invites)
+    describeOverview(cluster, invites)
   );
-}
-
-function withQuorumAsCause(text: CaptionText | null, { total, leader }: Reachability): CaptionText | null {
-  return text && total > 0 && leader === null ? { ...text, why: 'swarm:quorum' } : text;
 }
 
 const isWatched = ({ machines }: Cluster): boolean => machines[0]?.known === 'node';
 
-function describeControlPlane(cluster: Cluster, reach: Reachability, invites: boolean): CaptionText | null {
+function describeFormation(cluster: Cluster, reach: Reachability, invites: boolean): CaptionText | null {
   const { machines } = cluster;
   const locked = machines.find(({ swarm, power }) => power && swarm === 'locked')?.name;
   if (locked) return say(t`${locked} is locked.`, t`It rejoins the swarm when you run docker swarm unlock on it.`);
@@ -43,93 +34,17 @@ function describeControlPlane(cluster: Cluster, reach: Reachability, invites: bo
   }
   if (!first) return say(t`This cluster has no nodes.`, invites ? t`Add a node to begin.` : '');
   if (reach.total === 0) {
-    if (machines.some(({ role }) => role === 'worker')) return say(t`The workers have no manager.`);
     const command = `docker swarm init --advertise-addr ${first.address}`;
     const node = first.name;
     return say(t`There is no swarm yet.`, invites ? t`Create one on ${node}: ${command}` : '');
   }
-  if (reach.leader !== null) return null;
-  const { total, needed } = reach;
-  const reachable = reach.group.length;
-  const containers = isWatched(cluster) ? 0 : runningContainers(cluster);
-  const serving =
-    containers > 0
-      ? plural(containers, { one: '# container keeps running.', other: '# containers keep running.' })
-      : '';
-  if (reach.hasQuorum)
-    return say(t`The swarm has no leader.`, t`It accepts no changes until the managers elect one.`, serving);
-  return say(
-    t`The swarm has no quorum.`,
-    t`Managers in contact: ${reachable} of ${total}, and changes need ${needed}.`,
-    serving,
-  );
+  return reach.leader === null ? say(t`The swarm is starting.`) : null;
 }
 
-function describeSilentNodes(cluster: Cluster, reach: Reachability): CaptionText | null {
-  const { machines, nodes, services, links } = cluster;
-  const silent = new Set(machines.filter((machine) => outageOf(machine, reach, links)).map(({ name }) => name));
-  const node = nodes.find(({ machine, state }) => state !== 'down' && silent.has(machine))?.machine;
-  if (node) {
-    const counted = services.reduce((sum, { running }) => sum + running, 0);
-    const text = say(
-      t`${node} is silent, but not marked Down yet.`,
-      countMismatchText(runningContainers(cluster), counted),
-    );
-    return { ...text, why: `machine:${node}` };
-  }
+function describeUnknownNodes({ nodes }: Cluster): CaptionText | null {
   // A single Unknown node is usually one that is just joining.
   if (nodes.filter(({ state }) => state === 'unknown').length < 2) return null;
   return say(t`Some nodes are Unknown.`, t`A new leader treats every node as Unknown until it has heard from it.`);
-}
-
-/** Empty if the managers' count is right. */
-export function countMismatchText(running: number, reported: number): string {
-  if (running >= reported) return '';
-  const counted = reported.toLocaleString(i18n.locale);
-  return plural(running, {
-    one: `# task is running, but the managers still count ${counted}.`,
-    other: `# tasks are running, but the managers still count ${counted}.`,
-  });
-}
-
-export function describeServiceProblem({ services, tasks, nodes }: Cluster): CaptionText | null {
-  const isBusy = (state = ''): boolean => state !== '' && !state.endsWith('completed');
-  const row = services.find(
-    ({ running, desired, completed, updateStatus }) => (completed ?? running) < desired || isBusy(updateStatus?.state),
-  );
-  if (!row) return null;
-  const { name: service, running, desired, completed, left, updateStatus } = row;
-  const own = tasks.filter(({ serviceId }) => serviceId === row.id);
-  const unscheduled = own.find(
-    ({ state, desiredState, err }) => state === 'pending' && err && desiredState !== 'shutdown',
-  );
-  const place = ({ slot, nodeId }: TaskView): number | string | null => slot || nodeId;
-  const failures = own.filter(({ state }) => state === 'failed' || state === 'rejected');
-  const filled = new Set(failures.length > 0 ? own.filter(({ state }) => state === 'running').map(place) : []);
-  const failed = failures
-    .filter((task) => !filled.has(place(task)))
-    .reduce<TaskView | undefined>((latest, task) => (latest && latest.since > task.since ? latest : task), undefined);
-  const culprit = unscheduled ?? failed;
-  const why = culprit ? (`task:${culprit.id}` as const) : (`service:${row.id}` as const);
-  const error = culprit?.err ?? '';
-  const detail = unscheduled ? t`Scheduler: ${error}.` : error ? t`Last error: ${error}.` : '';
-  const state = updateStatus?.state ?? '';
-  if (state.endsWith('paused')) return { ...say(t`The update of ${service} is paused.`, detail), why };
-  if (state === 'updating')
-    return { ...say(t`${service} is being updated, slot by slot.`, unscheduled ? detail : ''), why };
-  if (state === 'rollback_started') return { ...say(t`${service} is being rolled back.`, detail), why };
-  if (completed !== undefined)
-    return { ...say(t`The job ${service} has completed ${completed} of ${desired} tasks.`, detail), why };
-  const node = nodes.find(
-    ({ id, availability }) =>
-      availability === 'drain' && own.some(({ nodeId, successor }) => nodeId === id && successor),
-  )?.machine;
-  const draining = node ? t`${node} is drained, so its tasks move to other nodes.` : '';
-  const policy = left ? t`Its restart policy allows no more restarts.` : '';
-  return {
-    ...say(t`${service} has ${running} of ${desired} tasks running.`, detail, policy, detail ? '' : draining),
-    why,
-  };
 }
 
 function describeRaft({ quorum }: Cluster, reach: Reachability): CaptionText {
@@ -143,7 +58,7 @@ function describeRaft({ quorum }: Cluster, reach: Reachability): CaptionText {
   );
 }
 
-export function tolerance({ group, needed, total }: Reachability): string {
+function tolerance({ group, needed, total }: Reachability): string {
   if (total === 1) return t`With one manager, nobody can take over.`;
   const spare = group.length - needed;
   if (spare === 0) return t`One more manager failure would cost the quorum.`;
@@ -195,42 +110,21 @@ function describeView({ services, nodes, machines }: Cluster, view: ViewId): Cap
   );
 }
 
-const busyByTasks = new WeakMap<Cluster['tasks'], ReadonlySet<string | null>>();
-
-/** Returns the ids of the nodes that run a task. Most snapshots change no task, so the result is cached. */
-function busyNodes(tasks: Cluster['tasks']): ReadonlySet<string | null> {
-  const busy =
-    busyByTasks.get(tasks) ?? new Set(tasks.filter(({ state }) => state === 'running').map(({ nodeId }) => nodeId));
-  busyByTasks.set(tasks, busy);
-  return busy;
-}
-
 /** In a swarm of this size, the workers are tiles without a name or a button. */
 const NAMELESS_FROM = 100;
 
-function describeOverview(cluster: Cluster, reach: Reachability, invites: boolean): CaptionText {
-  const { nodes, services } = cluster;
-  const down = nodes.filter(({ state }) => state === 'down').map(({ machine }) => machine);
-  if (down.length > 0) {
-    const names = listOf(down);
-    const text = say(
-      plural(down.length, { one: `${names} is Down.`, other: `${names} are Down.` }),
-      services.length > 0 ? t`All services run on the remaining nodes.` : '',
-      reach.group.length < reach.total ? tolerance(reach) : '',
-    );
-    return { ...text, why: `machine:${down[0]}` };
-  }
-  const drained = nodes.filter(({ availability }) => availability === 'drain').map(({ machine }) => machine);
-  if (drained.length > 0) {
-    const names = listOf(drained);
-    return say(
-      plural(drained.length, { one: `${names} is drained.`, other: `${names} are drained.` }),
-      t`A drained node stays in the swarm, but runs no tasks.`,
-    );
-  }
+function describeOverview(cluster: Cluster, invites: boolean): CaptionText {
+  // Here a node is Down only if it has left, and a service without tasks wants none.
+  const nodes = cluster.nodes.filter(({ state }) => state !== 'down');
+  const services = cluster.services.filter(({ running }) => running > 0);
   const size = nodes.length;
   const count = services.length;
   const service = services[0]?.name ?? '';
+  if (count === 0 && cluster.services.length > 0)
+    return say(
+      plural(size, { one: 'A swarm of one node is idle.', other: 'A swarm of # nodes is idle.' }),
+      t`None of its services needs a task.`,
+    );
   const lead =
     count === 0
       ? plural(size, {
@@ -246,7 +140,11 @@ function describeOverview(cluster: Cluster, reach: Reachability, invites: boolea
             one: `A swarm of one node runs ${count} services.`,
             other: `A swarm of # nodes runs ${count} services.`,
           });
-  if (isWatched(cluster)) return say(lead, t`It is a real swarm, shown as its managers report it.`);
+  if (isWatched(cluster)) {
+    const source = t`It is a real swarm, shown as its managers report it.`;
+    const isComplete = count > 0 && cluster.nodes.every(({ state }) => state === 'ready');
+    return isComplete ? say(t`All nodes are Ready, and no service lacks a task.`, lead, source) : say(lead, source);
+  }
   if (!invites) return say(lead);
   if (count === 0) return say(lead, t`Add a service to see its tasks scheduled.`);
   const worker = size >= NAMELESS_FROM && nodes.findLast(({ role }) => role === 'worker')?.machine;
@@ -257,13 +155,6 @@ function describeOverview(cluster: Cluster, reach: Reachability, invites: boolea
     );
   if (count > 1) return say(lead, t`The Application view shows how they connect.`);
   const tasks = services.reduce((sum, { running }) => sum + running, 0);
-  const busy = busyNodes(cluster.tasks);
-  const node =
-    tasks >= size
-      ? nodes.findLast(({ id, state, availability }) => state === 'ready' && availability === 'active' && !busy.has(id))
-          ?.machine
-      : undefined;
-  if (node) return say(lead, t`${node} is empty: Swarm does not rebalance, so only new tasks go there.`);
   return say(
     lead,
     plural(tasks, {

@@ -1,11 +1,14 @@
 /** The caption for each phase of a story: what matters now, then what comes next. */
 import { plural, t } from '@lingui/core/macro';
-import type { Outage } from '../../../protocol/reachability.ts';
+import { i18n } from '#i18n';
+import type { SpecChanges } from '../../../protocol/event-payloads.ts';
 import type { ReturnedNode, ServiceChange, StoryPhase } from '../../../protocol/story.ts';
-import { countMismatchText } from './idle-caption.ts';
+import { changePhrases } from '../../narration/change-summary.ts';
+import { errorText } from '../../narration/docker-terms.ts';
+import { outageText } from '../../narration/findings/outage-text.ts';
+import { exitText } from '../../narration/findings/task-words.ts';
+import { type CaptionText, duration, listOf, say } from '../../narration/wording.ts';
 import { describePlacements } from './placement-text.ts';
-import { describeWatchedPhase } from './watched-story-text.ts';
-import { type CaptionText, duration, listOf, say } from './wording.ts';
 
 type Phase<Name extends StoryPhase['is']> = Extract<StoryPhase, { is: Name }>;
 
@@ -15,12 +18,28 @@ const SKIPPED_FROM = 5;
 /** `skips`: auto speed is allowed to skip waits. */
 export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
   switch (phase.is) {
-    case 'watched':
-      return describeWatchedPhase(phase.now);
     case 'failed':
       return describeFailure(phase);
+    case 'stepped-down': {
+      const { leader, by } = phase;
+      if (!by)
+        return say(
+          t`${leader} has stepped down as leader.`,
+          t`The first manager whose timer runs out starts an election.`,
+        );
+      const { node, term } = by;
+      return say(
+        t`${node} has unseated the leader, ${leader}.`,
+        t`It raised its term to ${term} while it was alone, and a leader steps down when it sees a higher term.`,
+      );
+    }
     case 'timers': {
       const [wait, node] = [duration(phase.seconds), phase.first];
+      if (!phase.missLeader)
+        return say(
+          t`A majority of the managers is in contact, but has no leader.`,
+          t`${node}’s election timer will run out first.`,
+        );
       return say(
         skips && phase.seconds >= SKIPPED_FROM
           ? t`Skipping a wait of ${wait}: the other managers expect a heartbeat.`
@@ -31,6 +50,11 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
     case 'election': {
       const { term, needed } = phase;
       const candidate = listOf(phase.candidates);
+      if (phase.isHandover)
+        return say(
+          t`The leader has asked ${candidate} to take over.`,
+          t`It starts an election for term ${term}, and needs ${needed} votes in all.`,
+        );
       if (phase.candidates.length > 1)
         return say(t`${candidate} timed out and compete in term ${term}.`, t`The first with ${needed} votes wins.`);
       return say(
@@ -41,6 +65,12 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
     case 'split-vote': {
       const { term, needed } = phase;
       const wait = duration(phase.seconds);
+      const voters = listOf(phase.awaited);
+      if (voters)
+        return say(
+          t`The election for term ${term} waits for the vote of ${voters}.`,
+          t`If no candidate has ${needed} votes before the next timer runs out, a new election starts.`,
+        );
       return say(
         t`No candidate has ${needed} votes in term ${term}.`,
         skips && phase.seconds >= SKIPPED_FROM
@@ -74,25 +104,39 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
           : skips && seconds === null
             ? t`Skipping ahead: the leader waits before it gives up on ${node}.`
             : t`The leader waits before it gives up on ${node}.`,
-        countMismatchText(running, counted) || t`Its heartbeats are missing, but it may come back.`,
+        countMismatchText(running, counted) ||
+          (phase.hasLeft
+            ? t`A node that leaves does not tell the managers.`
+            : t`Its heartbeats are missing, but it may come back.`),
       );
     }
     case 'down': {
-      const [node, time, tasks] = [phase.node, duration(phase.seconds), listOf(phase.tasks)];
+      const [node, time, tasks] = [phase.node, duration(phase.seconds ?? 0), listOf(phase.tasks)];
       return say(
-        t`${node} is marked Down, ${time} after it failed.`,
+        phase.seconds === null
+          ? t`${node} is marked Down.`
+          : phase.hasLeft
+            ? t`${node} is marked Down, ${time} after it left.`
+            : t`${node} is marked Down, ${time} after it failed.`,
         t`To get back to the desired count, the leader replaces ${tasks}.`,
       );
     }
     case 'rescheduling': {
       const placements = describePlacements(phase.placements);
-      return say(t`The scheduler places ${placements}.`, restartDelay(skips));
+      return say(t`The scheduler places ${placements}.`, startText(phase.isDelayed, skips));
+    }
+    case 'draining': {
+      const [node, tasks] = [phase.node, listOf(phase.tasks)];
+      return say(
+        t`${node} is drained.`,
+        tasks ? t`The leader stops ${tasks} there.` : t`The leader replaces its tasks.`,
+      );
     }
     case 'quorum-lost': {
       const { reachable, total, needed } = phase.quorum;
       const nodes = listOf(phase.nodes);
       if (total === 1)
-        return say(t`The only manager is gone.`, t`No other node can take over, because workers do not vote.`);
+        return say(t`The last manager is gone.`, t`No other node can take over, because workers do not vote.`);
       return say(
         nodes ? t`Without ${nodes}, the quorum is lost.` : t`The quorum is lost.`,
         t`Managers in contact: ${reachable} of ${total}, and a majority takes ${needed}.`,
@@ -136,25 +180,49 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
           : t`It contacts a manager to rejoin the swarm.`,
       );
     }
+    case 'healed': {
+      const nodes = listOf(phase.nodes);
+      const lead = t`The links to ${nodes} are restored.`;
+      const retry = t`Connections that kept failing are retried only after a pause.`;
+      if (!phase.ahead) return say(lead, retry);
+      const { node, term, leaderTerm } = phase.ahead;
+      return say(
+        lead,
+        t`While it was alone, ${node} kept starting elections. Its term is now ${term}, and the leader’s is ${leaderTerm}.`,
+        retry,
+      );
+    }
     case 'rejoined':
       return say(
         describeRejoined(phase.node),
-        phase.node.role === 'follower' ? t`It catches up on the leader’s Raft log.` : describeAvailability(phase.node),
+        phase.node.role === 'follower'
+          ? t`The leader sends a follower whatever its Raft log lacks.`
+          : describeAvailability(phase.node),
       );
     case 'recovering': {
       const tasks = listOf(phase.tasks);
       return say(t`The swarm starts its missing tasks.`, t`Starting: ${tasks}.`);
     }
-    case 'task-failed': {
-      const { task, node, exitCode } = phase;
-      return say(
-        t`${task} on ${node} exited with code ${exitCode}.`,
-        t`A task never runs twice, so the leader has to replace it.`,
-      );
-    }
+    case 'task-failed':
+      return say(exitText(phase), t`A task never runs twice, so the leader has to replace it.`);
     case 'restart-delay': {
       const { task, node } = phase.placement;
-      return say(t`A new ${task} is assigned to ${node}.`, restartDelay(skips));
+      return say(t`A new ${task} is assigned to ${node}.`, startText(phase.isDelayed, skips));
+    }
+    case 'verifying': {
+      const tasks = listOf(phase.tasks);
+      return say(
+        plural(phase.tasks.length, { one: `${tasks} has started.`, other: `${tasks} have started.` }),
+        t`Swarm counts a task as running at once. The next seconds show whether its program stays up.`,
+      );
+    }
+    case 'job': {
+      const { service, completed, running, total } = phase;
+      return say(
+        t`The job ${service} has completed ${completed} of ${total} tasks.`,
+        running > 0 ? plural(running, { one: '# task is running.', other: '# tasks are running.' }) : '',
+        t`A task of a job is done when it exits with code 0.`,
+      );
     }
     case 'storing':
       return say(t`The leader stores the desired state.`, describeChanges(phase.services));
@@ -186,6 +254,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       return say(
         t`A rolling update of ${service} begins.`,
         t`New tasks with ${image} replace the old ones, slot by slot.`,
+        settingsText(phase.changes),
       );
     }
     case 'updating': {
@@ -193,7 +262,9 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       const tasks = listOf(phase.tasks);
       return say(
         t`Updating ${service}: ${done} of ${total} done.`,
-        tasks ? t`Now replacing ${tasks}.` : t`The next slot follows after the update delay.`,
+        settingsText(phase.changes),
+        failureText(phase.error),
+        tasks ? t`Now replacing ${tasks}.` : phase.isDelayed ? t`The next slot follows after the update delay.` : '',
       );
     }
     case 'monitoring': {
@@ -204,38 +275,56 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       );
     }
     case 'rolling-back': {
-      const { service, error } = phase;
-      return say(t`${service} is rolling back to its previous version.`, error && t`A new task failed: ${error}.`);
+      const { service, error, done, total } = phase;
+      // An automatic rollback replaces only the tasks that the update had reached.
+      return say(
+        t`${service} is rolling back to its previous version.`,
+        error ? failureText(error) : t`Tasks replaced: ${done} of ${total}.`,
+      );
     }
   }
 }
 
-const restartDelay = (skips: boolean): string =>
-  skips ? t`Skipping ahead: new tasks wait for the restart delay.` : t`New tasks wait for the restart delay.`;
+function startText(isDelayed: boolean, skips: boolean): string {
+  if (!isDelayed) return t`Each node pulls the image if needed and starts the container.`;
+  return skips ? t`Skipping ahead: new tasks wait for the restart delay.` : t`New tasks wait for the restart delay.`;
+}
 
-function describeFailure({ nodes, outage, role, quorum }: Phase<'failed'>): CaptionText {
-  const { reachable, total } = quorum;
+/** Empty if the managers' count is right. */
+function countMismatchText(running: number, reported: number): string {
+  if (running >= reported) return '';
+  const counted = reported.toLocaleString(i18n.locale);
+  return plural(running, {
+    one: `# task is running, but the managers still count ${counted}.`,
+    other: `# tasks are running, but the managers still count ${counted}.`,
+  });
+}
+
+/** Only a watched swarm lists its changed settings. In the simulator, the user has just typed them. */
+export function settingsText(changes: SpecChanges): string {
+  const summary = changes.settings || changes.previousImage ? changePhrases(changes).join(', ') : '';
+  return summary && t`Changes: ${summary}.`;
+}
+
+export function failureText(message: string): string {
+  const error = errorText(message);
+  return error && t`A new task failed: ${error}.`;
+}
+
+function describeFailure({ nodes, outage, isAlike, role, quorum, leader }: Phase<'failed'>): CaptionText {
+  const { reachable, total, needed } = quorum;
   const names = listOf(nodes);
-  const lead = nodes.length > 1 ? t`${names} are cut off or down.` : describeOutage(names, outage);
+  const hasLeft = outage === 'left' && isAlike;
+  const several = hasLeft ? t`${names} have left the swarm.` : t`${names} are cut off or down.`;
+  const lead = nodes.length === 1 || (isAlike && outage === 'partition') ? outageText(names, outage) : several;
+  if (reachable < needed) return say(lead, t`The swarm has no quorum, so nobody reacts.`);
+  if (role === 'leader' && nodes.length > 1)
+    return say(lead, t`One of them was the leader, and the other managers do not know yet.`);
   if (role === 'leader') return say(lead, t`It was the leader, and the other managers do not know yet.`);
   if (role === 'manager')
     return say(lead, t`${reachable} of ${total} managers are still a majority, so the quorum holds.`);
+  if (leader === null) return say(lead, t`The swarm has no leader, so nobody notices yet.`);
   return say(lead, t`The leader does not know yet. It will notice the missing heartbeats.`);
-}
-
-function describeOutage(node: string, outage: Outage): string {
-  switch (outage) {
-    case 'power':
-      return t`${node} is powered off.`;
-    case 'daemon':
-      return t`The Docker daemon on ${node} has stopped.`;
-    case 'paused':
-      return t`The Docker daemon on ${node} is frozen.`;
-    case 'cable':
-      return t`${node} is disconnected.`;
-    case 'partition':
-      return t`A partition has cut off ${node}.`;
-  }
 }
 
 function describeAvailability({ availability }: ReturnedNode): string {

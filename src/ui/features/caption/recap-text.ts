@@ -1,30 +1,66 @@
-/** The recap at the end of a story: two or three sentences with its real figures. */
+/** The recap at the end of a story: two or three sentences with its real figures. A story that is stuck has its finding's words. */
 import { plural, t } from '@lingui/core/macro';
-import type { StoryOutcome, StoryRecap, TaskProblem } from '../../../protocol/story.ts';
-import { describeRejoined } from './phase-text.ts';
+import type { Election, StoryOutcome, StoryRecap } from '../../../protocol/story.ts';
+import { changePhrases } from '../../narration/change-summary.ts';
+import { stillRunningText } from '../../narration/findings/node-words.ts';
+import { type CaptionText, duration, listOf, say } from '../../narration/wording.ts';
+import { describeRejoined, failureText, settingsText } from './phase-text.ts';
 import { describePlacements } from './placement-text.ts';
-import { describeWatchedOutcome } from './watched-story-text.ts';
-import { type CaptionText, duration, listOf, say } from './wording.ts';
 
 type Outcome<Name extends StoryOutcome['is']> = Extract<StoryOutcome, { is: Name }>;
 
 export function describeRecap({ outcome, seconds, requests }: StoryRecap): CaptionText {
   const [lead = '', ...rest] = describeOutcome(outcome, duration(seconds)).filter(Boolean);
   // That nothing failed is news only where something was taken away.
-  const isRelevant = outcome.is !== 'service' || (requests?.failed ?? 0) > 0;
+  const isRelevant = !['service', 'job', 'changed'].includes(outcome.is) || (requests?.failed ?? 0) > 0;
   return say(lead, ...rest, isRelevant ? describeRequests(requests) : '');
 }
 
 function describeOutcome(outcome: StoryOutcome, time: string): string[] {
   switch (outcome.is) {
-    case 'watched':
-      return describeWatchedOutcome(outcome.result);
+    case 'new-cluster': {
+      const { leader } = outcome;
+      return [
+        t`${leader} now leads as the only manager.`,
+        t`It has kept the services and dropped the other managers from Raft. Add managers to tolerate a failure again.`,
+      ];
+    }
+    case 'drain': {
+      const { node, moved, globalTasks } = outcome;
+      const placements = describePlacements(moved);
+      return [
+        t`${node} is drained.`,
+        moved.length > 0 ? t`After ${time}, new tasks ran in place of its own: ${placements}.` : '',
+        globalTasks > 0 ? t`Tasks of global services are not replaced elsewhere.` : '',
+        moved.length === 0 ? t`A drained node stays in the swarm, but gets no tasks.` : '',
+      ];
+    }
+    case 'job': {
+      const { service, completed } = outcome;
+      return [
+        t`The job ${service} has finished in ${time}.`,
+        plural(completed, {
+          one: 'Its task completed, and is not restarted.',
+          other: 'Its # tasks completed, and are not restarted.',
+        }),
+      ];
+    }
+    case 'changed': {
+      const { service } = outcome;
+      const summary = changePhrases(outcome.changes).join(', ');
+      return [
+        summary ? t`${service} changed: ${summary}.` : t`The spec of ${service} was stored again.`,
+        t`No task had to be replaced.`,
+      ];
+    }
     case 'nodes':
       return describeNodes(outcome, time);
     case 'quorum': {
       const { reachable, total, needed } = outcome.quorum;
       return [
-        t`With ${reachable} of ${total} managers in contact, the swarm accepts no changes.`,
+        reachable === 0
+          ? t`With no manager at work, the swarm accepts no changes.`
+          : t`With ${reachable} of ${total} managers in contact, the swarm accepts no changes.`,
         outcome.containers === 0
           ? t`It recovers once the quorum of ${needed} is back.`
           : plural(outcome.containers, {
@@ -34,8 +70,8 @@ function describeOutcome(outcome: StoryOutcome, time: string): string[] {
       ];
     }
     case 'container': {
-      const { task, exitCode, node, problem } = outcome;
-      if (problem || node === null) return [t`${task} exited with code ${exitCode}.`, describeProblem(problem)];
+      const { task, node } = outcome;
+      if (node === null) return [t`${task} has ended.`];
       return [
         t`${task} is running again, as a new task on ${node}.`,
         t`Replacing it took ${time}, including the restart delay.`,
@@ -49,55 +85,68 @@ function describeOutcome(outcome: StoryOutcome, time: string): string[] {
 }
 
 function describeNodes(outcome: Outcome<'nodes'>, time: string): string[] {
-  const { election, down, moved, globalTasks, problem, returned } = outcome;
-  const sentences: string[] = [];
+  const { election, down, returned, unseated } = outcome;
   const [first] = returned;
-  if (first) {
-    const nodes = listOf(returned.map(({ name }) => name));
-    sentences.push(returned.length === 1 ? describeRejoined(first) : t`${nodes} have rejoined the swarm.`);
-  }
-  if (election && !(returned.length === 1 && first?.role === 'leader')) {
-    const { leader, rounds } = election;
-    const wait = duration(election.seconds);
-    sentences.push(
-      rounds > 1
-        ? t`${leader} was elected leader after ${wait} and ${rounds} rounds of voting.`
-        : t`${leader} was elected leader after ${wait}.`,
-    );
-  }
-  if (down) {
-    const [nodes, wait, placements] = [listOf(down.nodes), duration(down.seconds), describePlacements(moved)];
-    const count = down.nodes.length;
-    sentences.push(
-      moved.length > 0
+  const nodes = listOf(returned.map(({ name }) => name));
+  const isOwnElection = returned.length === 1 && first?.role === 'leader';
+  return [
+    !first ? '' : returned.length === 1 ? describeRejoined(first) : t`${nodes} have rejoined the swarm.`,
+    unseated ? t`A higher term made ${unseated} step down.` : '',
+    election && !isOwnElection ? describeElection(election) : '',
+    ...(down ? describeLoss(outcome, down, time) : []),
+    first && !outcome.hasNoTasks ? describeBalance(returned.reduce((sum, node) => sum + node.tasks, 0)) : '',
+  ];
+}
+
+function describeElection({ leader, rounds, seconds }: Election): string {
+  const wait = duration(seconds);
+  return rounds > 1
+    ? t`${leader} was elected leader after ${wait} and ${rounds} rounds of voting.`
+    : t`${leader} was elected leader after ${wait}.`;
+}
+
+function describeLoss(
+  { moved, globalTasks, stillRunning }: Outcome<'nodes'>,
+  down: NonNullable<Outcome<'nodes'>['down']>,
+  time: string,
+): string[] {
+  const [nodes, wait, placements] = [listOf(down.nodes), duration(down.seconds ?? 0), describePlacements(moved)];
+  const count = down.nodes.length;
+  const marked =
+    down.seconds === null
+      ? plural(count, { one: `${nodes} is marked Down.`, other: `${nodes} are marked Down.` })
+      : down.left
         ? plural(count, {
-            one: `${nodes} was marked Down after ${wait}, and after ${time} its work had moved: ${placements}.`,
-            other: `${nodes} were marked Down within ${wait}, and after ${time} their work had moved: ${placements}.`,
+            one: `${nodes} left, and was marked Down after ${wait}.`,
+            other: `${nodes} left, and were marked Down within ${wait}.`,
           })
         : plural(count, {
             one: `${nodes} was marked Down after ${wait}.`,
             other: `${nodes} were marked Down within ${wait}.`,
-          }),
-    );
-    if (problem) sentences.push(describeProblem(problem));
-    else if (globalTasks > 0) sentences.push(t`Tasks of global services are not replaced elsewhere.`);
-    else if (moved.length === 0) sentences.push(t`There were no tasks to reschedule.`);
-  } else if (first) {
-    if (outcome.hasNoTasks) return sentences;
-    const tasks = returned.reduce((sum, node) => sum + node.tasks, 0);
-    sentences.push(
-      tasks === 0
-        ? t`Nothing is rebalanced: running tasks stay where they are until you scale or update a service.`
-        : plural(tasks, {
-            one: '# task runs there; no running task was moved back.',
-            other: '# tasks run there; no running task was moved back.',
-          }),
-    );
-  } else sentences.push(t`No node was marked Down.`);
-  return sentences;
+          });
+  return [
+    marked,
+    moved.length === 0
+      ? ''
+      : down.seconds === null
+        ? t`Running again: ${placements}.`
+        : t`After ${time}, new tasks were running: ${placements}.`,
+    globalTasks > 0 ? t`Tasks of global services are not replaced elsewhere.` : '',
+    moved.length + globalTasks === 0 ? t`There were no tasks to reschedule.` : '',
+    stillRunning > 0 ? stillRunningText(stillRunning) : '',
+  ];
 }
 
-function describeService({ services: changes, started, nodes, problem }: Outcome<'service'>, time: string): string[] {
+function describeBalance(tasks: number): string {
+  if (tasks === 0)
+    return t`Nothing is rebalanced: running tasks stay where they are until you scale or update a service.`;
+  return plural(tasks, {
+    one: '# task runs there; no running task was moved back.',
+    other: '# tasks run there; no running task was moved back.',
+  });
+}
+
+function describeService({ services: changes, started, nodes }: Outcome<'service'>, time: string): string[] {
   const services = listOf(changes.map(({ name }) => name));
   const [{ from, to } = { from: null, to: null }] = changes;
   const isScaled = changes.length === 1 && from !== null && to !== null;
@@ -108,12 +157,6 @@ function describeService({ services: changes, started, nodes, problem }: Outcome
           one: `${started} new tasks started on one node.`,
           other: `${started} new tasks started on # nodes.`,
         });
-  if (problem)
-    return [
-      describeProblem(problem),
-      started > 0 ? startedTasks : '',
-      t`The desired state is stored, so the swarm keeps trying.`,
-    ];
   const lead = isScaled
     ? plural(to, {
         one: `${services} was scaled from ${from} to # replica in ${time}.`,
@@ -129,8 +172,8 @@ function describeService({ services: changes, started, nodes, problem }: Outcome
 }
 
 function describeUpdate(outcome: Outcome<'update'>, time: string): string[] {
-  const { service, image, keepsImage, result, done, total, error } = outcome;
-  const cause = error && t`A new task failed: ${error}.`;
+  const { service, image, keepsImage, changes, result, done, total, error } = outcome;
+  const cause = failureText(error);
   switch (result) {
     case 'completed':
       return [
@@ -141,6 +184,7 @@ function describeUpdate(outcome: Outcome<'update'>, time: string): string[] {
               one: `# task was replaced and now runs ${image}.`,
               other: `# tasks were replaced and now run ${image}.`,
             }),
+        settingsText(changes),
       ];
     case 'rolled-back':
       return [t`${service} was rolled back to ${image} in ${time}.`, cause];
@@ -148,27 +192,6 @@ function describeUpdate(outcome: Outcome<'update'>, time: string): string[] {
       return [t`The update of ${service} is paused at ${done} of ${total}.`, cause];
     case 'blocked':
       return [t`The update of ${service} is stuck at ${done} of ${total}.`, t`Scheduler: ${error}.`];
-  }
-}
-
-function describeProblem(problem: TaskProblem | null): string {
-  if (!problem) return '';
-  const { task, count, error } = problem;
-  switch (problem.reason) {
-    case 'unschedulable':
-      return plural(count, { one: `${task} stays Pending: ${error}.`, other: `# tasks stay Pending: ${error}.` });
-    case 'failing':
-      return plural(count, { one: `The new ${task} failed: ${error}.`, other: `# new tasks failed: ${error}.` });
-    case 'unallocated':
-      return plural(count, {
-        one: `${task} stays New, waiting for a network address.`,
-        other: '# tasks stay New, waiting for a network address.',
-      });
-    case 'not-restarted':
-      return plural(count, {
-        one: `The restart policy does not allow a new ${task}.`,
-        other: 'The restart policy does not allow new tasks in # slots.',
-      });
   }
 }
 

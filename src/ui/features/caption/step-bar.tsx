@@ -33,6 +33,17 @@ function labelOf(step: StoryStep, nodes: readonly string[]): string {
     completed: t`Update completed`,
     paused: t`Update paused`,
     'rolled-back': t`Rolled back`,
+    'node-leaves': t`Node leaves`,
+    partition: t`Partition`,
+    heals: t`Partition heals`,
+    unseated: t`Leader unseated`,
+    'leader-steps-down': t`Leader steps down`,
+    'new-cluster': t`New cluster forced`,
+    drained: t`Node drained`,
+    'crash-loop': t`Exits again`,
+    'job-runs': t`Tasks run`,
+    'job-completed': t`Job completed`,
+    'rollback-starts': t`Rollback starts`,
   };
   return labels[step];
 }

@@ -32,16 +32,12 @@ async function replay({ trigger }: StoryView): Promise<void> {
 
 export function StoryButtons({ story }: { story: StoryView }) {
   const stepByStep = useStories((state) => state.stepByStep);
-  // A real swarm's time can be neither held nor replayed.
-  if (story.phase.is === 'watched') return null;
   if (story.phase.is !== 'recap') return stepByStep && <NextButton />;
   return (
     <>
-      {story.phase.outcome.is !== 'watched' && (
-        <Button icon={RotateCcw} onClick={() => void replay(story)}>
-          {t`Replay`}
-        </Button>
-      )}
+      <Button icon={RotateCcw} onClick={() => void replay(story)}>
+        {t`Replay`}
+      </Button>
       <Button variant="quiet" icon={X} aria-label={t`Dismiss the recap`} onClick={() => dismissRecaps(story.trigger)} />
     </>
   );

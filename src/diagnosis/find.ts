@@ -1,0 +1,96 @@
+/** Runs the rules on a situation, links each finding to its cause, and puts the findings in order of importance. */
+import type { Finding, FindingCode, Severity } from '../protocol/finding.ts';
+import { type EventRef, isAfter, refOf, SECOND } from './history/event-ref.ts';
+import { type Entry, Found, isEntry, type Report, type Rule } from './rules/rule.ts';
+import { RULES } from './rules/rules.ts';
+import type { Situation } from './situation/situation.ts';
+
+/** While a watched swarm cannot be read, its last known state proves nothing. */
+const WHILE_STALE: ReadonlySet<string> = new Set<FindingCode>(['swarm-unreadable', 'quorum-lost']);
+
+/** `firstSeen` supplies the beginning of a finding, by id, where the history does not. */
+export function runRules(situation: Situation, firstSeen: (id: string) => EventRef): Found {
+  const found = new Found();
+  for (const [code, rule] of Object.entries<Rule<FindingCode>>(RULES)) {
+    if (situation.isWatched && rule.needs !== 'api') continue;
+    if (situation.snapshot.stale && !WHILE_STALE.has(code)) continue;
+    for (const report of rule.find(situation, found)) found.add(entryOf(code as FindingCode, report, firstSeen));
+  }
+  return found;
+}
+
+function entryOf(code: FindingCode, report: Report, firstSeen: (id: string) => EventRef): Entry {
+  const { severity, subject, key, causes = [], figures } = report;
+  const id = [code, subject.id, key].filter(Boolean).join(':');
+  const since = refOf(report.since ?? firstSeen(id));
+  const originOf = (cause: Entry | EventRef): EventRef => (isEntry(cause) ? cause.origin : refOf(cause));
+  const cause = causes.find((one) => one && (isEntry(one) || one.id > 0) && originOf(one).at <= since.at) ?? null;
+  const origin = cause ? originOf(cause) : since;
+  return {
+    id,
+    code,
+    severity,
+    subject,
+    since,
+    cause,
+    origin,
+    event: report.event || since.id || origin.id,
+    figures,
+  } as Entry;
+}
+
+const WEIGHT: Record<Severity, number> = { problem: 2, progress: 1, note: 0 };
+
+/** Nothing else can be repaired while one of these holds. */
+const FOREMOST: ReadonlySet<FindingCode> = new Set(['swarm-unreadable', 'quorum-lost', 'no-manager']);
+
+/** Each root cause is followed by its effects. The root with the worst and the most effects comes first, then the newest. */
+export function ranked({ all }: Found): Entry[] {
+  const trees = new Map<Entry, Entry[]>();
+  for (const entry of all) {
+    const tree = trees.get(rootOf(entry));
+    if (tree) tree.push(entry);
+    else trees.set(entry, [entry]);
+  }
+  return [...trees]
+    .map(([root, tree]) => ({
+      root,
+      tree,
+      weight: tree.reduce((worst, { severity }) => Math.max(worst, WEIGHT[severity]), 0),
+    }))
+    .sort(
+      (a, b) =>
+        b.weight - a.weight ||
+        Number(FOREMOST.has(b.root.code)) - Number(FOREMOST.has(a.root.code)) ||
+        b.tree.length - a.tree.length ||
+        b.root.origin.at - a.root.origin.at,
+    )
+    .flatMap(({ tree }) => tree);
+}
+
+export function rootOf(entry: Entry): Entry {
+  return isEntry(entry.cause) ? rootOf(entry.cause) : entry;
+}
+
+/** A watched swarm knows no commands, so there a finding is new for this long. */
+const NEW_FOR = 15 * SECOND;
+
+function isNew({ since }: Entry, { history, isWatched, now }: Situation): boolean {
+  if (isWatched) return since.id > history.quietUpTo && now - since.at < NEW_FOR;
+  return !isAfter(history.lastInput, { id: since.id || Number.POSITIVE_INFINITY, at: since.at });
+}
+
+export function findingOf(entry: Entry, situation: Situation): Finding {
+  const { id, code, severity, subject, since, cause, event, figures } = entry;
+  return {
+    id,
+    code,
+    severity,
+    subject,
+    since: since.at,
+    cause: isEntry(cause) ? { finding: cause.id } : cause && { event: cause.id },
+    event,
+    isNew: isNew(entry, situation),
+    figures,
+  } as Finding;
+}

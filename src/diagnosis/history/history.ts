@@ -1,0 +1,84 @@
+/**
+ * The recent history that a snapshot lacks: when things began, and why. It is a fold over the events and nothing else, so it
+ * is the same however time was sliced. Its size is bounded by the number of machines and slots.
+ */
+import type { EventId, TraceEvent } from '../../protocol/events.ts';
+import type { TaskView } from '../../protocol/snapshot.ts';
+import { append, type EventRef, objectId, refOf } from './event-ref.ts';
+import { LinkHistory } from './link-history.ts';
+import { NodeHistory } from './node-history.ts';
+import { RaftHistory } from './raft-history.ts';
+import { ServiceHistory } from './service-history.ts';
+
+const RECENT_INPUTS = 32;
+
+/** Most events are of these kinds, and none of them matters here. */
+const ROUTINE = /^(gossip|packet|net|store|endpoint)\./;
+
+export class History {
+  readonly nodes = new NodeHistory();
+  readonly links = new LinkHistory();
+  readonly raft = new RaftHistory();
+  readonly services = new ServiceHistory(this.nodes);
+  /** When each network was created, by id. */
+  readonly networks = new Map<string, EventRef>();
+  /** The first event that it has seen. */
+  first: EventRef = { id: 0, at: 0 };
+  lastId: EventId = 0;
+  /** Events up to this one start no story: they formed the scenario, or happened while a watched swarm was out of reach. */
+  quietUpTo: EventId = 0;
+  readonly #inputs: EventRef[] = [];
+
+  /** The latest command or fault. */
+  get lastInput(): EventRef | null {
+    return this.#inputs.at(-1) ?? null;
+  }
+
+  note(event: TraceEvent): void {
+    if (this.lastId === 0) this.first = refOf(event);
+    this.lastId = event.id;
+    if (ROUTINE.test(event.kind)) return;
+    if (event.kind === 'input.fault' || event.kind === 'input.request')
+      append(this.#inputs, refOf(event), RECENT_INPUTS);
+    if (event.kind === 'watch.began' || event.kind === 'watch.returned') this.quietUpTo = event.id;
+    const input = this.#inputs.findLast(({ id }) => id === event.cause);
+    this.nodes.note(event, input ?? refOf(event));
+    this.links.note(event);
+    if (event.kind === 'network.created') this.networks.set(objectId(event, 'network') ?? '', refOf(event));
+    if (event.kind === 'network.removed') this.networks.delete(objectId(event, 'network') ?? '');
+    this.raft.note(event);
+    this.services.note(event, input !== undefined);
+  }
+
+  /** Takes in the tasks that existed before the first event, `next`, as if their events had been seen. */
+  adopt(tasks: readonly TaskView[], next?: EventRef): void {
+    for (const task of tasks.toSorted((a, b) => a.createdAt - b.createdAt)) {
+      const {
+        id,
+        serviceId,
+        serviceName: service,
+        slot,
+        nodeId,
+        machine: hostname,
+        state,
+        message,
+        err,
+        exitCode,
+      } = task;
+      if (!serviceId || this.services.tasks.has(id) || (next && task.createdAt >= next.at)) continue;
+      const objects: TraceEvent['objects'] = [
+        `task:${id}`,
+        `service:${serviceId}`,
+        ...(nodeId ? [`node:${nodeId}` as const] : []),
+      ];
+      const base = { id: 0, cause: 0, objects };
+      this.services.note(
+        { ...base, at: task.createdAt, kind: 'task.created', data: { service, slot, desired: 'running' } },
+        false,
+      );
+      if (next && task.lastEvent >= next.id) continue;
+      const data = { service, slot, hostname, state, from: 'new', message, err, exitCode } as const;
+      this.services.note({ ...base, at: task.since, kind: 'task.state', data }, false);
+    }
+  }
+}

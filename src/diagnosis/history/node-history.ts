@@ -1,0 +1,196 @@
+/** Remembers when machines failed and returned, and when the leader changed its view of their nodes. */
+import type { TraceEvent } from '../../protocol/events.ts';
+import { append, type EventRef, objectId, refOf } from './event-ref.ts';
+
+export type Condition = 'power' | 'daemon' | 'paused' | 'cable';
+
+export interface Departure extends EventRef {
+  how: 'left' | 'state-lost';
+}
+
+export interface MachineRecord {
+  /** The faults that are in force, each with the input that began it. */
+  conditions: Partial<Record<Condition, EventRef>>;
+  /** When it last failed, even if it has returned since. */
+  failed: EventRef | null;
+  /** The latest input that ended a fault. */
+  repaired: EventRef | null;
+  /** When its containers were last ended from outside. */
+  halted: EventRef | null;
+  departures: Departure[];
+  /** It has left, and has not joined a swarm since. */
+  hasDeparted: boolean;
+  /** The first session that its agent opened after `repaired`, and the latest. */
+  firstSession: EventRef | null;
+  lastSession: EventRef | null;
+  managerFailed: (EventRef & { error: string }) | null;
+  /** The latest fault of each other kind, by kind, and for a port by `port-close PORT/PROTOCOL`. */
+  faults: Map<string, EventRef>;
+}
+
+export interface NodeRecord {
+  down: EventRef | null;
+  /** When it joined, or became Ready after being Down. */
+  ready: EventRef | null;
+  /** Its latest change of state. */
+  changed: EventRef | null;
+  drained: EventRef | null;
+  activated: EventRef | null;
+  removed: EventRef | null;
+}
+
+const MOST_DEPARTURES = 8;
+
+export class NodeHistory {
+  /** By host name. Only machines to which something has happened are listed. */
+  readonly machines = new Map<string, MachineRecord>();
+  /** By node id. */
+  readonly nodes = new Map<string, NodeRecord>();
+  /** When a new leader last marked the nodes Unknown. */
+  markedUnknown: EventRef | null = null;
+
+  /** `origin` is the command or fault that directly caused the event, or else the event itself. */
+  note(event: TraceEvent, origin: EventRef): void {
+    const machine = (): MachineRecord => this.#machine(event.machine ?? '');
+    switch (event.kind) {
+      case 'input.fault':
+        return noteFault(machine(), event.data, origin);
+      case 'machine.power-off':
+      case 'daemon.stopped':
+        machine().halted = refOf(event);
+        return fail(machine(), event.kind === 'daemon.stopped' ? 'daemon' : 'power', origin);
+      case 'daemon.paused':
+        return fail(machine(), 'paused', origin);
+      case 'daemon.started': {
+        const record = this.machines.get(event.machine ?? '');
+        if (record) record.conditions = { ...(record.conditions.cable && { cable: record.conditions.cable }) };
+        return;
+      }
+      case 'swarm.leave':
+        machine().halted = refOf(event);
+        return depart(machine(), { ...origin, how: 'left' });
+      case 'disk.lost':
+        return event.data.what === 'everything' ? depart(machine(), { ...origin, how: 'state-lost' }) : undefined;
+      case 'disk.swarm-deleted':
+        return event.data.part === 'identity' ? depart(machine(), { ...origin, how: 'state-lost' }) : undefined;
+      case 'swarm.init':
+      case 'swarm.join':
+      case 'disk.swarm-restored': {
+        const record = this.machines.get(event.machine ?? '');
+        if (record) record.hasDeparted = false;
+        return;
+      }
+      case 'swarm.unlock':
+        return repair(machine(), origin);
+      case 'agent.session': {
+        const record = this.machines.get(event.machine ?? '');
+        if (!record) return;
+        record.lastSession = refOf(event);
+        record.firstSession ??= record.lastSession;
+        return;
+      }
+      case 'manager.failed':
+        machine().managerFailed ??= { ...refOf(event), error: event.data.error };
+        return;
+      case 'manager.started': {
+        const record = this.machines.get(event.machine ?? '');
+        if (record && !record.faults.has('disk-full')) record.managerFailed = null;
+        return;
+      }
+      default:
+        return this.#noteNode(event);
+    }
+  }
+
+  #noteNode(event: TraceEvent): void {
+    const ref = refOf(event);
+    if (event.kind === 'node.state') {
+      const { state, from } = event.data;
+      const node = this.#node(event);
+      node.changed = ref;
+      if (state === 'unknown') this.markedUnknown = ref;
+      if (state === 'down') node.down = ref;
+      if (state === 'ready' && (from === 'down' || (node.down?.id ?? 0) > (node.ready?.id ?? 0))) node.ready = ref;
+    } else if (event.kind === 'node.joined') this.#node(event).ready = ref;
+    else if (event.kind === 'node.removed') this.#node(event).removed = ref;
+    else if (event.kind === 'node.availability') {
+      if (event.data.availability === 'drain') this.#node(event).drained = ref;
+      if (event.data.availability === 'active') this.#node(event).activated = ref;
+    }
+  }
+
+  #machine(name: string): MachineRecord {
+    let record = this.machines.get(name);
+    if (!record) {
+      record = {
+        conditions: {},
+        failed: null,
+        repaired: null,
+        halted: null,
+        departures: [],
+        hasDeparted: false,
+        firstSession: null,
+        lastSession: null,
+        managerFailed: null,
+        faults: new Map(),
+      };
+      this.machines.set(name, record);
+    }
+    return record;
+  }
+
+  #node(event: TraceEvent): NodeRecord {
+    const id = objectId(event, 'node') ?? '';
+    let record = this.nodes.get(id);
+    if (!record) {
+      record = { down: null, ready: null, changed: null, drained: null, activated: null, removed: null };
+      this.nodes.set(id, record);
+    }
+    return record;
+  }
+}
+
+function noteFault(
+  machine: MachineRecord,
+  fault: Extract<TraceEvent, { kind: 'input.fault' }>['data'],
+  ref: EventRef,
+): void {
+  switch (fault.kind) {
+    case 'cable-cut':
+      return fail(machine, 'cable', ref);
+    case 'cable-mend':
+      return repair(machine, ref, 'cable');
+    case 'daemon-resume':
+      return repair(machine, ref, 'paused');
+    // The machine stays out until its daemon has started.
+    case 'power-on':
+    case 'daemon-start':
+    case 'daemon-restart':
+      return repair(machine, ref);
+    case 'disk-mend':
+      return void machine.faults.delete('disk-full');
+    case 'port-close':
+      return void machine.faults.set(`port-close ${fault.port}/${fault.protocol}`, ref);
+    default:
+      machine.faults.set(fault.kind, ref);
+  }
+}
+
+function fail(machine: MachineRecord, condition: Condition, ref: EventRef): void {
+  // A failure during a boot is a new one, although the earlier conditions have not been cleared yet.
+  if (machine.repaired && machine.repaired.id > (machine.conditions[condition]?.id ?? 0))
+    delete machine.conditions[condition];
+  machine.conditions[condition] ??= ref;
+  machine.failed = ref;
+}
+
+function repair(machine: MachineRecord, ref: EventRef, condition?: Condition): void {
+  if (condition) delete machine.conditions[condition];
+  machine.repaired = ref;
+  machine.firstSession = null;
+}
+
+function depart(machine: MachineRecord, departure: Departure): void {
+  if (!machine.hasDeparted) append(machine.departures, departure, MOST_DEPARTURES);
+  machine.hasDeparted = true;
+}

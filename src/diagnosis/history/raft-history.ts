@@ -1,0 +1,88 @@
+/** Remembers the recent elections and leaders. */
+import type { Micros, TraceEvent } from '../../protocol/events.ts';
+import { append, type EventRef, refOf } from './event-ref.ts';
+
+export interface Campaign extends EventRef {
+  candidate: string;
+  term: number;
+  /** The leader asked it to take over, so no timer ran out. */
+  isHandover: boolean;
+  lastVoteAt: Micros;
+}
+
+/** One manager's time as leader. It begins with the event of its victory. */
+export interface Leadership extends EventRef {
+  leader: string;
+  term: number;
+  votes: number;
+  members: number;
+  ended: EventRef | null;
+  /** Set if it stepped down while it ran: the term that it then had. */
+  steppedDownTo: number | null;
+  /** The `--force-new-cluster` that made it the only manager. */
+  forced: EventRef | null;
+}
+
+/** In seconds. No election timeout is this short. */
+const HANDOVER_SILENCE = 0.1;
+const MOST_CAMPAIGNS = 256;
+const MOST_LEADERSHIPS = 64;
+
+export class RaftHistory {
+  readonly campaigns: Campaign[] = [];
+  readonly leaderships: Leadership[] = [];
+  #forced: (EventRef & { machine: string }) | null = null;
+
+  note(event: TraceEvent): void {
+    const machine = event.machine ?? '';
+    switch (event.kind) {
+      case 'raft.election.started': {
+        const { term, silentFor, lastLeader } = event.data;
+        const isHandover =
+          silentFor < HANDOVER_SILENCE && lastLeader !== null && this.leaderships.at(-1)?.ended === null;
+        const campaign = { ...refOf(event), candidate: machine, term, isHandover, lastVoteAt: event.at };
+        return append(this.campaigns, campaign, MOST_CAMPAIGNS);
+      }
+      case 'raft.vote.asked':
+      case 'raft.vote': {
+        const campaign = this.campaigns.findLast(({ candidate }) => candidate === event.data.candidate);
+        if (campaign) campaign.lastVoteAt = event.at;
+        return;
+      }
+      case 'raft.leader': {
+        const { term, votes, members } = event.data;
+        const won = { ...refOf(event), leader: machine, term, votes: votes.length, members };
+        const forced = this.#forced?.machine === machine ? refOf(this.#forced) : null;
+        this.#forced = null;
+        return append(this.leaderships, { ...won, ended: null, steppedDownTo: null, forced }, MOST_LEADERSHIPS);
+      }
+      case 'swarm.force-new-cluster':
+        this.#forced = { ...refOf(event), machine };
+        return;
+      case 'raft.stepped-down':
+        return event.data.was === 'leader' ? this.#end(event, event.data.term) : undefined;
+      case 'machine.power-off':
+      case 'daemon.stopped':
+      case 'swarm.leave':
+      case 'manager.stopped':
+        return this.#end(event, null);
+    }
+  }
+
+  /** Returns the newest leadership that had begun before an event. */
+  before(ref: EventRef): Leadership | undefined {
+    return this.leaderships.findLast(({ id }) => id < ref.id);
+  }
+
+  /** Returns the first leadership that began after an event. */
+  after(ref: EventRef): Leadership | undefined {
+    return this.leaderships.find(({ id }) => id > ref.id);
+  }
+
+  #end(event: TraceEvent, term: number | null): void {
+    const own = this.leaderships.findLast(({ leader }) => leader === event.machine);
+    if (!own || own.ended) return;
+    own.ended = refOf(event);
+    own.steppedDownTo = term;
+  }
+}

@@ -1,0 +1,306 @@
+/** Remembers the latest changes of each service, and the recent tasks of each of its slots. */
+import type { SpecChanges, UpdateStateName } from '../../protocol/event-payloads.ts';
+import type { EventOf, TraceEvent } from '../../protocol/events.ts';
+import type { AllocationFailure } from '../../protocol/reasons.ts';
+import type { ServiceChange } from '../../protocol/story.ts';
+import { append, type EventRef, isAfter, objectId, refOf } from './event-ref.ts';
+import type { NodeHistory } from './node-history.ts';
+import { type Failure, failureOf, type TaskRecord } from './task-record.ts';
+
+export interface ServiceRecord {
+  id: string;
+  /** Its creation or latest change of replicas. Scaling up again before the new tasks run extends the change. */
+  scaled: (EventRef & ServiceChange & { extended: EventRef }) | null;
+  /** Its creation or latest change of any kind. */
+  changed: (EventRef & { changes: SpecChanges | null }) | null;
+  /** The latest change of its task template. */
+  specChanged: EventRef | null;
+  update: Update | null;
+  unallocated: AllocationFailure | null;
+  /** The latest event about it or its tasks. */
+  lastEvent: EventRef;
+  slots: Map<string, TaskRecord[]>;
+  /** The slots whose recent tasks include a failure, or one that was not restarted. */
+  troubled: Set<TaskRecord[]>;
+}
+
+/** A rolling update or a rollback. It begins with the change of the spec. */
+export interface Update extends EventRef {
+  changes: SpecChanges;
+  isManualRollback: boolean;
+  state: UpdateStateName;
+  stateSet: EventRef;
+  /** The first failure of a task that it created. */
+  failure: Failure | null;
+}
+
+const TASKS_PER_SLOT = 6;
+/** The constraint enforcer's error. Such a task has not failed; its node has changed. */
+const EVICTED = 'assigned node no longer meets constraints';
+
+export class ServiceHistory {
+  /** By id. */
+  readonly services = new Map<string, ServiceRecord>();
+  readonly tasks = new Map<string, TaskRecord>();
+  readonly #byNode = new Map<string | null, Set<TaskRecord>>();
+  readonly #nodes: NodeHistory;
+
+  constructor(nodes: NodeHistory) {
+    this.#nodes = nodes;
+  }
+
+  /** The recent tasks that were assigned to a node. */
+  on(nodeId: string): TaskRecord[] {
+    return [...(this.#byNode.get(nodeId) ?? [])];
+  }
+
+  /** `isRequested`: a command or fault caused the event directly. */
+  note(event: TraceEvent, isRequested: boolean): void {
+    if (event.kind === 'container.exited') return this.#noteExit(event, isRequested);
+    const serviceId = objectId(event, 'service');
+    if (event.kind === 'service.removed') return this.#forget(serviceId ?? '');
+    if (serviceId !== undefined && event.kind.startsWith('service.'))
+      return noteService(this.#service(serviceId, event), event);
+    const taskId = objectId(event, 'task');
+    if (taskId !== undefined) return this.#noteTask(event, taskId, serviceId);
+    if (event.kind === 'allocator.waiting' && serviceId)
+      this.#service(serviceId, event).unallocated = event.data.reasonCode;
+  }
+
+  #noteTask(event: TraceEvent, id: string, serviceId: string | undefined): void {
+    const isOfSlot = event.kind === 'task.created' || event.kind === 'task.desired' || event.kind === 'task.state';
+    // The tasks of a removed service are still being stopped, and have no service name.
+    const service = serviceId && isOfSlot && event.data.service ? this.#service(serviceId, event) : undefined;
+    const nodeId = objectId(event, 'node');
+    const task =
+      this.tasks.get(id) ??
+      (service && isOfSlot && this.#addTask(service, id, String(event.data.slot || (nodeId ?? 0))));
+    if (!task) return;
+    const ref = refOf(event);
+    if (nodeId && isOfSlot && !task.nodeId) {
+      task.nodeId = nodeId;
+      this.#byNode.set(nodeId, (this.#byNode.get(nodeId) ?? new Set<TaskRecord>()).add(task));
+    }
+    switch (event.kind) {
+      case 'task.created':
+        task.created = ref;
+        task.opensSlot = opensSlot(task, event.data.reasonCode?.code);
+        return;
+      case 'task.desired':
+        if (event.data.to === 'shutdown') task.stopped ??= { ...ref, isRemoved: false };
+        if (event.data.to === 'remove') task.stopped = { ...ref, isRemoved: true };
+        return;
+      case 'task.state':
+        return service && this.#noteState(service, task, event);
+      case 'task.removed':
+        task.ended ??= ref;
+        return;
+      case 'task.left':
+        task.left = { ...ref, condition: event.data.condition, maxAttempts: event.data.maxAttempts };
+        return void this.services.get(serviceId ?? '')?.troubled.add(task.slot);
+      case 'scheduler.unfit':
+        task.unfit = { ...(task.unfit ?? ref), last: ref, detail: event.data.refused ? event.data : null };
+        return;
+      case 'allocator.waiting':
+        task.unallocated = { ...ref, reason: event.data.reasonCode };
+        return;
+      case 'image.refused':
+        task.pullRefusal = event.data.reason;
+        return;
+      case 'container.out-of-memory':
+        task.exitReason = {
+          is: 'out-of-memory',
+          limitBytes: event.data.limitBytes,
+          neededBytes: event.data.neededBytes,
+        };
+        return;
+      case 'container.wrong-platform':
+        task.exitReason = {
+          is: 'wrong-platform',
+          platform: event.data.platform,
+          architecture: event.data.architecture,
+        };
+    }
+  }
+
+  #noteState(service: ServiceRecord, task: TaskRecord, event: EventOf<'task.state'>): void {
+    const { state, err: error, exitCode, hostname } = event.data;
+    const ref = refOf(event);
+    task.node = hostname ?? task.node;
+    if (state === 'running') task.running ??= ref;
+    if (state === 'pending' && error) task.unfit ??= { ...ref, last: ref, detail: null };
+    if (!['complete', 'shutdown', 'failed', 'rejected', 'orphaned'].includes(state)) return;
+    task.ended ??= ref;
+    if (task.failure) task.failure.error = error;
+    if (task.failure || state === 'shutdown' || state === 'orphaned' || error === EVICTED) return;
+    // A watched swarm may report the end of a task and the decision to replace it at the same time.
+    if ((task.stopped && task.stopped.at < ref.at) || this.#wasLostWithNode(task)) return;
+    const hasRun = state !== 'rejected' && !error.startsWith('starting container failed');
+    const kind = !hasRun ? 'rejected' : error.includes('unhealthy container') ? 'unhealthy' : 'exited';
+    this.#fail(service, task, ref, { kind, exitCode: hasRun ? exitCode : null, error, log: [], checkOutput: '' });
+  }
+
+  #noteExit(event: EventOf<'container.exited'>, isRequested: boolean): void {
+    const { name, serviceId, exitCode, log = [], failedCheck } = event.data;
+    const id = objectId(event, 'task');
+    if (!serviceId || !id) return;
+    const service = this.#service(serviceId, event);
+    // A task's container is named SERVICE.SLOT.TASK.
+    const task = this.tasks.get(id) ?? this.#addTask(service, id, name.split('.').at(-2) ?? '');
+    task.node = event.machine ?? null;
+    const machine = this.#nodes.machines.get(task.node ?? '');
+    if (task.stopped || task.failure || machine?.hasDeparted || machine?.conditions.daemon) return;
+    const kind = failedCheck !== undefined ? 'unhealthy' : isRequested ? 'killed' : 'exited';
+    this.#fail(service, task, refOf(event), { kind, exitCode, error: '', log, checkOutput: failedCheck ?? '' });
+  }
+
+  /** A node that returns reports the end of the tasks that it had when it failed. */
+  #wasLostWithNode({ node, nodeId, running, created }: TaskRecord): boolean {
+    const began = running ?? created;
+    const { halted = null } = this.#nodes.machines.get(node ?? '') ?? {};
+    const { down = null } = this.#nodes.nodes.get(nodeId ?? '') ?? {};
+    return isAfter(halted, began) || isAfter(down, began);
+  }
+
+  #fail(service: ServiceRecord, task: TaskRecord, ref: EventRef, details: Parameters<typeof failureOf>[2]): void {
+    task.failure = failureOf(task, ref, details, service.specChanged);
+    service.troubled.add(task.slot);
+    if (service.update && isAfter(task.created, service.update)) service.update.failure ??= task.failure;
+  }
+
+  #addTask(service: ServiceRecord, id: string, key: string): TaskRecord {
+    const slot = service.slots.get(key) ?? [];
+    service.slots.set(key, slot);
+    const task: TaskRecord = {
+      id,
+      serviceId: service.id,
+      slotNumber: Number(key) || 0,
+      slot,
+      created: null,
+      opensSlot: false,
+      node: null,
+      nodeId: null,
+      running: null,
+      stopped: null,
+      ended: null,
+      failure: null,
+      unfit: null,
+      unallocated: null,
+      pullRefusal: null,
+      exitReason: null,
+      left: null,
+    };
+    if (slot.length >= TASKS_PER_SLOT) this.#drop(slot[0]!);
+    append(slot, task, TASKS_PER_SLOT);
+    if (!slot.some(({ failure, left }) => failure || left)) service.troubled.delete(slot);
+    this.tasks.set(id, task);
+    return task;
+  }
+
+  #service(id: string, event: TraceEvent): ServiceRecord {
+    let service = this.services.get(id);
+    if (!service) {
+      service = {
+        id,
+        scaled: null,
+        changed: null,
+        specChanged: null,
+        update: null,
+        unallocated: null,
+        lastEvent: event,
+        slots: new Map(),
+        troubled: new Set(),
+      };
+      this.services.set(id, service);
+    }
+    service.lastEvent = refOf(event);
+    return service;
+  }
+
+  #forget(id: string): void {
+    for (const slot of this.services.get(id)?.slots.values() ?? []) for (const task of slot) this.#drop(task);
+    this.services.delete(id);
+  }
+
+  #drop(task: TaskRecord): void {
+    this.tasks.delete(task.id);
+    this.#byNode.get(task.nodeId)?.delete(task);
+  }
+}
+
+/** A watched swarm gives no reason, so there the slot's earlier tasks decide. */
+function opensSlot(task: TaskRecord, reason: string | undefined): boolean {
+  if (reason) return reason === 'replica-missing' || reason === 'global-task-missing';
+  const before = task.slot.at(-2);
+  return before === undefined || before.stopped?.isRemoved === true || (before.ended !== null && !before.stopped);
+}
+
+function noteService(service: ServiceRecord, event: TraceEvent): void {
+  const ref = refOf(event);
+  switch (event.kind) {
+    case 'service.created':
+      service.scaled = { ...ref, name: event.data.name, from: null, to: event.data.replicas ?? null, extended: ref };
+      service.changed = { ...ref, changes: null };
+      return;
+    case 'service.updated':
+    case 'service.rolled-back': {
+      const { name, ...changes } = event.data;
+      service.changed = { ...ref, changes };
+      if (changes.replicas) service.scaled = scaledAgain(service, { ...ref, name, ...changes.replicas, extended: ref });
+      if (changes.newTemplate) service.specChanged = ref;
+      if (event.kind === 'service.rolled-back' || (changes.rollback && service.update?.state !== 'updating'))
+        service.update = {
+          ...ref,
+          changes,
+          isManualRollback: true,
+          state: 'rollback_started',
+          stateSet: ref,
+          failure: null,
+        };
+      return;
+    }
+    case 'service.update.started':
+      return beginUpdate(service, ref);
+    case 'service.update-status': {
+      const { state } = event.data;
+      // A watched swarm shows only the status, and a short update can be over before it is read.
+      if (
+        state === 'updating' ||
+        (service.specChanged && isAfter(service.specChanged, service.update) && !state.startsWith('rollback'))
+      )
+        beginUpdate(service, ref);
+      const { update } = service;
+      if (!update) return;
+      if (state === 'rollback_started' && !update.isManualRollback) service.specChanged = ref;
+      update.state = state;
+      update.stateSet = ref;
+    }
+  }
+}
+
+/** A change of replicas interrupts an update, which then goes on. Only a new template begins another one. */
+function beginUpdate(service: ServiceRecord, ref: EventRef): void {
+  const { update, changed, specChanged } = service;
+  if (update?.state === 'updating' && !isAfter(specChanged, update)) return;
+  const change = changed && isAfter(changed, update) ? changed : { ...ref, changes: null };
+  service.update = {
+    ...refOf(change),
+    changes: change.changes ?? {},
+    isManualRollback: false,
+    state: 'updating',
+    stateSet: ref,
+    failure: null,
+  };
+}
+
+function scaledAgain(
+  { scaled, slots }: ServiceRecord,
+  change: NonNullable<ServiceRecord['scaled']>,
+): ServiceRecord['scaled'] {
+  const grows = ({ from, to }: ServiceChange): boolean => from !== null && to !== null && to > from;
+  if (!scaled || !grows(scaled) || !grows(change)) return change;
+  const added = [...slots.values()].flat().filter((task) => task.opensSlot && isAfter(task.created, scaled));
+  const isStarting =
+    added.length === 0 || added.some(({ running, unfit, ended, stopped }) => !running && !unfit && !ended && !stopped);
+  return isStarting && scaled.to === change.from ? { ...scaled, to: change.to, extended: change.extended } : change;
+}

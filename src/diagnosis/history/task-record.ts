@@ -1,0 +1,78 @@
+/** The milestones of one task, which outlive its row. Their times are those of events, which no host's clock can skew. */
+import type { EventPayloads, PullRefusal } from '../../protocol/event-payloads.ts';
+import type { Micros } from '../../protocol/events.ts';
+import type { ExitFigures } from '../../protocol/finding.ts';
+import type { AllocationFailure } from '../../protocol/reasons.ts';
+import { type EventRef, SECOND } from './event-ref.ts';
+
+export interface TaskRecord {
+  id: string;
+  serviceId: string;
+  /** 0 for a task of a global service. */
+  slotNumber: number;
+  /** The recent tasks of its slot, oldest first, including itself. */
+  slot: TaskRecord[];
+  /** Null if the history began later. */
+  created: EventRef | null;
+  /** It is the first task of a slot that was empty or had been scaled away. */
+  opensSlot: boolean;
+  node: string | null;
+  nodeId: string | null;
+  running: EventRef | null;
+  /** When the leader decided to stop it. `isRemoved`: its slot was scaled away. */
+  stopped: (EventRef & { isRemoved: boolean }) | null;
+  /** When the leader learned that it had ended. */
+  ended: EventRef | null;
+  failure: Failure | null;
+  /** The first time that the scheduler found no node for it, and its latest working. */
+  unfit: (EventRef & { last: EventRef; detail: EventPayloads['scheduler.unfit'] | null }) | null;
+  unallocated: (EventRef & { reason: AllocationFailure }) | null;
+  pullRefusal: PullRefusal | null;
+  /** The reason for its container's coming exit, if an event has given one. */
+  exitReason: ExitFigures['reason'] | null;
+  /** The restart policy allowed no replacement. */
+  left: (EventRef & { condition: 'none' | 'on-failure' | 'any'; maxAttempts: number }) | null;
+}
+
+/** The end of a task that the swarm wanted to keep running, on a node that was working. */
+export interface Failure extends EventRef {
+  /** `rejected`: its container never ran. `killed`: a command or fault ended it. */
+  kind: 'rejected' | 'exited' | 'unhealthy' | 'killed';
+  exitCode: number | null;
+  error: string;
+  log: readonly string[];
+  checkOutput: string;
+  /** How long after its creation or start it ended. */
+  lifetime: Micros;
+  /** How many tasks in a row have failed in its slot, and when the first of them did. */
+  streak: number;
+  streakSince: EventRef;
+}
+
+/** A task that has run for longer than this has ended its slot's streak of failures. */
+const LONGEST_IN_STREAK = 300 * SECOND;
+
+/** `specChanged` is the service's latest new template. Tasks of different templates share no streak. */
+export function failureOf(
+  task: TaskRecord,
+  ref: EventRef,
+  details: Pick<Failure, 'kind' | 'exitCode' | 'error' | 'log' | 'checkOutput'>,
+  specChanged: EventRef | null,
+): Failure {
+  const lifetime = ref.at - (task.running ?? task.created ?? ref).at;
+  const before = task.slot[task.slot.indexOf(task) - 1];
+  const previous = before && isOfSpec(before, specChanged) ? before.failure : null;
+  const continues =
+    previous && previous.kind !== 'killed' && details.kind !== 'killed' && lifetime <= LONGEST_IN_STREAK;
+  return {
+    ...ref,
+    ...details,
+    lifetime,
+    streak: continues ? previous.streak + 1 : 1,
+    streakSince: continues ? previous.streakSince : ref,
+  };
+}
+
+/** Returns true if the task was created from the template that this change introduced. */
+export const isOfSpec = ({ created }: TaskRecord, specChanged: EventRef | null): boolean =>
+  specChanged === null || (created !== null && created.id > specChanged.id);

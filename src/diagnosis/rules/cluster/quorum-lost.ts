@@ -1,0 +1,81 @@
+/** Fewer than a majority of the managers can reach each other, whether they failed, were cut off or left. */
+import type { NodeOutage } from '../../../protocol/finding.ts';
+import { runningContainers } from '../../../protocol/reachability.ts';
+import { type EventRef, isAfter, latest } from '../../history/event-ref.ts';
+import { cutOffSince } from '../../situation/absent-nodes.ts';
+import type { Situation } from '../../situation/situation.ts';
+import { CLUSTER, type Report, type Rule } from '../rule.ts';
+
+interface MissingManager {
+  node: string;
+  outage: NodeOutage | null;
+  since: EventRef | null;
+  isStarting: boolean;
+}
+
+export const quorumLost: Rule<'quorum-lost'> = {
+  needs: 'api',
+  find(situation) {
+    const { snapshot, reach, isWatched } = situation;
+    if (snapshot.stale)
+      return snapshot.stale.cause === 'lost-quorum' ? [reportedLoss(situation, snapshot.stale.since)] : [];
+    if (reach.total === 0 || reach.hasQuorum) return [];
+    const missing = missingManagers(situation);
+    const starting = missing.filter(({ isStarting }) => isStarting);
+    const isReturning = reach.group.length + starting.length >= reach.needed;
+    // The first manager of a new swarm is starting.
+    if (isReturning && missing.every(({ since }) => since === null)) return [];
+    // The quorum went with the manager that was one too many.
+    const inOrder = missing.map(({ since }) => since).sort((a, b) => Number(isAfter(a, b)) - Number(isAfter(b, a)));
+    const since = inOrder[reach.total - reach.needed] ?? latest(inOrder);
+    const figures = {
+      quorum: situation.quorum,
+      missing: missing.map(({ node, outage }) => ({ node, outage })),
+      containers: isWatched ? null : runningContainers(snapshot),
+    };
+    return [{ severity: isReturning ? 'progress' : 'problem', subject: CLUSTER, since, causes: [since], figures }];
+  },
+};
+
+/** A manager has said so. Which managers are missing was last known before that. */
+function reportedLoss({ snapshot }: Situation, at: number): Report<'quorum-lost'> {
+  const unreachable = snapshot.nodes.filter(({ manager }) => manager?.reachability === 'unreachable');
+  const missing = unreachable.map(({ machine }) => ({ node: machine, outage: null }));
+  return {
+    severity: 'problem',
+    subject: CLUSTER,
+    since: { id: 0, at },
+    figures: { quorum: null, missing, containers: null },
+  };
+}
+
+function missingManagers(situation: Situation): MissingManager[] {
+  const { snapshot, reach, history, absent } = situation;
+  const members =
+    snapshot.quorum?.members ??
+    snapshot.machines
+      .filter(({ role }) => role === 'manager')
+      .map(({ name }) => ({ machine: name, raftId: undefined }));
+  return members.flatMap(({ machine: node, raftId }): MissingManager | [] => {
+    if (reach.group.some(({ name, raft }) => name === node && (raftId ?? raft?.raftId) === raft?.raftId)) return [];
+    const out = absent.find(({ name, role, outage }) => name === node && role === 'manager' && outage);
+    if (out) return { node, outage: out.outage, since: out.since, isStarting: false };
+    const machine = situation.machineNamed(node);
+    const record = history.nodes.machines.get(node);
+    if (machine?.raft)
+      return {
+        node,
+        outage: 'partition',
+        since: cutOffSince(node, reach, history) ?? history.links.lastCut,
+        isStarting: false,
+      };
+    const failed = record?.managerFailed ?? null;
+    if (failed) return { node, outage: 'error', since: failed, isStarting: false };
+    return {
+      node,
+      outage: null,
+      since: record?.failed ?? null,
+      isStarting: machine?.role === 'manager' && !machine.known,
+    };
+  });
+}

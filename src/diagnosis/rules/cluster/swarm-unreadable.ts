@@ -1,0 +1,12 @@
+/** A watched swarm does not answer, so nothing else is known about it. */
+import { CLUSTER, type Rule } from '../rule.ts';
+
+export const swarmUnreadable: Rule<'swarm-unreadable'> = {
+  needs: 'api',
+  find({ snapshot: { stale } }) {
+    if (!stale || stale.cause === 'lost-quorum') return [];
+    const { cause, reason, manager, since, lastGoodAt } = stale;
+    const figures = { cause, reason, manager, wasRead: lastGoodAt !== null };
+    return [{ severity: 'problem', subject: CLUSTER, since: { id: 0, at: since }, figures }];
+  },
+};

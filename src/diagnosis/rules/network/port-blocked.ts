@@ -1,0 +1,39 @@
+/** A node's firewall drops a port that the managers, gossip or a published service needs. */
+import type { FindingFigures } from '../../../protocol/finding.ts';
+import type { MachineView, ServiceView } from '../../../protocol/snapshot.ts';
+import { machineSubject, type Rule } from '../rule.ts';
+
+export const portBlocked: Rule<'port-blocked'> = {
+  needs: 'simulator',
+  find: ({ snapshot, history }) =>
+    snapshot.machines.flatMap((machine) =>
+      machine.closedPorts.flatMap(({ port, protocol }) => {
+        const carries = machine.nodeId && trafficOn(port, protocol, machine, snapshot.services);
+        if (!carries) return [];
+        const key = `${port}/${protocol}`;
+        const since = history.nodes.machines.get(machine.name)?.faults.get(`port-close ${key}`);
+        return {
+          severity: 'problem',
+          subject: machineSubject(machine),
+          key,
+          since,
+          causes: [since],
+          figures: { port, protocol, carries },
+        };
+      }),
+    ),
+};
+
+function trafficOn(
+  port: number,
+  protocol: 'tcp' | 'udp',
+  { role }: MachineView,
+  services: readonly ServiceView[],
+): FindingFigures['port-blocked']['carries'] | null {
+  if (port === 2377) return protocol === 'tcp' && role === 'manager' ? 'management' : null;
+  if (port === 7946) return 'gossip';
+  const isPublished = services.some(({ ports }) =>
+    ports.some((one) => one.published === port && one.protocol === protocol),
+  );
+  return isPublished ? 'published' : null;
+}

@@ -1,0 +1,135 @@
+/** Requests have failed just now, and whatever made them fail is still there. */
+import type { ConnectionView, FailureRun } from '../../../protocol/connection-view.ts';
+import type { Severity } from '../../../protocol/finding.ts';
+import type { ServiceView } from '../../../protocol/snapshot.ts';
+import { SECOND } from '../../history/event-ref.ts';
+import type { Situation } from '../../situation/situation.ts';
+import { CLUSTER, type Entry, type Found, type Rule, serviceSubject } from '../rule.ts';
+import { VXLAN_PORT } from './vxlan-blocked.ts';
+
+/** A failure counts for this long, which covers a client's timeout and the pause before its next request. */
+const RECENT = 15 * SECOND;
+/** Without a known cause, it takes this many failures, and they count for less time once a request has succeeded. */
+const UNEXPLAINED_FROM = 3;
+const UNEXPLAINED_FOR = 5 * SECOND;
+/** The load balancers learn of a task's change within this time. */
+const GOSSIP = 2 * SECOND;
+
+export const requestsFailing: Rule<'requests-failing'> = {
+  needs: 'simulator',
+  find: (situation, found) =>
+    (situation.snapshot.network?.connections ?? []).flatMap((connection) => {
+      const { key, from, target, failures = [], lastFailure } = connection;
+      if (!lastFailure || situation.now - lastFailure.at >= RECENT) return [];
+      const service = targetOf(connection, situation);
+      const caller = situation.serviceWithId(from?.id ?? '');
+      const subject = service ?? caller;
+      if (!subject || (from?.kind === 'service' && !caller)) return [];
+      const current = failures
+        .filter(({ at }) => situation.now - at < RECENT)
+        .flatMap((run) => {
+          const cause = causeOf(run, service, situation, found);
+          const isCurrent = cause
+            ? run.at >= cause.origin.at
+            : cause === null && isUnexplained(run, connection, subject, situation);
+          return isCurrent ? { run, cause } : [];
+        });
+      const [first] = current.sort((a, b) => Number(!a.cause) - Number(!b.cause) || a.run.since - b.run.since);
+      if (!first) return [];
+      const { run, cause } = first;
+      return {
+        severity: severityOf(cause, situation),
+        subject: serviceSubject(subject),
+        key,
+        since: { id: 0, at: Math.max(run.since, cause?.origin.at ?? 0) },
+        causes: [cause],
+        figures: {
+          from: from?.name ?? null,
+          target: target.host,
+          port: target.port,
+          count: run.count,
+          reason: run.drop ?? run.reason,
+          detail: run.detail,
+        },
+      };
+    }),
+};
+
+function targetOf({ from, to, target }: ConnectionView, situation: Situation): ServiceView | undefined {
+  const { services } = situation.snapshot;
+  if (!from)
+    return services.find(({ ports }) =>
+      ports.some(({ published, protocol }) => published === target.port && protocol === target.protocol),
+    );
+  const isNamed = ({ name, networks = [] }: ServiceView): boolean =>
+    name === target.host || networks.some(({ aliases }) => aliases.includes(target.host));
+  return situation.serviceWithId(to?.id ?? '') ?? services.find(isNamed);
+}
+
+/** Returns null if the cause is unknown, and undefined if it is known and gone. */
+function causeOf(
+  { detail, drop }: FailureRun,
+  service: ServiceView | undefined,
+  situation: Situation,
+  found: Found,
+): Entry | null | undefined {
+  const idOf = (node: string): string | undefined => situation.machineNamed(node)?.nodeId ?? undefined;
+  switch (detail?.code) {
+    case 'powered-off':
+    case 'disconnected':
+    case 'daemon-down':
+      return found.get(idOf(detail.node), 'node-down', 'node-silent');
+    case 'port-closed':
+      if (detail.port === VXLAN_PORT) return found.get(idOf(detail.node), 'vxlan-blocked');
+      return found
+        .about(idOf(detail.node))
+        .find((entry) => entry.code === 'port-blocked' && entry.figures.port === detail.port);
+    case 'link-cut':
+      return found.get(CLUSTER.id, 'partition');
+    case 'link-congested':
+    case 'packet-loss':
+    case 'backoff':
+      return found.get(CLUSTER.id, 'link-degraded');
+    case 'mtu-exceeded':
+      return found.get(idOf(detail.node), 'mtu-mismatch');
+    case 'subnet-overlap':
+      return found.withCode('subnet-overlap').find(({ subject }) => subject.name === detail.network);
+    case 'idle-timeout':
+      return undefined;
+  }
+  // A host outside the swarm, or without a task in host mode, is not meant to answer.
+  if (drop === 'port not published') return undefined;
+  const isEmpty = service !== undefined && (service.live ?? service.running) === 0;
+  const empty = isEmpty
+    ? found.get(
+        service.id,
+        'scaled-to-zero',
+        'unschedulable',
+        'unallocated',
+        'task-rejected',
+        'not-restarted',
+        'service-finished',
+      )
+    : undefined;
+  return (
+    empty ?? found.get(service?.id, 'crash-loop', 'unhealthy', 'task-failed', 'update-running', 'tasks-missing') ?? null
+  );
+}
+
+function isUnexplained(
+  run: FailureRun,
+  { lastSuccessAt }: ConnectionView,
+  service: ServiceView,
+  situation: Situation,
+): boolean {
+  const isOver = (lastSuccessAt ?? 0) > run.at && situation.now - run.at >= UNEXPLAINED_FOR;
+  const settledAt = (situation.historyOf(service)?.lastEvent.at ?? 0) + GOSSIP;
+  return run.count >= UNEXPLAINED_FROM && !isOver && run.at > settledAt;
+}
+
+/** Requests that were on their way to a node fail for a while after it has been marked Down. */
+function severityOf(cause: Entry | null | undefined, { now }: Situation): Severity {
+  const isPassing =
+    cause?.severity === 'progress' || (cause?.code === 'node-down' && now - cause.since.at < 2 * RECENT);
+  return isPassing ? 'progress' : 'problem';
+}

@@ -1,0 +1,31 @@
+/** What the rules about absent nodes share. */
+import type { EventRef } from '../../history/event-ref.ts';
+import { type AbsentNode, hasDeparted } from '../../situation/absent-nodes.ts';
+import { REJOINS_WITHIN, type ReturnedMachine } from '../../situation/returned-nodes.ts';
+import type { Situation } from '../../situation/situation.ts';
+import { CLUSTER, type Entry, type Found } from '../rule.ts';
+
+export function rejoining({ returned, now }: Situation): ReturnedMachine[] {
+  return returned.filter(({ rejoined, repaired }) => rejoined === null && now - repaired.at < REJOINS_WITHIN);
+}
+
+/** The absent nodes that have neither left nor been repaired. */
+export function failedNodes(situation: Situation): AbsentNode[] {
+  const returning = new Set(rejoining(situation).map(({ machine }) => machine.nodeId));
+  return situation.absent.filter(({ id, outage }) => !hasDeparted(outage) && !returning.has(id));
+}
+
+export function causesOf(
+  { id, name, outage, since }: AbsentNode,
+  found: Found,
+): (Entry | EventRef | null | undefined)[] {
+  if (outage === 'partition') return [found.get(CLUSTER.id, 'partition'), since];
+  if (outage === 'error') return [found.get(id, 'manager-stopped', 'disk-full'), since];
+  if (outage) return [since];
+  const links = found.get(CLUSTER.id, 'link-degraded');
+  return [
+    found.get(id, 'manager-stopped'),
+    links?.severity === 'problem' && links.figures.nodes.includes(name) ? links : null,
+    ...found.withCode('port-blocked').filter(({ figures }) => figures.carries === 'management'),
+  ];
+}

@@ -1,0 +1,20 @@
+/** The daemon of a manager runs, but its manager has stopped with an error. */
+import { machineSubject, type Rule } from '../rule.ts';
+
+export const managerStopped: Rule<'manager-stopped'> = {
+  needs: 'simulator',
+  find: ({ history, machineNamed }, found) =>
+    [...history.nodes.machines].flatMap(([name, { managerFailed: since }]) => {
+      const machine = machineNamed(name);
+      if (!since || !machine?.power || machine.daemon !== 'running' || machine.role !== 'manager' || machine.raft)
+        return [];
+      const subject = machineSubject(machine);
+      return {
+        severity: 'problem',
+        subject,
+        since,
+        causes: [found.get(subject.id, 'disk-full')],
+        figures: { error: since.error },
+      };
+    }),
+};

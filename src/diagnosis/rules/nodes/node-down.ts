@@ -1,0 +1,22 @@
+/** The leader has given up on a node that is still a member of the swarm. */
+import { runningContainers } from '../../../protocol/reachability.ts';
+import { latest } from '../../history/event-ref.ts';
+import { nodeSubject, type Rule } from '../rule.ts';
+import { causesOf, failedNodes } from './absence.ts';
+
+export const nodeDown: Rule<'node-down'> = {
+  needs: 'api',
+  find: (situation, found) =>
+    failedNodes(situation).flatMap((absent) => {
+      const { id, name, role, node, machine, outage } = absent;
+      if (node?.state !== 'down') return [];
+      return {
+        severity: 'problem',
+        subject: nodeSubject(id, name),
+        // It may have failed again before it had rejoined.
+        since: latest([situation.history.nodes.nodes.get(id)?.down, absent.since]),
+        causes: causesOf(absent, found),
+        figures: { role, outage, stillRunning: machine ? runningContainers({ machines: [machine] }) : 0 },
+      };
+    }),
+};

@@ -1,0 +1,20 @@
+/** A node's availability is Drain. */
+import { nodeSubject, type Rule } from '../rule.ts';
+
+export const nodeDrained: Rule<'node-drained'> = {
+  needs: 'api',
+  find: ({ snapshot, history, tasks }, found) =>
+    snapshot.nodes.flatMap(({ id, machine, availability }) => {
+      if (availability !== 'drain') return [];
+      const since = history.nodes.nodes.get(id)?.drained;
+      // An absent node cannot report that its tasks have stopped, and a drain leaves standalone containers alone.
+      const left = found.absenceOf(id) ? 0 : tasks.on(id).filter(({ serviceId }) => serviceId).length;
+      return {
+        severity: left > 0 ? 'progress' : 'note',
+        subject: nodeSubject(id, machine),
+        since,
+        causes: [since],
+        figures: { tasks: left },
+      };
+    }),
+};

@@ -1,0 +1,24 @@
+/** A node is available and empty, while a service that was placed before it arrived has two tasks on another node. */
+import { isAfter, latest } from '../../history/event-ref.ts';
+import { nodeSubject, type Rule } from '../rule.ts';
+
+export const nodeIdle: Rule<'node-idle'> = {
+  needs: 'api',
+  find(situation, found) {
+    const { snapshot, history, tasks } = situation;
+    const available = snapshot.nodes.filter(
+      ({ state, availability }) => state === 'ready' && availability === 'active',
+    );
+    const crowded = snapshot.services.filter(
+      ({ mode, running, desired }) => mode === 'replicated' && running === desired && running >= available.length,
+    );
+    if (crowded.length === 0) return [];
+    return available.flatMap(({ id, machine }) => {
+      if (tasks.countOn(id) > 0 || found.absenceOf(id)) return [];
+      const { ready, activated } = history.nodes.nodes.get(id) ?? {};
+      const since = latest([ready, activated]);
+      if (!crowded.some((service) => isAfter(since, situation.historyOf(service)?.changed))) return [];
+      return { severity: 'note', subject: nodeSubject(id, machine), since, causes: [since], figures: {} };
+    });
+  },
+};

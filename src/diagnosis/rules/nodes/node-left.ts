@@ -1,0 +1,21 @@
+/** A host has left the swarm or lost its identity, and its node is still listed. A manager's node still counts for the quorum. */
+import { hasDeparted } from '../../situation/absent-nodes.ts';
+import { nodeSubject, type Rule } from '../rule.ts';
+
+export const nodeLeft: Rule<'node-left'> = {
+  needs: 'simulator',
+  find: ({ absent }) =>
+    absent.flatMap(({ id, name, role, node, machine, outage, since }) => {
+      if (!hasDeparted(outage)) return [];
+      const isDown = node?.state === 'down';
+      const hasRejoined = Boolean(machine?.nodeId && machine.nodeId !== id);
+      const isUnwanted = role === 'manager' || (outage === 'state-lost' && !hasRejoined);
+      return {
+        severity: isUnwanted ? 'problem' : isDown ? 'note' : 'progress',
+        subject: nodeSubject(id, name),
+        since,
+        causes: [since],
+        figures: { role, outage, isDown, hasRejoined },
+      };
+    }),
+};

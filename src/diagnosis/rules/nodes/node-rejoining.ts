@@ -1,0 +1,15 @@
+/** A node's fault has been repaired, and it is not part of the swarm again yet. */
+import { machineSubject, type Rule } from '../rule.ts';
+import { rejoining } from './absence.ts';
+
+export const nodeRejoining: Rule<'node-rejoining'> = {
+  needs: 'simulator',
+  find: (situation) =>
+    rejoining(situation).map(({ machine, repaired }) => ({
+      severity: 'progress',
+      subject: machineSubject(machine),
+      since: repaired,
+      causes: [repaired],
+      figures: { role: machine.role ?? 'worker' },
+    })),
+};

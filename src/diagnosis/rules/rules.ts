@@ -1,0 +1,78 @@
+/** All rules. A finding can name only findings of earlier rules as its cause, so causes never form a cycle. */
+import type { FindingCode } from '../../protocol/finding.ts';
+import { noLeader } from './cluster/no-leader.ts';
+import { noManager } from './cluster/no-manager.ts';
+import { quorumLost } from './cluster/quorum-lost.ts';
+import { swarmUnreadable } from './cluster/swarm-unreadable.ts';
+import { addressUnreachable } from './network/address-unreachable.ts';
+import { idleTimeout } from './network/idle-timeout.ts';
+import { linkDegraded } from './network/link-degraded.ts';
+import { mtuMismatch } from './network/mtu-mismatch.ts';
+import { partition } from './network/partition.ts';
+import { portBlocked } from './network/port-blocked.ts';
+import { requestsFailing } from './network/requests-failing.ts';
+import { subnetOverlap } from './network/subnet-overlap.ts';
+import { vxlanBlocked } from './network/vxlan-blocked.ts';
+import { diskFull } from './nodes/disk-full.ts';
+import { managerStopped } from './nodes/manager-stopped.ts';
+import { nodeDown } from './nodes/node-down.ts';
+import { nodeDrained } from './nodes/node-drained.ts';
+import { nodeIdle } from './nodes/node-idle.ts';
+import { nodeLeft } from './nodes/node-left.ts';
+import { nodeRejoining } from './nodes/node-rejoining.ts';
+import { nodeRemoved } from './nodes/node-removed.ts';
+import { nodeSilent } from './nodes/node-silent.ts';
+import type { Rule } from './rule.ts';
+import { crashLoop } from './services/crash-loop.ts';
+import { jobRunning } from './services/job-running.ts';
+import { notRestarted } from './services/not-restarted.ts';
+import { scaledToZero } from './services/scaled-to-zero.ts';
+import { serviceFinished } from './services/service-finished.ts';
+import { taskFailed } from './services/task-failed.ts';
+import { taskRejected } from './services/task-rejected.ts';
+import { tasksMissing } from './services/tasks-missing.ts';
+import { unallocated } from './services/unallocated.ts';
+import { unhealthy } from './services/unhealthy.ts';
+import { unschedulable } from './services/unschedulable.ts';
+import { updatePaused } from './services/update-paused.ts';
+import { updateRunning } from './services/update-running.ts';
+import { volumeLeftBehind } from './services/volume-left-behind.ts';
+
+export const RULES: { [Code in FindingCode]: Rule<Code> } = {
+  'swarm-unreadable': swarmUnreadable,
+  'quorum-lost': quorumLost,
+  'no-manager': noManager,
+  'disk-full': diskFull,
+  'manager-stopped': managerStopped,
+  partition: partition,
+  'link-degraded': linkDegraded,
+  'vxlan-blocked': vxlanBlocked,
+  'port-blocked': portBlocked,
+  'mtu-mismatch': mtuMismatch,
+  'subnet-overlap': subnetOverlap,
+  'address-unreachable': addressUnreachable,
+  'node-left': nodeLeft,
+  'node-down': nodeDown,
+  'node-silent': nodeSilent,
+  'node-rejoining': nodeRejoining,
+  'node-removed': nodeRemoved,
+  'node-drained': nodeDrained,
+  'no-leader': noLeader,
+  'idle-timeout': idleTimeout,
+  unschedulable: unschedulable,
+  unallocated: unallocated,
+  'task-rejected': taskRejected,
+  'crash-loop': crashLoop,
+  unhealthy: unhealthy,
+  'task-failed': taskFailed,
+  'not-restarted': notRestarted,
+  'service-finished': serviceFinished,
+  'scaled-to-zero': scaledToZero,
+  'update-running': updateRunning,
+  'update-paused': updatePaused,
+  'job-running': jobRunning,
+  'tasks-missing': tasksMissing,
+  'volume-left-behind': volumeLeftBehind,
+  'requests-failing': requestsFailing,
+  'node-idle': nodeIdle,
+};

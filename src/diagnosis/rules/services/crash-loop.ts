@@ -1,0 +1,20 @@
+/** Task after task of one slot exits by itself. The loop is one finding, from its first exit until a task stays up. */
+import { exitFigures } from '../../situation/slot-failures.ts';
+import { nameOf } from '../../situation/task-index.ts';
+import { serviceRule } from '../rule.ts';
+import { exitCauses } from './exit-causes.ts';
+
+export const crashLoop = serviceRule<'crash-loop'>('api', (service, situation, found) => {
+  const loop = situation
+    .failuresOf(service)
+    .find(({ failure, isRepeating }) => isRepeating && failure.kind === 'exited');
+  if (!loop) return null;
+  const { record, failure, current } = loop;
+  return {
+    severity: 'problem',
+    since: failure.streakSince,
+    event: failure.id,
+    causes: exitCauses(service, failure, situation, found),
+    figures: exitFigures(record, failure, nameOf(current)),
+  };
+});

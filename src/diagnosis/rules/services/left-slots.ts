@@ -1,0 +1,24 @@
+/** Finds the slots of a service that its restart policy leaves empty. */
+import type { ServiceView } from '../../../protocol/snapshot.ts';
+import type { TaskRecord } from '../../history/task-record.ts';
+import type { Situation } from '../../situation/situation.ts';
+import { isWanted, nameOf } from '../../situation/task-index.ts';
+
+export interface LeftSlot {
+  record: TaskRecord;
+  task: string;
+  /** It exited with code 0, and the policy restarts only failures or nothing. */
+  isFinished: boolean;
+}
+
+export function leftSlots(service: ServiceView, situation: Situation): LeftSlot[] {
+  if (!service.left) return [];
+  return [...(situation.historyOf(service)?.troubled ?? [])].flatMap((slot) => {
+    const record = slot.at(-1);
+    const row = record && situation.tasks.get(record.id);
+    if (!record || !row || record.stopped?.isRemoved) return [];
+    if (!record.left && !(situation.isWatched && record.failure && !isWanted(row))) return [];
+    const isFinished = row.state === 'complete' && record.left?.condition !== 'any';
+    return { record, task: nameOf(row), isFinished };
+  });
+}

@@ -1,0 +1,26 @@
+/** A task has failed or was lost with its node, and the restart policy allows no other. */
+import { exitFigures } from '../../situation/slot-failures.ts';
+import { serviceRule } from '../rule.ts';
+import { exitCauses } from './exit-causes.ts';
+import { leftSlots } from './left-slots.ts';
+
+export const notRestarted = serviceRule<'not-restarted'>('api', (service, situation, found) => {
+  const slots = leftSlots(service, situation).filter(({ isFinished }) => !isFinished);
+  const [first] = slots;
+  if (!first) return null;
+  const { record, task } = first;
+  const { left, failure } = record;
+  return {
+    severity: 'problem',
+    since: left ?? failure,
+    causes: failure
+      ? exitCauses(service, failure, situation, found)
+      : [found.absenceOf(record.nodeId), found.get(record.nodeId, 'node-drained')],
+    figures: {
+      task,
+      count: slots.length,
+      policy: left && { condition: left.condition, maxAttempts: left.maxAttempts },
+      exit: failure && exitFigures(record, failure, task),
+    },
+  };
+});

@@ -1,0 +1,20 @@
+/** A task has exited or was killed, and its replacement has not settled yet. */
+import { exitFigures } from '../../situation/slot-failures.ts';
+import { nameOf } from '../../situation/task-index.ts';
+import { serviceRule } from '../rule.ts';
+import { exitCauses } from './exit-causes.ts';
+
+export const taskFailed = serviceRule<'task-failed'>('api', (service, situation, found) => {
+  if (found.get(service.id, 'crash-loop')) return null;
+  const first = situation
+    .failuresOf(service)
+    .find(({ failure }) => failure.kind === 'exited' || failure.kind === 'killed');
+  if (!first) return null;
+  const { record, failure, current } = first;
+  return {
+    severity: 'progress',
+    since: failure,
+    causes: exitCauses(service, failure, situation, found),
+    figures: exitFigures(record, failure, nameOf(current)),
+  };
+});

@@ -1,0 +1,39 @@
+/** A node cannot start a task's container. */
+import type { FindingFigures } from '../../../protocol/finding.ts';
+import { nameOf } from '../../situation/task-index.ts';
+import { serviceRule } from '../rule.ts';
+
+type Reason = FindingFigures['task-rejected']['reason'];
+
+const REASONS: [RegExp, Reason][] = [
+  [/bind source path does not exist/, 'bind-source'],
+  [/no space left on device/, 'disk-full'],
+  [/No such image|manifest unknown|not found: manifest|repository does not exist/, 'no-image'],
+];
+
+export const taskRejected = serviceRule<'task-rejected'>('api', (service, situation, found) => {
+  const rejected = situation.failuresOf(service).filter(({ failure }) => failure.kind === 'rejected');
+  const [first] = rejected;
+  if (!first) return null;
+  const { record, failure, current } = first;
+  const { error } = failure;
+  const full = found.get(record.nodeId, 'disk-full');
+  const known = record.pullRefusal ?? REASONS.find(([pattern]) => pattern.test(error))?.[1] ?? null;
+  // Docker reports a pull that failed for any reason as a missing image.
+  const reason = full && known === 'no-image' ? 'disk-full' : known;
+  return {
+    severity: 'problem',
+    since: failure.streakSince,
+    event: failure.id,
+    causes: [reason === 'disk-full' ? full : null],
+    figures: {
+      task: nameOf(current),
+      taskId: record.id,
+      node: record.node,
+      count: rejected.length,
+      error,
+      image: current.image,
+      reason,
+    },
+  };
+});

@@ -1,0 +1,72 @@
+/** A service runs fewer tasks than it wants, beyond those that another finding accounts for. */
+import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
+import { type EventRef, earliest, SECOND } from '../../history/event-ref.ts';
+import type { Situation } from '../../situation/situation.ts';
+import { isJob } from '../../situation/slot-failures.ts';
+import { type Entry, type Found, serviceRule } from '../rule.ts';
+
+/** An election, the wait for a silent node, a pull and a health check fit into this time. */
+const STARTS_WITHIN = 180 * SECOND;
+/** A few of many waiting tasks tell when the shortage began, and why. */
+const SAMPLE = 32;
+
+interface Gap {
+  since: EventRef | null | undefined;
+  cause: Entry | undefined;
+}
+
+export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situation, found) => {
+  const { id, desired } = service;
+  const counted = service.live ?? service.running;
+  const dead = situation.deadTasks.filter(({ task }) => task.serviceId === id);
+  const running = counted - dead.length;
+  if (isJob(service) || running >= desired) return null;
+  const lost = dead.filter(({ task }) => !situation.recordOf(task)?.failure);
+  const isExpected = desired - running <= accountedFor(service, situation, found) || found.get(id, 'update-running');
+  if (isExpected && lost.length === 0) return null;
+
+  const waiting = situation.tasks.waiting(id).slice(0, SAMPLE);
+  const gaps: Gap[] = [
+    ...lost.map(({ task, since }) => ({ since, cause: found.absenceOf(task.nodeId) })),
+    ...(isExpected ? [] : waiting.map((task) => gapBefore(task, situation, found))),
+  ];
+  const since = earliest(gaps.map((gap) => gap.since)) ?? situation.historyOf(service)?.lastEvent;
+  const needsNode = lost.length > 0 || waiting.some(({ nodeId }) => found.absenceOf(nodeId));
+  const waitsFor = !situation.hasLeader ? 'leader' : needsNode ? 'node' : waiting.length > 0 ? 'start' : null;
+  const isOverdue =
+    since &&
+    situation.now - (situation.historyOf(service)?.lastEvent.at ?? 0) > STARTS_WITHIN &&
+    situation.now - since.at > STARTS_WITHIN;
+  return {
+    severity: !situation.reach.hasQuorum || isOverdue ? 'problem' : 'progress',
+    since,
+    causes: gaps.map(({ cause }) => cause),
+    figures: { running, counted, desired, waitsFor },
+  };
+});
+
+function accountedFor(service: ServiceView, situation: Situation, found: Found): number {
+  const stuck = (code: 'unschedulable' | 'unallocated'): number => found.get(service.id, code)?.figures.count ?? 0;
+  const unhealthy = situation.failingChecks.filter(
+    ({ task }) => task.serviceId === service.id && task.state !== 'running',
+  );
+  return (
+    stuck('unschedulable') +
+    stuck('unallocated') +
+    situation.failuresOf(service).length +
+    unhealthy.length +
+    (service.left ?? 0)
+  );
+}
+
+/** A slot is empty from the end of its previous container, or else from its new task's creation. */
+function gapBefore(task: TaskView, situation: Situation, found: Found): Gap {
+  const record = situation.recordOf(task);
+  const before = record && !record.opensSlot ? record.slot[record.slot.indexOf(record) - 1] : undefined;
+  if (!before) return { since: record?.created, cause: undefined };
+  const cause = found.absenceOf(before.nodeId) ?? found.get(before.nodeId, 'node-drained');
+  const halted = situation.history.nodes.machines.get(before.node ?? '')?.halted;
+  const diedWithNode =
+    cause && halted && before.running && halted.id > before.running.id && halted.at >= cause.origin.at;
+  return { since: before.failure ?? earliest([diedWithNode ? halted : null, before.stopped, record?.created]), cause };
+}

@@ -1,0 +1,71 @@
+/** The scheduler finds no node for a task. */
+import type { FindingFigures } from '../../../protocol/finding.ts';
+import type { SchedulerFilter } from '../../../protocol/reasons.ts';
+import type { TaskView } from '../../../protocol/snapshot.ts';
+import { earliest, SECOND } from '../../history/event-ref.ts';
+import type { TaskRecord } from '../../history/task-record.ts';
+import type { Situation } from '../../situation/situation.ts';
+import { nameOf } from '../../situation/task-index.ts';
+import { serviceRule } from '../rule.ts';
+
+const STUCK_AFTER = SECOND;
+/** A task may need the port or the resources of the one that it replaces, which has a grace period to stop. */
+const STUCK_BEHIND_ANOTHER_AFTER = 30 * SECOND;
+
+/** How SwarmKit's filters explain a refusal. A watched swarm reports nothing else. */
+const PHRASES: Record<SchedulerFilter, string> = {
+  ready: 'not available for new tasks',
+  resources: 'insufficient resources',
+  plugins: 'missing plugin',
+  constraints: 'scheduling constraints not satisfied',
+  platform: 'unsupported platform',
+  'host-ports': 'host-mode port already in use',
+  'max-replicas': 'max replicas per node limit exceed',
+  volumes: 'CSI volume',
+};
+
+export const unschedulable = serviceRule<'unschedulable'>('api', (service, situation, found) => {
+  const stuck = situation.tasks.waiting(service.id).filter((task) => isStuck(task, situation));
+  const [task] = stuck;
+  if (!task) return null;
+  const unfit = situation.recordOf(task)?.unfit;
+  const unavailable = unavailableNodes(unfit?.detail, situation);
+  return {
+    severity: 'problem',
+    since: earliest(stuck.map((one) => situation.recordOf(one)?.unfit)),
+    event: unfit?.last.id,
+    causes: unavailable.map(({ id, is }) => (is === 'drain' ? found.get(id, 'node-drained') : found.absenceOf(id))),
+    figures: {
+      task: nameOf(task),
+      taskId: task.id,
+      count: stuck.length,
+      error: task.err,
+      filters: (Object.keys(PHRASES) as SchedulerFilter[]).filter((filter) => task.err.includes(PHRASES[filter])),
+      requirements: [...(unfit?.detail?.requirements ?? [])],
+      unavailable: unavailable.map(({ node, is }) => ({ node, is })),
+    },
+  };
+});
+
+function isStuck(task: TaskView, situation: Situation): boolean {
+  if (task.state !== 'pending' || !task.err) return false;
+  const record = situation.recordOf(task);
+  const before = record?.slot[record.slot.indexOf(record) - 1];
+  const isBehind = before?.running && !before.ended && situation.nodeWithId(before.nodeId ?? '')?.state === 'ready';
+  return situation.now - (record?.unfit?.at ?? task.since) >= (isBehind ? STUCK_BEHIND_ANOTHER_AFTER : STUCK_AFTER);
+}
+
+type Unavailable = FindingFigures['unschedulable']['unavailable'][number] & { id: string };
+
+function unavailableNodes(
+  detail: NonNullable<TaskRecord['unfit']>['detail'] | undefined,
+  { snapshot }: Situation,
+): Unavailable[] {
+  const refused = (detail?.refused ?? []).filter(([, filter, , also]) => filter === 'ready' && also.length === 0);
+  const names = new Set(refused.map(([name]) => name));
+  if (names.size === 0) return [];
+  return snapshot.nodes.flatMap(({ id, machine: node, state, availability }) => {
+    const is = availability !== 'active' ? availability : state === 'down' ? state : null;
+    return is && names.has(node) ? { id, node, is } : [];
+  });
+}

@@ -1,0 +1,14 @@
+/** An update or a rollback has stopped at a failed task, and waits for a person. */
+import { serviceRule } from '../rule.ts';
+
+export const updatePaused = serviceRule<'update-paused'>('api', (service, situation, found) => {
+  const status = service.updateStatus;
+  if (!status?.state.endsWith('paused')) return null;
+  const update = situation.historyOf(service)?.update;
+  return {
+    severity: 'problem',
+    since: update?.stateSet,
+    causes: [found.get(service.id, 'task-rejected', 'crash-loop', 'unhealthy', 'not-restarted', 'task-failed')],
+    figures: { isRollback: status.state === 'rollback_paused', error: update?.failure?.error || status.message },
+  };
+});

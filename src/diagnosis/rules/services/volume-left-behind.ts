@@ -1,0 +1,28 @@
+/** A task runs on another node than its predecessor, and got a new volume of the same name there. The data stayed behind. */
+import type { VolumeView } from '../../../protocol/snapshot.ts';
+import { isRunning, nameOf } from '../../situation/task-index.ts';
+import { serviceRule } from '../rule.ts';
+
+export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (service, situation) => {
+  const names = (service.mounts ?? [])
+    .filter(({ type, source }) => type === 'volume' && source)
+    .map(({ source }) => source);
+  if (names.length === 0 || service.mode !== 'replicated') return null;
+  const volumeOn = (node: string | null, name: string): VolumeView | undefined =>
+    situation.machineNamed(node ?? '')?.volumes?.find((volume) => volume.name === name);
+  for (const slot of situation.historyOf(service)?.slots.values() ?? []) {
+    const record = slot.at(-1);
+    const task = record && situation.tasks.get(record.id);
+    const before = slot.findLast(({ node, running }) => running && node !== record?.node);
+    if (!record?.node || !task || !isRunning(task) || !before?.node || !before.running) continue;
+    const startedAt = before.running.at;
+    const volume = names.find(
+      (name) =>
+        volumeOn(before.node, name)?.empty === false && (volumeOn(record.node, name)?.createdAt ?? 0) > startedAt,
+    );
+    if (!volume) continue;
+    const since = slot.slice(slot.indexOf(before) + 1).find(({ running }) => running)?.running;
+    return { severity: 'note', since, figures: { task: nameOf(task), volume, from: before.node, to: record.node } };
+  }
+  return null;
+});

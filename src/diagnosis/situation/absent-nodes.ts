@@ -1,0 +1,83 @@
+/** Finds the nodes that take no part in the swarm, with the reason and the time. The snapshot says which; the history says since when. */
+import type { NodeOutage } from '../../protocol/finding.ts';
+import { outageOf, type Reachability } from '../../protocol/reachability.ts';
+import type { MachineView, NodeView, Snapshot } from '../../protocol/snapshot.ts';
+import { type EventRef, earliest, latest, refOf } from '../history/event-ref.ts';
+import type { History } from '../history/history.ts';
+
+export interface AbsentNode {
+  name: string;
+  id: string;
+  role: NodeView['role'];
+  /** Undefined while no manager runs. */
+  node: NodeView | undefined;
+  /** Undefined if the machine was removed. After a departure it is no longer this node. */
+  machine: MachineView | undefined;
+  /** Null if only the managers' view shows the absence: the cause is unknown, or the node is on its way back. */
+  outage: NodeOutage | null;
+  /** The command or fault that began the outage. */
+  since: EventRef | null;
+}
+
+export const hasDeparted = (outage: NodeOutage | null): outage is 'left' | 'state-lost' =>
+  outage === 'left' || outage === 'state-lost';
+
+export function absentNodes(
+  snapshot: Snapshot,
+  reach: Reachability,
+  history: History,
+  machineNamed: (name: string) => MachineView | undefined,
+): AbsentNode[] {
+  const absent: AbsentNode[] = [];
+  const add = (name: string, id: string, role: NodeView['role'], node?: NodeView): void => {
+    const machine = machineNamed(name);
+    const found = outageSince(name, id, machine, node, snapshot, reach, history);
+    if (found || isUnheard(node, machine))
+      absent.push({ name, id, role, node, machine, outage: null, since: null, ...found });
+  };
+  // A node has no host name until its agent has connected once.
+  for (const node of snapshot.nodes) if (node.machine !== '') add(node.machine, node.id, node.role, node);
+  if (!snapshot.quorum)
+    for (const { name, nodeId, role } of snapshot.machines) if (nodeId && role) add(name, nodeId, role);
+  return absent;
+}
+
+function isUnheard(node: NodeView | undefined, machine: MachineView | undefined): boolean {
+  if (!node) return false;
+  if (node.state === 'down' || node.silence) return true;
+  return machine?.known === 'node' && (node.state !== 'ready' || node.manager?.reachability === 'unreachable');
+}
+
+function outageSince(
+  name: string,
+  id: string,
+  machine: MachineView | undefined,
+  node: NodeView | undefined,
+  { links }: Snapshot,
+  reach: Reachability,
+  history: History,
+): Pick<AbsentNode, 'outage' | 'since'> | null {
+  if (machine?.known === 'node') return null;
+  const isSame = machine !== undefined && machine.nodeId === id;
+  const isStopped = machine?.swarm === 'locked' || machine?.swarm === 'error';
+  const outage = machine && outageOf(machine, reach, links);
+  const record = history.nodes.machines.get(name);
+  if (isSame && !isStopped && !outage && !record?.hasDeparted) return null;
+  const failed = earliest(Object.values(record?.conditions ?? {}));
+  if (!machine) return { outage: 'machine-removed', since: failed };
+  if (record?.hasDeparted || (!isSame && !isStopped)) {
+    // A host can leave several times, and each time leaves a node behind.
+    const down = node?.state === 'down' ? history.nodes.nodes.get(id)?.down : null;
+    const departure = record?.departures.findLast((one) => !down || one.id < down.id) ?? record?.departures[0];
+    return { outage: departure?.how ?? 'left', since: departure ? refOf(departure) : null };
+  }
+  if (!outage) return { outage: machine.swarm === 'locked' ? 'locked' : 'error', since: record?.failed ?? null };
+  const cut = outage === 'partition' || links?.length ? cutOffSince(name, reach, history) : null;
+  return { outage, since: outage === 'partition' ? cut : earliest([failed, cut]) };
+}
+
+/** Returns the fault that cut a machine's last link to the largest group of managers, if all of them are cut. */
+export function cutOffSince(name: string, { group }: Reachability, { links }: History): EventRef | null {
+  const cuts = group.map((manager) => (manager.name === name ? null : links.cutSince(name, manager.name)));
+  return cuts.includes(null) ? null : latest(cuts);
+}

@@ -1,0 +1,102 @@
+/** Finds the nodes whose fault has been repaired recently, and tells whether they have rejoined the swarm. */
+import type { Reachability } from '../../protocol/reachability.ts';
+import type { MachineView, NodeView } from '../../protocol/snapshot.ts';
+import { type EventRef, isAfter, latest, SECOND } from '../history/event-ref.ts';
+import type { History } from '../history/history.ts';
+import type { AbsentNode } from './absent-nodes.ts';
+
+export interface ReturnedMachine {
+  machine: MachineView;
+  /** Undefined while no manager runs. */
+  node: NodeView | undefined;
+  repaired: EventRef;
+  /** A partition has healed, and the machine itself never stopped. */
+  isHealed: boolean;
+  /** Null until it has rejoined. */
+  rejoined: EventRef | null;
+}
+
+/** A daemon takes at least this long to boot. */
+export const BOOT = 0.6 * SECOND;
+/** A node that has not rejoined by then has a problem. It covers an election and TCP's longest backoff in practice. */
+export const REJOINS_WITHIN = 120 * SECOND;
+
+interface Input {
+  now: number;
+  history: History;
+  reach: Reachability;
+  managers: readonly string[];
+  machines: readonly MachineView[];
+  absent: readonly AbsentNode[];
+  machineNamed(name: string): MachineView | undefined;
+  nodeWithId(id: string): NodeView | undefined;
+  hasNodes: boolean;
+}
+
+export function returnedMachines(input: Input): ReturnedMachine[] {
+  const { history, now } = input;
+  if (input.machines[0]?.known === 'node') return readyAgain(input);
+  const repairs = new Map<string, Pick<ReturnedMachine, 'repaired' | 'isHealed'>>();
+  const isRelevant = (ref: EventRef): boolean => now - ref.at < REJOINS_WITHIN || !isAfter(history.lastInput, ref);
+  const { restored } = history.links;
+  if (restored && isRelevant(restored))
+    for (const name of healedBy(restored, input)) repairs.set(name, { repaired: restored, isHealed: true });
+  for (const [name, { repaired }] of history.nodes.machines)
+    if (repaired && isRelevant(repaired) && isAfter(repaired, repairs.get(name)?.repaired))
+      repairs.set(name, { repaired, isHealed: false });
+  const out = new Set(input.absent.filter(({ outage }) => outage).map(({ id }) => id));
+  return [...repairs].flatMap(([name, repair]) => {
+    const machine = input.machineNamed(name);
+    const node = input.nodeWithId(machine?.nodeId ?? '');
+    if (!machine?.nodeId || out.has(machine.nodeId) || (input.hasNodes && !node)) return [];
+    if (history.nodes.machines.get(name)?.departures.some((departure) => isAfter(departure, repair.repaired)))
+      return [];
+    return { machine, node, ...repair, rejoined: rejoinedAt(machine, node, repair.repaired, input) };
+  });
+}
+
+/** A watched swarm shows no repair, only a node that is Ready after it was Down. */
+function readyAgain({ history, now, machineNamed, nodeWithId }: Input): ReturnedMachine[] {
+  return [...history.nodes.nodes].flatMap(([id, { down, ready }]) => {
+    if (!down || !ready || !isAfter(ready, down) || now - ready.at >= REJOINS_WITHIN) return [];
+    const node = nodeWithId(id);
+    const machine = machineNamed(node?.machine ?? '');
+    return machine && node?.state === 'ready'
+      ? { machine, node, repaired: ready, isHealed: false, rejoined: ready }
+      : [];
+  });
+}
+
+/** Returns the machines that were cut off from the largest group of managers before this event, and are not now. */
+function healedBy(restored: EventRef, { history: { links }, managers, machines }: Input): string[] {
+  const cutOffBefore = (event: number): Set<string> => {
+    const talks = (a: string, b: string): boolean => a === b || !links.cutSince(a, b, event);
+    const [group = []] = managers
+      .map((one) => managers.filter((other) => talks(one, other)))
+      .sort((a, b) => b.length - a.length);
+    return new Set(machines.map(({ name }) => name).filter((name) => !group.some((manager) => talks(name, manager))));
+  };
+  const still = cutOffBefore(restored.id + 1);
+  return [...cutOffBefore(restored.id)].filter((name) => !still.has(name));
+}
+
+function rejoinedAt(
+  machine: MachineView,
+  node: NodeView | undefined,
+  repaired: EventRef,
+  { now, history, reach }: Input,
+): EventRef | null {
+  if (!node || now < repaired.at + BOOT || machine.daemon !== 'running') return null;
+  const { firstSession = null } = history.nodes.machines.get(machine.name) ?? {};
+  const { ready = null } = history.nodes.nodes.get(node.id) ?? {};
+  const after = (ref: EventRef | null | undefined): EventRef | null => (ref && isAfter(ref, repaired) ? ref : null);
+  const moment = latest([{ id: repaired.id, at: repaired.at + BOOT }, after(firstSession), after(ready)]);
+  // Once it has rejoined, a later election is not about its return.
+  const next = history.lastInput;
+  if (after(firstSession) && node.state !== 'down' && isAfter(next, moment)) return moment;
+  const term = reach.group.find(({ name }) => name === reach.leader)?.raft?.term;
+  const follows = machine.raft === null || (machine.raft.leader !== null && machine.raft.term === term);
+  const isBack =
+    reach.leader !== null && follows && machine.sessionWith !== null && node.state === 'ready' && !node.silence;
+  return isBack ? latest([moment, machine.raft && after(history.raft.leaderships.at(-1))]) : null;
+}

@@ -1,0 +1,62 @@
+/** A node is drained: the leader stops its tasks, and replaces those of replicated services elsewhere. */
+import type { StoryStep } from '../../protocol/story.ts';
+import { latest } from '../history/event-ref.ts';
+import type { Entry, Found } from '../rules/rule.ts';
+import type { Situation } from '../situation/situation.ts';
+import { nameOf } from '../situation/task-index.ts';
+import { type Replacement, replacementOf, rescheduling } from './replacement.ts';
+import { placementsOf, problemOf, sorted } from './slot-progress.ts';
+import { type Ended, isTold, type Moving, PATIENCE, scheduling, type Teller } from './telling.ts';
+
+export const drainStories: Teller = (situation, found) =>
+  found.withCode('node-drained').flatMap((drain) => {
+    const { since: trigger, subject } = drain;
+    if (!isTold(trigger, situation) || !situation.hasLeader || found.get(subject.id, 'node-down')) return [];
+    const tasks = replacementOf([subject.id], trigger, null, situation, found);
+    const steps: StoryStep[] = ['drained'];
+    if (tasks.replaced.length + tasks.globalTasks > 0) steps.push('stopped');
+    if (tasks.replaced.length > 0) steps.push('rescheduled');
+    const reading = read(drain, tasks, situation, found);
+    return reading ? { trigger, action: trigger, steps, nodes: [subject.name], findings: [drain], ...reading } : [];
+  });
+
+function read(
+  drain: Entry<'node-drained'>,
+  tasks: Replacement,
+  situation: Situation,
+  found: Found,
+): Moving | Ended | null {
+  const {
+    since: trigger,
+    subject: { id, name: node },
+  } = drain;
+  const stopping = found.absenceOf(id) ? [] : situation.tasks.on(id).filter(({ serviceId }) => serviceId);
+  if (situation.now - trigger.at < PATIENCE) {
+    const isPlacing = tasks.unfilled + tasks.pending.length > 0;
+    const starting = isPlacing
+      ? null
+      : rescheduling(tasks, stopping.length > 0 ? 'stopped' : 'rescheduled', trigger.id);
+    if (starting) return starting;
+    if (isPlacing || stopping.length > 0)
+      return {
+        step: isPlacing || stopping.length === 0 ? 'drained' : 'stopped',
+        cause: trigger.id,
+        phase: { is: 'draining', node, tasks: stopping.map(nameOf) },
+        pacing: scheduling(`draining ${trigger.id}`, 3500, isPlacing ? 0.06 : 3, !isPlacing),
+      };
+  }
+  const { obstacle } = tasks;
+  if (!obstacle && (tasks.isInterrupted || tasks.started.length < tasks.replaced.length || stopping.length > 0))
+    return null;
+  return {
+    ended: latest([trigger, tasks.lastStart]) ?? trigger,
+    stuck: obstacle && { at: 'rescheduled', finding: obstacle },
+    outcome: {
+      is: 'drain',
+      node,
+      moved: placementsOf(sorted(tasks.started)),
+      globalTasks: tasks.globalTasks,
+      problem: problemOf(obstacle),
+    },
+  };
+}

@@ -1,0 +1,133 @@
+/** The part that several stories share: the managers' timers run out, they vote, and a new leader takes over. */
+import type { Micros } from '../../protocol/events.ts';
+import { type Reachability, votesInFlight } from '../../protocol/reachability.ts';
+import type { MachineView } from '../../protocol/snapshot.ts';
+import type { Election } from '../../protocol/story.ts';
+import { type EventRef, SECOND, toSeconds } from '../history/event-ref.ts';
+import type { Campaign, Leadership } from '../history/raft-history.ts';
+import type { Situation } from '../situation/situation.ts';
+import { type Moving, PATIENCE, timed } from './telling.ts';
+
+/** A manager syncs its disk before it asks or votes. A longer silence means that the round is over. */
+const VOTE_GAP = 0.004 * SECOND;
+/** From the deciding vote until the new leader's dispatcher has marked the nodes Unknown. */
+const TAKEOVER = 0.005 * SECOND;
+/** Agents find a new leader within about this time, and the heartbeat of one that has not is overdue. */
+export const REGISTRATION = 6 * SECOND;
+
+/** Tells the votes of the election that began after `since`. Returns null between its rounds and after it. */
+export function voting(since: EventRef, situation: Situation): Moving | null {
+  const { now, reach, snapshot, history } = situation;
+  const won = history.raft.leaderships.at(-1);
+  const winner =
+    won && won.id > since.id && !won.ended ? reach.group.find(({ name }) => name === won.leader) : undefined;
+  if (won && winner && (now < won.at + TAKEOVER || (reach.leader === null && winner.raft?.role === 'leader')))
+    return {
+      step: 'election',
+      cause: won.id,
+      phase: { is: 'majority', leader: won.leader, term: won.term, votes: won.votes, total: won.members },
+      pacing: { ...timed(`majority ${won.id}`, won.at, won.at + TAKEOVER, 2300), isVote: true },
+    };
+  const round = roundOf(since, situation);
+  if (!round || (now >= round.campaign.lastVoteAt + VOTE_GAP && votesInFlight(snapshot, reach).length === 0))
+    return null;
+  const { campaign, candidates, votes } = round;
+  return {
+    step: 'election',
+    cause: campaign.id,
+    phase: {
+      is: 'election',
+      candidates: candidates.map(({ name }) => name),
+      term: campaign.term,
+      votes,
+      needed: reach.needed,
+      isHandover: campaign.isHandover,
+    },
+    // The pacer slows further for each message. This span only covers the disk syncs between them.
+    pacing: { key: `election ${campaign.term}`, readMs: 6000, span: 0.018 * SECOND, isVote: true, change: 'elections' },
+  };
+}
+
+/** Tells the wait for the next timer. `from` is when the story's previous phase ended. */
+export function waiting(since: EventRef, from: Micros, situation: Situation): Moving | null {
+  const { reach, now } = situation;
+  const timeout = nextTimeout(reach);
+  if (reach.leader !== null || !reach.hasQuorum || !timeout || now - since.at > PATIENCE) return null;
+  const round = roundOf(since, situation);
+  const began = Math.min(now, Math.max(from, round?.campaign.lastVoteAt ?? 0));
+  const seconds = toSeconds(timeout.at - began);
+  const cause = (round?.campaign ?? since).id;
+  const pacing = { ...timed(`timers ${cause}`, began, timeout.at, 3300), isWait: true };
+  const missLeader = reach.group.every(({ raft }) => raft?.leader);
+  if (!round)
+    return { step: 'timers', cause, phase: { is: 'timers', first: timeout.node, seconds, missLeader }, pacing };
+  const { term } = round.campaign;
+  const awaited = awaitedVoters(round.candidates, reach);
+  return { step: 'election', cause, phase: { is: 'split-vote', term, needed: reach.needed, seconds, awaited }, pacing };
+}
+
+/** Tells the first seconds of a new leader. */
+export function takingOver(won: Leadership | undefined, { now, reach, history }: Situation): Moving | null {
+  if (!won || won.ended || reach.leader !== won.leader || now >= won.at + REGISTRATION) return null;
+  const { markedUnknown } = history.nodes;
+  return {
+    step: 'election',
+    cause: markedUnknown && markedUnknown.id > won.id ? markedUnknown.id : won.id,
+    phase: { is: 'unknown-nodes', leader: won.leader },
+    pacing: { ...timed(`unknown ${won.id}`, won.at, won.at + REGISTRATION, 4000), isWait: true },
+  };
+}
+
+/** Sums up an election that followed `since`. The campaigns of managers that were cut off are no rounds of it. */
+export function electionOf(won: Leadership, since: EventRef, { history, reach }: Situation): Election {
+  const counts = ({ id, term, candidate }: Campaign): boolean =>
+    id > since.id && id < won.id && term <= won.term && reach.group.some(({ name }) => name === candidate);
+  const rounds = new Set(history.raft.campaigns.filter(counts).map(({ term }) => term)).size;
+  return { leader: won.leader, term: won.term, rounds: Math.max(1, rounds), seconds: toSeconds(won.at - since.at) };
+}
+
+/** The manager whose election timer expires first. */
+export function nextTimeout({ group }: Reachability): { node: string; at: Micros } | undefined {
+  return group
+    .flatMap(({ name, raft }) =>
+      raft && raft.role !== 'leader' ? [{ node: name, at: raft.electionTimerStarted + raft.electionTimeout }] : [],
+    )
+    .sort((a, b) => a.at - b.at)[0];
+}
+
+interface Round {
+  campaign: Campaign;
+  candidates: MachineView[];
+  votes: number;
+}
+
+/** The newest round among the managers that can reach each other, if it began after `since` and has no winner. */
+function roundOf(since: EventRef, { reach, history }: Situation): Round | null {
+  if (reach.leader !== null || !reach.hasQuorum) return null;
+  const standing = reach.group.filter(({ raft }) => raft?.role === 'candidate');
+  const term = Math.max(...standing.map(({ raft }) => raft?.term ?? 0));
+  const candidates = standing.filter(({ raft }) => raft?.term === term);
+  const campaign = history.raft.campaigns.findLast(
+    (one) => one.term === term && candidates.some(({ name }) => name === one.candidate),
+  );
+  if (!campaign || campaign.id < since.id) return null;
+  return { campaign, candidates, votes: Math.max(1, ...candidates.map(({ raft }) => raft?.votesGranted.length ?? 0)) };
+}
+
+/** Returns the managers whose answers could still make a candidate win. The vote is split only if there are none. */
+function awaitedVoters(candidates: readonly MachineView[], { group, needed }: Reachability): string[] {
+  for (const { raft: own } of candidates) {
+    if (!own) continue;
+    const open = group.filter(({ name, raft }) => {
+      const hasVotedOtherwise = raft?.term === own.term && raft.votedFor !== null && raft.votedFor !== own.raftId;
+      return (
+        raft?.raftId !== own.raftId &&
+        !hasVotedOtherwise &&
+        !own.votesGranted.includes(name) &&
+        !own.votesRejected.includes(name)
+      );
+    });
+    if (Math.max(1, own.votesGranted.length) + open.length >= needed) return open.map(({ name }) => name);
+  }
+  return [];
+}

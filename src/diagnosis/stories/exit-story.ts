@@ -1,0 +1,115 @@
+/** A task's container exits: the task fails, the restart delay passes, and a new task runs, or exits in its turn. */
+import type { ServiceView } from '../../protocol/snapshot.ts';
+import type { StoryStep } from '../../protocol/story.ts';
+import { latest } from '../history/event-ref.ts';
+import type { Failure, TaskRecord } from '../history/task-record.ts';
+import type { Entry, Found } from '../rules/rule.ts';
+import type { Situation } from '../situation/situation.ts';
+import { isJob } from '../situation/slot-failures.ts';
+import { placementOf } from '../situation/task-index.ts';
+import { isDelayed, nameOfRecord, problemOf, slotProgress } from './slot-progress.ts';
+import { type Ended, isTold, type Moving, PATIENCE, scheduling, type Teller, type Telling } from './telling.ts';
+
+const STEPS: StoryStep[] = ['task-fails', 'restart-delay', 'new-task'];
+const LOOP_STEPS: StoryStep[] = ['task-fails', 'restart-delay', 'crash-loop'];
+
+interface Exit {
+  record: TaskRecord;
+  failure: Failure;
+}
+
+export const exitStories: Teller = (situation, found) =>
+  situation.snapshot.services.flatMap((service) => {
+    const loop = found.get(service.id, 'crash-loop');
+    if (loop) return isTold(loop.since, situation) ? loopStory(loop) : [];
+    const exit = exitToTell(service, situation);
+    if (!exit || !isTold(exit.failure, situation) || !situation.hasLeader) return [];
+    const reading = read(exit, service, situation, found);
+    const { failure } = exit;
+    const findings = [found.get(service.id, 'task-failed')];
+    return reading
+      ? { trigger: failure, action: failure.kind === 'killed' ? failure : null, steps: STEPS, findings, ...reading }
+      : [];
+  });
+
+function loopStory(loop: Entry<'crash-loop'>): Telling {
+  const {
+    since,
+    figures: { task, exitCode },
+  } = loop;
+  return {
+    trigger: since,
+    action: null,
+    steps: LOOP_STEPS,
+    findings: [loop],
+    ended: since,
+    stuck: { at: 'crash-loop', finding: loop },
+    outcome: { is: 'container', task, exitCode, node: null, problem: problemOf(loop) },
+  };
+}
+
+/** The latest kill comes first, then the oldest exit that is not over, then the latest that is. */
+function exitToTell(service: ServiceView, situation: Situation): Exit | undefined {
+  const record = situation.historyOf(service);
+  if (!record || record.troubled.size === 0 || isJob(service)) return undefined;
+  const isExit = ({ failure }: Exit): boolean => failure.kind === 'exited' || failure.kind === 'killed';
+  const open = situation.failuresOf(service).filter(isExit);
+  const newest = (exits: Exit[]): Exit | undefined => exits.toSorted((a, b) => b.failure.id - a.failure.id)[0];
+  const all = [...record.troubled].flatMap((slot): Exit | [] => {
+    // Once a slot has moved on by more than one task, its failure is no longer the reason for its present task.
+    const failed = slot.slice(-2).findLast(({ failure }) => failure);
+    return failed?.failure && latest([failed.failure, record.specChanged]) === failed.failure
+      ? { record: failed, failure: failed.failure }
+      : [];
+  });
+  return newest(open.filter(({ failure }) => failure.kind === 'killed')) ?? open[0] ?? newest(all.filter(isExit));
+}
+
+function read(
+  { record, failure }: Exit,
+  service: ServiceView,
+  situation: Situation,
+  found: Found,
+): Moving | Ended | null {
+  const task = nameOfRecord(record, situation);
+  const { exitCode } = failure;
+  const {
+    unfilled,
+    pending,
+    starting: [starting],
+    started: [started],
+    lastStart,
+    obstacle,
+  } = slotProgress([record], new Set([record]), situation, found);
+  if (obstacle)
+    return {
+      ended: failure,
+      stuck: { at: 'new-task', finding: obstacle },
+      outcome: { is: 'container', task, exitCode, node: null, problem: problemOf(obstacle) },
+    };
+  const isOpen = situation.failuresOf(service).some((one) => one.record === record);
+  if (started && lastStart && !isOpen)
+    return { ended: lastStart, outcome: { is: 'container', task, exitCode, node: started.machine, problem: null } };
+  if (situation.now - failure.at > PATIENCE || !isOpen) return null;
+  if (started)
+    return {
+      step: 'new-task',
+      cause: started.lastEvent,
+      phase: { is: 'verifying', tasks: [task] },
+      pacing: scheduling(`verifying ${failure.id}`, 2400, 3),
+    };
+  if (starting)
+    return {
+      step: 'restart-delay',
+      cause: starting.lastEvent,
+      phase: { is: 'restart-delay', placement: placementOf(starting), isDelayed: isDelayed([starting]) },
+      pacing: scheduling(`restart-delay ${failure.id}`, 3600, 5.4, true),
+    };
+  if (unfilled + pending.length === 0 || found.absenceOf(record.nodeId)) return null;
+  return {
+    step: 'task-fails',
+    cause: failure.id,
+    phase: { is: 'task-failed', task, node: record.node ?? '', exitCode },
+    pacing: scheduling(`task-failed ${failure.id}`, 3500, 0.08),
+  };
+}

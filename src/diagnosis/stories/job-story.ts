@@ -1,0 +1,32 @@
+/** A job runs its tasks to completion, a few at a time. */
+import type { StoryStep } from '../../protocol/story.ts';
+import { isJob } from '../situation/slot-failures.ts';
+import { isStalled, recentServices } from './recent-changes.ts';
+import { OBSTACLES, problemOf } from './slot-progress.ts';
+import { isTold, type Teller, type Telling } from './telling.ts';
+
+const STEPS: StoryStep[] = ['stored', 'job-runs', 'job-completed'];
+
+export const jobStories: Teller = (situation, found) =>
+  recentServices(situation).flatMap((record): Telling | [] => {
+    const row = situation.serviceWithId(record.id);
+    const { changed: trigger, lastEvent } = record;
+    if (!row || !isJob(row) || !isTold(trigger, situation)) return [];
+    const { name: service, completed = 0, running, desired: total } = row;
+    const open = found.get(row.id, 'job-running');
+    const outline = { trigger, action: trigger, steps: STEPS, findings: [open] };
+    const obstacle = found.get(row.id, ...OBSTACLES);
+    if (obstacle?.severity === 'problem') {
+      const outcome = { is: 'job', service, completed, problem: problemOf(obstacle) } as const;
+      return { ...outline, ended: obstacle.since, stuck: { at: 'job-runs', finding: obstacle }, outcome };
+    }
+    if (total > 0 && completed >= total && lastEvent.id > trigger.id)
+      return { ...outline, ended: lastEvent, outcome: { is: 'job', service, completed, problem: null } };
+    if (!open || isStalled(record, situation)) return [];
+    return {
+      ...outline,
+      step: 'job-runs',
+      cause: lastEvent.id,
+      phase: { is: 'job', service, completed, running, total },
+    };
+  });

@@ -1,0 +1,52 @@
+/** The leader changes although no node has failed or returned: it steps down or hands over, or a new cluster is forced. */
+import type { StoryStep } from '../../protocol/story.ts';
+import { isAfter } from '../history/event-ref.ts';
+import { electionOf, takingOver, voting, waiting } from './election.ts';
+import { type Ended, isTold, type Moving, type Teller } from './telling.ts';
+
+export const leaderStories: Teller = (situation, found) => {
+  const { history, reach, absent, returned } = situation;
+  const [before, last] = [history.raft.leaderships.at(-2), history.raft.leaderships.at(-1)];
+  const [old, won] = last?.ended ? [last, undefined] : [before, last];
+  const trigger = won?.forced ?? old?.ended;
+  if (!isTold(trigger, situation) || !reach.hasQuorum || (won && !isAfter(won, trigger))) return [];
+  // The stories of failures and returns tell their own elections.
+  const isToldElsewhere =
+    old?.steppedDownTo === null ||
+    absent.some(({ name, outage }) => name === old?.leader && outage) ||
+    returned.some(
+      ({ machine, repaired, rejoined }) =>
+        machine.role === 'manager' && (!rejoined || rejoined.at >= trigger.at || repaired.at >= trigger.at),
+    );
+  if (!won?.forced && isToldElsewhere) return [];
+
+  const first: StoryStep = won?.forced ? 'new-cluster' : 'leader-steps-down';
+  const wait = won ? null : waiting(trigger, trigger.at, situation);
+  const stepDown: Moving | null =
+    wait?.phase.is === 'timers'
+      ? { ...wait, step: first, phase: { is: 'stepped-down', leader: old?.leader ?? '', by: null } }
+      : wait;
+  const recap: Ended | null =
+    won && won.leader === reach.leader
+      ? {
+          ended: won,
+          outcome: won.forced
+            ? { is: 'new-cluster', leader: won.leader }
+            : {
+                is: 'nodes',
+                election: electionOf(won, trigger, situation),
+                down: null,
+                stillRunning: 0,
+                unseated: null,
+                moved: [],
+                globalTasks: 0,
+                problem: null,
+                returned: [],
+              },
+        }
+      : null;
+  const reading = voting(trigger, situation) ?? stepDown ?? takingOver(won, situation) ?? recap;
+  return reading
+    ? [{ trigger, action: trigger, steps: [first, 'election'], findings: [found.standstill], ...reading }]
+    : [];
+};

@@ -1,0 +1,234 @@
+/**
+ * Nodes fail, are cut off or leave. If one was the leader, the others elect a new one. The leader waits for the nodes, marks them
+ * Down and replaces their tasks. Nodes that go within a second of each other share a story.
+ */
+import type { Micros } from '../../protocol/events.ts';
+import { runningContainers } from '../../protocol/reachability.ts';
+import type { StoryStep } from '../../protocol/story.ts';
+import { type EventRef, isAfter, latest, SECOND, toSeconds } from '../history/event-ref.ts';
+import type { Leadership } from '../history/raft-history.ts';
+import { CLUSTER, type Found } from '../rules/rule.ts';
+import { type AbsentNode, hasDeparted } from '../situation/absent-nodes.ts';
+import type { Situation } from '../situation/situation.ts';
+import { electionOf, nextTimeout, REGISTRATION, takingOver, voting, waiting } from './election.ts';
+import { type Replacement, replacementOf, rescheduling } from './replacement.ts';
+import { nameOfRecord, placementsOf, problemOf, sorted } from './slot-progress.ts';
+import {
+  type Ended,
+  INTRO,
+  inBursts,
+  isTold,
+  type Moving,
+  PATIENCE,
+  scheduling,
+  type Teller,
+  type Telling,
+  timed,
+} from './telling.ts';
+
+/** The leader has stored a decision within this time. */
+const COMMIT = 0.01 * SECOND;
+
+interface LostNode extends AbsentNode {
+  /** Its outage, or when it was marked Down if the outage is unknown. */
+  began: EventRef;
+  down: EventRef | null;
+}
+
+interface Loss {
+  nodes: [LostNode, ...LostNode[]];
+  trigger: EventRef;
+  /** The lost leader's failure, if one of the nodes was the leader. */
+  leaderLost: EventRef | null;
+  won: Leadership | undefined;
+}
+
+export const lossStories: Teller = (situation, found) => {
+  const lost = situation.absent.flatMap((node): LostNode | [] => {
+    const down = node.node?.state === 'down' ? (situation.history.nodes.nodes.get(node.id)?.down ?? null) : null;
+    const began = node.outage ? node.since : down;
+    // A node that was Down already changes nothing by failing in another way.
+    const isNews = node.node?.state !== 'down' || (down !== null && !isAfter(began, down));
+    return isTold(began, situation) && isNews && !found.get(node.id, 'node-rejoining') ? { ...node, began, down } : [];
+  });
+  return inBursts(lost, ({ began }) => began, SECOND).flatMap(
+    (nodes) => tell(lossOf(nodes, situation), situation, found) ?? [],
+  );
+};
+
+function lossOf(nodes: Loss['nodes'], { history: { raft } }: Situation): Loss {
+  const leader = nodes.find(({ name, began, outage }) => {
+    const leadership = raft.before(began);
+    return outage && leadership?.leader === name && !isAfter(began, leadership.ended ?? began);
+  });
+  const leaderLost = leader?.began ?? null;
+  return { nodes, trigger: nodes[0].began, leaderLost, won: leaderLost ? raft.after(leaderLost) : undefined };
+}
+
+function tell(loss: Loss, situation: Situation, found: Found): Telling | null {
+  const { nodes, trigger, leaderLost, won } = loss;
+  const action = latest(nodes.map(({ began }) => began)) ?? trigger;
+  const down = latest(nodes.map((node) => node.down));
+  const tasks = replacementOf(
+    nodes.map(({ id }) => id),
+    trigger,
+    null,
+    situation,
+    found,
+  );
+  const hasElection = leaderLost !== null && !won?.forced;
+  const steps: StoryStep[] = [];
+  if (nodes[0].outage)
+    steps.push(firstStep(loss), ...(hasElection ? (['timers', 'election'] as const) : (['heartbeats'] as const)));
+  steps.push('down');
+  if (tasks.replaced.length > 0) steps.push('rescheduled');
+
+  const election =
+    leaderLost && hasElection && (!won || won === situation.history.raft.leaderships.at(-1)) ? leaderLost : null;
+  const reading =
+    (election && voting(election, situation)) ??
+    failure(loss, action, situation, found) ??
+    (election && !won ? waiting(election, introEnd(action, situation), situation) : null) ??
+    (election && takingOver(won, situation)) ??
+    (situation.hasLeader
+      ? (heartbeats(loss, action, hasElection, situation) ?? (down && replacing(loss, down, tasks, situation)))
+      : null);
+  const names = nodes.map(({ name }) => name);
+  return (
+    reading && {
+      trigger,
+      action,
+      steps,
+      nodes: names,
+      findings: nodes.map(({ id }) => found.absenceOf(id)),
+      ...reading,
+    }
+  );
+}
+
+function firstStep({ nodes, leaderLost }: Loss): StoryStep {
+  if (nodes.every(({ outage }) => outage === 'left')) return 'node-leaves';
+  if (nodes.every(({ outage }) => outage === 'partition')) return 'partition';
+  return leaderLost ? 'leader-fails' : 'node-fails';
+}
+
+/** The introduction leaves most of a short election timeout to the phase that explains it. */
+function introEnd(action: EventRef, { reach }: Situation): Micros {
+  const timeout = reach.leader === null && reach.hasQuorum ? nextTimeout(reach) : undefined;
+  return action.at + Math.min(INTRO, Math.round(((timeout?.at ?? Number.POSITIVE_INFINITY) - action.at) / 3));
+}
+
+function failure(loss: Loss, action: EventRef, situation: Situation, found: Found): Moving | null {
+  const { nodes, trigger, leaderLost, won } = loss;
+  const { now, history, reach } = situation;
+  const until = introEnd(action, situation);
+  const worst =
+    nodes.find(({ began }) => began === leaderLost) ?? nodes.find(({ role }) => role === 'manager') ?? nodes[0];
+  const hasVoted =
+    leaderLost &&
+    (won || history.raft.campaigns.some(({ id, candidate }) => id > action.id && candidate !== worst.name));
+  if (!worst.outage || now >= until || hasVoted || nodes.some(({ down }) => down)) return null;
+  // The loss of the quorum has its own story.
+  if ((found.get(CLUSTER.id, 'quorum-lost', 'no-manager')?.since.id ?? 0) >= trigger.id) return null;
+  const { outage, role } = worst;
+  const isAlike = nodes.every((node) => node.outage === outage);
+  return {
+    step: firstStep(loss),
+    cause: action.id,
+    phase: {
+      is: 'failed',
+      nodes: nodes.map(({ name }) => name),
+      outage,
+      isAlike,
+      role: leaderLost ? 'leader' : role,
+      quorum: situation.quorum,
+      leader: reach.leader,
+    },
+    pacing: timed(`failed ${action.id}`, action.at, until, 3000),
+  };
+}
+
+function heartbeats({ nodes }: Loss, action: EventRef, hasElection: boolean, situation: Situation): Moving | null {
+  const deadline = ({ node }: LostNode): number => node?.silence?.downAt ?? Number.POSITIVE_INFINITY;
+  const awaited = nodes
+    .filter(({ down }) => !down)
+    .sort((a, b) => Number(deadline(a) > deadline(b)) - Number(deadline(a) < deadline(b)));
+  const [first] = awaited;
+  if (!first) return null;
+  const { snapshot, history } = situation;
+  const leadership = history.raft.leaderships.at(-1);
+  const since = Math.max(action.at + INTRO, leadership && leadership.id > action.id ? leadership.at + REGISTRATION : 0);
+  const until = Math.max(0, ...awaited.map(({ node }) => node?.silence?.downAt ?? 0));
+  const seconds = until > since ? toSeconds(until - since) : null;
+  const counted = snapshot.services.reduce((sum, { running }) => sum + running, 0);
+  const key = `heartbeats ${action.id} ${leadership?.id}`;
+  return {
+    step: hasElection ? 'down' : 'heartbeats',
+    cause: first.began.id,
+    phase: {
+      is: 'heartbeats',
+      node: first.name,
+      hasLeft: hasDeparted(first.outage),
+      seconds,
+      running: counted - situation.deadTasks.length,
+      counted,
+    },
+    pacing: {
+      ...(seconds === null
+        ? { key, readMs: 3800, span: 12 * SECOND, change: 'elections' }
+        : timed(key, since, until + COMMIT, 3800)),
+      isWait: true,
+    },
+  };
+}
+
+function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Situation): Moving | Ended | null {
+  const { nodes, trigger, leaderLost, won } = loss;
+  const { now, reach } = situation;
+  const last = nodes.find((node) => node.down === down) ?? nodes[0];
+  const isMoving = now - down.at < PATIENCE;
+  if (isMoving && tasks.unfilled + tasks.pending.length > 0) {
+    const own = tasks.replaced.filter(({ nodeId }) => nodeId === last.id);
+    const names = (own.length > 0 ? own : tasks.replaced).map((record) => nameOfRecord(record, situation));
+    return {
+      step: 'down',
+      cause: down.id,
+      phase: {
+        is: 'down',
+        node: last.name,
+        seconds: last.outage ? toSeconds(down.at - last.began.at) : null,
+        hasLeft: last.outage === 'left',
+        tasks: names,
+      },
+      pacing: scheduling(`down ${down.id}`, 3000, 0.055),
+    };
+  }
+  const starting = isMoving ? rescheduling(tasks, 'rescheduled', down.id) : null;
+  if (starting) return starting;
+  const { obstacle } = tasks;
+  if (!obstacle && (tasks.isInterrupted || tasks.unfilled + tasks.pending.length + tasks.starting.length > 0))
+    return null;
+  const machines = nodes.flatMap(({ machine, outage }) => (machine && !hasDeparted(outage) ? machine : []));
+  return {
+    ended: latest([down, tasks.lastStart]) ?? down,
+    stuck: obstacle && { at: 'rescheduled', finding: obstacle },
+    outcome: {
+      is: 'nodes',
+      election:
+        won && leaderLost && !won.forced && !won.ended && won.leader === reach.leader
+          ? electionOf(won, leaderLost, situation)
+          : null,
+      down: {
+        nodes: nodes.map(({ name }) => name),
+        seconds: nodes[0].outage ? toSeconds(down.at - trigger.at) : null,
+        left: nodes.every(({ outage }) => outage === 'left'),
+      },
+      stillRunning: runningContainers({ machines }),
+      unseated: null,
+      moved: placementsOf(sorted(tasks.started)),
+      globalTasks: tasks.globalTasks,
+      problem: problemOf(obstacle),
+      returned: [],
+    },
+  };
+}

@@ -1,0 +1,66 @@
+/** The quorum is lost. Nothing else happens after that, so the consequences are explained one after the other. */
+import type { QuorumFigures } from '../../protocol/finding.ts';
+import type { StoryPhase, StoryStep } from '../../protocol/story.ts';
+import { type EventRef, SECOND } from '../history/event-ref.ts';
+import { CLUSTER } from '../rules/rule.ts';
+import type { Situation } from '../situation/situation.ts';
+import { type Ended, EXPLANATION, isTold, type Moving, PATIENCE, type Teller, timed } from './telling.ts';
+
+const STEPS: StoryStep[] = ['quorum-lost', 'no-leader', 'changes-refused', 'still-serving'];
+
+export const quorumStories: Teller = (situation, found) => {
+  const loss = found.get(CLUSTER.id, 'quorum-lost');
+  if (loss?.severity !== 'problem' || !isTold(loss.since, situation)) return [];
+  const {
+    since: trigger,
+    figures: { quorum, containers, missing },
+  } = loss;
+  if (!quorum || containers === null) return [];
+  const reading =
+    losing(
+      trigger,
+      missing.map(({ node }) => node),
+      situation,
+    ) ?? consequences(trigger, quorum, containers, situation);
+  const managers = situation.absent.filter(({ role }) => role === 'manager').map(({ id }) => found.absenceOf(id));
+  return [{ trigger, action: trigger, steps: STEPS, findings: [loss, ...managers], ...reading }];
+};
+
+function losing({ id: cause, at }: EventRef, nodes: string[], { now, reach, quorum }: Situation): Moving | null {
+  if (now < at + EXPLANATION)
+    return {
+      step: 'quorum-lost',
+      cause,
+      phase: { is: 'quorum-lost', nodes, quorum },
+      pacing: timed(`quorum-lost ${cause}`, at, at + EXPLANATION, 4000),
+    };
+  if (!reach.staleLeader || now - at > PATIENCE) return null;
+  return {
+    step: 'no-leader',
+    cause,
+    phase: { is: 'stepping-down', leader: reach.staleLeader },
+    pacing: { key: `stepping-down ${cause}`, readMs: 4000, span: 10 * SECOND, isWait: true, change: 'elections' },
+  };
+}
+
+function consequences(
+  trigger: EventRef,
+  quorum: QuorumFigures,
+  containers: number,
+  { now, history }: Situation,
+): Moving | Ended {
+  const ended = history.raft.leaderships.at(-1)?.ended;
+  const last = ended && ended.id > trigger.id ? ended : trigger;
+  const phases: [StoryStep, StoryPhase][] = [
+    ['no-leader', { is: 'no-leader', quorum }],
+    ['changes-refused', { is: 'changes-refused' }],
+    ['still-serving', { is: 'still-serving', containers }],
+  ];
+  let since = Math.max(trigger.at + EXPLANATION, last.at);
+  for (const [step, phase] of phases) {
+    const until = since + EXPLANATION;
+    if (now < until) return { step, cause: last.id, phase, pacing: timed(`${step} ${trigger.id}`, since, until, 4000) };
+    since = until;
+  }
+  return { ended: { id: trigger.id, at: since }, outcome: { is: 'quorum', quorum, containers } };
+}

@@ -1,0 +1,15 @@
+/** Picks the services whose last change may still be told. */
+import { isAfter } from '../history/event-ref.ts';
+import type { ServiceRecord } from '../history/service-history.ts';
+import type { Situation } from '../situation/situation.ts';
+import { PATIENCE } from './telling.ts';
+
+/** A story about any other service has stopped moving, and its recap has been overtaken. Without a leader, all of them wait. */
+export function recentServices({ history, now, hasLeader }: Situation): ServiceRecord[] {
+  if (!hasLeader) return [];
+  return [...history.services.services.values()].filter(
+    ({ lastEvent }) => now - lastEvent.at < PATIENCE || !isAfter(history.lastInput, lastEvent),
+  );
+}
+
+export const isStalled = ({ lastEvent }: ServiceRecord, { now }: Situation): boolean => now - lastEvent.at >= PATIENCE;

@@ -1,0 +1,57 @@
+/** The part that three stories share: the tasks of a lost, drained or restarted node are replaced. */
+import type { Micros } from '../../protocol/events.ts';
+import type { StoryStep } from '../../protocol/story.ts';
+import { type EventRef, SECOND } from '../history/event-ref.ts';
+import type { TaskRecord } from '../history/task-record.ts';
+import type { Found } from '../rules/rule.ts';
+import type { Situation } from '../situation/situation.ts';
+import { isJob } from '../situation/slot-failures.ts';
+import { isDelayed, placementsOf, type SlotProgress, slotProgress, sorted } from './slot-progress.ts';
+import { type Moving, scheduling } from './telling.ts';
+
+export interface Replacement extends SlotProgress {
+  /** The tasks of replicated services that the nodes had. */
+  replaced: TaskRecord[];
+  /** The tasks of global services that they had, which no other node takes over. */
+  globalTasks: number;
+}
+
+/** A watched swarm may report the end of a task before the change of its node. */
+const REPORTED_WITHIN: Micros = 5 * SECOND;
+
+/** Looks at the tasks that the nodes had at `since`, or were given before `until`. */
+export function replacementOf(
+  nodeIds: readonly string[],
+  since: EventRef,
+  until: EventRef | null,
+  situation: Situation,
+  found: Found,
+): Replacement {
+  const from = since.at - (situation.isWatched ? REPORTED_WITHIN : 0);
+  const own = nodeIds
+    .flatMap((id) => situation.history.services.on(id))
+    .filter(({ serviceId, created, stopped, ended, failure }) => {
+      const service = situation.serviceWithId(serviceId);
+      if (!service || failure || stopped?.isRemoved || (stopped ?? ended ?? since).at < from) return false;
+      return !(until && created && created.id > until.id) && !(isJob(service) && ended);
+    });
+  const isReplicated = ({ serviceId }: TaskRecord): boolean =>
+    situation.serviceWithId(serviceId)?.mode === 'replicated';
+  const replaced = [...new Map(own.filter(isReplicated).map((record) => [record.slot, record])).values()].sort(
+    (a, b) => a.serviceId.localeCompare(b.serviceId) || a.slotNumber - b.slotNumber,
+  );
+  const globalTasks = own.filter(({ serviceId }) => situation.serviceWithId(serviceId)?.mode === 'global').length;
+  return { ...slotProgress(replaced, new Set(own), situation, found), replaced, globalTasks };
+}
+
+/** Returns null unless new tasks are starting. */
+export function rescheduling({ starting, started }: Replacement, step: StoryStep, key: number): Moving | null {
+  const [first] = sorted(starting);
+  if (!first) return null;
+  return {
+    step,
+    cause: first.lastEvent,
+    phase: { is: 'rescheduling', placements: placementsOf(sorted(starting, started)), isDelayed: isDelayed(starting) },
+    pacing: scheduling(`rescheduling ${key}`, 3200, 5.4, true),
+  };
+}

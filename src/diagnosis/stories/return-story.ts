@@ -1,0 +1,225 @@
+/**
+ * Nodes return or a partition heals. The nodes rejoin, and nothing is rebalanced. A returning manager can also bring back the quorum,
+ * or unseat the leader with the higher term that it reached while it was cut off.
+ */
+import type { ReturnedNode, StoryStep } from '../../protocol/story.ts';
+import { type EventRef, isAfter, latest, SECOND } from '../history/event-ref.ts';
+import type { Leadership } from '../history/raft-history.ts';
+import type { Found } from '../rules/rule.ts';
+import { BOOT, REJOINS_WITHIN, type ReturnedMachine } from '../situation/returned-nodes.ts';
+import type { Situation } from '../situation/situation.ts';
+import { isRunning, isWanted, nameOf } from '../situation/task-index.ts';
+import { electionOf, REGISTRATION, takingOver, voting, waiting } from './election.ts';
+import { replacementOf } from './replacement.ts';
+import { problemOf, sorted } from './slot-progress.ts';
+import {
+  type Ended,
+  EXPLANATION,
+  inBursts,
+  isTold,
+  type Moving,
+  scheduling,
+  type Teller,
+  type Telling,
+  timed,
+} from './telling.ts';
+
+interface Return {
+  nodes: [ReturnedMachine, ...ReturnedMachine[]];
+  trigger: EventRef;
+  action: EventRef;
+  /** The leadership that ended because a returning manager had a higher term. */
+  unseated: Leadership | undefined;
+  /** Set if the return is followed by an election: the event that it is timed from. */
+  election: EventRef | null;
+  won: Leadership | undefined;
+}
+
+export const returnStories: Teller = (situation, found) =>
+  inBursts(
+    situation.returned.filter(({ repaired }) => isTold(repaired, situation)),
+    ({ repaired }) => repaired,
+    SECOND,
+  ).flatMap((nodes) => tell(returnOf(nodes, situation), situation, found) ?? []);
+
+function returnOf(nodes: Return['nodes'], { history: { raft }, absent }: Situation): Return {
+  const trigger = nodes[0].repaired;
+  const action = latest(nodes.map(({ repaired }) => repaired)) ?? trigger;
+  const managers = new Set(
+    nodes.filter(({ machine }) => machine.role === 'manager').map(({ machine }) => machine.name),
+  );
+  const before = raft.before(trigger);
+  const { ended = null, steppedDownTo = null, leader = '', term = 0 } = before ?? {};
+  const isAhead = (to: number): boolean =>
+    raft.campaigns.some((campaign) => campaign.term === to && managers.has(campaign.candidate));
+  const isUnseated =
+    isAfter(ended, trigger) &&
+    steppedDownTo !== null &&
+    steppedDownTo > term &&
+    isAhead(steppedDownTo) &&
+    !managers.has(leader);
+  const wasLeaderless =
+    isAfter(trigger, ended ?? trigger) ||
+    (managers.has(leader) &&
+      ended !== null &&
+      ended.at - trigger.at < REJOINS_WITHIN &&
+      !absent.some(({ name, outage }) => name === leader && outage)) ||
+    absent.some(({ name, since }) => name === leader && since && isAfter(trigger, since));
+  const election = managers.size === 0 ? null : isUnseated ? ended : wasLeaderless ? trigger : null;
+  return {
+    nodes,
+    trigger,
+    action,
+    unseated: isUnseated ? before : undefined,
+    election,
+    won: election ? raft.after(election) : undefined,
+  };
+}
+
+function tell(story: Return, situation: Situation, found: Found): Telling | null {
+  const { nodes, trigger, action, unseated, election, won } = story;
+  const { now, reach, history, snapshot } = situation;
+  const steps: StoryStep[] = [nodes.every(({ isHealed }) => isHealed) ? 'heals' : 'returns'];
+  const isElecting = election !== null && (won !== undefined || reach.hasQuorum);
+  if (isElecting) steps.push(unseated ? 'unseated' : 'timers', 'election');
+  steps.push('rejoins');
+  const hasTasks = snapshot.services.some(({ desired, completed = 0 }) => desired > completed);
+  if (hasTasks) steps.push('no-rebalance');
+
+  const rejoined = nodes.every((node) => node.rejoined) ? latest(nodes.map((node) => node.rejoined)) : null;
+  const isBooting =
+    !situation.isWatched && (now < action.at + BOOT || nodes.some(({ machine }) => machine.daemon === 'starting'));
+  const isCurrent = election && (!won || won === history.raft.leaderships.at(-1));
+  const elected = (): Moving | null =>
+    isCurrent
+      ? (voting(election, situation) ?? (won ? takingOver(won, situation) : leaderless(story, election, situation)))
+      : null;
+  const arriving = (): Moving | null =>
+    now - action.at < REJOINS_WITHIN
+      ? { ...returning(story, situation), step: isElecting ? 'rejoins' : (steps[0] ?? 'returns') }
+      : null;
+  const reading =
+    (isBooting && !unseated ? { ...returning(story, situation), step: steps[0] ?? 'returns' } : null) ??
+    elected() ??
+    (!situation.hasLeader
+      ? null
+      : rejoined
+        ? settling(story, rejoined, steps, hasTasks, situation, found)
+        : arriving());
+  const findings = nodes.flatMap(({ machine }) =>
+    found.about(machine.nodeId).filter(({ code }) => code === 'node-rejoining' || code === 'node-idle'),
+  );
+  return reading && { trigger, action, steps, findings, ...reading };
+}
+
+function returning({ nodes, action }: Return, { reach }: Situation): Omit<Moving, 'step'> {
+  const names = nodes.map(({ machine }) => machine.name);
+  const leaderTerm = reach.group.find(({ name }) => name === reach.leader)?.raft?.term;
+  const [ahead = null] = nodes.flatMap(({ machine: { name, raft } }) =>
+    raft && leaderTerm !== undefined && raft.term > leaderTerm ? { node: name, term: raft.term, leaderTerm } : [],
+  );
+  const isManager = nodes.every(({ machine }) => machine.role === 'manager');
+  return {
+    cause: action.id,
+    phase:
+      ahead || nodes.every(({ isHealed }) => isHealed)
+        ? { is: 'healed', nodes: names, ahead }
+        : { is: 'returning', nodes: names, isManager },
+    pacing: {
+      key: `returning ${action.id}`,
+      readMs: ahead ? 5000 : 3000,
+      span: BOOT,
+      isWait: true,
+      change: 'elections',
+    },
+  };
+}
+
+/** The wait for an election timer. After an unseating, that is what it explains. */
+function leaderless({ nodes, action, unseated }: Return, election: EventRef, situation: Situation): Moving | null {
+  const wait = waiting(election, unseated ? election.at : action.at + BOOT, situation);
+  if (!unseated || wait?.phase.is !== 'timers') return wait;
+  const term = unseated.steppedDownTo ?? 0;
+  const node = situation.history.raft.campaigns.find(
+    (one) => one.term === term && nodes.some(({ machine }) => machine.name === one.candidate),
+  )?.candidate;
+  return {
+    ...wait,
+    step: 'unseated',
+    phase: { is: 'stepped-down', leader: unseated.leader, by: node ? { node, term } : null },
+    ...(wait.pacing && { pacing: { ...wait.pacing, readMs: 5000 } }),
+  };
+}
+
+function settling(
+  story: Return,
+  rejoined: EventRef,
+  steps: StoryStep[],
+  hasTasks: boolean,
+  situation: Situation,
+  found: Found,
+): Moving | Ended | null {
+  const { nodes, action, unseated, election, won } = story;
+  const { now, reach, history } = situation;
+  const returned = nodes.map((node) => returnedNode(node, situation));
+  const shownFrom = Math.max(rejoined.at, won ? won.at + REGISTRATION : 0);
+  const toldAt = shownFrom + EXPLANATION;
+  const node = returned.at(-1);
+  if (node && now < toldAt)
+    return {
+      step: 'rejoins',
+      cause: action.id,
+      phase: { is: 'rejoined', node },
+      pacing: timed(`rejoined ${action.id}`, shownFrom, toldAt, 4000),
+    };
+
+  // A node that returns before it is marked Down reports that its containers died, and those tasks are restarted.
+  const ids = nodes.map(({ machine }) => machine.nodeId ?? '');
+  const halted = latest(nodes.map(({ machine }) => history.nodes.machines.get(machine.name)?.halted));
+  const tasks = halted ? replacementOf(ids, halted, latest([action, halted]), situation, found) : null;
+  const arriving = ids
+    .flatMap((id) => situation.tasks.on(id))
+    .filter((task) => isWanted(task) && task.state !== 'running');
+  const starting = [...new Set(sorted(tasks?.pending ?? [], tasks?.starting ?? [], arriving))];
+  const [first] = starting;
+  if (
+    first &&
+    now - rejoined.at < EXPLANATION + RECOVERS_WITHIN &&
+    !found.get(first.serviceId, 'crash-loop', 'task-rejected')
+  )
+    return {
+      step: steps.at(-1) ?? 'rejoins',
+      cause: first.lastEvent,
+      phase: { is: 'recovering', tasks: starting.map(nameOf) },
+      pacing: scheduling(`recovering ${action.id}`, 3000, 1, true),
+    };
+  const isLeader = won && election && !won.ended && won.leader === reach.leader;
+  return {
+    ended: rejoined,
+    toldAt,
+    outcome: {
+      is: 'nodes',
+      election: isLeader ? electionOf(won, election, situation) : null,
+      down: null,
+      stillRunning: 0,
+      unseated: isLeader && unseated ? unseated.leader : null,
+      moved: [],
+      globalTasks: 0,
+      problem: problemOf(tasks?.obstacle),
+      returned,
+      ...(!hasTasks && { hasNoTasks: true }),
+    },
+  };
+}
+
+/** The restart delay and a pull fit into this time. Tasks that start later have another cause. */
+const RECOVERS_WITHIN = 15 * SECOND;
+
+function returnedNode({ machine: { name, role }, node }: ReturnedMachine, { reach, tasks }: Situation): ReturnedNode {
+  return {
+    name,
+    role: name === reach.leader ? 'leader' : role === 'manager' ? 'follower' : 'worker',
+    availability: node?.availability ?? 'active',
+    tasks: tasks.on(node?.id ?? '').filter(isRunning).length,
+  };
+}

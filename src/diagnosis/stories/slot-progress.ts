@@ -1,0 +1,138 @@
+/** Follows slots from an empty state to a running task. The history gives the milestones, and the snapshot the present state. */
+import type { TaskView } from '../../protocol/snapshot.ts';
+import type { Placement, TaskProblem } from '../../protocol/story.ts';
+import { type EventRef, latest } from '../history/event-ref.ts';
+import type { TaskRecord } from '../history/task-record.ts';
+import type { Entry, Found } from '../rules/rule.ts';
+import type { Situation } from '../situation/situation.ts';
+import { SETTLES_WITHIN } from '../situation/slot-failures.ts';
+import { byName, hasEnded, isWanted, placementOf } from '../situation/task-index.ts';
+
+export interface SlotProgress {
+  /** The orchestrator has yet to create their tasks. */
+  unfilled: number;
+  /** Without a node. */
+  pending: TaskView[];
+  /** On a node, and not running yet. */
+  starting: TaskView[];
+  started: TaskView[];
+  /** When the last of them began to run. */
+  lastStart: EventRef | null;
+  /** The problem that keeps a slot empty. */
+  obstacle: Entry | undefined;
+  /** Another story has taken over a slot: its new task has ended, or is on a node that has failed. */
+  isInterrupted: boolean;
+}
+
+export const OBSTACLES = [
+  'unschedulable',
+  'unallocated',
+  'task-rejected',
+  'crash-loop',
+  'unhealthy',
+  'not-restarted',
+] as const;
+
+/** Each slot is given by the first of its tasks that the story is about. `replaced` are those that have to go. */
+export function slotProgress(
+  records: readonly TaskRecord[],
+  replaced: ReadonlySet<TaskRecord>,
+  situation: Situation,
+  found: Found,
+): SlotProgress {
+  const progress: SlotProgress = {
+    unfilled: 0,
+    pending: [],
+    starting: [],
+    started: [],
+    lastStart: null,
+    obstacle: undefined,
+    isInterrupted: false,
+  };
+  for (const first of records) {
+    const { slot } = first;
+    const record = slot.at(-1);
+    const task = record && situation.tasks.get(record.id);
+    if (!record || record.stopped?.isRemoved) continue;
+    if (isOvertaken(slot.slice(slot.indexOf(first)).filter((one) => !replaced.has(one)))) {
+      progress.isInterrupted = true;
+      continue;
+    }
+    const obstacle = obstacleTo(record, task, situation, found);
+    if (obstacle) progress.obstacle ??= obstacle;
+    else if (replaced.has(record) || !task) progress.unfilled++;
+    else if (!isWanted(task) || hasEnded(task) || record.failure || found.absenceOf(task.nodeId))
+      progress.isInterrupted = true;
+    else if (task.state === 'running') {
+      progress.started.push(task);
+      progress.lastStart = latest([progress.lastStart, record.running]);
+    } else (task.state === 'new' || task.state === 'pending' ? progress.pending : progress.starting).push(task);
+  }
+  return progress;
+}
+
+/** The slot was filled, and has lost that task since. That is another story. */
+function isOvertaken(tasks: readonly TaskRecord[]): boolean {
+  return tasks.some(
+    ({ running, failure, stopped }) => running && (failure ? failure.lifetime >= SETTLES_WITHIN : stopped),
+  );
+}
+
+function obstacleTo(
+  record: TaskRecord,
+  task: TaskView | undefined,
+  situation: Situation,
+  found: Found,
+): Entry | undefined {
+  const { serviceId, slot, left, failure } = record;
+  if (found.about(serviceId).length === 0) return undefined;
+  if (left || (failure && task && !isWanted(task)))
+    return found.get(serviceId, 'not-restarted', 'service-finished') ?? failing();
+  if (task?.state === 'pending' && task.err) return found.get(serviceId, 'unschedulable') ?? failing();
+  return (task?.state === 'new' ? found.get(serviceId, 'unallocated') : undefined) ?? failing();
+
+  function failing(): Entry | undefined {
+    const service = situation.serviceWithId(serviceId);
+    if (!service || !situation.failuresOf(service).some((one) => one.record.slot === slot)) return undefined;
+    const entry = found.get(serviceId, 'task-rejected', 'crash-loop', 'unhealthy');
+    return entry?.severity === 'problem' ? entry : undefined;
+  }
+}
+
+export const sorted = (...lists: readonly TaskView[][]): TaskView[] => lists.flat().sort(byName);
+
+export const NOTHING_REPLACED: ReadonlySet<TaskRecord> = new Set();
+
+/** Returns true while new tasks wait for the restart delay. */
+export const isDelayed = (tasks: readonly TaskView[]): boolean =>
+  tasks.some(({ desiredState }) => desiredState === 'ready');
+
+export function nameOfRecord({ serviceId, slotNumber }: TaskRecord, situation: Situation): string {
+  const service = situation.serviceWithId(serviceId)?.name ?? '';
+  return slotNumber > 0 ? `${service}.${slotNumber}` : service;
+}
+
+export const placementsOf = (tasks: readonly TaskView[]): Placement[] => tasks.map(placementOf);
+
+/** States a finding in the shape that a story's outcome has for it. */
+export function problemOf(entry: Entry | undefined): TaskProblem | null {
+  switch (entry?.code) {
+    case 'unschedulable':
+      return {
+        reason: 'unschedulable',
+        task: entry.figures.task,
+        count: entry.figures.count,
+        error: entry.figures.error,
+      };
+    case 'unallocated':
+    case 'not-restarted':
+      return { reason: entry.code, task: entry.figures.task, count: entry.figures.count, error: '' };
+    case 'task-rejected':
+    case 'crash-loop':
+      return { reason: 'failing', task: entry.figures.task, count: entry.figures.count, error: entry.figures.error };
+    case 'unhealthy':
+      return { reason: 'failing', task: entry.figures.task, count: entry.figures.stopped, error: entry.figures.output };
+    default:
+      return null;
+  }
+}

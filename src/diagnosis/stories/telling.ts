@@ -1,0 +1,92 @@
+/** Where one story stands at a moment. Stories keep no state: each is read anew from the situation and its findings. */
+import type { EventId, Micros } from '../../protocol/events.ts';
+import type { StoryOutcome, StoryPhase, StoryStep } from '../../protocol/story.ts';
+import type { PaceChange } from '../../protocol/worker-messages.ts';
+import { type EventRef, SECOND } from '../history/event-ref.ts';
+import type { Entry, Found } from '../rules/rule.ts';
+import type { Situation } from '../situation/situation.ts';
+
+/** Returns the stories of one kind that are moving or have ended. A story that waits for another one is left out. */
+export type Teller = (situation: Situation, found: Found) => Telling[];
+
+export type Telling = Outline & (Moving | Ended);
+
+export interface Outline {
+  trigger: EventRef;
+  /** The latest command or fault in it. Null if it began by itself. */
+  action: EventRef | null;
+  steps: StoryStep[];
+  nodes?: string[];
+  /** The findings that it is about. Their effects belong to it too. */
+  findings: readonly (Entry | undefined)[];
+}
+
+export interface Moving {
+  step: StoryStep;
+  phase: StoryPhase;
+  cause: EventId;
+  /** Absent for a phase that needs no pace of its own. */
+  pacing?: Pacing;
+}
+
+export interface Ended {
+  outcome: StoryOutcome;
+  ended: EventRef;
+  /** Set if the story cannot go on: the step that it has reached, and the problem that holds it there. */
+  stuck?: { at: StoryStep; finding: Entry } | undefined;
+  /** When its last phase had been shown, if that is after its end. */
+  toldAt?: Micros;
+}
+
+/** How fast time should pass during a phase, so that its caption can be read and its wait is not sat through. */
+export interface Pacing {
+  /** Changes when there is a new caption to read. */
+  key: string;
+  /** Wall time that the caption needs. */
+  readMs: number;
+  /** Virtual time that the phase is expected to take. It is spread over `readMs`. */
+  span: Micros;
+  /** When the phase ends, if that is known. */
+  until?: Micros;
+  /** The phase waits for a timer, so whatever is left of it after `readMs` is skipped. */
+  isWait?: boolean;
+  /** The phase shows votes, which are slowed down at any speed. */
+  isVote?: boolean;
+  /** The switch that allows slow motion in this phase. */
+  change: Extract<PaceChange, 'elections' | 'scheduling'>;
+}
+
+/** A phase that has no end of its own is shown for this long, in virtual time and on the wall. */
+export const INTRO = 3 * SECOND;
+export const EXPLANATION = 4 * SECOND;
+/** A story in which nothing has happened for this long stops moving. Its findings remain. */
+export const PATIENCE = 120 * SECOND;
+
+/** Pacing for a phase about nodes whose start and end are known. */
+export function timed(key: string, since: Micros, until: Micros, readMs: number): Pacing {
+  return { key, readMs, span: until - since, until, change: 'elections' };
+}
+
+/** Pacing for a phase about tasks that is expected to take `seconds`. */
+export function scheduling(key: string, readMs: number, seconds: number, isWait = false): Pacing {
+  return { key, readMs, span: seconds * SECOND, isWait, change: 'scheduling' };
+}
+
+/** Returns true for an event that may begin a story. */
+export const isTold = (ref: EventRef | null | undefined, { history }: Situation): ref is EventRef =>
+  Boolean(ref && ref.id > history.quietUpTo);
+
+/** Splits items into runs in which each began within `gap` of the one before. */
+export function inBursts<Item>(
+  items: readonly Item[],
+  beganAt: (item: Item) => EventRef,
+  gap: Micros,
+): [Item, ...Item[]][] {
+  const bursts: [Item, ...Item[]][] = [];
+  for (const item of items.toSorted((a, b) => beganAt(a).id - beganAt(b).id)) {
+    const burst = bursts.at(-1);
+    if (burst && beganAt(item).at - beganAt(burst.at(-1) ?? item).at <= gap) burst.push(item);
+    else bursts.push([item]);
+  }
+  return bursts;
+}

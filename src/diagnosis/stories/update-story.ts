@@ -1,0 +1,162 @@
+/** A service's spec changes. A rolling update or a rollback replaces its tasks slot by slot, and then completes, pauses or rolls back. */
+import type { SpecChanges } from '../../protocol/event-payloads.ts';
+import type { ServiceView } from '../../protocol/snapshot.ts';
+import type { StoryOutcome, StoryStep } from '../../protocol/story.ts';
+import { isAfter, latest, SECOND } from '../history/event-ref.ts';
+import type { ServiceRecord, Update } from '../history/service-history.ts';
+import type { TaskRecord } from '../history/task-record.ts';
+import type { Entry, Found } from '../rules/rule.ts';
+import type { Situation } from '../situation/situation.ts';
+import { isJob } from '../situation/slot-failures.ts';
+import { nameOf } from '../situation/task-index.ts';
+import { isStalled, recentServices } from './recent-changes.ts';
+import { hasTrouble } from './scale-story.ts';
+import { NOTHING_REPLACED, slotProgress, sorted } from './slot-progress.ts';
+import { type Ended, isTold, type Moving, scheduling, type Teller, type Telling } from './telling.ts';
+
+/** The updater reacts within this time, if there is a task to replace. A watched swarm is read less often. */
+const UPDATES_WITHIN = SECOND;
+const SEEN_WITHIN = 4 * SECOND;
+/** A longer pause between two slots is the update delay. */
+const DELAY_FROM = 2 * SECOND;
+
+export const updateStories: Teller = (situation, found) =>
+  recentServices(situation).flatMap((record) => {
+    const row = situation.serviceWithId(record.id);
+    if (!row || isJob(row)) return [];
+    return [updateStory(row, record, situation, found) ?? [], changeStory(row, record, situation, found) ?? []].flat();
+  });
+
+/** The spec has changed, and no task had to be replaced. */
+function changeStory(
+  row: ServiceView,
+  { changed, update }: ServiceRecord,
+  situation: Situation,
+  found: Found,
+): Telling | null {
+  if (!changed?.changes || changed.changes.replicas || !isTold(changed, situation) || !isAfter(changed, update))
+    return null;
+  const toldAt = changed.at + (situation.isWatched ? SEEN_WITHIN : UPDATES_WITHIN);
+  if (situation.now < toldAt || isAfter(update?.stateSet, changed) || hasTrouble(row.id, found)) return null;
+  const outcome: StoryOutcome = { is: 'changed', service: row.name, changes: changed.changes };
+  return { trigger: changed, action: changed, steps: ['stored'], findings: [], ended: changed, toldAt, outcome };
+}
+
+function updateStory(row: ServiceView, record: ServiceRecord, situation: Situation, found: Found): Telling | null {
+  const { update } = record;
+  if (!update || !isTold(update, situation)) return null;
+  const { state, isManualRollback } = update;
+  const last: StoryStep = state.endsWith('paused')
+    ? 'paused'
+    : state.startsWith('rollback')
+      ? 'rolled-back'
+      : 'completed';
+  const steps: StoryStep[] = [isManualRollback ? 'rollback-starts' : 'update-starts', 'slots', last];
+  const reading = read(row, record, update, situation, found);
+  if (!reading || ('phase' in reading && isStalled(record, situation))) return null;
+  const findings = [found.get(row.id, 'update-running', 'update-paused')];
+  return { trigger: update, action: update, steps, findings, ...reading };
+}
+
+function read(
+  row: ServiceView,
+  record: ServiceRecord,
+  update: Update,
+  situation: Situation,
+  found: Found,
+): Moving | Ended | null {
+  const { name: service, image, desired: total } = row;
+  const { state, stateSet, changes, isManualRollback } = update;
+  const isRollback = state.startsWith('rollback');
+  const from = latest([update, isRollback ? record.specChanged : null]) ?? update;
+  const renewed = [...record.slots.values()].flatMap((slot) =>
+    slot.slice(-1).filter(({ created }) => isAfter(created, from)),
+  );
+  const { pending, starting, started, lastStart, obstacle } = slotProgress(renewed, NOTHING_REPLACED, situation, found);
+  const done = Math.min(started.length, total);
+  const error = update.failure?.error ?? '';
+  const finish = (
+    result: Extract<StoryOutcome, { is: 'update' }>['result'],
+    stuck?: { at: StoryStep; finding: Entry },
+    why = error,
+  ): Ended => ({
+    ended: stuck?.at === 'slots' ? stuck.finding.since : stateSet,
+    stuck,
+    outcome: {
+      is: 'update',
+      service,
+      image,
+      keepsImage: keepsImage(changes),
+      changes,
+      result,
+      done,
+      total,
+      error: why,
+    },
+  });
+
+  if (state.endsWith('paused')) {
+    const paused = found.get(row.id, 'update-paused');
+    return paused ? finish('paused', { at: 'paused', finding: paused }, paused.figures.error) : null;
+  }
+  if (state.endsWith('completed'))
+    return hasTrouble(row.id, found) || isAfter(record.specChanged, stateSet)
+      ? null
+      : finish(isRollback ? 'rolled-back' : 'completed');
+  if (obstacle?.code === 'unschedulable')
+    return finish('blocked', { at: 'slots', finding: obstacle }, obstacle.figures.error);
+  // A change that was not committed has started nothing.
+  if (!found.get(row.id, 'update-running') && situation.now - stateSet.at > SEEN_WITHIN) return null;
+  if (isRollback)
+    return {
+      step: isManualRollback ? 'slots' : 'rolled-back',
+      cause: stateSet.id,
+      phase: { is: 'rolling-back', service, error, done, total },
+      pacing: scheduling(`rolling-back ${update.id}`, 5000, 5, true),
+    };
+  const underWay = sorted(pending, starting);
+  if (done >= total && !renewed.some((task) => isReplacing(task, found)))
+    return {
+      step: 'slots',
+      cause: record.lastEvent.id,
+      phase: { is: 'monitoring', service },
+      pacing: scheduling(`monitoring ${update.id}`, 3000, 5, true),
+    };
+  if (
+    !update.failure &&
+    starting.length + started.length === 0 &&
+    !renewed.some(({ ended }) => ended) &&
+    situation.now - update.at < SECOND
+  )
+    return {
+      step: 'update-starts',
+      cause: update.id,
+      phase: { is: 'update-started', service, image, changes },
+      pacing: scheduling(`update-started ${update.id}`, 3000, 0.055),
+    };
+  const overlapping = started.filter((task) => isReplacing(situation.recordOf(task), found));
+  const tasks = sorted(underWay, overlapping).map(nameOf);
+  const isDelayed =
+    tasks.length === 0 &&
+    renewed.length === done &&
+    lastStart !== null &&
+    situation.now - record.lastEvent.at >= DELAY_FROM;
+  // A small update shows every slot. A large one shows the first few and then runs on like any other wait.
+  const isFirst = done === 0;
+  return {
+    step: 'slots',
+    cause: underWay[0]?.lastEvent ?? record.lastEvent.id,
+    phase: { is: 'updating', service, tasks, done, total, changes, isDelayed, error },
+    pacing: scheduling(`slot ${Math.min(done, 6)} ${update.id}`, isFirst ? 3000 : 2000, isFirst ? 0.9 : 3.5, true),
+  };
+}
+
+/** With `start-first`, the old task still runs beside the new one. */
+function isReplacing(record: TaskRecord | undefined, found: Found): boolean {
+  const before = record?.slot.at(-2);
+  return Boolean(before?.running && !before.ended && !found.absenceOf(before.nodeId));
+}
+
+function keepsImage({ image, previousImage }: SpecChanges): boolean {
+  return typeof image === 'object' ? false : previousImage === undefined;
+}

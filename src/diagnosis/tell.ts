@@ -1,0 +1,106 @@
+/** Of all stories that are open, picks the one to tell: a moving one, the latest action first, or else a recap that still holds. */
+import type { EventId } from '../protocol/events.ts';
+import type { RequestCount, StoryView } from '../protocol/story.ts';
+import { isAfter, SECOND, toSeconds } from './history/event-ref.ts';
+import { type Entry, type Found, isEntry } from './rules/rule.ts';
+import type { Situation } from './situation/situation.ts';
+import { drainStories } from './stories/drain-story.ts';
+import { exitStories } from './stories/exit-story.ts';
+import { jobStories } from './stories/job-story.ts';
+import { leaderStories } from './stories/leader-story.ts';
+import { lossStories } from './stories/loss-story.ts';
+import { quorumStories } from './stories/quorum-story.ts';
+import { returnStories } from './stories/return-story.ts';
+import { scaleStories } from './stories/scale-story.ts';
+import type { Ended, Moving, Outline, Pacing, Teller } from './stories/telling.ts';
+import { updateStories } from './stories/update-story.ts';
+
+/** Between stories of the same action or the same end, the earlier kind wins. */
+const TELLERS: readonly Teller[] = [
+  quorumStories,
+  leaderStories,
+  returnStories,
+  lossStories,
+  drainStories,
+  updateStories,
+  scaleStories,
+  jobStories,
+  exitStories,
+];
+
+/** A recap is shown for this long before an older problem takes the caption back. */
+const OUTRANKS_PROBLEMS_FOR = 10 * SECOND;
+/** A watched swarm knows no commands that would overtake a recap, so there it expires. */
+const WATCHED_RECAP = 15 * SECOND;
+
+export type RequestCounter = (from: EventId, to: EventId) => RequestCount | null;
+
+export interface Told {
+  story: StoryView | null;
+  pacing: Pacing | null;
+}
+
+export function tell(situation: Situation, found: Found, countRequests?: RequestCounter): Told {
+  if (situation.snapshot.stale) return { story: null, pacing: null };
+  const stories = TELLERS.flatMap((teller) => teller(situation, found));
+  const [moving] = stories
+    .filter((story): story is Outline & Moving => 'phase' in story)
+    .sort((a, b) => (b.action?.id ?? 0) - (a.action?.id ?? 0) || (a.action ? 0 : a.trigger.id - b.trigger.id));
+  if (moving) {
+    const { steps, step, phase, cause, pacing = null } = moving;
+    return { story: { ...viewOf(moving, found), step: Math.max(0, steps.indexOf(step)), phase, cause }, pacing };
+  }
+  const [ended] = stories
+    .filter((story): story is Outline & Ended => 'outcome' in story)
+    .sort((a, b) => b.ended.at - a.ended.at || (b.action?.id ?? 0) - (a.action?.id ?? 0));
+  return { story: ended && holds(ended, situation, found) ? recapOf(ended, found, countRequests) : null, pacing: null };
+}
+
+function holds(story: Outline & Ended, { now, history, isWatched }: Situation, found: Found): boolean {
+  const age = now - (story.toldAt ?? story.ended.at);
+  if (isAfter(history.lastInput, story.ended) || (isWatched && !story.stuck && age > WATCHED_RECAP)) return false;
+  // Only the quorum's own recap is true of a swarm that cannot react.
+  if (story.outcome.is === 'quorum') return true;
+  if (found.standstill) return false;
+  const own = new Set(findingsOf(story, found));
+  const others = found.all.filter((entry) => entry.severity === 'problem' && !own.has(entry));
+  if (others.length === 0 || story.stuck?.finding.severity === 'problem') return true;
+  return age < OUTRANKS_PROBLEMS_FOR && others.every(({ origin }) => origin.at <= story.ended.at);
+}
+
+/** Its own findings, their causes, and all effects of those. */
+function findingsOf(story: Outline & Partial<Ended>, found: Found): Entry[] {
+  const own = new Set<Entry | undefined>([...story.findings, story.stuck?.finding]);
+  for (const entry of own) if (entry && isEntry(entry.cause)) own.add(entry.cause);
+  for (const entry of found.all) if (isEntry(entry.cause) && own.has(entry.cause)) own.add(entry);
+  return found.all.filter((entry) => own.has(entry));
+}
+
+function viewOf(story: Outline, found: Found): Omit<StoryView, 'step' | 'phase' | 'cause'> {
+  const { trigger, steps, nodes = [] } = story;
+  return {
+    trigger: trigger.id,
+    startedAt: trigger.at,
+    steps,
+    nodes,
+    findings: findingsOf(story, found).map(({ id }) => id),
+  };
+}
+
+function recapOf(story: Outline & Ended, found: Found, countRequests?: RequestCounter): StoryView {
+  const { trigger, steps, ended, stuck, outcome } = story;
+  const requests = stuck || outcome.is === 'quorum' ? null : countRequests?.(trigger.id, ended.id);
+  return {
+    ...viewOf(story, found),
+    step: stuck ? Math.max(0, steps.indexOf(stuck.at)) : steps.length,
+    cause: stuck?.finding.event || ended.id || trigger.id,
+    phase: {
+      is: 'recap',
+      outcome,
+      seconds: toSeconds(ended.at - trigger.at),
+      requests: requests?.total ? requests : null,
+      endedAt: ended.at,
+      blockedBy: stuck?.finding.id ?? null,
+    },
+  };
+}

@@ -1,0 +1,175 @@
+/**
+ * A finding says that something is so now. It exists exactly while its condition holds, however that came about. It crosses to
+ * the page as a code with figures; the page supplies the words. `docs/findings.md` lists the codes.
+ */
+import type { EventId, Micros } from './events.ts';
+import type { DropDetail } from './hop-rules.ts';
+import type { CallFailure } from './network-call.ts';
+import type { DropReason } from './network-view.ts';
+import type { Outage } from './reachability.ts';
+import type { AllocationFailure, SchedulerFilter, TaskRequirement } from './reasons.ts';
+import type { NodeView } from './snapshot.ts';
+import type { StaleCause } from './stale-cause.ts';
+
+/** `problem` needs a person, `progress` is being dealt with by Swarm, and a `note` works but will surprise. */
+export type Severity = 'problem' | 'progress' | 'note';
+
+export interface Subject {
+  kind: 'cluster' | 'node' | 'service' | 'network';
+  /** The object's id, or the host name of a machine that has no node. Empty for the cluster. */
+  id: string;
+  name: string;
+}
+
+/** Why a node takes no part in the swarm. `state-lost`: its swarm directory is gone. `error`: its daemon cannot start the node. */
+export type NodeOutage = Outage | 'left' | 'state-lost' | 'locked' | 'error' | 'machine-removed';
+
+/** How many managers can reach each other, out of how many, and how many a majority takes. */
+export interface QuorumFigures {
+  reachable: number;
+  total: number;
+  needed: number;
+}
+
+interface NodeFigures {
+  role: NodeView['role'];
+  /** Null if the cause is unknown, as it always is on a watched swarm. */
+  outage: NodeOutage | null;
+}
+
+/** The latest task that ended by itself. `count` tasks in a row have ended so in its slot. */
+export interface ExitFigures {
+  task: string;
+  taskId: string;
+  node: string | null;
+  count: number;
+  exitCode: number | null;
+  /** Docker's error, or empty. */
+  error: string;
+  /** The line of its log that most likely gives the reason. Empty if it logged nothing, and on a watched swarm. */
+  log: string;
+  reason:
+    | { is: 'error' | 'finished' | 'killed' }
+    | { is: 'out-of-memory'; limitBytes: number; neededBytes: number | null }
+    | { is: 'wrong-platform'; platform: string; architecture: string };
+}
+
+export interface FindingFigures {
+  'swarm-unreadable': { cause: Exclude<StaleCause, 'lost-quorum'>; reason: string; manager: string; wasRead: boolean };
+  /** `quorum` is null if no manager can tell the figures. `containers` is null on a watched swarm. */
+  'quorum-lost': {
+    quorum: QuorumFigures | null;
+    missing: { node: string; outage: NodeOutage | null }[];
+    containers: number | null;
+  };
+  /** No machine is a manager any more. `last` is the one that was, if that is known. */
+  'no-manager': { workers: number; last: { node: string; outage: 'left' | 'state-lost' } | null };
+  'no-leader': { quorum: QuorumFigures; containers: number | null };
+  /** The node runs, but its manager does not. */
+  'manager-stopped': { error: string };
+
+  /** The node is not Down yet. `tasks` is how many the managers count as running on it. */
+  'node-silent': NodeFigures & { state: NodeView['state']; tasks: number; hasLeader: boolean };
+  /** `stillRunning` counts the task containers that run on it all the same. */
+  'node-down': NodeFigures & { stillRunning: number };
+  'node-left': { role: NodeView['role']; outage: 'left' | 'state-lost'; isDown: boolean; hasRejoined: boolean };
+  /** The machine believes that it is in the swarm, which has no such node. */
+  'node-removed': Record<never, never>;
+  'node-rejoining': { role: NodeView['role'] };
+  /** `tasks` have yet to stop. */
+  'node-drained': { tasks: number };
+  'node-idle': Record<never, never>;
+  'disk-full': Record<never, never>;
+
+  /** `cutOff` are the nodes that reach no majority of the managers. `link` is one of the `pairs` that are cut. */
+  partition: { cutOff: string[]; link: [string, string]; pairs: number };
+  /** `link` is the worst of the `pairs`, and `nodes` are the ends of all. */
+  'link-degraded': {
+    link: [string, string];
+    pairs: number;
+    nodes: string[];
+    isClogged: boolean;
+    loss: number;
+    delayMs: number;
+  };
+  'vxlan-blocked': Record<never, never>;
+  'port-blocked': { port: number; protocol: 'tcp' | 'udp'; carries: 'management' | 'gossip' | 'published' };
+  'mtu-mismatch': { mtu: number; network: string; needed: number };
+  'subnet-overlap': { subnet: string; host: string; address: string; isIngress: boolean };
+  'address-unreachable': { address: string };
+  /** The subject opened the connection. */
+  'idle-timeout': { target: string; idleSeconds: number };
+  /** `from` is the calling service, or null for clients. `target` is the name that it dialled. */
+  'requests-failing': {
+    from: string | null;
+    target: string;
+    port: number;
+    count: number;
+    reason: DropReason | CallFailure;
+    detail: DropDetail | null;
+  };
+
+  /** `running` tasks really run, while the managers count `counted`. */
+  'tasks-missing': { running: number; counted: number; desired: number; waitsFor: 'leader' | 'node' | 'start' | null };
+  /** `unavailable` are the nodes that only their state or availability rules out. */
+  unschedulable: {
+    task: string;
+    taskId: string;
+    count: number;
+    error: string;
+    filters: SchedulerFilter[];
+    requirements: TaskRequirement[];
+    unavailable: { node: string; is: 'drain' | 'pause' | 'down' }[];
+  };
+  unallocated: { task: string; taskId: string; count: number; reason: AllocationFailure | null };
+  'task-rejected': {
+    task: string;
+    taskId: string;
+    node: string | null;
+    count: number;
+    error: string;
+    image: string;
+    reason: 'no-image' | 'no-login' | 'wrong-login' | 'platform' | 'bind-source' | 'disk-full' | null;
+  };
+  'task-failed': ExitFigures;
+  'crash-loop': ExitFigures;
+  /** `stopped` tasks in a row were stopped as unhealthy. `output` is the check's; it is empty on a watched swarm. */
+  unhealthy: { task: string; taskId: string; node: string | null; stopped: number; output: string };
+  /** `policy` is null on a watched swarm. `exit` is null if the task was lost with its node. */
+  'not-restarted': {
+    task: string;
+    count: number;
+    policy: { condition: 'none' | 'on-failure' | 'any'; maxAttempts: number } | null;
+    exit: ExitFigures | null;
+  };
+  /** Tasks exited with code 0, and the restart policy asks for no more. */
+  'service-finished': { count: number };
+  'scaled-to-zero': Record<never, never>;
+  'update-running': { isRollback: boolean };
+  'update-paused': { isRollback: boolean; error: string };
+  'job-running': { completed: number; running: number; total: number };
+  'volume-left-behind': { task: string; volume: string; from: string; to: string };
+}
+
+export type FindingCode = keyof FindingFigures;
+
+/** A finding of one code, or the union of several. Narrow by `code` to read `figures`. */
+export type FindingOf<Code extends FindingCode> = {
+  [One in Code]: {
+    /** Stays the same while the finding lasts. */
+    id: string;
+    code: One;
+    severity: Severity;
+    subject: Subject;
+    since: Micros;
+    /** Another finding, or the event of a command or fault. Null if the cause is unknown, or lies in the figures. */
+    cause: { finding: string } | { event: EventId } | null;
+    /** The event that shows it best, which "Why?" opens. 0 if there is none. */
+    event: EventId;
+    /** No command or fault has followed its beginning. */
+    isNew: boolean;
+    figures: FindingFigures[One];
+  };
+}[Code];
+
+export type Finding = FindingOf<FindingCode>;

@@ -1,0 +1,56 @@
+/** The text of a caption that is about a story or a finding. */
+import type { CaptionChoice } from '../../../diagnosis/caption-choice.ts';
+import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
+import type { Finding } from '../../../protocol/finding.ts';
+import type { StoryView } from '../../../protocol/story.ts';
+import { describeFinding } from '../../narration/findings/finding-words.ts';
+import { atLevel } from '../../narration/levels.ts';
+import { ruleOf } from '../../narration/rules.ts';
+import type { CaptionText } from '../../narration/wording.ts';
+import type { NarratorLevel } from '../../state/panels.ts';
+import { describePhase } from './phase-text.ts';
+import { describeRecap } from './recap-text.ts';
+
+/** In these phases the rule of the causing event explains the caption, so a beginner reads that rule in plain words. */
+const ruledPhases: readonly StoryView['phase']['is'][] = [
+  'election',
+  'majority',
+  'down',
+  'stored',
+  'task-failed',
+  'update-started',
+];
+
+export interface Reader {
+  level: NarratorLevel;
+  /** Auto speed is allowed to skip waits. */
+  skips: boolean;
+  /** Returns an event, if the page still has it. */
+  eventWithId(id: EventId): TraceEvent | undefined;
+}
+
+export function describeChoice(
+  choice: Exclude<CaptionChoice, { is: 'healthy' }>,
+  findings: readonly Finding[],
+  reader: Reader,
+): CaptionText {
+  if (choice.is === 'finding') return describeFinding(choice.finding, findings);
+  const text = describeStory(choice.story, reader);
+  if (!choice.note) return text;
+  const note = describeFinding(choice.note, findings);
+  return { ...note, lead: text.lead, rest: `${note.lead} ${note.rest}` };
+}
+
+function describeStory(story: StoryView, { level, skips, eventWithId }: Reader): CaptionText {
+  const { phase } = story;
+  const cause = eventWithId(story.cause);
+  const text = phase.is === 'recap' ? describeRecap(phase) : describePhase(phase, skips);
+  const plain = cause && ruledPhases.includes(phase.is) ? ruleOf(cause)?.plain : '';
+  return { ...atLevel(text, cause, level, plain), why: subjectOf(story) };
+}
+
+/** No event explains what is not happening. The pages of the node and of the quorum do. */
+function subjectOf({ phase, steps, cause }: StoryView): ObjectRef {
+  if (phase.is === 'heartbeats') return `machine:${phase.node}`;
+  return steps.includes('quorum-lost') ? 'swarm:quorum' : `event:${cause}`;
+}

@@ -1,0 +1,58 @@
+/** Gives the caption its text, for a simulated and a watched swarm alike. */
+import { t } from '@lingui/core/macro';
+import { useMemo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { chooseCaption } from '../../../diagnosis/caption-choice.ts';
+import type { Finding } from '../../../protocol/finding.ts';
+import type { StoryView } from '../../../protocol/story.ts';
+import { type CaptionText, say } from '../../narration/wording.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { eventWithId } from '../../state/event-log.ts';
+import { usePanels } from '../../state/panels.ts';
+import { useShownStory } from '../../state/stories.ts';
+import { type Cluster, describeCluster } from './idle-caption.ts';
+
+export type StoryParts = typeof import('./story-parts.ts');
+
+const NO_FINDINGS: readonly Finding[] = [];
+const NO_LINKS: NonNullable<Cluster['links']> = [];
+
+export const useFindings = (): readonly Finding[] => useCluster(({ snapshot }) => snapshot?.findings ?? NO_FINDINGS);
+
+/** A lesson or a presenter says what to do next. */
+export const useIsGuided = (): boolean => usePanels(({ lesson, presenting }) => lesson !== null || presenting);
+
+/** `story` is the one whose steps are shown. `parts` is null until they have been loaded. */
+export function useCaption(parts: StoryParts | null): { text: CaptionText; story: StoryView | null } {
+  const findings = useFindings();
+  const choice = chooseCaption(useShownStory(), findings);
+  const healthy = useHealthyText(choice.is === 'healthy');
+  const level = usePanels((state) => state.narratorLevel);
+  const skips = useCluster(({ time, snapshot }) => time.autoSlow && time.pace.waiting && !snapshot?.machines[0]?.known);
+  if (choice.is === 'healthy') return { text: healthy, story: null };
+  if (!parts) return { text: say(t`Loading the explanation…`), story: null };
+  const reader = { level, skips, eventWithId: (id: number) => eventWithId(useCluster.getState().events.list, id) };
+  return { text: parts.describeChoice(choice, findings, reader), story: choice.story };
+}
+
+/** An incident hides the findings, so there the caption claims nothing about the cluster's health. */
+function useHealthyText(isShown: boolean): CaptionText {
+  const view = useCluster((state) => state.view);
+  const isWithheld = useCluster((state) => state.withheld !== null);
+  const isGuided = useIsGuided();
+  const cluster = useCluster(
+    useShallow(({ snapshot }): Cluster | null => {
+      if (!snapshot || !isShown) return null;
+      const { machines, nodes, services, quorum, links = NO_LINKS } = snapshot;
+      return { machines, nodes, services, quorum, links };
+    }),
+  );
+  return useMemo(() => {
+    if (isWithheld && view !== 'cluster') return say(t`Find the cause in the terminal.`);
+    if (isWithheld && !cluster?.nodes.length)
+      return say(t`No manager reports anything.`, t`Find the cause in the terminal.`);
+    if (isWithheld)
+      return say(t`The picture shows only what the managers last reported.`, t`Find the cause in the terminal.`);
+    return cluster ? describeCluster(cluster, view, !isGuided) : say(t`The cluster is starting.`);
+  }, [cluster, view, isWithheld, isGuided]);
+}

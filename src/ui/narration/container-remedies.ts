@@ -1,0 +1,60 @@
+/** Explains the well-known ways in which a container does not run. In each list, the last sentence is the remedy. */
+import { t } from '@lingui/core/macro';
+
+const MEBIBYTE = 2 ** 20;
+
+export function memoryAdvice({
+  limitBytes,
+  neededBytes,
+}: {
+  limitBytes: number;
+  neededBytes: number | null;
+}): string[] {
+  const limit = Math.round(limitBytes / MEBIBYTE);
+  const need = Math.ceil((neededBytes ?? 0) / MEBIBYTE);
+  const exitCode = t`Exit code 137 is 128 plus 9, the number of SIGKILL.`;
+  if (neededBytes === null || limitBytes === 0)
+    return [
+      t`The program took more and more memory, until the kernel killed it.`,
+      exitCode,
+      t`A higher limit only delays this. Make the program use less memory.`,
+    ];
+  return [
+    t`The program needs about ${need} MiB, but its limit is ${limit} MiB, so the kernel killed it.`,
+    exitCode,
+    t`Raise the limit with --limit-memory for a service, or with --memory for a container.`,
+  ];
+}
+
+export const platformAdvice = (): string[] => [
+  t`The image is not built for the platform of these nodes.`,
+  t`Use an image or tag for their platform, or add a node that matches the image.`,
+];
+
+export function bindAdvice(error: string, node: string): string[] {
+  const path = /bind source path does not exist: (.*)/.exec(error)?.[1];
+  if (path === undefined) return [];
+  return [
+    t`A bind mount uses a path of the node that runs the task, and ${node} has no ${path}. Swarm neither creates nor copies it.`,
+    t`Create it on every node: run mkdir -p ${path} in each node's terminal. Or use a volume, which Docker creates itself.`,
+  ];
+}
+
+export function wrongPlatformAdvice(
+  { platform, architecture }: { platform: string; architecture: string },
+  node: string,
+): string[] {
+  return [
+    t`The image is built for ${platform}, which the ${architecture} processor of ${node} cannot execute.`,
+    t`Use an image for both platforms, or keep the service on matching nodes with a node.platform.arch constraint.`,
+  ];
+}
+
+export function loginAdvice(reason: 'no-login' | 'wrong-login'): string[] {
+  return [
+    reason === 'no-login'
+      ? t`The registry requires a login. Each node pulls for itself, and docker login applies only to the client that ran it.`
+      : t`The registry rejected the login that is stored with the service.`,
+    t`Run docker login, then create, update or deploy the service with --with-registry-auth.`,
+  ];
+}

@@ -1,0 +1,109 @@
+/** The words for findings about the managers as a whole. */
+import { plural, t } from '@lingui/core/macro';
+import type { FindingFigures } from '../../../protocol/finding.ts';
+import { listOf } from '../wording.ts';
+import { outageRemedy, outageText } from './outage-text.ts';
+import { sentences, type WordsTable } from './words.ts';
+
+export const clusterWords: WordsTable<'swarm-unreadable' | 'quorum-lost' | 'no-manager' | 'no-leader'> = {
+  'swarm-unreadable': ({ figures }) => ({
+    ...unreadableText(figures),
+    command: 'docker node ls',
+    remedy: t`Check the manager and the connection to it. The picture resumes by itself.`,
+  }),
+  'quorum-lost': ({ figures: { quorum, missing, containers }, severity }) => {
+    const names = listOf(missing.map(({ node }) => node));
+    const [only] = missing;
+    const canReturn = missing.find(
+      ({ outage }) => outage !== 'left' && outage !== 'state-lost' && outage !== 'machine-removed',
+    );
+    const command = 'docker swarm init --force-new-cluster';
+    const remedy = canReturn
+      ? sentences(
+          t`Bring back enough managers for a majority.`,
+          outageRemedy(canReturn.node, canReturn.outage),
+          t`If they are gone for good, run ${command} on a manager that is left.`,
+        )
+      : t`The missing managers cannot return. Run ${command} on a manager that is left.`;
+    if (!quorum)
+      return {
+        symptom: t`The swarm has lost its quorum.`,
+        cause: sentences(
+          names ? t`Last reported unreachable: ${names}.` : t`A manager reports that too few managers are in contact.`,
+          t`Containers on working nodes keep running, but nothing is changed or replaced until a majority of the managers is back.`,
+        ),
+        command: 'docker node ls',
+        remedy: sentences(
+          t`Bring back enough managers for a majority.`,
+          t`If they are gone for good, run ${command} on a manager that is left.`,
+        ),
+      };
+    const { reachable, total, needed } = quorum;
+    const counts =
+      reachable === 0
+        ? t`No manager is at work.`
+        : t`Managers in contact: ${reachable} of ${total}, and changes need ${needed}.`;
+    return {
+      symptom: t`The swarm has no quorum, so it accepts no changes.`,
+      cause: sentences(
+        missing.length === 1 && only?.outage
+          ? outageText(only.node, only.outage)
+          : sentences(counts, names && t`Missing: ${names}.`),
+        severity === 'progress' && t`A manager is starting.`,
+        keepRunning(containers),
+      ),
+      command: 'docker node ls',
+      remedy,
+    };
+  },
+  'no-manager': ({ figures: { last } }) => ({
+    symptom: t`The workers have no manager.`,
+    cause: sentences(
+      last && outageText(last.node, last.outage),
+      t`Their containers keep running, but nothing is changed or replaced.`,
+    ),
+    command: 'docker info',
+    ...(last && { host: last.node }),
+    remedy: t`Restore a backup of a manager's /var/lib/docker/swarm. Without one, create a new swarm, and have the workers leave the old one and join it.`,
+  }),
+  'no-leader': ({ figures: { containers }, severity }) => ({
+    symptom: t`The swarm has no leader.`,
+    cause: sentences(
+      severity === 'problem'
+        ? t`Enough managers are running, but their elections fail.`
+        : t`It accepts no changes until the managers elect one.`,
+      keepRunning(containers),
+    ),
+    command: 'docker node ls',
+    remedy: t`An election takes up to half a minute. If it takes longer, check that the managers reach each other on port 2377.`,
+  }),
+};
+
+function keepRunning(containers: number | null): string {
+  return containers
+    ? plural(containers, { one: '# container keeps running.', other: '# containers keep running.' })
+    : '';
+}
+
+function unreadableText({ cause, reason, manager, wasRead }: FindingFigures['swarm-unreadable']): {
+  symptom: string;
+  cause: string;
+} {
+  switch (cause) {
+    case 'stalled':
+      return {
+        symptom: t`The swarm does not respond.`,
+        cause: sentences(
+          t`The daemon at ${manager} answers, but requests about the swarm hang.`,
+          t`The managers may be electing a leader, or may have lost their quorum.`,
+        ),
+      };
+    case 'unreachable':
+      return {
+        symptom: t`No response from ${manager}.`,
+        cause: sentences(wasRead && t`The swarm itself may still be running.`, reason),
+      };
+    case 'refused':
+      return { symptom: t`The swarm cannot be read from ${manager}.`, cause: reason };
+  }
+}

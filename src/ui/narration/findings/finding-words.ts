@@ -1,0 +1,54 @@
+/** The one table of words: for each code its symptom, its cause, the command that shows it and its remedy. */
+import { t } from '@lingui/core/macro';
+import type { ObjectRef } from '../../../protocol/events.ts';
+import type { Finding, FindingCode } from '../../../protocol/finding.ts';
+import { type CaptionText, listOf, say } from '../wording.ts';
+import { clusterWords } from './cluster-words.ts';
+import { networkWords } from './network-words.ts';
+import { nodeWords } from './node-words.ts';
+import { serviceWords } from './service-words.ts';
+import { taskWords } from './task-words.ts';
+import type { FindingWords, WordsTable } from './words.ts';
+
+const WORDS: WordsTable<FindingCode> = {
+  ...clusterWords,
+  ...nodeWords,
+  ...networkWords,
+  ...serviceWords,
+  ...taskWords,
+};
+
+/** `findings` are all current ones. */
+export function wordsOf(finding: Finding, findings: readonly Finding[]): FindingWords {
+  const describe = WORDS[finding.code] as (finding: Finding, cause: Finding | undefined) => FindingWords;
+  return describe(finding, causeOf(finding, findings));
+}
+
+export function causeOf({ cause }: Finding, findings: readonly Finding[]): Finding | undefined {
+  return cause && 'finding' in cause ? findings.find(({ id }) => id === cause.finding) : undefined;
+}
+
+/** The caption for a finding also names the effects that a user would notice first. */
+export function describeFinding(finding: Finding, findings: readonly Finding[]): CaptionText {
+  const { symptom, cause } = wordsOf(finding, findings);
+  const effects = findings.filter(
+    (other) => other.cause && 'finding' in other.cause && other.cause.finding === finding.id,
+  );
+  const named = (code: FindingCode): string =>
+    listOf([...new Set(effects.filter((one) => one.code === code).map(({ subject }) => subject.name))]);
+  const [paused, services] = [named('update-paused'), named('requests-failing')];
+  const text = say(
+    symptom,
+    cause,
+    paused && t`The update is paused.`,
+    services && t`Requests to ${services} fail as a result.`,
+  );
+  return { ...text, why: subjectOf(finding), isAlarming: finding.severity === 'problem' };
+}
+
+/** The object whose page in the inspector explains the finding. */
+export function subjectOf({ code, subject, event }: Finding): ObjectRef {
+  if (subject.kind === 'node') return `machine:${subject.name}`;
+  if (subject.kind !== 'cluster') return `${subject.kind}:${subject.id}`;
+  return event > 0 && (code === 'partition' || code === 'link-degraded') ? `event:${event}` : 'swarm:quorum';
+}

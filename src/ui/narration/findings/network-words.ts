@@ -1,0 +1,158 @@
+/** The words for findings about links, ports, overlay networks and requests. */
+import { plural, t } from '@lingui/core/macro';
+import type { Finding, FindingFigures } from '../../../protocol/finding.ts';
+import { idleRemedy, mtuRemedy, overlapRemedy } from '../network-remedies.ts';
+import { dropDetailText, dropReasonText } from '../reasons.ts';
+import { listOf } from '../wording.ts';
+import { sentences, type WordsTable } from './words.ts';
+
+type Code =
+  | 'partition'
+  | 'link-degraded'
+  | 'vxlan-blocked'
+  | 'port-blocked'
+  | 'mtu-mismatch'
+  | 'subnet-overlap'
+  | 'address-unreachable'
+  | 'idle-timeout'
+  | 'requests-failing';
+
+const FIREWALL = 'sudo iptables -S INPUT';
+
+export const networkWords: WordsTable<Code> = {
+  partition: ({
+    figures: {
+      cutOff,
+      link: [from, to],
+      pairs,
+    },
+  }) => {
+    const node = listOf(cutOff);
+    return {
+      symptom: node
+        ? t`A partition has cut off ${node}.`
+        : plural(pairs, {
+            one: `The link between ${from} and ${to} is cut.`,
+            other: `# links are cut, such as the one between ${from} and ${to}.`,
+          }),
+      cause: t`The hosts on both sides keep running, but cannot reach each other.`,
+      command: `ping -c 1 ${to}`,
+      host: from,
+      remedy: t`Restore the links.`,
+    };
+  },
+  'link-degraded': ({ figures }) => {
+    const {
+      link: [from, to],
+      pairs,
+    } = figures;
+    return {
+      symptom: degradedText(figures),
+      cause: sentences(
+        pairs > 1 && plural(pairs - 1, { one: 'One more link is degraded.', other: '# more links are degraded.' }),
+        t`Raft messages, heartbeats and requests between these hosts all use it.`,
+      ),
+      command: `ping -c 5 ${to}`,
+      host: from,
+      remedy: t`Restore the links.`,
+    };
+  },
+  'vxlan-blocked': ({ subject: { name: node } }) => ({
+    symptom: t`A firewall on ${node} drops port 4789/udp.`,
+    cause: t`That port carries overlay traffic as VXLAN, so no such packet from another node reaches ${node}. Heartbeats use another port.`,
+    command: FIREWALL,
+    host: node,
+    remedy: openPort(node, '4789/udp'),
+  }),
+  'port-blocked': ({ subject: { name: node }, figures }) => {
+    const port = `${figures.port}/${figures.protocol}`;
+    const uses = {
+      management: t`Other managers and agents need that port to reach this manager.`,
+      gossip: t`Gossip uses that port to tell the nodes where the tasks are.`,
+      published: t`A service publishes that port, so clients cannot enter at this node.`,
+    };
+    return {
+      symptom: t`A firewall on ${node} drops port ${port}.`,
+      cause: uses[figures.carries],
+      command: FIREWALL,
+      host: node,
+      remedy: openPort(node, port),
+    };
+  },
+  'mtu-mismatch': ({ subject: { name: node }, figures }) => {
+    const { network } = figures;
+    const [mtu, needed] = [String(figures.mtu), String(figures.needed)];
+    const [cause = '', recreate] = mtuRemedy(network, figures.mtu - 50);
+    return {
+      symptom: t`The MTU of ${node} is ${mtu}, but the network ${network} sends packets of up to ${needed} bytes.`,
+      cause,
+      command: 'ip link show eth0',
+      host: node,
+      remedy: sentences(t`Raise the MTU of ${node} to ${needed}, or lower the network's.`, recreate),
+    };
+  },
+  'subnet-overlap': ({ subject: { name: network }, figures: { subnet, host, address, isIngress } }) => {
+    const [cause = '', remedy = ''] = overlapRemedy(network, isIngress);
+    return {
+      symptom: t`The subnet of ${network}, ${subnet}, contains the address of ${host}, ${address}.`,
+      cause,
+      command: `docker network inspect ${network}`,
+      remedy,
+    };
+  },
+  'address-unreachable': ({ subject: { name: node }, figures: { address } }) => ({
+    symptom: t`${node} advertises ${address}, to which no other host has a route.`,
+    cause: t`Other nodes use the advertised address to reach a manager, so they cannot join there.`,
+    command: 'docker swarm join-token worker',
+    remedy: t`The address cannot be changed. Leave the swarm on ${node}, and create or join it again with another --advertise-addr.`,
+  }),
+  'idle-timeout': ({ subject: { name: service }, figures: { target, idleSeconds: seconds } }) => {
+    const [cause = '', remedy = ''] = idleRemedy(target);
+    return {
+      symptom: t`A connection from ${service} to ${target} was lost after ${seconds} s without traffic.`,
+      cause,
+      command: `docker service logs ${service}`,
+      remedy,
+    };
+  },
+  'requests-failing': ({ subject: { name: service }, figures }, cause) => {
+    const { from, target } = figures;
+    const port = String(figures.port);
+    const address = figures.port > 0 ? `${target}:${port}` : target;
+    return {
+      symptom:
+        from === null
+          ? t`Client requests to ${service} on port ${port} fail.`
+          : t`Requests from ${from} to ${address} fail.`,
+      cause: failureCause(figures, cause),
+      command: from === null ? `curl -m 2 localhost:${port}` : `docker service logs ${from}`,
+      remedy: cause
+        ? ''
+        : figures.reason === 'name not found'
+          ? t`Check the name, and that both services are on the same overlay network.`
+          : t`Check that the program listens on the target port. The Network view shows where a request ends.`,
+    };
+  },
+};
+
+const openPort = (node: string, port: string): string => t`Open port ${port} on ${node}.`;
+
+function degradedText({ link: [from, to], isClogged, loss, delayMs }: FindingFigures['link-degraded']): string {
+  if (isClogged) return t`The link from ${from} to ${to} is clogged.`;
+  const percent = Math.ceil(loss * 100);
+  return loss > 0
+    ? t`The link between ${from} and ${to} loses ${percent}% of its packets.`
+    : t`The link between ${from} and ${to} delays each packet by ${delayMs} ms.`;
+}
+
+function failureCause({ reason, detail }: FindingFigures['requests-failing'], cause: Finding | undefined): string {
+  const result = dropReasonText(reason);
+  const seen = detail ? dropDetailText(detail) : t`Result: ${result}.`;
+  if (!cause) return sentences(seen, t`The cause is unknown.`);
+  const service = cause.subject.name;
+  if (cause.subject.kind !== 'service') return seen;
+  return sentences(
+    cause.code === 'update-running' ? t`${service} is being updated.` : t`${service} lacks working tasks.`,
+    seen,
+  );
+}

@@ -1,0 +1,128 @@
+/** The words for findings about one node. */
+import { plural, t } from '@lingui/core/macro';
+import type { Finding } from '../../../protocol/finding.ts';
+import { errorText } from '../docker-terms.ts';
+import { outageRemedy, outageText } from './outage-text.ts';
+import { sentences, type WordsTable } from './words.ts';
+
+type Code =
+  | 'node-silent'
+  | 'node-down'
+  | 'node-left'
+  | 'node-removed'
+  | 'node-rejoining'
+  | 'node-drained'
+  | 'node-idle'
+  | 'manager-stopped'
+  | 'disk-full';
+
+const NODE_LS = 'docker node ls';
+
+export const nodeWords: WordsTable<Code> = {
+  'node-silent': ({ subject: { name: node }, figures: { outage, role, state, tasks, hasLeader } }, cause) => ({
+    symptom: outage
+      ? outageText(node, outage)
+      : role === 'manager' && state === 'ready'
+        ? t`The manager ${node} is unreachable.`
+        : t`The managers do not hear from ${node}.`,
+    cause: sentences(
+      !outage && silenceCause(cause),
+      hasLeader ? t`It is not marked Down yet.` : t`Without a leader, nobody marks it Down.`,
+      tasks > 0 &&
+        plural(tasks, {
+          one: 'The managers still count its task as running.',
+          other: 'The managers still count its # tasks as running.',
+        }),
+    ),
+    command: NODE_LS,
+    remedy: outageRemedy(node, outage),
+  }),
+  'node-down': ({ subject: { name: node }, figures: { outage, role, stillRunning } }, cause) => ({
+    symptom: outage ? outageText(node, outage) : t`${node} is Down.`,
+    cause: sentences(
+      outage
+        ? t`The leader has marked it Down.`
+        : silenceCause(cause) || t`Its heartbeats have stopped, and the managers cannot tell why.`,
+      stillRunning > 0 && stillRunningText(stillRunning),
+      role === 'manager' && t`It still counts as a manager, so the swarm tolerates one failure fewer.`,
+    ),
+    command: NODE_LS,
+    remedy: outageRemedy(node, outage),
+  }),
+  'node-left': ({ subject: { id, name: node }, figures: { role, outage, isDown, hasRejoined } }) => {
+    // Two entries of one name can only be told apart by id.
+    const entry = hasRejoined ? id.slice(0, 12) : node;
+    return {
+      symptom: hasRejoined ? t`${node} has joined as a new node, and its old entry remains.` : outageText(node, outage),
+      cause: sentences(
+        isDown
+          ? t`The entry stays in the list as Down until you remove it.`
+          : t`The managers were not told, so they treat it as a silent node.`,
+        role === 'manager' && t`It was not demoted, so it still counts as a manager that does not vote.`,
+      ),
+      command: NODE_LS,
+      remedy:
+        role === 'manager'
+          ? t`Run docker node demote ${entry}, then docker node rm ${entry}.`
+          : t`Once it is Down, run docker node rm ${entry}.`,
+    };
+  },
+  'node-removed': ({ subject: { name: node } }) => ({
+    symptom: t`${node} was removed from the swarm, but has not left it.`,
+    cause: t`Removing a node only deletes its entry. The managers now refuse its agent.`,
+    command: 'docker info',
+    host: node,
+    remedy: t`Run docker swarm leave on ${node}. After that it can join again.`,
+  }),
+  'node-rejoining': ({ subject: { name: node } }) => ({
+    symptom: t`${node} is back, and has not rejoined the swarm yet.`,
+    cause: t`It is Ready once a leader has heard from it.`,
+    command: NODE_LS,
+    remedy: '',
+  }),
+  'node-drained': ({ subject: { name: node }, figures: { tasks } }) => ({
+    symptom: t`${node} is drained.`,
+    cause:
+      tasks > 0
+        ? plural(tasks, { one: 'One of its tasks has yet to stop.', other: '# of its tasks have yet to stop.' })
+        : t`A drained node stays in the swarm, but gets no tasks.`,
+    command: NODE_LS,
+    remedy: t`To use it again, run docker node update --availability active ${node}.`,
+  }),
+  'node-idle': ({ subject: { name: node } }) => ({
+    symptom: t`${node} is available, but runs no task.`,
+    cause: t`Swarm does not rebalance, so only new tasks go there.`,
+    command: `docker node ps ${node}`,
+    remedy: t`Scale a service up, or restart its tasks with docker service update --force.`,
+  }),
+  'manager-stopped': ({ subject: { name: node }, figures }) => {
+    const error = errorText(figures.error);
+    return {
+      symptom: t`The manager on ${node} has stopped.`,
+      cause: t`Last error: ${error}.`,
+      command: 'docker info',
+      host: node,
+      remedy: t`Remove the cause of the error, then restart the daemon on ${node}.`,
+    };
+  },
+  'disk-full': ({ subject: { name: node } }) => ({
+    symptom: t`The disk of ${node} is full.`,
+    cause: t`Running containers go on, but no image can be pulled and no container created. A manager stops at its next write.`,
+    command: 'df -h',
+    host: node,
+    remedy: t`Free space on ${node}.`,
+  }),
+};
+
+export const stillRunningText = (count: number): string =>
+  plural(count, {
+    one: 'One old container still runs there, unknown to the managers.',
+    other: '# old containers still run there, unknown to the managers.',
+  });
+
+function silenceCause(cause: Finding | undefined): string {
+  if (cause?.code === 'link-degraded') return t`Its heartbeats are lost or delayed on a bad link.`;
+  if (cause?.code !== 'port-blocked') return '';
+  const manager = cause.subject.name;
+  return t`A firewall on ${manager} drops port 2377.`;
+}

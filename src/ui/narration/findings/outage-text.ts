@@ -1,0 +1,53 @@
+/** Says what has happened to a node, and how to bring it back. */
+import { t } from '@lingui/core/macro';
+import type { NodeOutage } from '../../../protocol/finding.ts';
+
+export function outageText(node: string, outage: NodeOutage): string {
+  switch (outage) {
+    case 'power':
+      return t`${node} is powered off.`;
+    case 'daemon':
+      return t`The Docker daemon on ${node} has stopped.`;
+    case 'paused':
+      return t`The Docker daemon on ${node} is frozen.`;
+    case 'cable':
+      return t`${node} is disconnected.`;
+    case 'partition':
+      return t`A partition has cut off ${node}.`;
+    case 'left':
+      return t`${node} has left the swarm.`;
+    case 'state-lost':
+      return t`${node} has lost its swarm data.`;
+    case 'locked':
+      return t`${node} is locked.`;
+    case 'error':
+      return t`Swarm mode on ${node} has stopped with an error.`;
+    case 'machine-removed':
+      return t`The host ${node} was removed.`;
+  }
+}
+
+export function outageRemedy(node: string, outage: NodeOutage | null): string {
+  switch (outage) {
+    case 'power':
+      return t`Power it on: docker-machine start ${node}.`;
+    case 'daemon':
+      return t`Start the daemon on ${node}: sudo systemctl start docker.`;
+    case 'paused':
+      return t`Resume the daemon on ${node}.`;
+    case 'cable':
+      return t`Reconnect ${node}.`;
+    case 'partition':
+      return t`Restore the links to ${node}.`;
+    case 'locked':
+      return t`Run docker swarm unlock on ${node}.`;
+    case 'error':
+      return t`Read the error with docker info on ${node}, remove its cause, and restart the daemon.`;
+    case 'left':
+    case 'state-lost':
+    case 'machine-removed':
+      return t`Remove its entry: docker node rm ${node}. A manager has to be demoted first.`;
+    case null:
+      return t`Check that ${node} is on, that its Docker daemon runs, and that it reaches port 2377 of a manager.`;
+  }
+}

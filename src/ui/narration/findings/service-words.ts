@@ -1,0 +1,157 @@
+/** The words for findings about a service's count of tasks, its placement and its updates. */
+import { plural, t } from '@lingui/core/macro';
+import type { Finding, FindingFigures } from '../../../protocol/finding.ts';
+import type { SchedulerFilter } from '../../../protocol/reasons.ts';
+import { errorText } from '../docker-terms.ts';
+import { allocationFailureText, requirementText } from '../reasons.ts';
+import { listOf } from '../wording.ts';
+import { sentences, type WordsTable } from './words.ts';
+
+type Code =
+  | 'tasks-missing'
+  | 'unschedulable'
+  | 'unallocated'
+  | 'scaled-to-zero'
+  | 'service-finished'
+  | 'update-running'
+  | 'update-paused'
+  | 'job-running'
+  | 'volume-left-behind';
+
+export const servicePs = (service: string): string => `docker service ps --no-trunc ${service}`;
+
+export const serviceWords: WordsTable<Code> = {
+  'tasks-missing': ({ subject: { name: service }, figures }, cause) => {
+    const { running, counted, desired } = figures;
+    return {
+      symptom: t`${service} has ${running} of ${desired} tasks running.`,
+      cause: sentences(counted > running && t`The managers still count ${counted}.`, shortageCause(figures, cause)),
+      command: servicePs(service),
+      remedy: '',
+    };
+  },
+  unschedulable: ({ subject: { name: service }, figures }) => {
+    const { task, count, error } = figures;
+    const reasons = refusals(figures);
+    return {
+      symptom: plural(count, {
+        one: `${task} stays Pending, because no node suits it.`,
+        other: `# tasks of ${service} stay Pending, because no node suits them.`,
+      }),
+      cause: sentences(reasons.cause, t`Scheduler: ${error}.`),
+      command: servicePs(service),
+      remedy: reasons.remedy,
+    };
+  },
+  unallocated: ({ subject: { name: service }, figures: { task, count, reason } }) => ({
+    symptom: plural(count, {
+      one: `${task} stays New, waiting for a network address.`,
+      other: `# tasks of ${service} stay New, waiting for a network address.`,
+    }),
+    cause: reason ? allocationFailureText(reason) : t`Only the leader's log tells why.`,
+    command: servicePs(service),
+    remedy:
+      reason?.code === 'subnet-full'
+        ? t`Run fewer tasks on that network, or move the service to one with a larger subnet.`
+        : t`Check the service's networks and published ports.`,
+  }),
+  'scaled-to-zero': ({ subject: { name: service } }) => ({
+    symptom: t`${service} is scaled to 0 replicas.`,
+    cause: t`The service still exists, but wants no tasks.`,
+    command: 'docker service ls',
+    remedy: t`To start it again, run docker service scale ${service}=1.`,
+  }),
+  'service-finished': ({ subject: { name: service }, figures: { count } }) => ({
+    symptom: plural(count, {
+      one: `A task of ${service} has finished with code 0.`,
+      other: `# tasks of ${service} have finished with code 0.`,
+    }),
+    cause: t`The restart policy asks for no new task, although docker service ls shows a shortage.`,
+    command: servicePs(service),
+    remedy: t`For work that ends, use --mode replicated-job.`,
+  }),
+  'update-running': ({ subject: { name: service }, figures: { isRollback } }) => ({
+    symptom: isRollback ? t`${service} is being rolled back.` : t`${service} is being updated, slot by slot.`,
+    cause: '',
+    command: servicePs(service),
+    remedy: '',
+  }),
+  'update-paused': ({ subject: { name: service }, figures }) => {
+    const error = errorText(figures.error);
+    return {
+      symptom: figures.isRollback ? t`The rollback of ${service} is paused.` : t`The update of ${service} is paused.`,
+      cause: t`A new task failed: ${error}.`,
+      command: `docker service inspect --pretty ${service}`,
+      remedy: figures.isRollback
+        ? t`Update ${service} to a version that works.`
+        : t`Update it again with the fault corrected, or run docker service rollback ${service}.`,
+    };
+  },
+  'job-running': ({ subject: { name: service }, figures: { completed, total } }) => ({
+    symptom: t`The job ${service} has completed ${completed} of ${total} tasks.`,
+    cause: t`A task of a job is done when it exits with code 0.`,
+    command: 'docker service ls',
+    remedy: '',
+  }),
+  'volume-left-behind': ({ figures: { task, volume, from, to } }) => ({
+    symptom: t`${task} now runs on ${to}, but its data stayed on ${from}.`,
+    cause: t`A volume belongs to one node, so ${to} created a new, empty ${volume}.`,
+    command: `docker volume inspect ${volume}`,
+    host: from,
+    remedy: t`Keep the service with its data: add --constraint node.hostname==${from}. Or use storage that all nodes share.`,
+  }),
+};
+
+function shortageCause({ waitsFor }: FindingFigures['tasks-missing'], cause: Finding | undefined): string {
+  const node = cause?.subject.name ?? '';
+  switch (waitsFor) {
+    case 'leader':
+      return t`Without a leader, no task is started or replaced.`;
+    case 'node':
+      return node && cause?.code !== 'node-down' && cause?.code !== 'node-drained'
+        ? t`The leader replaces the tasks of ${node} once it has given up on the node or heard from it.`
+        : t`A task is on a node that the leader has not heard from.`;
+    case 'start':
+      return t`New tasks have been created, and do not run yet.`;
+    case null:
+      return '';
+  }
+}
+
+/** Docker's message counts the nodes that each filter refused. These sentences add what the task asks for. */
+function refusals({ filters, requirements, unavailable }: FindingFigures['unschedulable']): {
+  cause: string;
+  remedy: string;
+} {
+  const asked = (...codes: string[]): string =>
+    listOf(requirements.filter(({ code }) => codes.includes(code)).map(requirementText));
+  const [constraints, resources] = [asked('constraint'), asked('memory', 'cpus')];
+  const named = (is: string): string[] => unavailable.filter((node) => node.is === is).map(({ node }) => node);
+  const [drained, paused, down] = [listOf(named('drain')), listOf(named('pause')), listOf(named('down'))];
+  const remedies: Record<SchedulerFilter, string> = {
+    ready:
+      unavailable.length > 0
+        ? t`Bring such a node back, or activate it with docker node update --availability active.`
+        : '',
+    resources: t`Reserve less, or add a node with more room.`,
+    plugins: t`Install the plugin on a node, or use another driver.`,
+    constraints:
+      unavailable.length > 0
+        ? ''
+        : t`Give a node what the constraint asks for, such as a label with docker node update --label-add, or change the constraint.`,
+    platform: t`Use an image or tag for their platform, or add a node that matches the image.`,
+    'host-ports': t`A host-mode port allows one task per node. Run fewer replicas, or publish the port through the routing mesh.`,
+    'max-replicas': t`Raise --replicas-max-per-node, run fewer replicas, or add a node.`,
+    volumes: t`Make the volume available on a node.`,
+  };
+  return {
+    cause: sentences(
+      drained && t`Suitable but drained: ${drained}.`,
+      paused && t`Suitable but paused: ${paused}.`,
+      down && t`Suitable but Down: ${down}.`,
+      filters.includes('constraints') && constraints && t`Required: ${constraints}.`,
+      filters.includes('resources') && resources && t`Reserved per task: ${resources}.`,
+    ),
+    remedy: sentences(...filters.map((filter) => remedies[filter])) || t`Add a node, or make one available.`,
+  };
+}

@@ -1,0 +1,138 @@
+/** The words for findings about tasks that do not start or do not stay up. */
+import { plural, t } from '@lingui/core/macro';
+import type { ExitFigures, FindingFigures } from '../../../protocol/finding.ts';
+import { bindAdvice, loginAdvice, memoryAdvice, platformAdvice, wrongPlatformAdvice } from '../container-remedies.ts';
+import { errorText, shortImageName } from '../docker-terms.ts';
+import { servicePs } from './service-words.ts';
+import { type FindingWords, sentences, type WordsTable } from './words.ts';
+
+type Explanation = Pick<FindingWords, 'cause' | 'remedy'>;
+
+const logsOf = (service: string): string => `docker service logs ${service}`;
+
+export const taskWords: WordsTable<'task-rejected' | 'task-failed' | 'crash-loop' | 'unhealthy' | 'not-restarted'> = {
+  'task-rejected': ({ subject: { name: service }, figures }) => {
+    const { task, count } = figures;
+    return {
+      symptom: plural(count, { one: `${task} cannot be started.`, other: `# tasks of ${service} cannot be started.` }),
+      ...rejection(figures),
+      command: servicePs(service),
+    };
+  },
+  'task-failed': ({ subject: { name: service }, figures }) => ({
+    symptom: exitText(figures),
+    cause: sentences(
+      figures.reason.is !== 'finished' && exitExplanation(figures).cause,
+      t`The swarm replaces it with a new task.`,
+    ),
+    command: servicePs(service),
+    remedy: '',
+  }),
+  'crash-loop': ({ subject: { name: service }, figures }) => {
+    const { task, exitCode } = figures;
+    return {
+      symptom: exitCode === null ? t`${task} keeps exiting.` : t`${task} keeps exiting with code ${exitCode}.`,
+      ...exitExplanation(figures),
+      command: figures.reason.is === 'error' ? logsOf(service) : servicePs(service),
+    };
+  },
+  unhealthy: ({ subject: { name: service }, figures: { task, node, stopped, output } }) => ({
+    symptom:
+      stopped > 1
+        ? t`${task} keeps failing its health check.`
+        : stopped === 1
+          ? t`${task} was stopped as unhealthy.`
+          : t`${task} fails its health check.`,
+    cause: sentences(
+      output && t`The check says: “${output}”`,
+      stopped > 0
+        ? t`Swarm replaces an unhealthy task, and sends no requests to a new one until it is healthy.`
+        : t`Swarm stops the task if too many checks in a row fail.`,
+    ),
+    ...(node && stopped === 0 ? { command: 'docker ps', host: node } : { command: servicePs(service) }),
+    remedy: t`Run the check's command in the container with docker exec. Correct it with --health-cmd, or allow a slow start with --health-start-period.`,
+  }),
+  'not-restarted': ({ subject: { name: service }, figures: { task, count, policy, exit } }) => ({
+    symptom: plural(count, {
+      one: `${task} has ended, and is not restarted.`,
+      other: `# tasks of ${service} have ended, and are not restarted.`,
+    }),
+    cause: sentences(
+      policyText(policy),
+      exit && exitText(exit),
+      exit && exit.reason.is !== 'finished' && exitExplanation(exit).cause,
+    ),
+    command: servicePs(service),
+    remedy: t`Remove the cause, then run docker service update --force ${service}.`,
+  }),
+};
+
+export function exitText({ task, node, exitCode }: Pick<ExitFigures, 'task' | 'node' | 'exitCode'>): string {
+  if (exitCode === null || !node) return t`${task} has ended.`;
+  return t`${task} on ${node} exited with code ${exitCode}.`;
+}
+
+function policyText(policy: FindingFigures['not-restarted']['policy']): string {
+  if (policy?.condition === 'none') return t`Its restart condition is none.`;
+  if (!policy?.maxAttempts) return t`Its restart policy allows no more restarts.`;
+  return plural(policy.maxAttempts, {
+    one: 'Its restart policy allows one attempt (max_attempts), which is used up.',
+    other: 'Its restart policy allows # attempts (max_attempts), which are used up.',
+  });
+}
+
+/** Advice is a list of sentences, of which the last is the remedy. */
+const explanationOf = (advice: readonly string[]): Explanation => ({
+  cause: sentences(...advice.slice(0, -1)),
+  remedy: advice.at(-1) ?? '',
+});
+
+function exitExplanation({ reason, log, node, error: message }: ExitFigures): Explanation {
+  switch (reason.is) {
+    case 'out-of-memory':
+      return explanationOf(memoryAdvice(reason));
+    case 'wrong-platform':
+      return explanationOf(wrongPlatformAdvice(reason, node ?? ''));
+    case 'finished':
+      return {
+        cause: t`Its command ends without an error, and a service restarts whatever ends.`,
+        remedy: t`Give it a command that keeps running. For work that ends, use --mode replicated-job.`,
+      };
+    case 'killed':
+      return { cause: t`It was ended from outside.`, remedy: '' };
+    case 'error': {
+      const error = errorText(message);
+      return {
+        cause: log ? t`Its log says: “${log}”` : error ? t`Last error: ${error}.` : t`It logged nothing.`,
+        remedy: t`Read the whole log, then correct the command, the environment or the image with docker service update.`,
+      };
+    }
+  }
+}
+
+function rejection({
+  reason,
+  node: host,
+  error: message,
+  image: pinned,
+}: FindingFigures['task-rejected']): Explanation {
+  const [error, image, node] = [errorText(message), shortImageName(pinned), host ?? ''];
+  switch (reason) {
+    case 'no-image':
+      return {
+        cause: t`The node cannot pull its image. Last error: ${error}.`,
+        remedy: t`Check the name and the tag with docker pull ${image}. An image that you built has to be pushed to a registry.`,
+      };
+    case 'no-login':
+    case 'wrong-login':
+      return explanationOf(loginAdvice(reason));
+    case 'platform':
+      return explanationOf(platformAdvice());
+    case 'bind-source':
+      return explanationOf(bindAdvice(error, node));
+    case 'disk-full':
+      return { cause: t`The disk of ${node} is full.`, remedy: t`Free space on ${node}.` };
+    case null:
+      return { cause: t`Last error: ${error}.`, remedy: t`Correct what the error names with docker service update.` };
+  }
+}

@@ -1,0 +1,21 @@
+/** The shape of a finding's words. Each is a whole sentence, or empty if there is nothing to say. */
+import type { Finding, FindingCode, FindingOf } from '../../../protocol/finding.ts';
+
+export interface FindingWords {
+  symptom: string;
+  /** Why it is so, or what follows from it. */
+  cause: string;
+  /** The command that shows it on a real swarm. */
+  command: string;
+  /** The host to run the command on. Absent: any manager. */
+  host?: string;
+  remedy: string;
+}
+
+/** `cause` is the finding that this one follows from, if any. */
+export type WordsTable<Code extends FindingCode> = {
+  [One in Code]: (finding: FindingOf<One>, cause: Finding | undefined) => FindingWords;
+};
+
+export const sentences = (...parts: readonly (string | false | null | undefined)[]): string =>
+  parts.filter(Boolean).join(' ');

@@ -1,0 +1,53 @@
+/** Turns the pacing of a story's current phase into a rate: slow enough to read the caption, and fast through waits. */
+
+import type { Pacing } from '../../diagnosis/stories/telling.ts';
+import type { Micros } from '../../protocol/events.ts';
+
+/** A wait that outlasts its caption is skipped by this factor. */
+export const SKIP_FACTOR = 10;
+
+export class StoryPace {
+  #pacing: Pacing | null = null;
+  /** Wall time for which the current caption has been shown while time was running. */
+  #shownMs = 0;
+  #isHurried = false;
+
+  get pacing(): Pacing | null {
+    return this.#pacing;
+  }
+
+  /** Returns true if there is a new caption to read. */
+  follow(pacing: Pacing | null): boolean {
+    const isNew = pacing?.key !== this.#pacing?.key;
+    this.#pacing = pacing;
+    if (!isNew) return false;
+    this.#shownMs = 0;
+    this.#isHurried = false;
+    return pacing !== null;
+  }
+
+  played(wallMs: number): void {
+    this.#shownMs += wallMs;
+  }
+
+  /** Ends the slow motion of this phase. A command takes milliseconds of virtual time, which would otherwise take seconds. */
+  hurry(): void {
+    this.#isHurried = true;
+  }
+
+  /** Virtual seconds per wall second at a chosen speed of 1. */
+  get factor(): number {
+    if (!this.#pacing) return 1;
+    const { span, readMs, until, isWait } = this.#pacing;
+    const even = Math.max(span, 1) / (readMs * 1000);
+    // A known end is reached at an even rate. The margin covers ticks that were cut short.
+    if (this.#shownMs < (until === undefined ? readMs : 2 * readMs)) return this.#isHurried ? Math.max(1, even) : even;
+    return isWait ? Math.max(even, SKIP_FACTOR) : 1;
+  }
+
+  /** How much virtual time may pass before the phase ends. */
+  remaining(now: Micros): Micros {
+    const until = this.#pacing?.until ?? 0;
+    return until > now ? until - now : Number.POSITIVE_INFINITY;
+  }
+}

@@ -1,0 +1,49 @@
+/** Keeps one diagnosis for each simulation. A replay of the past is a simulation of its own, so it rebuilds one from its trace. */
+import { Diagnosis, type Verdict } from '../../diagnosis/diagnosis.ts';
+import type { TraceEvent } from '../../protocol/events.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import type { World } from '../simulation/world.ts';
+
+type Source = Pick<World, 'lastEventId' | 'formedAt' | 'requestsBetween' | 'event' | 'events'>;
+
+const diagnoses = new WeakMap<Source, Diagnosis>();
+
+/** Hands over new events at once, because the trace forgets the oldest ones during a long advance. */
+export function noteEvents(world: Source, events: readonly TraceEvent[]): void {
+  const diagnosis = diagnoses.get(world);
+  for (const event of events) if (event.id === (diagnosis?.history.lastId ?? -1) + 1) diagnosis?.note(event);
+}
+
+/** `snapshot` must be of the simulation's present moment. */
+export function diagnose(world: Source, snapshot: Snapshot): Verdict {
+  let diagnosis = diagnoses.get(world);
+  if (!diagnosis || !catchUp(diagnosis, world)) {
+    diagnosis = new Diagnosis((from, to) => world.requestsBetween?.(from, to) ?? null);
+    diagnosis.history.quietUpTo = world.formedAt ?? 0;
+    for (const event of world.events()) {
+      if (diagnosis.history.lastId === 0 && event.id > 1) diagnosis.history.adopt(snapshot.tasks, event);
+      diagnosis.note(event);
+    }
+    diagnoses.set(world, diagnosis);
+  }
+  return diagnosis.of(snapshot);
+}
+
+/** Returns false if the trace no longer has the events in between. */
+function catchUp(diagnosis: Diagnosis, world: Source): boolean {
+  for (let id = diagnosis.history.lastId + 1; id <= world.lastEventId; id++) {
+    const event = world.event(id);
+    if (!event) return false;
+    diagnosis.note(event);
+  }
+  return diagnosis.history.lastId === world.lastEventId;
+}
+
+const OPENERS =
+  /^(input\.(fault|request)|service\.|container\.exited|manager\.|daemon\.|swarm\.|node\.(state|availability))/;
+const MOVERS = /^(raft\.(election|vote|leader|stepped)|store\.commit|task\.state)/;
+
+/** Returns true if the event may start a story, or, with `hasStory`, change the phase of one. */
+export function concernsStories({ kind }: TraceEvent, hasStory: boolean): boolean {
+  return OPENERS.test(kind) || (hasStory && MOVERS.test(kind));
+}
