@@ -59,6 +59,8 @@ export function tell(situation: Situation, found: Found, countRequests?: Request
 function holds(story: Outline & Ended, { now, history, isWatched }: Situation, found: Found): boolean {
   const age = now - (story.toldAt ?? story.ended.at);
   if (isAfter(history.lastInput, story.ended) || (isWatched && !story.stuck && age > WATCHED_RECAP)) return false;
+  // A task that has finished as it should holds nothing up.
+  if (story.stuck?.finding.severity === 'note') return false;
   // Only the quorum's own recap is true of a swarm that cannot react.
   if (story.outcome.is === 'quorum') return true;
   if (found.standstill) return false;
@@ -97,7 +99,7 @@ function recapOf(story: Outline & Ended, found: Found, countRequests?: RequestCo
     phase: {
       is: 'recap',
       outcome,
-      seconds: toSeconds(ended.at - trigger.at),
+      seconds: toSeconds(story.took ?? ended.at - trigger.at),
       requests: requests?.total ? requests : null,
       endedAt: ended.at,
       blockedBy: stuck?.finding.id ?? null,

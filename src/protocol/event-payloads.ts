@@ -196,8 +196,17 @@ export interface ServicePayloads {
   'service.rolled-back': Named & SpecChanges;
   'service.removed': Named;
   'service.allocated': { name: string; ports: readonly string[]; addresses: readonly string[] };
-  /** The committed update status. `failedTask` is the id of the task that paused the update or rolled it back. */
-  'service.update-status': { service: string; state: UpdateStateName; message: string; failedTask?: string };
+  /**
+   * The committed update status. `failedTask` is the id of the task that paused the update or rolled it back.
+   * `took` is the duration that a watched swarm reports for a completed update.
+   */
+  'service.update-status': {
+    service: string;
+    state: UpdateStateName;
+    message: string;
+    failedTask?: string;
+    took?: Micros;
+  };
   /** The updater's decisions, before they are committed. */
   'service.update.started': UpdateStep;
   'service.update.paused': UpdateStep;

@@ -70,8 +70,8 @@ export interface FindingFigures {
 
   /** The node is not Down yet. `tasks` is how many the managers count as running on it. */
   'node-silent': NodeFigures & { state: NodeView['state']; tasks: number; hasLeader: boolean };
-  /** `stillRunning` counts the task containers that run on it all the same. */
-  'node-down': NodeFigures & { stillRunning: number };
+  /** `stillRunning` counts the task containers that run on it all the same. A watched swarm still counts its `listed` tasks as running. */
+  'node-down': NodeFigures & { stillRunning: number; listed: number };
   'node-left': { role: NodeView['role']; outage: 'left' | 'state-lost'; isDown: boolean; hasRejoined: boolean };
   /** The machine believes that it is in the swarm, which has no such node. */
   'node-removed': Record<never, never>;

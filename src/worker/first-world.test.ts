@@ -9,7 +9,11 @@ test("the first snapshot in the built page equals the engine's for the default s
   const carried = JSON.parse(JSON.stringify(await makeFirstWorld()));
   const world = Cluster.create(scenarioNamed(defaultScenario)!);
   world.startLoad(ambientOrder(DEFAULT_CLIENT_RATE));
-  expect(carried.world.snapshot).toEqual({ ...JSON.parse(JSON.stringify(world.snapshot())), story: null });
+  expect(carried.world.snapshot).toEqual({
+    ...JSON.parse(JSON.stringify(world.snapshot())),
+    story: null,
+    findings: [],
+  });
   expect(unpackEvents(carried.events)).toEqual(JSON.parse(JSON.stringify([...world.events()])));
   expect(carried.world.time).toMatchObject({ now: world.now, playing: true, rate: 1 });
 });

@@ -1,6 +1,6 @@
 /** Remembers the latest changes of each service, and the recent tasks of each of its slots. */
 import type { SpecChanges, UpdateStateName } from '../../protocol/event-payloads.ts';
-import type { EventOf, TraceEvent } from '../../protocol/events.ts';
+import type { EventOf, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { AllocationFailure } from '../../protocol/reasons.ts';
 import type { ServiceChange } from '../../protocol/story.ts';
 import { append, type EventRef, isAfter, objectId, refOf } from './event-ref.ts';
@@ -30,6 +30,8 @@ export interface Update extends EventRef {
   isManualRollback: boolean;
   state: UpdateStateName;
   stateSet: EventRef;
+  /** Its duration by Docker's own clock, once a watched swarm has completed it. */
+  took?: Micros | undefined;
   /** The first failure of a task that it created. */
   failure: Failure | null;
 }
@@ -274,6 +276,7 @@ function noteService(service: ServiceRecord, event: TraceEvent): void {
       if (state === 'rollback_started' && !update.isManualRollback) service.specChanged = ref;
       update.state = state;
       update.stateSet = ref;
+      update.took = event.data.took;
     }
   }
 }

@@ -36,6 +36,8 @@ export interface Ended {
   stuck?: { at: StoryStep; finding: Entry } | undefined;
   /** When its last phase had been shown, if that is after its end. */
   toldAt?: Micros;
+  /** Its duration, if a watched swarm reports that better than the events do. */
+  took?: Micros | undefined;
 }
 
 /** How fast time should pass during a phase, so that its caption can be read and its wait is not sat through. */

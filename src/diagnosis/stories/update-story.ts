@@ -82,6 +82,7 @@ function read(
   ): Ended => ({
     ended: stuck?.at === 'slots' ? stuck.finding.since : stateSet,
     stuck,
+    took: update.took,
     outcome: {
       is: 'update',
       service,

@@ -534,13 +534,15 @@ export class SwarmState {
         ...specChanges(old.row, next.row),
         ...(status?.startsWith('rollback') && { rollback: true }),
       });
+    const { startedAt, completedAt } = next.row.update;
     // A short update can be over before it is read, and then differs from the previous one only in its start time.
-    if (updateStatus && (status !== was || old?.row.update.startedAt !== next.row.update.startedAt))
+    if (updateStatus && (status !== was || old?.row.update.startedAt !== startedAt))
       next.lastEvent = this.#emit('service.update-status', refs, next.lastEvent, {
         service: name,
         state: updateStatus.state as UpdateStateName,
         message: updateStatus.message,
         failedTask: failedTaskOf(updateStatus.message),
+        ...(startedAt !== null && completedAt !== null && { took: Math.round((completedAt - startedAt) * 1000) }),
       });
   }
 

@@ -1,11 +1,12 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { describePhase } from '../../../ui/features/caption/phase-text.ts';
-import { describeRecap } from '../../../ui/features/caption/recap-text.ts';
-import { SnapshotHistory } from '../snapshot-history.ts';
-import { readNode, readService, readTask } from '../swarm-rows.ts';
-import { SwarmState } from '../swarm-state.ts';
+import { captionOf } from '../../testing/fixtures/ui/caption-reader.ts';
+import { SnapshotHistory } from './snapshot-history.ts';
+import { readNode, readService, readTask } from './swarm-rows.ts';
+import { SwarmState } from './swarm-state.ts';
 
+const HEALTHY = /^All nodes are Ready, and no service lacks a task\./;
+const DOWN = 'n2 is marked Down. To get back to the desired count, the leader replaces web.2.';
+const LOOP = 'web.1 keeps exiting. Last error: task: non-zero exit (1).';
 const EPOCH = Date.UTC(2026, 0, 1);
 
 let swarm: SwarmState;
@@ -15,8 +16,16 @@ let tasks: Map<string, object>;
 
 const timeAt = (at = seconds) => new Date(EPOCH + at * 1000).toISOString();
 
-function putNode(name: string, state = 'ready'): void {
-  swarm.putNode(readNode({ ID: name, Description: { Hostname: name }, Status: { State: state } })!);
+function putNode(name: string, state = 'ready', manager?: { Leader?: boolean; Reachability: string }): void {
+  const Spec = { Role: manager ? 'manager' : 'worker', Availability: 'active' };
+  const node = {
+    ID: name,
+    Spec,
+    Description: { Hostname: name },
+    Status: { State: state },
+    ...(manager && { ManagerStatus: manager }),
+  };
+  swarm.putNode(readNode(node)!);
 }
 
 function putService({ replicas = 2, tag = 'v1', env = [] as string[], status = undefined as object | undefined } = {}) {
@@ -43,12 +52,6 @@ function putTask(id: string, slot: number, node: string | null, state: string, d
   );
 }
 
-function captionOf({ story }: Snapshot): string | null {
-  if (!story) return null;
-  const { lead, rest } = story.phase.is === 'recap' ? describeRecap(story.phase) : describePhase(story.phase, true);
-  return `${lead} ${rest}`.trim().replaceAll('\u00a0', ' ');
-}
-
 /** Lets time pass, and returns the caption that a page would then show. */
 function captionAfter(wait: number): string | null {
   for (let passed = 0; passed < wait; passed++) {
@@ -58,38 +61,46 @@ function captionAfter(wait: number): string | null {
   return captionOf(history.at(history.now));
 }
 
+const problems = () =>
+  swarm
+    .snapshot()
+    .findings.filter(({ severity }) => severity === 'problem')
+    .map(({ code, subject }) => `${code} ${subject.name}`)
+    .sort();
+
 beforeEach(() => {
   swarm = new SwarmState(EPOCH);
   seconds = 0;
   tasks = new Map();
+  putNode('m1', 'ready', { Leader: true, Reachability: 'reachable' });
   for (const name of ['n1', 'n2', 'n3']) putNode(name);
   putService();
   putTask('a', 1, 'n1', 'running');
   putTask('b', 2, 'n2', 'running');
   swarm.firstReadingDone();
   history = new SnapshotHistory(swarm.snapshot());
-  expect(captionAfter(1)).toBeNull();
+  expect(captionAfter(1)).toMatch(HEALTHY);
 });
 
 describe('a node that is marked Down', () => {
   it('is followed until its tasks run elsewhere, and can be rewound', () => {
     putNode('n2', 'down');
-    expect(captionAfter(1)).toBe('n2 is marked Down. Waiting for another node: web.2.');
+    expect(captionAfter(1)).toBe(DOWN);
     putTask('b', 2, 'n2', 'running', 'shutdown');
     putTask('c', 2, 'n3', 'ready', 'ready');
-    expect(captionAfter(1)).toBe('n2 is marked Down. The scheduler places web.2 on n3.');
+    expect(captionAfter(1)).toBe('The scheduler places web.2 on n3. New tasks wait for the restart delay.');
     putTask('c', 2, 'n3', 'running');
     expect(captionAfter(1)).toBe('n2 is marked Down. Running again: web.2 on n3.');
-    expect(swarm.snapshot().story?.steps).toEqual(['down', 'rescheduled', 'started']);
-    expect(captionAfter(15)).toBeNull();
-    expect(captionOf(history.at(2_000_000))).toBe('n2 is marked Down. Waiting for another node: web.2.');
+    expect(swarm.snapshot().story?.steps).toEqual(['down', 'rescheduled']);
+    expect(captionAfter(16)).toMatch(/^n2 is Down\..* docker service ls still counts its task as running\.$/);
+    expect(captionOf(history.at(2_000_000))).toBe(DOWN);
   });
 
   it('ends with the reason why a task has no node', () => {
     putNode('n2', 'down');
     putTask('b', 2, 'n2', 'running', 'shutdown');
     putTask('c', 2, null, 'pending', 'ready', 'no suitable node');
-    expect(captionAfter(9)).toBe('n2 is marked Down. Not replaced: web.2. Scheduler: no suitable node.');
+    expect(captionAfter(9)).toBe('web.2 stays Pending, because no node suits it. Scheduler: no suitable node.');
   });
 
   it('gives way to the failures of a replacement that cannot start', () => {
@@ -103,11 +114,12 @@ describe('a node that is marked Down', () => {
     expect(captionAfter(1)).toContain('No such image');
   });
 
-  it('shares its story with a second one', () => {
+  it('is told apart from a later one', () => {
     putNode('n1', 'down');
     captionAfter(1);
     putNode('n2', 'down');
-    expect(captionAfter(1)).toBe('n1 and n2 are marked Down. Waiting for another node: web.1 and web.2.');
+    expect(captionAfter(1)).toBe(DOWN);
+    expect(problems()).toEqual(['node-down n1', 'node-down n2']);
   });
 
   it('returns without its replaced tasks counting as crashes', () => {
@@ -117,23 +129,23 @@ describe('a node that is marked Down', () => {
     captionAfter(30);
     putNode('n2');
     putTask('b', 2, 'n2', 'failed', 'shutdown', 'No such container');
-    expect(captionAfter(1)).toMatch(/^n2 is Ready again\. Nothing is rebalanced/);
-    expect(captionAfter(15)).toBeNull();
+    expect(captionAfter(6)).toMatch(/^n2 has rejoined as a worker\. Nothing is rebalanced/);
+    expect(captionAfter(15)).toMatch(HEALTHY);
   });
 });
 
 describe('a change of a service', () => {
   it('tells scaling until the tasks match', () => {
     putService({ replicas: 3 });
-    expect(captionAfter(1)).toBe('web changed: replicas 2 to 3. Running tasks: 2 of 3.');
+    expect(captionAfter(1)).toBe('The desired state is stored in the Raft log. web should have 3 replicas.');
     putTask('c', 3, 'n3', 'running');
-    expect(captionAfter(1)).toBe('web changed: replicas 2 to 3. Running tasks: 3 of 3.');
+    expect(captionAfter(1)).toBe('web was scaled from 2 to 3 replicas in 1 s. One new task started.');
     expect(swarm.snapshot().story?.phase.is).toBe('recap');
   });
 
   it('tells a rolling update slot by slot, with the duration that Docker reports', () => {
     putService({ tag: 'v2' });
-    expect(captionAfter(1)).toMatch(/^web changed: image v1 to v2\./);
+    captionAfter(1);
     const StartedAt = timeAt();
     putService({ tag: 'v2', status: { State: 'updating', StartedAt } });
     putTask('a', 1, 'n1', 'shutdown', 'shutdown');
@@ -141,8 +153,10 @@ describe('a change of a service', () => {
     expect(captionAfter(1)).toBe('Updating web: 0 of 2 done. Changes: image v1 to v2. Now replacing web.1.');
     putTask('c', 1, 'n1', 'running');
     expect(captionAfter(1)).toBe('Updating web: 1 of 2 done. Changes: image v1 to v2.');
+    putTask('b', 2, 'n2', 'shutdown', 'shutdown');
+    putTask('d', 2, 'n2', 'running');
     putService({ tag: 'v2', status: { State: 'completed', StartedAt, CompletedAt: timeAt(14) } });
-    expect(captionAfter(1)).toBe('web was updated in 12 s. Changes: image v1 to v2.');
+    expect(captionAfter(1)).toMatch(/^web was updated in 12 s\. 2 tasks were replaced .* Changes: image v1 to v2\.$/);
   });
 
   it('tells why an update is paused', () => {
@@ -150,9 +164,7 @@ describe('a change of a service', () => {
     putService({ tag: 'v2', status: { State: 'updating', StartedAt } });
     putTask('c', 1, 'n1', 'rejected', 'shutdown', 'No such image');
     putService({ tag: 'v2', status: { State: 'paused', StartedAt } });
-    expect(captionAfter(1)).toBe(
-      'The update of web is paused. Changes: image v1 to v2. A new task failed: No such image.',
-    );
+    expect(captionAfter(1)).toBe('The update of web is paused. A new task failed: No such image.');
   });
 
   it('continues with a rollback, and remembers the failure', () => {
@@ -164,9 +176,7 @@ describe('a change of a service', () => {
     tasks.delete('c');
     putTask('d', 1, 'n1', 'starting');
     putService({ status: { State: 'rollback_started', StartedAt } });
-    expect(captionAfter(1)).toBe(
-      'web is rolling back to its previous version. Changes: image v2 to v1. A new task failed: No such image.',
-    );
+    expect(captionAfter(1)).toBe('web is rolling back to its previous version. A new task failed: No such image.');
     expect(swarm.snapshot().story?.trigger).toBe(trigger);
   });
 
@@ -174,7 +184,7 @@ describe('a change of a service', () => {
     putService({ env: ['MODE=first-value', 'OLD=second-value'] });
     captionAfter(1);
     putService({ env: ['MODE=third-value', 'NEW=fourth-value'] });
-    expect(captionAfter(1)).toMatch(/^web changed: environment \(NEW added; MODE changed; OLD removed\)\./);
+    expect(captionAfter(5)).toMatch(/^web changed: environment \(NEW added; MODE changed; OLD removed\)\./);
     expect(JSON.stringify([history.events({}), swarm.snapshot()])).not.toContain('-value');
   });
 });
@@ -185,17 +195,15 @@ describe('a task that ends by itself', () => {
     putTask(next, 1, 'n1', 'ready', 'ready');
   };
 
-  it('is a crash loop from the third time, and is over when a task keeps running', () => {
+  it('is a crash loop from the second time, and is over when a task keeps running', () => {
     crash('a', 'c');
-    expect(captionAfter(6)).toBe(
-      'web.1 on n1 has ended. Last error: task: non-zero exit (1). A new task on n1 waits for the restart delay.',
-    );
+    expect(captionAfter(6)).toBe('A new web.1 is assigned to n1. New tasks wait for the restart delay.');
     crash('c', 'd');
-    expect(captionAfter(6)).toMatch(/^web\.1 has ended again\./);
+    expect(captionAfter(6)).toBe(LOOP);
     crash('d', 'e');
-    expect(captionAfter(6)).toMatch(/^web\.1 is in a crash loop: it ended 3 times in 12 s\./);
+    expect(captionAfter(6)).toBe(LOOP);
     putTask('e', 1, 'n1', 'running');
-    expect(captionAfter(5)).toMatch(/crash loop.* A new task is running on n1\.$/);
+    expect(captionAfter(5)).toBe(LOOP);
     expect(captionAfter(6)).toMatch(/^web\.1 is running again, as a new task on n1\./);
   });
 
@@ -205,9 +213,9 @@ describe('a task that ends by itself', () => {
       putTask(next, 1, 'n1', 'ready', 'ready');
       return captionAfter(6);
     };
-    expect(reject('a', 'c')).toMatch(/^web\.1 could not be started\. Last error: No such image\./);
+    expect(reject('a', 'c')).toMatch(/^web\.1 cannot be started\..* Last error: No such image\./);
     reject('c', 'd');
-    expect(reject('d', 'e')).toMatch(/^web\.1 could not be started: 3 attempts failed in 12 s\./);
+    expect(reject('d', 'e')).toMatch(/^web\.1 cannot be started\./);
   });
 
   it('counts against its service only until a later task has run', () => {
@@ -221,17 +229,69 @@ describe('a task that ends by itself', () => {
 
   it('may have no replacement', () => {
     putTask('a', 1, 'n1', 'failed', 'shutdown', 'task: non-zero exit (1)');
-    expect(captionAfter(6)).toMatch(/No new task has replaced it\.$/);
+    expect(captionAfter(6)).toMatch(/^web\.1 has ended, and is not restarted\./);
+    expect(problems()).toEqual(['not-restarted web']);
+  });
+
+  it('is no problem if it has finished and is not meant to run again', () => {
+    putTask('a', 1, 'n1', 'complete', 'shutdown');
+    expect(captionAfter(1)).toMatch(/^A task of web has finished with code 0\./);
+    expect(problems()).toEqual([]);
+    expect(captionAfter(60)).toMatch(HEALTHY);
   });
 });
 
-it('tells no story about an outage of the connection, but picks up an update that is still running', () => {
+it('tells no story about an outage of the connection, but finds what has happened meanwhile', () => {
   putService({ replicas: 3 });
   captionAfter(1);
   swarm.setStale({ cause: 'unreachable', reason: 'connect ECONNREFUSED', lastGoodAt: 0, manager: 'n1' });
-  expect(captionAfter(1)).toBeNull();
+  expect(captionAfter(1)).toMatch(/^No response from n1\./);
   putNode('n2', 'down');
   putService({ tag: 'v2', status: { State: 'updating', StartedAt: timeAt() } });
   swarm.setStale(null);
-  expect(captionAfter(1)).toBe('Updating web: 0 of 2 done.');
+  expect(captionAfter(1)).toMatch(/^n2 is Down\./);
+  const { story, findings } = swarm.snapshot();
+  expect(story).toBeNull();
+  expect(findings.map(({ code }) => code)).toContain('update-running');
+});
+
+it('does not call the swarm healthy while a dead leader is not Down yet', () => {
+  for (const name of ['n1', 'n2']) putNode(name, 'ready', { Reachability: 'reachable' });
+  expect(captionAfter(1)).toMatch(HEALTHY);
+  putNode('n1', 'unknown', { Reachability: 'unreachable' });
+  expect(captionAfter(1)).toBe(
+    'The managers do not hear from n1. It is not marked Down yet. The managers still count its task as running.',
+  );
+  expect(problems()).toEqual(['node-silent n1']);
+});
+
+it.each([
+  ['lost-quorum', /^The swarm has lost its quorum\. Last reported unreachable: n1\. Containers on working/],
+  ['stalled', /^The swarm does not respond\./],
+  ['unreachable', /^No response from tcp:\/\/m1:2376\./],
+  ['refused', /^The swarm cannot be read from tcp:\/\/m1:2376\./],
+])('says only why the swarm is stale: %s', (cause, caption) => {
+  putNode('n1', 'down', { Reachability: 'unreachable' });
+  swarm.setStale({ cause, reason: 'refused', lastGoodAt: 0, manager: 'tcp://m1:2376' });
+  expect(captionAfter(1)).toMatch(caption);
+  expect(problems()).toHaveLength(1);
+});
+
+it('finds a crash loop and a finished task that were there before it began to watch', () => {
+  swarm = new SwarmState(EPOCH);
+  tasks = new Map();
+  putNode('n1', 'ready', { Leader: true, Reachability: 'reachable' });
+  putService();
+  putTask('once', 2, 'n1', 'complete', 'shutdown');
+  for (const id of ['a', 'b', 'c']) {
+    seconds += 6;
+    swarm.setTime(EPOCH + seconds * 1000);
+    putTask(id, 1, 'n1', 'failed', 'shutdown', 'task: non-zero exit (1)');
+  }
+  seconds++;
+  putTask('d', 1, 'n1', 'ready', 'ready');
+  swarm.firstReadingDone();
+  history = new SnapshotHistory(swarm.snapshot());
+  expect(captionAfter(1)).toBe(LOOP);
+  expect(swarm.snapshot().findings.map(({ code }) => code)).toEqual(['crash-loop', 'service-finished']);
 });

@@ -166,7 +166,11 @@ describe('time', () => {
 
   test('outside a story, slows down for a scheduling decision', async () => {
     const page = await Page.open();
-    await page.call({ call: 'run', host: 'node1', command: 'docker node update --availability drain node2' });
+    const run = (command) => page.call({ call: 'run', host: 'node1', command });
+    await run('docker node update --availability drain node2');
+    await run('docker service create -d --name agent --mode global nginx');
+    await page.call({ call: 'advance', seconds: 30 });
+    await run('docker node update --availability active node2');
     await page.wall(300);
     expect(page.of('delta').at(-1)!.time).toMatchObject({ rate: 0.02, slowed: 'scheduling' });
     await page.wall(3000);
@@ -307,8 +311,8 @@ describe('deltas', () => {
     await page.call({ call: 'advance', seconds: 20 });
     await page.wall(50);
     // Messages that were sent and delivered between two snapshots are shown too.
-    const { messages, checks, story } = page.snapshot!;
-    expect(inOrder(page.snapshot!)).toEqual({ ...inOrder(page.world!.snapshot()), messages, checks, story });
+    const { messages, checks, story, findings } = page.snapshot!;
+    expect(inOrder(page.snapshot!)).toEqual({ ...inOrder(page.world!.snapshot()), messages, checks, story, findings });
     expect(checks!.map(({ state }) => state)).not.toContain('broken');
     expect(page.snapshot!.services[0]).toMatchObject({ desired: 5, running: 5 });
   });

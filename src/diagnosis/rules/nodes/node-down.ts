@@ -10,13 +10,14 @@ export const nodeDown: Rule<'node-down'> = {
     failedNodes(situation).flatMap((absent) => {
       const { id, name, role, node, machine, outage } = absent;
       if (node?.state !== 'down') return [];
+      const listed = situation.isWatched ? situation.tasks.on(id).filter(({ state }) => state === 'running').length : 0;
       return {
         severity: 'problem',
         subject: nodeSubject(id, name),
         // It may have failed again before it had rejoined.
         since: latest([situation.history.nodes.nodes.get(id)?.down, absent.since]),
         causes: causesOf(absent, found),
-        figures: { role, outage, stillRunning: machine ? runningContainers({ machines: [machine] }) : 0 },
+        figures: { role, outage, listed, stillRunning: machine ? runningContainers({ machines: [machine] }) : 0 },
       };
     }),
 };

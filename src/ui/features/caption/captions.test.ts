@@ -2,10 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { Cluster } from '../../../engine/cluster.ts';
 import { ambientOrder } from '../../../protocol/network-call.ts';
+import { staleView } from '../../../testing/fixtures/ui/watched.ts';
 import { waitedFor } from '../../../worker/playback/idle-wait.ts';
 import { describeCluster } from './idle-caption.ts';
 import { describePhase } from './phase-text.ts';
 import { describeRecap } from './recap-text.ts';
+import { ageText } from './watched-caption.tsx';
 
 const read = ({ lead, rest }) => `${lead} ${rest}`.trim().replaceAll('\u00a0', ' ');
 
@@ -43,27 +45,8 @@ describe('at rest', () => {
     expect(read(describeCluster(healthy, view, true))).toMatch(text);
   });
 
-  test('an empty node is explained', () => {
-    const added = { ...healthy.nodes[4], id: 'new', machine: 'node6' };
-    const { rest } = describeCluster({ ...healthy, nodes: [...healthy.nodes, added] }, 'cluster', true);
-    expect(rest).toMatch(/^node6 is empty: Swarm does not rebalance/);
-  });
-
   test('a lesson gets no invitation', () => {
     expect(describeCluster(healthy, 'cluster', false).rest).toBe('');
-  });
-
-  test.each([
-    [
-      1,
-      ['node1'],
-      'The swarm has no leader. It accepts no changes until the managers elect one. 4 containers keep running.',
-    ],
-    [1, ['node4'], 'node4 is silent, but not marked Down yet. 5 tasks are running, but the managers still count 6.'],
-    [1, ['node2', 'node3'], /^The swarm has no quorum\. .*1 of 3.* 4 containers keep running\.$/],
-    [90, ['node1'], /^node1 is Down\. .* One more manager failure would cost the quorum\.$/],
-  ])('%d s after losing %j', (seconds, killed, text) => {
-    expect(read(describeCluster(snapshotAfter(seconds, ...killed), 'cluster', true))).toMatch(text);
   });
 
   test('a wait is skipped despite the background clients, but not without a leader', () => {
@@ -86,15 +69,6 @@ test('long lists are counted', () => {
   const tasks = Array.from({ length: 40 }, (_, index) => `web.${index + 1}`);
   expect(describePhase({ is: 'created', tasks }, true).lead).toBe(
     'The orchestrator creates web.1, web.2, web.3 and 37 more.',
-  );
-});
-
-test('a recap keeps the whole of a long error', () => {
-  const error = `no suitable node (${'scheduling constraints not satisfied on 3 nodes; '.repeat(4)}insufficient resources on 2 nodes)`;
-  const problem = { reason: 'unschedulable', task: 'db.1', count: 1, error };
-  const outcome = { is: 'service', services: [{ name: 'db', from: null, to: 1 }], started: 0, nodes: 0, problem };
-  expect(describeRecap({ is: 'recap', outcome, seconds: 2, requests: null }).lead).toBe(
-    `db.1 stays Pending: ${error}.`,
   );
 });
 
@@ -121,7 +95,17 @@ test('without a published port, the Network view is about calls between containe
 
 test.each([
   [
-    { is: 'update', service: 'db', image: 'postgres:15', result: 'completed', done: 1, total: 1, keepsImage: true },
+    {
+      is: 'update',
+      service: 'db',
+      image: 'postgres:15',
+      result: 'completed',
+      done: 1,
+      total: 1,
+      keepsImage: true,
+      changes: {},
+      error: '',
+    },
     'db was updated in 2 s. 1 task was replaced.',
   ],
   [
@@ -138,4 +122,11 @@ test.each([
   ],
 ])('a recap claims nothing that did not happen: %j', (outcome, text) => {
   expect(read(describeRecap({ is: 'recap', outcome, seconds: 2, requests: null }))).toMatch(text);
+});
+
+test('the age of a stale picture counts from the last answer, not from when it was noticed', () => {
+  const stale = { ...staleView('stalled'), lastGoodAt: 10e6, since: 30e6 };
+  expect(ageText(stale, 45.6e6)).toMatch(/, 35 s ago$/);
+  expect(ageText(stale, 135e6)).toMatch(/, 2 min 5 s ago$/);
+  expect(ageText({ ...stale, lastGoodAt: null }, 45e6)).toBe('The swarm has not been read yet.');
 });

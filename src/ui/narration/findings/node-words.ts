@@ -37,13 +37,18 @@ export const nodeWords: WordsTable<Code> = {
     command: NODE_LS,
     remedy: outageRemedy(node, outage),
   }),
-  'node-down': ({ subject: { name: node }, figures: { outage, role, stillRunning } }, cause) => ({
+  'node-down': ({ subject: { name: node }, figures: { outage, role, stillRunning, listed } }, cause) => ({
     symptom: outage ? outageText(node, outage) : t`${node} is Down.`,
     cause: sentences(
       outage
         ? t`The leader has marked it Down.`
         : silenceCause(cause) || t`Its heartbeats have stopped, and the managers cannot tell why.`,
       stillRunning > 0 && stillRunningText(stillRunning),
+      listed > 0 &&
+        plural(listed, {
+          one: 'docker service ls still counts its task as running.',
+          other: 'docker service ls still counts its # tasks as running.',
+        }),
       role === 'manager' && t`It still counts as a manager, so the swarm tolerates one failure fewer.`,
     ),
     command: NODE_LS,

@@ -59,7 +59,7 @@ export const taskWords: WordsTable<'task-rejected' | 'task-failed' | 'crash-loop
     }),
     cause: sentences(
       policyText(policy),
-      exit && exitText(exit),
+      exit && exit.exitCode !== null && exitText(exit),
       exit && exit.reason.is !== 'finished' && exitExplanation(exit).cause,
     ),
     command: servicePs(service),

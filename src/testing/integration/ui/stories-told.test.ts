@@ -1,0 +1,161 @@
+/** What a class reads when it leaves the rehearsed paths. Each case lists captions that must appear, in order; the last one stays. */
+import { expect, test } from 'vitest';
+import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
+
+const docker = (command) => `node1: docker ${command}`;
+const play = (...moves) => CaptionReader.of(scenarioNamed('first-swarm'), ...moves);
+
+test.each([
+  {
+    name: 'a crash loop, and its repair',
+    moves: [
+      docker('service create -d --name db postgres'),
+      'wait 30',
+      docker('service update -d --env-add POSTGRES_PASSWORD=x db'),
+      'wait 20',
+    ],
+    told: [/^db\.1 keeps exiting with code 1\. .*superuser password/, /^Updating db/, /^db was updated/],
+    never: /deployed/,
+  },
+  {
+    name: 'a command that ends',
+    moves: [docker('service create -d --name box ubuntu'), 'wait 30'],
+    told: [/^box\.1 keeps exiting with code 0\. Its command ends/],
+    never: /deployed/,
+  },
+  {
+    name: 'a health check that never passes',
+    moves: [docker('service create -d --name site --health-cmd "exit 1" --health-interval 2s nginx'), 'wait 30'],
+    told: [/^site\.1 fails its health check/, /^site\.1 keeps failing its health check/],
+    never: /deployed/,
+  },
+  {
+    name: 'a one-shot service',
+    moves: [docker('service create -d --name once --restart-condition none alpine true'), 'wait 30'],
+    told: [/^A task of once has finished with code 0/],
+    never: /deployed|not restarted/,
+  },
+  {
+    name: 'scaling down after a failover',
+    moves: ['!power-off node1', 'wait 70', 'node2: docker service scale -d web=5', 'wait 8'],
+    told: [/^node2 was elected leader after 14 s\. node1 was marked Down/, /^web was scaled from 6 to 5/],
+  },
+  {
+    name: 'a leader that leaves',
+    moves: [docker('swarm leave --force'), 'wait 70'],
+    told: [/^node1 has left the swarm\. It was the leader/, /node1 left, and was marked Down/],
+  },
+  {
+    name: 'a quorum lost by leaving, and a forced new cluster',
+    moves: [
+      'node3: docker swarm leave -f',
+      'node2: docker swarm leave -f',
+      'wait 40',
+      docker('swarm init --force-new-cluster'),
+      'wait 50',
+    ],
+    told: [
+      /^Without node2 and node3, the quorum is lost/,
+      /accepts no changes/,
+      /^node1 cannot know yet/,
+      /left, and were marked Down/,
+    ],
+  },
+  {
+    name: 'a worker that fails without a quorum',
+    moves: ['!power-off node2', '!power-off node3', 'wait 35', '!power-off node4', 'wait 5'],
+    told: [/^node4 is powered off\. The swarm has no quorum/, /^The swarm has no quorum.* Missing: node2 and node3\./],
+    never: /Without node4|leader does not know/,
+  },
+  {
+    name: 'an election during the wait for another node',
+    moves: ['!power-off node4', 'wait 10', '!power-off node1', 'wait 54'],
+    told: [/was elected leader after 1\d s\. node1 was marked Down/],
+  },
+  {
+    name: 'a closed VXLAN port',
+    moves: ['!port-close node4 4789/udp', 'wait 20', '!port-open node4 4789/udp', 'wait 5'],
+    told: [/4789\/udp.* Requests to web fail as a result/, /^A swarm of 5 nodes runs/],
+  },
+  {
+    name: 'a partition whose healing unseats the leader',
+    moves: ['!partition node1', 'wait 70', '!links-mend node1', 'wait 90'],
+    told: [
+      /^A partition has cut off node1/,
+      /2 old containers still run there/,
+      /^The links to node1 are restored/,
+      /^node1 has unseated the leader, node2/,
+      /^node1 has rejoined.* made node2 step down/,
+    ],
+  },
+  {
+    name: 'a drain, after which nothing moves back',
+    moves: [
+      docker('node update --availability drain node4'),
+      'wait 20',
+      docker('node update --availability active node4'),
+      'wait 5',
+    ],
+    told: [
+      /^node4 is drained\. After \d s, new tasks ran in place of its own: web\.5 on node5/,
+      /^node4 is available, but runs no task/,
+    ],
+  },
+  {
+    name: 'a job',
+    moves: [
+      docker('service create -d --name report --mode replicated-job --replicas 4 --max-concurrent 2 alpine sleep 5'),
+      'wait 30',
+    ],
+    told: [/completed 0 of 4/, /completed 2 of 4/, /^The job report has finished in \d+ s\. Its 4 tasks completed/],
+  },
+  {
+    name: 'a manual rollback',
+    moves: [
+      docker('service update -d --image nginx:1.27 web'),
+      'wait 40',
+      docker('service rollback -d web'),
+      'wait 40',
+    ],
+    told: [/^web was updated/, /^web is rolling back.* 3 of 6/, /^web was rolled back to nginx:1\.26/],
+    never: /update delay/,
+  },
+  {
+    name: 'an update that outlives the story of a node',
+    moves: [
+      docker('service update -d --image nginx:1.27 --update-delay 40s web'),
+      'wait 12',
+      '!power-off node5',
+      'wait 60',
+    ],
+    told: [/after the update delay/, /^node5 is powered off/, /^Updating web/],
+  },
+  {
+    name: 'a service whose node fails after it was deployed',
+    moves: [
+      docker('service create -d --name db --constraint node.hostname==node5 redis'),
+      'wait 15',
+      '!power-off node5',
+      'wait 40',
+    ],
+    told: [/^db was deployed/, /^node5 is powered off/, /^db\.1 stays Pending.* Suitable but Down: node5\./],
+  },
+])('$name', async ({ moves, told, never }) => {
+  const { shown, transcript } = await play(...moves);
+  const texts = shown.map(({ text }) => text);
+  let from = 0;
+  for (const pattern of told) {
+    from = texts.findIndex((text, at) => at >= from && pattern.test(text));
+    expect(from, `${pattern} in\n${transcript}`).toBeGreaterThanOrEqual(0);
+  }
+  expect(texts.at(-1), transcript).toMatch(told.at(-1));
+  if (never) expect(transcript).not.toMatch(never);
+});
+
+test('a recap goes as soon as a task that it names has ended', async () => {
+  const reader = await play(docker('service create -d --name nap alpine sleep 20'), 'wait 10');
+  expect(reader.caption).toMatch(/^nap was deployed/);
+  await reader.play('wait 13');
+  expect(reader.caption).not.toMatch(/deployed/);
+});
