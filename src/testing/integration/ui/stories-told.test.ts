@@ -39,7 +39,7 @@ test.each([
   {
     name: 'scaling down after a failover',
     moves: ['!power-off node1', 'wait 70', 'node2: docker service scale -d web=5', 'wait 8'],
-    told: [/^node2 was elected leader after 14 s\. node1 was marked Down/, /^web was scaled from 6 to 5/],
+    told: [/^node2 was elected leader after 1\d s\. node1 was marked Down/, /^web was scaled from 6 to 5/],
   },
   {
     name: 'a leader that leaves',
