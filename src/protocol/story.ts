@@ -138,7 +138,7 @@ export type StoryPhase =
     }
   | { is: 'monitoring'; service: string }
   /** `error` is empty if the rollback was asked for. */
-  | { is: 'rolling-back'; service: string; error: string; done: number; total: number };
+  | { is: 'rolling-back'; service: string; error: string; done: number };
 
 export interface Election {
   leader: string;

@@ -76,7 +76,7 @@ test.each([
   {
     name: 'a closed VXLAN port',
     moves: ['!port-close node4 4789/udp', 'wait 20', '!port-open node4 4789/udp', 'wait 5'],
-    told: [/4789\/udp.* Requests to web fail as a result/, /^A swarm of 5 nodes runs/],
+    told: [/4789\/udp.* Requests to web have failed as a result/, /^A swarm of 5 nodes runs/],
   },
   {
     name: 'a partition whose healing unseats the leader',
@@ -118,7 +118,7 @@ test.each([
       docker('service rollback -d web'),
       'wait 40',
     ],
-    told: [/^web was updated/, /^web is rolling back.* 3 of 6/, /^web was rolled back to nginx:1\.26/],
+    told: [/^web was updated/, /^web is rolling back.* so far: 3/, /^web was rolled back to nginx:1\.26/],
     never: /update delay/,
   },
   {

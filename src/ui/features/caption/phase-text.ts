@@ -275,11 +275,11 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       );
     }
     case 'rolling-back': {
-      const { service, error, done, total } = phase;
-      // An automatic rollback replaces only the tasks that the update had reached.
+      const { service, error, done } = phase;
+      // A rollback replaces only the tasks that the update had reached, so it has no total.
       return say(
         t`${service} is rolling back to its previous version.`,
-        error ? failureText(error) : t`Tasks replaced: ${done} of ${total}.`,
+        error ? failureText(error) : t`Tasks replaced so far: ${done}.`,
       );
     }
   }

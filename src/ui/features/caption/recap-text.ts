@@ -49,7 +49,7 @@ function describeOutcome(outcome: StoryOutcome, time: string): string[] {
       const { service } = outcome;
       const summary = changePhrases(outcome.changes).join(', ');
       return [
-        summary ? t`${service} changed: ${summary}.` : t`The spec of ${service} was stored again.`,
+        summary ? t`${service} changed: ${summary}.` : t`The update of ${service} is stored.`,
         t`No task had to be replaced.`,
       ];
     }

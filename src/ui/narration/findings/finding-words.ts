@@ -41,7 +41,7 @@ export function describeFinding(finding: Finding, findings: readonly Finding[]):
     symptom,
     cause,
     paused && t`The update is paused.`,
-    services && t`Requests to ${services} fail as a result.`,
+    services && t`Requests to ${services} have failed as a result.`,
   );
   return { ...text, why: subjectOf(finding), isAlarming: finding.severity === 'problem' };
 }

@@ -148,6 +148,9 @@ function degradedText({ link: [from, to], isClogged, loss, delayMs }: FindingFig
 function failureCause({ reason, detail }: FindingFigures['requests-failing'], cause: Finding | undefined): string {
   const result = dropReasonText(reason);
   const seen = detail ? dropDetailText(detail) : t`Result: ${result}.`;
+  if (!cause && !detail && reason === 'connection refused')
+    return t`They arrive, but no program listens on the target port.`;
+  if (!cause && reason === 'name not found') return t`That name is unknown on the caller's networks.`;
   if (!cause) return sentences(seen, t`The cause is unknown.`);
   const service = cause.subject.name;
   if (cause.subject.kind !== 'service') return seen;
