@@ -4,13 +4,15 @@ import { Suspense, useEffect, useRef } from 'react';
 import { retrying } from '../../lib/retry.ts';
 import { lazyWithRetry } from '../components/lazy.tsx';
 import { Caption } from '../features/caption/caption.tsx';
+import { useIsListOpen } from '../features/problems/list-state.ts';
+import { ProblemCount } from '../features/problems/problem-count.tsx';
 import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
 import { markViewMounted, useAfterFirstPaint } from '../state/first-paint.ts';
 import { useGoalFlags } from '../state/goal-flags.ts';
 import { useWatched } from '../state/watched.ts';
 import { Overview } from '../views/overview/overview-view.tsx';
-import { ApplicationView, NetworkView, RaftView, SchedulerView } from './lazy-parts.ts';
+import { ApplicationView, NetworkView, ProblemList, RaftView, SchedulerView } from './lazy-parts.ts';
 import { Withheld } from './withheld.tsx';
 
 const WatchedCaption = lazyWithRetry(() => import('../features/caption/watched-caption.tsx'));
@@ -40,6 +42,7 @@ export function ViewArea({ isWall = false }: { isWall?: boolean }) {
   const hasFlags = useGoalFlags((state) => state.flags.length > 0);
   const isOverview = useCluster((state) => state.view === 'cluster');
   const hasCuts = useCluster((state) => (state.snapshot?.links?.length ?? 0) > 0);
+  const isListOpen = useIsListOpen();
   const content = useRef<HTMLDivElement>(null);
   const over = useRef<HTMLCanvasElement>(null);
   useEffect(() => {
@@ -63,35 +66,39 @@ export function ViewArea({ isWall = false }: { isWall?: boolean }) {
     if (hasPainted) void retrying(() => import('../views/raft/message-log.ts')).then((log) => log.startMessageLog());
   }, [hasPainted]);
   useEffect(markViewMounted, []);
+  const count = <ProblemCount hasControls={!isWall} />;
   return (
     <div className="relative flex min-h-0 min-w-0 flex-1 flex-col bg-stage">
       {isWatched ? (
         <Suspense fallback={<div className="h-[72px] flex-none" />}>
-          <WatchedCaption hasControls={!isWall} />
+          <WatchedCaption hasControls={!isWall} count={count} />
         </Suspense>
       ) : (
-        <Caption />
+        <Caption count={count} />
       )}
       <Suspense fallback={null}>{hasCuts && <CutStrip />}</Suspense>
-      <div className="min-h-0 flex-1 overflow-x-hidden overflow-y-auto [scrollbar-width:none]">
-        <div
-          id="stage"
-          role="tabpanel"
-          aria-label={t`The swarm`}
-          className={`relative isolate h-full ${hasCuts ? 'min-h-[calc(var(--least-picture)-28px)]' : 'min-h-(--least-picture)'}`}
-        >
+      <div className="flex min-h-0 flex-1 flex-col min-[721px]:flex-row-reverse">
+        <Suspense fallback={null}>{isListOpen && <ProblemList />}</Suspense>
+        <div className="min-h-0 min-w-0 flex-1 overflow-x-hidden overflow-y-auto [scrollbar-width:none]">
           <div
-            ref={content}
-            data-stale={isStale || undefined}
-            className="h-full data-stale:*:opacity-70 data-stale:grayscale"
+            id="stage"
+            role="tabpanel"
+            aria-label={t`The swarm`}
+            className={`relative isolate h-full ${hasCuts ? 'min-h-[calc(var(--least-picture)-28px)]' : 'min-h-(--least-picture)'}`}
           >
-            <Suspense fallback={<div aria-busy="true" />}>
-              <CurrentView />
-            </Suspense>
+            <div
+              ref={content}
+              data-stale={isStale || undefined}
+              className="h-full data-stale:*:opacity-70 data-stale:grayscale"
+            >
+              <Suspense fallback={<div aria-busy="true" />}>
+                <CurrentView />
+              </Suspense>
+            </div>
+            <Suspense fallback={null}>{hasFlags && isOverview && <GoalFlags />}</Suspense>
+            <Suspense fallback={null}>{hasPainted && <ViewOverlays />}</Suspense>
+            <canvas ref={over} className="pointer-events-none absolute inset-0 h-full w-full" width={0} />
           </div>
-          <Suspense fallback={null}>{hasFlags && isOverview && <GoalFlags />}</Suspense>
-          <Suspense fallback={null}>{hasPainted && <ViewOverlays />}</Suspense>
-          <canvas ref={over} className="pointer-events-none absolute inset-0 h-full w-full" width={0} />
         </div>
       </div>
     </div>

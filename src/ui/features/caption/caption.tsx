@@ -4,22 +4,23 @@
  */
 import { t } from '@lingui/core/macro';
 import { SlidersHorizontal } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { retrying } from '../../../lib/retry.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
+import { openWhy } from '../../actions/open-why.ts';
 import { killLeader, useCanFault } from '../../actions/quick-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { Popover } from '../../components/popover.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { firstPaint } from '../../state/first-paint.ts';
-import { usePanels } from '../../state/panels.ts';
 import { FittedText } from './fitted-text.tsx';
 import { type StoryParts, useCaption, useIsGuided } from './use-caption.ts';
 
 const CaptionOptions = lazyWithRetry(() => import('./caption-options.tsx'));
 
-export function Caption() {
+/** `count` opens the problem list. It takes its room from the text, so that it moves no button. */
+export function Caption({ count }: { count: ReactNode }) {
   const parts = useStoryParts();
   const { text, story } = useCaption(parts);
   const isSimulated = useCanFault();
@@ -29,7 +30,10 @@ export function Caption() {
   return (
     <div className="@container flex-none in-data-reading:hidden">
       <div className="grid h-[72px] grid-cols-[minmax(0,1fr)_auto] grid-rows-[42px_24px] gap-x-4 px-5 pt-1 @max-[640px]:h-auto @max-[640px]:grid-rows-[60px_22px_auto] @max-[640px]:gap-x-0 @max-[640px]:px-3 @max-[640px]:pb-1">
-        <FittedText text={text} className={`col-start-1 row-start-1 @max-[640px]:col-end-3 ${rows}`} />
+        <div className={`col-start-1 row-start-1 flex min-h-0 gap-2 @max-[640px]:col-end-3 ${rows}`}>
+          <FittedText text={text} className="flex-1" />
+          {count}
+        </div>
         {story && parts && (
           <parts.StepBar
             story={story}
@@ -85,12 +89,8 @@ export function OptionsButton() {
 }
 
 export function WhyButton({ subject }: { subject: ObjectRef }) {
-  const open = (): void => {
-    usePanels.getState().set({ inspectorTab: 'why' });
-    useCluster.getState().select(subject);
-  };
   return (
-    <Button variant="quiet" size="small" className="font-semibold text-accent!" onClick={open}>
+    <Button variant="quiet" size="small" className="font-semibold text-accent!" onClick={() => openWhy(subject)}>
       {t`Why?`}
     </Button>
   );

@@ -4,7 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import { ClockAlert } from 'lucide-react';
-import { type JSX, useEffect } from 'react';
+import { type JSX, type ReactNode, useEffect } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
 import type { StaleView } from '../../../protocol/snapshot.ts';
 import { spanText, timeText } from '../../narration/time-text.ts';
@@ -15,8 +15,14 @@ import { FittedText } from './fitted-text.tsx';
 import * as storyParts from './story-parts.ts';
 import { useCaption, useFindings } from './use-caption.ts';
 
-/** `hasControls` is false on a wall display, which nobody operates. */
-export default function WatchedCaption({ hasControls }: { hasControls: boolean }): JSX.Element {
+interface WatchedCaptionProps {
+  /** False on a wall display, which nobody operates. */
+  hasControls: boolean;
+  /** The count of problems. */
+  count: ReactNode;
+}
+
+export default function WatchedCaption({ hasControls, count }: WatchedCaptionProps): JSX.Element {
   useEffect(() => monitorWatcherLink(browserPage()), []);
   const stale = useCluster(({ snapshot }) => snapshot?.stale);
   const hasProblems = useFindings().some(({ severity }) => severity === 'problem');
@@ -27,7 +33,10 @@ export default function WatchedCaption({ hasControls }: { hasControls: boolean }
       className={`@container flex-none ${hasProblems ? 'bg-danger-soft shadow-[inset_5px_0_0_var(--danger)]' : ''}`}
     >
       <div className="grid h-[72px] grid-cols-[minmax(0,1fr)_auto] grid-rows-[42px_24px] gap-x-4 px-5 pt-1 @max-[640px]:h-auto @max-[640px]:grid-rows-[84px_auto] @max-[640px]:gap-x-0 @max-[640px]:px-3">
-        <FittedText text={text} className={stale || story ? 'col-span-2' : 'row-span-2'} />
+        <div className={`flex min-h-0 gap-2 ${stale || story ? 'col-span-2' : 'row-span-2'}`}>
+          <FittedText text={text} className="flex-1" />
+          {count}
+        </div>
         {stale && <Age stale={stale} />}
         {story && <storyParts.StepBar story={story} className="flex" />}
         {hasControls && (

@@ -6,10 +6,12 @@ import { StepWatch } from '../../../content/lessons/step-watch.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { eventsAfter } from '../../state/event-log.ts';
+import { useRemedies } from '../../state/findings.ts';
 import { setGoalFlags } from '../../state/goal-flags.ts';
 import { onCommandRun, onTerminalOutput } from '../../state/worker-client.ts';
 import { isIncident } from './incident-state.ts';
 import { awaitsAnswer, stepOf, updateVisit, useLesson, visitOf } from './lesson-store.ts';
+import { hidesRemedies } from './remedy-rule.ts';
 
 let watching: { step: Step; watch: StepWatch; lastEvent: number } | null = null;
 
@@ -59,6 +61,7 @@ onTerminalOutput((host, output) => {
 });
 
 useLesson.subscribe(publishGoalFlags);
+useLesson.subscribe((state) => useRemedies.setState({ areHidden: hidesRemedies(state) }));
 
 useCluster.subscribe((state, before) => {
   if (state.snapshot === before.snapshot || state.sessionNumber !== before.sessionNumber) return;

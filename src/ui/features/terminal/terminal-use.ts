@@ -10,8 +10,8 @@ export function watchTerminalUse(): () => void {
   const visit = (target: EventTarget | null): void => {
     const element = target instanceof Element ? target : null;
     const isInside = Boolean(element?.closest('#terminal'));
-    // The time bar and the terminal's header move with its height, and so do their menus. A lesson sets it itself.
-    if (!isInside && element?.closest('[data-dock], [data-overlay], [data-lesson]')) return;
+    // The time bar and the terminal's header move with its height, and so do their menus. A lesson and a finding set it themselves.
+    if (!isInside && element?.closest('[data-dock], [data-overlay], [data-lesson], [data-keeps-terminal]')) return;
     const { terminalInUse, set } = usePanels.getState();
     if (isInside !== terminalInUse) set({ terminalInUse: isInside });
   };

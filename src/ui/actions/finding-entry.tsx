@@ -1,0 +1,149 @@
+/** One finding in the words of the table, for the problem list and for Why: symptom, age, cause, command and remedy. */
+import { t } from '@lingui/core/macro';
+import { type JSX, useEffect, useState } from 'react';
+import type { Micros } from '../../protocol/events.ts';
+import type { Finding, Severity } from '../../protocol/finding.ts';
+import { Button } from '../components/button.tsx';
+import { copyText } from '../components/copy-text.ts';
+import { SEVERITY_ICONS } from '../components/severity-icons.ts';
+import { subjectOf, wordsOf } from '../narration/findings/finding-words.ts';
+import { spanText } from '../narration/time-text.ts';
+import { useCluster } from '../state/cluster-store.ts';
+import { useRemedies } from '../state/findings.ts';
+import { usePanels } from '../state/panels.ts';
+import { machineNamed } from '../state/rows.ts';
+import { typeCommand } from '../state/terminal-sessions.ts';
+import { useWatched, watchedNow } from '../state/watched.ts';
+import { typingHost } from './actions.ts';
+import { perform } from './effects.ts';
+import { openWhy } from './open-why.ts';
+
+const SECOND = 1_000_000;
+const COPIED_MS = 3000;
+
+const severityNames: Record<Severity, string> = { problem: t`Problem`, progress: t`In progress`, note: t`Note` };
+const linkLook = 'px-1.5! font-semibold text-accent!';
+
+interface FindingEntryProps {
+  finding: Finding;
+  /** All current findings. */
+  findings: readonly Finding[];
+  /** Offers to open the finding's subject in the inspector. */
+  hasWhy?: boolean;
+}
+
+export function FindingEntry({ finding, findings, hasWhy = false }: FindingEntryProps): JSX.Element {
+  const { symptom, cause, command, host, remedy } = wordsOf(finding, findings);
+  const hasRemedy = !useRemedies((state) => state.areHidden) && remedy !== '';
+  const [showsRemedy, setShowsRemedy] = useState(false);
+  const { severity, since } = finding;
+  const Icon = SEVERITY_ICONS[severity];
+  return (
+    <article aria-label={symptom} className="text-body wrap-anywhere select-text">
+      <p>
+        <b className={`font-[650] ${severity === 'problem' ? 'text-danger' : ''}`}>
+          <Icon size={14} role="img" aria-label={severityNames[severity]} className="mr-1 inline align-[-2px]" />
+          {symptom}
+        </b>{' '}
+        <Age since={since} />
+      </p>
+      {cause && <p>{cause}</p>}
+      <div className="mt-1 flex flex-wrap items-center gap-x-1 gap-y-0.5">
+        {command && <Command command={command} host={host} />}
+        <span className="flex">
+          {hasRemedy && (
+            <Button
+              variant="quiet"
+              size="small"
+              aria-expanded={showsRemedy}
+              className={linkLook}
+              onClick={() => setShowsRemedy(!showsRemedy)}
+            >
+              {t`How to fix`}
+            </Button>
+          )}
+          {hasWhy && (
+            <Button variant="quiet" size="small" className={linkLook} onClick={() => openWhy(subjectOf(finding))}>
+              {t`Why?`}
+            </Button>
+          )}
+        </span>
+      </div>
+      {hasRemedy && showsRemedy && <Remedy text={remedy} />}
+    </article>
+  );
+}
+
+function Remedy({ text }: { text: string }): JSX.Element {
+  return (
+    <p ref={bringIntoView} className="mt-1 scroll-mb-2 rounded-control bg-accent-soft px-2 py-1">
+      {text}
+    </p>
+  );
+}
+
+function bringIntoView(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
+}
+
+/** Renders once per second of the cluster's time. A watched swarm may have had the finding before the watcher started. */
+function Age({ since }: { since: Micros }): JSX.Element {
+  const seconds = useCluster(({ snapshot }) => Math.max(0, Math.floor(((snapshot?.now ?? since) - since) / SECOND)));
+  const isWatched = useWatched() !== undefined;
+  const age = seconds < 60 ? `${seconds} s` : spanText(seconds * SECOND);
+  return (
+    <span className="text-small whitespace-nowrap text-t2 tabular-nums">
+      {isWatched ? t`seen for ${age}` : t`for ${age}`}
+    </span>
+  );
+}
+
+/** A click runs the command, or copies it if no terminal on the page reaches its host. */
+function Command({ command, host }: { command: string; host: string | undefined }): JSX.Element {
+  const [outcome, setOutcome] = useState('');
+  useEffect(() => {
+    if (!outcome) return;
+    const timer = setTimeout(() => setOutcome(''), COPIED_MS);
+    return () => clearTimeout(timer);
+  }, [outcome]);
+  const run = (): void => {
+    if (hasTerminalOn(host)) runInTerminal(host, command);
+    else void copyText(command).then(setOutcome);
+  };
+  return (
+    <>
+      <button
+        type="button"
+        data-keeps-terminal=""
+        onClick={run}
+        className="min-h-6 max-w-full rounded-control border border-line2 bg-stage px-2 py-0.5 text-left font-mono text-caption hover:bg-raise max-[720px]:min-h-11"
+      >
+        {command}
+        {host && <span className="font-sans text-t2"> {t`on ${host}`}</span>}
+      </button>
+      <span aria-live="polite" className="order-last text-small text-t2">
+        {outcome}
+      </span>
+    </>
+  );
+}
+
+function runInTerminal(wanted: string | undefined, command: string): void {
+  const { snapshot, time } = useCluster.getState();
+  const panels = usePanels.getState();
+  const host = wanted ?? (snapshot && typingHost(snapshot, panels.terminalHost, command));
+  if (!host) return;
+  // The output is the point of the click, so the terminal gets its full height.
+  panels.set({ terminalHost: host, terminalFolded: false, terminalInUse: true, sheet: 'terminal' });
+  // A typed command would wait for a paused clock, while a button's command advances it as far as it needs.
+  if (time.playing) typeCommand(host, command);
+  else void perform({ type: 'command', host, command });
+}
+
+/** Presentation mode and most embedded pages have no terminal, and a watched swarm has one on a single host. */
+function hasTerminalOn(host: string | undefined): boolean {
+  if (!document.getElementById('terminal')) return false;
+  if (host === undefined) return true;
+  const watched = watchedNow();
+  return watched ? watched.terminal === host : machineNamed(useCluster.getState().snapshot, host)?.power === true;
+}

@@ -1,0 +1,5 @@
+/** The icon of each severity of a finding, so that colour is not the only difference. */
+import { Hourglass, Info, type LucideIcon, TriangleAlert } from 'lucide-react';
+import type { Severity } from '../../protocol/finding.ts';
+
+export const SEVERITY_ICONS: Record<Severity, LucideIcon> = { problem: TriangleAlert, progress: Hourglass, note: Info };

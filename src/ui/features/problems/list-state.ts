@@ -1,0 +1,24 @@
+/** Whether the problem list is open. Only the user opens and closes it, so the picture beside it holds still. */
+import { create } from 'zustand';
+import { useCluster } from '../../state/cluster-store.ts';
+
+export const COUNT_ID = 'problem-count';
+export const LIST_ID = 'problem-list';
+
+const useList = create<{ isOpen: boolean }>()(() => ({ isOpen: false }));
+
+/** An incident hides the list, because even "No problems" would be a claim about the cluster. */
+export function useIsListOpen(): boolean {
+  const isWithheld = useCluster((state) => state.withheld !== null);
+  return useList((state) => state.isOpen) && !isWithheld;
+}
+
+export function openList(): void {
+  useList.setState({ isOpen: true });
+}
+
+/** Returns the keyboard focus to the count. */
+export function closeList(): void {
+  document.getElementById(COUNT_ID)?.focus();
+  useList.setState({ isOpen: false });
+}

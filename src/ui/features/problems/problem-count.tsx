@@ -1,0 +1,65 @@
+/** The count beside the caption, which opens the problem list. It is part of the first paint, so it needs no words of findings. */
+import { plural, t } from '@lingui/core/macro';
+import { ChevronDown, ChevronUp } from 'lucide-react';
+import type { JSX } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { Finding, Severity } from '../../../protocol/finding.ts';
+import { Button } from '../../components/button.tsx';
+import { SEVERITY_ICONS } from '../../components/severity-icons.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { COUNT_ID, closeList, LIST_ID, openList, useIsListOpen } from './list-state.ts';
+import { SEVERITIES } from './problem-groups.ts';
+
+interface Tally {
+  severity: Severity;
+  count: number;
+}
+
+/** `hasControls` is false on a wall display, where the count is plain text. */
+export function ProblemCount({ hasControls }: { hasControls: boolean }): JSX.Element | null {
+  const { severity, count } = useCluster(useShallow(({ snapshot }) => worstOf(snapshot?.findings ?? [])));
+  const isOpen = useIsListOpen();
+  const isAlarming = severity === 'problem' && count > 0;
+  const label = labelOf({ severity, count });
+  if (!hasControls)
+    return isAlarming ? <p className="mt-2.5 text-large font-bold whitespace-nowrap text-danger">{label}</p> : null;
+  if (count === 0 && !isOpen) return null;
+  const [Icon, Chevron] = [SEVERITY_ICONS[count > 0 ? severity : 'note'], isOpen ? ChevronUp : ChevronDown];
+  return (
+    <Button
+      id={COUNT_ID}
+      variant={isAlarming ? 'danger' : 'quiet'}
+      aria-label={label}
+      aria-expanded={isOpen}
+      aria-controls={isOpen ? LIST_ID : undefined}
+      onClick={isOpen ? closeList : openList}
+      className={`mt-[5px] tabular-nums @max-[900px]:gap-1! @max-[900px]:px-1.5! ${isAlarming ? 'border-danger!' : ''}`}
+    >
+      <Icon size={16} aria-hidden="true" className="@min-[900px]:hidden" />
+      <span className="@min-[900px]:hidden">{count}</span>
+      <span className="@max-[900px]:hidden">{label}</span>
+      <Chevron size={14} aria-hidden="true" className="@max-[900px]:hidden" />
+    </Button>
+  );
+}
+
+/** Counts the findings of the worst severity that occurs. */
+function worstOf(findings: readonly Finding[]): Tally {
+  for (const severity of SEVERITIES) {
+    const count = findings.reduce((sum, finding) => sum + Number(finding.severity === severity), 0);
+    if (count > 0) return { severity, count };
+  }
+  return { severity: 'problem', count: 0 };
+}
+
+function labelOf({ severity, count }: Tally): string {
+  if (count === 0) return t`No problems`;
+  switch (severity) {
+    case 'problem':
+      return plural(count, { one: '# problem', other: '# problems' });
+    case 'progress':
+      return t`${count} in progress`;
+    case 'note':
+      return plural(count, { one: '# note', other: '# notes' });
+  }
+}

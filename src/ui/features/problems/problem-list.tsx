@@ -1,0 +1,146 @@
+/**
+ * The problem list. It takes its room from the picture instead of covering it, and stays open while the user works elsewhere.
+ * Long lists are shown a page at a time, so that hundreds of findings cost no more than a few.
+ */
+import { plural, t } from '@lingui/core/macro';
+import { X } from 'lucide-react';
+import { type JSX, type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import type { Finding, Severity } from '../../../protocol/finding.ts';
+import { FindingEntry } from '../../actions/finding-entry.tsx';
+import { Button } from '../../components/button.tsx';
+import { useCluster } from '../../state/cluster-store.ts';
+import { findingsNow } from '../../state/findings.ts';
+import { useThrottled } from '../../state/hooks.ts';
+import { COUNT_ID, closeList, LIST_ID } from './list-state.ts';
+import { groupFindings, type ProblemGroup, SEVERITIES } from './problem-groups.ts';
+
+const REFRESH_MS = 200;
+const FIRST_GROUPS = 10;
+const FIRST_EFFECTS = 3;
+const PAGE = 25;
+
+const titles: Record<Severity, string> = { problem: t`Problems`, progress: t`In progress`, note: t`Notes` };
+
+/** Where it can, its width leaves the 720 px that the Overview needs to keep its sidebar. */
+export default function ProblemList(): JSX.Element {
+  const findings = useThrottled(useCluster.subscribe, findingsNow, REFRESH_MS);
+  const groups = useMemo(() => groupFindings(findings), [findings]);
+  const list = useRef<HTMLElement>(null);
+  useEffect(() => {
+    // The caption's other buttons lie between the count and the list.
+    if (document.activeElement?.id === COUNT_ID) list.current?.focus();
+  }, []);
+  return (
+    <section
+      ref={list}
+      id={LIST_ID}
+      aria-label={t`Problem list`}
+      tabIndex={-1}
+      data-keeps-terminal=""
+      onKeyDown={closeOnEscape}
+      className="relative flex min-h-0 flex-none flex-col overflow-hidden rounded-card border border-line2 bg-stage outline-none in-data-reading:hidden max-[720px]:mx-2 max-[720px]:mb-1 max-[720px]:max-h-[max(60%,min(240px,100%-4px))] min-[721px]:my-1.5 min-[721px]:mr-2 min-[721px]:w-[clamp(264px,100%-730px,max(360px,23%))] min-[721px]:max-w-1/2"
+    >
+      <Button
+        variant="quiet"
+        size="small"
+        icon={X}
+        aria-label={t`Close the problem list`}
+        shortcut="Escape"
+        onClick={closeList}
+        className="absolute top-0.5 right-3 z-2 max-[720px]:top-0 max-[720px]:right-0"
+      />
+      <div className="min-h-0 scroll-pt-12 overflow-y-auto overscroll-contain">
+        {groups.length === 0 && <p className="p-3 pr-11 text-body text-t2">{t`No problems were found.`}</p>}
+        {SEVERITIES.map((severity) => (
+          <Section
+            key={severity}
+            title={titles[severity]}
+            groups={groups.filter((group) => group.severity === severity)}
+            findings={findings}
+          />
+        ))}
+      </div>
+    </section>
+  );
+}
+
+function closeOnEscape(event: KeyboardEvent): void {
+  if (event.key !== 'Escape') return;
+  // The same key would also close the inspector.
+  event.preventDefault();
+  closeList();
+}
+
+interface SectionProps {
+  title: string;
+  groups: readonly ProblemGroup[];
+  findings: readonly Finding[];
+}
+
+function Section({ title, groups, findings }: SectionProps): JSX.Element | null {
+  if (groups.length === 0) return null;
+  return (
+    <div>
+      <h2 className="sticky top-0 z-1 flex h-7 items-center bg-chrome px-3 text-small font-[650] text-t2 max-[720px]:h-11">
+        {title}
+      </h2>
+      <PagedList name={title} items={groups} first={FIRST_GROUPS} className="divide-y divide-line *:px-3 *:py-2">
+        {({ root, effects }) => (
+          <li key={root.id} tabIndex={-1} className="-outline-offset-2">
+            <FindingEntry finding={root} findings={findings} hasWhy />
+            {effects.length > 0 && <Effects effects={effects} findings={findings} />}
+          </li>
+        )}
+      </PagedList>
+    </div>
+  );
+}
+
+function Effects({ effects, findings }: Record<'effects' | 'findings', readonly Finding[]>): JSX.Element {
+  return (
+    <div className="mt-2 border-l-2 border-line pl-2.5">
+      <p aria-hidden="true" className="text-caption text-t3">{t`As a result`}</p>
+      <PagedList name={t`As a result`} items={effects} first={FIRST_EFFECTS} className="space-y-2">
+        {(effect) => (
+          <li key={effect.id} tabIndex={-1}>
+            <FindingEntry finding={effect} findings={findings} hasWhy />
+          </li>
+        )}
+      </PagedList>
+    </div>
+  );
+}
+
+interface PagedListProps<Item> {
+  name: string;
+  items: readonly Item[];
+  /** How many items are shown until the user asks for more. */
+  first: number;
+  className: string;
+  /** Renders an item as an `li` that can take the focus. */
+  children(item: Item): ReactNode;
+}
+
+function PagedList<Item>({ name, items, first, className, children }: PagedListProps<Item>): JSX.Element {
+  const [{ from, to }, setPage] = useState({ from: 0, to: first });
+  const list = useRef<HTMLUListElement>(null);
+  useEffect(() => {
+    // The button has moved below the new items, or is gone, so the keyboard continues at the first of them.
+    if (from > 0) (list.current?.children[from] as HTMLElement | undefined)?.focus();
+  }, [from]);
+  const hidden = items.length - to;
+  return (
+    <ul ref={list} aria-label={name} className={className}>
+      {items.slice(0, to).map((item) => children(item))}
+      {hidden > 0 && (
+        <li>
+          <Button size="small" onClick={() => setPage({ from: to, to: to + PAGE })}>
+            {hidden > PAGE
+              ? t`Show ${PAGE} of ${hidden} more`
+              : plural(hidden, { one: 'Show # more', other: 'Show # more' })}
+          </Button>
+        </li>
+      )}
+    </ul>
+  );
+}

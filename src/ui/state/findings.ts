@@ -1,0 +1,11 @@
+/** The current findings, and whether their remedies may be shown. An incident's snapshot has no findings. */
+import { create } from 'zustand';
+import type { Finding } from '../../protocol/finding.ts';
+import { useCluster } from './cluster-store.ts';
+
+const NO_FINDINGS: readonly Finding[] = [];
+
+export const findingsNow = (): readonly Finding[] => useCluster.getState().snapshot?.findings ?? NO_FINDINGS;
+
+/** Only lessons write it: they hide the remedies while finding one is the learner's task. */
+export const useRemedies = create<{ areHidden: boolean }>()(() => ({ areHidden: false }));
