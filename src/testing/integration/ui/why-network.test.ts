@@ -31,12 +31,12 @@ function why(world: Cluster, ref: ObjectRef): string {
   const subject = inspect(snapshot, events, ref);
   const own = events.filter((event) => event.objects.some((object) => objectsOf(subject).includes(object)));
   const [first] = questionsOf(subject, { snapshot, events, own });
-  return [first?.question, ...(first?.facts ?? [])].join(' ');
+  return [first?.question, ...(first?.facts ?? []), first?.remedy].join(' ');
 }
 
 function whyRequest(world: Cluster, id: number): string {
   const answer = requestQuestion({ id }, { snapshot: world.snapshot(), events: [...world.events()] });
-  return [answer?.question, ...(answer?.facts ?? [])].join(' ');
+  return [answer?.question, ...(answer?.facts ?? []), answer?.remedy].join(' ');
 }
 
 function networkRef(world: Cluster, name: string): ObjectRef {

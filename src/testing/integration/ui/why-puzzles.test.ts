@@ -1,20 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import { questionsOf } from '../../../ui/features/inspector/questions.ts';
+import { findingsAbout } from '../../../ui/features/inspector/subject.ts';
+import { wordsOf } from '../../../ui/narration/findings/finding-words.ts';
+import { diagnose } from '../../../worker/playback/world-diagnosis.ts';
 import { swarmOf } from '../../fixtures/cli-user.ts';
 
 async function whyAfter(...commands) {
   const swarm = swarmOf(1, 0);
   for (const command of commands) await swarm.run('node1', command);
   await swarm.wait(12);
-  const snapshot = swarm.world.snapshot();
+  const state = swarm.world.snapshot();
+  const snapshot = { ...state, findings: diagnose(swarm.world, state).findings };
   const events = [...swarm.world.events()];
   const answers = (inspected, ref) => {
     const own = events.filter(({ objects }) => objects.includes(ref));
-    return questionsOf(inspected, { snapshot, events, own }).map(({ question, facts }) =>
-      [question, ...facts].join(' '),
+    return questionsOf(inspected, { snapshot, events, own }).map(({ question, facts, remedy }) =>
+      [question, ...facts, remedy].join(' '),
     );
   };
-  return { snapshot, answers };
+  return { snapshot, events, answers };
 }
 
 describe('Why', () => {
@@ -22,13 +26,24 @@ describe('Why', () => {
     ['--mount type=bind,src=/srv/books,dst=/b nginx', /node1 has no \/srv\/books.*Create it on every node/],
     ['--limit-memory 16M -e MYSQL_ROOT_PASSWORD=x mysql', /limit is 16 MiB.*--limit-memory/],
     ['--limit-memory 16M debian tail /dev/zero', /more and more memory.*only delays/],
-    ['arm64v8/nginx', /still Pending.*not built for the platform/],
+    ['arm64v8/nginx', /stays Pending.*unsupported platform.*image or tag for their platform/],
     ['--no-resolve-image arm64v8/nginx', /linux\/arm64.*x86_64.*node.platform.arch/],
     ['acme/private-shop', /requires a login.*--with-registry-auth/],
   ])('gives the cause and remedy for a service with %s', async (rest, answer) => {
     const { snapshot, answers } = await whyAfter(`docker service create -d --name s ${rest}`);
     const [service] = snapshot.services;
-    expect(answers({ kind: 'service', service }, `service:${service.id}`)[0]).toMatch(answer);
+    const [first] = findingsAbout({ kind: 'service', service }, snapshot.findings);
+    const { symptom, cause, remedy } = wordsOf(first, snapshot.findings);
+    expect([symptom, cause, remedy].join(' ')).toMatch(answer);
+    expect(answers({ kind: 'service', service }, `service:${service.id}`)[0]).toMatch(/tasks of s fail|still Pending/);
+  });
+
+  it('keeps the remedy for a task apart from the facts, so that a challenge can hide it', async () => {
+    const { snapshot, events } = await whyAfter('docker service create -d --name s acme/private-shop');
+    const task = snapshot.tasks.find(({ state }) => state === 'rejected');
+    const [{ facts, remedy }] = questionsOf({ kind: 'task', task }, { snapshot, events, own: [] });
+    expect(facts).toEqual([expect.stringContaining('requires a login')]);
+    expect(remedy).toContain('--with-registry-auth');
   });
 
   it('explains a refused config and a deleted swarm directory on the node', async () => {

@@ -6,12 +6,20 @@ import { Cluster } from '../../../engine/cluster.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import { faultBehind } from '../../../ui/features/inspector/conditions.ts';
 import { type Question, questionsOf, requestQuestion } from '../../../ui/features/inspector/questions.ts';
-import { inspect, objectsOf } from '../../../ui/features/inspector/subject.ts';
-import { mergeChains, walkCauses, withDecision, withoutSmallSteps } from '../../../ui/features/inspector/why-chain.ts';
+import { findingsAbout, inspect, objectsOf } from '../../../ui/features/inspector/subject.ts';
+import {
+  mergeChains,
+  walkCauses,
+  withDecision,
+  withoutMiddle,
+  withoutSmallSteps,
+} from '../../../ui/features/inspector/why-chain.ts';
 import { namesOf } from '../../../ui/narration/event-subjects.ts';
+import { wordsOf } from '../../../ui/narration/findings/finding-words.ts';
 import { isKeyEvent } from '../../../ui/narration/key-events.ts';
 import { sentenceText } from '../../../ui/narration/sentences.ts';
 import { Replayer } from '../../../worker/history/recording.ts';
+import { diagnose } from '../../../worker/playback/world-diagnosis.ts';
 import { optionsOfSeed, PROFILES, simulate } from '../../simulation/simulation.ts';
 
 const SECOND = 1_000_000;
@@ -22,9 +30,20 @@ function swarm(): Cluster {
   return world;
 }
 
-/** Returns the first question that matches, then its chain of causes, then its facts. */
-async function why(world: Cluster, ref: `${string}:${string}`, wanted = /./): Promise<string[]> {
+function diagnosed(world: Cluster) {
   const snapshot = world.snapshot();
+  return { ...snapshot, findings: diagnose(world, snapshot).findings };
+}
+
+/** Returns the codes of the findings with which Why begins. */
+function findingCodes(world: Cluster, ref: `${string}:${string}`): string[] {
+  const snapshot = diagnosed(world);
+  return findingsAbout(inspect(snapshot, [...world.events()], ref), snapshot.findings).map(({ code }) => code);
+}
+
+/** Returns the first question that matches, then its chain of causes, its facts and its remedy. */
+async function why(world: Cluster, ref: `${string}:${string}`, wanted = /./): Promise<string[]> {
+  const snapshot = diagnosed(world);
   const events = [...world.events()];
   const thing = inspect(snapshot, events, ref);
   const objects = objectsOf(thing);
@@ -39,7 +58,8 @@ async function answer(world: Cluster, question: Question, own: readonly TraceEve
   const chain = mergeChains(walks.map((walk, index) => (index === 0 ? withDecision(walk, own) : walk)));
   const told = withoutSmallSteps(chain, (event) => ends.includes(event) || isKeyEvent(event));
   const names = namesOf(world.snapshot());
-  return [question.question, ...told.map((event) => sentenceText(event, names)), ...question.facts];
+  const remedy = question.remedy ? [question.remedy] : [];
+  return [question.question, ...told.map((event) => sentenceText(event, names)), ...question.facts, ...remedy];
 }
 
 /** Sends a request to node1 and runs for a second. */
@@ -71,6 +91,29 @@ describe('why', () => {
     expect(chain.join(' ')).toMatch(
       /A new service was requested.*No node is eligible for db\.\d.*not satisfied on 5 nodes/,
     );
+  });
+
+  test('a node, a service and the quorum each begin with their own findings', async () => {
+    const world = swarm();
+    const web = `service:${world.snapshot().services[0]!.id}` as const;
+    expect(findingCodes(world, web)).toEqual([]);
+    for (const machine of ['node1', 'node2']) world.fault({ kind: 'power-off', machine });
+    world.advance(world.now + 30 * SECOND);
+    expect(findingCodes(world, 'swarm:quorum')).toEqual(['quorum-lost']);
+    expect(findingCodes(world, 'machine:node2')).toEqual(['node-silent']);
+    expect(findingCodes(world, 'machine:node5')).toEqual([]);
+    expect(findingCodes(world, web)).toEqual(['tasks-missing']);
+    expect(await why(world, web)).toEqual(['Why does web lack tasks?', 'You powered off node1.']);
+  });
+
+  test('the chain of a crash loop keeps its beginning and its end, however long it lasts', async () => {
+    const world = swarm();
+    ask(world, 'POST', '/services/create', { Name: 'db', TaskTemplate: { ContainerSpec: { Image: 'postgres:16' } } });
+    world.advance(world.now + 60 * SECOND);
+    const loop = diagnosed(world).findings.find(({ code }) => code === 'crash-loop')!;
+    const chain = await walkCauses(world.event(loop.event)!, async (id) => world.event(id) ?? null);
+    const shown = withoutMiddle(chain, new Set([chain[20]!.id]));
+    expect(shown).toEqual([...chain.slice(0, 7), chain[20], ...chain.slice(-4)]);
   });
 
   test('a node is Down, its tasks do not run, and others run in their place', async () => {
@@ -180,6 +223,7 @@ describe('why', () => {
     const TaskTemplate = { ContainerSpec: { Image: 'nginx:1.26' }, Networks: [{ Target: 'tiny' }] };
     for (const Name of [...earlier, 'api'])
       ask(world, 'POST', '/services/create', { Name, TaskTemplate, Mode: { Replicated: { Replicas: 8 } } });
+    world.advance(world.now + 3 * SECOND);
     const task = world.snapshot().tasks.find(({ serviceName, state }) => serviceName === 'api' && state === 'new');
     const cause = `The subnet of tiny (${Subnet}) has no free IP address.`;
     const [question, ...chain] = await why(world, `task:${task.id}`);
@@ -188,7 +232,9 @@ describe('why', () => {
     expect(chain.at(-1)).toBe('Scale a service down, or use a network with a larger subnet.');
     const ofService = await why(world, `service:${task.serviceId}`);
     expect(ofService[0]).toMatch(/^Why are \d tasks of api still New\?$/);
-    expect(ofService.join(' ')).toContain(cause);
+    const { findings } = diagnosed(world);
+    const finding = findings.find(({ subject }) => subject.id === task.serviceId)!;
+    expect(wordsOf(finding, findings).cause).toBe(cause);
   });
 
   test('a former leader is marked Down after the longer wait of its successor', async () => {
@@ -244,7 +290,8 @@ describe('why', () => {
     ask(world, 'POST', `/services/${service.id}/update`, spec, { version: String(found!.Version.Index) });
     world.advance(world.now + 60 * SECOND);
     expect(world.snapshot().services[0]!.updateStatus!.state).toBe('paused');
-    const told = await why(world, `service:${service.id}`);
+    expect(findingCodes(world, `service:${service.id}`)).toEqual(['task-rejected', 'update-paused']);
+    const told = await why(world, `service:${service.id}`, /paused/);
     expect(told[0]).toBe('Why is the update of web paused?');
     expect(told[1]).toBe('The swarm was asked to update the service web.');
     expect(told.some((line) => /is Rejected on node\d\. Error: No such image: nosuch:1/.test(line))).toBe(true);

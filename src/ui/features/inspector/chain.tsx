@@ -1,6 +1,6 @@
 /** Draws a chain of causes, oldest first. A step's time goes to that moment, and its text selects the event. */
 import { plural, t } from '@lingui/core/macro';
-import { useState } from 'react';
+import { Fragment, useState } from 'react';
 import type { EventId, TraceEvent } from '../../../protocol/events.ts';
 import { lookAt } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
@@ -10,19 +10,27 @@ import { sentenceOf } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useWatched } from '../../state/watched.ts';
-import { withoutSmallSteps } from './why-chain.ts';
+import { withoutMiddle, withoutSmallSteps } from './why-chain.ts';
 
 export function Chain({ chain, ends }: { chain: readonly TraceEvent[]; ends: ReadonlySet<EventId> }) {
   const [showsAll, setShowsAll] = useState(false);
   const watched = useWatched();
   const keySteps = withoutSmallSteps(chain, (event) => ends.has(event.id) || isKeyEvent(event));
-  const steps = showsAll ? chain : keySteps;
-  const hidden = chain.length - keySteps.length;
+  const shortened = withoutMiddle(keySteps, ends);
+  const isShortened = shortened.length < keySteps.length;
+  const steps = showsAll ? chain : shortened;
+  const gapBefore = isShortened && !showsAll ? steps.find((event, index) => event !== keySteps[index]) : undefined;
+  const hidden = chain.length - shortened.length;
   return (
     <>
       <ol aria-label={t`Chain of causes`} className="mt-2">
         {steps.map((event, index) => (
-          <Step key={event.id} event={event} isLast={index === steps.length - 1} />
+          <Fragment key={event.id}>
+            {event === gapBefore && (
+              <li className="pb-1.5 pl-[76px] text-small text-t3">{t`Some steps are left out here.`}</li>
+            )}
+            <Step event={event} isLast={index === steps.length - 1} />
+          </Fragment>
         ))}
       </ol>
       {watched && chain[0]?.cause === 0 && (
@@ -30,13 +38,18 @@ export function Chain({ chain, ends }: { chain: readonly TraceEvent[]; ends: Rea
       )}
       {hidden > 0 && (
         <Button variant="quiet" size="small" onClick={() => setShowsAll(!showsAll)} className="ml-[68px]">
-          {showsAll
-            ? t`Hide routine steps`
-            : plural(hidden, { one: 'Show # routine step', other: 'Show # routine steps' })}
+          {toggleText(showsAll, isShortened, hidden)}
         </Button>
       )}
     </>
   );
+}
+
+function toggleText(showsAll: boolean, isShortened: boolean, hidden: number): string {
+  if (isShortened) return showsAll ? t`Show fewer steps` : t`Show all steps`;
+  return showsAll
+    ? t`Hide routine steps`
+    : plural(hidden, { one: 'Show # routine step', other: 'Show # routine steps' });
 }
 
 function Step({ event, isLast }: { event: TraceEvent; isLast: boolean }) {

@@ -10,7 +10,7 @@ import { allocationQuestion } from './questions/allocation.ts';
 import { underlayQuestions } from './questions/host-network.ts';
 import { nodeQuestions } from './questions/nodes.ts';
 import { adviceFor, containerPuzzle, immutablePuzzle } from './questions/puzzles.ts';
-import { asked, type Known, newestOwn, type Question } from './questions/question.ts';
+import { advised, asked, type Known, newestOwn, type Question } from './questions/question.ts';
 import { leadership, noLeader, refusalQuestion } from './questions/raft.ts';
 import { serviceQuestions } from './questions/services.ts';
 import { taskQuestions } from './questions/tasks.ts';
@@ -31,7 +31,7 @@ export function questionsOf(inspected: Inspected, known: Known): Question[] {
     case 'swarm':
       return [...noLeader(known), ...leadership(known), ...immutablePuzzle(known.events, known)];
     case 'event':
-      return asked(
+      return advised(
         known,
         eventQuestion(inspected.event),
         inspected.event,
@@ -53,11 +53,11 @@ export function questionsOf(inspected: Inspected, known: Known): Question[] {
 /** Explains a request that failed, or hangs for a known reason. Returns null for others, or if its events have left the log. */
 export function requestQuestion({ id }: Pick<FlowView, 'id'>, known: Omit<Known, 'own'>): Question | null {
   const event = known.events.findLast(({ kind, data }) => kind === 'packet.failed' && data.flow === id);
-  if (event) return asked(known, t`Why did this request fail?`, event, ...remedyOf(event))[0] ?? null;
+  if (event) return advised(known, t`Why did this request fail?`, event, ...remedyOf(event))[0] ?? null;
   const drop = known.events.findLast(
     (one) => one.kind === 'packet.hop' && one.data.flow === id && remedyOf(one).length > 0,
   );
-  return drop ? (asked(known, t`Why is there no answer?`, drop, ...remedyOf(drop))[0] ?? null) : null;
+  return drop ? (advised(known, t`Why is there no answer?`, drop, ...remedyOf(drop))[0] ?? null) : null;
 }
 
 function remedyOf(event: TraceEvent): string[] {

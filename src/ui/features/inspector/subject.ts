@@ -1,6 +1,7 @@
 /** Resolves the selection to rows of the snapshot, and to the events and the API request that belong to it. */
 import { t } from '@lingui/core/macro';
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
+import type { Finding } from '../../../protocol/finding.ts';
 import type {
   ClusterView,
   ContainerView,
@@ -13,6 +14,7 @@ import type {
   TaskView,
 } from '../../../protocol/snapshot.ts';
 import { commandHost } from '../../actions/effects.ts';
+import { subjectOf } from '../../narration/findings/finding-words.ts';
 import { eventWithId } from '../../state/event-log.ts';
 import {
   containerWithId,
@@ -101,6 +103,13 @@ export function jsonRequest(snapshot: Snapshot, inspected: Inspected): JsonReque
     default:
       return { unavailable: t`The Engine API has no JSON for this.` };
   }
+}
+
+/** Returns the findings whose "Why?" leads to this object. The quorum's page has all that concern the whole cluster. */
+export function findingsAbout(inspected: Inspected, findings: readonly Finding[]): Finding[] {
+  if (inspected.kind === 'swarm') return findings.filter(({ subject }) => subject.kind === 'cluster');
+  const refs: ObjectRef[] = inspected.kind === 'event' ? [`event:${inspected.event.id}`] : objectsOf(inspected);
+  return findings.filter((finding) => refs.includes(subjectOf(finding)));
 }
 
 /** Returns the references under which events mention this object. */

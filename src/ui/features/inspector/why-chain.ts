@@ -28,6 +28,15 @@ export function withoutSmallSteps(
   return chain.filter((event, index) => index === 0 || index === chain.length - 1 || isKey(event));
 }
 
+const LONG_CHAIN = 16;
+const [HEAD, TAIL] = [7, 4];
+
+/** A crash loop adds the same steps with every restart, so a long chain keeps only its beginning, its end and the `kept` events. */
+export function withoutMiddle(chain: readonly TraceEvent[], kept: ReadonlySet<EventId>): readonly TraceEvent[] {
+  if (chain.length <= LONG_CHAIN) return chain;
+  return chain.filter(({ id }, index) => index < HEAD || index >= chain.length - TAIL || kept.has(id));
+}
+
 /** Adds the scheduler's decision to a chain that includes the task's creation, even if something else (the end of a delay) started it. */
 export function withDecision(chain: readonly TraceEvent[], own: readonly TraceEvent[]): TraceEvent[] {
   const decision = own.findLast(({ kind }) => kind === 'scheduler.decision');

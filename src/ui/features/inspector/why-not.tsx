@@ -7,16 +7,18 @@ import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { dockerErrorText, rejectionText } from '../../narration/reasons.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { useRemedies } from '../../state/findings.ts';
 import { taskWithId } from '../../state/rows.ts';
 import { call } from '../../state/worker-client.ts';
 
 export function WhyNot({ task }: { task: string }) {
   /** The result, or a status message. */
   const [outcome, setOutcome] = useState<Fit | string>('');
+  const hidesRemedies = useRemedies((state) => state.areHidden);
   const { snapshot } = useCluster.getState();
   const here = taskWithId(snapshot, task)?.machine;
   const others = [...new Set(snapshot?.nodes.map(({ machine }) => machine))].filter((name) => name !== here);
-  if (others.length === 0) return null;
+  if (others.length === 0 || hidesRemedies) return null;
   const test = (machine: string) => {
     setOutcome(t`Testing changes on a copy of the cluster…`);
     call<'make-fit'>({ call: 'make-fit', task, machine }).then(

@@ -1,4 +1,4 @@
-/** The Why tab: a question about the selected object, the chain of events that answers it, and the figures behind a decision. */
+/** The Why tab: the findings about the selected object, a question with the chain of events that answers it, and the figures behind a decision. */
 import { t } from '@lingui/core/macro';
 import { ChevronRight } from 'lucide-react';
 import { useEffect, useState } from 'react';
@@ -8,13 +8,15 @@ import { RuleLine } from '../../narration/rule-line.tsx';
 import { sentenceText } from '../../narration/sentences.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { eventWithId } from '../../state/event-log.ts';
+import { findingsNow, useRemedies } from '../../state/findings.ts';
 import { useWatched } from '../../state/watched.ts';
 import { fetchEvents } from '../../state/worker-client.ts';
 import { Chain } from './chain.tsx';
 import { Decision } from './decision.tsx';
 import { ElectionTable, UpdateTable } from './evidence-tables.tsx';
+import { FindingList } from './finding-list.tsx';
 import type { Question } from './questions.ts';
-import type { Inspected } from './subject.ts';
+import { findingsAbout, type Inspected } from './subject.ts';
 import type { KnownQuestions } from './use-questions.ts';
 import { mergeChains, walkCauses, withDecision } from './why-chain.ts';
 
@@ -31,8 +33,10 @@ interface WhyProps {
 export function Why({ inspected, known: { own, questions, isLoaded }, asked, onAsk }: WhyProps) {
   const question = questions.find((one) => one.question === asked) ?? questions[0];
   const watched = useWatched();
+  const findings = findingsNow();
+  const ownFindings = findingsAbout(inspected, findings);
   if (!isLoaded) return null;
-  if (!question)
+  if (!question && ownFindings.length === 0)
     return (
       <p className="text-t2">
         {watched ? t`Nothing has happened to it since the page connected.` : t`The log has no events about it.`}
@@ -40,7 +44,8 @@ export function Why({ inspected, known: { own, questions, isLoaded }, asked, onA
     );
   return (
     <>
-      <Answer question={question} own={inspected.kind === 'task' ? own : noEvents} />
+      <FindingList own={ownFindings} findings={findings} />
+      {question && <Answer question={question} own={inspected.kind === 'task' ? own : noEvents} />}
       {inspected.kind === 'service' && <UpdateTable service={inspected.service} own={own} />}
       <QuestionList name={t`Other questions`} questions={questions.filter((one) => one !== question)} onAsk={onAsk} />
     </>
@@ -86,6 +91,8 @@ export function QuestionList({ name, questions, onAsk, previewsFirst = false }: 
 /** Shows a question with its answer. For a task, `own` holds its events, so that its placement joins the chain. */
 export function Answer({ question, own }: { question: Question; own: readonly TraceEvent[] }) {
   const chain = useChain(own, question);
+  const hidesRemedy = useRemedies((state) => state.areHidden);
+  const facts = question.remedy && !hidesRemedy ? [...question.facts, question.remedy] : question.facts;
   const ends = [question.event, ...question.also];
   const decision = chain.findLast(isKind('scheduler.decision', 'scheduler.unfit'));
   const isAboutLeadership =
@@ -99,7 +106,7 @@ export function Answer({ question, own }: { question: Question; own: readonly Tr
   return (
     <>
       <h3 className="text-large font-[650] wrap-anywhere">{question.question}</h3>
-      {question.facts.length > 0 && <p className="mt-1 text-body wrap-anywhere">{question.facts.join(' ')}</p>}
+      {facts.length > 0 && <p className="mt-1 text-body wrap-anywhere">{facts.join(' ')}</p>}
       <Chain chain={chain} ends={new Set(ends.map(({ id }) => id))} />
       {election ? <ElectionTable event={election} /> : decision && <Decision key={decision.id} event={decision} />}
       <RuleLine

@@ -1,7 +1,7 @@
 /** Explains why the allocator makes an object wait. */
 import { t } from '@lingui/core/macro';
 import type { EventOf, ObjectRef } from '../../../../protocol/events.ts';
-import { type Known, problem, type Question } from './question.ts';
+import { fixable, type Known, type Question } from './question.ts';
 
 type Waiting = EventOf<'allocator.waiting'>;
 
@@ -31,12 +31,12 @@ export function allocationQuestion(
   const wait = lastWait(known, ref);
   if (!wait) return [];
   const root = rootOf(known, wait, serviceId);
-  const facts =
+  const advice =
     root.data.reasonCode.code === 'subnet-full'
       ? [
           t`The subnet is full: every task, every virtual IP and every node's load balancer on the network needs an address.`,
           t`Scale a service down, or use a network with a larger subnet.`,
         ]
       : [];
-  return problem(known, question, root, ...facts).map((one) => ({ ...one, also: root === wait ? [] : [wait] }));
+  return fixable(known, question, root, ...advice).map((one) => ({ ...one, also: root === wait ? [] : [wait] }));
 }

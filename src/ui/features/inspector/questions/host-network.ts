@@ -5,7 +5,7 @@ import { isKind, type TraceEvent } from '../../../../protocol/events.ts';
 import type { MachineView, SwarmNetworkView } from '../../../../protocol/snapshot.ts';
 import { mtuRemedy, overlapRemedy } from '../../../narration/network-remedies.ts';
 import { listed } from '../../../narration/sentence.ts';
-import { type Known, problem, type Question } from './question.ts';
+import { fixable, type Known, type Question } from './question.ts';
 
 const VXLAN_BYTES = 50;
 
@@ -29,7 +29,7 @@ function refusedInit(machine: MachineView, known: Known): Question[] {
   if (!machine.extraAddresses || !refusal || !/advertise|more than one IPv4/.test(refusal.data.message)) return [];
   const { name: node, address } = machine;
   const addresses = listed(addressesOf(machine).map(withoutPrefix));
-  return problem(
+  return fixable(
     known,
     t`Why could ${node} not create a swarm?`,
     refusal,
@@ -49,7 +49,7 @@ function failedJoin(machine: MachineView, known: Known): Question[] {
   if (!owner || (!has(machine) && subnetsOf(machine).some((subnet) => subnetsOverlap(subnet, dialled)))) return [];
   const node = machine.name;
   const { name: manager, address } = owner;
-  return problem(
+  return fixable(
     known,
     t`Why can ${node} not join?`,
     join,
@@ -76,7 +76,7 @@ function smallMtu({ id, name: network }: SwarmNetworkView, known: Known): Questi
   const isChange = ({ kind, data }: TraceEvent): boolean =>
     kind === 'input.fault' && data.kind === 'mtu' && data.machine === node;
   const inner = overlay.mtu;
-  return problem(
+  return fixable(
     known,
     t`Why do large packets get lost on ${network}?`,
     known.events.findLast(isChange) ?? known.own.at(-1),
@@ -89,7 +89,7 @@ function overlap({ name: network, subnet, ingress }: SwarmNetworkView, known: Kn
   const isShadowed = (host: MachineView): boolean => subnetsOf(host).some((one) => subnetsOverlap(one, subnet ?? ''));
   const node = known.snapshot.machines.find(isShadowed)?.name;
   if (!node) return [];
-  return problem(
+  return fixable(
     known,
     ingress
       ? t`Why do published ports not answer some clients?`

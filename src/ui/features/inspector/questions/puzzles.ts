@@ -1,7 +1,7 @@
 /** The cause and remedy of the well-known ways in which a container does not run, a config does not change or a restore stalls. */
 import { t } from '@lingui/core/macro';
 import { isKind, type TraceEvent } from '../../../../protocol/events.ts';
-import type { MachineView, ServiceView, TaskView } from '../../../../protocol/snapshot.ts';
+import type { MachineView, TaskView } from '../../../../protocol/snapshot.ts';
 import {
   bindAdvice,
   loginAdvice,
@@ -9,14 +9,11 @@ import {
   platformAdvice,
   wrongPlatformAdvice,
 } from '../../../narration/container-remedies.ts';
-import { asked, type Known, problem, type Question } from './question.ts';
-
-/** A service that keeps crashing is briefly complete after each restart, so its failures count for this long. */
-const RECENT = 30_000_000;
+import { advised, asked, fixable, type Known, type Question } from './question.ts';
 
 const isSetback = isKind('container.out-of-memory', 'container.wrong-platform', 'image.refused');
 
-/** Returns no sentences for an event that is none of these puzzles. */
+/** The last sentence is the remedy. Returns no sentences for an event that is none of these puzzles. */
 export function adviceFor(event: TraceEvent): string[] {
   const node = event.machine ?? '';
   switch (event.kind) {
@@ -55,33 +52,24 @@ export function taskPuzzle({ id, state, err }: TaskView, question: string, known
   const event = [known.own, known.events]
     .map((events) => events.findLast((one) => isCause(one) && explains(one)))
     .find(Boolean);
-  return event ? problem(known, question, event, ...adviceFor(event)) : [];
-}
-
-export function servicePuzzle({ id, name: service, running, desired }: ServiceView, known: Known): Question[] {
-  const { tasks, now } = known.snapshot;
-  const [newest] = tasks
-    .filter(({ serviceId, state }) => serviceId === id && (state === 'failed' || state === 'rejected'))
-    .sort((a, b) => b.since - a.since);
-  const isCurrent = newest && (running < desired || now - newest.since < RECENT);
-  return isCurrent ? taskPuzzle(newest, t`Why do tasks of ${service} fail?`, known) : [];
+  return event ? fixable(known, question, event, ...adviceFor(event)) : [];
 }
 
 export function containerPuzzle(container: string, known: Known): Question[] {
   const event = known.own.findLast(isSetback);
-  return event ? problem(known, t`What went wrong in ${container}?`, event, ...adviceFor(event)) : [];
+  return event ? fixable(known, t`What went wrong in ${container}?`, event, ...adviceFor(event)) : [];
 }
 
 /** Explains the newest refused change of a config or secret among these events. */
 export function immutablePuzzle(events: readonly TraceEvent[], known: Known): Question[] {
   const event = events.findLast(isImmutable);
-  return event ? asked(known, t`Why can a config or secret not be changed?`, event, ...adviceFor(event)) : [];
+  return event ? advised(known, t`Why can a config or secret not be changed?`, event, ...adviceFor(event)) : [];
 }
 
 export function backupPuzzle({ name: node, swarm, raft }: MachineView, known: Known): Question[] {
   const event = known.own.findLast(isKind('disk.swarm-restored', 'disk.swarm-deleted', 'swarm.init', 'swarm.join'));
   if (event?.kind === 'disk.swarm-deleted')
-    return problem(
+    return fixable(
       known,
       t`Why is ${node} no longer in the swarm?`,
       swarm === 'inactive' ? event : undefined,
@@ -90,7 +78,7 @@ export function backupPuzzle({ name: node, swarm, raft }: MachineView, known: Kn
     );
   if (event?.kind !== 'disk.swarm-restored') return [];
   if (raft && !raft.leader && raft.memberIds.length > 1)
-    return problem(
+    return fixable(
       known,
       t`Why has the restore not brought the swarm back?`,
       event,

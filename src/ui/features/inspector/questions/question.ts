@@ -12,6 +12,8 @@ export interface Question {
   also: readonly TraceEvent[];
   /** Sentences about the current state, which no event holds. */
   facts: readonly string[];
+  /** What to do about it. It is apart from the facts, because a challenge hides it. */
+  remedy?: string;
   /** Something is wrong, so Details shows the end of the answer at once. */
   isProblem?: boolean;
 }
@@ -35,6 +37,13 @@ export function asked(
 
 export const problem = (...args: Parameters<typeof asked>): Question[] =>
   asked(...args).map((question) => ({ ...question, isProblem: true }));
+
+/** Like `asked`, for advice: a list of sentences of which the last is the remedy. */
+export const advised: typeof asked = (known, question, event, ...advice) =>
+  asked(known, question, event, ...advice.slice(0, -1)).map((one) => ({ ...one, remedy: advice.at(-1) }));
+
+/** Like `problem`, for advice. */
+export const fixable: typeof asked = (...args) => advised(...args).map((one) => ({ ...one, isProblem: true }));
 
 /** Returns the object's newest key event that matches. */
 export const newestOwn = (

@@ -8,7 +8,7 @@ import { machineNamed } from '../../../state/rows.ts';
 import { faultBehind } from '../conditions.ts';
 import { allocationQuestion } from './allocation.ts';
 import { adviceFor, taskPuzzle } from './puzzles.ts';
-import { asked, type Known, newestOwn, problem, type Question } from './question.ts';
+import { advised, asked, type Known, newestOwn, problem, type Question } from './question.ts';
 
 export function taskQuestions(row: TaskView, known: Known): Question[] {
   const task = row.slot > 0 ? `${row.serviceName}.${row.slot}` : row.serviceName || row.id.slice(0, 12);
@@ -46,7 +46,7 @@ function stateQuestions(
   if (waiting.length > 0) return waiting;
   // Details already shows the scheduler's error, so the answer needs no preview.
   if (!node)
-    return asked(known, t`Why is ${task} not assigned to a node?`, latest, ...(latest ? adviceFor(latest) : []));
+    return advised(known, t`Why is ${task} not assigned to a node?`, latest, ...(latest ? adviceFor(latest) : []));
   const isUnnoticed = state === 'running' && machineNamed(known.snapshot, node)?.power === false;
   return [
     ...problem(

@@ -1,0 +1,31 @@
+/** The findings about the selected object, with which its Why tab begins. */
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import type { Finding } from '../../../protocol/finding.ts';
+import { FindingEntry } from '../../actions/finding-entry.tsx';
+import { causeOf, subjectOf, wordsOf } from '../../narration/findings/finding-words.ts';
+import { ObjectLink } from './object-link.tsx';
+
+/** `own` are those about the object, among all current `findings`. */
+export function FindingList({ own, findings }: Record<'own' | 'findings', readonly Finding[]>): JSX.Element | null {
+  if (own.length === 0) return null;
+  const causes = own.map((finding) => causeOf(finding, findings));
+  return (
+    <ul aria-label={t`Findings`} className="mb-3 divide-y divide-line rounded-card border border-line bg-stage">
+      {own.map((finding, index) => {
+        const cause = causes[index];
+        const isNamedHere = cause && !own.includes(cause) && causes.indexOf(cause) === index;
+        return (
+          <li key={finding.id} className="px-3 py-2">
+            <FindingEntry finding={finding} findings={findings} />
+            {isNamedHere && (
+              <p className="mt-1 text-body text-t2">
+                {t`Cause:`} <ObjectLink to={subjectOf(cause)}>{wordsOf(cause, findings).symptom}</ObjectLink>
+              </p>
+            )}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
