@@ -92,7 +92,7 @@ describe('a node that is marked Down', () => {
     putTask('c', 2, 'n3', 'running');
     expect(captionAfter(1)).toBe('n2 is marked Down. Running again: web.2 on n3.');
     expect(swarm.snapshot().story?.steps).toEqual(['down', 'rescheduled']);
-    expect(captionAfter(16)).toMatch(/^n2 is Down\..* docker service ls still counts its task as running\.$/);
+    expect(captionAfter(16)).toMatch(/^n2 is marked Down\..* docker service ls still counts its task as running\.$/);
     expect(captionOf(history.at(2_000_000))).toBe(DOWN);
   });
 
@@ -249,7 +249,7 @@ it('tells no story about an outage of the connection, but finds what has happene
   putNode('n2', 'down');
   putService({ tag: 'v2', status: { State: 'updating', StartedAt: timeAt() } });
   swarm.setStale(null);
-  expect(captionAfter(1)).toMatch(/^n2 is Down\./);
+  expect(captionAfter(1)).toMatch(/^n2 is marked Down\./);
   const { story, findings } = swarm.snapshot();
   expect(story).toBeNull();
   expect(findings.map(({ code }) => code)).toContain('update-running');

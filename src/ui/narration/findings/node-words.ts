@@ -38,10 +38,10 @@ export const nodeWords: WordsTable<Code> = {
     remedy: outageRemedy(node, outage),
   }),
   'node-down': ({ subject: { name: node }, figures: { outage, role, stillRunning, listed } }, cause) => ({
-    symptom: outage ? outageText(node, outage) : t`${node} is Down.`,
+    symptom: t`${node} is marked Down.`,
     cause: sentences(
       outage
-        ? t`The leader has marked it Down.`
+        ? outageText(node, outage)
         : silenceCause(cause) || t`Its heartbeats have stopped, and the managers cannot tell why.`,
       stillRunning > 0 && stillRunningText(stillRunning),
       listed > 0 &&
