@@ -18,9 +18,22 @@ const TOLD_BY_RECAPS: ReadonlySet<FindingCode> = new Set([
   'link-degraded',
 ]);
 
+/** These explain a story's delay or its failed requests, so they cannot wait for its recap. */
+const TOLD_AT_ONCE: ReadonlySet<FindingCode> = new Set(['stop-waiting', 'update-drops-requests']);
+
 export function chooseCaption(story: StoryView | null, findings: readonly Finding[]): CaptionChoice {
-  if (story && story.phase.is !== 'recap') return { is: 'story', story, note: null };
+  const moving = story && story.phase.is !== 'recap' ? story : null;
+  // A command that waits for failing tasks is mentioned with their problem.
+  const hang = findings.find((one) => one.code === 'command-waiting' && one.figures.obstacle.is !== 'tasks');
+  // The answer to the latest command comes first.
+  const refusal = findings.find(({ code, since }) => code === 'command-refused' && since >= (hang?.since ?? 0));
+  if (refusal) return { is: 'finding', finding: refusal, story: moving };
+  if (hang?.isNew && !moving) return { is: 'finding', finding: hang, story: null };
   const notes = findings.filter(({ severity, isNew }) => severity === 'note' && isNew);
+  if (moving) {
+    const note = hang ?? notes.find(({ code, since }) => TOLD_AT_ONCE.has(code) && since >= moving.startedAt);
+    return { is: 'story', story: moving, note: note ?? null };
+  }
   if (story?.phase.is === 'recap') {
     const { blockedBy } = story.phase;
     const blocker = findings.find(({ id }) => id === blockedBy);

@@ -7,6 +7,7 @@
  */
 
 import type { ApiRequest, Peeked } from '../protocol/api.ts';
+import { type CommandReport, type CommandsView, NO_COMMANDS } from '../protocol/command-report.ts';
 import type { EventId, Micros, TraceEvent } from '../protocol/events.ts';
 import type { Fault, FaultResult } from '../protocol/faults.ts';
 import type { HostFileChange, HostFilesView, SwarmFile } from '../protocol/host-files.ts';
@@ -25,6 +26,7 @@ import {
 } from './client-connections.ts';
 import { clientTargets } from './client-targets.ts';
 import { registryUsers, storePush } from './cluster-registries.ts';
+import { withReport } from './command-log.ts';
 import { directoryOf, idLocator } from './directory.ts';
 import { applyFault } from './faults.ts';
 import { formCluster } from './form-cluster.ts';
@@ -61,6 +63,7 @@ export interface ClusterState {
   nextRequest: number;
   /** Ids of the newest requests that were answered with an error. */
   rejected: number[];
+  commands: CommandsView;
   start: Start;
   /** The last event of forming the scenario. */
   formedAt: EventId;
@@ -152,6 +155,7 @@ export class Cluster {
       epochMs: SIMULATION_EPOCH_MS,
       nextRequest: 1,
       rejected: [],
+      commands: NO_COMMANDS,
       formedAt: 0,
       start,
     };
@@ -327,6 +331,17 @@ export class Cluster {
     return peek(this, host, request);
   }
 
+  /** Takes a client's report about a command for this host's daemon. Returns false if it changes nothing. */
+  report(host: string, report: CommandReport): boolean {
+    const before = this.state.commands;
+    this.state.commands = withReport(before, report, { host, at: this.now, after: this.lastEventId }, this.machines);
+    return this.state.commands !== before;
+  }
+
+  get commands(): CommandsView {
+    return this.state.commands;
+  }
+
   /** Passes on input from the client of a streamed request. Null ends the input. */
   requestInput(id: number, text: string | null): void {
     this.kernel.cause = 0;
@@ -351,6 +366,7 @@ export class Cluster {
       this.closeConnection(id);
     }
     this.replies = [];
+    this.state.commands = { ...this.state.commands, waiting: [] };
   }
 
   /**

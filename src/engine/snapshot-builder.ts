@@ -7,6 +7,7 @@
  */
 
 import { keep } from '../lib/keep-rows.ts';
+import type { CommandsView } from '../protocol/command-report.ts';
 import type { EventId, TraceEvent } from '../protocol/events.ts';
 import type { LinkView, NodeView, QuorumView, Snapshot } from '../protocol/snapshot.ts';
 import type { Hardware } from './hardware/hardware.ts';
@@ -34,6 +35,7 @@ interface SnapshotSource {
   readonly hardware: Hardware;
   readonly machines: readonly Machine[];
   readonly fabric: Fabric;
+  readonly commands: CommandsView;
 }
 
 /** The rows that follow from a manager's store alone. */
@@ -98,6 +100,7 @@ export class SnapshotBuilder {
       cluster,
       networks,
       links: this.links,
+      commands: this.source.commands,
       network: this.network.build(nodeNetworks, fabric),
       error: null,
     };

@@ -3,6 +3,8 @@
  * buttons and scripts send `ApiRequest`s, and a simulated daemon answers. `engine-api.ts` has the JSON bodies.
  */
 
+import type { CommandReporter } from './command-report.ts';
+
 /** HTTP methods the Engine API uses. */
 export type ApiMethod = 'GET' | 'HEAD' | 'POST' | 'PUT' | 'DELETE';
 
@@ -60,6 +62,8 @@ export interface ApiClient {
     request: ApiRequest,
     onChunk: (chunk: ApiChunk) => void,
   ): { response: Promise<ApiResponse>; done: Promise<void>; cancel(): void; send(text: string | null): void };
+  /** Absent where nothing explains commands. */
+  readonly reporter?: CommandReporter | undefined;
 }
 
 /** The daemon's socket does not answer: no power, or the daemon is stopped. */

@@ -29,6 +29,7 @@ export function applyDelta(before: Snapshot, delta: SnapshotDelta): Snapshot {
     ...(delta.networks && { networks: delta.networks }),
     ...(delta.story !== undefined && { story: delta.story }),
     ...(delta.findings && { findings: delta.findings }),
+    ...(delta.commands && { commands: delta.commands }),
     ...(delta.links && { links: delta.links }),
     network: delta.network ? mergeNetwork(before.network ?? noNetwork, delta.network) : before.network,
     ...(delta.stale !== undefined && { stale: delta.stale }),

@@ -54,6 +54,51 @@ export interface ExitFigures {
     | { is: 'wrong-platform'; platform: string; architecture: string };
 }
 
+/** The well-known reasons for which a command fails. */
+export type Refusal =
+  | 'worker'
+  | 'no-manager-here'
+  | 'no-swarm'
+  | 'in-swarm'
+  | 'locked'
+  | 'bad-token'
+  | 'no-leader'
+  | 'timed-out'
+  | 'out-of-sequence'
+  | 'service-name'
+  | 'container-name'
+  | 'network-name'
+  | 'file-name'
+  | 'service-port'
+  | 'host-port'
+  | 'host-address'
+  | 'not-attachable'
+  | 'local-network'
+  | 'external-network'
+  | 'network-going'
+  | 'no-network'
+  | 'network-in-use'
+  | 'immutable'
+  | 'file-in-use'
+  | 'volume-in-use'
+  | 'not-down'
+  | 'not-demoted'
+  | 'last-manager'
+  | 'costs-quorum'
+  | 'last-manager-leaves'
+  | 'manager-leaves'
+  | 'mode-change'
+  | 'not-replicated'
+  | 'no-previous-spec'
+  | 'depends-on-condition'
+  | 'env-not-read';
+
+/** What keeps a command from returning. `cut-off`: there is a leader, but not on this manager's side. */
+export type Obstacle =
+  | { is: 'election' | 'quorum' | 'cut-off' }
+  | { is: 'logs' | 'node'; service: string; node: string }
+  | { is: 'tasks'; service: string };
+
 export interface FindingFigures {
   'swarm-unreadable': { cause: Exclude<StaleCause, 'lost-quorum'>; reason: string; manager: string; wasRead: boolean };
   /** `quorum` is null if no manager can tell the figures. `containers` is null on a watched swarm. */
@@ -149,6 +194,19 @@ export interface FindingFigures {
   'update-paused': { isRollback: boolean; error: string };
   'job-running': { completed: number; running: number; total: number };
   'volume-left-behind': { task: string; volume: string; from: string; to: string };
+
+  /** The subject is the daemon's node. `names` are what the error is about, and `user` is what holds on to that. */
+  'command-refused': { command: string; reason: Refusal; names: readonly string[]; user: string };
+  'command-waiting': { command: string; obstacle: Obstacle };
+  'check-needs-own-name': { name: string };
+  'env-not-read': { variables: readonly string[] };
+  'port-open-to-all': { address: string; port: number };
+  /** `isAhead`: one of the dependencies has no running task. */
+  'depends-on-ignored': { dependencies: readonly string[]; isAhead: boolean };
+  /** `isRetried`: the service has been updated since, with the same task template. */
+  'image-rebuilt': { image: string; node: string; isRetried: boolean };
+  'stop-waiting': { container: string; node: string; isTask: boolean; signal: string; graceSeconds: number };
+  'update-drops-requests': Record<never, never>;
 }
 
 export type FindingCode = keyof FindingFigures;

@@ -4,6 +4,7 @@
  * the page derives none.
  */
 
+import type { CommandsView } from './command-report.ts';
 import type { EventId, Micros } from './events.ts';
 import type { ExtraAddress } from './faults.ts';
 import type { Finding } from './finding.ts';
@@ -134,6 +135,8 @@ export interface ContainerView {
   health?: 'starting' | 'healthy' | 'unhealthy';
   /** Present while its health checks fail: when the first of them ended, and the output of the latest. */
   failedCheck?: { since: Micros; output: string };
+  /** Present from its stop signal until it exits. */
+  stopping?: { readonly signal: string; readonly since: Micros; readonly killAt: Micros };
   /** True while a generic stand-in runs in place of the image's software. */
   standIn?: true;
   /** The settings that define its behaviour, as `name: value`. Absent if it has none. */
@@ -214,6 +217,8 @@ export interface ServiceView {
   networks?: readonly { readonly id: string; readonly aliases: readonly string[] }[];
   /** Absent: none. `source` is empty for anonymous volumes and tmpfs. */
   mounts?: readonly { readonly type: string; readonly source: string; readonly target: string }[];
+  /** The health check's command, if the spec has one. The image may have its own. */
+  healthCheck?: string;
   updateStatus: { state: string; message: string } | null;
   /** Order of creation, from 0: the page draws hues from it, so that a service keeps its hue. */
   hueIndex: number;
@@ -380,6 +385,8 @@ export interface Snapshot {
   story?: StoryView | null;
   /** What is wrong, under way or surprising now, most important first. Added together with `story`. */
   findings?: readonly Finding[];
+  /** What `docker` commands have reported; the same object while nothing in it has changed. Absent for a watched swarm. */
+  commands?: CommandsView;
   /** The nodes' network state, and packets; the same object while nothing in it has changed. */
   network?: NetworkView;
   /** Set while a watched swarm cannot be read, so that this snapshot is the last known state. */
@@ -452,6 +459,7 @@ export interface SnapshotDelta {
   network?: NetworkDelta;
   story?: StoryView | null;
   findings?: readonly Finding[];
+  commands?: CommandsView;
   stale?: Snapshot['stale'];
   error?: Snapshot['error'];
 }

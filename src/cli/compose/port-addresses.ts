@@ -13,11 +13,15 @@ export function portAddressWarnings(service: Mapping): string[] {
   return ports.flatMap((port) => (typeof port === 'string' ? warningsAbout(port) : []));
 }
 
+/** Returns false for an address that is absent or stands for all addresses. */
+export function isSpecificAddress(ip: string): boolean {
+  const address = canonicalIp(ip);
+  return ip !== '' && address !== '0.0.0.0' && address !== '::';
+}
+
 function warningsAbout(port: string): string[] {
   const spec = parsePortSpec(port);
-  if (!spec.ok || spec.value.ip === '') return [];
-  const address = canonicalIp(spec.value.ip) ?? '';
-  if (address === '0.0.0.0' || address === '::') return [];
+  if (!spec.ok || !isSpecificAddress(spec.value.ip)) return [];
   const published = new Map<string, number[]>();
   for (const { TargetPort, Protocol, PublishedPort } of spec.value.ports) {
     const target = `${TargetPort}/${Protocol}`;

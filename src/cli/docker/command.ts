@@ -8,6 +8,7 @@ import type { HostContext, Process } from '../../shell/process.ts';
 import type { Flag } from '../flags/flag.ts';
 import type { ParsedFlags } from '../flags/flag-set.ts';
 import type { DockerClient } from './client.ts';
+import type { CommandReports } from './command-reports.ts';
 
 /**
  * The context of a running command. The command returns its exit status and may throw `ApiError` or `ConnectionError`.
@@ -15,6 +16,7 @@ import type { DockerClient } from './client.ts';
 export interface CommandContext {
   process: Process;
   api: DockerClient;
+  reports: CommandReports;
   flags: ParsedFlags;
   /** The flags between the group and the command: `docker compose -f FILE up`. */
   groupFlags: ParsedFlags;

@@ -48,6 +48,9 @@ function clientOf(endpoint: string, find: () => ApiClient | null): ApiClient {
   };
   const refused = (): Promise<never> => Promise.reject(new ConnectionError('no daemon there', endpoint));
   return {
+    get reporter() {
+      return find()?.reporter;
+    },
     request: (request) => find()?.request(request).catch(renamed) ?? refused(),
     stream: (request, onChunk) => {
       const opened = find()?.stream(request, onChunk);

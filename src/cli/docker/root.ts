@@ -9,6 +9,7 @@ import type { Process } from '../../shell/process.ts';
 import { type CommandLine, type ParsedFlags, parseCommandLine } from '../flags/flag-set.ts';
 import { DockerClient, describeError, Interrupted } from './client.ts';
 import type { Command, CommandContext, CommandGroup } from './command.ts';
+import { CommandReports } from './command-reports.ts';
 import {
   argsErrorText,
   commandHelp,
@@ -56,9 +57,11 @@ export async function runAny(
   { command, ...way }: ResolvedCommand<Command | CommandGroup>,
   words: readonly string[],
 ): Promise<number> {
-  return command.kind === 'group'
-    ? runGroup(process, { command, ...way }, words)
-    : runCommand(process, { command, ...way }, words);
+  if (command.kind === 'group') return runGroup(process, { command, ...way }, words);
+  const reports = new CommandReports(process.host.api, way.path);
+  const exit = await runCommand(process, { command, ...way }, words, reports);
+  reports.ended(words, exit);
+  return exit;
 }
 
 /** The command with this name or alias. */
@@ -98,6 +101,7 @@ async function runCommand(
   process: Process,
   reached: ResolvedCommand<Command>,
   words: readonly string[],
+  reports: CommandReports,
 ): Promise<number> {
   const { command } = reached;
   const isHelp = words.includes('--help');
@@ -105,11 +109,14 @@ async function runCommand(
     command.disableFlagParsing && !isHelp ? ['--', ...words] : command.disableFlagParsing ? ['--help'] : words;
   const line = parseCommandLine(command.flags, read, { interspersed: command.interspersed });
   if (command.notice !== undefined && !(line.ok && line.help)) process.stderr.write(command.notice);
-  if (!line.ok) return reportFlagError(process, reached, line.message, reached.isPlugin);
+  if (!line.ok) {
+    reports.failed(line.message);
+    return reportFlagError(process, reached, line.message, reached.isPlugin);
+  }
   if (line.help) return print(process, notice(line.notice) + (await helpPage(process, reached)));
   const wrong = command.args(line.args);
   if (wrong) return reportError(process, argsErrorText(reached, wrong.diagnostic, wrong.hint), 1);
-  return runInWords(process, () => command.run(createContext(process, reached, line)));
+  return runInWords(createContext(process, reached, line, reports), command);
 }
 
 /** Plugins print only the error, without usage. */
@@ -125,31 +132,43 @@ function reportFlagError(
 }
 
 /** Runs a command, and turns API errors, connection errors and Ctrl-C into a message and an exit status. */
-async function runInWords(process: Process, run: () => Promise<number>): Promise<number> {
+async function runInWords(context: CommandContext, command: Command): Promise<number> {
   try {
-    return await run();
+    return await command.run(context);
   } catch (error) {
     if (error instanceof Interrupted) return interruptedStatus;
     const line = describeError(error);
     if (line === null) throw error;
-    return reportError(process, `${line}\n`, 1);
+    return context.fail(line);
   }
 }
 
 /** The parsed flags of a group that has none. */
 const noFlags: ParsedFlags = { get: (flag) => flag.default, changed: () => false, count: 0 };
 
-function createContext(process: Process, reached: ResolvedCommand<Command>, line: CommandLine): CommandContext {
+function createContext(
+  process: Process,
+  reached: ResolvedCommand<Command>,
+  line: CommandLine,
+  reports: CommandReports,
+): CommandContext {
   return {
     process,
-    api: new DockerClient(process.host.api, process.signal),
+    api: new DockerClient(reports.api, process.signal),
+    reports,
     flags: line.flags,
     groupFlags: reached.groupFlags ?? noFlags,
     args: line.args,
     commandPath: reached.path,
     out: (text) => process.stdout.write(text),
-    err: (text) => process.stderr.write(text),
-    fail: (text, exit = 1) => reportError(process, `${text}\n`, exit),
+    err: (text) => {
+      reports.wrote(text);
+      process.stderr.write(text);
+    },
+    fail: (text, exit = 1) => {
+      reports.failed(text);
+      return reportError(process, `${text}\n`, exit);
+    },
     help: () => print(process, commandHelp(reached, columnsOf(process))),
   };
 }

@@ -37,6 +37,15 @@ import { unschedulable } from './services/unschedulable.ts';
 import { updatePaused } from './services/update-paused.ts';
 import { updateRunning } from './services/update-running.ts';
 import { volumeLeftBehind } from './services/volume-left-behind.ts';
+import { checkNeedsOwnName } from './surprises/check-needs-own-name.ts';
+import { commandRefused } from './surprises/command-refused.ts';
+import { commandWaiting } from './surprises/command-waiting.ts';
+import { dependsOnIgnored } from './surprises/depends-on-ignored.ts';
+import { envNotRead } from './surprises/env-not-read.ts';
+import { imageRebuilt } from './surprises/image-rebuilt.ts';
+import { portOpenToAll } from './surprises/port-open-to-all.ts';
+import { stopWaiting } from './surprises/stop-waiting.ts';
+import { updateDropsRequests } from './surprises/update-drops-requests.ts';
 
 export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'swarm-unreadable': swarmUnreadable,
@@ -75,4 +84,13 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'volume-left-behind': volumeLeftBehind,
   'requests-failing': requestsFailing,
   'node-idle': nodeIdle,
+  'check-needs-own-name': checkNeedsOwnName,
+  'env-not-read': envNotRead,
+  'port-open-to-all': portOpenToAll,
+  'depends-on-ignored': dependsOnIgnored,
+  'image-rebuilt': imageRebuilt,
+  'stop-waiting': stopWaiting,
+  'update-drops-requests': updateDropsRequests,
+  'command-waiting': commandWaiting,
+  'command-refused': commandRefused,
 };

@@ -180,6 +180,8 @@ export interface Container {
   };
   /** The health check in progress, with its start time and output so far. */
   probing?: { execID: string; startedAt: Micros; output: string };
+  /** Its latest stop signal. Only the snapshot reads it. */
+  stopping?: { readonly signal: string; readonly since: Micros; readonly killAt: Micros };
   /** The task it belongs to, or null. */
   taskId: string | null;
   /** Counts the container's starts. Pending events of an earlier run are ignored. */

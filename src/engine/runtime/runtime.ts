@@ -370,8 +370,14 @@ export class Runtime {
       return this.host.operationDone(token, done());
     }
     this.state.stopWaiters.push({ id, token });
-    this.signal(container, container.config.stopSignal || 'SIGTERM');
+    const signal = container.config.stopSignal || 'SIGTERM';
     const wait = grace ?? container.config.stopGrace;
+    const { now } = this.kernel;
+    const { stopping, startedAt } = container;
+    // Of two stops in one run, the earlier kill counts.
+    if (!stopping || stopping.since < (startedAt ?? 0) || now + wait < stopping.killAt)
+      container.stopping = { signal: `SIG${signalName(signal)}`, since: now, killAt: now + wait };
+    this.signal(container, signal);
     if (container.state === 'running') this.schedule(wait, 'runtime.grace-over', { id, run: container.run });
   }
 

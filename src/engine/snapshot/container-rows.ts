@@ -19,6 +19,7 @@ export function containerViews(containers: Iterable<Container>, known: Container
 
 function containerView(container: Container): ContainerView {
   const { id, config, state, exitCode, taskId, startedAt, finishedAt } = container;
+  const stopping = stoppingOf(container);
   return {
     id,
     name: config.name,
@@ -29,6 +30,7 @@ function containerView(container: Container): ContainerView {
     startedAt,
     finishedAt,
     ...healthOf(container),
+    ...(stopping && { stopping }),
     ...composeOf(config.labels),
     ...behaviourView(container),
   };
@@ -52,9 +54,14 @@ function describes(view: ContainerView, container: Container): boolean {
     Boolean(view.standIn) === runsStandIn(container) &&
     view.health === healthOf(container).health &&
     view.failedCheck?.output === failedCheckOf(container)?.output &&
+    view.stopping?.killAt === stoppingOf(container)?.killAt &&
     view.name === container.config.name
   );
 }
+
+/** A stop signal applies only to the run that got it. */
+const stoppingOf = ({ state, stopping, startedAt }: Container): ContainerView['stopping'] =>
+  state === 'running' && stopping && stopping.since >= (startedAt ?? 0) ? stopping : undefined;
 
 /** Returns the container's health status, if it has a health check. */
 function healthOf(container: Container): Pick<ContainerView, 'health' | 'failedCheck'> {

@@ -36,6 +36,7 @@ export class ServiceRows {
         mode: publishMode,
       })),
       ...attachmentsOf(service),
+      ...healthCheckOf(service),
       updateStatus: service.updateStatus
         ? { state: service.updateStatus.state, message: service.updateStatus.message }
         : null,
@@ -48,6 +49,12 @@ export class ServiceRows {
     if (hue === undefined) this.hues.set(service.id, (hue = this.hues.size));
     return hue;
   }
+}
+
+/** The first word of a test says how to run the rest. */
+function healthCheckOf({ spec: { task } }: Service): Pick<ServiceView, 'healthCheck'> {
+  const healthCheck = task.container.health?.test.slice(1).join(' ');
+  return healthCheck ? { healthCheck } : {};
 }
 
 function attachmentsOf({ spec: { task } }: Service): Pick<ServiceView, 'networks' | 'mounts'> {

@@ -58,3 +58,8 @@ export function loginAdvice(reason: 'no-login' | 'wrong-login'): string[] {
     t`Run docker login, then create, update or deploy the service with --with-registry-auth.`,
   ];
 }
+
+export const immutableAdvice = (): [cause: string, remedy: string] => [
+  t`The content of a config or secret never changes, so all tasks of a service see the same file.`,
+  t`Create one with a new name, switch the service to it, and then remove the old one.`,
+];

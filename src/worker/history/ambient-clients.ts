@@ -16,6 +16,7 @@ export function countUserInputs(inputs: readonly SessionInput[]): number {
   const isAutomatic = (input: SessionInput, index: number): boolean =>
     input.kind === 'abandon' ||
     input.kind === 'steer' ||
+    input.kind === 'report' ||
     (index === 0 && input.kind === 'load-start' && input.order.ambient === true);
   return inputs.filter((input, index) => !isAutomatic(input, index)).length;
 }

@@ -105,6 +105,9 @@ export function applyInput(world: World, input: SessionInput): void {
       return;
     case 'files':
       return world.changeHostFiles?.(input.host, input.change);
+    case 'report':
+      world.report?.(input.host, input.report);
+      return;
     case 'abandon':
       return world.abandonClients();
     case 'steer':

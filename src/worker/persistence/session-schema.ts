@@ -144,6 +144,39 @@ const fileChange = v.variant('kind', [
   v.object({ kind: v.literal('bridge-delete'), device: text(200) }),
 ]);
 
+const texts = v.array(v.string());
+const command = text(200);
+const commandReport = v.variant('is', [
+  v.object({
+    is: v.literal('ended'),
+    command,
+    error: v.nullable(v.object({ message: text(1000), variables: v.optional(texts) })),
+  }),
+  v.object({
+    is: v.literal('waiting'),
+    key: count(),
+    command,
+    wait: v.variant('for', [
+      v.object({ for: v.literal('answer') }),
+      v.object({ for: v.picklist(['logs', 'tasks']), service: v.string() }),
+    ]),
+  }),
+  v.object({ is: v.literal('resumed'), key: count() }),
+  v.object({
+    is: v.literal('deployed'),
+    services: v.array(
+      v.object({
+        id: v.string(),
+        name: v.string(),
+        dependsOn: texts,
+        variables: texts,
+        addresses: v.array(v.object({ address: v.string(), port: count() })),
+      }),
+    ),
+  }),
+  v.object({ is: v.literal('built'), images: texts }),
+]);
+
 const input = <Kind extends string, Fields extends v.ObjectEntries>(kind: Kind, fields: Fields) =>
   v.object({ kind: v.literal(kind), at: time, after: upTo(), ...fields });
 
@@ -157,6 +190,7 @@ export const inputSchema = v.variant('kind', [
   input('load-start', { order: loadOrder }),
   input('load-stop', { id: upTo() }),
   input('files', { host: name, change: fileChange }),
+  input('report', { host: name, report: commandReport }),
   input('abandon', {}),
   input('steer', { decisions: v.nullable(decisions) }),
 ]);

@@ -2,7 +2,9 @@
  * Computes the delta between two snapshots. The engine replaces rows and never edits them, so rows are compared by
  * identity, and only those that differ are read.
  */
+
 import { changedRows } from '../../lib/row-changes.ts';
+import { NO_COMMANDS } from '../../protocol/command-report.ts';
 import type { NetworkView } from '../../protocol/network-view.ts';
 import {
   type MessageView,
@@ -60,6 +62,7 @@ export function diffSnapshots(before: Snapshot, after: Snapshot): SnapshotDelta 
     ...(before.networks !== after.networks && { networks: after.networks ?? [] }),
     ...(before.story !== after.story && { story: after.story ?? null }),
     ...(before.findings !== after.findings && { findings: after.findings ?? [] }),
+    ...(before.commands !== after.commands && { commands: after.commands ?? NO_COMMANDS }),
     ...(before.links !== after.links && { links: after.links ?? [] }),
     ...(before.stale !== after.stale && { stale: after.stale ?? null }),
     ...(before.error !== after.error && { error: after.error }),

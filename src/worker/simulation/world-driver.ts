@@ -7,6 +7,7 @@
 import { t } from '@lingui/core/macro';
 import type { ApiChunk, ApiClient, ApiReply, ApiRequest, ApiResponse, CancelSignal } from '../../protocol/api.ts';
 import { ConnectionError, StreamError, type VirtualClock } from '../../protocol/api.ts';
+import type { CommandReport } from '../../protocol/command-report.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { type Fault, type FaultResult, withReachable } from '../../protocol/faults.ts';
 import type { HostFileChange } from '../../protocol/host-files.ts';
@@ -30,6 +31,7 @@ export type DriverInput =
   | { kind: 'connect'; id: number; origin: CallOrigin; call: NetworkCall }
   | { kind: 'disconnect'; id: number }
   | { kind: 'files'; host: string; change: HostFileChange }
+  | { kind: 'report'; host: string; report: CommandReport }
   | { kind: 'fault'; fault: Fault };
 
 export interface WorldDriverOptions {
@@ -146,6 +148,11 @@ export class WorldDriver {
     this.#options.beforeInput?.();
     this.world.changeHostFiles?.(host, change);
     this.#options.onInput?.({ kind: 'files', host, change });
+  }
+
+  /** Passes on a command's report. It changes no event, so it starts no branch while the past is shown. */
+  report(host: string, report: CommandReport): void {
+    if (this.world.report?.(host, report)) this.#options.onInput?.({ kind: 'report', host, report });
   }
 
   /** The network of one host, or of a client outside the cluster. */

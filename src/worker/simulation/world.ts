@@ -1,6 +1,7 @@
 /** The worker's interface to a simulation. `engine/cluster.ts` implements it, and tests can fake it. */
 
 import type { ApiRequest, Peeked } from '../../protocol/api.ts';
+import type { CommandReport } from '../../protocol/command-report.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { Fault, FaultResult } from '../../protocol/faults.ts';
 import type { HostFileChange, HostFilesView, SwarmFile } from '../../protocol/host-files.ts';
@@ -22,6 +23,8 @@ export interface World {
   request(host: string, request: ApiRequest): number;
   /** Answers a read without changing anything; null if it has to be sent with `request`. Only a simulated cluster can. */
   peek?(host: string, request: ApiRequest): Peeked | null;
+  /** Takes a client's report about a command. Returns false if it changes nothing. Only a simulated cluster can. */
+  report?(host: string, report: CommandReport): boolean;
   cancelRequest(id: number): void;
   /** Disconnects all clients at once. */
   abandonClients(): void;

@@ -31,6 +31,7 @@ import { Screen } from '../../shell/text/screen.ts';
 import { DAEMON_JSON } from '../../shell/tools/daemon-json.ts';
 import type { WorldDriver } from '../simulation/world-driver.ts';
 import { type BindSources, shareSources } from './bind-sources.ts';
+import { CommandReporters } from './command-reporters.ts';
 import { withExamples, withoutExamples } from './example-disk.ts';
 import { git } from './git-command.ts';
 import { help } from './help-command.ts';
@@ -72,6 +73,7 @@ export interface CommandResult {
 /** Makes hosts and shells; remembers each host's files. */
 export class CommandRunner {
   readonly driver: WorldDriver;
+  readonly #reporters: CommandReporters;
   #hosts = new Map<string, HostContext>();
   readonly #bindSources = new Map<string, BindSources>();
   #shells = new Map<string, Shell>();
@@ -93,6 +95,7 @@ export class CommandRunner {
     kept: Readonly<Record<string, MemoryFilesData>> = {},
   ) {
     this.driver = driver;
+    this.#reporters = new CommandReporters(driver);
     this.#homeFiles = homeFiles;
     for (const { name, address, engineLabels } of hosts) {
       const disk = Object.hasOwn(kept, name) ? kept[name] : undefined;
@@ -134,6 +137,7 @@ export class CommandRunner {
     return {
       request: (request) => client.request(shared(request)),
       stream: (request, onChunk) => client.stream(shared(request), onChunk),
+      reporter: this.#reporters.of(host),
     };
   }
 

@@ -3,9 +3,11 @@
  * stable for its monitor period (`verify`). A job is done as soon as it completes.
  * Source: `cli: cli/command/service/progress/progress.go` (`ServiceProgress`), `cli/command/service/helpers.go`.
  */
+
 import type * as docker from '../../../protocol/engine-api.ts';
 import type { Process } from '../../../shell/process.ts';
 import { type DockerClient, Interrupted } from '../client.ts';
+import type { CommandReports } from '../command-reports.ts';
 import { GlobalProgress } from './global-progress.ts';
 import { GlobalJobProgress, ReplicatedJobProgress } from './job-progress.ts';
 import { createProgressLines, type ProgressOutput, silentProgress } from './progress-lines.ts';
@@ -19,6 +21,7 @@ const defaultMonitorMs = 5000;
 export interface Waiting {
   api: DockerClient;
   process: Process;
+  reports?: CommandReports;
 }
 
 /**
@@ -28,12 +31,15 @@ export interface Waiting {
 export async function waitOnService(waiting: Waiting, service: string, quiet: boolean): Promise<string | null> {
   const output = quiet ? silentProgress : createProgressLines(waiting.process.stdout);
   const watch = new ServiceWatch(waiting, service, output);
+  const endWait = waiting.reports?.waitFor({ for: 'tasks', service });
   try {
     return await watch.run();
   } catch (error) {
     if (!(error instanceof Interrupted) || waiting.process.signal.isTermination) throw error;
     watch.leave();
     return null;
+  } finally {
+    endWait?.();
   }
 }
 

@@ -3,6 +3,7 @@
  * Source: `cli: cli/command/stack/swarm/deploy.go, deploy_composefile.go`.
  * Simplified: objects are processed in name order. Docker iterates over Go maps, whose order is random.
  */
+import type { DeployedService } from '../../../protocol/command-report.ts';
 import type { Config, Info, Network, Secret, Service, ServiceSpec } from '../../../protocol/engine-api.ts';
 import { convertConfigs, convertSecrets } from '../../compose/convert-file-objects.ts';
 import { convertNetworks, type StackNetworks } from '../../compose/convert-networks.ts';
@@ -50,7 +51,7 @@ In a future release, --detach=false will become the default.
 async function deploy(
   context: CommandContext,
   stack: string,
-  { file, context: loadContext }: DeployableStack,
+  { file, context: loadContext, omissions }: DeployableStack,
   resolve: ResolveImage,
 ): Promise<ParseResult<string[]>> {
   const { api } = context;
@@ -72,7 +73,7 @@ async function deploy(
   if (!configsMade.ok) return configsMade;
   const services = await serviceSpecs(api, stack, file);
   if (!services.ok) return services;
-  return deployServices(context, stack, services.value, resolve);
+  return deployServices(context, stack, services.value, omissions, resolve);
 }
 
 const notManager =
@@ -152,19 +153,24 @@ async function deployServices(
   context: CommandContext,
   stack: string,
   specs: ReadonlyMap<string, ServiceSpec>,
+  omissions: DeployableStack['omissions'],
   resolve: ResolveImage,
 ): Promise<ParseResult<string[]>> {
   const existing = new Map((await stackServicesOf(context.api, stack)).map((service) => [service.Spec.Name, service]));
-  const ids: string[] = [];
-  for (const [name, spec] of specs) {
-    const service = existing.get(scoped(stack, name));
-    const id = service
-      ? await updateStackService(context, service, spec, resolve)
-      : await createStackService(context, spec, resolve);
-    if (!id.ok) return id;
-    ids.push(id.value);
+  const deployed: DeployedService[] = [];
+  try {
+    for (const [name, spec] of specs) {
+      const service = existing.get(scoped(stack, name));
+      const id = service
+        ? await updateStackService(context, service, spec, resolve)
+        : await createStackService(context, spec, resolve);
+      if (!id.ok) return id;
+      deployed.push({ id: id.value, name: scoped(stack, name), ...omissions.get(name)! });
+    }
+  } finally {
+    context.reports.deployed(deployed);
   }
-  return parsed(ids);
+  return parsed(deployed.map(({ id }) => id));
 }
 
 async function createStackService(

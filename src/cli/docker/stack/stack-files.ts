@@ -3,8 +3,10 @@
  * options.
  * Source: `cli: cli/command/stack/config.go, loader/loader.go` (`LoadComposefile`).
  */
+import type { Omissions } from '../../../protocol/command-report.ts';
 import { loadStackFiles } from '../../compose/load.ts';
 import type { LoadContext } from '../../compose/load-context.ts';
+import { dotEnvOf, omissionsOf, unreadVariables } from '../../compose/omissions.ts';
 import { printStack } from '../../compose/print-stack.ts';
 import {
   deprecatedProperties,
@@ -12,7 +14,7 @@ import {
   propertyNotes,
   unsupportedProperties,
 } from '../../compose/property-notes.ts';
-import { readStackFiles } from '../../compose/source-files.ts';
+import { readStackFiles, type StackSource } from '../../compose/source-files.ts';
 import type { StackFile } from '../../compose/stack-file.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import { validateImage } from '../../opts/image-reference.ts';
@@ -35,6 +37,7 @@ export async function printStackFiles(context: CommandContext): Promise<number> 
 export interface DeployableStack {
   file: StackFile;
   context: LoadContext;
+  omissions: ReadonlyMap<string, Omissions>;
 }
 
 export async function loadForDeployment(context: CommandContext): Promise<ParseResult<DeployableStack>> {
@@ -44,6 +47,7 @@ export async function loadForDeployment(context: CommandContext): Promise<ParseR
   const configs = source.value.files.map(({ config }) => config);
   const stack = loadStackFiles(source.value.files, source.value.context);
   if (!stack.ok) {
+    context.reports.lacks(neededFromDotEnv(source.value));
     const forbidden = forbiddenProperties(configs);
     if (forbidden.size === 0 || stack.message !== 'Configuration contains forbidden properties') return stack;
     return unparsable(`Compose file contains unsupported options:\n\n${propertyNotes(forbidden)}\n`);
@@ -53,7 +57,30 @@ export async function loadForDeployment(context: CommandContext): Promise<ParseR
   const old = deprecatedProperties(configs);
   if (old.size > 0) context.err(`Ignoring deprecated options:\n\n${propertyNotes(old)}\n\n`);
   const diagnostic = validateImages(stack.value);
-  return diagnostic === null ? parsed({ file: stack.value, context: source.value.context }) : unparsable(diagnostic);
+  if (diagnostic !== null) {
+    context.reports.lacks(neededFromDotEnv(source.value));
+    return unparsable(diagnostic);
+  }
+  return parsed({
+    file: stack.value,
+    context: source.value.context,
+    omissions: omissionsOf(source.value, stack.value),
+  });
+}
+
+/** Returns the unread variables of `.env`, if the files would have loaded with them. */
+function neededFromDotEnv(source: StackSource): string[] {
+  const { files, context } = source;
+  const dotEnv = dotEnvOf(source);
+  const variables = unreadVariables(
+    files.map(({ config }) => config),
+    context.lookup,
+    dotEnv,
+  );
+  if (variables.length === 0) return [];
+  const lookup = (name: string): string | undefined => context.lookup(name) ?? dotEnv.get(name);
+  const stack = loadStackFiles(files, { ...context, lookup, warn: () => {} });
+  return stack.ok && validateImages(stack.value) === null ? variables : [];
 }
 
 function validateImages({ services }: StackFile): string | null {

@@ -7,6 +7,7 @@ import { clusterWords } from './cluster-words.ts';
 import { networkWords } from './network-words.ts';
 import { nodeWords } from './node-words.ts';
 import { serviceWords } from './service-words.ts';
+import { notesBeside, surpriseWords } from './surprise-words.ts';
 import { taskWords } from './task-words.ts';
 import type { FindingWords, WordsTable } from './words.ts';
 
@@ -16,6 +17,7 @@ const WORDS: WordsTable<FindingCode> = {
   ...networkWords,
   ...serviceWords,
   ...taskWords,
+  ...surpriseWords,
 };
 
 /** `findings` are all current ones. */
@@ -40,6 +42,7 @@ export function describeFinding(finding: Finding, findings: readonly Finding[]):
   const text = say(
     symptom,
     cause,
+    ...notesBeside(finding, findings).map((note) => wordsOf(note, findings).symptom),
     paused && t`The update is paused.`,
     services && t`Requests to ${services} have failed as a result.`,
   );

@@ -95,7 +95,7 @@ export const serviceWords: WordsTable<Code> = {
   }),
   'volume-left-behind': ({ figures: { task, volume, from, to } }) => ({
     symptom: t`${task} now runs on ${to}, but its data stayed on ${from}.`,
-    cause: t`A volume belongs to one node, so ${to} created a new, empty ${volume}.`,
+    cause: t`A volume belongs to one node, so ${to} created a new, empty one named ${volume}.`,
     command: `docker volume inspect ${volume}`,
     host: from,
     remedy: t`Keep the service with its data: add --constraint node.hostname==${from}. Or use storage that all nodes share.`,

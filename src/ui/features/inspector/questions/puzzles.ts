@@ -4,6 +4,7 @@ import { isKind, type TraceEvent } from '../../../../protocol/events.ts';
 import type { MachineView, TaskView } from '../../../../protocol/snapshot.ts';
 import {
   bindAdvice,
+  immutableAdvice,
   loginAdvice,
   memoryAdvice,
   platformAdvice,
@@ -28,12 +29,7 @@ export function adviceFor(event: TraceEvent): string[] {
     case 'task.state':
       return bindAdvice(event.data.err, event.data.hostname ?? node);
     case 'request.refused':
-      return isImmutable(event)
-        ? [
-            t`The content of a config or secret never changes, so all tasks of a service see the same file.`,
-            t`Create one with a new name, switch the service to it, and then remove the old one.`,
-          ]
-        : [];
+      return isImmutable(event) ? immutableAdvice() : [];
     default:
       return [];
   }

@@ -1,0 +1,77 @@
+/** Finds the parts of stack files that work with `docker compose` and that `docker stack deploy` leaves out. Nothing is printed. */
+import type { Omissions } from '../../protocol/command-report.ts';
+import { resolvePath } from '../../shell/os/paths.ts';
+import { parsePortSpec } from '../opts/port.ts';
+import { isSpecificAddress } from './port-addresses.ts';
+import { parseDotEnv } from './project/dot-env.ts';
+import type { StackSource } from './source-files.ts';
+import type { StackFile } from './stack-file.ts';
+import { type Lookup, substitute } from './substitute.ts';
+import { isMapping, type Value } from './value.ts';
+
+/** Returns the omissions by the services' names in the files. */
+export function omissionsOf(source: StackSource, { services }: StackFile): Map<string, Omissions> {
+  const { lookup } = source.context;
+  const dotEnv = dotEnvOf(source);
+  return new Map(
+    [...services].map(([name, { depends_on }]) => {
+      const definitions = source.files.map(({ config }) => field(field(config, 'services'), name));
+      const ports = definitions.flatMap((definition) => textsIn(field(definition, 'ports'), false));
+      const variables = unreadVariables(definitions, lookup, dotEnv);
+      return [name, { dependsOn: depends_on ?? [], variables, addresses: addressesOf(ports, lookup) }];
+    }),
+  );
+}
+
+/** The variables that `docker compose` would read from the `.env` beside the first file. */
+export function dotEnvOf({ context }: StackSource): ReadonlyMap<string, string> {
+  const text = context.readFile(resolvePath(context.workingDirectory, '.env'));
+  const variables = text.ok ? parseDotEnv(text.value, context.lookup, () => {}) : text;
+  return variables.ok ? variables.value : new Map();
+}
+
+/** Returns the variables whose value in `.env` would have changed one of the strings. */
+export function unreadVariables(
+  values: readonly (Value | undefined)[],
+  lookup: Lookup,
+  dotEnv: ReadonlyMap<string, string>,
+): string[] {
+  const unread = new Set<string>();
+  for (const text of dotEnv.size > 0 ? values.flatMap((value) => textsIn(value, true)) : []) {
+    const asked: string[] = [];
+    const deployed = filled(text, (name) => {
+      asked.push(name);
+      return lookup(name);
+    });
+    for (const name of asked) {
+      const withIt: Lookup = (other) => lookup(other) ?? (other === name ? dotEnv.get(name) : undefined);
+      if (filled(text, withIt) !== deployed) unread.add(name);
+    }
+  }
+  return [...unread];
+}
+
+/** A later entry for the same published port replaces an earlier one, as when files are merged. */
+function addressesOf(ports: readonly string[], lookup: Lookup): Omissions['addresses'] {
+  const byPort = new Map<number, string>();
+  for (const text of ports) {
+    const spec = parsePortSpec(filled(text, lookup) ?? '');
+    const port = spec.ok && spec.value.ports[0]?.PublishedPort;
+    if (port) byPort.set(port, spec.value.ip);
+  }
+  return [...byPort].flatMap(([port, address]) => (isSpecificAddress(address) ? { address, port } : []));
+}
+
+function filled(text: string, lookup: Lookup): string | null {
+  const result = substitute(text, lookup);
+  return result.ok ? result.value : null;
+}
+
+const field = (value: Value | undefined, key: string): Value | undefined =>
+  value !== undefined && isMapping(value) ? value.get(key) : undefined;
+
+function textsIn(value: Value | undefined, entersMappings: boolean): string[] {
+  if (typeof value === 'string') return [value];
+  if (Array.isArray(value)) return value.flatMap((item) => textsIn(item, entersMappings));
+  return entersMappings && value !== undefined && isMapping(value) ? textsIn([...value.values()], true) : [];
+}

@@ -1,0 +1,116 @@
+/**
+ * Reports how one command fares, so that the page can explain it. It prints nothing and sends no request. Only the command knows
+ * which errors are the user's concern: it expects many, such as the 404 before a pull.
+ */
+import type { ApiClient, ApiRequest, ApiResponse } from '../../protocol/api.ts';
+import type { CommandError, CommandReporter, CommandWait, DeployedService } from '../../protocol/command-report.ts';
+
+/** The requests that a manager passes on to the leader. */
+const FOR_LEADER = /^\/(services|nodes|tasks|secrets|configs)\b|^\/swarm(\/update|\/unlockkey)?$/;
+const SERVICE_LOGS = /^\/services\/([^/]+)\/logs$/;
+const MESSAGE_LENGTH = 500;
+/** A command's error is at the end of what it writes, and among the last answers that it gets. */
+const KEPT_OUTPUT = 4000;
+const KEPT_ERRORS = 20;
+
+export class CommandReports {
+  readonly #api: ApiClient;
+  readonly #reporter: CommandReporter | undefined;
+  readonly #command: string;
+  readonly #waits = new Set<() => void>();
+  #daemonErrors: string[] = [];
+  #written = '';
+  #failure: string | null = null;
+  #variables: readonly string[] = [];
+
+  constructor(api: ApiClient, command: string) {
+    this.#api = api;
+    this.#reporter = api.reporter;
+    this.#command = command;
+  }
+
+  /** The connection that the command has to use. */
+  get api(): ApiClient {
+    if (!this.#reporter) return this.#api;
+    return {
+      request: (request) => {
+        const answer = this.#api.request(request);
+        this.#observe(answer, FOR_LEADER.test(request.path) ? this.waitFor({ for: 'answer' }) : undefined);
+        return answer;
+      },
+      stream: (request, onChunk) => {
+        const stream = this.#api.stream(request, onChunk);
+        this.#observe(stream.response);
+        this.#observeStream(request, stream.done);
+        return stream;
+      },
+    };
+  }
+
+  /** Returns the function that ends the wait. The end of the command also ends it. */
+  waitFor(wait: CommandWait): () => void {
+    const end = this.#reporter?.waitFor(this.#command, wait);
+    if (end) this.#waits.add(end);
+    return () => {
+      if (end && this.#waits.delete(end)) end();
+    };
+  }
+
+  /** Takes what the command itself writes to standard error. */
+  wrote(text: string): void {
+    this.#written = (this.#written + text).slice(-KEPT_OUTPUT);
+  }
+
+  /** Takes the error that the command ends with. */
+  failed(line: string): void {
+    this.#failure = line;
+    this.wrote(line);
+  }
+
+  /** The coming failure is due to these variables in `.env`. */
+  lacks(variables: readonly string[]): void {
+    this.#variables = variables;
+  }
+
+  deployed(services: readonly DeployedService[]): void {
+    this.#reporter?.report({ is: 'deployed', services });
+  }
+
+  ended(words: readonly string[], exit: number): void {
+    for (const end of this.#waits) end();
+    this.#waits.clear();
+    this.#reporter?.ended(this.#command, [this.#command, ...words].join(' '), exit === 0 ? null : this.#error());
+  }
+
+  #error(): CommandError | null {
+    const message = this.#daemonErrors.findLast((one) => this.#written.includes(one)) ?? this.#failure;
+    if (!message) return null;
+    return {
+      message: message.slice(0, MESSAGE_LENGTH),
+      ...(this.#variables.length > 0 && { variables: this.#variables }),
+    };
+  }
+
+  /** The command itself handles a rejection. */
+  #observe(answer: Promise<ApiResponse>, endWait: () => void = () => {}): void {
+    answer.then(({ status, body }) => {
+      endWait();
+      const message = status >= 400 && (body as { message?: string } | null)?.message;
+      if (message) this.#daemonErrors = [...this.#daemonErrors, message].slice(-KEPT_ERRORS);
+    }, endWait);
+  }
+
+  #observeStream({ path, query = {} }: ApiRequest, done: Promise<void>): void {
+    const service = SERVICE_LOGS.exec(path)?.[1];
+    if (service && !query.follow) {
+      const endWait = this.waitFor({ for: 'logs', service });
+      done.then(endWait, endWait);
+    }
+    const images = path === '/build' && query.t ? query.t.split(',') : null;
+    if (images)
+      done.then(
+        () => this.#reporter?.report({ is: 'built', images }),
+        () => {},
+      );
+  }
+}

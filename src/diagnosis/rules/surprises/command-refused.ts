@@ -1,0 +1,52 @@
+/** The latest command failed with a well-known error. The finding ends with the next command or fault, or after a while. */
+import type { Refusal } from '../../../protocol/finding.ts';
+import type { MachineView } from '../../../protocol/snapshot.ts';
+import { SECOND } from '../../history/event-ref.ts';
+import type { Situation } from '../../situation/situation.ts';
+import { machineSubject, type Rule } from '../rule.ts';
+import { refusalOf } from './refusals.ts';
+
+const SHOWN_FOR = 20 * SECOND;
+
+export const commandRefused: Rule<'command-refused'> = {
+  needs: 'simulator',
+  find(situation) {
+    const { snapshot, history, now } = situation;
+    const failed = snapshot.commands?.failed;
+    if (!failed || now - failed.at >= SHOWN_FOR || (history.lastInput?.id ?? 0) > failed.after) return [];
+    const { command, host, at } = failed;
+    const machine = situation.machineNamed(host);
+    const refusal = refusalOf(command, failed);
+    const reason = machine && refusal && currentReason(refusal.reason, machine, situation);
+    if (!reason) return [];
+    const names = refusal.names.map(
+      (name) => situation.nodeWithId(name)?.machine ?? snapshot.networks?.find(({ id }) => id === name)?.name ?? name,
+    );
+    return [
+      {
+        severity: 'note',
+        subject: machineSubject(machine),
+        since: { id: 0, at },
+        figures: { command, reason, names, user: refusal.user },
+      },
+    ];
+  },
+};
+
+/** Some reasons describe the node, which can change without a command. Returns null once the reason has ceased to hold. */
+function currentReason(reason: Refusal, machine: MachineView, { reach, hasLeader }: Situation): Refusal | null {
+  const { swarm, role, raft } = machine;
+  const standing = swarm === 'locked' ? 'locked' : swarm === 'inactive' ? 'no-swarm' : role === 'worker' && 'worker';
+  switch (reason) {
+    case 'no-manager-here':
+      return standing || null;
+    case 'worker':
+    case 'no-swarm':
+    case 'locked':
+      return standing === reason ? reason : null;
+    case 'no-leader':
+      return raft?.leader && hasLeader && reach.group.includes(machine) ? null : reason;
+    default:
+      return reason;
+  }
+}

@@ -1,0 +1,60 @@
+/** Recognises the commonest errors of `docker` commands by Docker's own words. */
+import type { CommandError } from '../../../protocol/command-report.ts';
+import type { Refusal } from '../../../protocol/finding.ts';
+
+/** The first match wins. `name` is what the error is about, and `user` is what holds on to it. */
+const PATTERNS: readonly (readonly [Refusal, RegExp, command?: RegExp])[] = [
+  ['worker', /Worker nodes can't be used to view or modify cluster state/],
+  // `docker stack deploy` says this in lower case, and on a worker too.
+  ['no-manager-here', /^this node is not a swarm manager\. Use "docker swarm init"/],
+  ['no-swarm', /^This node is not (a swarm manager\. Use "docker swarm init"|part of a swarm)/],
+  ['in-swarm', /^This node is already part of a swarm/],
+  ['locked', /^Swarm is encrypted and (needs to be unlocked|locked)/],
+  ['bad-token', /A valid join token is necessary|^invalid join token/],
+  ['no-leader', /The swarm does not have a leader/],
+  ['timed-out', /^rpc error: code = DeadlineExceeded desc = context deadline exceeded$/],
+  ['out-of-sequence', /update out of sequence$/],
+  ['service-name', /name conflicts with an existing object: service (?<name>\S+) already exists/],
+  ['container-name', /The container name "\/(?<name>[^"]+)" is already in use/],
+  ['network-name', /^network with name (?<name>\S+) already exists/],
+  ['file-name', /desc = (secret|config) (?<name>\S+) already exists/],
+  ['service-port', /port '(?<name>\d+)' is already in use by service '(?<user>[^']+)'/],
+  ['host-port', /Bind for \S*:(?<name>\d+) failed: port is already allocated/],
+  ['host-port', /failed to bind host port for [\d.]+:(?<name>\d+):.*address already in use/],
+  ['host-address', /hostip is not supported/],
+  ['not-attachable', /network (?<name>\S+) not manually attachable/],
+  ['local-network', /^The network (?<name>\S+) cannot be used with services/],
+  ['external-network', /^network "(?<name>[^"]+)" is declared as external, but could not be found/],
+  // A deployment creates every network that it does not see, so this one vanished after it had looked.
+  ['network-going', /^network (?<name>\S+) not found$/, /^docker stack deploy$/],
+  ['no-network', /^network (?<name>\S+) not found$/, /^docker service (create|update)$/],
+  ['network-in-use', /network (?<name>\S+) is in use by (service|task)|has active endpoints/],
+  ['immutable', /only updates to Labels are allowed/],
+  ['file-in-use', /(secret|config) '(?<name>[^']+)' is in use by the following services?: (?<user>.+)/],
+  ['volume-in-use', /^remove (?<name>\S+): volume is in use/],
+  ['not-down', /node (?<name>\S+) is not down and can't be removed/],
+  ['not-demoted', /node (?<name>\S+) is a cluster manager .* must be demoted/],
+  ['last-manager', /attempting to demote the last manager/],
+  ['costs-quorum', /this would result in a loss of quorum/],
+  ['last-manager-leaves', /Removing the last manager erases all current state/],
+  ['manager-leaves', /^You are attempting to leave the swarm on a node that is participating as a manager/],
+  ['mode-change', /service mode change is not allowed/],
+  ['not-replicated', /scale can only be used with replicated/],
+  ['no-previous-spec', /does not have a previous spec/],
+  ['depends-on-condition', /depends_on must be a list/, /^docker stack /],
+];
+
+/** Returns null for an error that has no explanation beyond its own words. */
+export function refusalOf(
+  command: string,
+  { message, variables }: CommandError,
+): { reason: Refusal; names: readonly string[]; user: string } | null {
+  if (variables) return { reason: 'env-not-read', names: variables, user: '' };
+  for (const [reason, pattern, commands] of PATTERNS) {
+    const match = pattern.exec(message);
+    if (!match || commands?.test(command) === false) continue;
+    const { name, user = '' } = match.groups ?? {};
+    return { reason, names: name ? [name] : [], user };
+  }
+  return null;
+}

@@ -1,0 +1,51 @@
+/** A container has had its stop signal and runs on, so Docker waits for the grace period. There is one note for each service or host. */
+import type { ContainerView } from '../../../protocol/snapshot.ts';
+import { SECOND, toSeconds } from '../../history/event-ref.ts';
+import { nameOf } from '../../situation/task-index.ts';
+import { machineSubject, type Report, type Rule, serviceSubject } from '../rule.ts';
+
+/** A program that handles the signal has usually exited by then. */
+const NOTICEABLE = 2 * SECOND;
+
+export const stopWaiting: Rule<'stop-waiting'> = {
+  needs: 'simulator',
+  find(situation) {
+    const { snapshot, now } = situation;
+    const oldest = new Map<string, Report<'stop-waiting'>>();
+    for (const machine of snapshot.machines)
+      for (const { name, taskId, stopping } of stoppingAmong(machine.containers)) {
+        if (!stopping || !machine.power || now - stopping.since < NOTICEABLE || now > stopping.killAt) continue;
+        const task = situation.tasks.get(taskId ?? '');
+        const service = situation.serviceWithId(task?.serviceId ?? '');
+        const subject = service ? serviceSubject(service) : machineSubject(machine);
+        // The tasks of a removed service share a note too. A task's container is named SERVICE.SLOT.TASK.
+        const group = taskId ? `service ${name.split('.')[0]}` : `machine ${machine.name}`;
+        if ((oldest.get(group)?.since?.at ?? Number.POSITIVE_INFINITY) <= stopping.since) continue;
+        oldest.set(group, {
+          severity: 'note',
+          subject,
+          ...(taskId && !service && { key: name }),
+          since: { id: 0, at: stopping.since },
+          figures: {
+            container: task && service ? nameOf(task) : name,
+            node: machine.name,
+            isTask: taskId !== null,
+            signal: stopping.signal,
+            graceSeconds: toSeconds(stopping.killAt - stopping.since),
+          },
+        });
+      }
+    return [...oldest.values()];
+  },
+};
+
+const stoppingByList = new WeakMap<readonly ContainerView[], ContainerView[]>();
+
+function stoppingAmong(containers: readonly ContainerView[]): ContainerView[] {
+  let stopping = stoppingByList.get(containers);
+  if (!stopping) {
+    stopping = containers.filter((container) => container.stopping);
+    stoppingByList.set(containers, stopping);
+  }
+  return stopping;
+}

@@ -1,0 +1,67 @@
+/**
+ * What only the `docker` client knows about a command: that it failed, that it still waits, or what it left out of a stack file.
+ * A report is a recorded input, so a replay has it too. It emits no event and draws no random number, and only the diagnosis
+ * reads it.
+ */
+import type { EventId, Micros } from './events.ts';
+
+/** `command` is always without arguments, as in `docker service create`. */
+export type CommandReport =
+  | { is: 'ended'; command: string; error: CommandError | null }
+  /** `key` pairs it with its `resumed`. */
+  | { is: 'waiting'; key: number; command: string; wait: CommandWait }
+  | { is: 'resumed'; key: number }
+  | { is: 'deployed'; services: readonly DeployedService[] }
+  | { is: 'built'; images: readonly string[] };
+
+export interface CommandError {
+  /** The daemon's message, or else the client's. */
+  message: string;
+  /** The variables in `.env` with which the stack file would have loaded. */
+  variables?: readonly string[];
+}
+
+/** `service` is a name or an id, as it was given. */
+export type CommandWait = { for: 'answer' } | { for: 'logs' | 'tasks'; service: string };
+
+/** The parts of a service's definition that work with `docker compose`, and that `docker stack deploy` has left out. */
+export interface Omissions {
+  dependsOn: readonly string[];
+  /** Variables that are set in `.env`, but not in the shell. */
+  variables: readonly string[];
+  addresses: readonly { address: string; port: number }[];
+}
+
+export interface DeployedService extends Omissions {
+  id: string;
+  name: string;
+}
+
+/** Takes the reports of the commands that talk to one daemon. */
+export interface CommandReporter {
+  /** `line` is the whole command line, by which a loop is recognised. */
+  ended(command: string, line: string, error: CommandError | null): void;
+  /** Reports the wait if it lasts. Returns the function that ends it. */
+  waitFor(command: string, wait: CommandWait): () => void;
+  report(report: Extract<CommandReport, { is: 'deployed' | 'built' }>): void;
+}
+
+/** The daemon that a report is about, and when it arrived. `after` is the newest event at that time. */
+export interface Reported {
+  host: string;
+  at: Micros;
+  after: EventId;
+}
+
+/** The reports that may still matter. */
+export interface CommandsView {
+  /** The latest command, if it failed. */
+  failed: (Reported & CommandError & { command: string }) | null;
+  waiting: readonly (Reported & { key: number; command: string; wait: CommandWait })[];
+  /** Only services with omissions. */
+  deployed: readonly (Reported & DeployedService)[];
+  /** `tasks` are some of those that ran another image of this name when it was built. */
+  rebuilt: readonly (Reported & { serviceId: string; image: string; tasks: readonly string[] })[];
+}
+
+export const NO_COMMANDS: CommandsView = { failed: null, waiting: [], deployed: [], rebuilt: [] };

@@ -1,0 +1,251 @@
+/** Explains why Docker refused a command. Docker's own message stays in the terminal, so these sentences give the rule behind it. */
+import { t } from '@lingui/core/macro';
+import type { FindingFigures } from '../../../protocol/finding.ts';
+import { immutableAdvice } from '../container-remedies.ts';
+import { listOf } from '../wording.ts';
+import { type FindingWords, sentences } from './words.ts';
+
+type Explanation = Omit<FindingWords, 'symptom'>;
+
+const explain = (cause: string, remedy: string, command: string, host?: string): Explanation => ({
+  cause,
+  remedy,
+  command,
+  ...(host && { host }),
+});
+
+export const dotEnvRemedy = (): string => t`Export the variables with set -a; . ./.env; set +a, and deploy again.`;
+
+export const anyAddressCause = (): string =>
+  t`A service cannot be bound to one address. Its published ports listen on all addresses.`;
+
+export const anyAddressRemedy = (): string =>
+  t`Do not publish a port that only other services need, or block it with a firewall.`;
+
+export const startOrderRemedy = (): string =>
+  t`Let the program retry its connections, or let it exit so that Swarm restarts it.`;
+
+export const leaderCause = (): string => t`A manager passes such a command to the leader, even if it only reads.`;
+
+export const quorumRemedy = (): string =>
+  t`Wait for the election. If half of the managers or more are out of reach, bring them back first.`;
+
+/** `node` is the host whose daemon the command was for. */
+export function explainRefusal({ reason, names, user }: FindingFigures['command-refused'], node: string): Explanation {
+  const name = listOf(names);
+  switch (reason) {
+    case 'worker':
+      return explain(
+        t`${node} is a worker. Only managers hold the swarm's state, so only they can show or change it.`,
+        t`Run the command on a manager.`,
+        'docker info',
+        node,
+      );
+    case 'no-swarm':
+    case 'no-manager-here':
+      return explain(
+        t`${node} is not in a swarm. Services, stacks and nodes exist only in swarm mode.`,
+        t`Start a swarm with docker swarm init, or join one with docker swarm join.`,
+        'docker info',
+        node,
+      );
+    case 'in-swarm':
+      return explain(
+        t`A node belongs to one swarm at a time, and ${node} had already entered one.`,
+        t`To start or join another swarm, run docker swarm leave first.`,
+        'docker info',
+        node,
+      );
+    case 'locked':
+      return explain(
+        t`${node} is locked. With autolock, a manager that restarts cannot decrypt its state without the unlock key.`,
+        t`Run docker swarm unlock on ${node}, and enter the key.`,
+        'docker info',
+        node,
+      );
+    case 'bad-token':
+      return explain(
+        t`A node needs one of the swarm's two current join tokens, complete and unchanged.`,
+        t`Copy the whole command that docker swarm join-token prints on a manager.`,
+        'docker swarm join-token worker',
+      );
+    case 'no-leader':
+      return explain(
+        sentences(leaderCause(), t`${node} knew of no leader. Electing one takes more than half of the managers.`),
+        quorumRemedy(),
+        'docker info',
+        node,
+      );
+    case 'timed-out':
+      return explain(
+        t`${node} got no answer from a leader in time. A change that timed out may still take effect.`,
+        t`Once the swarm has a leader, check the result before you repeat the command.`,
+        'docker node ls',
+      );
+    case 'out-of-sequence':
+      return explain(
+        t`The object changed between the command's read and its write. Swarm rejects a write that is based on an old version.`,
+        t`Run the command again.`,
+        '',
+      );
+    case 'service-name':
+      return explain(
+        t`A service named ${name} already exists, and names are unique in a swarm.`,
+        t`Change it with docker service update, or choose another name.`,
+        'docker service ls',
+      );
+    case 'container-name':
+      return explain(
+        t`The name ${name} was taken on ${node}. A container keeps its name until it is removed, even after it has stopped.`,
+        t`Remove the old container with docker rm, or choose another name.`,
+        'docker ps -a',
+        node,
+      );
+    case 'network-name':
+      return explain(
+        t`${node} already had a network named ${name}.`,
+        t`Use that network, or choose another name.`,
+        'docker network ls',
+        node,
+      );
+    case 'file-name': {
+      const [cause, remedy] = immutableAdvice();
+      return explain(sentences(t`${name} already exists.`, cause), remedy, 'docker config ls; docker secret ls');
+    }
+    case 'service-port':
+      return explain(
+        t`${user} already publishes port ${name}. The routing mesh reserves a port on every node, so no other service can share it.`,
+        t`Publish another port, or remove this one from ${user}.`,
+        'docker service ls',
+      );
+    case 'host-port':
+      return explain(
+        t`Port ${name} was taken on ${node}. A host port has one owner: a container, a program or the routing mesh.`,
+        t`Publish another port, or stop what uses this one.`,
+        'ss -ltn',
+        node,
+      );
+    case 'host-address':
+      return explain(anyAddressCause(), anyAddressRemedy(), '');
+    case 'not-attachable':
+      return explain(
+        t`${name} is not attachable. Only services can use a swarm network that was created without --attachable.`,
+        t`Create the network again with --attachable, or with attachable: true in the stack file. It cannot be changed in place.`,
+        `docker network inspect -f '{{.Attachable}}' ${name}`,
+      );
+    case 'local-network':
+      return explain(
+        t`${name} exists only on ${node}. A service needs a network that the whole swarm knows.`,
+        t`Remove ${name}, and create it again with the overlay driver.`,
+        'docker network ls',
+        node,
+      );
+    case 'external-network':
+      return explain(
+        t`The stack file declares ${name} as external, so Docker expects it to exist and does not create it.`,
+        t`Run docker network create -d overlay ${name}, and deploy again.`,
+        'docker network ls',
+      );
+    case 'network-going':
+      return explain(
+        t`${name} was still being removed. A node lists a network until its containers have stopped, so the deployment did not create it again.`,
+        t`After docker stack rm, wait until docker network ls no longer lists ${name}. Then deploy again.`,
+        'docker network ls',
+        node,
+      );
+    case 'no-network':
+      return explain(
+        t`The swarm has no network named ${name}. A network that is local to one node, such as a bridge, does not count.`,
+        t`Check the name, which in a stack begins with the stack's. Or create a network with docker network create -d overlay.`,
+        'docker network ls',
+      );
+    case 'network-in-use':
+      return explain(
+        t`A network cannot be removed while a service, a task or a container uses it. A task counts until it has stopped.`,
+        t`Remove or disconnect what uses it, wait for the containers to stop, and try again.`,
+        name ? `docker network inspect ${name}` : 'docker ps',
+        node,
+      );
+    case 'immutable':
+      return explain(...immutableAdvice(), 'docker config ls; docker secret ls');
+    case 'file-in-use':
+      return explain(
+        t`${name} is used by ${user}. A config or secret stays as long as a service refers to it, because new tasks need it.`,
+        t`Take it out of the service first, with docker service update and --secret-rm or --config-rm.`,
+        `docker service inspect --pretty ${user.replaceAll(',', '')}`,
+      );
+    case 'volume-in-use':
+      return explain(
+        t`A volume cannot be removed while a container refers to it, even one that has stopped.`,
+        t`Remove those containers first.`,
+        `docker ps -a --filter volume=${name}`,
+        node,
+      );
+    case 'not-down':
+      return explain(
+        t`Without --force, Swarm removes only a node that is Down, and ${name} was not.`,
+        t`Run docker swarm leave on ${name}, wait until it is Down, and try again.`,
+        'docker node ls',
+      );
+    case 'not-demoted':
+      return explain(
+        t`A manager counts towards the quorum, even while it is down. Only a worker can be removed.`,
+        t`Run docker node demote ${name} first.`,
+        'docker node ls',
+      );
+    case 'last-manager':
+      return explain(
+        t`A swarm needs at least one manager, because only managers hold its state.`,
+        t`Promote another node first.`,
+        'docker node ls',
+      );
+    case 'costs-quorum':
+      return explain(
+        t`Without that manager, too few of the remaining ones would be reachable to form a majority.`,
+        t`Bring the unreachable managers back, or demote those first.`,
+        'docker node ls',
+      );
+    case 'last-manager-leaves':
+      return explain(
+        t`${node} is the only manager. If it leaves, the swarm's services, networks, configs and secrets are lost.`,
+        t`To end the swarm, add --force. To keep it, promote another node and demote ${node} first.`,
+        'docker node ls',
+      );
+    case 'manager-leaves':
+      return explain(
+        t`A manager that leaves still counts towards the quorum, as one that never answers.`,
+        t`Run docker node demote ${node} first, and then leave.`,
+        'docker node ls',
+      );
+    case 'mode-change':
+      return explain(
+        t`A service keeps the mode that it was created with, such as replicated or global.`,
+        t`Remove the service, and create it again in the other mode.`,
+        'docker service ls',
+      );
+    case 'not-replicated':
+      return explain(
+        t`A global service has no number of replicas. It runs one task on every eligible node.`,
+        t`Use constraints to choose its nodes.`,
+        'docker service ls',
+      );
+    case 'no-previous-spec':
+      return explain(
+        t`A rollback restores the spec from before the last update, and Swarm has none for this service.`,
+        t`Set what you want with docker service update.`,
+        '',
+      );
+    case 'depends-on-condition':
+      return explain(
+        t`Conditions in depends_on work only with docker compose. A stack accepts a plain list, and ignores that too.`,
+        sentences(t`Remove depends_on.`, startOrderRemedy()),
+        '',
+      );
+    case 'env-not-read':
+      return explain(
+        t`The stack file needs ${name}. Unlike docker compose, docker stack deploy does not read .env to fill in variables.`,
+        dotEnvRemedy(),
+        '',
+      );
+  }
+}
