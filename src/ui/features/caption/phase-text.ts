@@ -50,6 +50,11 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
     case 'election': {
       const { term, needed } = phase;
       const candidate = listOf(phase.candidates);
+      if (needed === 1)
+        return say(
+          t`${candidate} starts an election for term ${term}.`,
+          t`As the only manager, it needs only its own vote.`,
+        );
       if (phase.isHandover)
         return say(
           t`The leader has asked ${candidate} to take over.`,
