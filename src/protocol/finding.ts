@@ -81,8 +81,11 @@ export interface FindingFigures {
   'node-idle': Record<never, never>;
   'disk-full': Record<never, never>;
 
-  /** `cutOff` are the nodes that reach no majority of the managers. `link` is one of the `pairs` that are cut. */
-  partition: { cutOff: string[]; link: [string, string]; pairs: number };
+  /**
+   * `cutOff` are the nodes that reach no majority of the managers. `link` is one of the `pairs` that are cut. `disconnected` is the
+   * swarm's only manager, if its cable is what cuts them.
+   */
+  partition: { cutOff: string[]; link: [string, string]; pairs: number; disconnected?: string };
   /** `link` is the worst of the `pairs`, and `nodes` are the ends of all. */
   'link-degraded': {
     link: [string, string];

@@ -27,9 +27,14 @@ export function reachabilityOf({ machines, quorum, links }: ReachabilityInput): 
   const needed = Math.floor(total / 2) + 1;
   const running = machines.filter((machine) => isRunningMember(machine, quorum));
   const groupOf = (manager: MachineView): MachineView[] => running.filter((peer) => areConnected(manager, peer, links));
-  const leaders = running.filter(({ isLeader }) => isLeader).sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
+  // A leader's control loops stop a moment after it has stepped down.
+  const leaders = running
+    .filter(({ isLeader, raft }) => isLeader && (raft === null || raft.role === 'leader'))
+    .sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
   const leader = leaders.find((manager) => groupOf(manager).length >= needed);
-  const group = leader ? groupOf(leader) : (running.map(groupOf).sort((a, b) => b.length - a.length)[0] ?? []);
+  // Between managers that are each alone, the one with its cable out is the one that is missing.
+  const plugged = running.toSorted((a, b) => Number(b.cable) - Number(a.cable));
+  const group = leader ? groupOf(leader) : (plugged.map(groupOf).sort((a, b) => b.length - a.length)[0] ?? []);
   return {
     total,
     needed,

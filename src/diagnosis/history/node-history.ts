@@ -1,6 +1,6 @@
 /** Remembers when machines failed and returned, and when the leader changed its view of their nodes. */
-import type { TraceEvent } from '../../protocol/events.ts';
-import { append, type EventRef, objectId, refOf } from './event-ref.ts';
+import type { EventOf, TraceEvent } from '../../protocol/events.ts';
+import { append, type EventRef, isAfter, objectId, refOf } from './event-ref.ts';
 
 export type Condition = 'power' | 'daemon' | 'paused' | 'cable';
 
@@ -30,10 +30,14 @@ export interface MachineRecord {
 
 export interface NodeRecord {
   down: EventRef | null;
+  /** When the leader last gave up on it. If the next leader commits that, no other event tells of it. */
+  givenUp: EventRef | null;
   /** When it joined, or became Ready after being Down. */
   ready: EventRef | null;
   /** Its latest change of state. */
   changed: EventRef | null;
+  /** Like `givenUp`, it precedes the commit. */
+  drainAsked: EventRef | null;
   drained: EventRef | null;
   activated: EventRef | null;
   removed: EventRef | null;
@@ -104,19 +108,34 @@ export class NodeHistory {
 
   #noteNode(event: TraceEvent): void {
     const ref = refOf(event);
-    if (event.kind === 'node.state') {
-      const { state, from } = event.data;
-      const node = this.#node(event);
-      node.changed = ref;
-      if (state === 'unknown') this.markedUnknown = ref;
-      if (state === 'down') node.down = ref;
-      if (state === 'ready' && (from === 'down' || (node.down?.id ?? 0) > (node.ready?.id ?? 0))) node.ready = ref;
-    } else if (event.kind === 'node.joined') this.#node(event).ready = ref;
-    else if (event.kind === 'node.removed') this.#node(event).removed = ref;
-    else if (event.kind === 'node.availability') {
-      if (event.data.availability === 'drain') this.#node(event).drained = ref;
-      if (event.data.availability === 'active') this.#node(event).activated = ref;
+    switch (event.kind) {
+      case 'node.state':
+        return this.#noteState(this.#node(event), event);
+      case 'node.silent':
+        this.#node(event).givenUp = ref;
+        return;
+      case 'node.joined':
+        this.#node(event).ready = ref;
+        return;
+      case 'node.removed':
+        this.#node(event).removed = ref;
+        return;
+      case 'node.updated':
+        if (event.data.availability?.to === 'drain') this.#node(event).drainAsked = ref;
+        return;
+      case 'node.availability':
+        if (event.data.availability === 'drain') this.#node(event).drained = ref;
+        if (event.data.availability === 'active') this.#node(event).activated = ref;
     }
+  }
+
+  #noteState(node: NodeRecord, event: EventOf<'node.state'>): void {
+    const { state, from } = event.data;
+    const ref = refOf(event);
+    node.changed = ref;
+    if (state === 'unknown') this.markedUnknown = ref;
+    if (state === 'down') node.down = ref;
+    if (state === 'ready' && (from === 'down' || isAfter(node.down, node.ready))) node.ready = ref;
   }
 
   #machine(name: string): MachineRecord {
@@ -143,7 +162,16 @@ export class NodeHistory {
     const id = objectId(event, 'node') ?? '';
     let record = this.nodes.get(id);
     if (!record) {
-      record = { down: null, ready: null, changed: null, drained: null, activated: null, removed: null };
+      record = {
+        down: null,
+        givenUp: null,
+        ready: null,
+        changed: null,
+        drainAsked: null,
+        drained: null,
+        activated: null,
+        removed: null,
+      };
       this.nodes.set(id, record);
     }
     return record;

@@ -15,6 +15,10 @@ export interface ServiceRecord {
   changed: (EventRef & { changes: SpecChanges | null }) | null;
   /** The latest change of its task template. */
   specChanged: EventRef | null;
+  /** The latest change to no replicas. */
+  emptied: EventRef | null;
+  /** The latest request to remove it. */
+  removed: EventRef | null;
   update: Update | null;
   unallocated: AllocationFailure | null;
   /** The latest event about it or its tasks. */
@@ -35,6 +39,7 @@ export interface Update extends EventRef {
 }
 
 const TASKS_PER_SLOT = 6;
+const REMOVED_KEPT = 4;
 /** The constraint enforcer's error. Such a task has not failed; its node has changed. */
 const EVICTED = 'assigned node no longer meets constraints';
 
@@ -43,6 +48,7 @@ export class ServiceHistory {
   readonly services = new Map<string, ServiceRecord>();
   readonly tasks = new Map<string, TaskRecord>();
   readonly #byNode = new Map<string | null, Set<TaskRecord>>();
+  readonly #removed = new Set<string>();
   readonly #nodes: NodeHistory;
 
   constructor(nodes: NodeHistory) {
@@ -58,7 +64,7 @@ export class ServiceHistory {
   note(event: TraceEvent, isRequested: boolean): void {
     if (event.kind === 'container.exited') return this.#noteExit(event, isRequested);
     const serviceId = objectId(event, 'service');
-    if (event.kind === 'service.removed') return this.#forget(serviceId ?? '');
+    if (event.kind === 'service.removed') this.#noteRemoval(serviceId ?? '');
     if (serviceId !== undefined && event.kind.startsWith('service.'))
       return noteService(this.#service(serviceId, event), event);
     const taskId = objectId(event, 'task');
@@ -148,6 +154,7 @@ export class ServiceHistory {
     // A task's container is named SERVICE.SLOT.TASK.
     const task = this.tasks.get(id) ?? this.#addTask(service, id, name.split('.').at(-2) ?? '');
     task.node = event.machine ?? null;
+    task.exited ??= refOf(event);
     const machine = this.#nodes.machines.get(task.node ?? '');
     if (task.stopped || task.failure || machine?.hasDeparted || machine?.conditions.daemon) return;
     const kind = failedCheck !== undefined ? 'unhealthy' : isRequested ? 'killed' : 'exited';
@@ -182,6 +189,7 @@ export class ServiceHistory {
       nodeId: null,
       running: null,
       stopped: null,
+      exited: null,
       ended: null,
       failure: null,
       unfit: null,
@@ -205,6 +213,8 @@ export class ServiceHistory {
         scaled: null,
         changed: null,
         specChanged: null,
+        emptied: null,
+        removed: null,
         update: null,
         unallocated: null,
         lastEvent: event,
@@ -217,7 +227,15 @@ export class ServiceHistory {
     return service;
   }
 
+  /** The event precedes its commit, which may be slow or never come. Until then the service is still there. */
+  #noteRemoval(id: string): void {
+    this.#removed.add(id);
+    const [oldest] = this.#removed;
+    if (oldest !== undefined && this.#removed.size > REMOVED_KEPT) this.#forget(oldest);
+  }
+
   #forget(id: string): void {
+    this.#removed.delete(id);
     for (const slot of this.services.get(id)?.slots.values() ?? []) for (const task of slot) this.#drop(task);
     this.services.delete(id);
   }
@@ -241,12 +259,17 @@ function noteService(service: ServiceRecord, event: TraceEvent): void {
     case 'service.created':
       service.scaled = { ...ref, name: event.data.name, from: null, to: event.data.replicas ?? null, extended: ref };
       service.changed = { ...ref, changes: null };
+      if (event.data.replicas === 0) service.emptied = ref;
+      return;
+    case 'service.removed':
+      service.removed = ref;
       return;
     case 'service.updated':
     case 'service.rolled-back': {
       const { name, ...changes } = event.data;
       service.changed = { ...ref, changes };
       if (changes.replicas) service.scaled = scaledAgain(service, { ...ref, name, ...changes.replicas, extended: ref });
+      if (changes.replicas?.to === 0) service.emptied = ref;
       if (changes.newTemplate) service.specChanged = ref;
       if (event.kind === 'service.rolled-back' || (changes.rollback && service.update?.state !== 'updating'))
         service.update = {

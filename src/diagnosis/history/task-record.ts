@@ -21,6 +21,8 @@ export interface TaskRecord {
   running: EventRef | null;
   /** When the leader decided to stop it. `isRemoved`: its slot was scaled away. */
   stopped: (EventRef & { isRemoved: boolean }) | null;
+  /** When its container exited, for whatever reason. */
+  exited: EventRef | null;
   /** When the leader learned that it had ended. */
   ended: EventRef | null;
   failure: Failure | null;
@@ -60,7 +62,7 @@ export function failureOf(
   specChanged: EventRef | null,
 ): Failure {
   const lifetime = ref.at - (task.running ?? task.created ?? ref).at;
-  const before = task.slot[task.slot.indexOf(task) - 1];
+  const before = predecessorOf(task);
   const previous = before && isOfSpec(before, specChanged) ? before.failure : null;
   const continues =
     previous && previous.kind !== 'killed' && details.kind !== 'killed' && lifetime <= LONGEST_IN_STREAK;
@@ -72,6 +74,9 @@ export function failureOf(
     streakSince: continues ? previous.streakSince : ref,
   };
 }
+
+/** Returns the task before this one in its slot. */
+export const predecessorOf = (task: TaskRecord): TaskRecord | undefined => task.slot[task.slot.indexOf(task) - 1];
 
 /** Returns true if the task was created from the template that this change introduced. */
 export const isOfSpec = ({ created }: TaskRecord, specChanged: EventRef | null): boolean =>

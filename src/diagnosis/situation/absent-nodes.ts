@@ -60,7 +60,9 @@ function outageSince(
   if (machine?.known === 'node') return null;
   const isSame = machine !== undefined && machine.nodeId === id;
   const isStopped = machine?.swarm === 'locked' || machine?.swarm === 'error';
-  const outage = machine && outageOf(machine, reach, links);
+  const found = machine && outageOf(machine, reach, links);
+  // Nothing has happened to a node whose only manager is disconnected.
+  const outage = found === 'partition' && disconnectedManager(reach) ? null : found;
   const record = history.nodes.machines.get(name);
   if (isSame && !isStopped && !outage && !record?.hasDeparted) return null;
   const failed = earliest(Object.values(record?.conditions ?? {}));
@@ -76,8 +78,13 @@ function outageSince(
   return { outage, since: outage === 'partition' ? cut : earliest([failed, cut]) };
 }
 
+/** Returns the only manager of a swarm if its cable is out. It keeps its quorum, and loses all other nodes. */
+export function disconnectedManager({ group, total }: Reachability): MachineView | undefined {
+  return total === 1 ? group.find(({ cable }) => !cable) : undefined;
+}
+
 /** Returns the fault that cut a machine's last link to the largest group of managers, if all of them are cut. */
-export function cutOffSince(name: string, { group }: Reachability, { links }: History): EventRef | null {
+function cutOffSince(name: string, { group }: Reachability, { links }: History): EventRef | null {
   const cuts = group.map((manager) => (manager.name === name ? null : links.cutSince(name, manager.name)));
   return cuts.includes(null) ? null : latest(cuts);
 }

@@ -3,22 +3,15 @@ import type { Micros } from '../../protocol/events.ts';
 import type { QuorumFigures } from '../../protocol/finding.ts';
 import { type Reachability, reachabilityOf } from '../../protocol/reachability.ts';
 import type { ContainerView, MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
-import { type EventRef, earliest, refOf } from '../history/event-ref.ts';
+
 import type { History } from '../history/history.ts';
 import type { ServiceRecord } from '../history/service-history.ts';
 import type { TaskRecord } from '../history/task-record.ts';
-import { type AbsentNode, absentNodes, hasDeparted } from './absent-nodes.ts';
+import { type AbsentNode, absentNodes } from './absent-nodes.ts';
+import { type DeadTask, deadTasks } from './dead-tasks.ts';
 import { type ReturnedMachine, returnedMachines } from './returned-nodes.ts';
 import { type SlotFailure, slotFailures } from './slot-failures.ts';
 import { isRunning, isWanted, type TaskIndex } from './task-index.ts';
-
-/** A task that the managers count as running, although its container does not run. */
-export interface DeadTask {
-  task: TaskView;
-  since: EventRef | null;
-  /** The absent node that it is on, if any. */
-  on: AbsentNode | undefined;
-}
 
 /** A wanted task whose container runs and has failed its latest health check. */
 export interface FailingCheck {
@@ -107,52 +100,36 @@ export class Situation {
     return found;
   }
 
-  /** Only a machine that has failed, or a container that has exited, can make the managers' count wrong. */
   get deadTasks(): DeadTask[] {
-    this.#dead ??= this.isWatched ? [] : this.#findDeadTasks();
+    const { snapshot, absent, history, tasks, machineNamed } = this;
+    this.#dead ??= this.isWatched ? [] : deadTasks({ nodes: snapshot.nodes, absent, history, tasks, machineNamed });
     return this.#dead;
   }
 
+  /** Returns true if the managers count the task as running, and nothing shows that they are wrong. */
+  readonly runs = (task: TaskView): boolean => isRunning(task) && !this.deadTasks.some((dead) => dead.task === task);
+
   get failingChecks(): FailingCheck[] {
     this.#failingChecks ??= this.snapshot.machines.flatMap(({ power, containers }) =>
-      notableAmong(containers).flatMap(({ state, taskId, failedCheck }) => {
+      failingAmong(containers).flatMap(({ state, taskId, failedCheck }) => {
         const task = this.tasks.get(taskId ?? '');
         return power && state === 'running' && failedCheck && task && isWanted(task) ? { task, ...failedCheck } : [];
       }),
     );
     return this.#failingChecks;
   }
-
-  #findDeadTasks(): DeadTask[] {
-    const dead = new Map<string, DeadTask>();
-    const absent = new Map(this.absent.map((node) => [node.id, node]));
-    const add = (task: TaskView | undefined, since: EventRef | null): void => {
-      if (!task || !isRunning(task) || dead.has(task.id) || this.nodeWithId(task.nodeId ?? '')?.state === 'down')
-        return;
-      const on = absent.get(task.nodeId ?? '');
-      const failure = this.recordOf(task)?.failure;
-      dead.set(task.id, { task, on, since: failure ? refOf(failure) : earliest([on?.since, since]) });
-    };
-    for (const { id, machine, outage } of this.absent)
-      if (!machine?.power || hasDeparted(outage)) for (const task of this.tasks.on(id)) add(task, null);
-    for (const { name, containers } of this.snapshot.machines)
-      for (const { state, taskId } of notableAmong(containers))
-        if (state === 'exited')
-          add(this.tasks.get(taskId ?? ''), this.history.nodes.machines.get(name)?.halted ?? null);
-    return [...dead.values()];
-  }
 }
 
-const notableByList = new WeakMap<readonly ContainerView[], ContainerView[]>();
+const failingByList = new WeakMap<readonly ContainerView[], ContainerView[]>();
 
-/** Returns the containers that have exited or fail their health check. */
-function notableAmong(containers: readonly ContainerView[]): ContainerView[] {
-  let notable = notableByList.get(containers);
-  if (!notable) {
-    notable = containers.filter(({ state, failedCheck }) => state === 'exited' || failedCheck);
-    notableByList.set(containers, notable);
+/** Returns the containers that fail their health check. */
+function failingAmong(containers: readonly ContainerView[]): ContainerView[] {
+  let failing = failingByList.get(containers);
+  if (!failing) {
+    failing = containers.filter(({ failedCheck }) => failedCheck);
+    failingByList.set(containers, failing);
   }
-  return notable;
+  return failing;
 }
 
 const indexes = new WeakMap<readonly object[], Map<unknown, object>>();

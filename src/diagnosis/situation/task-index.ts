@@ -35,15 +35,15 @@ export class TaskIndex {
   /** Only tasks that are wanted, and neither run nor have completed. */
   readonly #waiting: Groups = new Map();
 
-  readonly #sorted = new WeakMap<Set<TaskView>, TaskView[]>();
+  /** The lists that were made of each group, until it changes. */
+  readonly #listed = new WeakMap<Set<TaskView>, TaskView[]>();
 
   follow(rows: readonly TaskView[]): void {
     const { removed, added } = changedRows(this.#rows, rows);
     this.#rows = rows;
-    for (const { serviceId } of [...removed, ...added]) {
-      const group = this.#waiting.get(serviceId);
-      if (group) this.#sorted.delete(group);
-    }
+    for (const { serviceId, nodeId } of [...removed, ...added])
+      for (const group of [this.#waiting.get(serviceId), this.#byNode.get(nodeId)])
+        if (group) this.#listed.delete(group);
     for (const task of removed) {
       this.#byId.delete(task.id);
       leave(this.#byNode, task.nodeId, task);
@@ -66,17 +66,25 @@ export class TaskIndex {
     return [...(this.#byNode.get(nodeId) ?? [])].sort(byName);
   }
 
+  /** The tasks of services that the managers count as running on a node. It is the same list until one of them changes. */
+  runningOn(nodeId: string): readonly TaskView[] {
+    return this.#list(this.#byNode.get(nodeId), (tasks) => tasks.filter((task) => task.serviceId && isRunning(task)));
+  }
+
   countOn(nodeId: string): number {
     return this.#byNode.get(nodeId)?.size ?? 0;
   }
 
   /** The tasks of a service that should run and do not. */
   waiting(serviceId: string): readonly TaskView[] {
-    const group = this.#waiting.get(serviceId);
+    return this.#list(this.#waiting.get(serviceId), (tasks) => tasks.sort(byName));
+  }
+
+  #list(group: Set<TaskView> | undefined, make: (tasks: TaskView[]) => TaskView[]): readonly TaskView[] {
     if (!group) return [];
-    const sorted = this.#sorted.get(group) ?? [...group].sort(byName);
-    this.#sorted.set(group, sorted);
-    return sorted;
+    const list = this.#listed.get(group) ?? make([...group]);
+    this.#listed.set(group, list);
+    return list;
   }
 }
 

@@ -8,7 +8,8 @@ import { PATIENCE } from './telling.ts';
 export function recentServices({ history, now, hasLeader }: Situation): ServiceRecord[] {
   if (!hasLeader) return [];
   return [...history.services.services.values()].filter(
-    ({ lastEvent }) => now - lastEvent.at < PATIENCE || !isAfter(history.lastInput, lastEvent),
+    ({ lastEvent, changed, removed }) =>
+      !isAfter(removed, changed) && (now - lastEvent.at < PATIENCE || !isAfter(history.lastInput, lastEvent)),
   );
 }
 

@@ -8,7 +8,7 @@ import type { Leadership } from '../history/raft-history.ts';
 import type { Found } from '../rules/rule.ts';
 import { BOOT, REJOINS_WITHIN, type ReturnedMachine } from '../situation/returned-nodes.ts';
 import type { Situation } from '../situation/situation.ts';
-import { isRunning, isWanted, nameOf } from '../situation/task-index.ts';
+import { isWanted, nameOf } from '../situation/task-index.ts';
 import { electionOf, REGISTRATION, takingOver, voting, waiting } from './election.ts';
 import { replacementOf } from './replacement.ts';
 import { problemOf, sorted } from './slot-progress.ts';
@@ -80,7 +80,7 @@ function tell(story: Return, situation: Situation, found: Found): Telling | null
   const { nodes, trigger, action, unseated, election, won } = story;
   const { now, reach, history, snapshot } = situation;
   const steps: StoryStep[] = [nodes.every(({ isHealed }) => isHealed) ? 'heals' : 'returns'];
-  const isElecting = election !== null && (won !== undefined || reach.hasQuorum);
+  const isElecting = election !== null && (won !== undefined || (reach.hasQuorum && !situation.hasLeader));
   if (isElecting) steps.push(unseated ? 'unseated' : 'timers', 'election');
   steps.push('rejoins');
   const hasTasks = snapshot.services.some(({ desired, completed = 0 }) => desired > completed);
@@ -215,11 +215,15 @@ function settling(
 /** The restart delay and a pull fit into this time. Tasks that start later have another cause. */
 const RECOVERS_WITHIN = 15 * SECOND;
 
-function returnedNode({ machine: { name, role }, node }: ReturnedMachine, { reach, tasks }: Situation): ReturnedNode {
+function returnedNode(
+  { machine: { name, role, raft, known }, node }: ReturnedMachine,
+  { reach, tasks, runs }: Situation,
+): ReturnedNode {
+  const isFollower = known ? role === 'manager' : raft !== null;
   return {
     name,
-    role: name === reach.leader ? 'leader' : role === 'manager' ? 'follower' : 'worker',
+    role: name === reach.leader ? 'leader' : isFollower ? 'follower' : 'worker',
     availability: node?.availability ?? 'active',
-    tasks: tasks.on(node?.id ?? '').filter(isRunning).length,
+    tasks: tasks.runningOn(node?.id ?? '').filter(runs).length,
   };
 }

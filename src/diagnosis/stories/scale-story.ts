@@ -49,12 +49,20 @@ function tell(group: [Scaling, ...Scaling[]], situation: Situation, found: Found
   const trigger = group[0].change;
   const action = latest(group.map(({ change }) => change.extended)) ?? trigger;
   const shrinks = group.every(({ change }) => isShrinking(change));
-  const steps: StoryStep[] = shrinks ? ['stored', 'stopped'] : ['stored', 'created', 'scheduled', 'started'];
+
   const reading = read(group, trigger, action, shrinks, situation, found);
   const isMoving = reading && 'phase' in reading;
   if (!reading || (isMoving && group.every(({ record }) => isStalled(record, situation)))) return null;
   const findings = group.flatMap(({ record }) => found.get(record.id, 'tasks-missing', 'scaled-to-zero'));
-  return { trigger, action, steps, findings, ...reading };
+  return { trigger, action, steps: stepsOf(reading, shrinks), findings, ...reading };
+}
+
+/** A service without tasks to start, such as a global one that no node suits, is done once it is stored. */
+function stepsOf(reading: Moving | Ended, shrinks: boolean): StoryStep[] {
+  if (shrinks) return ['stored', 'stopped'];
+  const isEmpty =
+    'outcome' in reading && !reading.stuck && reading.outcome.is === 'service' && reading.outcome.started === 0;
+  return isEmpty ? ['stored'] : ['stored', 'created', 'scheduled', 'started'];
 }
 
 function read(
@@ -78,8 +86,10 @@ function read(
   );
   const key = trigger.id;
 
+  // What follows a failed task is the story of that failure.
+  const hasFailed = group.some(({ record }) => found.get(record.id, 'task-failed', 'unhealthy'));
   const [unplaced] = sorted(pending);
-  if (unplaced)
+  if (unplaced && !hasFailed)
     return {
       step: 'created',
       cause: unplaced.lastEvent,
@@ -87,7 +97,7 @@ function read(
       pacing: scheduling(`created ${key}`, 2400, 0.05),
     };
   const [placed] = sorted(starting);
-  if (placed && !isInterrupted && !group.some(({ record }) => found.get(record.id, 'task-failed', 'unhealthy')))
+  if (placed && !isInterrupted && !hasFailed)
     return {
       step: 'scheduled',
       cause: placed.lastEvent,
@@ -138,7 +148,8 @@ function read(
       outcome,
     };
   }
-  if (isAwaited || isInterrupted || placed || group.some(({ record }) => hasTrouble(record.id, found))) return null;
+  if (isAwaited || isInterrupted || unplaced || placed || group.some(({ record }) => hasTrouble(record.id, found)))
+    return null;
   if (lastStart && services[0]?.from === null && now < lastStart.at + SETTLES_WITHIN)
     return {
       step: 'started',
@@ -151,7 +162,9 @@ function read(
 
 /** A service that lacks tasks or loses them is not called deployed, scaled or updated. */
 export function hasTrouble(serviceId: string, found: Found): boolean {
-  return found.about(serviceId).some(({ code, severity }) => severity !== 'note' && code !== 'requests-failing');
+  return found
+    .about(serviceId)
+    .some(({ code, severity }) => (severity === 'note' ? code === 'service-finished' : code !== 'requests-failing'));
 }
 
 /** A task on an absent node never reports its end, so nothing waits for it. */

@@ -46,6 +46,8 @@ function updateStory(row: ServiceView, record: ServiceRecord, situation: Situati
   const { update } = record;
   if (!update || !isTold(update, situation)) return null;
   const { state, isManualRollback } = update;
+  // The history is ahead of the store until a change is committed. A new spec clears the status before its update begins.
+  if ((row.updateStatus?.state ?? 'updating') !== state && (row.updateStatus || !situation.isWatched)) return null;
   const last: StoryStep = state.endsWith('paused')
     ? 'paused'
     : state.startsWith('rollback')

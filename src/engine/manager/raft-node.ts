@@ -643,7 +643,8 @@ export class RaftNode {
       this.kernel.decisions.note(LEADER, this.machine, Math.floor(this.kernel.now / 1000));
       this.kernel.begin('raft.leader', this.machine, objects, {
         term,
-        votes: this.state.grantedBy,
+        // Late votes are still added to the list, and must not change the event.
+        votes: [...this.state.grantedBy],
         members: this.raft.state.configuration.members.size,
       });
     } else if (was !== 'follower') {

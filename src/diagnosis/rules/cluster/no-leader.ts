@@ -1,6 +1,7 @@
 /** A majority of the managers is there, but has no leader. */
 import { runningContainers } from '../../../protocol/reachability.ts';
-import { latest, SECOND } from '../../history/event-ref.ts';
+import { type EventRef, earliest, latest, SECOND } from '../../history/event-ref.ts';
+import type { Situation } from '../../situation/situation.ts';
 import { CLUSTER, type Rule } from '../rule.ts';
 
 /** Several rounds of voting fit into this time. */
@@ -12,13 +13,16 @@ export const noLeader: Rule<'no-leader'> = {
     const { snapshot, reach, history, isWatched, now } = situation;
     if (!reach.hasQuorum || reach.leader !== null) return [];
     const last = history.raft.leaderships.at(-1);
-    const gone = situation.absent.find(
-      ({ name, role, outage }) => name === last?.leader && role === 'manager' && outage,
-    );
+    const isMember = snapshot.quorum?.members.some(({ machine }) => machine === last?.leader);
+    const gone = situation.absent.find(({ name, outage }) => isMember && name === last?.leader && outage);
     const returns = situation.returned
       .filter(({ machine }) => machine.role === 'manager')
       .map(({ repaired }) => repaired);
-    const since = latest([gone?.since ?? last?.ended ?? last, ...returns]);
+    const since = latest([
+      last,
+      earliest([gone?.since, last?.ended]) ?? lostMajority(last?.leader, situation),
+      ...returns,
+    ]);
     const obstacles = found.all.filter(
       (entry) =>
         (entry.code === 'port-blocked' && entry.figures.carries === 'management') ||
@@ -35,3 +39,10 @@ export const noLeader: Rule<'no-leader'> = {
     ];
   },
 };
+
+/** A leader that has not stepped down lost its majority with the last manager that failed or was cut from it. */
+function lostMajority(leader: string | undefined, { snapshot, history, absent }: Situation): EventRef | null {
+  const members = snapshot.quorum?.members ?? [];
+  const cuts = members.map(({ machine }) => history.links.cutSince(leader ?? '', machine));
+  return latest([...cuts, ...absent.filter(({ role }) => role === 'manager').map(({ since }) => since)]);
+}

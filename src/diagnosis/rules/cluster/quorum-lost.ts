@@ -2,7 +2,7 @@
 import type { NodeOutage } from '../../../protocol/finding.ts';
 import { runningContainers } from '../../../protocol/reachability.ts';
 import { type EventRef, isAfter, latest } from '../../history/event-ref.ts';
-import { cutOffSince } from '../../situation/absent-nodes.ts';
+
 import type { Situation } from '../../situation/situation.ts';
 import { CLUSTER, type Report, type Rule } from '../rule.ts';
 
@@ -62,13 +62,9 @@ function missingManagers(situation: Situation): MissingManager[] {
     if (out) return { node, outage: out.outage, since: out.since, isStarting: false };
     const machine = situation.machineNamed(node);
     const record = history.nodes.machines.get(node);
-    if (machine?.raft)
-      return {
-        node,
-        outage: 'partition',
-        since: cutOffSince(node, reach, history) ?? history.links.lastCut,
-        isStarting: false,
-      };
+    const cuts = reach.group.map(({ name }) => history.links.cutSince(node, name));
+    if (machine?.raft && cuts.some(Boolean))
+      return { node, outage: 'partition', since: latest(cuts), isStarting: false };
     const failed = record?.managerFailed ?? null;
     if (failed) return { node, outage: 'error', since: failed, isStarting: false };
     return {

@@ -1,6 +1,8 @@
-/** Links between hosts are cut. */
+/** Links between hosts are cut, or the only manager is disconnected from all other nodes. */
 import { earliest } from '../../history/event-ref.ts';
-import { CLUSTER, type Rule } from '../rule.ts';
+import { disconnectedManager } from '../../situation/absent-nodes.ts';
+import type { Situation } from '../../situation/situation.ts';
+import { CLUSTER, type Report, type Rule } from '../rule.ts';
 import { pairsOf } from './link-pairs.ts';
 
 /** One fault cuts many links at once, so a sample of them tells when it began. */
@@ -8,15 +10,30 @@ const SAMPLE = 64;
 
 export const partition: Rule<'partition'> = {
   needs: 'simulator',
-  find({ snapshot, history, absent }) {
-    const { cut } = pairsOf(snapshot.links);
-    const [first] = cut;
-    if (!first) return [];
-    const cutOff = absent.filter(({ outage }) => outage === 'partition');
-    const cuts = cut.slice(0, SAMPLE).map(({ from, to }) => history.links.cutSince(from, to));
-    const since = earliest([...cuts, ...cutOff.map((node) => node.since)]);
-    const link: [string, string] = [first.from, first.to];
-    const figures = { cutOff: cutOff.map(({ name }) => name), link, pairs: cut.length };
-    return [{ severity: 'problem', subject: CLUSTER, since, causes: [since], figures }];
-  },
+  find: (situation) => [...disconnection(situation), ...cutLinks(situation)],
 };
+
+function disconnection({ snapshot, reach, history }: Situation): Report<'partition'>[] {
+  const manager = disconnectedManager(reach);
+  const cutOff = manager
+    ? snapshot.nodes.map(({ machine }) => machine).filter((name) => name && name !== manager.name)
+    : [];
+  const [first] = cutOff;
+  if (!manager || !first) return [];
+  const since = history.nodes.machines.get(manager.name)?.conditions.cable;
+  const link: [string, string] = [manager.name, first];
+  const figures = { cutOff, link, pairs: cutOff.length, disconnected: manager.name };
+  return [{ severity: 'problem', subject: CLUSTER, key: manager.name, since, causes: [since], figures }];
+}
+
+function cutLinks({ snapshot, history, absent }: Situation): Report<'partition'>[] {
+  const { cut } = pairsOf(snapshot.links);
+  const [first] = cut;
+  if (!first) return [];
+  const cutOff = absent.filter(({ outage }) => outage === 'partition');
+  const cuts = cut.slice(0, SAMPLE).map(({ from, to }) => history.links.cutSince(from, to));
+  const since = earliest([...cuts, ...cutOff.map((node) => node.since)]);
+  const link: [string, string] = [first.from, first.to];
+  const figures = { cutOff: cutOff.map(({ name }) => name), link, pairs: cut.length };
+  return [{ severity: 'problem', subject: CLUSTER, since, causes: [since], figures }];
+}

@@ -78,14 +78,17 @@ function causeOf(
     case 'powered-off':
     case 'disconnected':
     case 'daemon-down':
-      return found.get(idOf(detail.node), 'node-down', 'node-silent');
+      return (
+        found.get(idOf(detail.node), 'node-down', 'node-silent') ??
+        found.withCode('partition').find(({ figures }) => figures.disconnected === detail.node)
+      );
     case 'port-closed':
       if (detail.port === VXLAN_PORT) return found.get(idOf(detail.node), 'vxlan-blocked');
       return found
         .about(idOf(detail.node))
         .find((entry) => entry.code === 'port-blocked' && entry.figures.port === detail.port);
     case 'link-cut':
-      return found.get(CLUSTER.id, 'partition');
+      return found.withCode('partition').find(({ figures }) => !figures.disconnected);
     case 'link-congested':
     case 'packet-loss':
     case 'backoff':

@@ -24,6 +24,7 @@ export function causesOf(
   if (outage) return [since];
   const links = found.get(CLUSTER.id, 'link-degraded');
   return [
+    found.withCode('partition').find(({ figures }) => figures.disconnected),
     found.get(id, 'manager-stopped'),
     links?.severity === 'problem' && links.figures.nodes.includes(name) ? links : null,
     ...found.withCode('port-blocked').filter(({ figures }) => figures.carries === 'management'),

@@ -10,11 +10,12 @@ export const nodeDown: Rule<'node-down'> = {
     failedNodes(situation).flatMap((absent) => {
       const { id, name, role, node, machine, outage } = absent;
       if (node?.state !== 'down') return [];
+      const { down, givenUp } = situation.history.nodes.nodes.get(id) ?? {};
       return {
         severity: 'problem',
         subject: nodeSubject(id, name),
         // It may have failed again before it had rejoined.
-        since: latest([situation.history.nodes.nodes.get(id)?.down, absent.since]),
+        since: latest([down, givenUp, absent.since]),
         causes: causesOf(absent, found),
         figures: { role, outage, stillRunning: machine ? runningContainers({ machines: [machine] }) : 0 },
       };

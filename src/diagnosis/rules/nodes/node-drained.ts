@@ -1,4 +1,5 @@
 /** A node's availability is Drain. */
+import { latest } from '../../history/event-ref.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
 
 export const nodeDrained: Rule<'node-drained'> = {
@@ -6,7 +7,9 @@ export const nodeDrained: Rule<'node-drained'> = {
   find: ({ snapshot, history, tasks }, found) =>
     snapshot.nodes.flatMap(({ id, machine, availability }) => {
       if (availability !== 'drain') return [];
-      const since = history.nodes.nodes.get(id)?.drained;
+      const { drained, drainAsked, ready } = history.nodes.nodes.get(id) ?? {};
+      // A node can also join as drained.
+      const since = latest([drained, drainAsked]) ?? ready;
       // An absent node cannot report that its tasks have stopped, and a drain leaves standalone containers alone.
       const left = found.absenceOf(id) ? 0 : tasks.on(id).filter(({ serviceId }) => serviceId).length;
       return {

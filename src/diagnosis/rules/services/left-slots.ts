@@ -16,8 +16,8 @@ export function leftSlots(service: ServiceView, situation: Situation): LeftSlot[
   return [...(situation.historyOf(service)?.troubled ?? [])].flatMap((slot) => {
     const record = slot.at(-1);
     const row = record && situation.tasks.get(record.id);
-    if (!record || !row || record.stopped?.isRemoved) return [];
-    if (!record.left && !(situation.isWatched && record.failure && !isWanted(row))) return [];
+    if (!record || !row || isWanted(row) || record.stopped?.isRemoved) return [];
+    if (!record.left && !(situation.isWatched && record.failure)) return [];
     const isFinished = row.state === 'complete' && record.left?.condition !== 'any';
     return { record, task: nameOf(row), isFinished };
   });

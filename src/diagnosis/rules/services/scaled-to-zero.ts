@@ -3,7 +3,6 @@ import { serviceRule } from '../rule.ts';
 
 export const scaledToZero = serviceRule<'scaled-to-zero'>('api', (service, situation) => {
   if (service.mode !== 'replicated' || service.desired > 0) return null;
-  const scaled = situation.historyOf(service)?.scaled;
-  const since = scaled?.to === 0 ? scaled : null;
+  const since = situation.historyOf(service)?.emptied;
   return { severity: 'note', since, causes: [since], figures: {} };
 });

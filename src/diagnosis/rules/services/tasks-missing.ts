@@ -1,8 +1,10 @@
 /** A service runs fewer tasks than it wants, beyond those that another finding accounts for. */
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
-import { type EventRef, earliest, SECOND } from '../../history/event-ref.ts';
+import { type EventRef, earliest, isAfter, SECOND } from '../../history/event-ref.ts';
+import { predecessorOf } from '../../history/task-record.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { isJob } from '../../situation/slot-failures.ts';
+import { hasEnded } from '../../situation/task-index.ts';
 import { type Entry, type Found, serviceRule } from '../rule.ts';
 
 /** An election, the wait for a silent node, a pull and a health check fit into this time. */
@@ -30,13 +32,12 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
     ...lost.map(({ task, since }) => ({ since, cause: found.absenceOf(task.nodeId) })),
     ...(isExpected ? [] : waiting.map((task) => gapBefore(task, situation, found))),
   ];
-  const since = earliest(gaps.map((gap) => gap.since)) ?? situation.historyOf(service)?.lastEvent;
+  const lastEvent = situation.historyOf(service)?.lastEvent;
+  const since = earliest(gaps.map((gap) => gap.since)) ?? lastEvent;
   const needsNode = lost.length > 0 || waiting.some(({ nodeId }) => found.absenceOf(nodeId));
-  const waitsFor = !situation.hasLeader ? 'leader' : needsNode ? 'node' : waiting.length > 0 ? 'start' : null;
-  const isOverdue =
-    since &&
-    situation.now - (situation.historyOf(service)?.lastEvent.at ?? 0) > STARTS_WITHIN &&
-    situation.now - since.at > STARTS_WITHIN;
+  const isStarting = waiting.some((task) => !hasEnded(task));
+  const waitsFor = !situation.hasLeader ? 'leader' : needsNode ? 'node' : isStarting ? 'start' : null;
+  const isOverdue = since && situation.now - Math.max(since.at, lastEvent?.at ?? 0) > STARTS_WITHIN;
   return {
     severity: !situation.reach.hasQuorum || isOverdue ? 'problem' : 'progress',
     since,
@@ -62,11 +63,13 @@ function accountedFor(service: ServiceView, situation: Situation, found: Found):
 /** A slot is empty from the end of its previous container, or else from its new task's creation. */
 function gapBefore(task: TaskView, situation: Situation, found: Found): Gap {
   const record = situation.recordOf(task);
-  const before = record && !record.opensSlot ? record.slot[record.slot.indexOf(record) - 1] : undefined;
-  if (!before) return { since: record?.created, cause: undefined };
+  if (!record) return { since: null, cause: undefined };
+  const before = hasEnded(task) ? record : record.opensSlot ? undefined : predecessorOf(record);
+  if (!before) return { since: record.created, cause: undefined };
   const cause = found.absenceOf(before.nodeId) ?? found.get(before.nodeId, 'node-drained');
   const halted = situation.history.nodes.machines.get(before.node ?? '')?.halted;
   const diedWithNode =
-    cause && halted && before.running && halted.id > before.running.id && halted.at >= cause.origin.at;
-  return { since: before.failure ?? earliest([diedWithNode ? halted : null, before.stopped, record?.created]), cause };
+    cause && halted && before.running && isAfter(halted, before.running) && halted.at >= cause.origin.at;
+  const ends = [diedWithNode ? halted : null, before.exited, before.stopped, before.ended];
+  return { since: before.failure ?? earliest(before === record ? ends : [...ends, record.created]), cause };
 }

@@ -3,7 +3,7 @@ import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { SchedulerFilter } from '../../../protocol/reasons.ts';
 import type { TaskView } from '../../../protocol/snapshot.ts';
 import { earliest, SECOND } from '../../history/event-ref.ts';
-import type { TaskRecord } from '../../history/task-record.ts';
+import { predecessorOf, type TaskRecord } from '../../history/task-record.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { nameOf } from '../../situation/task-index.ts';
 import { serviceRule } from '../rule.ts';
@@ -50,9 +50,11 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
 function isStuck(task: TaskView, situation: Situation): boolean {
   if (task.state !== 'pending' || !task.err) return false;
   const record = situation.recordOf(task);
-  const before = record?.slot[record.slot.indexOf(record) - 1];
+  const before = record && predecessorOf(record);
   const isBehind = before?.running && !before.ended && situation.nodeWithId(before.nodeId ?? '')?.state === 'ready';
-  return situation.now - (record?.unfit?.at ?? task.since) >= (isBehind ? STUCK_BEHIND_ANOTHER_AFTER : STUCK_AFTER);
+  // The scheduler tries again once the other one has ended.
+  const since = Math.max(record?.unfit?.at ?? task.since, before?.ended?.at ?? 0);
+  return situation.now - since >= (isBehind ? STUCK_BEHIND_ANOTHER_AFTER : STUCK_AFTER);
 }
 
 type Unavailable = FindingFigures['unschedulable']['unavailable'][number] & { id: string };

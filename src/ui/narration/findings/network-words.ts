@@ -4,6 +4,7 @@ import type { Finding, FindingFigures } from '../../../protocol/finding.ts';
 import { idleRemedy, mtuRemedy, overlapRemedy } from '../network-remedies.ts';
 import { dropDetailText, dropReasonText } from '../reasons.ts';
 import { listOf } from '../wording.ts';
+import { outageRemedy, outageText } from './outage-text.ts';
 import { sentences, type WordsTable } from './words.ts';
 
 type Code =
@@ -25,20 +26,23 @@ export const networkWords: WordsTable<Code> = {
       cutOff,
       link: [from, to],
       pairs,
+      disconnected,
     },
   }) => {
     const node = listOf(cutOff);
     return {
-      symptom: node
-        ? t`A partition has cut off ${node}.`
-        : plural(pairs, {
-            one: `The link between ${from} and ${to} is cut.`,
-            other: `# links are cut, such as the one between ${from} and ${to}.`,
-          }),
+      symptom: disconnected
+        ? outageText(disconnected, 'cable')
+        : node
+          ? t`A partition has cut off ${node}.`
+          : plural(pairs, {
+              one: `The link between ${from} and ${to} is cut.`,
+              other: `# links are cut, such as the one between ${from} and ${to}.`,
+            }),
       cause: t`The hosts on both sides keep running, but cannot reach each other.`,
       command: `ping -c 1 ${to}`,
       host: from,
-      remedy: t`Restore the links.`,
+      remedy: disconnected ? outageRemedy(disconnected, 'cable') : t`Restore the links.`,
     };
   },
   'link-degraded': ({ figures }) => {
