@@ -44,7 +44,10 @@ const WEIGHT: Record<Severity, number> = { problem: 2, progress: 1, note: 0 };
 /** Nothing else can be repaired while one of these holds. */
 const FOREMOST: ReadonlySet<FindingCode> = new Set(['swarm-unreadable', 'quorum-lost', 'no-manager']);
 
-/** Each root cause is followed by its effects. The root with the worst and the most effects comes first, then the newest. */
+/**
+ * Each root cause is followed by its effects. The root with the worst effects comes first, then the one that affects the most
+ * subjects, then the newest. Findings about one subject come and go, so counting those would make the order flicker.
+ */
 export function ranked({ all }: Found): Entry[] {
   const trees = new Map<Entry, Entry[]>();
   for (const entry of all) {
@@ -56,13 +59,14 @@ export function ranked({ all }: Found): Entry[] {
     .map(([root, tree]) => ({
       root,
       tree,
+      subjects: new Set(tree.map(({ subject }) => subject.id)).size,
       weight: tree.reduce((worst, { severity }) => Math.max(worst, WEIGHT[severity]), 0),
     }))
     .sort(
       (a, b) =>
         b.weight - a.weight ||
         Number(FOREMOST.has(b.root.code)) - Number(FOREMOST.has(a.root.code)) ||
-        b.tree.length - a.tree.length ||
+        b.subjects - a.subjects ||
         b.root.origin.at - a.root.origin.at,
     )
     .flatMap(({ tree }) => tree);

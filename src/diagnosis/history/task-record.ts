@@ -62,7 +62,8 @@ export function failureOf(
   specChanged: EventRef | null,
 ): Failure {
   const lifetime = ref.at - (task.running ?? task.created ?? ref).at;
-  const before = predecessorOf(task);
+  // A task that was dropped before it started neither continues a streak nor ends it.
+  const before = task.slot.slice(0, task.slot.indexOf(task)).findLast(({ failure, running }) => failure || running);
   const previous = before && isOfSpec(before, specChanged) ? before.failure : null;
   const continues =
     previous && previous.kind !== 'killed' && details.kind !== 'killed' && lifetime <= LONGEST_IN_STREAK;

@@ -3,7 +3,7 @@ import type { Reachability } from '../../protocol/reachability.ts';
 import type { MachineView, NodeView } from '../../protocol/snapshot.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../history/event-ref.ts';
 import type { History } from '../history/history.ts';
-import type { AbsentNode } from './absent-nodes.ts';
+import { type AbsentNode, disconnectedManager } from './absent-nodes.ts';
 
 export interface ReturnedMachine {
   machine: MachineView;
@@ -36,6 +36,8 @@ interface Input {
 export function returnedMachines(input: Input): ReturnedMachine[] {
   const { history, now } = input;
   if (input.machines[0]?.known === 'node') return readyAgain(input);
+  // No node can rejoin while the only manager is disconnected.
+  if (disconnectedManager(input.reach)) return [];
   const repairs = new Map<string, Pick<ReturnedMachine, 'repaired' | 'isHealed'>>();
   const isRelevant = (ref: EventRef): boolean => now - ref.at < REJOINS_WITHIN || !isAfter(history.lastInput, ref);
   const { restored } = history.links;
@@ -91,9 +93,9 @@ function rejoinedAt(
   const { ready = null } = history.nodes.nodes.get(node.id) ?? {};
   const after = (ref: EventRef | null | undefined): EventRef | null => (ref && isAfter(ref, repaired) ? ref : null);
   const moment = latest([{ id: repaired.id, at: repaired.at + BOOT }, after(firstSession), after(ready)]);
-  // Once it has rejoined, a later election is not about its return.
-  const next = history.lastInput;
-  if (after(firstSession) && node.state !== 'down' && isAfter(next, moment)) return moment;
+  // A session is all that a worker needs. A manager may still cause an election, but not one that follows a later input.
+  const isSettled = machine.role !== 'manager' || isAfter(history.lastInput, moment);
+  if (after(firstSession) && node.state !== 'down' && isSettled) return moment;
   const term = reach.group.find(({ name }) => name === reach.leader)?.raft?.term;
   const follows = machine.raft === null || (machine.raft.leader !== null && machine.raft.term === term);
   const isBack =

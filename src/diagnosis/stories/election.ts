@@ -15,6 +15,11 @@ const TAKEOVER = 0.005 * SECOND;
 /** Agents find a new leader within about this time, and the heartbeat of one that has not is overdue. */
 export const REGISTRATION = 6 * SECOND;
 
+/** Returns true until the winner of an election is out of office. The election after that belongs to another story. */
+export function isLatestElection(won: Leadership | undefined, { history }: Situation): boolean {
+  return !won || (won === history.raft.leaderships.at(-1) && !won.ended);
+}
+
 /** Tells the votes of the election that began after `since`. Returns null between its rounds and after it. */
 export function voting(since: EventRef, situation: Situation): Moving | null {
   const { now, reach, snapshot, history } = situation;

@@ -1,7 +1,7 @@
 /** A task's container exits: the task fails, the restart delay passes, and a new task runs, or exits in its turn. */
 import type { ServiceView } from '../../protocol/snapshot.ts';
 import type { StoryStep } from '../../protocol/story.ts';
-import { latest } from '../history/event-ref.ts';
+import { earliest, latest } from '../history/event-ref.ts';
 import type { Failure, TaskRecord } from '../history/task-record.ts';
 import type { Entry, Found } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
@@ -83,7 +83,8 @@ function read(
   } = slotProgress([record], new Set([record]), situation, found);
   if (obstacle)
     return {
-      ended: failure,
+      // A further exit of a service that is stuck already is no news, unless the user caused it.
+      ended: failure.kind === 'killed' ? failure : (earliest([failure, obstacle.since]) ?? failure),
       stuck: { at: 'new-task', finding: obstacle },
       outcome: { is: 'container', task, exitCode, node: null, problem: problemOf(obstacle) },
     };

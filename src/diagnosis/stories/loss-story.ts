@@ -10,7 +10,7 @@ import type { Leadership } from '../history/raft-history.ts';
 import { CLUSTER, type Found } from '../rules/rule.ts';
 import { type AbsentNode, hasDeparted } from '../situation/absent-nodes.ts';
 import type { Situation } from '../situation/situation.ts';
-import { electionOf, nextTimeout, REGISTRATION, takingOver, voting, waiting } from './election.ts';
+import { electionOf, isLatestElection, nextTimeout, REGISTRATION, takingOver, voting, waiting } from './election.ts';
 import { type Replacement, replacementOf, rescheduling } from './replacement.ts';
 import { nameOfRecord, placementsOf, problemOf, sorted } from './slot-progress.ts';
 import {
@@ -83,8 +83,7 @@ function tell(loss: Loss, situation: Situation, found: Found): Telling | null {
   steps.push('down');
   if (tasks.replaced.length > 0) steps.push('rescheduled');
 
-  const election =
-    leaderLost && hasElection && (!won || won === situation.history.raft.leaderships.at(-1)) ? leaderLost : null;
+  const election = hasElection && isLatestElection(won, situation) ? leaderLost : null;
   const reading =
     (election && voting(election, situation)) ??
     failure(loss, action, situation, found) ??
@@ -161,6 +160,10 @@ function heartbeats({ nodes }: Loss, action: EventRef, hasElection: boolean, sit
   const until = Math.max(0, ...awaited.map(({ node }) => node?.silence?.downAt ?? 0));
   const seconds = until > since ? toSeconds(until - since) : null;
   const counted = snapshot.services.reduce((sum, { running }) => sum + running, 0);
+  // The managers' count leaves out the tasks of jobs and of removed services.
+  const dead = situation.deadTasks.filter(
+    ({ task }) => task.desiredState !== 'complete' && situation.serviceWithId(task.serviceId ?? ''),
+  );
   const key = `heartbeats ${action.id} ${leadership?.id}`;
   return {
     step: hasElection ? 'down' : 'heartbeats',
@@ -170,7 +173,7 @@ function heartbeats({ nodes }: Loss, action: EventRef, hasElection: boolean, sit
       node: first.name,
       hasLeft: hasDeparted(first.outage),
       seconds,
-      running: counted - situation.deadTasks.length,
+      running: counted - dead.length,
       counted,
     },
     pacing: {

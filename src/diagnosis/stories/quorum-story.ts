@@ -26,7 +26,8 @@ export const quorumStories: Teller = (situation, found) => {
   return [{ trigger, action: trigger, steps: STEPS, findings: [loss, ...managers], ...reading }];
 };
 
-function losing({ id: cause, at }: EventRef, nodes: string[], { now, reach, quorum }: Situation): Moving | null {
+function losing(trigger: EventRef, nodes: string[], { now, reach, quorum, history }: Situation): Moving | null {
+  const { id: cause, at } = trigger;
   if (now < at + EXPLANATION)
     return {
       step: 'quorum-lost',
@@ -34,7 +35,8 @@ function losing({ id: cause, at }: EventRef, nodes: string[], { now, reach, quor
       phase: { is: 'quorum-lost', nodes, quorum },
       pacing: timed(`quorum-lost ${cause}`, at, at + EXPLANATION, 4000),
     };
-  if (!reach.staleLeader || now - at > PATIENCE) return null;
+  const { leader, ended } = history.raft.before(trigger) ?? {};
+  if (!reach.staleLeader || reach.staleLeader !== leader || ended || now - at > PATIENCE) return null;
   return {
     step: 'no-leader',
     cause,
@@ -49,7 +51,7 @@ function consequences(
   containers: number,
   { now, history }: Situation,
 ): Moving | Ended {
-  const ended = history.raft.leaderships.at(-1)?.ended;
+  const ended = history.raft.before(trigger)?.ended;
   const last = ended && ended.id > trigger.id ? ended : trigger;
   const phases: [StoryStep, StoryPhase][] = [
     ['no-leader', { is: 'no-leader', quorum }],

@@ -2,14 +2,18 @@
  * Nodes return or a partition heals. The nodes rejoin, and nothing is rebalanced. A returning manager can also bring back the quorum,
  * or unseat the leader with the higher term that it reached while it was cut off.
  */
+
+import type { Micros } from '../../protocol/events.ts';
+import type { TaskView } from '../../protocol/snapshot.ts';
 import type { ReturnedNode, StoryStep } from '../../protocol/story.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../history/event-ref.ts';
 import type { Leadership } from '../history/raft-history.ts';
-import type { Found } from '../rules/rule.ts';
+import { predecessorOf } from '../history/task-record.ts';
+import type { Entry, Found } from '../rules/rule.ts';
 import { BOOT, REJOINS_WITHIN, type ReturnedMachine } from '../situation/returned-nodes.ts';
 import type { Situation } from '../situation/situation.ts';
 import { isWanted, nameOf } from '../situation/task-index.ts';
-import { electionOf, REGISTRATION, takingOver, voting, waiting } from './election.ts';
+import { electionOf, isLatestElection, REGISTRATION, takingOver, voting, waiting } from './election.ts';
 import { replacementOf } from './replacement.ts';
 import { problemOf, sorted } from './slot-progress.ts';
 import {
@@ -42,43 +46,47 @@ export const returnStories: Teller = (situation, found) =>
     SECOND,
   ).flatMap((nodes) => tell(returnOf(nodes, situation), situation, found) ?? []);
 
-function returnOf(nodes: Return['nodes'], { history: { raft }, absent }: Situation): Return {
+function returnOf(nodes: Return['nodes'], situation: Situation): Return {
+  const { raft } = situation.history;
   const trigger = nodes[0].repaired;
   const action = latest(nodes.map(({ repaired }) => repaired)) ?? trigger;
   const managers = new Set(
     nodes.filter(({ machine }) => machine.role === 'manager').map(({ machine }) => machine.name),
   );
-  const before = raft.before(trigger);
-  const { ended = null, steppedDownTo = null, leader = '', term = 0 } = before ?? {};
-  const isAhead = (to: number): boolean =>
-    raft.campaigns.some((campaign) => campaign.term === to && managers.has(campaign.candidate));
-  const isUnseated =
-    isAfter(ended, trigger) &&
-    steppedDownTo !== null &&
-    steppedDownTo > term &&
-    isAhead(steppedDownTo) &&
-    !managers.has(leader);
-  const wasLeaderless =
-    isAfter(trigger, ended ?? trigger) ||
-    (managers.has(leader) &&
-      ended !== null &&
-      ended.at - trigger.at < REJOINS_WITHIN &&
-      !absent.some(({ name, outage }) => name === leader && outage)) ||
-    absent.some(({ name, since }) => name === leader && since && isAfter(trigger, since));
-  const election = managers.size === 0 ? null : isUnseated ? ended : wasLeaderless ? trigger : null;
-  return {
-    nodes,
-    trigger,
-    action,
-    unseated: isUnseated ? before : undefined,
-    election,
-    won: election ? raft.after(election) : undefined,
-  };
+  const before = managers.size > 0 ? raft.before(trigger) : undefined;
+  const unseated = before && wasUnseated(before, trigger, managers, situation) ? before : undefined;
+  const isLeaderless = before && wasLeaderless(before, trigger, managers, situation);
+  const election = unseated ? unseated.ended : isLeaderless ? trigger : null;
+  return { nodes, trigger, action, unseated, election, won: election ? raft.after(election) : undefined };
+}
+
+/** Returns true if the leader stepped down to a term that one of the returning managers had reached. */
+function wasUnseated(
+  { leader, term, ended, steppedDownTo }: Leadership,
+  trigger: EventRef,
+  managers: ReadonlySet<string>,
+  { history }: Situation,
+): boolean {
+  if (managers.has(leader) || !isAfter(ended, trigger) || (steppedDownTo ?? 0) <= term) return false;
+  return history.raft.campaigns.some((campaign) => campaign.term === steppedDownTo && managers.has(campaign.candidate));
+}
+
+/** Returns true if the last leader was gone at the time of the return, or is itself returning and has lost its office. */
+function wasLeaderless(
+  { leader, ended }: Leadership,
+  trigger: EventRef,
+  managers: ReadonlySet<string>,
+  { absent }: Situation,
+): boolean {
+  if (ended && isAfter(trigger, ended)) return true;
+  const gone = absent.find(({ name, outage }) => name === leader && outage);
+  if (gone) return gone.since !== null && isAfter(trigger, gone.since);
+  return managers.has(leader) && ended !== null && ended.at - trigger.at < REJOINS_WITHIN;
 }
 
 function tell(story: Return, situation: Situation, found: Found): Telling | null {
   const { nodes, trigger, action, unseated, election, won } = story;
-  const { now, reach, history, snapshot } = situation;
+  const { now, reach, snapshot } = situation;
   const steps: StoryStep[] = [nodes.every(({ isHealed }) => isHealed) ? 'heals' : 'returns'];
   const isElecting = election !== null && (won !== undefined || (reach.hasQuorum && !situation.hasLeader));
   if (isElecting) steps.push(unseated ? 'unseated' : 'timers', 'election');
@@ -89,7 +97,7 @@ function tell(story: Return, situation: Situation, found: Found): Telling | null
   const rejoined = nodes.every((node) => node.rejoined) ? latest(nodes.map((node) => node.rejoined)) : null;
   const isBooting =
     !situation.isWatched && (now < action.at + BOOT || nodes.some(({ machine }) => machine.daemon === 'starting'));
-  const isCurrent = election && (!won || won === history.raft.leaderships.at(-1));
+  const isCurrent = election && isLatestElection(won, situation);
   const elected = (): Moving | null =>
     isCurrent
       ? (voting(election, situation) ?? (won ? takingOver(won, situation) : leaderless(story, election, situation)))
@@ -160,7 +168,7 @@ function settling(
   found: Found,
 ): Moving | Ended | null {
   const { nodes, action, unseated, election, won } = story;
-  const { now, reach, history } = situation;
+  const { now, reach } = situation;
   const returned = nodes.map((node) => returnedNode(node, situation));
   const shownFrom = Math.max(rejoined.at, won ? won.at + REGISTRATION : 0);
   const toldAt = shownFrom + EXPLANATION;
@@ -173,20 +181,9 @@ function settling(
       pacing: timed(`rejoined ${action.id}`, shownFrom, toldAt, 4000),
     };
 
-  // A node that returns before it is marked Down reports that its containers died, and those tasks are restarted.
-  const ids = nodes.map(({ machine }) => machine.nodeId ?? '');
-  const halted = latest(nodes.map(({ machine }) => history.nodes.machines.get(machine.name)?.halted));
-  const tasks = halted ? replacementOf(ids, halted, latest([action, halted]), situation, found) : null;
-  const arriving = ids
-    .flatMap((id) => situation.tasks.on(id))
-    .filter((task) => isWanted(task) && task.state !== 'running');
-  const starting = [...new Set(sorted(tasks?.pending ?? [], tasks?.starting ?? [], arriving))];
+  const { starting, obstacle } = recoveryOf(story, toldAt, situation, found);
   const [first] = starting;
-  if (
-    first &&
-    now - rejoined.at < EXPLANATION + RECOVERS_WITHIN &&
-    !found.get(first.serviceId, 'crash-loop', 'task-rejected')
-  )
+  if (first && now - rejoined.at < EXPLANATION + RECOVERS_WITHIN)
     return {
       step: steps.at(-1) ?? 'rejoins',
       cause: first.lastEvent,
@@ -205,11 +202,36 @@ function settling(
       unseated: isLeader && unseated ? unseated.leader : null,
       moved: [],
       globalTasks: 0,
-      problem: problemOf(tasks?.obstacle),
+      problem: problemOf(obstacle),
       returned,
       ...(!hasTasks && { hasNoTasks: true }),
     },
   };
+}
+
+/**
+ * Finds the tasks that start because of the return. A node that returns before it is marked Down reports that its containers died, and
+ * those tasks are restarted. Others have waited for it. The replacement of a task that failed by itself has its own story.
+ */
+function recoveryOf(
+  { nodes, action }: Return,
+  until: Micros,
+  situation: Situation,
+  found: Found,
+): { starting: TaskView[]; obstacle: Entry | undefined } {
+  const ids = nodes.map(({ machine }) => machine.nodeId ?? '');
+  const halted = latest(nodes.map(({ machine }) => situation.history.nodes.machines.get(machine.name)?.halted));
+  const lost = halted ? replacementOf(ids, halted, latest([action, halted]), situation, found) : null;
+  const arriving = ids
+    .flatMap((id) => situation.tasks.on(id))
+    .filter((task) => isWanted(task) && task.state !== 'running');
+  const isOwn = (task: TaskView): boolean => {
+    const record = situation.recordOf(task);
+    if (found.get(task.serviceId, 'crash-loop', 'task-rejected', 'unhealthy')) return false;
+    return !record || ((record.created?.at ?? 0) <= until && !record.failure && !predecessorOf(record)?.failure);
+  };
+  const starting = [...new Set(sorted(lost?.pending ?? [], lost?.starting ?? [], arriving))].filter(isOwn);
+  return { starting, obstacle: lost?.obstacle };
 }
 
 /** The restart delay and a pull fit into this time. Tasks that start later have another cause. */

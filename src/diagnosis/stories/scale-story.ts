@@ -1,4 +1,5 @@
 /** Services are created or scaled: the desired state is stored, then tasks are created, scheduled and started, or stopped. */
+import type { FindingCode } from '../../protocol/finding.ts';
 import type { ServiceView, TaskView } from '../../protocol/snapshot.ts';
 import type { ServiceChange, StoryStep } from '../../protocol/story.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../history/event-ref.ts';
@@ -9,13 +10,15 @@ import type { Situation } from '../situation/situation.ts';
 import { isJob, SETTLES_WITHIN } from '../situation/slot-failures.ts';
 import { nameOf } from '../situation/task-index.ts';
 import { isStalled, recentServices } from './recent-changes.ts';
-import { NOTHING_REPLACED, placementsOf, problemOf, slotProgress, sorted } from './slot-progress.ts';
+import { NOTHING_REPLACED, placementsOf, problemOf, type SlotProgress, slotProgress, sorted } from './slot-progress.ts';
 import { type Ended, inBursts, isTold, type Moving, scheduling, type Teller, type Telling } from './telling.ts';
 
 /** How long the orchestrator is given to react to a change that may leave it nothing to do. */
 const RECONCILED_WITHIN = SECOND;
 /** A change that has not reached the store by then was not committed. */
 const STORED_WITHIN = 10 * SECOND;
+
+const STUCK_AT: Partial<Record<FindingCode, StoryStep>> = { unallocated: 'created', unschedulable: 'scheduled' };
 
 interface Scaling {
   record: ServiceRecord;
@@ -45,92 +48,114 @@ export const scaleStories: Teller = (situation, found) => {
 
 const isShrinking = ({ from, to }: ServiceChange): boolean => from !== null && to !== null && to < from;
 
-function tell(group: [Scaling, ...Scaling[]], situation: Situation, found: Found): Telling | null {
-  const trigger = group[0].change;
-  const action = latest(group.map(({ change }) => change.extended)) ?? trigger;
-  const shrinks = group.every(({ change }) => isShrinking(change));
+/** The services that are told together, and how far their slots have come. */
+interface Rollout extends SlotProgress {
+  group: readonly Scaling[];
+  services: ServiceChange[];
+  trigger: EventRef;
+  action: EventRef;
+  shrinks: boolean;
+  added: TaskRecord[];
+  removed: TaskRecord[];
+  /** The orchestrator has yet to add or remove slots, or the store to show that. */
+  isAwaited: boolean;
+  /** A new task or its node has failed. What follows is the story of that failure. */
+  isHandedOver: boolean;
+}
 
-  const reading = read(group, trigger, action, shrinks, situation, found);
+function tell(group: [Scaling, ...Scaling[]], situation: Situation, found: Found): Telling | null {
+  const rollout = rolloutOf(group, situation, found);
+  const reading =
+    starting(rollout, found) ?? stopping(rollout, situation, found) ?? settling(rollout, situation, found);
   const isMoving = reading && 'phase' in reading;
   if (!reading || (isMoving && group.every(({ record }) => isStalled(record, situation)))) return null;
+  const { trigger, action, shrinks } = rollout;
   const findings = group.flatMap(({ record }) => found.get(record.id, 'tasks-missing', 'scaled-to-zero'));
   return { trigger, action, steps: stepsOf(reading, shrinks), findings, ...reading };
+}
+
+function rolloutOf(group: [Scaling, ...Scaling[]], situation: Situation, found: Found): Rollout {
+  const trigger = group[0].change;
+  const changed = group.map(({ record, change }) => slotsChangedSince(change, record));
+  const added = changed.flatMap((slots) => slots.added);
+  const removed = changed.flatMap((slots) => slots.removed);
+  const progress = slotProgress(added, NOTHING_REPLACED, situation, found);
+  const isUncommitted = removed.some(({ id }) => (situation.tasks.get(id)?.desiredState ?? 'remove') !== 'remove');
+  const lacksSlots = group.some(({ change }, at) => change.to !== null && changed[at]?.kept !== change.to);
+  const hasFailed = (first: TaskRecord): boolean =>
+    first.slot.slice(first.slot.indexOf(first)).some(({ failure }) => failure);
+  return {
+    ...progress,
+    group,
+    services: group.map(({ change: { name, from, to } }) => ({ name, from, to })),
+    trigger,
+    action: latest(group.map(({ change }) => change.extended)) ?? trigger,
+    shrinks: group.every(({ change }) => isShrinking(change)),
+    added,
+    removed,
+    isAwaited: isUncommitted || lacksSlots || progress.unfilled > 0,
+    isHandedOver: progress.isInterrupted || added.some(hasFailed),
+  };
 }
 
 /** A service without tasks to start, such as a global one that no node suits, is done once it is stored. */
 function stepsOf(reading: Moving | Ended, shrinks: boolean): StoryStep[] {
   if (shrinks) return ['stored', 'stopped'];
-  const isEmpty =
-    'outcome' in reading && !reading.stuck && reading.outcome.is === 'service' && reading.outcome.started === 0;
-  return isEmpty ? ['stored'] : ['stored', 'created', 'scheduled', 'started'];
+  const outcome = 'outcome' in reading && !reading.stuck ? reading.outcome : null;
+  return outcome?.is === 'service' && outcome.started === 0
+    ? ['stored']
+    : ['stored', 'created', 'scheduled', 'started'];
 }
 
-function read(
-  group: readonly Scaling[],
-  trigger: EventRef,
-  action: EventRef,
-  shrinks: boolean,
-  situation: Situation,
-  found: Found,
-): Moving | Ended | null {
-  const { now } = situation;
-  const services = group.map(({ change: { name, from, to } }) => ({ name, from, to }));
-  const changed = group.map(({ record, change }) => slotsChangedSince(change, record));
-  const added = changed.flatMap((slots) => slots.added);
-  const removed = changed.flatMap((slots) => slots.removed);
-  const { unfilled, pending, starting, started, lastStart, obstacle, isInterrupted } = slotProgress(
-    added,
-    NOTHING_REPLACED,
-    situation,
-    found,
-  );
-  const key = trigger.id;
-
-  // What follows a failed task is the story of that failure.
-  const hasFailed = group.some(({ record }) => found.get(record.id, 'task-failed', 'unhealthy'));
+function starting(rollout: Rollout, found: Found): Moving | null {
+  const { group, trigger, pending, starting, started, isHandedOver } = rollout;
+  if (isHandedOver) return null;
   const [unplaced] = sorted(pending);
-  if (unplaced && !hasFailed)
+  if (unplaced)
     return {
       step: 'created',
       cause: unplaced.lastEvent,
       phase: { is: 'created', tasks: sorted(pending, starting, started).map(nameOf) },
-      pacing: scheduling(`created ${key}`, 2400, 0.05),
+      pacing: scheduling(`created ${trigger.id}`, 2400, 0.05),
     };
   const [placed] = sorted(starting);
-  if (placed && !isInterrupted && !hasFailed)
-    return {
-      step: 'scheduled',
-      cause: placed.lastEvent,
-      phase: { is: 'scheduled', placements: placementsOf(sorted(starting, started)) },
-      pacing: scheduling(`scheduled ${key}`, 2800, 0.45, true),
-    };
-  const stopping = sorted(removed.flatMap((record) => stoppingTask(record, situation, found) ?? []));
-  if (stopping.length > 0)
-    return {
-      step: shrinks ? 'stopped' : 'started',
-      cause: key,
-      phase: { is: 'stopping', tasks: stopping.map(nameOf) },
-      pacing: scheduling(`stopping ${key}`, 3000, 3, true),
-    };
+  if (!placed || group.some(({ record }) => found.get(record.id, 'unhealthy'))) return null;
+  return {
+    step: 'scheduled',
+    cause: placed.lastEvent,
+    phase: { is: 'scheduled', placements: placementsOf(sorted(starting, started)) },
+    pacing: scheduling(`scheduled ${trigger.id}`, 2800, 0.45, true),
+  };
+}
 
+function stopping({ trigger, removed, shrinks }: Rollout, situation: Situation, found: Found): Moving | null {
+  const tasks = sorted(removed.flatMap((record) => stoppingTask(record, situation, found) ?? []));
+  if (tasks.length === 0) return null;
+  return {
+    step: shrinks ? 'stopped' : 'started',
+    cause: trigger.id,
+    phase: { is: 'stopping', tasks: tasks.map(nameOf) },
+    pacing: scheduling(`stopping ${trigger.id}`, 3000, 3, true),
+  };
+}
+
+/** No task is on its way: either the orchestrator has not reacted yet, or the story is over. */
+function settling(rollout: Rollout, situation: Situation, found: Found): Moving | Ended | null {
+  const { group, services, trigger, action, added, removed, isAwaited, isHandedOver } = rollout;
+  const age = situation.now - action.at;
   const isStored = group.every(({ row, change }) => row && (change.to === null || row.desired === change.to));
   if (!isStored)
-    return now - action.at < STORED_WITHIN ? { step: 'stored', cause: key, phase: { is: 'storing', services } } : null;
-  const isUncommitted = removed.some(({ id }) => (situation.tasks.get(id)?.desiredState ?? 'remove') !== 'remove');
-  const isAwaited =
-    isUncommitted ||
-    unfilled > 0 ||
-    group.some(({ change }, at) => change.to !== null && changed[at]?.kept !== change.to);
+    return age < STORED_WITHIN ? { step: 'stored', cause: trigger.id, phase: { is: 'storing', services } } : null;
   const isUntouched = added.length + removed.length === 0;
+  const isReconciling = (isAwaited && !isHandedOver && age < STORED_WITHIN) || (isUntouched && age < RECONCILED_WITHIN);
+  if (!isReconciling) return ending(rollout, situation, found);
   // Slow motion begins only after the commit, so that the command's answer is not held up.
-  if ((isAwaited && now - action.at < STORED_WITHIN) || (isUntouched && now - action.at < RECONCILED_WITHIN))
-    return {
-      step: 'stored',
-      cause: key,
-      phase: { is: 'stored', services },
-      pacing: scheduling(`stored ${key}`, 2400, 0.002),
-    };
+  const pacing = scheduling(`stored ${trigger.id}`, 2400, 0.002);
+  return { step: 'stored', cause: trigger.id, phase: { is: 'stored', services }, pacing };
+}
 
+function ending(rollout: Rollout, { now }: Situation, found: Found): Moving | Ended | null {
+  const { group, services, trigger, action, removed, pending, starting, started, lastStart, obstacle } = rollout;
   const outcome = {
     is: 'service',
     services,
@@ -138,26 +163,23 @@ function read(
     nodes: new Set(started.map(({ nodeId }) => nodeId)).size,
     problem: problemOf(obstacle),
   } as const;
-  const ended = latest([action, lastStart, ...removed.map((record) => record.ended)]) ?? action;
   if (obstacle) {
-    const at =
-      obstacle.code === 'unallocated' ? 'created' : obstacle.code === 'unschedulable' ? 'scheduled' : 'started';
-    return {
-      ended: latest([action, obstacle.since]) ?? action,
-      stuck: { at: shrinks ? 'stopped' : at, finding: obstacle },
-      outcome,
-    };
+    const at = rollout.shrinks ? 'stopped' : (STUCK_AT[obstacle.code] ?? 'started');
+    return { ended: latest([action, obstacle.since]) ?? action, stuck: { at, finding: obstacle }, outcome };
   }
-  if (isAwaited || isInterrupted || unplaced || placed || group.some(({ record }) => hasTrouble(record.id, found)))
-    return null;
-  if (lastStart && services[0]?.from === null && now < lastStart.at + SETTLES_WITHIN)
-    return {
-      step: 'started',
-      cause: lastStart.id,
-      phase: { is: 'verifying', tasks: sorted(started).map(nameOf) },
-      pacing: { ...scheduling(`verifying ${key}`, 2200, 3), until: lastStart.at + SETTLES_WITHIN },
-    };
-  return { ended, outcome, ...(lastStart && services[0]?.from === null && { toldAt: lastStart.at + SETTLES_WITHIN }) };
+  const isUnfinished = rollout.isAwaited || rollout.isInterrupted || pending.length + starting.length > 0;
+  if (isUnfinished || group.some(({ record }) => hasTrouble(record.id, found))) return null;
+  const ended = latest([action, lastStart, ...removed.map((record) => record.ended)]) ?? action;
+  if (!lastStart || services[0]?.from !== null) return { ended, outcome };
+  // A new service may run a program that exits at once.
+  const toldAt = lastStart.at + SETTLES_WITHIN;
+  if (now >= toldAt) return { ended, outcome, toldAt };
+  return {
+    step: 'started',
+    cause: lastStart.id,
+    phase: { is: 'verifying', tasks: sorted(started).map(nameOf) },
+    pacing: { ...scheduling(`verifying ${trigger.id}`, 2200, 3), until: toldAt },
+  };
 }
 
 /** A service that lacks tasks or loses them is not called deployed, scaled or updated. */

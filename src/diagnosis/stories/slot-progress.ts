@@ -54,15 +54,13 @@ export function slotProgress(
     const record = slot.at(-1);
     const task = record && situation.tasks.get(record.id);
     if (!record || record.stopped?.isRemoved) continue;
-    if (isOvertaken(slot.slice(slot.indexOf(first)).filter((one) => !replaced.has(one)))) {
-      progress.isInterrupted = true;
-      continue;
-    }
-    const obstacle = obstacleTo(record, task, situation, found);
+    const successors = slot.slice(slot.indexOf(first)).filter((one) => !replaced.has(one));
+    const obstacle = isOvertaken(successors) ? undefined : obstacleTo(record, task, situation, found);
     if (obstacle) progress.obstacle ??= obstacle;
-    else if (replaced.has(record) || !task) progress.unfilled++;
-    else if (!isWanted(task) || hasEnded(task) || record.failure || found.absenceOf(task.nodeId))
+    else if (successors.some(({ running, failure, stopped }) => failure || (running && stopped)))
       progress.isInterrupted = true;
+    else if (replaced.has(record) || !task) progress.unfilled++;
+    else if (!isWanted(task) || hasEnded(task) || found.absenceOf(task.nodeId)) progress.isInterrupted = true;
     else if (task.state === 'running') {
       progress.started.push(task);
       progress.lastStart = latest([progress.lastStart, record.running]);
@@ -71,7 +69,7 @@ export function slotProgress(
   return progress;
 }
 
-/** The slot was filled, and has lost that task since. That is another story. */
+/** The slot was filled for a while, so whatever keeps it empty now is not this story's problem. */
 function isOvertaken(tasks: readonly TaskRecord[]): boolean {
   return tasks.some(
     ({ running, failure, stopped }) => running && (failure ? failure.lifetime >= SETTLES_WITHIN : stopped),

@@ -74,7 +74,7 @@ function read(
   const renewed = [...record.slots.values()].flatMap((slot) =>
     slot.slice(-1).filter(({ created }) => isAfter(created, from)),
   );
-  const { pending, starting, started, lastStart, obstacle } = slotProgress(renewed, NOTHING_REPLACED, situation, found);
+  const { pending, starting, started, lastStart } = slotProgress(renewed, NOTHING_REPLACED, situation, found);
   const done = Math.min(started.length, total);
   const error = update.failure?.error ?? '';
   const finish = (
@@ -105,8 +105,11 @@ function read(
     return hasTrouble(row.id, found) || isAfter(record.specChanged, stateSet)
       ? null
       : finish(isRollback ? 'rolled-back' : 'completed');
-  if (obstacle?.code === 'unschedulable')
-    return finish('blocked', { at: 'slots', finding: obstacle }, obstacle.figures.error);
+  const isUnfit = renewed.some(
+    ({ id }) => situation.tasks.get(id)?.state === 'pending' && situation.tasks.get(id)?.err,
+  );
+  const obstacle = isUnfit ? found.get(row.id, 'unschedulable') : undefined;
+  if (obstacle) return finish('blocked', { at: 'slots', finding: obstacle }, obstacle.figures.error);
   // A change that was not committed has started nothing.
   if (!found.get(row.id, 'update-running') && situation.now - stateSet.at > SEEN_WITHIN) return null;
   if (isRollback)

@@ -25,9 +25,7 @@ export const quorumLost: Rule<'quorum-lost'> = {
     const isReturning = reach.group.length + starting.length >= reach.needed;
     // The first manager of a new swarm is starting.
     if (isReturning && missing.every(({ since }) => since === null)) return [];
-    // The quorum went with the manager that was one too many.
-    const inOrder = missing.map(({ since }) => since).sort((a, b) => Number(isAfter(a, b)) - Number(isAfter(b, a)));
-    const since = inOrder[reach.total - reach.needed] ?? latest(inOrder);
+    const since = lostSince(missing, situation);
     const figures = {
       quorum: situation.quorum,
       missing: missing.map(({ node, outage }) => ({ node, outage })),
@@ -36,6 +34,15 @@ export const quorumLost: Rule<'quorum-lost'> = {
     return [{ severity: isReturning ? 'progress' : 'problem', subject: CLUSTER, since, causes: [since], figures }];
   },
 };
+
+/** The quorum went with the manager that was one too many. One that restarts on a full disk is about to fail again, and still counts. */
+function lostSince(missing: readonly MissingManager[], { reach, history }: Situation): EventRef | null {
+  const retrying = reach.group.flatMap(({ name }) => history.nodes.machines.get(name)?.managerFailed ?? []);
+  const losses = [...missing.map(({ since }) => since), ...retrying].sort(
+    (a, b) => Number(isAfter(a, b)) - Number(isAfter(b, a)),
+  );
+  return losses[reach.total - reach.needed] ?? latest(losses);
+}
 
 /** A manager has said so. Which managers are missing was last known before that. */
 function reportedLoss({ snapshot }: Situation, at: number): Report<'quorum-lost'> {

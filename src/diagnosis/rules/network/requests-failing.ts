@@ -79,7 +79,7 @@ function causeOf(
     case 'disconnected':
     case 'daemon-down':
       return (
-        found.get(idOf(detail.node), 'node-down', 'node-silent') ??
+        found.get(idOf(detail.node), 'node-down', 'node-silent', 'node-left') ??
         found.withCode('partition').find(({ figures }) => figures.disconnected === detail.node)
       );
     case 'port-closed':

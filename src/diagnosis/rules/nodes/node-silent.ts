@@ -1,5 +1,7 @@
 /** A node has failed or cannot be heard, and the managers have not marked it Down. */
-import { SECOND } from '../../history/event-ref.ts';
+import { type EventRef, latest, SECOND } from '../../history/event-ref.ts';
+import type { AbsentNode } from '../../situation/absent-nodes.ts';
+import type { Situation } from '../../situation/situation.ts';
 import { isRunning } from '../../situation/task-index.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
 import { causesOf, failedNodes } from './absence.ts';
@@ -10,20 +12,15 @@ const FINDS_LEADER_WITHIN = 12 * SECOND;
 export const nodeSilent: Rule<'node-silent'> = {
   needs: 'api',
   find(situation, found) {
-    const { now, history, reach, hasLeader, tasks } = situation;
+    const { now, reach, hasLeader, tasks } = situation;
     return failedNodes(situation).flatMap((absent) => {
       const { id, name, role, node, outage } = absent;
       if (node?.state === 'down') return [];
-      const changed = history.nodes.nodes.get(id)?.changed;
-      const unheard = node?.silence ? { id: 0, at: node.silence.heardAt } : node?.state === 'ready' ? null : changed;
-      const isUnreachable = node?.manager?.reachability === 'unreachable';
-      if (!outage && (!hasLeader || (!isUnreachable && unheard && now - unheard.at < FINDS_LEADER_WITHIN))) return [];
-      const since = outage
-        ? absent.since
-        : unheard && { id: 0, at: unheard.at + (isUnreachable ? 0 : FINDS_LEADER_WITHIN) };
-      const needsHelp = !reach.hasQuorum || outage === 'locked' || outage === 'error' || (!outage && isUnreachable);
+      const since = outage ? absent.since : overdueSince(absent, situation);
+      if (!outage && (!hasLeader || (since && since.at > now))) return [];
+      const needsHelp = outage ? outage === 'locked' || outage === 'error' : isUnreachable(absent);
       return {
-        severity: needsHelp ? 'problem' : 'progress',
+        severity: needsHelp || !reach.hasQuorum ? 'problem' : 'progress',
         subject: nodeSubject(id, name),
         since,
         causes: causesOf(absent, found),
@@ -38,3 +35,20 @@ export const nodeSilent: Rule<'node-silent'> = {
     });
   },
 };
+
+const isUnreachable = ({ node }: AbsentNode): boolean => node?.manager?.reachability === 'unreachable';
+
+/** Returns when a node without a known outage has been unheard for too long, which may still lie ahead. */
+function overdueSince(absent: AbsentNode, { history, isWatched }: Situation): EventRef | null {
+  const { id, name, node } = absent;
+  const changed = node?.state === 'ready' ? null : history.nodes.nodes.get(id)?.changed;
+  const heardAt = node?.silence?.heardAt ?? changed?.at;
+  const unheard = heardAt === undefined ? null : { id: 0, at: heardAt };
+  if (!isUnreachable(absent)) return unheard && { id: 0, at: unheard.at + FINDS_LEADER_WITHIN };
+  if (isWatched) return unheard;
+  // The leader misses a manager within a few ticks of the fault, long before a heartbeat of its agent is overdue.
+  const leadership = history.raft.leaderships.at(-1);
+  const { links, nodes } = history;
+  const faults = [links.lastCut, links.degradedSince(name, leadership?.leader ?? ''), nodes.machines.get(name)?.failed];
+  return { id: 0, at: latest([unheard, leadership, ...faults])?.at ?? history.first.at };
+}

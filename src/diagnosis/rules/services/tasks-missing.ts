@@ -46,18 +46,14 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
   };
 });
 
+const COUNTED = ['unschedulable', 'unallocated', 'not-restarted', 'service-finished'] as const;
+
 function accountedFor(service: ServiceView, situation: Situation, found: Found): number {
-  const stuck = (code: 'unschedulable' | 'unallocated'): number => found.get(service.id, code)?.figures.count ?? 0;
+  const stuck = COUNTED.reduce((sum, code) => sum + (found.get(service.id, code)?.figures.count ?? 0), 0);
   const unhealthy = situation.failingChecks.filter(
     ({ task }) => task.serviceId === service.id && task.state !== 'running',
   );
-  return (
-    stuck('unschedulable') +
-    stuck('unallocated') +
-    situation.failuresOf(service).length +
-    unhealthy.length +
-    (service.left ?? 0)
-  );
+  return stuck + situation.failuresOf(service).length + unhealthy.length;
 }
 
 /** A slot is empty from the end of its previous container, or else from its new task's creation. */
