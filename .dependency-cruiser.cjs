@@ -92,6 +92,12 @@ module.exports = {
       to: { path: '^src/engine/' },
     },
     {
+      name: 'checkers-share-no-code-with-the-diagnosis',
+      severity: 'error',
+      from: { path: '^src/testing/invariants/', pathNot: '^src/testing/invariants/narration/narrator\\.ts$' },
+      to: { path: '^src/(diagnosis/|worker/|ui/|protocol/reachability\\.ts$)' },
+    },
+    {
       name: 'nothing-imports-tests',
       severity: 'error',
       from: { pathNot: '\\.(test|bench)\\.tsx?$|^src/testing/|^e2e/' },

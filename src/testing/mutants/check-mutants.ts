@@ -1,12 +1,13 @@
 /** Runs seeds against the hand-written mutants until an invariant catches them. The unmodified engine must pass the same seeds. */
 import { optionsOfSeed, type SimulationOptions } from '../simulation/options.ts';
 import { bundleSimulation } from './bundle.ts';
+import { diagnosisMutants } from './diagnosis-mutants.ts';
 import { type Mutant, mutatedSources } from './mutant.ts';
 import { raftMutants } from './raft-mutants.ts';
 import { swarmMutants } from './swarm-mutants.ts';
 import { DEFAULT_LIMITS, type RunViolation, withWatchdog } from './watchdog.ts';
 
-export const mutants: readonly Mutant[] = [...raftMutants, ...swarmMutants];
+export const mutants: readonly Mutant[] = [...raftMutants, ...swarmMutants, ...diagnosisMutants];
 
 /** A mutant survives if neither its own seed nor any seed up to this one catches it. */
 const MAX_SEED = 60;

@@ -1,4 +1,4 @@
-/** A mutant is the engine with one deliberate bug. Mutants test the invariant checkers, which must catch each of them. */
+/** A mutant is the engine or the diagnosis with one deliberate bug. Mutants test the invariant checkers, which must catch each of them. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FaultProfile } from '../simulation/options.ts';

@@ -14,6 +14,7 @@ const QUICK = [
   'the vote is not persisted',
   'the scheduler picks the fullest node',
   'load balancers always pick the first backend',
+  'each restart of a crash loop is a new finding',
 ];
 
 describe('mutants', () => {

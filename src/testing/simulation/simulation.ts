@@ -15,6 +15,7 @@ import { type AddressChecker, allocationsOf } from '../invariants/address-checke
 import type { CommittedHistory } from '../invariants/committed-history.ts';
 import { checkConvergence } from '../invariants/convergence-checker.ts';
 import { Invariants } from '../invariants/invariants.ts';
+import { NarrationChecker } from '../invariants/narration/narration-checker.ts';
 import { NetworkConvergenceChecker } from '../invariants/network-checker.ts';
 import type { PacketChecker } from '../invariants/packet-checker.ts';
 import { Violation } from '../invariants/violation.ts';
@@ -217,6 +218,7 @@ export class Run implements RunContext {
   private readonly end: Micros;
   private readonly rng: Random;
   private readonly invariants: Invariants;
+  private readonly narration: NarrationChecker;
   private readonly context: GeneratorContext;
   private readonly networkConvergence: NetworkConvergenceChecker;
   private listeners: ((event: TraceEvent) => void)[] = [];
@@ -236,6 +238,7 @@ export class Run implements RunContext {
     this.cluster = Cluster.create(startOf(options));
     stopGrowing(this.cluster.kernel.state.trace);
     this.invariants = new Invariants(this.cluster, { ...options, raftOnly: isRaftProfile(options.profile) });
+    this.narration = new NarrationChecker(this.cluster);
     this.driver = new Driver(this.cluster, this.invariants);
     this.networkConvergence = new NetworkConvergenceChecker(this.cluster, this.history);
     this.context = { cluster: this.cluster, history: this.history, rng: this.rng, next: 1 };
@@ -562,6 +565,7 @@ export class Run implements RunContext {
       throw new Violation('S13 events end', `time stands still, for ${MAX_EVENTS_PER_MICROSECOND} events`);
     this.driver.deliver();
     this.invariants.observe();
+    this.narration.observe();
     return true;
   }
 }

@@ -1,0 +1,70 @@
+/**
+ * Checks what the page would say against the engine's true state. A look costs far more than an event, so it looks after a
+ * share of the events that captions are about, and at growing intervals while nothing happens. It changes nothing in the run.
+ */
+import type { Cluster } from '../../../engine/cluster.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import { checkCauses } from './causality.ts';
+import { CompletenessChecker } from './completeness.ts';
+import { FullTrace } from './full-trace.ts';
+import { Narrator } from './narrator.ts';
+import { type Observation, SECOND } from './observation.ts';
+import { checkPace } from './pace.ts';
+import { checkFindings } from './sound-findings.ts';
+import { checkStory } from './sound-stories.ts';
+import { StabilityChecker } from './stability.ts';
+import { checkTermination } from './termination.ts';
+import { TrueState } from './true-state.ts';
+
+/** Phases that last milliseconds, such as a vote, are seen only by looking right after an event. */
+const EVENTS_PER_LOOK = 47;
+const SHORTEST_INTERVAL: Micros = 6 * SECOND;
+/** Rebuilding the diagnosis reads the whole trace again. */
+const LOOKS_PER_REBUILD = 50;
+
+export class NarrationChecker {
+  private readonly cluster: Cluster;
+  private readonly trace = new FullTrace();
+  private readonly narrator: Narrator;
+  private readonly checks: readonly ((observation: Observation) => void)[];
+  private changes = 0;
+  private looks = 0;
+  private nextLookAt: Micros = 0;
+
+  /** The cluster's trace must still have all its events. */
+  constructor(cluster: Cluster) {
+    this.cluster = cluster;
+    for (const event of cluster.events()) this.trace.note(event);
+    this.narrator = new Narrator(cluster, this.trace.events);
+    cluster.kernel.onEvent((event) => {
+      this.narrator.note(event);
+      if (!this.trace.note(event)) return;
+      this.changes++;
+      this.nextLookAt = Math.min(this.nextLookAt, event.at + SHORTEST_INTERVAL);
+    });
+    const [completeness, stability] = [new CompletenessChecker(), new StabilityChecker()];
+    this.checks = [
+      checkCauses,
+      checkFindings,
+      checkStory,
+      (observation) => completeness.check(observation),
+      checkTermination,
+      (observation) => stability.check(observation),
+    ];
+  }
+
+  /** Call after every event. Throws `Violation`. */
+  observe(): void {
+    if (this.changes >= EVENTS_PER_LOOK || this.cluster.now >= this.nextLookAt) this.look();
+  }
+
+  private look(): void {
+    const { cluster, trace } = this;
+    this.changes = 0;
+    this.nextLookAt = cluster.now + Math.max(SHORTEST_INTERVAL, (cluster.now - trace.lastChangeAt) / 4);
+    const narration = this.narrator.narrate();
+    const observation = { ...narration, truth: new TrueState(cluster), trace };
+    for (const check of this.checks) check(observation);
+    if (++this.looks % LOOKS_PER_REBUILD === 0) checkPace(narration, new Narrator(cluster, trace.events).narrate());
+  }
+}

@@ -1,0 +1,33 @@
+/** Drives the diagnosis as the page does. No other checker may import it, so that none can share a mistake with it. */
+import { chooseCaption } from '../../../diagnosis/caption-choice.ts';
+import { Diagnosis } from '../../../diagnosis/diagnosis.ts';
+import type { Cluster } from '../../../engine/cluster.ts';
+import type { TraceEvent } from '../../../protocol/events.ts';
+import type { Narration } from './observation.ts';
+
+export class Narrator {
+  private readonly cluster: Cluster;
+  private readonly diagnosis: Diagnosis;
+
+  /** `events` are all that the cluster has emitted so far. */
+  constructor(cluster: Cluster, events: readonly TraceEvent[]) {
+    this.cluster = cluster;
+    this.diagnosis = new Diagnosis((from, to) => cluster.requestsBetween(from, to));
+    this.diagnosis.history.quietUpTo = cluster.formedAt;
+    for (const event of events) this.note(event);
+  }
+
+  note(event: TraceEvent): void {
+    this.diagnosis.note(event);
+  }
+
+  narrate(): Narration {
+    const { findings, story } = this.diagnosis.of(this.cluster.snapshot());
+    const choice = chooseCaption(story, findings);
+    if (choice.is === 'finding')
+      return { findings, story, caption: `${choice.finding.id} since ${choice.finding.since}` };
+    if (choice.is !== 'story') return { findings, story, caption: choice.is };
+    const part = choice.story.phase.is === 'recap' ? 'recap' : 'story';
+    return { findings, story, caption: `the ${part} of event ${choice.story.trigger}` };
+  }
+}

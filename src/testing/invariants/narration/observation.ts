@@ -1,0 +1,36 @@
+/** What the page would say at one time, beside what is true then. */
+import type { Finding } from '../../../protocol/finding.ts';
+import type { StoryView } from '../../../protocol/story.ts';
+import { Violation } from '../violation.ts';
+import type { FullTrace } from './full-trace.ts';
+import type { TrueState } from './true-state.ts';
+
+export const SECOND = 1_000_000;
+
+export interface Narration {
+  findings: readonly Finding[];
+  story: StoryView | null;
+  /** Identifies what the caption is about. */
+  caption: string;
+}
+
+export interface Observation extends Narration {
+  truth: TrueState;
+  trace: FullTrace;
+}
+
+/** Statements, each with whether it is true. */
+export type Claims = Record<string, boolean>;
+
+/** Throws for the first false claim. `about` names the part of the narration that makes them, and `said` is that part. */
+export function requireClaims(invariant: string, about: string, claims: Claims, said: unknown): void {
+  for (const claim in claims)
+    if (!claims[claim]) throw new Violation(invariant, `${about}: untrue that ${claim}: ${JSON.stringify(said)}`);
+}
+
+/** Captions round to whole seconds, and short durations up to tenths. */
+export function isDuration(seconds: number, from: number | undefined, to: number | undefined): boolean {
+  if (from === undefined || to === undefined) return false;
+  const exact = (to - from) / SECOND;
+  return Math.abs(seconds - exact) <= (exact < 3 ? 0.1001 : 0.5);
+}

@@ -1,0 +1,202 @@
+/** What each phase of a moving story claims. */
+import { type Task, TaskState } from '../../../engine/store/objects.ts';
+import type { Placement, ServiceChange, StoryPhase, StoryView } from '../../../protocol/story.ts';
+import { concernsHost, idIn } from './full-trace.ts';
+import { type Claims, isDuration, type Observation, SECOND } from './observation.ts';
+import { returnedClaims, storesChange } from './recap-claims.ts';
+import { isOutage, jobClaims } from './sound-findings.ts';
+import { hasLedBefore } from './step-claims.ts';
+import { isWanted, raftOf, type TrueState } from './true-state.ts';
+
+type Phase<Name> = StoryPhase extends infer One
+  ? One extends { is: infer Is }
+    ? Name extends Is
+      ? One
+      : never
+    : never
+  : never;
+type ClaimsOf<Name> = (phase: Phase<Name>, observation: Observation, story: StoryView) => Claims;
+
+export function phaseClaims(phase: StoryPhase, story: StoryView, observation: Observation): Claims {
+  return (CLAIMS[phase.is] as ClaimsOf<StoryPhase['is']> | undefined)?.(phase, observation, story) ?? {};
+}
+
+const isStarting = (task: Task): boolean => isWanted(task) && task.status.state < TaskState.running;
+
+function placementClaims(placements: readonly Placement[], truth: TrueState): Claims {
+  const tasks = placements.map(({ task, node }) => truth.tasksNamed(task, node).filter(isWanted));
+  return {
+    'the tasks are assigned to those nodes': tasks.every((slot) => slot.length > 0),
+    'one of them has yet to start': tasks.flat().some(isStarting),
+    'a leader is at work': truth.leader !== undefined,
+  };
+}
+
+function updateClaims(
+  name: string,
+  state: string,
+  truth: TrueState,
+  figures?: { done: number; total: number },
+): Claims {
+  const service = truth.serviceNamed(name);
+  return {
+    // The status is committed after the leader's decision, and is empty until then.
+    [`its status is ${state}`]: service !== undefined && (service.updateStatus?.state ?? state) === state,
+    'it has that many slots': !figures || (service !== undefined && figures.total === truth.desiredOf(service)),
+    'that many new tasks run': !figures || figures.done <= truth.tasksOf(service).filter(truth.runs).length,
+  };
+}
+
+const areUp = (hosts: readonly string[], truth: TrueState): boolean =>
+  hosts.every((host) => truth.isUp(truth.machine(host)));
+
+const awaitsElection = (truth: TrueState): Claims => ({ 'a majority has no leader': truth.hasQuorum && !truth.leader });
+
+const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
+  failed: ({ nodes, outage, isAlike, role, quorum, leader }, observation, story) => {
+    const { truth } = observation;
+    const having = nodes.filter((host) => isOutage(host, outage, observation));
+    return {
+      'they have that outage': having.length >= (isAlike ? nodes.length : 1),
+      'one was the leader': role !== 'leader' || hasLedBefore(story, observation),
+      'the managers are counted rightly': truth.isQuorum(quorum),
+      'that is the leader': leader === (truth.leader?.name ?? null),
+    };
+  },
+  'stepped-down': ({ leader, by }, { truth, trace }, { startedAt }) => ({
+    ...awaitsElection(truth),
+    'it has stepped down': trace.has(
+      startedAt,
+      'raft.stepped-down',
+      ({ machine, data }) => machine === leader && data.was === 'leader',
+    ),
+    'that manager had raised the term':
+      !by || trace.has(0, 'raft.election.started', ({ machine, data }) => machine === by.node && data.term === by.term),
+  }),
+  timers: ({ first }, { truth }) => ({
+    ...awaitsElection(truth),
+    'that manager runs a timer': truth.members.some(
+      ({ machine }) => machine?.name === first && raftOf(machine)?.role !== 'leader',
+    ),
+  }),
+  election: ({ candidates, term, needed }, { truth }) => ({
+    ...awaitsElection(truth),
+    'they are candidates in that term': candidates.every(
+      (host) => raftOf(truth.machine(host))?.term === term && raftOf(truth.machine(host))?.role.endsWith('candidate'),
+    ),
+    'it takes that many votes': needed === truth.needed,
+  }),
+  'split-vote': ({ term, needed }, { truth, trace }) => ({
+    ...awaitsElection(truth),
+    'nobody has won that term': !trace.last('raft.leader', ({ data }) => data.term === term),
+    'it takes that many votes': needed === truth.needed,
+  }),
+  majority: ({ leader, term, votes, total }, { truth }) => ({
+    'it leads in that term':
+      raftOf(truth.machine(leader))?.role === 'leader' && raftOf(truth.machine(leader))?.term === term,
+    'those votes are a majority': votes > total / 2 && votes <= total,
+  }),
+  'unknown-nodes': ({ leader }, { truth, trace }) => ({
+    'it leads': truth.leader?.name === leader,
+    'it has just been elected': trace.has(truth.now - 10 * SECOND, 'raft.leader', ({ machine }) => machine === leader),
+  }),
+  heartbeats: ({ node, hasLeft, running, counted }, observation) => {
+    const { truth } = observation;
+    const tasks = truth.services.flatMap((service) => truth.tasksOf(service));
+    return {
+      'a leader is at work': truth.leader !== undefined,
+      'the node is not Down yet': truth.nodesOn(node).some(({ status }) => status.state !== 'down'),
+      'it has left': !hasLeft || isOutage(node, 'left', observation) || isOutage(node, 'state-lost', observation),
+      'the managers count that many tasks': counted === tasks.filter(truth.isCounted).length,
+      'that many run': running === tasks.filter(truth.runs).length,
+    };
+  },
+  down: ({ node, seconds }, { truth, trace }, { startedAt }) => {
+    const marks = trace.since(startedAt, 'node.state', ({ data }) => data.hostname === node && data.state === 'down');
+    const inputs = [
+      ...trace.since(startedAt, 'input.fault'),
+      ...trace.since(startedAt, 'input.request'),
+      ...trace.since(startedAt, 'daemon.stopped'),
+    ];
+    const isWait = (wait: number): boolean =>
+      marks.some(
+        (mark) =>
+          isDuration(wait, startedAt, mark.at) ||
+          inputs.some((input) => concernsHost(input, node) && isDuration(wait, input.at, mark.at)),
+      );
+    return {
+      'it is marked Down': truth.nodesOn(node).some(({ status }) => status.state === 'down'),
+      'that came so long after its failure': seconds === null || isWait(seconds),
+    };
+  },
+  rescheduling: ({ placements }, { truth }) => placementClaims(placements, truth),
+  scheduled: ({ placements }, { truth }) => placementClaims(placements, truth),
+  'restart-delay': ({ placement }, { truth }) => placementClaims([placement], truth),
+  draining: ({ node, tasks }, { truth }) => ({
+    'it is drained': truth.nodesOn(node).some(({ spec }) => spec.availability === 'drain'),
+    'those tasks have yet to stop there': tasks.every((task) =>
+      truth.tasksNamed(task, node).some(({ status }) => status.state <= TaskState.running),
+    ),
+  }),
+  'quorum-lost': ({ quorum }, { truth }) => ({
+    'so few managers are in contact': !truth.hasQuorum && truth.isQuorum(quorum),
+  }),
+  'stepping-down': ({ leader }, { truth }) => ({
+    'it acts as leader without a majority':
+      truth.machine(leader)?.swarm.manager?.isLeading === true && !truth.hasQuorum,
+  }),
+  'no-leader': ({ quorum }, { truth }) => ({
+    'so few managers are in contact': !truth.hasQuorum && truth.isQuorum(quorum),
+  }),
+  'changes-refused': (_, { truth }) => ({ 'there is no quorum': !truth.hasQuorum }),
+  'still-serving': ({ containers }, { truth }) => ({
+    'that many containers run': containers === truth.containers().length,
+  }),
+  returning: ({ nodes }, { truth }) => ({ 'they are back': areUp(nodes, truth) }),
+  healed: ({ nodes, ahead }, { truth }) => ({
+    'they are back':
+      areUp(nodes, truth) && !nodes.some((host) => truth.hasQuorum && truth.contactsOf(truth.machine(host)!) === 0),
+    'those are the terms':
+      !ahead ||
+      (raftOf(truth.machine(ahead.node))?.term === ahead.term && raftOf(truth.leader)?.term === ahead.leaderTerm),
+  }),
+  rejoined: ({ node }, observation) => returnedClaims([node], observation),
+  recovering: ({ tasks }, { truth }) => ({
+    'those tasks are starting': tasks.every((task) => truth.tasksNamed(task).some(isStarting)),
+  }),
+  'task-failed': ({ node, exitCode }, { trace }, { trigger }) => {
+    const event = trace.get(trigger);
+    const exit = event?.kind === 'container.exited' || event?.kind === 'task.state' ? event : undefined;
+    return { 'it exited there with that code': concernsHost(exit, node) && exit?.data.exitCode === exitCode };
+  },
+  verifying: ({ tasks }, { truth }) => ({
+    'those tasks run': tasks.every((task) => truth.tasksNamed(task).some(truth.runs)),
+  }),
+  job: (phase, observation) => jobClaims(phase.service, phase, observation),
+  stored: ({ services }, { truth }) => ({
+    'the store has it': services.every((change: ServiceChange) => storesChange(change, truth)),
+  }),
+  created: ({ tasks }, { truth }) => ({
+    'those tasks exist': tasks.every((task) => truth.tasksNamed(task).some(isWanted)),
+    'one has no node yet': tasks.some((task) =>
+      truth.tasksNamed(task).some(({ status }) => status.state <= TaskState.pending),
+    ),
+  }),
+  stopping: ({ tasks }, { truth }) => ({
+    'those tasks are being removed': tasks.every((task) =>
+      truth.tasksNamed(task).some(({ desiredState }) => desiredState === TaskState.remove),
+    ),
+  }),
+  'update-started': ({ service }, { truth, trace }, { trigger }) => ({
+    'its trigger changed that service': truth.serviceNamed(service)?.id === idIn(trace.get(trigger)!, 'service'),
+  }),
+  updating: (phase, { truth }) => updateClaims(phase.service, 'updating', truth, phase),
+  monitoring: ({ service }, { truth }) => {
+    const stored = truth.serviceNamed(service);
+    return {
+      ...updateClaims(service, 'updating', truth),
+      'all its tasks run': stored !== undefined && !truth.lacksTasks(stored),
+    };
+  },
+  'rolling-back': (phase, { truth }) => updateClaims(phase.service, 'rollback_started', truth, phase),
+};

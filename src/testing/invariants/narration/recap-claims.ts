@@ -1,0 +1,171 @@
+/** What each kind of recap claims. A recap is on show only while all of it holds, so its claims are about the present too. */
+import { TaskState } from '../../../engine/store/objects.ts';
+import type {
+  Election,
+  Placement,
+  ReturnedNode,
+  ServiceChange,
+  StoryOutcome,
+  StoryRecap,
+  StoryView,
+} from '../../../protocol/story.ts';
+import { idIn } from './full-trace.ts';
+import { type Claims, isDuration, type Observation, SECOND } from './observation.ts';
+import { isWanted, nameOfTask, raftOf, type TrueState } from './true-state.ts';
+
+type Outcome<Name> = Extract<StoryOutcome, { is: Name }>;
+type Span = Pick<StoryView, 'startedAt'> & Pick<StoryRecap, 'endedAt'>;
+type ClaimsOf<Name> = (outcome: Outcome<Name>, observation: Observation, span: Span) => Claims;
+
+export function outcomeClaims(
+  { outcome, endedAt, requests }: StoryRecap,
+  { startedAt }: StoryView,
+  observation: Observation,
+): Claims {
+  const own = CLAIMS[outcome.is] as ClaimsOf<StoryOutcome['is']> | undefined;
+  const { tally } = observation.truth.cluster.fabric.state;
+  return {
+    'that many requests were sent': !requests || (requests.failed <= tally.failed && requests.total <= tally.total),
+    'the swarm has a leader': outcome.is === 'quorum' || observation.truth.leader !== undefined,
+    ...own?.(outcome, observation, { startedAt, endedAt }),
+  };
+}
+
+export function storesChange({ name, to }: ServiceChange, truth: TrueState): boolean {
+  const service = truth.serviceNamed(name);
+  return service !== undefined && (to === null || truth.desiredOf(service) === to);
+}
+
+export function returnedClaims(returned: readonly ReturnedNode[], { truth }: Observation): Claims {
+  const idOf = (host: string): string => truth.machine(host)?.swarm.state.identity?.nodeId ?? '';
+  const roleOf = (host: string): ReturnedNode['role'] => {
+    if (truth.leader?.name === host) return 'leader';
+    return raftOf(truth.machine(host)) ? 'follower' : 'worker';
+  };
+  const tasksOn = (host: string): number =>
+    truth.tasks.filter(
+      (task) =>
+        task.nodeId === idOf(host) && isWanted(task) && task.status.state === TaskState.running && truth.isAlive(task),
+    ).length;
+  return {
+    'they are back and not Down': returned.every(
+      ({ name }) => truth.isUp(truth.machine(name)) && truth.node(idOf(name))?.status.state !== 'down',
+    ),
+    'they have those roles': returned.every(({ name, role }) => role === roleOf(name)),
+    'they have that availability': returned.every(
+      ({ name, availability }) => availability === truth.node(idOf(name))?.spec.availability,
+    ),
+    'that many tasks run there': returned.every(({ name, tasks }) => tasks === tasksOn(name)),
+  };
+}
+
+function electionClaims(
+  { leader, term, rounds, seconds }: Election,
+  { truth, trace }: Observation,
+  { startedAt }: Span,
+): Claims {
+  const won = trace.last('raft.leader', ({ machine, data }) => machine === leader && data.term === term);
+  const campaigns = trace.since(startedAt, 'raft.election.started', ({ at }) => at <= (won?.at ?? 0));
+  // The wait runs from the loss of the leader: the story's beginning, a fault in its first seconds, or the unseating.
+  const losses = [
+    { at: startedAt },
+    ...trace.since(startedAt, 'input.fault', ({ at }) => at - startedAt <= 5 * SECOND),
+    ...trace.since(startedAt, 'raft.stepped-down', ({ data }) => data.was === 'leader'),
+  ];
+  return {
+    'it still leads': truth.leader?.name === leader && raftOf(truth.leader)?.term === term,
+    'it was elected after that time': losses.some(({ at }) => isDuration(seconds, at, won?.at)),
+    'there were that many rounds': rounds <= Math.max(1, new Set(campaigns.map(({ data }) => data.term)).size),
+  };
+}
+
+function movedClaims(moved: readonly Placement[], { truth, trace }: Observation, { startedAt, endedAt }: Span): Claims {
+  const tasks = moved.map(({ task, node }) => truth.tasksNamed(task, node).find(truth.runs));
+  const starts = tasks.map((task) => trace.ofTask(task?.id ?? '', 'container.started')?.at ?? Number.NaN);
+  return {
+    'the new tasks run there': !tasks.includes(undefined),
+    'they started in that time': starts.every((at) => at >= startedAt && at <= endedAt),
+  };
+}
+
+function downClaims(
+  { down, stillRunning }: Outcome<'nodes'>,
+  { truth, trace }: Observation,
+  { startedAt }: Span,
+): Claims {
+  if (!down) return {};
+  const marks = trace.since(
+    startedAt,
+    'node.state',
+    ({ data }) => data.state === 'down' && down.nodes.includes(data.hostname ?? ''),
+  );
+  const nodes = down.nodes.map((host) => truth.nodesOn(host).filter(({ status }) => status.state === 'down'));
+  const machines = nodes.flat().map(({ id }) => truth.machineOf(id));
+  const lastMark = marks.findLast((mark) => truth.node(idIn(mark, 'node') ?? '')?.status.state === 'down');
+  return {
+    'they are Down': nodes.every((own) => own.length > 0),
+    'they were marked Down after that time': down.seconds === null || isDuration(down.seconds, startedAt, lastMark?.at),
+    'that many old containers run there': stillRunning === truth.containers(machines).length,
+  };
+}
+
+function hasAllTasks(name: string, truth: TrueState): boolean {
+  const service = truth.serviceNamed(name);
+  return service !== undefined && !truth.lacksTasks(service);
+}
+
+const CLAIMS: { [Name in StoryOutcome['is']]?: ClaimsOf<Name> } = {
+  nodes: (outcome, observation, span) => ({
+    ...(outcome.election && electionClaims(outcome.election, observation, span)),
+    ...downClaims(outcome, observation, span),
+    ...movedClaims(outcome.moved, observation, span),
+    ...returnedClaims(outcome.returned, observation),
+  }),
+  'new-cluster': ({ leader }, { truth }) => ({
+    'it leads as the only manager': truth.leader?.name === leader && truth.members.length === 1,
+  }),
+  drain: ({ node, moved }, observation, span) => ({
+    'it is drained': observation.truth.nodesOn(node).some(({ spec }) => spec.availability === 'drain'),
+    ...movedClaims(moved, observation, span),
+  }),
+  job: ({ service, completed }, { truth }) => {
+    const job = truth.serviceNamed(service);
+    const done = truth.tasksOf(job).filter(({ status }) => status.state === TaskState.complete);
+    return {
+      'all its tasks have completed':
+        job !== undefined && completed === done.length && completed >= truth.desiredOf(job),
+    };
+  },
+  changed: ({ service }, { truth, trace }, { startedAt }) => ({
+    'no task was replaced for it': !trace.has(startedAt, 'service.update.started', ({ data }) => data.name === service),
+    'the service exists': truth.serviceNamed(service) !== undefined,
+  }),
+  quorum: ({ quorum, containers }, { truth }) => ({
+    'so few managers are in contact': !truth.hasQuorum && truth.isQuorum(quorum),
+    'that many containers run': containers === truth.containers().length,
+  }),
+  container: ({ task, node }, observation, span) => movedClaims([{ task, node: node ?? '' }], observation, span),
+  service: ({ services, started, nodes }, { truth, trace }, { startedAt }) => {
+    const own = services.flatMap(({ name }) => truth.tasksOf(truth.serviceNamed(name)));
+    const added = own.filter(
+      (task) => truth.runs(task) && (trace.ofTask(task.id, 'task.created')?.at ?? 0) >= startedAt,
+    );
+    return {
+      'the store has those replicas': services.every((change) => storesChange(change, truth)),
+      'all their tasks run': services.every(({ name }) => hasAllTasks(name, truth)),
+      'that many new tasks run': started <= added.length && nodes <= new Set(added.map(({ nodeId }) => nodeId)).size,
+    };
+  },
+  update: ({ service, image, result, done }, { truth, trace }, { startedAt }) => {
+    const stored = truth.serviceNamed(service);
+    const running = truth.tasksOf(stored).filter(truth.runs);
+    const renewed = running.filter(({ id }) => (trace.ofTask(id, 'task.created')?.at ?? 0) >= startedAt);
+    return {
+      'it ended so': stored?.updateStatus?.state === (result === 'completed' ? 'completed' : 'rollback_completed'),
+      'it has that image': stored?.spec.task.container.image.startsWith(image) === true,
+      'all its tasks run': hasAllTasks(service, truth),
+      'that many tasks were replaced':
+        done <= new Set(renewed.map((task) => `${nameOfTask(task)} ${task.nodeId}`)).size,
+    };
+  },
+};

@@ -1,0 +1,315 @@
+/** E1: every claim and figure of a finding is true. A code without claims of its own below has only the common ones. */
+import { TaskState } from '../../../engine/store/objects.ts';
+import type { Fault } from '../../../protocol/faults.ts';
+import type { ExitFigures, Finding, FindingCode, FindingOf, NodeOutage } from '../../../protocol/finding.ts';
+import { idIn } from './full-trace.ts';
+import { type Claims, type Observation, requireClaims, SECOND } from './observation.ts';
+import { isWanted, nameOfTask, raftOf } from './true-state.ts';
+
+type ClaimsOf<Code extends FindingCode> = (finding: FindingOf<Code>, observation: Observation) => Claims;
+
+/** A failed request is news for this long. */
+const RECENT_FAILURE = 15 * SECOND;
+/** A daemon boots within this time. */
+const BOOT = SECOND;
+
+export function checkFindings(observation: Observation): void {
+  for (const finding of observation.findings) {
+    const own = CLAIMS[finding.code] as ClaimsOf<FindingCode> | undefined;
+    const claims = { ...commonClaims(finding, observation), ...own?.(finding, observation) };
+    requireClaims('E1 findings are true', finding.code, claims, finding);
+  }
+}
+
+function commonClaims({ since, subject, event }: Finding, { truth, trace }: Observation): Claims {
+  const { kind, id, name } = subject;
+  return {
+    'it began in the past': since <= truth.now,
+    'it began after the swarm was formed': since >= (trace.get(truth.cluster.formedAt)?.at ?? 0),
+    'its event has happened': event === 0 || trace.get(event) !== undefined,
+    'its service exists': kind !== 'service' || truth.service(id)?.spec.annotations.name === name,
+    'its node exists': kind !== 'node' || truth.machine(name) !== undefined || truth.node(id) !== undefined,
+  };
+}
+
+/** Returns true if a host has this outage now, or for a departure, if it has had one. */
+export function isOutage(host: string, outage: NodeOutage | null, { truth, trace }: Observation): boolean {
+  const isOwn = ({ machine }: { machine?: string }): boolean => machine === host;
+  if (outage === 'left') return trace.has(0, 'swarm.leave', isOwn);
+  if (outage === 'state-lost') return trace.has(0, 'disk.lost', isOwn) || trace.has(0, 'disk.swarm-deleted', isOwn);
+  return truth.hasOutage(host, outage);
+}
+
+function beganWith({ since, subject }: Finding, kind: Fault['kind'], { trace }: Observation): boolean {
+  return trace.has(
+    since,
+    'input.fault',
+    ({ at, machine, data }) => at === since && data.kind === kind && machine === subject.name,
+  );
+}
+
+function exitClaims({ taskId, node, exitCode, reason }: ExitFigures, { truth, trace }: Observation): Claims {
+  const exit = trace.ofTask(taskId, 'container.exited');
+  const report = trace.ofTask(taskId, 'task.state', ({ data }) =>
+    ['failed', 'complete', 'rejected'].includes(data.state),
+  );
+  const cause = exit && trace.get(exit.cause);
+  const isKilled = cause?.kind === 'input.fault' || cause?.kind === 'input.request';
+  return {
+    'its container has ended': !truth.isAlive({ id: taskId }),
+    'it exited with that code': exitCode === (exit ?? report)?.data.exitCode,
+    'it ran on that node': node === (exit?.machine ?? report?.data.hostname),
+    'it was killed exactly if it says so': (reason.is === 'killed') === isKilled,
+    'it finished without an error': reason.is !== 'finished' || exitCode === 0,
+  };
+}
+
+/** Counts the tasks of a slot whose containers have exited since a time, or that were reported as failed. */
+function endsOfSlot({ subject, since }: Finding, taskId: string, { trace }: Observation): number {
+  const slotOf = (id: string): string => {
+    const created = trace.ofTask(id, 'task.created');
+    return `${created && idIn(created, 'service')} ${created && (created.data.slot || idIn(created, 'node'))}`;
+  };
+  const ends = [
+    ...trace.since(since, 'container.exited', ({ data }) => data.serviceId === subject.id),
+    ...trace.since(since, 'task.state', ({ data }) => data.state === 'failed' || data.state === 'rejected'),
+  ];
+  const slot = slotOf(taskId);
+  return new Set(ends.map((event) => idIn(event, 'task') ?? '').filter((id) => slotOf(id) === slot)).size;
+}
+
+const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
+  'quorum-lost': ({ figures: { quorum, missing, containers } }, observation) => {
+    const { truth } = observation;
+    return {
+      'no majority is in contact': !truth.hasQuorum,
+      'the managers are counted rightly': quorum !== null && truth.isQuorum(quorum),
+      'every manager out of contact is named': quorum !== null && missing.length === quorum.total - quorum.reachable,
+      'each has that outage': missing.every(({ node, outage }) => isOutage(node, outage, observation)),
+      'that many containers run': containers === truth.containers().length,
+    };
+  },
+  'no-manager': (_, { truth }) => ({
+    'no host is a manager': !truth.machines.some(({ name }) => truth.isManager(name)),
+  }),
+  'no-leader': ({ figures: { quorum, containers } }, { truth }) => ({
+    'nobody leads a majority': !truth.leader,
+    'a majority is in contact': truth.hasQuorum && truth.isQuorum(quorum),
+    'that many containers run': containers === truth.containers().length,
+  }),
+  'manager-stopped': ({ subject: { name }, figures }, { truth, trace }) => {
+    const isOwn = ({ machine }: { machine?: string }): boolean => machine === name;
+    return {
+      'its daemon runs without a manager': truth.machine(name)?.answers === true && !raftOf(truth.machine(name)),
+      'it stopped with that error': trace.last('manager.failed', isOwn)?.data.error === figures.error,
+    };
+  },
+
+  'node-silent': ({ subject: { id, name }, figures: { outage, tasks, hasLeader } }, observation) => {
+    const { truth } = observation;
+    const member = truth.leader?.swarm.manager?.raftNode.members().find(({ nodeId }) => nodeId === id);
+    const counted = truth.tasks.filter((task) => task.nodeId === id && task.status.state === TaskState.running);
+    return {
+      'it is not marked Down': truth.node(id)?.status.state !== 'down',
+      'it has that outage': isOutage(name, outage, observation),
+      'the leader does not hear it': outage !== null || !truth.isHeard(id) || member?.reachable === false,
+      'there is a leader exactly if it says so': hasLeader === (truth.leader !== undefined),
+      'the managers count that many tasks on it': tasks === counted.filter(isWanted).length,
+    };
+  },
+  'node-down': ({ subject: { id, name }, figures: { outage, stillRunning } }, observation) => {
+    const { truth } = observation;
+    return {
+      'it is marked Down': truth.node(id)?.status.state === 'down',
+      'it has that outage': isOutage(name, outage, observation),
+      'that many containers run on it': stillRunning === truth.containers([truth.machineOf(id)]).length,
+    };
+  },
+  'node-left': ({ subject: { id, name }, figures: { outage, isDown, hasRejoined } }, observation) => {
+    const { truth } = observation;
+    // A host without power remembers its identity until it boots, although its disk is gone.
+    const holder = truth.machineOf(id);
+    return {
+      'no running daemon is that node': !holder?.answers,
+      'it departed in that way': isOutage(name, outage, observation),
+      'it is Down exactly if it says so': isDown === (truth.node(id)?.status.state === 'down'),
+      'its host is another node now': !hasRejoined || (!holder && Boolean(truth.machine(name)?.swarm.state.identity)),
+    };
+  },
+  'node-removed': ({ subject: { id } }, { truth }) => ({
+    'the swarm has no such node': !truth.node(id),
+    'its host still is that node': truth.machineOf(id) !== undefined,
+  }),
+  'node-rejoining': ({ subject: { id }, since }, { truth }) => {
+    const machine = truth.machineOf(id);
+    const [own, leaders] = [raftOf(machine), raftOf(truth.leader)];
+    const follows = !own || (own.leader !== null && own.term === leaders?.term);
+    return {
+      'its host is back': truth.isUp(machine),
+      'it has not rejoined': truth.now - since <= BOOT || !truth.isHeard(id) || !follows,
+    };
+  },
+  'node-drained': ({ subject: { id }, figures }, { truth }) => {
+    const left = truth.tasks.filter(({ nodeId, status }) => nodeId === id && status.state <= TaskState.running);
+    return {
+      'it is drained': truth.node(id)?.spec.availability === 'drain',
+      'that many tasks have yet to stop': figures.tasks <= left.length,
+    };
+  },
+  'node-idle': ({ subject: { id } }, { truth }) => ({
+    'it is available': truth.node(id)?.status.state === 'ready' && truth.node(id)?.spec.availability === 'active',
+    'it runs no task': !truth.tasks.some((task) => task.nodeId === id && truth.runs(task)),
+  }),
+  'disk-full': (finding, observation) => ({
+    'the disk is full': observation.truth.machine(finding.subject.name)?.hardwareState.disk.full === true,
+    'it filled up then': beganWith(finding, 'disk-full', observation),
+  }),
+
+  partition: ({ figures: { link, pairs, cutOff, disconnected } }, { truth }): Claims =>
+    disconnected
+      ? {
+          'the only manager is disconnected':
+            truth.hasOutage(disconnected, 'cable') && truth.members.length === 1 && truth.isManager(disconnected),
+        }
+      : {
+          'that link is cut': truth.isCut(...link),
+          'that many links are cut': pairs === truth.cutPairs,
+          'those nodes are cut off': cutOff.every((host) => truth.hasOutage(host, 'partition')),
+        },
+  'link-degraded': ({ figures: { link, isClogged, loss, delayMs } }, { truth }) => {
+    const actual = truth.cluster.hardware.link(...link);
+    return {
+      'the link is so': actual.clogged === isClogged && actual.loss === loss && actual.delay / 1000 === delayMs,
+    };
+  },
+  'vxlan-blocked': (finding, observation) => ({
+    'the port is closed': observation.truth.isClosed(finding.subject.name, 4789, 'udp'),
+    'it was closed then': beganWith(finding, 'port-close', observation),
+  }),
+  'port-blocked': (finding, observation) => ({
+    'the port is closed': observation.truth.isClosed(
+      finding.subject.name,
+      finding.figures.port,
+      finding.figures.protocol,
+    ),
+    'it was closed then': beganWith(finding, 'port-close', observation),
+  }),
+  'requests-failing': ({ figures: { from, port, count } }, { truth }) => ({
+    'such requests have just failed': [...truth.cluster.fabric.state.connections.values()].some(
+      ({ from: caller, target, failed, lastFailure }) =>
+        (caller?.name ?? null) === from &&
+        target.port === port &&
+        failed >= count &&
+        truth.now - (lastFailure?.at ?? 0) <= RECENT_FAILURE,
+    ),
+  }),
+
+  'tasks-missing': ({ subject, figures: { running, counted, desired, waitsFor } }, { truth }) => {
+    const service = truth.service(subject.id);
+    const tasks = truth.tasksOf(service);
+    const isStarting = tasks.some((task) => isWanted(task) && task.status.state < TaskState.running);
+    return {
+      'it wants that many tasks': service !== undefined && desired === truth.desiredOf(service),
+      'the managers count that many': counted === tasks.filter(truth.isCounted).length,
+      'that many run': running === tasks.filter(truth.runs).length && running < desired,
+      'it waits for a leader exactly if there is none': (waitsFor === 'leader') === !truth.leader,
+      'new tasks are starting': waitsFor !== 'start' || isStarting,
+    };
+  },
+  unschedulable: ({ subject, figures: { taskId, task: name, count, error, unavailable } }, { truth }) => {
+    const pending = truth.tasks.filter(
+      (task) =>
+        task.serviceId === subject.id &&
+        isWanted(task) &&
+        task.status.state === TaskState.pending &&
+        task.status.err !== '',
+    );
+    return {
+      'the task is Pending with that error': pending.some(
+        (task) => task.id === taskId && nameOfTask(task) === name && task.status.err === error,
+      ),
+      'that many tasks are Pending': count <= pending.length,
+      'those nodes are unavailable': unavailable.every(({ node, is }) =>
+        truth.nodesOn(node).some(({ spec, status }) => spec.availability === is || status.state === is),
+      ),
+    };
+  },
+  unallocated: ({ subject, figures: { taskId, count } }, { truth }) => {
+    const waiting = truth.tasks.filter(
+      ({ serviceId, status }) => serviceId === subject.id && status.state === TaskState.new,
+    );
+    return { 'that many tasks are New': waiting.some(({ id }) => id === taskId) && count <= waiting.length };
+  },
+  'task-rejected': ({ figures: { taskId, task, node, error } }, { truth, trace }) => ({
+    'that node reported that error':
+      trace.ofTask(taskId, 'task.state', ({ data }) => data.err === error && data.hostname === node) !== undefined,
+    'its container never started': !trace.ofTask(taskId, 'container.started'),
+    'its slot runs no task': truth.tasksNamed(task).some((one) => isWanted(one) && !truth.runs(one)),
+  }),
+  'task-failed': ({ figures }, observation) => ({
+    ...exitClaims(figures, observation),
+    'its slot still wants a task': observation.truth.tasksNamed(figures.task).some(isWanted),
+  }),
+  'crash-loop': (finding, observation) => {
+    const { figures } = finding;
+    return {
+      ...exitClaims(figures, observation),
+      'its slot still wants a task': observation.truth.tasksNamed(figures.task).some(isWanted),
+      'that many tasks have ended since':
+        figures.count >= 2 && figures.count <= endsOfSlot(finding, figures.taskId, observation),
+    };
+  },
+  unhealthy: ({ figures: { taskId, stopped } }, { truth, trace }) => ({
+    'its health check has failed':
+      stopped > 0
+        ? trace.ofTask(taskId, 'container.health', ({ data }) => data.status === 'unhealthy') !== undefined
+        : truth.containers().some((container) => container.taskId === taskId && container.health.failingStreak > 0),
+  }),
+  'not-restarted': ({ subject, figures: { task, policy, exit } }, observation) => {
+    const { truth } = observation;
+    const slot = truth.tasksNamed(task);
+    const isGlobal = truth.service(subject.id)?.spec.mode.kind.startsWith('global') === true;
+    return {
+      ...(exit && exitClaims(exit, observation)),
+      'its slot wants no task': slot.length > 0 && (isGlobal || !slot.some(isWanted)),
+      'it has that restart policy': slot.some(
+        ({ spec: { restart } }) =>
+          restart.condition === policy?.condition && restart.maxAttempts === policy.maxAttempts,
+      ),
+    };
+  },
+  'service-finished': ({ subject, figures }, { truth }) => ({
+    'that many tasks have completed':
+      figures.count <=
+      truth.tasksOf(truth.service(subject.id)).filter(({ status }) => status.state === TaskState.complete).length,
+  }),
+  'scaled-to-zero': ({ subject }, { truth }) => {
+    const mode = truth.service(subject.id)?.spec.mode;
+    return { 'it wants no replica': mode?.kind === 'replicated' && mode.replicas === 0 };
+  },
+  'update-running': ({ subject, figures: { isRollback } }, { truth }) => ({
+    'it is under way':
+      truth.service(subject.id)?.updateStatus?.state === (isRollback ? 'rollback_started' : 'updating'),
+  }),
+  'update-paused': ({ subject, figures: { isRollback } }, { truth }) => ({
+    'it is paused': truth.service(subject.id)?.updateStatus?.state === (isRollback ? 'rollback_paused' : 'paused'),
+  }),
+  'job-running': ({ subject, figures }, observation) => ({
+    ...jobClaims(subject.name, figures, observation),
+    'tasks are left': figures.completed < figures.total,
+  }),
+  'volume-left-behind': ({ figures: { task, volume, from, to } }, { truth }) => ({
+    'both nodes have such a volume':
+      from !== to && [from, to].every((host) => truth.machine(host)?.runtime.state.volumes.has(volume)),
+    'the task is on the second': truth.tasksNamed(task, to).some(isWanted),
+  }),
+};
+
+export function jobClaims(name: string, figures: { completed: number; total: number }, { truth }: Observation): Claims {
+  const job = truth.serviceNamed(name);
+  const completed = truth.tasksOf(job).filter(({ status }) => status.state === TaskState.complete);
+  return {
+    'that many tasks have completed': figures.completed === completed.length,
+    'the job has that many': job !== undefined && figures.total === truth.desiredOf(job),
+  };
+}

@@ -1,0 +1,38 @@
+/** E2: the steps that a story has ticked have happened, and what its phase or its recap says is true. */
+import type { StoryView } from '../../../protocol/story.ts';
+import { type Claims, isDuration, type Observation, requireClaims } from './observation.ts';
+import { phaseClaims } from './phase-claims.ts';
+import { outcomeClaims } from './recap-claims.ts';
+import { stepClaims } from './step-claims.ts';
+
+const INVARIANT = 'E2 stories are true';
+
+export function checkStory(observation: Observation): void {
+  const { story } = observation;
+  if (!story) return;
+  const { phase } = story;
+  const about = phase.is === 'recap' ? `recap ${phase.outcome.is}` : phase.is;
+  requireClaims(INVARIANT, about, outlineClaims(story, observation), story);
+  requireClaims(INVARIANT, about, stepClaims(story, observation), story);
+  if (phase.is !== 'recap') return requireClaims(INVARIANT, about, phaseClaims(phase, story, observation), story);
+  const claims = {
+    'it has ended': phase.endedAt <= observation.truth.now,
+    'it took that long': phase.blockedBy !== null || isDuration(phase.seconds, story.startedAt, phase.endedAt),
+    // A story that is held up shows the words of its finding, and not its outcome.
+    ...(phase.blockedBy === null && outcomeClaims(phase, story, observation)),
+  };
+  requireClaims(INVARIANT, about, claims, story);
+}
+
+function outlineClaims(story: StoryView, { findings, trace }: Observation): Claims {
+  const { trigger, startedAt, step, steps, phase, cause } = story;
+  const exists = (id: string): boolean => findings.some((finding) => finding.id === id);
+  const blocker = phase.is === 'recap' ? phase.blockedBy : null;
+  const isComplete = phase.is === 'recap' && blocker === null;
+  return {
+    'it began with its trigger': trace.get(trigger)?.at === startedAt,
+    'its cause has happened': cause === 0 || trace.get(cause) !== undefined,
+    'all steps are ticked exactly if it is complete': isComplete ? step === steps.length : step < steps.length,
+    'its findings exist': story.findings.every(exists) && (blocker === null || exists(blocker)),
+  };
+}

@@ -1,0 +1,52 @@
+/** E7: a crash loop is one finding, not one per restart, and the caption does not alternate between two subjects by itself. */
+import type { Micros } from '../../../protocol/events.ts';
+import type { FindingOf } from '../../../protocol/finding.ts';
+import { Violation } from '../violation.ts';
+import { type Observation, SECOND } from './observation.ts';
+
+const INVARIANT = 'E7 narration is stable';
+/** A loop that is found again this soon had not ended. */
+const SAME_LOOP_WITHIN = 10 * SECOND;
+/** Three changes of the caption within this time are a flicker. */
+const FLICKER_WITHIN = 20 * SECOND;
+
+/** A command changes the caption once it is committed. */
+const INPUT_SHOWS_WITHIN = SECOND / 10;
+
+export class StabilityChecker {
+  /** The crash loop that was last seen of each service, by its id. */
+  private readonly loops = new Map<string, { finding: FindingOf<'crash-loop'>; seenAt: Micros }>();
+  /** The last four captions, each with the time at which it was last seen. */
+  private captions: { caption: string; seenAt: Micros }[] = [];
+
+  check(observation: Observation): void {
+    const ids = observation.findings.map(({ id }) => id);
+    const twice = ids.find((id, at) => ids.indexOf(id) !== at);
+    if (twice) throw new Violation(INVARIANT, `two findings have the id ${twice}`);
+    for (const finding of observation.findings) if (finding.code === 'crash-loop') this.checkLoop(finding, observation);
+    this.checkCaption(observation);
+  }
+
+  private checkLoop(finding: FindingOf<'crash-loop'>, { truth, trace }: Observation): void {
+    const before = this.loops.get(finding.subject.id);
+    this.loops.set(finding.subject.id, { finding, seenAt: truth.now });
+    if (!before || trace.lastInputAt >= before.seenAt || truth.now - before.seenAt > SAME_LOOP_WITHIN) return;
+    // A rollback brings tasks of another template, whose loop is a new one.
+    if (trace.has(before.finding.since, 'service.update-status', ({ data }) => data.service === finding.subject.name))
+      return;
+    const isSameSlot =
+      before.finding.figures.task === finding.figures.task && before.finding.figures.node === finding.figures.node;
+    if (before.finding.id !== finding.id || (isSameSlot && before.finding.since !== finding.since))
+      throw new Violation(INVARIANT, `a crash loop began anew: ${JSON.stringify([before.finding, finding])}`);
+  }
+
+  private checkCaption({ caption, truth, trace }: Observation): void {
+    const shown = this.captions.at(-1);
+    if (shown?.caption === caption) shown.seenAt = truth.now;
+    else this.captions = [...this.captions.slice(-3), { caption, seenAt: truth.now }];
+    const [a, b, c, d] = this.captions;
+    if (!a || !d || a.caption !== c?.caption || b?.caption !== d.caption) return;
+    if (a.seenAt > Math.max(trace.lastInputAt + INPUT_SHOWS_WITHIN, truth.now - FLICKER_WITHIN))
+      throw new Violation(INVARIANT, `the caption alternates: ${JSON.stringify(this.captions)}`);
+  }
+}

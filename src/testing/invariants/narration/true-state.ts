@@ -1,0 +1,239 @@
+/** The state of one moment, read from the machines, their runtimes, Raft and the store, and never from a snapshot. */
+import type { Cluster } from '../../../engine/cluster.ts';
+import type { Machine } from '../../../engine/machine.ts';
+import type { Manager } from '../../../engine/manager/manager.ts';
+import type { Container } from '../../../engine/runtime/container.ts';
+import { type Node, type Service, type Task, TaskState } from '../../../engine/store/objects.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import type { NodeOutage, QuorumFigures } from '../../../protocol/finding.ts';
+
+/** A member of the Raft group. `machine` is set while its manager runs. */
+interface Member {
+  host: string;
+  machine: Machine | undefined;
+}
+
+export const nameOfTask = ({ serviceAnnotations: { name }, slot }: Task): string => (slot ? `${name}.${slot}` : name);
+
+export const isWanted = ({ desiredState }: Task): boolean => desiredState <= TaskState.complete;
+
+export const isJob = ({ spec }: Service): boolean => spec.mode.kind.endsWith('job');
+
+export const raftOf = (machine: Machine | undefined): Manager['raftNode']['raft']['state'] | undefined =>
+  machine?.swarm.manager?.raftNode.raft.state;
+
+export class TrueState {
+  readonly cluster: Cluster;
+  readonly now: Micros;
+  readonly machines: readonly Machine[];
+  /** The manager whose store says what the managers believe: the newest leader, else the most advanced one. */
+  readonly manager: Manager | undefined;
+  /** Empty while no manager runs. */
+  readonly members: readonly Member[];
+  readonly needed: number;
+  /** The manager that leads and reaches a majority. */
+  readonly leader: Machine | undefined;
+  /** How many members the leader reaches, itself included, or else the most that any member does. */
+  readonly inContact: number;
+  readonly nodes: readonly Node[];
+  readonly services: readonly Service[];
+  readonly tasks: readonly Task[];
+  private alive: Set<string | null> | undefined;
+
+  constructor(cluster: Cluster) {
+    this.cluster = cluster;
+    this.now = cluster.now;
+    this.machines = cluster.machines.filter(({ hardwareState }) => !hardwareState.removed);
+    const managers = this.machines.filter(({ swarm, answers }) => swarm.manager && answers).sort(byAuthority);
+    this.manager = managers[0]?.swarm.manager ?? undefined;
+    const { raftNode, store } = this.manager ?? {};
+    this.members = [...(raftNode?.raft.state.configuration.members.keys() ?? [])].map((id) => ({
+      host: raftNode?.machineOf(id) ?? '',
+      machine: managers.find((one) => one.swarm.manager?.raftNode.state.raftId === id && !this.isFrozen(one)),
+    }));
+    this.needed = Math.floor(this.members.length / 2) + 1;
+    const running = managers.filter((one) => this.members.some(({ machine }) => machine === one));
+    this.leader = running.find(
+      (one) => one.swarm.manager?.isLeading && raftOf(one)?.role === 'leader' && this.contactsOf(one) >= this.needed,
+    );
+    this.inContact = Math.max(0, ...(this.leader ? [this.leader] : running).map((one) => this.contactsOf(one)));
+    this.nodes = store ? [...store.all('node')] : [];
+    this.services = store ? [...store.all('service')] : [];
+    this.tasks = store ? [...store.all('task')] : [];
+  }
+
+  get hasQuorum(): boolean {
+    return this.inContact >= this.needed;
+  }
+
+  /** While no manager runs, nobody can tell how many members there are. */
+  isQuorum({ reachable, total, needed }: QuorumFigures): boolean {
+    return reachable === this.inContact && (!this.manager || (total === this.members.length && needed === this.needed));
+  }
+
+  /** Returns true for a member of the Raft group, or while no manager runs, for a host with a manager's certificate. */
+  isManager(host: string): boolean {
+    if (this.manager) return this.members.some((member) => member.host === host);
+    return this.machine(host)?.swarm.state.identity?.role === 'manager';
+  }
+
+  // ---- machines
+
+  machine(name: string | null): Machine | undefined {
+    return this.machines.find((machine) => machine.name === name);
+  }
+
+  /** Returns the machine that has this node's identity. */
+  machineOf(nodeId: string): Machine | undefined {
+    return this.machines.find(({ swarm }) => swarm.state.identity?.nodeId === nodeId);
+  }
+
+  isFrozen({ name }: Machine): boolean {
+    return this.cluster.kernel.isFrozen(name);
+  }
+
+  /** Returns true if its daemon runs or is starting, and its cable is in. */
+  isUp(machine: Machine | undefined): boolean {
+    if (!machine) return false;
+    return machine.state.daemon !== 'stopped' && machine.hardwareState.cable && !this.isFrozen(machine);
+  }
+
+  isCut(a: string, b: string): boolean {
+    const { hardware } = this.cluster;
+    return hardware.link(a, b).cut || hardware.link(b, a).cut;
+  }
+
+  /** The pairs of machines with a cut in either direction. */
+  get cutPairs(): number {
+    const names = this.cluster.machines.map(({ name }) => name);
+    return names.flatMap((a) => names.filter((b) => a < b && this.isCut(a, b))).length;
+  }
+
+  isClosed(host: string, port: number, protocol: string): boolean {
+    return (
+      this.machine(host)?.hardwareState.closedPorts.some((one) => one.port === port && one.protocol === protocol) ===
+      true
+    );
+  }
+
+  /** Counts the running members that a machine can exchange messages with. */
+  contactsOf(machine: Machine): number {
+    const reaches = (other: Machine): boolean =>
+      machine.hardwareState.cable && other.hardwareState.cable && !this.isCut(machine.name, other.name);
+    return this.members.filter((member) => member.machine && (member.machine === machine || reaches(member.machine)))
+      .length;
+  }
+
+  /** Null claims nothing. Whether a host really left, or lost its state, is a matter of the trace. */
+  hasOutage(host: string, outage: NodeOutage | null): boolean {
+    const machine = this.machine(host);
+    if (outage === null || outage === 'left' || outage === 'state-lost') return true;
+    if (!machine) return outage === 'machine-removed';
+    const { power, cable } = machine.hardwareState;
+    const { localState, identity, manager } = machine.swarm.state;
+    switch (outage) {
+      case 'power':
+        return !power;
+      case 'daemon':
+        return power && machine.state.daemon === 'stopped';
+      case 'paused':
+        return this.isFrozen(machine);
+      case 'cable':
+        return !cable;
+      case 'partition':
+        return (
+          this.contactsOf(machine) < this.needed &&
+          this.members.some((member) => member.host !== '' && this.isCut(host, member.host))
+        );
+      case 'locked':
+        return localState === 'locked';
+      case 'error':
+        return localState === 'error' || (identity?.role === 'manager' && !manager);
+      case 'machine-removed':
+        return false;
+    }
+  }
+
+  /** The task containers that run on these machines. */
+  containers(machines: readonly (Machine | undefined)[] = this.machines): Container[] {
+    return machines.flatMap((machine) =>
+      machine?.hardwareState.power
+        ? [...machine.runtime.state.containers.values()].filter(({ state, taskId }) => state === 'running' && taskId)
+        : [],
+    );
+  }
+
+  // ---- the store
+
+  node(id: string): Node | undefined {
+    return this.manager?.store.get('node', id);
+  }
+
+  /** A host that has left and joined again has several nodes. */
+  nodesOn(host: string): Node[] {
+    return this.nodes.filter(({ id, description }) => (description?.hostname ?? this.machineOf(id)?.name) === host);
+  }
+
+  /** Returns true if the node is Ready and its agent has a session with a leader that hears it. */
+  isHeard(nodeId: string): boolean {
+    const machine = this.machineOf(nodeId);
+    if (!this.leader || !this.isUp(machine) || !machine?.swarm.agent?.sessionWith) return false;
+    return this.node(nodeId)?.status.state === 'ready' && !this.leader.swarm.manager?.silenceOf(nodeId);
+  }
+
+  service(id: string): Service | undefined {
+    return this.manager?.store.get('service', id);
+  }
+
+  serviceNamed(name: string): Service | undefined {
+    return this.services.find(({ spec }) => spec.annotations.name === name);
+  }
+
+  /** For a job, only the tasks of its latest run. */
+  tasksOf(service: Service | undefined): Task[] {
+    if (!service) return [];
+    return this.tasks.filter(
+      ({ serviceId, jobIteration }) =>
+        serviceId === service.id && (!isJob(service) || jobIteration === service.jobIteration),
+    );
+  }
+
+  /** Returns the tasks with a name such as `web.3`, optionally only those on one host. */
+  tasksNamed(name: string, host?: string): Task[] {
+    const nodes = host === undefined ? null : this.nodesOn(host).map(({ id }) => id);
+    return this.tasks.filter((task) => nameOfTask(task) === name && (nodes?.includes(task.nodeId) ?? true));
+  }
+
+  desiredOf(service: Service): number {
+    const { mode } = service.spec;
+    if (mode.kind === 'replicated') return mode.replicas;
+    return mode.kind === 'replicated-job' ? mode.totalCompletions : this.tasksOf(service).filter(isWanted).length;
+  }
+
+  /** Returns true if `docker service ls` counts the task as running. */
+  readonly isCounted = ({ status, desiredState, nodeId }: Task): boolean =>
+    status.state === TaskState.running &&
+    desiredState <= TaskState.running &&
+    this.node(nodeId)?.status.state !== 'down';
+
+  /** Returns true if the task's container runs. */
+  readonly isAlive = ({ id }: Pick<Task, 'id'>): boolean => {
+    this.alive ??= new Set(this.containers().map(({ taskId }) => taskId));
+    return this.alive.has(id);
+  };
+
+  /** Returns true if the managers count the task as running, and are right. */
+  readonly runs = (task: Task): boolean => this.isCounted(task) && this.isAlive(task);
+
+  lacksTasks(service: Service): boolean {
+    return !isJob(service) && this.tasksOf(service).filter(this.runs).length < this.desiredOf(service);
+  }
+}
+
+function byAuthority(a: Machine, b: Machine): number {
+  const [one, other] = [a.swarm.manager!, b.swarm.manager!];
+  const [own, others] = [one.raftNode.raft.state, other.raftNode.raft.state];
+  return (
+    Number(other.isLeading) - Number(one.isLeading) || others.term - own.term || others.log.applied - own.log.applied
+  );
+}
