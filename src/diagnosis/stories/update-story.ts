@@ -46,6 +46,8 @@ function updateStory(row: ServiceView, record: ServiceRecord, situation: Situati
   const { update } = record;
   if (!update || !isTold(update, situation)) return null;
   const { state, isManualRollback } = update;
+  // The history is ahead of the store until a change is committed. A new spec clears the status before its update begins.
+  if ((row.updateStatus?.state ?? 'updating') !== state && (row.updateStatus || !situation.isWatched)) return null;
   const last: StoryStep = state.endsWith('paused')
     ? 'paused'
     : state.startsWith('rollback')
@@ -72,7 +74,7 @@ function read(
   const renewed = [...record.slots.values()].flatMap((slot) =>
     slot.slice(-1).filter(({ created }) => isAfter(created, from)),
   );
-  const { pending, starting, started, lastStart, obstacle } = slotProgress(renewed, NOTHING_REPLACED, situation, found);
+  const { pending, starting, started, lastStart } = slotProgress(renewed, NOTHING_REPLACED, situation, found);
   const done = Math.min(started.length, total);
   const error = update.failure?.error ?? '';
   const finish = (
@@ -104,8 +106,11 @@ function read(
     return hasTrouble(row.id, found) || isAfter(record.specChanged, stateSet)
       ? null
       : finish(isRollback ? 'rolled-back' : 'completed');
-  if (obstacle?.code === 'unschedulable')
-    return finish('blocked', { at: 'slots', finding: obstacle }, obstacle.figures.error);
+  const isUnfit = renewed.some(
+    ({ id }) => situation.tasks.get(id)?.state === 'pending' && situation.tasks.get(id)?.err,
+  );
+  const obstacle = isUnfit ? found.get(row.id, 'unschedulable') : undefined;
+  if (obstacle) return finish('blocked', { at: 'slots', finding: obstacle }, obstacle.figures.error);
   // A change that was not committed has started nothing.
   if (!found.get(row.id, 'update-running') && situation.now - stateSet.at > SEEN_WITHIN) return null;
   if (isRollback)

@@ -11,11 +11,12 @@ export const nodeDown: Rule<'node-down'> = {
       const { id, name, role, node, machine, outage } = absent;
       if (node?.state !== 'down') return [];
       const listed = situation.isWatched ? situation.tasks.on(id).filter(({ state }) => state === 'running').length : 0;
+      const { down, givenUp } = situation.history.nodes.nodes.get(id) ?? {};
       return {
         severity: 'problem',
         subject: nodeSubject(id, name),
         // It may have failed again before it had rejoined.
-        since: latest([situation.history.nodes.nodes.get(id)?.down, absent.since]),
+        since: latest([down, givenUp, absent.since]),
         causes: causesOf(absent, found),
         figures: { role, outage, listed, stillRunning: machine ? runningContainers({ machines: [machine] }) : 0 },
       };
