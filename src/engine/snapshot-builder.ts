@@ -16,7 +16,7 @@ import type { Manager } from './manager/manager.ts';
 import type { Fabric } from './network/flows/fabric.ts';
 import type { NodeNetwork } from './network/node-network.ts';
 import { NetworkViewBuilder } from './network/view-builder.ts';
-import { referenceManager } from './reference-manager.ts';
+import { bestInformedManager } from './reference-manager.ts';
 import { clusterView, networkViews } from './snapshot/cluster-rows.ts';
 import { MachineRows } from './snapshot/machine-rows.ts';
 import { linkViews, messageViews } from './snapshot/message-rows.ts';
@@ -79,7 +79,7 @@ export class SnapshotBuilder {
     const { kernel, hardware, fabric, epochMs } = this.source;
     const { present, networks: nodeNetworks } = this.takeRoll();
     const managers = present.filter(({ swarm }) => swarm.manager !== null);
-    const manager = referenceManager(managers);
+    const manager = bestInformedManager(managers);
     const leaderlessSince = this.quorum?.leaderlessSince ?? kernel.now;
     this.quorum = keep(this.quorum, manager && quorumView(manager, managers, hardware, leaderlessSince));
     this.links = keep<readonly LinkView[]>(this.links, linkViews(hardware));

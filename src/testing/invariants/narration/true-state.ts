@@ -233,7 +233,7 @@ export class TrueState {
 function byAuthority(a: Machine, b: Machine): number {
   const [one, other] = [a.swarm.manager!, b.swarm.manager!];
   const [own, others] = [one.raftNode.raft.state, other.raftNode.raft.state];
-  return (
-    Number(other.isLeading) - Number(one.isLeading) || others.term - own.term || others.log.applied - own.log.applied
-  );
+  const byTerm = others.term - own.term;
+  if (one.isLeading || other.isLeading) return Number(other.isLeading) - Number(one.isLeading) || byTerm;
+  return others.log.applied - own.log.applied || byTerm;
 }
