@@ -43,9 +43,7 @@ export interface Told {
 export function tell(situation: Situation, found: Found, countRequests?: RequestCounter): Told {
   if (situation.snapshot.stale) return { story: null, pacing: null };
   const stories = TELLERS.flatMap((teller) => teller(situation, found));
-  const [moving] = stories
-    .filter((story): story is Outline & Moving => 'phase' in story)
-    .sort((a, b) => (b.action?.id ?? 0) - (a.action?.id ?? 0) || (a.action ? 0 : a.trigger.id - b.trigger.id));
+  const [moving] = stories.filter((story): story is Outline & Moving => 'phase' in story).sort(byUrgency);
   if (moving) {
     const { steps, step, phase, cause, pacing = null } = moving;
     return { story: { ...viewOf(moving, found), step: Math.max(0, steps.indexOf(step)), phase, cause }, pacing };
@@ -54,6 +52,12 @@ export function tell(situation: Situation, found: Found, countRequests?: Request
     .filter((story): story is Outline & Ended => 'outcome' in story)
     .sort((a, b) => b.ended.at - a.ended.at || (b.action?.id ?? 0) - (a.action?.id ?? 0));
   return { story: ended && holds(ended, situation, found) ? recapOf(ended, found, countRequests) : null, pacing: null };
+}
+
+/** The latest action comes first, and of stories that began by themselves the oldest. */
+function byUrgency(a: Outline, b: Outline): number {
+  const rank = ({ action, isResumed }: Outline): number => (isResumed ? -1 : (action?.id ?? 0));
+  return rank(b) - rank(a) || (a.action ? 0 : a.trigger.id - b.trigger.id);
 }
 
 function holds(story: Outline & Ended, { now, history, isWatched }: Situation, found: Found): boolean {

@@ -51,6 +51,8 @@ export interface Failure extends EventRef {
   streakSince: EventRef;
 }
 
+/** After repeated failures, a task must run for at least this long to have ended them. */
+export const STABLE_AFTER = 10 * SECOND;
 /** A task that has run for longer than this has ended its slot's streak of failures. */
 const LONGEST_IN_STREAK = 300 * SECOND;
 
@@ -62,8 +64,8 @@ export function failureOf(
   specChanged: EventRef | null,
 ): Failure {
   const lifetime = ref.at - (task.running ?? task.created ?? ref).at;
-  // A task that was dropped before it started neither continues a streak nor ends it.
-  const before = task.slot.slice(0, task.slot.indexOf(task)).findLast(({ failure, running }) => failure || running);
+
+  const before = task.slot.slice(0, task.slot.indexOf(task)).findLast((one) => one.failure || hasStayedUp(one));
   const previous = before && isOfSpec(before, specChanged) ? before.failure : null;
   const continues =
     previous && previous.kind !== 'killed' && details.kind !== 'killed' && lifetime <= LONGEST_IN_STREAK;
@@ -74,6 +76,12 @@ export function failureOf(
     streak: continues ? previous.streak + 1 : 1,
     streakSince: continues ? previous.streakSince : ref,
   };
+}
+
+/** A task that was stopped or lost with its node before it had proved itself neither continues a streak nor ends it. */
+function hasStayedUp({ running, exited, stopped }: TaskRecord): boolean {
+  const end = exited ?? stopped;
+  return running !== null && (!end || end.at - running.at >= STABLE_AFTER);
 }
 
 /** Returns the task before this one in its slot. */

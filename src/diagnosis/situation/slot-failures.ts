@@ -4,7 +4,7 @@ import type { ExitFigures } from '../../protocol/finding.ts';
 import type { ServiceView, TaskView } from '../../protocol/snapshot.ts';
 import { SECOND } from '../history/event-ref.ts';
 import type { ServiceRecord } from '../history/service-history.ts';
-import { type Failure, isOfSpec, type TaskRecord } from '../history/task-record.ts';
+import { type Failure, isOfSpec, STABLE_AFTER, type TaskRecord } from '../history/task-record.ts';
 import { isWanted, type TaskIndex } from './task-index.ts';
 
 export interface SlotFailure {
@@ -19,8 +19,7 @@ export interface SlotFailure {
 
 /** A replacement that has run for this long has not failed at once. */
 export const SETTLES_WITHIN = 3 * SECOND;
-/** After repeated failures, a task must run for at least this long, and well beyond the age at which the last one failed. */
-const STABLE_AFTER = 10 * SECOND;
+
 /** Two failures make a loop if the second came this soon. Otherwise it takes three. */
 const SHORT_LIFE = 15 * SECOND;
 
@@ -62,6 +61,7 @@ export function slotFailures(
 
 function timeToRecover({ kind, lifetime }: Failure, isRepeating: boolean): Micros {
   if (kind === 'killed' || kind === 'rejected') return 0;
+  // The new task has to live well beyond the age at which the last one failed.
   if (isRepeating) return Math.max(STABLE_AFTER, 1.5 * lifetime);
   return SETTLES_WITHIN;
 }

@@ -17,7 +17,15 @@ export const drainStories: Teller = (situation, found) =>
     if (tasks.replaced.length + tasks.globalTasks > 0) steps.push('stopped');
     if (tasks.replaced.length > 0) steps.push('rescheduled');
     const reading = read(drain, tasks, situation, found);
-    return reading ? { trigger, action: trigger, steps, nodes: [subject.name], findings: [drain], ...reading } : [];
+    const outline = {
+      trigger,
+      action: trigger,
+      isResumed: tasks.wasStuck,
+      steps,
+      nodes: [subject.name],
+      findings: [drain],
+    };
+    return reading ? { ...outline, ...reading } : [];
   });
 
 function read(

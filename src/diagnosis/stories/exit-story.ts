@@ -1,7 +1,7 @@
 /** A task's container exits: the task fails, the restart delay passes, and a new task runs, or exits in its turn. */
 import type { ServiceView } from '../../protocol/snapshot.ts';
 import type { StoryStep } from '../../protocol/story.ts';
-import { earliest, latest } from '../history/event-ref.ts';
+import { latest } from '../history/event-ref.ts';
 import type { Failure, TaskRecord } from '../history/task-record.ts';
 import type { Entry, Found } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
@@ -24,8 +24,10 @@ export const exitStories: Teller = (situation, found) =>
     if (loop) return isTold(loop.since, situation) ? loopStory(loop) : [];
     const exit = exitToTell(service, situation);
     if (!exit || !isTold(exit.failure, situation) || !situation.hasLeader) return [];
-    const reading = read(exit, service, situation, found);
     const { failure } = exit;
+    // An update tells the failures of its own tasks.
+    if (failure.kind !== 'killed' && found.get(service.id, 'update-running')) return [];
+    const reading = read(exit, service, situation, found);
     const findings = [found.get(service.id, 'task-failed')];
     return reading
       ? { trigger: failure, action: failure.kind === 'killed' ? failure : null, steps: STEPS, findings, ...reading }
@@ -73,18 +75,15 @@ function read(
 ): Moving | Ended | null {
   const task = nameOfRecord(record, situation);
   const { exitCode } = failure;
-  const {
-    unfilled,
-    pending,
-    starting: [starting],
-    started: [started],
-    lastStart,
-    obstacle,
-  } = slotProgress([record], new Set([record]), situation, found);
+  const progress = slotProgress([record], new Set([record]), situation, found);
+  const { unfilled, pending, lastStart } = progress;
+  const [starting, started] = [progress.starting[0], progress.started[0]];
+  const isUndecided = unfilled > 0 && failure.kind !== 'killed';
+  const obstacle = progress.obstacle ?? (isUndecided ? found.get(service.id, 'not-restarted') : undefined);
   if (obstacle)
     return {
       // A further exit of a service that is stuck already is no news, unless the user caused it.
-      ended: failure.kind === 'killed' ? failure : (earliest([failure, obstacle.since]) ?? failure),
+      ended: failure.kind === 'killed' ? failure : obstacle.since,
       stuck: { at: 'new-task', finding: obstacle },
       outcome: { is: 'container', task, exitCode, node: null, problem: problemOf(obstacle) },
     };

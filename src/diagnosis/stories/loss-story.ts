@@ -97,6 +97,7 @@ function tell(loss: Loss, situation: Situation, found: Found): Telling | null {
     reading && {
       trigger,
       action,
+      isResumed: tasks.wasStuck,
       steps,
       nodes: names,
       findings: nodes.map(({ id }) => found.absenceOf(id)),

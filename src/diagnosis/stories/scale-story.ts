@@ -71,7 +71,7 @@ function tell(group: [Scaling, ...Scaling[]], situation: Situation, found: Found
   if (!reading || (isMoving && group.every(({ record }) => isStalled(record, situation)))) return null;
   const { trigger, action, shrinks } = rollout;
   const findings = group.flatMap(({ record }) => found.get(record.id, 'tasks-missing', 'scaled-to-zero'));
-  return { trigger, action, steps: stepsOf(reading, shrinks), findings, ...reading };
+  return { trigger, action, isResumed: rollout.wasStuck, steps: stepsOf(reading, shrinks), findings, ...reading };
 }
 
 function rolloutOf(group: [Scaling, ...Scaling[]], situation: Situation, found: Found): Rollout {

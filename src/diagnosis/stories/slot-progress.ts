@@ -22,6 +22,8 @@ export interface SlotProgress {
   obstacle: Entry | undefined;
   /** Another story has taken over a slot: its new task has ended, or is on a node that has failed. */
   isInterrupted: boolean;
+  /** A task had to wait for a node. Its story has given up the caption once, and does not take it back from another. */
+  wasStuck: boolean;
 }
 
 export const OBSTACLES = [
@@ -48,6 +50,7 @@ export function slotProgress(
     lastStart: null,
     obstacle: undefined,
     isInterrupted: false,
+    wasStuck: false,
   };
   for (const first of records) {
     const { slot } = first;
@@ -56,8 +59,9 @@ export function slotProgress(
     if (!record || record.stopped?.isRemoved) continue;
     const successors = slot.slice(slot.indexOf(first)).filter((one) => !replaced.has(one));
     const obstacle = isOvertaken(successors) ? undefined : obstacleTo(record, task, situation, found);
+    progress.wasStuck ||= successors.some(({ unfit }) => unfit);
     if (obstacle) progress.obstacle ??= obstacle;
-    else if (successors.some(({ running, failure, stopped }) => failure || (running && stopped)))
+    else if (successors.some((one) => one.failure || (one.running && (one.stopped || one !== record))))
       progress.isInterrupted = true;
     else if (replaced.has(record) || !task) progress.unfilled++;
     else if (!isWanted(task) || hasEnded(task) || found.absenceOf(task.nodeId)) progress.isInterrupted = true;

@@ -15,6 +15,8 @@ export interface Outline {
   trigger: EventRef;
   /** The latest command or fault in it. Null if it began by itself. */
   action: EventRef | null;
+  /** It was held up, and moves again by itself. Other stories that move come first. */
+  isResumed?: boolean;
   steps: StoryStep[];
   nodes?: string[];
   /** The findings that it is about. Their effects belong to it too. */

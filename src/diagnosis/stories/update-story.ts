@@ -82,7 +82,7 @@ function read(
     stuck?: { at: StoryStep; finding: Entry },
     why = error,
   ): Ended => ({
-    ended: stuck?.at === 'slots' ? stuck.finding.since : stateSet,
+    ended: stuck?.at === 'slots' ? (latest([update, stuck.finding.since]) ?? update) : stateSet,
     stuck,
     outcome: {
       is: 'update',
@@ -106,7 +106,8 @@ function read(
       ? null
       : finish(isRollback ? 'rolled-back' : 'completed');
   const isUnfit = renewed.some(
-    ({ id }) => situation.tasks.get(id)?.state === 'pending' && situation.tasks.get(id)?.err,
+    ({ id, unfit }) =>
+      unfit && situation.now - unfit.at >= UPDATES_WITHIN && situation.tasks.get(id)?.state === 'pending',
   );
   const obstacle = isUnfit ? found.get(row.id, 'unschedulable') : undefined;
   if (obstacle) return finish('blocked', { at: 'slots', finding: obstacle }, obstacle.figures.error);
