@@ -88,6 +88,15 @@ test('a note has a quiet label, and the keyboard opens and closes the list', asy
   await expect(entryOf(swarm.inspector, 'node5 is drained.')).toBeVisible();
 });
 
+test('a command for any manager does not run on one that is cut off', async ({ swarm }) => {
+  await swarm.open();
+  await swarm.page.evaluate(() => window.swarmscope.fault('partition', ['node1']));
+  await swarm.advance(60);
+  await countOf(swarm).click();
+  await button(entryOf(listOf(swarm), 'node1 is marked Down.'), 'docker node ls').click();
+  await swarm.terminal('node2').expectText('Unreachable');
+});
+
 test('Why on a service starts from its finding, and leads to the finding that caused it', async ({ swarm }) => {
   const { inspector } = swarm;
   await swarm.open();

@@ -42,7 +42,7 @@ function entryOf(code: FindingCode, report: Report, firstSeen: (id: string) => E
 const WEIGHT: Record<Severity, number> = { problem: 2, progress: 1, note: 0 };
 
 /** Nothing else can be repaired while one of these holds. */
-const FOREMOST: ReadonlySet<FindingCode> = new Set(['swarm-unreadable', 'quorum-lost', 'no-manager']);
+const FOREMOST: ReadonlySet<FindingCode> = new Set(['swarm-unreadable', 'quorum-lost', 'no-manager', 'several-swarms']);
 
 /**
  * Each root cause is followed by its effects. The root with the worst effects comes first, then the one that affects the most

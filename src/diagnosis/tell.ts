@@ -2,7 +2,7 @@
 import type { EventId } from '../protocol/events.ts';
 import type { RequestCount, StoryView } from '../protocol/story.ts';
 import { isAfter, SECOND, toSeconds } from './history/event-ref.ts';
-import { type Entry, type Found, isEntry } from './rules/rule.ts';
+import { CLUSTER, type Entry, type Found, isEntry } from './rules/rule.ts';
 import type { Situation } from './situation/situation.ts';
 import { drainStories } from './stories/drain-story.ts';
 import { exitStories } from './stories/exit-story.ts';
@@ -41,7 +41,8 @@ export interface Told {
 }
 
 export function tell(situation: Situation, found: Found, countRequests?: RequestCounter): Told {
-  if (situation.snapshot.stale) return { story: null, pacing: null };
+  // With two swarms, the events of one would be read against the state of the other.
+  if (situation.snapshot.stale || found.get(CLUSTER.id, 'several-swarms')) return { story: null, pacing: null };
   const stories = TELLERS.flatMap((teller) => teller(situation, found));
   const [moving] = stories.filter((story): story is Outline & Moving => 'phase' in story).sort(byUrgency);
   if (moving) {
@@ -71,7 +72,9 @@ function holds(story: Outline & Ended, { now, history, isWatched }: Situation, f
   const own = new Set(findingsOf(story, found));
   const others = found.all.filter((entry) => entry.severity === 'problem' && !own.has(entry));
   if (others.length === 0 || story.stuck?.finding.severity === 'problem') return true;
-  return age < OUTRANKS_PROBLEMS_FOR && others.every(({ origin }) => origin.at <= story.ended.at);
+  return (
+    story.action !== null && age < OUTRANKS_PROBLEMS_FOR && others.every(({ origin }) => origin.at <= story.ended.at)
+  );
 }
 
 /** Its own findings, their causes, and all effects of those. */

@@ -109,6 +109,8 @@ export interface FindingFigures {
   };
   /** No machine is a manager any more. `last` is the one that was, if that is known. */
   'no-manager': { workers: number; last: { node: string; outage: 'left' | 'state-lost' } | null };
+  /** Each of these managers leads a swarm of its own. */
+  'several-swarms': { leaders: string[] };
   'no-leader': { quorum: QuorumFigures; containers: number | null };
   /** The node runs, but its manager does not. */
   'manager-stopped': { error: string };
@@ -192,8 +194,12 @@ export interface FindingFigures {
   };
   /** Tasks exited with code 0, and the restart policy asks for no more. */
   'service-finished': { count: number };
+  /** A global service has no task, because no node is eligible. */
+  'no-eligible-node': Record<never, never>;
   'scaled-to-zero': Record<never, never>;
-  'update-running': { isRollback: boolean };
+  /** `awaits` is a new task that the updater waits for, on a node that is not heard. */
+  'update-running': { isRollback: boolean; awaits: { task: string; node: string } | null };
+  /** `error` is that of the task that failed, or empty if it is not known. */
   'update-paused': { isRollback: boolean; error: string };
   'job-running': { completed: number; running: number; total: number };
   'volume-left-behind': { task: string; volume: string; from: string; to: string };

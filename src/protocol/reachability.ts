@@ -32,8 +32,10 @@ export function reachabilityOf({ machines, quorum, links }: ReachabilityInput): 
     .filter(({ isLeader, raft }) => isLeader && (raft === null || raft.role === 'leader'))
     .sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
   const leader = leaders.find((manager) => groupOf(manager).length >= needed);
-  // Between managers that are each alone, the one with its cable out is the one that is missing.
-  const plugged = running.toSorted((a, b) => Number(b.cable) - Number(a.cable));
+  // Between managers that are each alone, the one with its cable out is missing, or else the one that has committed less.
+  const plugged = running.toSorted(
+    (a, b) => Number(b.cable) - Number(a.cable) || (b.raft?.commitIndex ?? 0) - (a.raft?.commitIndex ?? 0),
+  );
   const group = leader ? groupOf(leader) : (plugged.map(groupOf).sort((a, b) => b.length - a.length)[0] ?? []);
   return {
     total,

@@ -219,6 +219,8 @@ export interface ServiceView {
   mounts?: readonly { readonly type: string; readonly source: string; readonly target: string }[];
   /** The health check's command, if the spec has one. The image may have its own. */
   healthCheck?: string;
+  /** Its updates pause between slots. Absent if they do not, and on a watched swarm. */
+  hasUpdateDelay?: true;
   updateStatus: { state: string; message: string } | null;
   /** Order of creation, from 0: the page draws hues from it, so that a service keeps its hue. */
   hueIndex: number;

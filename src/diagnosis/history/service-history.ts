@@ -92,6 +92,7 @@ export class ServiceHistory {
     switch (event.kind) {
       case 'task.created':
         task.created = ref;
+        task.isOfUpdate = event.data.reasonCode?.code === 'update' || event.data.reasonCode?.code === 'rollback';
         task.opensSlot = opensSlot(task, event.data.reasonCode?.code);
         return;
       case 'task.desired':
@@ -187,6 +188,7 @@ export class ServiceHistory {
       slot,
       created: null,
       opensSlot: false,
+      isOfUpdate: false,
       node: null,
       nodeId: null,
       running: null,

@@ -16,6 +16,8 @@ export interface TaskRecord {
   created: EventRef | null;
   /** It is the first task of a slot that was empty or had been scaled away. */
   opensSlot: boolean;
+  /** The updater created it, and waits until it runs or has ended. */
+  isOfUpdate: boolean;
   node: string | null;
   nodeId: string | null;
   running: EventRef | null;

@@ -3,6 +3,7 @@ import type { FindingCode } from '../../protocol/finding.ts';
 import { noLeader } from './cluster/no-leader.ts';
 import { noManager } from './cluster/no-manager.ts';
 import { quorumLost } from './cluster/quorum-lost.ts';
+import { severalSwarms } from './cluster/several-swarms.ts';
 import { swarmUnreadable } from './cluster/swarm-unreadable.ts';
 import { addressUnreachable } from './network/address-unreachable.ts';
 import { idleTimeout } from './network/idle-timeout.ts';
@@ -25,6 +26,7 @@ import { nodeSilent } from './nodes/node-silent.ts';
 import type { Rule } from './rule.ts';
 import { crashLoop } from './services/crash-loop.ts';
 import { jobRunning } from './services/job-running.ts';
+import { noEligibleNode } from './services/no-eligible-node.ts';
 import { notRestarted } from './services/not-restarted.ts';
 import { scaledToZero } from './services/scaled-to-zero.ts';
 import { serviceFinished } from './services/service-finished.ts';
@@ -51,6 +53,7 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'swarm-unreadable': swarmUnreadable,
   'quorum-lost': quorumLost,
   'no-manager': noManager,
+  'several-swarms': severalSwarms,
   'disk-full': diskFull,
   'manager-stopped': managerStopped,
   partition: partition,
@@ -77,6 +80,7 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'not-restarted': notRestarted,
   'service-finished': serviceFinished,
   'scaled-to-zero': scaledToZero,
+  'no-eligible-node': noEligibleNode,
   'update-running': updateRunning,
   'update-paused': updatePaused,
   'job-running': jobRunning,

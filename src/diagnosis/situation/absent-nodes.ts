@@ -8,6 +8,7 @@ import type { History } from '../history/history.ts';
 export interface AbsentNode {
   name: string;
   id: string;
+  /** `manager` only for a member of the Raft group. A node can have the role without being one. */
   role: NodeView['role'];
   /** Undefined while no manager runs. */
   node: NodeView | undefined;
@@ -36,7 +37,8 @@ export function absentNodes(
       absent.push({ name, id, role, node, machine, outage: null, since: null, ...found });
   };
   // A node has no host name until its agent has connected once.
-  for (const node of snapshot.nodes) if (node.machine !== '') add(node.machine, node.id, node.role, node);
+  for (const node of snapshot.nodes)
+    if (node.machine !== '') add(node.machine, node.id, node.manager ? 'manager' : 'worker', node);
   if (!snapshot.quorum)
     for (const { name, nodeId, role } of snapshot.machines) if (nodeId && role) add(name, nodeId, role);
   return absent;
@@ -74,7 +76,7 @@ function outageSince(
     return { outage: departure?.how ?? 'left', since: departure ? refOf(departure) : null };
   }
   if (!outage) return { outage: machine.swarm === 'locked' ? 'locked' : 'error', since: record?.failed ?? null };
-  const cut = outage === 'partition' || links?.length ? cutOffSince(name, reach, history) : null;
+  const cut = outage === 'partition' || (reach.hasQuorum && links?.length) ? cutOffSince(name, reach, history) : null;
   return { outage, since: outage === 'partition' ? cut : earliest([failed, cut]) };
 }
 

@@ -112,8 +112,10 @@ function read(
   );
   const obstacle = isUnfit ? found.get(row.id, 'unschedulable') : undefined;
   if (obstacle) return finish('blocked', { at: 'slots', finding: obstacle }, obstacle.figures.error);
+  const running = found.get(row.id, 'update-running');
+  if (running?.figures.awaits) return null;
   // A change that was not committed has started nothing.
-  if (!found.get(row.id, 'update-running') && situation.now - stateSet.at > SEEN_WITHIN) return null;
+  if (!running && situation.now - stateSet.at > SEEN_WITHIN) return null;
   if (isRollback)
     return {
       step: isManualRollback ? 'slots' : 'rolled-back',
@@ -144,6 +146,7 @@ function read(
   const overlapping = started.filter((task) => isReplacing(situation.recordOf(task), found));
   const tasks = sorted(underWay, overlapping).map(nameOf);
   const isDelayed =
+    row.hasUpdateDelay === true &&
     tasks.length === 0 &&
     renewed.length === done &&
     lastStart !== null &&

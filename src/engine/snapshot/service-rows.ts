@@ -37,6 +37,7 @@ export class ServiceRows {
       })),
       ...attachmentsOf(service),
       ...healthCheckOf(service),
+      ...(Boolean(service.spec.update?.delay) && { hasUpdateDelay: true as const }),
       updateStatus: service.updateStatus
         ? { state: service.updateStatus.state, message: service.updateStatus.message }
         : null,

@@ -1,6 +1,7 @@
 /** Each incident is a test of the diagnosis with a known answer: after its setup, the top finding names the injected fault. */
 import { describe, expect, test, vi } from 'vitest';
 import { incidentKinds, incidentOf } from '../../content/lessons/incidents/incident.ts';
+import { moveOf } from '../../content/lessons/move.ts';
 import type { FindingCode } from '../../protocol/finding.ts';
 import { diagnose } from '../../worker/playback/world-diagnosis.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
@@ -67,22 +68,23 @@ const ANSWERS: Record<string, (drawn: Drawn) => Answer> = {
   'mtu-mismatch': (drawn) => ['mtu-mismatch', struck(drawn)[0], { mtu: 1400, needed: 1500 }],
   'idle-timeout': (drawn) => ['idle-timeout', service(drawn), { target: 'db', idleSeconds: 960 }],
   'subnet-overlap': () => ['subnet-overlap', 'back', { subnet: '192.168.99.0/24' }],
+  'immutable-config': () => ['command-refused', 'node1', { command: 'docker stack deploy', reason: 'immutable' }],
 };
-
-/** Its fault is not in the state until the stack is deployed again and refused. */
-const UNANSWERED = 'immutable-config';
 
 async function expectAnswer(kind: string, number: number): Promise<void> {
   const incident = incidentOf(kind, number);
   const text = [...(incident.setup ?? []), incident.about].join('\n');
   const [code, name, figures] = ANSWERS[kind]((pattern) => [...text.matchAll(pattern)].map(([, match]) => match));
-  const { world } = await LessonPlayer.begin(incident);
+  const player = await LessonPlayer.begin(incident);
+  // This fault shows only when the stack is deployed again, as the incident's clue says.
+  if (kind === 'immutable-config') await player.play(moveOf(incident.setup.find((move) => move.includes('deploy'))));
+  const { world } = player;
   const { findings } = diagnose(world, world.snapshot());
   expect(findings[0], findings.map(({ id }) => id).join('\n')).toMatchObject({ code, subject: { name }, figures });
 }
 
 test('every kind of incident has an answer', () => {
-  expect([...Object.keys(ANSWERS), UNANSWERED].sort()).toEqual([...incidentKinds()].sort());
+  expect(Object.keys(ANSWERS).sort()).toEqual([...incidentKinds()].sort());
 });
 
 describe.each(Object.keys(ANSWERS))('the top finding of %s', (kind) => {
@@ -91,5 +93,3 @@ describe.each(Object.keys(ANSWERS))('the top finding of %s', (kind) => {
     expectAnswer(kind, number),
   );
 });
-
-test.todo(`the top finding of ${UNANSWERED} names the refused deployment`);

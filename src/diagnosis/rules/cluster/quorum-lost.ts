@@ -41,7 +41,9 @@ function lostSince(missing: readonly MissingManager[], { reach, history }: Situa
   const losses = [...missing.map(({ since }) => since), ...retrying].sort(
     (a, b) => Number(isAfter(a, b)) - Number(isAfter(b, a)),
   );
-  return losses[reach.total - reach.needed] ?? latest(losses);
+  const loss = losses[reach.total - reach.needed] ?? latest(losses);
+  // An election since then proves that another side had the quorum, until a later fault.
+  return isAfter(history.raft.leaderships.at(-1), loss) ? latest([...losses, history.links.lastCut]) : loss;
 }
 
 /** A manager has said so. Which managers are missing was last known before that. */

@@ -100,8 +100,6 @@ function causeOf(
     case 'idle-timeout':
       return undefined;
   }
-  // A host outside the swarm, or without a task in host mode, is not meant to answer.
-  if (drop === 'port not published') return undefined;
   const isEmpty = service !== undefined && (service.live ?? service.running) === 0;
   const empty = isEmpty
     ? found.get(
@@ -114,6 +112,8 @@ function causeOf(
         'service-finished',
       )
     : undefined;
+  // A host outside the swarm, or without a task in host mode, is not meant to answer.
+  if (drop === 'port not published') return empty;
   return (
     empty ?? found.get(service?.id, 'crash-loop', 'unhealthy', 'task-failed', 'update-running', 'tasks-missing') ?? null
   );

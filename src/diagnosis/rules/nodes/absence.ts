@@ -18,13 +18,15 @@ export function failedNodes(situation: Situation): AbsentNode[] {
 export function causesOf(
   { id, name, outage, since }: AbsentNode,
   found: Found,
+  { reach, history }: Situation,
 ): (Entry | EventRef | null | undefined)[] {
   if (outage === 'partition') return [found.get(CLUSTER.id, 'partition'), since];
   if (outage === 'error') return [found.get(id, 'manager-stopped', 'disk-full'), since];
   if (outage) return [since];
+  const isCutFromManager = reach.group.some((manager) => history.links.cutSince(name, manager.name));
   const links = found.get(CLUSTER.id, 'link-degraded');
   return [
-    found.withCode('partition').find(({ figures }) => figures.disconnected),
+    found.withCode('partition').find(({ figures }) => figures.disconnected || isCutFromManager),
     found.get(id, 'manager-stopped'),
     links?.severity === 'problem' && links.figures.nodes.includes(name) ? links : null,
     ...found.withCode('port-blocked').filter(({ figures }) => figures.carries === 'management'),

@@ -15,9 +15,8 @@ export const nodeDown: Rule<'node-down'> = {
       return {
         severity: 'problem',
         subject: nodeSubject(id, name),
-        // It may have failed again before it had rejoined.
-        since: latest([down, givenUp, absent.since]),
-        causes: causesOf(absent, found),
+        since: latest([down, givenUp]),
+        causes: causesOf(absent, found, situation),
         figures: { role, outage, listed, stillRunning: machine ? runningContainers({ machines: [machine] }) : 0 },
       };
     }),

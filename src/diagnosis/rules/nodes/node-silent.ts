@@ -23,7 +23,7 @@ export const nodeSilent: Rule<'node-silent'> = {
         severity: needsHelp || !reach.hasQuorum ? 'problem' : 'progress',
         subject: nodeSubject(id, name),
         since,
-        causes: causesOf(absent, found),
+        causes: causesOf(absent, found, situation),
         figures: {
           role,
           outage,

@@ -9,6 +9,6 @@ export const updatePaused = serviceRule<'update-paused'>('api', (service, situat
     severity: 'problem',
     since: update?.stateSet,
     causes: [found.get(service.id, 'task-rejected', 'crash-loop', 'unhealthy', 'not-restarted', 'task-failed')],
-    figures: { isRollback: status.state === 'rollback_paused', error: update?.failure?.error || status.message },
+    figures: { isRollback: status.state === 'rollback_paused', error: update?.failure?.error ?? '' },
   };
 });

@@ -214,6 +214,12 @@ describe('a command that hangs', () => {
     expect(has(reader, 'command-waiting')).toBe(false);
   });
 
+  it('does not call a manager cut off whose disk is full', async () => {
+    const reader = await play('!disk-full node1', 'node1: docker service scale -d web=4 &', 'wait 40');
+    expect(reader.transcript).not.toContain('cut off');
+    expect(has(reader, 'manager-stopped') || has(reader, 'disk-full')).toBe(true);
+  });
+
   it('names the lost quorum, and then the timeout', async () => {
     const reader = await play('!power-off node1', '!power-off node2', 'node3: docker node ls &', 'wait 18');
     expect(reader.caption).toMatch(/docker node ls on node3 is waiting for a leader.*Without a quorum/);

@@ -141,6 +141,57 @@ test.each([
     ],
     told: [/^db was deployed/, /^node5 is powered off/, /^db\.1 stays Pending.* Suitable but Down: node5\./],
   },
+  {
+    name: 'an update that hands a task to a dead node',
+    moves: ['!power-off node4', 'wait 1', docker('service update -d --image nginx:1.27 web'), 'wait 60'],
+    told: [/^The update of web is stuck\. It waits for web\.\d on node4/],
+    never: /update delay/,
+  },
+  {
+    name: 'a stuck update that is started again',
+    moves: [
+      '!power-off node4',
+      'wait 1',
+      docker('service update -d --image nginx:1.27 web'),
+      'wait 60',
+      docker('service update -d --force web'),
+      'wait 32',
+    ],
+    told: [/^The update of web is stuck/, /^web was updated/],
+  },
+  {
+    name: 'a second fault long after a partition',
+    moves: ['!partition node1', 'wait 100', '!power-off node3', 'wait 2'],
+    told: [/^Without node1 and node3, the quorum is lost/],
+  },
+  {
+    name: 'a global service whose constraint no node meets',
+    moves: [docker('service create -d --name g --mode global --constraint node.role==wroker nginx'), 'wait 10'],
+    told: [/^g runs nowhere/],
+    never: /deployed/,
+  },
+  {
+    name: 'the tasks of a global service, which have no numbers',
+    moves: [docker('service create -d --name g --mode global nginx'), 'wait 10'],
+    told: [/^5 tasks of g have started/, /^g was deployed/],
+    never: /g, g/,
+  },
+  {
+    name: 'a second swarm',
+    moves: [
+      'node5: docker swarm leave',
+      'wait 30',
+      'node5: docker swarm init --advertise-addr 192.168.99.105',
+      'wait 10',
+    ],
+    told: [/^node1 and node5 lead separate swarms/],
+  },
+  {
+    name: 'a worker that is promoted while it is Down',
+    moves: ['!power-off node4', 'wait 30', docker('node promote node4'), 'wait 5'],
+    told: [/^node4 is marked Down/],
+    never: /counts as a manager/,
+  },
 ])('$name', async ({ moves, told, never }) => {
   const { shown, transcript } = await play(...moves);
   const texts = shown.map(({ text }) => text);
@@ -158,4 +209,18 @@ test('a recap goes as soon as a task that it names has ended', async () => {
   expect(reader.caption).toMatch(/^nap was deployed/);
   await reader.play('wait 13');
   expect(reader.caption).not.toMatch(/deployed/);
+});
+
+test('a node that fails again before it has rejoined stays Down since the first time', async () => {
+  const reader = await play('!power-off node5', 'wait 30');
+  const sinceOfDown = () => reader.verdict.findings.find(({ code }) => code === 'node-down').since;
+  const since = sinceOfDown();
+  await reader.play('!power-on node5', '!power-off node5', 'wait 5');
+  expect(sinceOfDown()).toBe(since);
+});
+
+test('requests fail for as long as every node is drained', async () => {
+  const drains = [1, 2, 3, 4, 5].map((node) => docker(`node update --availability drain node${node}`));
+  const { verdict } = await play(...drains, 'wait 40');
+  expect(verdict.findings.map(({ code }) => code)).toContain('requests-failing');
 });

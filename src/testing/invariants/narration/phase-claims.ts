@@ -36,13 +36,14 @@ function updateClaims(
   name: string,
   state: string,
   truth: TrueState,
-  figures?: { done: number; total: number },
+  figures?: { done: number; total?: number },
 ): Claims {
   const service = truth.serviceNamed(name);
   return {
     // The status is committed after the leader's decision, and is empty until then.
     [`its status is ${state}`]: service !== undefined && (service.updateStatus?.state ?? state) === state,
-    'it has that many slots': !figures || (service !== undefined && figures.total === truth.desiredOf(service)),
+    'it has that many slots':
+      figures?.total === undefined || (service !== undefined && figures.total === truth.desiredOf(service)),
     'that many new tasks run': !figures || figures.done <= truth.tasksOf(service).filter(truth.runs).length,
   };
 }
@@ -190,7 +191,10 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
   'update-started': ({ service }, { truth, trace }, { trigger }) => ({
     'its trigger changed that service': truth.serviceNamed(service)?.id === idIn(trace.get(trigger)!, 'service'),
   }),
-  updating: (phase, { truth }) => updateClaims(phase.service, 'updating', truth, phase),
+  updating: (phase, { truth }) => ({
+    ...updateClaims(phase.service, 'updating', truth, phase),
+    'it has an update delay': !phase.isDelayed || Boolean(truth.serviceNamed(phase.service)?.spec.update?.delay),
+  }),
   monitoring: ({ service }, { truth }) => {
     const stored = truth.serviceNamed(service);
     return {

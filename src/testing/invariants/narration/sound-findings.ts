@@ -10,6 +10,8 @@ type ClaimsOf<Code extends FindingCode> = (finding: FindingOf<Code>, observation
 
 /** A failed request is news for this long. */
 const RECENT_FAILURE = 15 * SECOND;
+/** Votes that were on their way can elect a leader this long after the quorum has gone. */
+const ELECTION_ECHO = 5 * SECOND;
 /** A daemon boots within this time. */
 const BOOT = SECOND;
 
@@ -79,9 +81,10 @@ function endsOfSlot({ subject, since }: Finding, taskId: string, { trace }: Obse
 }
 
 const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
-  'quorum-lost': ({ figures: { quorum, missing, containers } }, observation) => {
-    const { truth } = observation;
+  'quorum-lost': ({ since, figures: { quorum, missing, containers } }, observation) => {
+    const { truth, trace } = observation;
     return {
+      'no leader has been elected since': !trace.has(since + ELECTION_ECHO, 'raft.leader', () => true),
       'no majority is in contact': !truth.hasQuorum,
       'the managers are counted rightly': quorum !== null && truth.isQuorum(quorum),
       'every manager out of contact is named': quorum !== null && missing.length === quorum.total - quorum.reachable,
@@ -117,9 +120,11 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
       'the managers count that many tasks on it': tasks === counted.filter(isWanted).length,
     };
   },
-  'node-down': ({ subject: { id, name }, figures: { outage, stillRunning } }, observation) => {
-    const { truth } = observation;
+  'node-down': ({ subject: { id, name }, event, figures: { role, outage, stillRunning } }, observation) => {
+    const { truth, trace } = observation;
     return {
+      'it began with a decision, not with a fault': trace.get(event)?.kind !== 'input.fault',
+      'it counts as a manager only in Raft': role !== 'manager' || truth.isManager(name),
       'it is marked Down': truth.node(id)?.status.state === 'down',
       'it has that outage': isOutage(name, outage, observation),
       'that many containers run on it': stillRunning === truth.containers([truth.machineOf(id)]).length,
@@ -287,7 +292,12 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
     const mode = truth.service(subject.id)?.spec.mode;
     return { 'it wants no replica': mode?.kind === 'replicated' && mode.replicas === 0 };
   },
-  'update-running': ({ subject, figures: { isRollback } }, { truth }) => ({
+  'no-eligible-node': ({ subject }, { truth }) => ({
+    'it wants no task': !truth.tasksOf(truth.service(subject.id)).some(isWanted),
+  }),
+  'update-running': ({ subject, figures: { isRollback, awaits } }, { truth }) => ({
+    'that task has not started':
+      !awaits || truth.tasksNamed(awaits.task, awaits.node).some(({ status }) => status.state < TaskState.running),
     'it is under way':
       truth.service(subject.id)?.updateStatus?.state === (isRollback ? 'rollback_started' : 'updating'),
   }),

@@ -17,6 +17,9 @@ import { firstPaint } from '../../state/first-paint.ts';
 import { FittedText } from './fitted-text.tsx';
 import { type StoryParts, useCaption, useIsGuided } from './use-caption.ts';
 
+/** A caption with more characters needs the room of the step bar at any width. */
+const FITS_ABOVE_STEPS = 280;
+
 const CaptionOptions = lazyWithRetry(() => import('./caption-options.tsx'));
 
 /** `count` opens the problem list. It takes its room from the text, so that it moves no button. */
@@ -26,7 +29,8 @@ export function Caption({ count }: { count: ReactNode }) {
   const isSimulated = useCanFault();
   // A recap is long. In a narrow caption it takes the room of the step bar.
   const isRecap = story?.phase.is === 'recap';
-  const rows = !story ? 'row-end-3' : isRecap ? '@max-[1240px]:row-end-3' : '';
+  const hasSteps = story !== null && text.lead.length + text.rest.length <= FITS_ABOVE_STEPS;
+  const rows = !hasSteps ? 'row-end-3' : isRecap ? '@max-[1240px]:row-end-3' : '';
   return (
     <div className="@container flex-none in-data-reading:hidden">
       <div className="grid h-[72px] grid-cols-[minmax(0,1fr)_auto] grid-rows-[42px_24px] gap-x-4 px-5 pt-1 @max-[640px]:h-auto @max-[640px]:grid-rows-[60px_22px_auto] @max-[640px]:gap-x-0 @max-[640px]:px-3 @max-[640px]:pb-1">
@@ -34,7 +38,7 @@ export function Caption({ count }: { count: ReactNode }) {
           <FittedText text={text} className="flex-1" />
           {count}
         </div>
-        {story && parts && (
+        {hasSteps && parts && (
           <parts.StepBar
             story={story}
             className={`col-start-1 row-start-2 flex @max-[640px]:col-end-3 ${isRecap ? '@max-[1240px]:hidden' : ''}`}

@@ -116,7 +116,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       );
     }
     case 'down': {
-      const [node, time, tasks] = [phase.node, duration(phase.seconds ?? 0), listOf(phase.tasks)];
+      const [node, time, tasks] = [phase.node, duration(phase.seconds ?? 0), taskList(phase.tasks)];
       return say(
         phase.seconds === null
           ? t`${node} is marked Down.`
@@ -131,7 +131,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       return say(t`The scheduler places ${placements}.`, startText(phase.isDelayed, skips));
     }
     case 'draining': {
-      const [node, tasks] = [phase.node, listOf(phase.tasks)];
+      const [node, tasks] = [phase.node, taskList(phase.tasks)];
       return say(
         t`${node} is drained.`,
         tasks ? t`The leader stops ${tasks} there.` : t`The leader replaces its tasks.`,
@@ -205,17 +205,20 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
           : describeAvailability(phase.node),
       );
     case 'recovering': {
-      const tasks = listOf(phase.tasks);
+      const tasks = taskList(phase.tasks);
       return say(t`The swarm starts its missing tasks.`, t`Starting: ${tasks}.`);
     }
     case 'task-failed':
-      return say(exitText(phase), t`A task never runs twice, so the leader has to replace it.`);
+      return say(
+        exitText(phase),
+        t`A task never runs twice. The restart policy decides whether a new one replaces it.`,
+      );
     case 'restart-delay': {
       const { task, node } = phase.placement;
       return say(t`A new ${task} is assigned to ${node}.`, startText(phase.isDelayed, skips));
     }
     case 'verifying': {
-      const tasks = listOf(phase.tasks);
+      const tasks = taskList(phase.tasks);
       return say(
         plural(phase.tasks.length, { one: `${tasks} has started.`, other: `${tasks} have started.` }),
         t`Swarm counts a task as running at once. The next seconds show whether its program stays up.`,
@@ -234,7 +237,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
     case 'stored':
       return say(t`The desired state is stored in the Raft log.`, describeChanges(phase.services));
     case 'created': {
-      const tasks = listOf(phase.tasks);
+      const tasks = taskList(phase.tasks);
       return say(
         t`The orchestrator creates ${tasks}.`,
         plural(phase.tasks.length, {
@@ -251,7 +254,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       );
     }
     case 'stopping': {
-      const tasks = listOf(phase.tasks);
+      const tasks = taskList(phase.tasks);
       return say(t`The orchestrator removes ${tasks}.`, t`Each container leaves the load balancer, then stops.`);
     }
     case 'update-started': {
@@ -264,7 +267,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
     }
     case 'updating': {
       const { service, done, total } = phase;
-      const tasks = listOf(phase.tasks);
+      const tasks = taskList(phase.tasks);
       return say(
         t`Updating ${service}: ${done} of ${total} done.`,
         settingsText(phase.changes),
@@ -288,6 +291,13 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       );
     }
   }
+}
+
+/** The tasks of a global service have no numbers, so they are counted. */
+function taskList(tasks: readonly string[]): string {
+  const counts = new Map<string, number>();
+  for (const task of tasks) counts.set(task, (counts.get(task) ?? 0) + 1);
+  return listOf([...counts].map(([service, count]) => (count === 1 ? service : t`${count} tasks of ${service}`)));
 }
 
 function startText(isDelayed: boolean, skips: boolean): string {

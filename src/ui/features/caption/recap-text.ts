@@ -126,6 +126,7 @@ function describeLoss(
           });
   return [
     marked,
+    stillRunning > 0 ? stillRunningText(stillRunning) : '',
     moved.length === 0
       ? ''
       : down.seconds === null
@@ -133,7 +134,6 @@ function describeLoss(
         : t`After ${time}, new tasks were running: ${placements}.`,
     globalTasks > 0 ? t`Tasks of global services are not replaced elsewhere.` : '',
     moved.length + globalTasks === 0 ? t`There were no tasks to reschedule.` : '',
-    stillRunning > 0 ? stillRunningText(stillRunning) : '',
   ];
 }
 

@@ -5,7 +5,9 @@ import { listOf } from '../wording.ts';
 import { outageRemedy, outageText } from './outage-text.ts';
 import { sentences, type WordsTable } from './words.ts';
 
-export const clusterWords: WordsTable<'swarm-unreadable' | 'quorum-lost' | 'no-manager' | 'no-leader'> = {
+export const clusterWords: WordsTable<
+  'swarm-unreadable' | 'quorum-lost' | 'no-manager' | 'several-swarms' | 'no-leader'
+> = {
   'swarm-unreadable': ({ figures }) => ({
     ...unreadableText(figures),
     command: 'docker node ls',
@@ -66,6 +68,16 @@ export const clusterWords: WordsTable<'swarm-unreadable' | 'quorum-lost' | 'no-m
     ...(last && { host: last.node }),
     remedy: t`Restore a backup of a manager's /var/lib/docker/swarm. Without one, create a new swarm, and have the workers leave the old one and join it.`,
   }),
+  'several-swarms': ({ figures }) => {
+    const leaders = listOf(figures.leaders);
+    return {
+      symptom: t`${leaders} lead separate swarms.`,
+      cause: t`Each docker swarm init creates a new swarm. The page shows the nodes and services of only one of them.`,
+      command: 'docker node ls',
+      host: figures.leaders.at(-1) ?? '',
+      remedy: t`Keep one swarm. On the other's nodes, run docker swarm leave --force, and then the command that docker swarm join-token prints.`,
+    };
+  },
   'no-leader': ({ figures: { containers }, severity }) => ({
     symptom: t`The swarm has no leader.`,
     cause: sentences(

@@ -127,6 +127,7 @@ export const stillRunningText = (count: number): string =>
 
 function silenceCause(cause: Finding | undefined): string {
   if (cause?.code === 'link-degraded') return t`Its heartbeats are lost or delayed on a bad link.`;
+  if (cause?.code === 'partition' && !cause.figures.disconnected) return t`A link between it and a manager is cut.`;
   if (cause?.code !== 'port-blocked') return '';
   const manager = cause.subject.name;
   return t`A firewall on ${manager} drops port 2377.`;

@@ -11,6 +11,7 @@ type Code =
   | 'tasks-missing'
   | 'unschedulable'
   | 'unallocated'
+  | 'no-eligible-node'
   | 'scaled-to-zero'
   | 'service-finished'
   | 'update-running'
@@ -55,6 +56,12 @@ export const serviceWords: WordsTable<Code> = {
         ? t`Run fewer tasks on that network, or move the service to one with a larger subnet.`
         : t`Check the service's networks and published ports.`,
   }),
+  'no-eligible-node': ({ subject: { name: service } }) => ({
+    symptom: t`${service} runs nowhere.`,
+    cause: t`A global service gets a task on every node that is Ready, Active and meets its constraints. No node does.`,
+    command: `docker service inspect --pretty ${service}`,
+    remedy: t`Compare its constraints with docker node ls and the nodes' labels, and correct one or the other.`,
+  }),
   'scaled-to-zero': ({ subject: { name: service } }) => ({
     symptom: t`${service} is scaled to 0 replicas.`,
     cause: t`The service still exists, but wants no tasks.`,
@@ -70,17 +77,22 @@ export const serviceWords: WordsTable<Code> = {
     command: servicePs(service),
     remedy: t`For work that ends, use --mode replicated-job.`,
   }),
-  'update-running': ({ subject: { name: service }, figures: { isRollback } }) => ({
-    symptom: isRollback ? t`${service} is being rolled back.` : t`${service} is being updated, slot by slot.`,
-    cause: '',
-    command: servicePs(service),
-    remedy: '',
-  }),
+  'update-running': ({ subject: { name: service }, figures: { isRollback, awaits }, severity }) => {
+    const { task = '', node = '' } = awaits ?? {};
+    const isStuck = severity === 'problem';
+    const going = isRollback ? t`${service} is being rolled back.` : t`${service} is being updated, slot by slot.`;
+    return {
+      symptom: isStuck ? t`The update of ${service} is stuck.` : going,
+      cause: awaits ? t`It waits for ${task} on ${node}, which does not answer, and has no time limit.` : '',
+      command: servicePs(service),
+      remedy: isStuck ? t`Start the update again with docker service update --force ${service}.` : '',
+    };
+  },
   'update-paused': ({ subject: { name: service }, figures }) => {
     const error = errorText(figures.error);
     return {
       symptom: figures.isRollback ? t`The rollback of ${service} is paused.` : t`The update of ${service} is paused.`,
-      cause: t`A new task failed: ${error}.`,
+      cause: error ? t`A new task failed: ${error}.` : t`A new task failed or ended early.`,
       command: `docker service inspect --pretty ${service}`,
       remedy: figures.isRollback
         ? t`Update ${service} to a version that works.`
@@ -93,12 +105,12 @@ export const serviceWords: WordsTable<Code> = {
     command: 'docker service ls',
     remedy: '',
   }),
-  'volume-left-behind': ({ figures: { task, volume, from, to } }) => ({
+  'volume-left-behind': ({ subject: { name: service }, figures: { task, volume, from, to } }) => ({
     symptom: t`${task} now runs on ${to}, but its data stayed on ${from}.`,
     cause: t`A volume belongs to one node, so ${to} created a new, empty one named ${volume}.`,
     command: `docker volume inspect ${volume}`,
     host: from,
-    remedy: t`Keep the service with its data: add --constraint node.hostname==${from}. Or use storage that all nodes share.`,
+    remedy: t`Once ${from} is Ready and Active, keep the service with its data: docker service update --constraint-add node.hostname==${from} ${service}. Or use storage that all nodes share.`,
   }),
 };
 

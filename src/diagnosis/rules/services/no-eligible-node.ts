@@ -1,0 +1,15 @@
+/** A global service has no task. Its orchestrator creates tasks only for eligible nodes, so none is even Pending. */
+import { SECOND } from '../../history/event-ref.ts';
+import { serviceRule } from '../rule.ts';
+
+/** The orchestrator has created its tasks within this time. */
+const RECONCILED_WITHIN = SECOND;
+
+export const noEligibleNode = serviceRule<'no-eligible-node'>('api', (service, situation) => {
+  const { mode, desired, left, completed } = service;
+  if (!mode.startsWith('global') || desired > 0 || left || completed || !situation.hasLeader) return null;
+  const since = situation.historyOf(service)?.lastEvent;
+  const changed = Math.max(since?.at ?? 0, situation.history.nodes.markedUnknown?.at ?? 0);
+  if (situation.now - changed < RECONCILED_WITHIN || situation.tasks.waiting(service.id).length > 0) return null;
+  return { severity: 'problem', since, figures: {} };
+});
