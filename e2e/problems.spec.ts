@@ -90,7 +90,7 @@ test('a note has a quiet label, and the keyboard opens and closes the list', asy
 
 test('a command for any manager does not run on one that is cut off', async ({ swarm }) => {
   await swarm.open();
-  await swarm.page.evaluate(() => window.swarmscope.fault('partition', ['node1']));
+  await swarm.page.evaluate(() => window.swarmscope.fault('partition', 'node1'));
   await swarm.advance(60);
   await countOf(swarm).click();
   await button(entryOf(listOf(swarm), 'node1 is marked Down.'), 'docker node ls').click();
