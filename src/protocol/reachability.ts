@@ -29,7 +29,7 @@ export function reachabilityOf({ machines, quorum, links }: ReachabilityInput): 
   const groupOf = (manager: MachineView): MachineView[] => running.filter((peer) => areConnected(manager, peer, links));
   // A leader's control loops stop a moment after it has stepped down.
   const leaders = running
-    .filter(({ isLeader, raft }) => isLeader && (raft === null || raft.role === 'leader'))
+    .filter(({ isLeader, raft }) => isLeader && (raft?.role ?? 'leader') === 'leader')
     .sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
   const leader = leaders.find((manager) => groupOf(manager).length >= needed);
   // Between managers that are each alone, the one with its cable out is the one that is missing.

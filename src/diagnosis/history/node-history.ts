@@ -93,9 +93,13 @@ export class NodeHistory {
         record.firstSession ??= record.lastSession;
         return;
       }
-      case 'manager.failed':
-        machine().managerFailed ??= { ...refOf(event), error: event.data.error };
+      case 'manager.failed': {
+        const record = machine();
+        // The retries on one full disk are one failure.
+        if (!isAfter(record.managerFailed, record.faults.get('disk-full')))
+          record.managerFailed = { ...refOf(event), error: event.data.error };
         return;
+      }
       case 'manager.started': {
         const record = this.machines.get(event.machine ?? '');
         if (record && !record.faults.has('disk-full')) record.managerFailed = null;

@@ -4,6 +4,7 @@ import type { QuorumFigures } from '../../protocol/finding.ts';
 import { type Reachability, reachabilityOf } from '../../protocol/reachability.ts';
 import type { ContainerView, MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 
+import { isAfter } from '../history/event-ref.ts';
 import type { History } from '../history/history.ts';
 import type { ServiceRecord } from '../history/service-history.ts';
 import type { TaskRecord } from '../history/task-record.ts';
@@ -40,7 +41,7 @@ export class Situation {
     this.history = history;
     this.tasks = tasks;
     this.now = snapshot.now;
-    this.reach = reachabilityOf(snapshot);
+    this.reach = reachabilityOf({ ...snapshot, machines: snapshot.machines.map((one) => asVoter(one, history)) });
     this.isWatched = snapshot.machines[0]?.known === 'node' || Boolean(snapshot.stale);
   }
 
@@ -118,6 +119,12 @@ export class Situation {
     );
     return this.#failingChecks;
   }
+}
+
+/** A manager that has failed on a full disk keeps restarting, but cannot store a vote or an entry. It adds nothing to a majority. */
+function asVoter(machine: MachineView, { nodes }: History): MachineView {
+  const record = machine.troubles?.diskFull ? nodes.machines.get(machine.name) : undefined;
+  return isAfter(record?.managerFailed, record?.faults.get('disk-full')) ? { ...machine, raft: null } : machine;
 }
 
 const failingByList = new WeakMap<readonly ContainerView[], ContainerView[]>();

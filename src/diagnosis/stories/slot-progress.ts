@@ -61,8 +61,7 @@ export function slotProgress(
     const obstacle = isOvertaken(successors) ? undefined : obstacleTo(record, task, situation, found);
     progress.wasStuck ||= successors.some(({ unfit }) => unfit);
     if (obstacle) progress.obstacle ??= obstacle;
-    else if (successors.some((one) => one.failure || (one.running && (one.stopped || one !== record))))
-      progress.isInterrupted = true;
+    else if (isHandedOver(successors, task)) progress.isInterrupted = true;
     else if (replaced.has(record) || !task) progress.unfilled++;
     else if (!isWanted(task) || hasEnded(task) || found.absenceOf(task.nodeId)) progress.isInterrupted = true;
     else if (task.state === 'running') {
@@ -78,6 +77,13 @@ function isOvertaken(tasks: readonly TaskRecord[]): boolean {
   return tasks.some(
     ({ running, failure, stopped }) => running && (failure ? failure.lifetime >= SETTLES_WITHIN : stopped),
   );
+}
+
+/** Another story tells how a failed task is replaced. Only if it failed at once does the slot count again when a later task runs. */
+function isHandedOver(tasks: readonly TaskRecord[], current: TaskView | undefined): boolean {
+  const last = tasks.at(-1);
+  if (last?.failure || isOvertaken(tasks)) return true;
+  return tasks.some((one) => (one.failure ? current?.state !== 'running' : one.running && one !== last));
 }
 
 function obstacleTo(

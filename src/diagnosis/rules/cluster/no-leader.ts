@@ -13,8 +13,8 @@ export const noLeader: Rule<'no-leader'> = {
     const { snapshot, reach, history, isWatched, now } = situation;
     if (!reach.hasQuorum || reach.leader !== null) return [];
     const last = history.raft.leaderships.at(-1);
-    const isMember = snapshot.quorum?.members.some(({ machine }) => machine === last?.leader);
-    const gone = situation.absent.find(({ name, outage }) => isMember && name === last?.leader && outage);
+    const members = new Set(snapshot.quorum?.members.map(({ machine }) => machine));
+    const gone = situation.absent.find(({ name, outage }) => members.has(name) && name === last?.leader && outage);
     const returns = situation.returned
       .filter(({ machine }) => machine.role === 'manager')
       .map(({ repaired }) => repaired);
@@ -25,8 +25,10 @@ export const noLeader: Rule<'no-leader'> = {
     ]);
     const obstacles = found.all.filter(
       (entry) =>
-        (entry.code === 'port-blocked' && entry.figures.carries === 'management') ||
-        (entry.code === 'link-degraded' && entry.severity === 'problem'),
+        (entry.code === 'port-blocked' && entry.figures.carries === 'management' && members.has(entry.subject.name)) ||
+        (entry.code === 'link-degraded' &&
+          entry.severity === 'problem' &&
+          entry.figures.nodes.some((name) => members.has(name))),
     );
     return [
       {

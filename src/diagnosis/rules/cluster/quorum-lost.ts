@@ -35,12 +35,9 @@ export const quorumLost: Rule<'quorum-lost'> = {
   },
 };
 
-/** The quorum went with the manager that was one too many. One that restarts on a full disk is about to fail again, and still counts. */
-function lostSince(missing: readonly MissingManager[], { reach, history }: Situation): EventRef | null {
-  const retrying = reach.group.flatMap(({ name }) => history.nodes.machines.get(name)?.managerFailed ?? []);
-  const losses = [...missing.map(({ since }) => since), ...retrying].sort(
-    (a, b) => Number(isAfter(a, b)) - Number(isAfter(b, a)),
-  );
+/** The quorum went with the manager that was one too many. */
+function lostSince(missing: readonly MissingManager[], { reach }: Situation): EventRef | null {
+  const losses = missing.map(({ since }) => since).sort((a, b) => Number(isAfter(a, b)) - Number(isAfter(b, a)));
   return losses[reach.total - reach.needed] ?? latest(losses);
 }
 
@@ -69,11 +66,10 @@ function missingManagers(situation: Situation): MissingManager[] {
     if (out) return { node, outage: out.outage, since: out.since, isStarting: false };
     const machine = situation.machineNamed(node);
     const record = history.nodes.machines.get(node);
-    const cuts = reach.group.map(({ name }) => history.links.cutSince(node, name));
-    if (machine?.raft && cuts.some(Boolean))
-      return { node, outage: 'partition', since: latest(cuts), isStarting: false };
-    const failed = record?.managerFailed ?? null;
+    const failed = (!machine?.raft || machine.troubles?.diskFull) && record?.managerFailed;
     if (failed) return { node, outage: 'error', since: failed, isStarting: false };
+    const cut = machine?.raft && latest(reach.group.map(({ name }) => history.links.cutSince(node, name)));
+    if (cut) return { node, outage: 'partition', since: cut, isStarting: false };
     return {
       node,
       outage: null,

@@ -1,5 +1,5 @@
 /** Finds the slots of a service that its restart policy leaves empty. */
-import type { ServiceView } from '../../../protocol/snapshot.ts';
+import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import type { TaskRecord } from '../../history/task-record.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { isWanted, nameOf } from '../../situation/task-index.ts';
@@ -11,12 +11,16 @@ export interface LeftSlot {
   isFinished: boolean;
 }
 
+const isWantedRow = (row: TaskView | undefined): boolean => row !== undefined && isWanted(row);
+
 export function leftSlots(service: ServiceView, situation: Situation): LeftSlot[] {
   if (!service.left) return [];
   return [...(situation.historyOf(service)?.troubled ?? [])].flatMap((slot) => {
     const record = slot.at(-1);
     const row = record && situation.tasks.get(record.id);
-    if (!record || !row || isWanted(row) || record.stopped?.isRemoved) return [];
+    if (!record || !row || record.stopped?.isRemoved) return [];
+    // An older task can outlive the newest, as when a start-first update fails.
+    if (slot.some(({ id }) => isWantedRow(situation.tasks.get(id)))) return [];
     if (!record.left && !(situation.isWatched && record.failure)) return [];
     const isFinished = row.state === 'complete' && record.left?.condition !== 'any';
     return { record, task: nameOf(row), isFinished };

@@ -63,7 +63,7 @@ export class NarrationChecker {
     this.changes = 0;
     this.nextLookAt = cluster.now + Math.max(SHORTEST_INTERVAL, (cluster.now - trace.lastChangeAt) / 4);
     const narration = this.narrator.narrate();
-    const observation = { ...narration, truth: new TrueState(cluster), trace };
+    const observation = { ...narration, truth: new TrueState(cluster, trace), trace };
     for (const check of this.checks) check(observation);
     if (++this.looks % LOOKS_PER_REBUILD === 0) checkPace(narration, new Narrator(cluster, trace.events).narrate());
   }

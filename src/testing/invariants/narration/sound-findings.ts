@@ -57,7 +57,8 @@ function exitClaims({ taskId, node, exitCode, reason }: ExitFigures, { truth, tr
   const isKilled = cause?.kind === 'input.fault' || cause?.kind === 'input.request';
   return {
     'its container has ended': !truth.isAlive({ id: taskId }),
-    'it exited with that code': exitCode === (exit ?? report)?.data.exitCode,
+    'it exited with that code, or never started':
+      exitCode === null ? !trace.ofTask(taskId, 'container.started') : exitCode === (exit ?? report)?.data.exitCode,
     'it ran on that node': node === (exit?.machine ?? report?.data.hostname),
     'it was killed exactly if it says so': (reason.is === 'killed') === isKilled,
     'it finished without an error': reason.is !== 'finished' || exitCode === 0,

@@ -7,6 +7,8 @@ import { type Node, type Service, type Task, TaskState } from '../../../engine/s
 import type { Micros } from '../../../protocol/events.ts';
 import type { NodeOutage, QuorumFigures } from '../../../protocol/finding.ts';
 
+import type { FullTrace } from './full-trace.ts';
+
 /** A member of the Raft group. `machine` is set while its manager runs. */
 interface Member {
   host: string;
@@ -38,10 +40,12 @@ export class TrueState {
   readonly nodes: readonly Node[];
   readonly services: readonly Service[];
   readonly tasks: readonly Task[];
+  private readonly trace: FullTrace;
   private alive: Set<string | null> | undefined;
 
-  constructor(cluster: Cluster) {
+  constructor(cluster: Cluster, trace: FullTrace) {
     this.cluster = cluster;
+    this.trace = trace;
     this.now = cluster.now;
     this.machines = cluster.machines.filter(({ hardwareState }) => !hardwareState.removed);
     const managers = this.machines.filter(({ swarm, answers }) => swarm.manager && answers).sort(byAuthority);
@@ -49,7 +53,9 @@ export class TrueState {
     const { raftNode, store } = this.manager ?? {};
     this.members = [...(raftNode?.raft.state.configuration.members.keys() ?? [])].map((id) => ({
       host: raftNode?.machineOf(id) ?? '',
-      machine: managers.find((one) => one.swarm.manager?.raftNode.state.raftId === id && !this.isFrozen(one)),
+      machine: managers.find(
+        (one) => one.swarm.manager?.raftNode.state.raftId === id && !this.isFrozen(one) && !this.hasFailedOnDisk(one),
+      ),
     }));
     this.needed = Math.floor(this.members.length / 2) + 1;
     const running = managers.filter((one) => this.members.some(({ machine }) => machine === one));
@@ -90,6 +96,13 @@ export class TrueState {
 
   isFrozen({ name }: Machine): boolean {
     return this.cluster.kernel.isFrozen(name);
+  }
+
+  /** Such a manager restarts in vain, because a vote and an entry both have to be written first. */
+  hasFailedOnDisk({ name, hardwareState }: Machine): boolean {
+    if (!hardwareState.disk.full) return false;
+    const filled = this.trace.last('input.fault', ({ machine, data }) => machine === name && data.kind === 'disk-full');
+    return (this.trace.last('manager.failed', ({ machine }) => machine === name)?.id ?? 0) > (filled?.id ?? 0);
   }
 
   /** Returns true if its daemon runs or is starting, and its cable is in. */
@@ -148,7 +161,7 @@ export class TrueState {
       case 'locked':
         return localState === 'locked';
       case 'error':
-        return localState === 'error' || (identity?.role === 'manager' && !manager);
+        return localState === 'error' || (identity?.role === 'manager' && !manager) || this.hasFailedOnDisk(machine);
       case 'machine-removed':
         return false;
     }
