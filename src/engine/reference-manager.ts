@@ -16,8 +16,9 @@ export function referenceManager(machines: readonly Machine[]): Manager | null {
  */
 export function bestInformedManager(machines: readonly Machine[]): Manager | null {
   return highest(machines, (manager) => {
-    const { term, log } = manager.raftNode.raft.state;
-    return manager.isLeading ? 1e15 + term : log.applied * 1e6 + term;
+    const { term, log, role } = manager.raftNode.raft.state;
+    // A leader's control loops stop a moment after it has stepped down.
+    return manager.isLeading && role === 'leader' ? 1e15 + term : log.applied * 1e6 + term;
   });
 }
 

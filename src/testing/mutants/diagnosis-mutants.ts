@@ -18,7 +18,7 @@ export const diagnosisMutants: readonly Mutant[] = [
     replace: 'causes: situation.absent.map(({ id }) => found.absenceOf(id)),',
     invariants: ['E4'],
     profile: 'mixed',
-    seed: 3,
+    seed: 6,
   },
   {
     name: 'tasks that died with their node are counted as running',

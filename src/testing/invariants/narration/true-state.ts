@@ -59,9 +59,7 @@ export class TrueState {
     }));
     this.needed = Math.floor(this.members.length / 2) + 1;
     const running = managers.filter((one) => this.members.some(({ machine }) => machine === one));
-    this.leader = running.find(
-      (one) => one.swarm.manager?.isLeading && raftOf(one)?.role === 'leader' && this.contactsOf(one) >= this.needed,
-    );
+    this.leader = running.find((one) => leads(one) && this.contactsOf(one) >= this.needed);
     this.inContact = Math.max(0, ...(this.leader ? [this.leader] : running).map((one) => this.contactsOf(one)));
     this.nodes = store ? [...store.all('node')] : [];
     this.services = store ? [...store.all('service')] : [];
@@ -243,10 +241,12 @@ export class TrueState {
   }
 }
 
+const leads = (machine: Machine): boolean =>
+  machine.swarm.manager?.isLeading === true && raftOf(machine)?.role === 'leader';
+
 function byAuthority(a: Machine, b: Machine): number {
-  const [one, other] = [a.swarm.manager!, b.swarm.manager!];
-  const [own, others] = [one.raftNode.raft.state, other.raftNode.raft.state];
+  const [own, others] = [raftOf(a)!, raftOf(b)!];
   const byTerm = others.term - own.term;
-  if (one.isLeading || other.isLeading) return Number(other.isLeading) - Number(one.isLeading) || byTerm;
+  if (leads(a) || leads(b)) return Number(leads(b)) - Number(leads(a)) || byTerm;
   return others.log.applied - own.log.applied || byTerm;
 }
