@@ -32,7 +32,10 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
   const unavailable = unavailableNodes(unfit?.detail, situation);
   return {
     severity: 'problem',
-    since: earliest(stuck.map((one) => situation.recordOf(one)?.unfit)),
+    // Not every refusal has an event, and the history keeps only the newest tasks of a slot.
+    since:
+      earliest(stuck.map((one) => situation.recordOf(one)).map((record) => record?.unfit ?? record?.created)) ??
+      situation.historyOf(service)?.lastEvent,
     event: unfit?.last.id,
     causes: unavailable.map(({ id, is }) => (is === 'drain' ? found.get(id, 'node-drained') : found.absenceOf(id))),
     figures: {
