@@ -1,9 +1,12 @@
 /** A rolling update or a rollback is under way. It is stuck if it waits for a new task on a node that is Down. */
 import { isAfter } from '../../history/event-ref.ts';
+import { isJob } from '../../situation/slot-failures.ts';
 import { hasEnded, nameOf } from '../../situation/task-index.ts';
 import { serviceRule } from '../rule.ts';
 
 export const updateRunning = serviceRule<'update-running'>('api', (service, situation, found) => {
+  // No updater runs for a job, so the status of its rollback never changes.
+  if (isJob(service)) return null;
   const state = service.updateStatus?.state;
   if (state !== 'updating' && state !== 'rollback_started') return null;
   const since = situation.historyOf(service)?.update;
