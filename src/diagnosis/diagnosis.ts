@@ -48,7 +48,7 @@ export class Diagnosis {
       situation.isWatched ? (seen.get(id) ?? { id: 0, at: snapshot.now }) : { id: 0, at: history.first.at },
     );
     this.#seen = new Map(found.all.map(({ id, since }) => [id, since]));
-    const findings = ranked(found).map((entry) => findingOf(entry, situation));
+    const findings = ranked(found, snapshot.now).map((entry) => findingOf(entry, situation));
     const { story, pacing } = tell(situation, found, this.#countRequests);
     const known = this.#verdict;
     this.#verdict = {

@@ -1,4 +1,5 @@
 /** Runs the rules on a situation, links each finding to its cause, and puts the findings in order of importance. */
+import type { Micros } from '../protocol/events.ts';
 import type { Finding, FindingCode, Severity } from '../protocol/finding.ts';
 import { type EventRef, isAfter, refOf, SECOND } from './history/event-ref.ts';
 import { type Entry, Found, isEntry, type Report, type Rule } from './rules/rule.ts';
@@ -41,6 +42,17 @@ function entryOf(code: FindingCode, report: Report, firstSeen: (id: string) => E
 
 const WEIGHT: Record<Severity, number> = { problem: 2, progress: 1, note: 0 };
 
+/** These effects come and go with each attempt. If they counted, two problems would take turns in the caption. */
+const FLEETING: ReadonlySet<FindingCode> = new Set([
+  'requests-failing',
+  'tasks-missing',
+  'task-failed',
+  'command-waiting',
+]);
+
+/** Any other finding about a service may do the same in a crowded cluster, unless it is this old. */
+const LASTING_FROM = 20 * SECOND;
+
 /** Nothing else can be repaired while one of these holds. */
 const FOREMOST: ReadonlySet<FindingCode> = new Set(['swarm-unreadable', 'quorum-lost', 'no-manager', 'several-swarms']);
 
@@ -48,7 +60,9 @@ const FOREMOST: ReadonlySet<FindingCode> = new Set(['swarm-unreadable', 'quorum-
  * Each root cause is followed by its effects. The root with the worst effects comes first, then the one that affects the most
  * subjects, then the newest. Findings about one subject come and go, so counting those would make the order flicker.
  */
-export function ranked({ all }: Found): Entry[] {
+export function ranked({ all }: Found, now: Micros): Entry[] {
+  const isLasting = ({ code, subject, since }: Entry): boolean =>
+    subject.kind === 'node' || (!FLEETING.has(code) && now - since.at >= LASTING_FROM);
   const trees = new Map<Entry, Entry[]>();
   for (const entry of all) {
     const tree = trees.get(rootOf(entry));
@@ -59,7 +73,8 @@ export function ranked({ all }: Found): Entry[] {
     .map(([root, tree]) => ({
       root,
       tree,
-      subjects: new Set(tree.map(({ subject }) => subject.id)).size,
+      subjects: new Set(tree.filter((entry) => entry === root || isLasting(entry)).map(({ subject }) => subject.id))
+        .size,
       weight: tree.reduce((worst, { severity }) => Math.max(worst, WEIGHT[severity]), 0),
     }))
     .sort(

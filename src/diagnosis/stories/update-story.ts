@@ -17,6 +17,8 @@ import { type Ended, isTold, type Moving, scheduling, type Teller, type Telling 
 /** The updater reacts within this time, if there is a task to replace. A watched swarm is read less often. */
 const UPDATES_WITHIN = SECOND;
 const SEEN_WITHIN = 4 * SECOND;
+/** In a crowded cluster a new task waits for a while and then gets a node, so only a longer wait blocks an update. */
+const BLOCKED_AFTER = 20 * SECOND;
 /** A longer pause between two slots is the update delay. */
 const DELAY_FROM = 2 * SECOND;
 
@@ -108,7 +110,7 @@ function read(
       : finish(isRollback ? 'rolled-back' : 'completed');
   const isUnfit = renewed.some(
     ({ id, unfit }) =>
-      unfit && situation.now - unfit.at >= UPDATES_WITHIN && situation.tasks.get(id)?.state === 'pending',
+      unfit && situation.now - unfit.at >= BLOCKED_AFTER && situation.tasks.get(id)?.state === 'pending',
   );
   const obstacle = isUnfit ? found.get(row.id, 'unschedulable') : undefined;
   if (obstacle) return finish('blocked', { at: 'slots', finding: obstacle }, obstacle.figures.error);

@@ -25,7 +25,7 @@ export const taskRejected = serviceRule<'task-rejected'>('api', (service, situat
     severity: 'problem',
     since: failure.streakSince,
     event: failure.id,
-    causes: [reason === 'disk-full' ? full : null],
+    // Each attempt can land on another node, so a full disk is named in the figures and not linked as the cause.
     figures: {
       task: nameOf(current),
       taskId: record.id,
