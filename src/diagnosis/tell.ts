@@ -58,7 +58,7 @@ export function tell(situation: Situation, found: Found, countRequests?: Request
 /** The latest action comes first, and of stories that began by themselves the oldest. */
 function byUrgency(a: Outline, b: Outline): number {
   const rank = ({ action, isResumed }: Outline): number => (isResumed ? -1 : (action?.id ?? 0));
-  return rank(b) - rank(a) || (a.action ? 0 : a.trigger.id - b.trigger.id);
+  return rank(b) - rank(a) || (rank(a) > 0 ? 0 : a.trigger.id - b.trigger.id);
 }
 
 function holds(story: Outline & Ended, { now, history, isWatched }: Situation, found: Found): boolean {

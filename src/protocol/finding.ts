@@ -122,6 +122,7 @@ export interface FindingFigures {
   'node-left': { role: NodeView['role']; outage: 'left' | 'state-lost'; isDown: boolean; hasRejoined: boolean };
   /** The machine believes that it is in the swarm, which has no such node. */
   'node-removed': Record<never, never>;
+  'node-orphaned': Record<never, never>;
   'node-rejoining': { role: NodeView['role'] };
   /** `tasks` have yet to stop. */
   'node-drained': { tasks: number };
@@ -182,7 +183,9 @@ export interface FindingFigures {
     reason: 'no-image' | 'no-login' | 'wrong-login' | 'platform' | 'bind-source' | 'disk-full' | null;
   };
   'task-failed': ExitFigures;
-  'crash-loop': ExitFigures;
+  /** `slots` of the service are in such a loop. */
+  'crash-loop': ExitFigures & { slots: number };
+  'task-paused': { task: string; node: string; container: string };
   /** `stopped` tasks in a row were stopped as unhealthy. `output` is the check's; it is empty on a watched swarm. */
   unhealthy: { task: string; taskId: string; node: string | null; stopped: number; output: string };
   /** `policy` is null on a watched swarm. `exit` is null if the task was lost with its node. */
@@ -201,7 +204,8 @@ export interface FindingFigures {
   'update-running': { isRollback: boolean; awaits: { task: string; node: string } | null };
   /** `error` is that of the task that failed, or empty if it is not known. */
   'update-paused': { isRollback: boolean; error: string };
-  'job-running': { completed: number; running: number; total: number };
+  /** `awaits` is an unfinished task on a node that is Down. */
+  'job-running': { completed: number; running: number; total: number; awaits: { task: string; node: string } | null };
   'volume-left-behind': { task: string; volume: string; from: string; to: string };
 
   /** The subject is the daemon's node. `names` are what the error is about, and `user` is what holds on to that. */

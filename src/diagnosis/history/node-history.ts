@@ -59,6 +59,10 @@ export class NodeHistory {
     switch (event.kind) {
       case 'input.fault':
         return noteFault(machine(), event.data, origin);
+      case 'input.request':
+        if (/^(\/v[\d.]+)?\/containers\/[^/]+\/pause/.test(event.data.path))
+          machine().faults.set('container-pause', origin);
+        return;
       case 'machine.power-off':
       case 'daemon.stopped':
         machine().halted = refOf(event);

@@ -31,6 +31,9 @@ const MOST_LEADERSHIPS = 64;
 export class RaftHistory {
   readonly campaigns: Campaign[] = [];
   readonly leaderships: Leadership[] = [];
+  /** The latest `docker swarm init`, and the latest change of the Raft group's members. */
+  founded: EventRef | null = null;
+  membersChanged: EventRef | null = null;
   #forced: (EventRef & { machine: string }) | null = null;
 
   note(event: TraceEvent): void {
@@ -56,6 +59,13 @@ export class RaftHistory {
         this.#forced = null;
         return append(this.leaderships, { ...won, ended: null, steppedDownTo: null, forced }, MOST_LEADERSHIPS);
       }
+      case 'swarm.init':
+        this.founded = refOf(event);
+        return;
+      case 'raft.member.add':
+      case 'raft.member.remove':
+        this.membersChanged = refOf(event);
+        return;
       case 'swarm.force-new-cluster':
         this.#forced = { ...refOf(event), machine };
         return;

@@ -20,6 +20,7 @@ import { nodeDown } from './nodes/node-down.ts';
 import { nodeDrained } from './nodes/node-drained.ts';
 import { nodeIdle } from './nodes/node-idle.ts';
 import { nodeLeft } from './nodes/node-left.ts';
+import { nodeOrphaned } from './nodes/node-orphaned.ts';
 import { nodeRejoining } from './nodes/node-rejoining.ts';
 import { nodeRemoved } from './nodes/node-removed.ts';
 import { nodeSilent } from './nodes/node-silent.ts';
@@ -31,6 +32,7 @@ import { notRestarted } from './services/not-restarted.ts';
 import { scaledToZero } from './services/scaled-to-zero.ts';
 import { serviceFinished } from './services/service-finished.ts';
 import { taskFailed } from './services/task-failed.ts';
+import { taskPaused } from './services/task-paused.ts';
 import { taskRejected } from './services/task-rejected.ts';
 import { tasksMissing } from './services/tasks-missing.ts';
 import { unallocated } from './services/unallocated.ts';
@@ -68,6 +70,7 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'node-silent': nodeSilent,
   'node-rejoining': nodeRejoining,
   'node-removed': nodeRemoved,
+  'node-orphaned': nodeOrphaned,
   'node-drained': nodeDrained,
   'no-leader': noLeader,
   'idle-timeout': idleTimeout,
@@ -76,6 +79,7 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'task-rejected': taskRejected,
   'crash-loop': crashLoop,
   unhealthy: unhealthy,
+  'task-paused': taskPaused,
   'task-failed': taskFailed,
   'not-restarted': notRestarted,
   'service-finished': serviceFinished,

@@ -97,7 +97,9 @@ function rejoinedAt(
   const isSettled = machine.role !== 'manager' || isAfter(history.lastInput, moment);
   if (after(firstSession) && node.state !== 'down' && isSettled) return moment;
   const term = reach.group.find(({ name }) => name === reach.leader)?.raft?.term;
-  const follows = machine.raft === null || (machine.raft.leader !== null && machine.raft.term === term);
+  // A manager that was removed from the Raft group while it was away has no leader to follow.
+  const follows =
+    machine.raft === null || node.manager === null || (machine.raft.leader !== null && machine.raft.term === term);
   const isBack =
     reach.leader !== null && follows && machine.sessionWith !== null && node.state === 'ready' && !node.silence;
   return isBack ? latest([moment, machine.raft && after(history.raft.leaderships.at(-1))]) : null;

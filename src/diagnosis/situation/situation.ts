@@ -21,6 +21,12 @@ export interface FailingCheck {
   output: string;
 }
 
+/** A task that the managers count as running, while its container is paused. */
+export interface PausedTask {
+  task: TaskView;
+  container: ContainerView;
+}
+
 export class Situation {
   readonly snapshot: Snapshot;
   readonly history: History;
@@ -32,6 +38,7 @@ export class Situation {
   #absent?: AbsentNode[];
   #returned?: ReturnedMachine[];
   #dead?: DeadTask[];
+  #paused?: PausedTask[];
   #failingChecks?: FailingCheck[];
   readonly #failures = new Map<string, SlotFailure[]>();
 
@@ -110,6 +117,16 @@ export class Situation {
   /** Returns true if the managers count the task as running, and nothing shows that they are wrong. */
   readonly runs = (task: TaskView): boolean => isRunning(task) && !this.deadTasks.some((dead) => dead.task === task);
 
+  get pausedTasks(): PausedTask[] {
+    this.#paused ??= this.snapshot.machines.flatMap(({ power, containers }) =>
+      failingAmong(containers).flatMap((container) => {
+        const task = power && container.state === 'paused' ? this.tasks.get(container.taskId ?? '') : undefined;
+        return task && isRunning(task) ? { task, container } : [];
+      }),
+    );
+    return this.#paused;
+  }
+
   get failingChecks(): FailingCheck[] {
     this.#failingChecks ??= this.snapshot.machines.flatMap(({ power, containers }) =>
       failingAmong(containers).flatMap(({ state, taskId, failedCheck }) => {
@@ -129,11 +146,11 @@ function asVoter(machine: MachineView, { nodes }: History): MachineView {
 
 const failingByList = new WeakMap<readonly ContainerView[], ContainerView[]>();
 
-/** Returns the containers that fail their health check. */
+/** Returns the containers that fail their health check or are paused. */
 function failingAmong(containers: readonly ContainerView[]): ContainerView[] {
   let failing = failingByList.get(containers);
   if (!failing) {
-    failing = containers.filter(({ failedCheck }) => failedCheck);
+    failing = containers.filter(({ state, failedCheck }) => failedCheck || state === 'paused');
     failingByList.set(containers, failing);
   }
   return failing;

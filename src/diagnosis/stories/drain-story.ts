@@ -43,7 +43,7 @@ function read(
     const isPlacing = tasks.unfilled + tasks.pending.length > 0;
     const starting = isPlacing
       ? null
-      : rescheduling(tasks, stopping.length > 0 ? 'stopped' : 'rescheduled', trigger.id);
+      : rescheduling(tasks, stopping.length > 0 ? 'stopped' : 'rescheduled', trigger.id, situation);
     if (starting) return starting;
     if (isPlacing || stopping.length > 0)
       return {

@@ -7,6 +7,7 @@ import type { Entry, Found } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
 import { isJob } from '../situation/slot-failures.ts';
 import { placementOf } from '../situation/task-index.ts';
+import { healthWait } from './health-wait.ts';
 import { isDelayed, nameOfRecord, problemOf, slotProgress } from './slot-progress.ts';
 import { type Ended, isTold, type Moving, PATIENCE, scheduling, type Teller, type Telling } from './telling.ts';
 
@@ -24,13 +25,21 @@ export const exitStories: Teller = (situation, found) =>
     if (loop) return isTold(loop.since, situation) ? loopStory(loop) : [];
     const exit = exitToTell(service, situation);
     if (!exit || !isTold(exit.failure, situation) || !situation.hasLeader) return [];
-    const { failure } = exit;
+    const { failure, record } = exit;
+    const isResumed = record.slot.slice(record.slot.indexOf(record) + 1).some(({ unfit }) => unfit);
     // An update tells the failures of its own tasks.
     if (failure.kind !== 'killed' && found.get(service.id, 'update-running')) return [];
     const reading = read(exit, service, situation, found);
     const findings = [found.get(service.id, 'task-failed')];
     return reading
-      ? { trigger: failure, action: failure.kind === 'killed' ? failure : null, steps: STEPS, findings, ...reading }
+      ? {
+          trigger: failure,
+          action: failure.kind === 'killed' ? failure : null,
+          isResumed,
+          steps: STEPS,
+          findings,
+          ...reading,
+        }
       : [];
   });
 
@@ -99,12 +108,14 @@ function read(
       pacing: scheduling(`verifying ${failure.id}`, 2400, 3),
     };
   if (starting)
-    return {
-      step: 'restart-delay',
-      cause: starting.lastEvent,
-      phase: { is: 'restart-delay', placement: placementOf(starting), isDelayed: isDelayed([starting]) },
-      pacing: scheduling(`restart-delay ${failure.id}`, 3600, 5.4, true),
-    };
+    return (
+      healthWait([starting], 'new-task', failure.id, situation) ?? {
+        step: 'restart-delay',
+        cause: starting.lastEvent,
+        phase: { is: 'restart-delay', placement: placementOf(starting), isDelayed: isDelayed([starting]) },
+        pacing: scheduling(`restart-delay ${failure.id}`, 3600, 5.4, true),
+      }
+    );
   if (unfilled + pending.length === 0 || found.absenceOf(record.nodeId)) return null;
   return {
     step: 'task-fails',

@@ -22,7 +22,7 @@ export const jobStories: Teller = (situation, found) =>
     }
     if (total > 0 && completed >= total && lastEvent.id > trigger.id)
       return { ...outline, ended: lastEvent, outcome: { is: 'job', service, completed, problem: null } };
-    if (!open || isStalled(record, situation)) return [];
+    if (!open || open.figures.awaits || isStalled(record, situation)) return [];
     return {
       ...outline,
       step: 'job-runs',

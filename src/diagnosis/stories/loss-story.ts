@@ -207,7 +207,7 @@ function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
       pacing: scheduling(`down ${down.id}`, 3000, 0.055),
     };
   }
-  const starting = isMoving ? rescheduling(tasks, 'rescheduled', down.id) : null;
+  const starting = isMoving ? rescheduling(tasks, 'rescheduled', down.id, situation) : null;
   if (starting) return starting;
   const { obstacle } = tasks;
   if (!obstacle && (tasks.isInterrupted || tasks.unfilled + tasks.pending.length + tasks.starting.length > 0))

@@ -6,6 +6,7 @@ import type { TaskRecord } from '../history/task-record.ts';
 import type { Found } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
 import { isJob } from '../situation/slot-failures.ts';
+import { healthWait } from './health-wait.ts';
 import { isDelayed, placementsOf, type SlotProgress, slotProgress, sorted } from './slot-progress.ts';
 import { type Moving, scheduling } from './telling.ts';
 
@@ -45,9 +46,17 @@ export function replacementOf(
 }
 
 /** Returns null unless new tasks are starting. */
-export function rescheduling({ starting, started }: Replacement, step: StoryStep, key: number): Moving | null {
+export function rescheduling(
+  { starting, started, obstacle }: Replacement,
+  step: StoryStep,
+  key: number,
+  situation: Situation,
+): Moving | null {
   const [first] = sorted(starting);
   if (!first) return null;
+  // A health check can take minutes, during which a task that is stuck matters more.
+  const checking = healthWait(starting, step, key, situation);
+  if (checking) return obstacle ? null : checking;
   return {
     step,
     cause: first.lastEvent,

@@ -9,6 +9,7 @@ import type { Found } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
 import { isJob, SETTLES_WITHIN } from '../situation/slot-failures.ts';
 import { nameOf } from '../situation/task-index.ts';
+import { healthWait } from './health-wait.ts';
 import { isStalled, recentServices } from './recent-changes.ts';
 import { NOTHING_REPLACED, placementsOf, problemOf, type SlotProgress, slotProgress, sorted } from './slot-progress.ts';
 import { type Ended, inBursts, isTold, type Moving, scheduling, type Teller, type Telling } from './telling.ts';
@@ -66,7 +67,7 @@ interface Rollout extends SlotProgress {
 function tell(group: [Scaling, ...Scaling[]], situation: Situation, found: Found): Telling | null {
   const rollout = rolloutOf(group, situation, found);
   const reading =
-    starting(rollout, found) ?? stopping(rollout, situation, found) ?? settling(rollout, situation, found);
+    starting(rollout, situation, found) ?? stopping(rollout, situation, found) ?? settling(rollout, situation, found);
   const isMoving = reading && 'phase' in reading;
   if (!reading || (isMoving && group.every(({ record }) => isStalled(record, situation)))) return null;
   const { trigger, action, shrinks } = rollout;
@@ -107,7 +108,7 @@ function stepsOf(reading: Moving | Ended, shrinks: boolean): StoryStep[] {
     : ['stored', 'created', 'scheduled', 'started'];
 }
 
-function starting(rollout: Rollout, found: Found): Moving | null {
+function starting(rollout: Rollout, situation: Situation, found: Found): Moving | null {
   const { group, trigger, pending, starting, started, isHandedOver } = rollout;
   if (isHandedOver) return null;
   const [unplaced] = sorted(pending);
@@ -120,6 +121,8 @@ function starting(rollout: Rollout, found: Found): Moving | null {
     };
   const [placed] = sorted(starting);
   if (!placed || group.some(({ record }) => found.get(record.id, 'unhealthy'))) return null;
+  const checking = healthWait(starting, 'started', trigger.id, situation);
+  if (checking) return checking;
   return {
     step: 'scheduled',
     cause: placed.lastEvent,

@@ -26,12 +26,13 @@ export const quorumLost: Rule<'quorum-lost'> = {
     // The first manager of a new swarm is starting.
     if (isReturning && missing.every(({ since }) => since === null)) return [];
     const since = lostSince(missing, situation);
+    const fault = latest(missing.map((manager) => (isAfter(manager.since, since) ? null : manager.since)));
     const figures = {
       quorum: situation.quorum,
       missing: missing.map(({ node, outage }) => ({ node, outage })),
       containers: isWatched ? null : runningContainers(snapshot),
     };
-    return [{ severity: isReturning ? 'progress' : 'problem', subject: CLUSTER, since, causes: [since], figures }];
+    return [{ severity: isReturning ? 'progress' : 'problem', subject: CLUSTER, since, causes: [fault], figures }];
   },
 };
 
@@ -39,8 +40,11 @@ export const quorumLost: Rule<'quorum-lost'> = {
 function lostSince(missing: readonly MissingManager[], { reach, history }: Situation): EventRef | null {
   const losses = missing.map(({ since }) => since).sort((a, b) => Number(isAfter(a, b)) - Number(isAfter(b, a)));
   const loss = losses[reach.total - reach.needed] ?? latest(losses);
-  // An election since then proves that another side had the quorum, until a later fault.
-  return isAfter(history.raft.leaderships.at(-1), loss) ? latest([...losses, history.links.lastCut]) : loss;
+  // An election since then proves that there was a quorum, until a later fault or a change of the members.
+  const elected = history.raft.leaderships.at(-1);
+  return isAfter(elected, loss)
+    ? latest([...losses, elected, history.links.lastCut, history.raft.membersChanged])
+    : loss;
 }
 
 /** A manager has said so. Which managers are missing was last known before that. */

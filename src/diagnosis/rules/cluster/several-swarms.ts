@@ -1,19 +1,25 @@
-/** Managers lead swarms that have no member in common, as after `docker swarm init` on two hosts. A snapshot shows only one of them. */
+/**
+ * Managers lead separate swarms, after `docker swarm init` on two hosts or a new cluster that was forced beside the old one. A
+ * snapshot shows only one of them.
+ */
+import type { MachineView } from '../../../protocol/snapshot.ts';
 import { latest } from '../../history/event-ref.ts';
+import type { Leadership } from '../../history/raft-history.ts';
 import { CLUSTER, type Rule } from '../rule.ts';
 
 export const severalSwarms: Rule<'several-swarms'> = {
   needs: 'simulator',
   find({ snapshot, history }) {
+    const leadershipOf = ({ name }: MachineView): Leadership | undefined =>
+      history.raft.leaderships.findLast(({ leader }) => leader === name);
+    const lacks = (a: MachineView, b: MachineView): boolean => !a.raft?.memberIds.includes(b.raft?.raftId ?? '');
+    // A leader that was removed while it was cut off still lists its successor, and soon steps down.
+    const hasDropped = (a: MachineView, b: MachineView): boolean =>
+      lacks(a, b) && (lacks(b, a) || Boolean(leadershipOf(a)?.forced));
     const leading = snapshot.machines.filter(({ isLeader, raft }) => isLeader && raft);
-    const leaders = leading
-      .filter(
-        ({ raft }, at) =>
-          !leading.slice(0, at).some((other) => other.raft?.memberIds.some((id) => raft?.memberIds.includes(id))),
-      )
-      .map(({ name }) => name);
-    if (leaders.length < 2) return [];
-    const since = latest(leaders.map((name) => history.raft.leaderships.findLast(({ leader }) => leader === name)));
-    return [{ severity: 'problem', subject: CLUSTER, since, figures: { leaders } }];
+    const apart = leading.filter((a) => leading.some((b) => a !== b && (hasDropped(a, b) || hasDropped(b, a))));
+    if (apart.length < 2) return [];
+    const figures = { leaders: apart.map(({ name }) => name) };
+    return [{ severity: 'problem', subject: CLUSTER, since: latest(apart.map(leadershipOf)), figures }];
   },
 };

@@ -115,7 +115,17 @@ function causeOf(
   // A host outside the swarm, or without a task in host mode, is not meant to answer.
   if (drop === 'port not published') return empty;
   return (
-    empty ?? found.get(service?.id, 'crash-loop', 'unhealthy', 'task-failed', 'update-running', 'tasks-missing') ?? null
+    empty ??
+    found.get(
+      service?.id,
+      'crash-loop',
+      'task-paused',
+      'unhealthy',
+      'task-failed',
+      'update-running',
+      'tasks-missing',
+    ) ??
+    null
   );
 }
 

@@ -5,9 +5,10 @@ import { serviceRule } from '../rule.ts';
 import { exitCauses } from './exit-causes.ts';
 
 export const crashLoop = serviceRule<'crash-loop'>('api', (service, situation, found) => {
-  const loop = situation
+  const loops = situation
     .failuresOf(service)
-    .find(({ failure, isRepeating }) => isRepeating && failure.kind === 'exited');
+    .filter(({ failure, isRepeating }) => isRepeating && failure.kind === 'exited');
+  const [loop] = loops;
   if (!loop) return null;
   const { record, failure, current } = loop;
   return {
@@ -15,6 +16,9 @@ export const crashLoop = serviceRule<'crash-loop'>('api', (service, situation, f
     since: failure.streakSince,
     event: failure.id,
     causes: exitCauses(service, failure, situation, found),
-    figures: exitFigures(record, failure, nameOf(current)),
+    figures: {
+      ...exitFigures(record, failure, nameOf(current)),
+      slots: loops.filter((one) => one.failure.exitCode === failure.exitCode).length,
+    },
   };
 });

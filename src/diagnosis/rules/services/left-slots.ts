@@ -14,7 +14,8 @@ export interface LeftSlot {
 const isWantedRow = (row: TaskView | undefined): boolean => row !== undefined && isWanted(row);
 
 export function leftSlots(service: ServiceView, situation: Situation): LeftSlot[] {
-  if (!service.left) return [];
+  // The orchestrator of a replicated job creates another task for each that is missing, whatever the restart policy says.
+  if (!service.left || service.mode === 'replicated-job') return [];
   return [...(situation.historyOf(service)?.troubled ?? [])].flatMap((slot) => {
     const record = slot.at(-1);
     const row = record && situation.tasks.get(record.id);

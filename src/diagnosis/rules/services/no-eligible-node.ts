@@ -5,9 +5,10 @@ import { serviceRule } from '../rule.ts';
 /** The orchestrator has created its tasks within this time. */
 const RECONCILED_WITHIN = SECOND;
 
-export const noEligibleNode = serviceRule<'no-eligible-node'>('api', (service, situation) => {
-  const { mode, desired, left, completed } = service;
-  if (!mode.startsWith('global') || desired > 0 || left || completed || !situation.hasLeader) return null;
+export const noEligibleNode = serviceRule<'no-eligible-node'>('api', (service, situation, found) => {
+  const { mode, desired, completed } = service;
+  const hasEnded = found.get(service.id, 'not-restarted', 'service-finished');
+  if (!mode.startsWith('global') || desired > 0 || hasEnded || completed || !situation.hasLeader) return null;
   const since = situation.historyOf(service)?.lastEvent;
   const changed = Math.max(since?.at ?? 0, situation.history.nodes.markedUnknown?.at ?? 0);
   if (situation.now - changed < RECONCILED_WITHIN || situation.tasks.waiting(service.id).length > 0) return null;

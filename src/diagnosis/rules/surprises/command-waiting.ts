@@ -34,7 +34,7 @@ function blockedBy(wait: CommandWait, machine: MachineView, situation: Situation
   const reachesLeader = hasLeader && isInMajority;
   if (wait.for === 'answer') {
     // A manager that has stopped is not cut off, and has a finding of its own.
-    if (!machine.raft && reach.hasQuorum) return null;
+    if ((!machine.raft || machine.troubles?.diskFull) && reach.hasQuorum) return null;
     const is = !reach.hasQuorum ? 'quorum' : isInMajority ? 'election' : 'cut-off';
     return reachesLeader ? null : { obstacle: { is }, cause: found.standstill };
   }

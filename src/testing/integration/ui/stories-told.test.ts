@@ -192,6 +192,63 @@ test.each([
     told: [/^node4 is marked Down/],
     never: /counts as a manager/,
   },
+  {
+    name: 'a new cluster that is forced beside a working majority',
+    moves: ['!partition node3', 'wait 30', 'node3: docker swarm init --force-new-cluster', 'wait 50'],
+    told: [/^node1 and node3 lead separate swarms/],
+  },
+  {
+    name: 'a paused container',
+    moves: ['node4: docker pause $(docker ps -q)', 'wait 40'],
+    told: [/^The container of web\.5 on node4 is paused/],
+    never: /cause is unknown|A swarm of 5/,
+  },
+  {
+    name: 'a slow health check',
+    moves: [docker('service create -d --name site --health-cmd true --health-interval 25s nginx'), 'wait 35'],
+    told: [/waits for a health check/, /^site was deployed/],
+    never: /at once/,
+  },
+  {
+    name: 'a job that loses a node',
+    moves: [
+      docker('service create -d --name j --mode replicated-job --replicas 5 alpine sleep 30'),
+      'wait 5',
+      '!power-off node5',
+      'wait 90',
+    ],
+    told: [/^The job j is stuck at 4 of 5 tasks\. It waits for .* on node5/],
+  },
+  {
+    name: 'a job whose tasks fail without a restart policy',
+    moves: [
+      docker('service create -d --name j --mode replicated-job --replicas 2 --restart-condition none alpine false'),
+      'wait 20',
+    ],
+    told: [/exiting with code 1/],
+    never: /not restarted/,
+  },
+  {
+    name: 'a global service that loses its last label',
+    moves: [
+      docker('node update --label-add x=y node4'),
+      docker('service create -d --name g --mode global --constraint node.labels.x==y nginx'),
+      'wait 8',
+      docker('node update --label-rm x node4'),
+      'wait 10',
+    ],
+    told: [/^g runs nowhere/],
+  },
+  {
+    name: 'a crash loop in every slot',
+    moves: [docker('service create -d --name c --replicas 5 alpine false'), 'wait 20'],
+    told: [/^5 tasks of c keep exiting with code 1/],
+  },
+  {
+    name: 'a rollback of a scaling',
+    moves: [docker('service scale -d web=8'), 'wait 10', docker('service rollback -d web'), 'wait 15'],
+    told: [/^web was rolled back in .* replicas 8 to 6/],
+  },
 ])('$name', async ({ moves, told, never }) => {
   const { shown, transcript } = await play(...moves);
   const texts = shown.map(({ text }) => text);
@@ -223,4 +280,10 @@ test('requests fail for as long as every node is drained', async () => {
   const drains = [1, 2, 3, 4, 5].map((node) => docker(`node update --availability drain node${node}`));
   const { verdict } = await play(...drains, 'wait 40');
   expect(verdict.findings.map(({ code }) => code)).toContain('requests-failing');
+});
+
+test('workers of a swarm that was left and created again are named', async () => {
+  const moves = [docker('swarm leave --force'), docker('swarm init --advertise-addr 192.168.99.101'), 'wait 10'];
+  const { caption } = await CaptionReader.of(scenarioNamed('1+2'), ...moves);
+  expect(caption).toMatch(/^node[23] still belongs to a swarm that no longer exists/);
 });

@@ -65,6 +65,7 @@ function isHealthy(truth: TrueState): boolean {
 function isSteady(service: Service, truth: TrueState): boolean {
   const tasks = truth.tasksOf(service);
   const isUpdated = service.updateStatus?.state.endsWith('completed') ?? true;
+  if (service.spec.mode.kind.startsWith('global') && truth.desiredOf(service) === 0) return false;
   if (service.spec.mode.kind.endsWith('job'))
     return tasks.filter(({ status }) => status.state === TaskState.complete).length >= truth.desiredOf(service);
   const isDone = tasks.every((task) => (isWanted(task) ? truth.runs(task) : task.status.state > TaskState.running));

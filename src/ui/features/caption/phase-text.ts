@@ -217,11 +217,18 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       const { task, node } = phase.placement;
       return say(t`A new ${task} is assigned to ${node}.`, startText(phase.isDelayed, skips));
     }
+    case 'checking': {
+      const tasks = taskList(phase.tasks);
+      return say(
+        t`Swarm waits for a health check of ${tasks} to pass.`,
+        t`Until then a task stays Starting and gets no requests, although its container runs.`,
+      );
+    }
     case 'verifying': {
       const tasks = taskList(phase.tasks);
       return say(
         plural(phase.tasks.length, { one: `${tasks} has started.`, other: `${tasks} have started.` }),
-        t`Swarm counts a task as running at once. The next seconds show whether its program stays up.`,
+        t`The next seconds show whether the program stays up.`,
       );
     }
     case 'job': {

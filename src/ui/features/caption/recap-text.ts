@@ -186,8 +186,12 @@ function describeUpdate(outcome: Outcome<'update'>, time: string): string[] {
             }),
         settingsText(changes),
       ];
-    case 'rolled-back':
-      return [t`${service} was rolled back to ${image} in ${time}.`, cause];
+    case 'rolled-back': {
+      if (!keepsImage) return [t`${service} was rolled back to ${image} in ${time}.`, cause];
+      // After a failure, the changes are those of the update that was undone.
+      const summary = error ? '' : changePhrases(changes).join(', ');
+      return [t`${service} was rolled back in ${time}.`, cause, summary && t`Changes: ${summary}.`];
+    }
     case 'paused':
       return [t`The update of ${service} is paused at ${done} of ${total}.`, cause];
     case 'blocked':

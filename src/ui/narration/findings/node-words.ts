@@ -10,6 +10,7 @@ type Code =
   | 'node-down'
   | 'node-left'
   | 'node-removed'
+  | 'node-orphaned'
   | 'node-rejoining'
   | 'node-drained'
   | 'node-idle'
@@ -75,6 +76,13 @@ export const nodeWords: WordsTable<Code> = {
   'node-removed': ({ subject: { name: node } }) => ({
     symptom: t`${node} was removed from the swarm, but has not left it.`,
     cause: t`Removing a node only deletes its entry. The managers now refuse its agent.`,
+    command: 'docker info',
+    host: node,
+    remedy: t`Run docker swarm leave on ${node}. After that it can join again.`,
+  }),
+  'node-orphaned': ({ subject: { name: node } }) => ({
+    symptom: t`${node} still belongs to a swarm that no longer exists.`,
+    cause: t`docker swarm init has created a new swarm, which does not know the workers of the old one.`,
     command: 'docker info',
     host: node,
     remedy: t`Run docker swarm leave on ${node}. After that it can join again.`,

@@ -96,15 +96,25 @@ export const serviceWords: WordsTable<Code> = {
       command: `docker service inspect --pretty ${service}`,
       remedy: figures.isRollback
         ? t`Update ${service} to a version that works.`
-        : t`Update it again with the fault corrected, or run docker service rollback ${service}.`,
+        : t`Update it again with the fault corrected. docker service rollback ${service} undoes only the latest change, so it helps if nothing else has changed since, not even the number of replicas.`,
     };
   },
-  'job-running': ({ subject: { name: service }, figures: { completed, total } }) => ({
-    symptom: t`The job ${service} has completed ${completed} of ${total} tasks.`,
-    cause: t`A task of a job is done when it exits with code 0.`,
-    command: 'docker service ls',
-    remedy: '',
-  }),
+  'job-running': ({ subject: { name: service }, figures: { completed, total, awaits } }) => {
+    if (!awaits)
+      return {
+        symptom: t`The job ${service} has completed ${completed} of ${total} tasks.`,
+        cause: t`A task of a job is done when it exits with code 0.`,
+        command: 'docker service ls',
+        remedy: '',
+      };
+    const { task, node } = awaits;
+    return {
+      symptom: t`The job ${service} is stuck at ${completed} of ${total} tasks.`,
+      cause: t`It waits for ${task} on ${node}, which does not answer, and has no time limit.`,
+      command: servicePs(service),
+      remedy: t`Bring ${node} back, or run the whole job again with docker service update --force ${service}.`,
+    };
+  },
   'volume-left-behind': ({ subject: { name: service }, figures: { task, volume, from, to } }) => ({
     symptom: t`${task} now runs on ${to}, but its data stayed on ${from}.`,
     cause: t`A volume belongs to one node, so ${to} created a new, empty one named ${volume}.`,

@@ -10,7 +10,9 @@ type Explanation = Pick<FindingWords, 'cause' | 'remedy'>;
 
 const logsOf = (service: string): string => `docker service logs ${service}`;
 
-export const taskWords: WordsTable<'task-rejected' | 'task-failed' | 'crash-loop' | 'unhealthy' | 'not-restarted'> = {
+export const taskWords: WordsTable<
+  'task-rejected' | 'task-failed' | 'crash-loop' | 'task-paused' | 'unhealthy' | 'not-restarted'
+> = {
   'task-rejected': ({ subject: { name: service }, figures }) => {
     const { task, count } = figures;
     return {
@@ -23,19 +25,32 @@ export const taskWords: WordsTable<'task-rejected' | 'task-failed' | 'crash-loop
     symptom: exitText(figures),
     cause: sentences(
       figures.reason.is !== 'finished' && exitExplanation(figures).cause,
-      t`The swarm replaces it with a new task.`,
+      t`Replacing it takes a leader and the restart delay.`,
     ),
     command: servicePs(service),
     remedy: '',
   }),
   'crash-loop': ({ subject: { name: service }, figures }) => {
-    const { task, exitCode } = figures;
+    const { task, exitCode, slots } = figures;
     return {
-      symptom: exitCode === null ? t`${task} keeps exiting.` : t`${task} keeps exiting with code ${exitCode}.`,
+      symptom:
+        exitCode === null
+          ? t`${task} keeps exiting.`
+          : plural(slots, {
+              one: `${task} keeps exiting with code ${exitCode}.`,
+              other: `# tasks of ${service} keep exiting with code ${exitCode}.`,
+            }),
       ...exitExplanation(figures),
       command: figures.reason.is === 'error' ? logsOf(service) : servicePs(service),
     };
   },
+  'task-paused': ({ figures: { task, node, container } }) => ({
+    symptom: t`The container of ${task} on ${node} is paused.`,
+    cause: t`Swarm still counts the task as running, and sends it requests that get no answer.`,
+    command: 'docker ps',
+    host: node,
+    remedy: t`Run docker unpause ${container} on ${node}.`,
+  }),
   unhealthy: ({ subject: { name: service }, figures: { task, node, stopped, output } }) => ({
     symptom:
       stopped > 1

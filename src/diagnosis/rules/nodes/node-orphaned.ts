@@ -1,0 +1,22 @@
+/** A worker joined a swarm whose managers are gone, and the swarm that was created since does not know it. */
+import { isAfter } from '../../history/event-ref.ts';
+import { CLUSTER, machineSubject, type Rule } from '../rule.ts';
+
+export const nodeOrphaned: Rule<'node-orphaned'> = {
+  needs: 'simulator',
+  find({ snapshot, history, hasLeader, nodeWithId }, found) {
+    const since = history.raft.founded;
+    if (!hasLeader || found.get(CLUSTER.id, 'several-swarms')) return [];
+    return snapshot.machines.flatMap((machine) => {
+      const { nodeId, role, power, daemon, sessionWith } = machine;
+      if (!nodeId || nodeWithId(nodeId) || role !== 'worker' || !power || daemon !== 'running' || sessionWith)
+        return [];
+      const { ready, removed } = history.nodes.nodes.get(nodeId) ?? {};
+      const hasOldManager = snapshot.machines.some(
+        (other) => other.role === 'manager' && !nodeWithId(other.nodeId ?? ''),
+      );
+      if (!ready || removed || hasOldManager || !isAfter(since, ready)) return [];
+      return { severity: 'problem', subject: machineSubject(machine), since, figures: {} };
+    });
+  },
+};

@@ -1,0 +1,16 @@
+/** A task's container is paused. Swarm does not notice, so it keeps counting the task and sending it requests. */
+import { nameOf } from '../../situation/task-index.ts';
+import { serviceRule } from '../rule.ts';
+
+export const taskPaused = serviceRule<'task-paused'>('simulator', (service, situation) => {
+  const paused = situation.pausedTasks.find(({ task }) => task.serviceId === service.id);
+  if (!paused) return null;
+  const { task, container } = paused;
+  const since = situation.history.nodes.machines.get(task.machine ?? '')?.faults.get('container-pause');
+  return {
+    severity: 'problem',
+    since,
+    causes: [since],
+    figures: { task: nameOf(task), node: task.machine ?? '', container: container.name },
+  };
+});

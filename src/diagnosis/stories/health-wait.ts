@@ -1,0 +1,25 @@
+/** The part that several stories share: new containers run, and their tasks stay Starting until a health check passes. */
+import type { TaskView } from '../../protocol/snapshot.ts';
+import type { StoryStep } from '../../protocol/story.ts';
+import type { Situation } from '../situation/situation.ts';
+import { nameOf } from '../situation/task-index.ts';
+import { sorted } from './slot-progress.ts';
+import { type Moving, scheduling } from './telling.ts';
+
+/** Returns null unless that is all that these tasks wait for. */
+export function healthWait(starting: TaskView[], step: StoryStep, key: number, situation: Situation): Moving | null {
+  const isChecked = ({ id, state, machine }: TaskView): boolean =>
+    state === 'starting' &&
+    (situation.machineNamed(machine ?? '')?.containers ?? []).some(
+      (container) => container.taskId === id && container.state === 'running' && container.health === 'starting',
+    );
+  const [first] = starting;
+  if (!first || !starting.every(isChecked)) return null;
+  const tasks = sorted(starting).map(nameOf);
+  return {
+    step,
+    cause: first.lastEvent,
+    phase: { is: 'checking', tasks },
+    pacing: scheduling(`checking ${key}`, 3500, 3.5, true),
+  };
+}
