@@ -73,7 +73,7 @@ export const diagnosisMutants: readonly Mutant[] = [
     also: [
       {
         file: 'src/diagnosis/rules/nodes/node-down.ts',
-        find: 'since: latest([down, givenUp, absent.since]),',
+        find: 'since: latest([down, givenUp]),',
         replace: 'since: null,',
       },
     ],
