@@ -66,7 +66,7 @@ test('the caption options offer three levels and the rule with its source @long'
 test('at every size the caption keeps its height, its whole text and the kill button @long', async ({ swarm }) => {
   const { page, caption } = swarm;
   await swarm.open();
-  const captionBox = caption.locator('..');
+  const captionBox = caption.locator('../..');
   const heights = new Map();
   const check = async (situation) => {
     for (const size of [laptopSizes[0], laptopSizes[1], phoneSize]) {

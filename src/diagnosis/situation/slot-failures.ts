@@ -34,7 +34,7 @@ export function slotFailures(
 ): SlotFailure[] {
   const found: SlotFailure[] = [];
   for (const slot of history?.troubled ?? []) {
-    const record = slot.findLast(({ failure }) => failure !== null);
+    const record = tellingFailure(slot);
     const failure = record?.failure;
     if (!record || !failure || (isJob(service) && failure.exitCode === 0)) continue;
     const later = slot.slice(slot.indexOf(record));
@@ -56,6 +56,18 @@ export function slotFailures(
       Number(b.isRepeating) - Number(a.isRepeating) ||
       a.failure.streakSince.at - b.failure.streakSince.at ||
       a.current.slot - b.current.slot,
+  );
+}
+
+/** The latest failure, unless it is a rejection in the middle of a crash loop: tasks that land on different nodes can fail in turns. */
+function tellingFailure(slot: readonly TaskRecord[]): TaskRecord | undefined {
+  const last = slot.findLast(({ failure }) => failure !== null);
+  if (last?.failure?.kind !== 'rejected') return last;
+  const streak = last.failure.streakSince;
+  return (
+    slot.findLast(
+      ({ failure }) => failure?.kind === 'exited' && failure.streak > 1 && failure.streakSince === streak,
+    ) ?? last
   );
 }
 

@@ -82,7 +82,11 @@ function rolloutOf(group: [Scaling, ...Scaling[]], situation: Situation, found: 
   const removed = changed.flatMap((slots) => slots.removed);
   const progress = slotProgress(added, NOTHING_REPLACED, situation, found);
   const isUncommitted = removed.some(({ id }) => (situation.tasks.get(id)?.desiredState ?? 'remove') !== 'remove');
-  const lacksSlots = group.some(({ change }, at) => change.to !== null && changed[at]?.kept !== change.to);
+  // The tasks of a prebuilt cluster have no events, so there only the difference can be counted.
+  const lacksSlots = group.some(({ change: { from, to } }, at) => {
+    const { kept = 0, added = [], removed = [] } = changed[at] ?? {};
+    return to !== null && kept !== to && added.length - removed.length !== to - (from ?? 0);
+  });
   const hasFailed = (first: TaskRecord): boolean =>
     first.slot.slice(first.slot.indexOf(first)).some(({ failure }) => failure);
   return {

@@ -5,8 +5,16 @@ export const diagnosisMutants: readonly Mutant[] = [
   {
     name: 'a worker is blamed for a lost quorum',
     file: 'src/diagnosis/rules/cluster/quorum-lost.ts',
-    find: 'const since = lostSince(missing, situation);',
-    replace: 'const since = latest([lostSince(missing, situation), ...situation.absent.map((node) => node.since)]);',
+    find: 'since, causes: [fault], figures',
+    replace: 'since: last, causes: [last], figures',
+    also: [
+      {
+        file: 'src/diagnosis/rules/cluster/quorum-lost.ts',
+        find: 'const since = lostSince(missing, situation);',
+        replace:
+          'const since = lostSince(missing, situation); const last = latest([since, ...situation.absent.map((node) => node.since)]);',
+      },
+    ],
     invariants: ['E4'],
     profile: 'mixed',
     seed: 3,
@@ -74,7 +82,7 @@ export const diagnosisMutants: readonly Mutant[] = [
       {
         file: 'src/diagnosis/rules/nodes/node-down.ts',
         find: 'since: latest([down, givenUp]),',
-        replace: 'since: null,',
+        replace: 'since: null, event: down?.id,',
       },
     ],
     invariants: ['E6'],

@@ -1,6 +1,6 @@
 /** What a class reads when it leaves the rehearsed paths. Each case lists captions that must appear, in order; the last one stays. */
 import { expect, test } from 'vitest';
-import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { scenarioNamed, scenarioOfSize } from '../../../content/scenarios/scenarios.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 
 const docker = (command) => `node1: docker ${command}`;
@@ -286,4 +286,10 @@ test('workers of a swarm that was left and created again are named', async () =>
   const moves = [docker('swarm leave --force'), docker('swarm init --advertise-addr 192.168.99.101'), 'wait 10'];
   const { caption } = await CaptionReader.of(scenarioNamed('1+2'), ...moves);
   expect(caption).toMatch(/^node[23] still belongs to a swarm that no longer exists/);
+});
+
+test.each([26, 20])('a prebuilt cluster, whose tasks have no events, is scaled to %i', async (replicas) => {
+  const start = { ...scenarioOfSize(6, 24), prebuilt: true };
+  const { caption } = await CaptionReader.of(start, docker(`service scale -d web=${replicas}`), 'wait 8');
+  expect(caption).toMatch(`web was scaled from 24 to ${replicas} replicas`);
 });

@@ -24,6 +24,9 @@ export class Narrator {
   narrate(): Narration {
     const { findings, story } = this.diagnosis.of(this.cluster.snapshot());
     const choice = chooseCaption(story, findings);
+    // A crash loop is dated by whichever of its slots is in front, which changes no word. Its beginning has a check of its own.
+    if (choice.is === 'finding' && choice.finding.code === 'crash-loop')
+      return { findings, story, caption: choice.finding.id };
     if (choice.is === 'finding')
       return { findings, story, caption: `${choice.finding.id} since ${choice.finding.since}` };
     if (choice.is !== 'story') return { findings, story, caption: choice.is };
