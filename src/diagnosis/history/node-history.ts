@@ -93,6 +93,7 @@ export class NodeHistory {
       case 'agent.session': {
         const record = this.machines.get(event.machine ?? '');
         if (!record) return;
+        record.hasDeparted = false;
         record.lastSession = refOf(event);
         record.firstSession ??= record.lastSession;
         return;
@@ -106,7 +107,10 @@ export class NodeHistory {
       }
       case 'manager.started': {
         const record = this.machines.get(event.machine ?? '');
-        if (record && !record.faults.has('disk-full')) record.managerFailed = null;
+        if (!record) return;
+        // A power cut can undo a departure that had not reached the disk.
+        record.hasDeparted = false;
+        if (!record.faults.has('disk-full')) record.managerFailed = null;
         return;
       }
       default:
