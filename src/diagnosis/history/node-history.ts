@@ -20,9 +20,8 @@ export interface MachineRecord {
   departures: Departure[];
   /** It has left, and has not joined a swarm since. */
   hasDeparted: boolean;
-  /** The first session that its agent opened after `repaired`, and the latest. */
+  /** The first session that its agent opened after `repaired`. */
   firstSession: EventRef | null;
-  lastSession: EventRef | null;
   managerFailed: (EventRef & { error: string }) | null;
   /** The latest fault of each other kind, by kind, and for a port by `port-close PORT/PROTOCOL`. */
   faults: Map<string, EventRef>;
@@ -94,8 +93,7 @@ export class NodeHistory {
         const record = this.machines.get(event.machine ?? '');
         if (!record) return;
         record.hasDeparted = false;
-        record.lastSession = refOf(event);
-        record.firstSession ??= record.lastSession;
+        record.firstSession ??= refOf(event);
         return;
       }
       case 'manager.failed': {
@@ -161,7 +159,6 @@ export class NodeHistory {
         departures: [],
         hasDeparted: false,
         firstSession: null,
-        lastSession: null,
         managerFailed: null,
         faults: new Map(),
       };

@@ -83,6 +83,16 @@ export class Found {
   }
 }
 
+/** The findings that keep a service's slot empty. */
+export const OBSTACLES = [
+  'unschedulable',
+  'unallocated',
+  'task-rejected',
+  'crash-loop',
+  'unhealthy',
+  'not-restarted',
+] as const;
+
 export const CLUSTER: Subject = { kind: 'cluster', id: '', name: '' };
 
 export const serviceSubject = ({ id, name }: ServiceView): Subject => ({ kind: 'service', id, name });

@@ -1,8 +1,9 @@
 /** A job runs its tasks to completion, a few at a time. */
 import type { StoryStep } from '../../protocol/story.ts';
+import { OBSTACLES } from '../rules/rule.ts';
 import { isJob } from '../situation/slot-failures.ts';
 import { isStalled, recentServices } from './recent-changes.ts';
-import { OBSTACLES, problemOf } from './slot-progress.ts';
+import { problemOf } from './slot-progress.ts';
 import { isTold, type Teller, type Telling } from './telling.ts';
 
 const STEPS: StoryStep[] = ['stored', 'job-runs', 'job-completed'];

@@ -26,15 +26,6 @@ export interface SlotProgress {
   wasStuck: boolean;
 }
 
-export const OBSTACLES = [
-  'unschedulable',
-  'unallocated',
-  'task-rejected',
-  'crash-loop',
-  'unhealthy',
-  'not-restarted',
-] as const;
-
 /** Each slot is given by the first of its tasks that the story is about. `replaced` are those that have to go. */
 export function slotProgress(
   records: readonly TaskRecord[],

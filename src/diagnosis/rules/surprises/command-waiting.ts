@@ -4,7 +4,7 @@ import type { Obstacle } from '../../../protocol/finding.ts';
 import type { MachineView, ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { isWanted } from '../../situation/task-index.ts';
-import { type Entry, type Found, machineSubject, type Rule } from '../rule.ts';
+import { type Entry, type Found, machineSubject, OBSTACLES, type Rule } from '../rule.ts';
 
 type Blocked = { obstacle: Obstacle; cause: Entry | undefined } | null;
 
@@ -58,15 +58,7 @@ function missingLogs({ id, name: service }: ServiceView, situation: Situation, f
 }
 
 function missingTasks({ id, name: service }: ServiceView, { absent, tasks }: Situation, found: Found): Blocked {
-  const stuck = found.get(
-    id,
-    'unschedulable',
-    'unallocated',
-    'task-rejected',
-    'crash-loop',
-    'unhealthy',
-    'not-restarted',
-  );
+  const stuck = found.get(id, ...OBSTACLES);
   if (stuck?.severity === 'problem') return { obstacle: { is: 'tasks', service }, cause: stuck };
   // A replacement waits until its predecessor is reported to have stopped.
   const holdsUp = (task: TaskView): boolean =>
