@@ -93,7 +93,7 @@ export type Refusal =
   | 'depends-on-condition'
   | 'env-not-read';
 
-/** What keeps a command from returning. `cut-off`: there is a leader, but not on this manager's side. */
+/** The reason why a command does not return. `cut-off`: there is a leader, but not on this manager's side. */
 export type Obstacle =
   | { is: 'election' | 'quorum' | 'cut-off' }
   | { is: 'logs' | 'node'; service: string; node: string }

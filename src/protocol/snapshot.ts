@@ -385,9 +385,9 @@ export interface Snapshot {
   checks?: readonly CheckView[];
   /** The story at this time, if there is one. Added by the worker, or by the watcher of a real swarm. */
   story?: StoryView | null;
-  /** What is wrong, under way or surprising now, most important first. Added together with `story`. */
+  /** The current findings, most important first. Added together with `story`. */
   findings?: readonly Finding[];
-  /** What `docker` commands have reported; the same object while nothing in it has changed. Absent for a watched swarm. */
+  /** The reports of `docker` commands; the same object while nothing in it has changed. Absent for a watched swarm. */
   commands?: CommandsView;
   /** The nodes' network state, and packets; the same object while nothing in it has changed. */
   network?: NetworkView;

@@ -1,4 +1,4 @@
-/** What a rule is, and what it reports. A rule reads the situation and the findings of the rules before it, and changes nothing. */
+/** The types of rules and their reports. A rule reads the situation and the findings of the rules before it, and changes nothing. */
 import type { EventId } from '../../protocol/events.ts';
 import type { FindingCode, FindingFigures, Severity, Subject } from '../../protocol/finding.ts';
 import type { MachineView, ServiceView } from '../../protocol/snapshot.ts';

@@ -1,4 +1,4 @@
-/** What the rules about absent nodes share. */
+/** Selects the failed and the rejoining nodes, and finds the causes of an absence. */
 import type { EventRef } from '../../history/event-ref.ts';
 import { type AbsentNode, hasDeparted } from '../../situation/absent-nodes.ts';
 import { REJOINS_WITHIN, type ReturnedMachine } from '../../situation/returned-nodes.ts';

@@ -1,4 +1,4 @@
-/** What a class reads when it leaves the rehearsed paths. Each case lists captions that must appear, in order; the last one stays. */
+/** Tests the captions of combined faults and mistakes. Each case lists captions that must appear, in order; the last one stays. */
 import { expect, test } from 'vitest';
 import { scenarioNamed, scenarioOfSize } from '../../../content/scenarios/scenarios.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';

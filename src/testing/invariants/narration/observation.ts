@@ -1,4 +1,4 @@
-/** What the page would say at one time, beside what is true then. */
+/** The narration at one time, together with the true state at that time. */
 import type { Finding } from '../../../protocol/finding.ts';
 import type { StoryView } from '../../../protocol/story.ts';
 import { Violation } from '../violation.ts';

@@ -1,4 +1,4 @@
-/** What each phase of a moving story claims. */
+/** The claims of each phase of a moving story. */
 import { type Task, TaskState } from '../../../engine/store/objects.ts';
 import type { Placement, ServiceChange, StoryPhase, StoryView } from '../../../protocol/story.ts';
 import { concernsHost, idIn } from './full-trace.ts';
