@@ -21,11 +21,7 @@ interface Props {
   className?: string;
 }
 
-export function ActionButtons({
-  reference,
-  size,
-  className = 'px-5 pt-3 max-[720px]:px-[14px]',
-}: Props): JSX.Element | null {
+export function ActionButtons({ reference, size, className = 'px-5 pt-3 phone:px-[14px]' }: Props): JSX.Element | null {
   // Subscribing to the texts alone avoids a render for every snapshot.
   useCluster((state) =>
     buttonsFor(state, reference)

@@ -1,10 +1,11 @@
 /** The context menu of a node, task or service. */
+
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { AnchoredMenu, type MenuItem } from '../components/menu.tsx';
+import { useIsPhone } from '../state/breakpoints.ts';
 import { type OpenMenu, useCluster } from '../state/cluster-store.ts';
-import { useMedia } from '../state/hooks.ts';
 import { type Action, actionsFor, type Subject, subjectName, subjectOf } from './actions.ts';
 import { performAction, performKey } from './perform.ts';
 
@@ -22,7 +23,7 @@ export default function ActionMenu(): JSX.Element | null {
 
 function ContextMenu({ menu, subject }: { menu: OpenMenu; subject: Subject }): JSX.Element {
   const [anchor, setAnchor] = useState<HTMLElement | null>(null);
-  const isPhone = useMedia('(max-width: 720px)');
+  const isPhone = useIsPhone();
   const { picked, closeMenu } = useCluster.getState();
   useEffect(() => {
     // The keys that the menu lists take precedence over its type-ahead.

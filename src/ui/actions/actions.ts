@@ -2,10 +2,12 @@
  * The table of everything that a button, the context menu, the palette or a key can do to a node, container or service.
  * An action yields effects (`effects.ts`), so that each click can print the command that it stands for.
  */
+
 import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../protocol/events.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { ContainerView, MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
+import { hasCapability } from '../state/capabilities.ts';
 import {
   containerOfTask,
   containerWithId,
@@ -17,7 +19,6 @@ import {
   taskName,
   taskWithId,
 } from '../state/rows.ts';
-import { watchedNow } from '../state/watched.ts';
 import { commandHost, type Effect } from './effects.ts';
 import { partitionEffects } from './link-effects.ts';
 import { killEffect } from './quick-actions.ts';
@@ -367,7 +368,7 @@ export function actionsFor(subject: Subject | null): readonly Action[] {
 /** A watched swarm allows only commands to a manager, and only with `--allow-write`. */
 function isAllowed(action: Action, subject: Subject): boolean {
   if (subject.snapshot.machines[0]?.known !== 'node') return true;
-  if (!watchedNow()?.allowWrite) return false;
+  if (!hasCapability('write')) return false;
   const effects = action.effects(subject);
   const isForManager = (effect: Effect) =>
     effect.type === 'scale' || (effect.type === 'command' && effect.host === null);

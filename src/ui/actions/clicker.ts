@@ -1,5 +1,5 @@
 /** Routes a presentation clicker's keys: Page Down and Page Up, and in presentation mode also the right and left arrows. */
-import { usePanels } from '../state/panels.ts';
+import { useSettings } from '../state/settings.ts';
 
 export type Direction = 'next' | 'back';
 
@@ -47,6 +47,6 @@ function directionOf({ key, target, ctrlKey, metaKey, altKey, shiftKey }: Keyboa
     if (isIn(TEXT_FIELDS) && !isIn('.xterm')) return null;
     return key === 'PageDown' ? 'next' : 'back';
   }
-  if (!usePanels.getState().presentationMode || isIn(TEXT_FIELDS) || isIn(ARROW_CONTROLS)) return null;
+  if (!useSettings.getState().presentationMode || isIn(TEXT_FIELDS) || isIn(ARROW_CONTROLS)) return null;
   return key === 'ArrowRight' ? 'next' : key === 'ArrowLeft' ? 'back' : null;
 }

@@ -1,15 +1,16 @@
 /** Carries out what a button, menu item or gesture stands for, and prints the matching command in the terminal that is on screen. */
+
 import { t } from '@lingui/core/macro';
 import type { ButtonRequest, ButtonResult } from '../../protocol/buttons.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
+import { hasCapability, onlyShell } from '../state/capabilities.ts';
 import { useCluster } from '../state/cluster-store.ts';
+import { useDock } from '../state/dock.ts';
 import { storeUntil } from '../state/first-paint.ts';
-import { usePanels } from '../state/panels.ts';
 import { machineNamed } from '../state/rows.ts';
 import { ensureSession, printNote, typeCommand } from '../state/terminal-sessions.ts';
 import { useTools } from '../state/tools.ts';
-import { watchedNow } from '../state/watched.ts';
 import { call, causeFault, send } from '../state/worker-client.ts';
 import { faultCommand } from './fault-command.ts';
 
@@ -26,8 +27,8 @@ export type Effect =
 
 /** Returns the manager to run a command on: `preferred` if the leader can reach it, else the leader, else any that runs. */
 export function commandHost(snapshot: Snapshot, preferred: string | null): string | null {
-  const watched = watchedNow();
-  if (watched) return watched.terminal;
+  const only = onlyShell();
+  if (only) return only;
   const { machines, quorum } = snapshot;
   const usable = machines.filter(({ power, daemon, role }) => power && daemon === 'running' && role === 'manager');
   const isCutOff = quorum?.members.some(({ machine, reachable }) => machine === preferred && !reachable) ?? false;
@@ -80,7 +81,7 @@ export function refuse(reason: string): ButtonResult {
 
 export function shownTerminal(): string {
   const { snapshot } = useCluster.getState();
-  return watchedNow()?.terminal ?? usePanels.getState().terminalHost ?? snapshot?.machines[0]?.name ?? '';
+  return onlyShell() ?? useDock.getState().terminalHost ?? snapshot?.machines[0]?.name ?? '';
 }
 
 /** The awaited snapshot never comes if the user turns to another moment or cluster first. */
@@ -109,7 +110,8 @@ async function runCommand(on: string | null, command: string): Promise<ButtonRes
   const terminal = shownTerminal();
   const host = on ?? (snapshot && commandHost(snapshot, terminal));
   if (!host) return refuse(t`No manager is running, and this command needs one: ${command}`);
-  if (!watchedNow()) return press({ kind: 'command', terminal, host, command, queue: on === null ? 'swarm' : command });
+  if (hasCapability('shells'))
+    return press({ kind: 'command', terminal, host, command, queue: on === null ? 'swarm' : command });
   // A watched swarm has only one shell.
   typeCommand(host, command);
   return done;

@@ -1,4 +1,5 @@
 /** One finding in the words of the table, for the problem list and for Why: symptom, age, cause, command and remedy. */
+
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
 import type { Micros } from '../../protocol/events.ts';
@@ -8,12 +9,12 @@ import { copyText } from '../components/copy-text.ts';
 import { SEVERITY_ICONS } from '../components/severity-icons.ts';
 import { subjectOf, wordsOf } from '../narration/findings/finding-words.ts';
 import { spanText } from '../narration/time-text.ts';
+import { onlyShell, useCapability } from '../state/capabilities.ts';
 import { useCluster } from '../state/cluster-store.ts';
+import { useDock } from '../state/dock.ts';
 import { useRemedies } from '../state/findings.ts';
-import { usePanels } from '../state/panels.ts';
 import { machineNamed } from '../state/rows.ts';
 import { typeCommand } from '../state/terminal-sessions.ts';
-import { useWatched, watchedNow } from '../state/watched.ts';
 import { typingHost } from './actions.ts';
 import { perform } from './effects.ts';
 import { openWhy } from './open-why.ts';
@@ -89,11 +90,11 @@ function bringIntoView(element: HTMLElement | null): void {
 /** Renders once per second of the cluster's time. A watched swarm may have had the finding before the watcher started. */
 function Age({ since }: { since: Micros }): JSX.Element {
   const seconds = useCluster(({ snapshot }) => Math.max(0, Math.floor(((snapshot?.now ?? since) - since) / SECOND)));
-  const isWatched = useWatched() !== undefined;
+  const hasWholeHistory = useCapability('wholeHistory');
   const age = seconds < 60 ? `${seconds} s` : spanText(seconds * SECOND);
   return (
     <span className="text-small whitespace-nowrap text-t2 tabular-nums">
-      {isWatched ? t`seen for ${age}` : t`for ${age}`}
+      {hasWholeHistory ? t`for ${age}` : t`seen for ${age}`}
     </span>
   );
 }
@@ -116,7 +117,7 @@ function Command({ command, host }: { command: string; host: string | undefined 
         type="button"
         data-keeps-terminal=""
         onClick={run}
-        className="min-h-6 max-w-full rounded-control border border-line2 bg-stage px-2 py-0.5 text-left font-mono text-caption hover:bg-raise max-[720px]:min-h-11"
+        className="min-h-6 max-w-full rounded-control border border-line2 bg-stage px-2 py-0.5 text-left font-mono text-caption hover:bg-raise phone:min-h-11"
       >
         {command}
         {host && <span className="font-sans text-t2"> {t`on ${host}`}</span>}
@@ -130,7 +131,7 @@ function Command({ command, host }: { command: string; host: string | undefined 
 
 function runInTerminal(wanted: string | undefined, command: string): void {
   const { snapshot, time } = useCluster.getState();
-  const panels = usePanels.getState();
+  const panels = useDock.getState();
   const host = wanted ?? (snapshot && typingHost(snapshot, panels.terminalHost, command));
   if (!host) return;
   // The output is the point of the click, so the terminal gets its full height.
@@ -144,6 +145,6 @@ function runInTerminal(wanted: string | undefined, command: string): void {
 function hasTerminalOn(host: string | undefined): boolean {
   if (!document.getElementById('terminal')) return false;
   if (host === undefined) return true;
-  const watched = watchedNow();
-  return watched ? watched.terminal === host : machineNamed(useCluster.getState().snapshot, host)?.power === true;
+  const only = onlyShell();
+  return only ? only === host : machineNamed(useCluster.getState().snapshot, host)?.power === true;
 }

@@ -8,10 +8,13 @@ import { retrying } from '../../lib/retry.ts';
 import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { useCluster } from '../state/cluster-store.ts';
+import { openDialog } from '../state/dialog.ts';
+import { useDock } from '../state/dock.ts';
 import { firstPaint } from '../state/first-paint.ts';
-import { usePanels } from '../state/panels.ts';
 import { clearPreview } from '../state/preview-state.ts';
 import { containerWithId, machineNamed, splitRef, taskWithId } from '../state/rows.ts';
+import { changeSettings, useSettings } from '../state/settings.ts';
+import { useSidePanel } from '../state/side-panel.ts';
 import { toggleTool, useTools } from '../state/tools.ts';
 import { viewIds, viewName } from '../state/views.ts';
 import { addBookmark } from './bookmarks.ts';
@@ -67,9 +70,11 @@ export const keyBindings: readonly KeyBinding[] = [
     press: () => {
       if (clearPreview()) return true;
       const { selection, select } = useCluster.getState();
-      const { eventsOpen, timelineOpen, set } = usePanels.getState();
+      const { eventsOpen } = useSidePanel.getState();
+      const { timelineOpen, set } = useDock.getState();
       if (selection !== null) select(null);
-      else set(eventsOpen ? { eventsOpen: false } : { timelineOpen: false });
+      else if (eventsOpen) useSidePanel.setState({ eventsOpen: false });
+      else set({ timelineOpen: false });
       return selection !== null || eventsOpen || timelineOpen;
     },
   },
@@ -100,9 +105,9 @@ export const keyBindings: readonly KeyBinding[] = [
   {
     keys: ['v'],
     does: t`Presentation mode`,
-    press: always(() => usePanels.getState().set({ presentationMode: !usePanels.getState().presentationMode })),
+    press: always(() => changeSettings({ presentationMode: !useSettings.getState().presentationMode })),
   },
-  { keys: ['?'], does: t`Help and shortcuts`, press: always(() => usePanels.getState().set({ dialog: 'help' })) },
+  { keys: ['?'], does: t`Help and shortcuts`, press: always(() => openDialog('help')) },
 ];
 
 let performing: typeof import('./perform.ts') | null = null;
@@ -123,7 +128,7 @@ function actOnSelection(key: string): boolean {
 }
 
 function openPalette(): void {
-  usePanels.getState().set({ dialog: 'palette' });
+  openDialog('palette');
 }
 
 /** Ctrl+K (Command+K on a Mac) works everywhere except in a terminal, where it cuts the line. */
@@ -143,7 +148,7 @@ export function listenToKeys(): () => void {
       return;
     }
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || event.isComposing) return;
-    if (!usePanels.getState().singleKeys || takesKeys(event.target, event.key)) return;
+    if (!useSettings.getState().singleKeys || takesKeys(event.target, event.key)) return;
     const key =
       event.key === 'F10' && event.shiftKey
         ? 'ContextMenu'
@@ -220,7 +225,7 @@ function openMenuOfSelection(): boolean {
 /** Unfolds and focuses the terminal, switching to the selected node's if there is one. */
 export function focusTerminal(): void {
   const { snapshot, selection } = useCluster.getState();
-  const panels = usePanels.getState();
+  const panels = useDock.getState();
   const host = snapshot && selection ? hostOfRef(snapshot, selection) : null;
   panels.set({
     terminalFolded: false,

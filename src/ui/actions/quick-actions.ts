@@ -1,22 +1,28 @@
 /** The actions behind the buttons that are always visible. Each prints the command that it stands for. */
+
 import { t } from '@lingui/core/macro';
 import type { ButtonResult } from '../../protocol/buttons.ts';
 import { ambientOrder, DEFAULT_CLIENT_RATE } from '../../protocol/network-call.ts';
 import type { LoadView } from '../../protocol/network-view.ts';
 import type { ContainerView, MachineView, Snapshot } from '../../protocol/snapshot.ts';
+import { type Capability, useCapability } from '../state/capabilities.ts';
 import { startLoad, stopLoad } from '../state/client-requests.ts';
 import { useCluster } from '../state/cluster-store.ts';
-import { usePanels } from '../state/panels.ts';
+import { useGuide } from '../state/guide.ts';
 import { containerOfTask, containerWithId, machineNamed, taskWithId } from '../state/rows.ts';
 import { hasOwnWorker } from '../state/worker-client.ts';
 import { type Effect, perform, refuse } from './effects.ts';
 
 /** Returns true if services and nodes may be changed by docker commands. A watched swarm needs `--allow-write`. */
-export const useCanChange = (): boolean =>
-  useCluster(({ start, withheld }) => !withheld && (start?.watched?.allowWrite ?? true));
+export const useCanChange = (): boolean => useUnlessWithheld('write');
 
 /** Returns true if nodes and containers can be killed or added, which only a simulated swarm allows. */
-export const useCanFault = (): boolean => useCluster(({ start, withheld }) => !start?.watched && !withheld);
+export const useCanFault = (): boolean => useUnlessWithheld('faults');
+
+function useUnlessWithheld(capability: Capability): boolean {
+  const isWithheld = useCluster(({ withheld }) => withheld !== null);
+  return useCapability(capability) && !isWithheld;
+}
 
 const snapshotNow = (): Snapshot | null => useCluster.getState().snapshot;
 
@@ -72,7 +78,7 @@ export function addNode(role: 'manager' | 'worker'): void {
 /** Runs a `docker service create` command. The first published port gets clients, except in a lesson or on a server. */
 export async function addService(command: string, publishesPort: boolean): Promise<ButtonResult> {
   const result = await perform({ type: 'command', host: null, command });
-  const wantsClients = publishesPort && hasOwnWorker() && usePanels.getState().lesson === null;
+  const wantsClients = publishesPort && hasOwnWorker() && useGuide.getState().lesson === null;
   if (result.exit === 0 && wantsClients && !ambientLoad(snapshotNow())) await setClientRate(DEFAULT_CLIENT_RATE);
   return result;
 }

@@ -1,8 +1,13 @@
 /** Link sharing: creates a link to the moment that is shown, and opens sessions from the URL, a link or a file. */
+
 import type { AutosaveOutcome, SessionSource } from '../../protocol/worker-messages.ts';
 import { useCluster } from '../state/cluster-store.ts';
-import { usePanels } from '../state/panels.ts';
+import { openDialog } from '../state/dialog.ts';
+import { useDock } from '../state/dock.ts';
+import { useGuide } from '../state/guide.ts';
+import { useOpening } from '../state/opening.ts';
 import { sessionInUrl, urlWithSession } from '../state/requested-session.ts';
+import { changeSettings } from '../state/settings.ts';
 import { viewNamed } from '../state/views.ts';
 import { call, onSession } from '../state/worker-client.ts';
 import { exportBookmarks, importBookmarks } from './bookmarks.ts';
@@ -14,12 +19,14 @@ export const longestLink = 16_000;
 /** Called once before the page connects to the worker, which may already have opened the session in the URL. */
 export function startSharing(): void {
   onSession(({ failure, lens: view, marks, kept: outcome, replay, rescued = [] }) => {
-    usePanels.getState().set({ differences: replay?.differences ?? [], rescuedFiles: rescued });
+    useOpening.setState({ differences: replay?.differences ?? [], rescuedFiles: rescued });
     if (marks) importBookmarks(marks);
     if (outcome) handleRestoreOutcome(outcome);
     const linked = outcome && useCluster.getState().sessionNumber <= 1 ? linkedView() : undefined;
-    if (failure !== null) usePanels.getState().set({ dialog: 'share', sessionFailure: failure });
-    else useCluster.getState().setView(linked ?? viewNamed(view) ?? useCluster.getState().view);
+    if (failure !== null) {
+      openDialog('share');
+      useOpening.setState({ sessionFailure: failure });
+    } else useCluster.getState().setView(linked ?? viewNamed(view) ?? useCluster.getState().view);
   });
   addEventListener('hashchange', () => {
     const session = sessionInUrl(location.hash);
@@ -29,7 +36,7 @@ export function startSharing(): void {
 
 /** Resumes the autosaved cluster, or falls back to what the URL asks for. */
 function handleRestoreOutcome(outcome: AutosaveOutcome): void {
-  usePanels.getState().set({ autosaveNotice: outcome });
+  useOpening.setState({ autosaveNotice: outcome });
   if (outcome.is === 'here') importBookmarks(outcome.view.marks ?? []);
   if (outcome.is === 'here' || useCluster.getState().sessionNumber > 1) return;
   const session = sessionInUrl(location.hash);
@@ -42,8 +49,11 @@ export function beginLessonFromUrl(): void {
   const wanted = new URLSearchParams(location.search);
   const lesson = wanted.get('lesson');
   // Presentation mode, which is remembered between visits, has no room for a lesson.
-  if (lesson) usePanels.getState().set({ lesson, sheet: 'lesson', sheetUp: true, presentationMode: false });
-  else if (wanted.has('scene')) usePanels.getState().set({ presenting: true });
+  if (lesson) {
+    useGuide.setState({ lesson });
+    useDock.getState().set({ sheet: 'lesson', sheetUp: true });
+    changeSettings({ presentationMode: false });
+  } else if (wanted.has('scene')) useGuide.setState({ presenting: true });
 }
 
 /** Replays a session. Returns true if it is shown; otherwise the dialog explains why not. */

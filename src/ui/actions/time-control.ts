@@ -1,8 +1,9 @@
 /** Controls virtual time for the scrubber's buttons and the keyboard. */
+
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { LookTarget, Pace, PaceChange } from '../../protocol/worker-messages.ts';
 import { useCluster, wantedTime } from '../state/cluster-store.ts';
-import { readSetting, writeSetting } from '../state/panels.ts';
+import { readSetting, writeSetting } from '../state/settings.ts';
 import { call, requestPlayback } from '../state/worker-client.ts';
 
 /** Slowest and fastest rate of virtual time. */

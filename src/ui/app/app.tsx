@@ -1,14 +1,19 @@
 /** The page: chooses one of its four layouts, and shows the dialogs above it. */
+
 import { Suspense, useEffect } from 'react';
 import { listenToKeys } from '../actions/keyboard.ts';
 import { embeddedIn } from '../actions/requested-view.ts';
 import { lazyWithRetry } from '../components/lazy.tsx';
 import { OpeningProgress } from '../features/sharing/opening-progress.tsx';
+import { useIsPhone } from '../state/breakpoints.ts';
+import { useCapability } from '../state/capabilities.ts';
 import { useCluster } from '../state/cluster-store.ts';
+import { useDialog } from '../state/dialog.ts';
 import { useAfterFirstPaint } from '../state/first-paint.ts';
-import { useMedia } from '../state/hooks.ts';
-import { usePanels } from '../state/panels.ts';
+import { useGuide } from '../state/guide.ts';
+import { useOpening } from '../state/opening.ts';
 import { servedSession } from '../state/server-connection.ts';
+import { useSettings } from '../state/settings.ts';
 import { useTour } from '../state/tour-state.ts';
 import { Desktop } from './desktop.tsx';
 import {
@@ -40,8 +45,8 @@ const embedded = embeddedIn(location.search);
 const LATE_PAINT_MS = 5000;
 
 export function App() {
-  const isNarrow = useMedia('(max-width: 720px)');
-  const isPresentation = usePanels((state) => state.presentationMode);
+  const isNarrow = useIsPhone();
+  const isPresentation = useSettings((state) => state.presentationMode);
   const hasPainted = useAfterFirstPaint();
   useEffect(listenToKeys, []);
   useEffect(() => {
@@ -76,12 +81,13 @@ export function App() {
 }
 
 function Overlays() {
-  const dialog = usePanels((state) => state.dialog);
+  const dialog = useDialog((state) => state.dialog);
   // A watched swarm has no simulation that could crash. Its caption reports a lost connection.
-  const crash = useCluster((state) => (state.start?.watched ? null : state.crash));
+  const isSimulated = useCapability('virtualTime');
+  const crash = useCluster((state) => (isSimulated ? state.crash : null));
   const hasMenu = useCluster((state) => state.menu !== null);
-  const presenting = usePanels((state) => state.presenting);
-  const hasRestoreNotice = usePanels((state) => state.autosaveNotice !== null || state.differences.length > 0);
+  const presenting = useGuide((state) => state.presenting);
+  const hasRestoreNotice = useOpening((state) => state.autosaveNotice !== null || state.differences.length > 0);
   const hasTour = useTour((state) => state.stop !== null);
   return (
     <>

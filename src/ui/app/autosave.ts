@@ -2,31 +2,32 @@
  * Autosave: asks the worker to save this tab's cluster, and sends it the view, bookmarks and lesson step to save with
  * it. It loads after the first paint; `clusters-to-restore.ts` decides at startup what to restore.
  */
+
 import type { SavedView } from '../../protocol/autosave.ts';
 import { exportBookmarks, useBookmarks } from '../actions/bookmarks.ts';
 import { savedClusterKey } from '../features/sharing/autosave/clusters-to-restore.ts';
 import { useCluster } from '../state/cluster-store.ts';
-import { usePanels } from '../state/panels.ts';
+import { useOpening } from '../state/opening.ts';
 import { askForPersistentStorage } from '../state/persistent-storage.ts';
 import { call, onAutosave, onCommandRun, send } from '../state/worker-client.ts';
 
 /** Called once, after the first paint. */
 export async function startAutosave(): Promise<void> {
   onAutosave((message) => {
-    const { autosaveNotice: notice, set } = usePanels.getState();
+    const { autosaveNotice: notice } = useOpening.getState();
     if (message.type === 'kept') {
       rememberSavedCluster(message.id);
-      if (notice?.is === 'failed') set({ autosaveNotice: null });
+      if (notice?.is === 'failed') useOpening.setState({ autosaveNotice: null });
     } else if (notice?.is !== 'aside')
-      set({ autosaveNotice: { is: 'failed', why: message.why, isFull: message.isFull } });
+      useOpening.setState({ autosaveNotice: { is: 'failed', why: message.why, isFull: message.isFull } });
   });
-  const { autosaveNotice } = usePanels.getState();
+  const { autosaveNotice } = useOpening.getState();
   if (autosaveNotice?.is === 'here') await resumeSavedLesson(autosaveNotice.view);
   const { kept: isSaved, id, besideNewer } = await call<'keep'>({ call: 'keep', view: currentView() });
   if (!isSaved) return;
   if (id !== null) rememberSavedCluster(id);
   onCommandRun(() => void askForPersistentStorage());
-  if (besideNewer) usePanels.getState().set({ autosaveNotice: { is: 'beside newer' } });
+  if (besideNewer) useOpening.setState({ autosaveNotice: { is: 'beside newer' } });
   let lastSent = JSON.stringify(currentView());
   const sendView = (): void => {
     const view = currentView();

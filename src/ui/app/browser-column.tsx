@@ -1,14 +1,15 @@
 /** The Browser beside the picture, for a window that is too short to hold it below. */
+
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import type { JSX } from 'react';
 import { Button } from '../components/button.tsx';
 import BrowserWindow from '../features/terminal/browser/browser-window.tsx';
-import { usePanels } from '../state/panels.ts';
+import { useDock } from '../state/dock.ts';
 
 export default function BrowserColumn(): JSX.Element {
   const close = (): void => {
-    usePanels.getState().set({ browserOpen: false });
+    useDock.getState().set({ browserOpen: false });
     document.getElementById('browser-button')?.focus();
   };
   return (

@@ -1,4 +1,5 @@
 /** The layout for a wide window. The picture gets all the room that the panels which are open leave. */
+
 import { t } from '@lingui/core/macro';
 import { type CSSProperties, Suspense, useEffect, useLayoutEffect } from 'react';
 import { Splitter } from '../components/splitter.tsx';
@@ -9,8 +10,10 @@ import { watchTerminalUse } from '../features/terminal/terminal-use.ts';
 import { TimeBar } from '../features/timeline/scrubber.tsx';
 import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
+import { BROWSER_BESIDE, useDock } from '../state/dock.ts';
+import { useGuide } from '../state/guide.ts';
 import { useMedia, useWindowHeight } from '../state/hooks.ts';
-import { BROWSER_BESIDE, usePanels } from '../state/panels.ts';
+import { useSidePanel } from '../state/side-panel.ts';
 import { BrowserColumn, ComparePanel, LessonPanel, SidePanel } from './lazy-parts.ts';
 import { SHORT_WINDOW, terminalHeight } from './terminal-height.ts';
 import { TopBar } from './top-bar/top-bar.tsx';
@@ -23,7 +26,7 @@ const lessonViewHeightLimit = { '--least-picture': '200px' } as CSSProperties;
 
 export function Desktop() {
   const isBrowserBeside = useMedia(BROWSER_BESIDE);
-  const isInLesson = usePanels((state) => state.lesson !== null);
+  const isInLesson = useGuide((state) => state.lesson !== null);
   return (
     <div className="flex h-dvh flex-col overflow-hidden">
       <TopBar />
@@ -44,7 +47,7 @@ export function Desktop() {
 
 /** The full-height column of a lesson or a comparison. */
 function GuideColumn() {
-  const hasLesson = usePanels((state) => state.lesson !== null || state.editingLesson);
+  const hasLesson = useGuide((state) => state.lesson !== null || state.editingLesson);
   const isComparing = useComparison((state) => state.active !== null);
   if (!hasLesson && !isComparing) return null;
   return (
@@ -60,11 +63,11 @@ function GuideColumn() {
 
 function InspectorColumn() {
   const isInspecting = useCluster((state) => state.isInspecting);
-  const eventsOpen = usePanels((state) => state.eventsOpen);
-  const hasLesson = usePanels((state) => state.lesson !== null);
+  const eventsOpen = useSidePanel((state) => state.eventsOpen);
+  const hasLesson = useGuide((state) => state.lesson !== null);
   // Between a lesson and the inspector, the picture keeps at least 640 px on a laptop.
   const defaultWidth = innerWidth >= 1800 ? 440 : hasLesson && innerWidth < 1400 ? 300 : 360;
-  const width = usePanels((state) => state.inspectorWidth) ?? defaultWidth;
+  const width = useSidePanel((state) => state.inspectorWidth) ?? defaultWidth;
   if (!isInspecting && !eventsOpen) return null;
   return (
     <aside
@@ -78,7 +81,7 @@ function InspectorColumn() {
         value={width}
         min={300}
         max={720}
-        onChange={(inspectorWidth) => usePanels.getState().set({ inspectorWidth })}
+        onChange={(inspectorWidth) => useSidePanel.setState({ inspectorWidth })}
         className="left-0"
       />
       <Suspense fallback={null}>
@@ -90,16 +93,16 @@ function InspectorColumn() {
 
 /** The Browser and the inspector take turns beside the picture: the one that was asked for last wins. */
 function BrowserBeside() {
-  const browserOpen = usePanels((state) => state.browserOpen);
-  const hasLesson = usePanels((state) => state.lesson !== null);
-  const eventsOpen = usePanels((state) => state.eventsOpen);
+  const browserOpen = useDock((state) => state.browserOpen);
+  const hasLesson = useGuide((state) => state.lesson !== null);
+  const eventsOpen = useSidePanel((state) => state.eventsOpen);
   const hasInspector = useCluster((state) => state.isInspecting) || eventsOpen;
   useLayoutEffect(() => {
-    if (hasInspector) usePanels.getState().set({ browserOpen: false });
+    if (hasInspector) useDock.getState().set({ browserOpen: false });
   }, [hasInspector]);
   useLayoutEffect(() => {
-    if (!browserOpen || !usePanels.getState().browserOpen) return;
-    usePanels.getState().set({ eventsOpen: false });
+    if (!browserOpen || !useDock.getState().browserOpen) return;
+    useSidePanel.setState({ eventsOpen: false });
     if (useCluster.getState().isInspecting) useCluster.getState().select(null);
   }, [browserOpen]);
   if (!browserOpen) return null;
@@ -118,19 +121,19 @@ function BrowserBeside() {
 /** The time bar and the terminal. */
 function Dock({ isBrowserBeside }: { isBrowserBeside: boolean }) {
   const windowHeight = useWindowHeight();
-  const set = usePanels((state) => state.set);
+  const set = useDock((state) => state.set);
   const hasEditor = useEditorOf(useTerminalHost()) !== null;
-  const browserOpen = usePanels((state) => state.browserOpen) && !isBrowserBeside;
-  const inUse = usePanels((state) => state.terminalInUse);
-  const timelineOpen = usePanels((state) => state.timelineOpen);
-  const chosen = usePanels((state) => state.terminalHeight);
+  const browserOpen = useDock((state) => state.browserOpen) && !isBrowserBeside;
+  const inUse = useDock((state) => state.terminalInUse);
+  const timelineOpen = useDock((state) => state.timelineOpen);
+  const chosen = useDock((state) => state.terminalHeight);
   // A short window has room for the timeline or the terminal, not both: the one that was asked for last wins.
   const isShort = windowHeight < SHORT_WINDOW;
-  const folded = usePanels((state) => state.terminalFolded) || (isShort && timelineOpen);
+  const folded = useDock((state) => state.terminalFolded) || (isShort && timelineOpen);
   useEffect(watchTerminalUse, []);
   useEffect(() => {
     if (!isShort) return;
-    return usePanels.subscribe((state, before) => {
+    return useDock.subscribe((state, before) => {
       const opensBrowser = state.browserOpen && !before.browserOpen && !isBrowserBeside;
       const isWanted = (state.terminalInUse && !before.terminalInUse) || opensBrowser;
       if (isWanted && state.timelineOpen) state.set({ timelineOpen: false });

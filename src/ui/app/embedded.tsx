@@ -1,4 +1,5 @@
 /** The layout inside another page: the caption, the view, and the parts that the URL asks for. */
+
 import { t } from '@lingui/core/macro';
 import { ExternalLink } from 'lucide-react';
 import { Suspense } from 'react';
@@ -7,9 +8,9 @@ import { lazyWithRetry } from '../components/lazy.tsx';
 import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
 import { Scrubber } from '../features/timeline/scrubber.tsx';
 import { StepButtons } from '../features/timeline/transport.tsx';
+import { useIsPhone } from '../state/breakpoints.ts';
+import { useCapability } from '../state/capabilities.ts';
 import { useAfterFirstPaint } from '../state/first-paint.ts';
-import { useMedia } from '../state/hooks.ts';
-import { useWatched } from '../state/watched.ts';
 import { ViewTabs } from './top-bar/view-tabs.tsx';
 import { ViewArea } from './view-area.tsx';
 import { Wall } from './wall.tsx';
@@ -18,10 +19,10 @@ const Inspector = lazyWithRetry(() => import('../features/inspector/inspector.ts
 
 export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
   const hasPainted = useAfterFirstPaint();
-  const isNarrow = useMedia('(max-width: 720px)');
+  const isNarrow = useIsPhone();
   const has = (part: EmbeddedPart) => parts.includes(part);
-  const isWatched = useWatched() !== undefined;
-  if (isWatched && parts.length === 0)
+  const hasVirtualTime = useCapability('virtualTime');
+  if (!hasVirtualTime && parts.length === 0)
     return (
       <Wall>
         <FullPageLink />
@@ -74,7 +75,7 @@ function FullPageLink() {
       rel="noreferrer"
       className="inline-flex h-8 flex-none items-center gap-2 rounded-control px-2 text-small text-t2 hover:bg-raise hover:text-t1"
     >
-      <span className="max-[720px]:sr-only">{t`Open in Swarmscope`}</span>
+      <span className="phone:sr-only">{t`Open in Swarmscope`}</span>
       <ExternalLink size={16} aria-hidden="true" />
     </a>
   );

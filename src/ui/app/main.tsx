@@ -1,10 +1,15 @@
 /** The page's entry point. It connects to the worker that `boot.ts` has started. */
+
 import { I18nProvider } from '@lingui/react';
 import { StrictMode, Suspense } from 'react';
 import { createRoot } from 'react-dom/client';
 import { i18n } from '#i18n';
 import { startPace } from '../actions/time-control.ts';
+import { hasCapability } from '../state/capabilities.ts';
+import { openDialog } from '../state/dialog.ts';
+import { useDock } from '../state/dock.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
+import { useOpening } from '../state/opening.ts';
 import { App } from './app.tsx';
 import { booted } from './boot.ts';
 import '../look/page.css';
@@ -16,7 +21,6 @@ import { forgetEditors, startEditors } from '../features/terminal/editor/open-ed
 import { startFollowingLiveHost } from '../features/terminal/terminal-host.ts';
 import { setWallClock } from '../narration/time-text.ts';
 import { useCluster } from '../state/cluster-store.ts';
-import { usePanels } from '../state/panels.ts';
 import { forgetPreviews, startPreviews } from '../state/preview-state.ts';
 import { forgetTerminals, startTerminals } from '../state/terminal-sessions.ts';
 import { startPresentationMode, startTheme } from '../state/theme.ts';
@@ -40,15 +44,18 @@ function begin(): void {
   startPreviews();
   useCluster.subscribe((state, before) => {
     if (state.sessionNumber === before.sessionNumber) return;
-    setWallClock(state.start?.watched && state.snapshot ? state.snapshot.epochMs : null);
+    setWallClock(!hasCapability('virtualTime') && state.snapshot ? state.snapshot.epochMs : null);
     forgetTerminals();
     forgetEditors();
     forgetPreviews();
-    usePanels.getState().set({ terminalHost: null });
+    useDock.getState().set({ terminalHost: null });
   });
   if (!isComparisonFrame()) startFollowingLiveHost();
   onBroken((message) => useCluster.getState().crashed(message, ''));
-  if (scenarioFailure) usePanels.getState().set({ dialog: 'starts', scenarioFailure });
+  if (scenarioFailure) {
+    openDialog('starts');
+    useOpening.setState({ scenarioFailure });
+  }
   if (!isComparisonFrame()) startSharing();
   if (!isRestoring) beginLessonFromUrl();
   if (!isComparisonFrame()) applyRequestedView(location.search);

@@ -1,4 +1,5 @@
 /** The layout for a narrow window: the same tabs and buttons, the picture first, and one panel at a time below it. */
+
 import { t } from '@lingui/core/macro';
 import { Suspense, useEffect } from 'react';
 import { lazyWithRetry } from '../components/lazy.tsx';
@@ -8,7 +9,9 @@ import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
 import { TimeBar } from '../features/timeline/scrubber.tsx';
 import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
-import { type PanelState, usePanels } from '../state/panels.ts';
+import { type DockState, useDock } from '../state/dock.ts';
+import { useGuide } from '../state/guide.ts';
+import { useSidePanel } from '../state/side-panel.ts';
 import { useStories } from '../state/stories.ts';
 import { ComparePanel, LessonPanel, SidePanel } from './lazy-parts.ts';
 import { PhoneTopBar } from './top-bar/top-bar.tsx';
@@ -21,19 +24,19 @@ export function Phone() {
     () =>
       useCluster.subscribe((state, before) => {
         if (state.isInspecting && (state.selection !== before.selection || !before.isInspecting))
-          usePanels.getState().set({ sheet: 'inspector', browserOpen: false });
+          useDock.getState().set({ sheet: 'inspector', browserOpen: false });
       }),
     [],
   );
   const hasEditor = useEditorOf(useTerminalHost()) !== null;
-  const browserOpen = usePanels((state) => state.browserOpen);
-  const terminalOpen = usePanels((state) => state.sheet === 'terminal') || browserOpen || hasEditor;
+  const browserOpen = useDock((state) => state.browserOpen);
+  const terminalOpen = useDock((state) => state.sheet === 'terminal') || browserOpen || hasEditor;
   const onFold = (folded: boolean) =>
-    usePanels.getState().set({ sheet: folded ? 'inspector' : 'terminal', browserOpen: false });
+    useDock.getState().set({ sheet: folded ? 'inspector' : 'terminal', browserOpen: false });
   const shown = useSheet(terminalOpen);
-  const isReading = usePanels((state) => state.lesson !== null) && shown === 'lesson';
+  const isReading = useGuide((state) => state.lesson !== null) && shown === 'lesson';
   // While a lesson's text is open, the picture gets the room of the caption and of a terminal that the step does not need.
-  const needsTerminal = usePanels((state) => !state.terminalFolded) || !isReading;
+  const needsTerminal = useDock((state) => !state.terminalFolded) || !isReading;
   const needsCaption = useStories((state) => state.stepByStep) || !isReading;
   return (
     <div data-reading={needsCaption ? undefined : ''} className="flex h-dvh flex-col overflow-hidden">
@@ -53,15 +56,16 @@ export function Phone() {
   );
 }
 
-type SheetContent = Exclude<PanelState['sheet'], 'terminal'>;
+type SheetContent = Exclude<DockState['sheet'], 'terminal'>;
 
 /** Returns the panel below the picture. A lesson that is collapsed leaves only its bar. */
 function useSheet(isCovered: boolean): SheetContent | undefined {
-  const wanted = usePanels((state) => state.sheet);
-  const eventsOpen = usePanels((state) => state.eventsOpen);
+  const wanted = useDock((state) => state.sheet);
+  const eventsOpen = useSidePanel((state) => state.eventsOpen);
+  const isUp = useDock((state) => state.sheetUp);
   const available = {
     inspector: useCluster((state) => state.isInspecting) || eventsOpen,
-    lesson: usePanels((state) => (state.lesson !== null && state.sheetUp) || state.editingLesson),
+    lesson: useGuide((state) => (state.lesson !== null && isUp) || state.editingLesson),
     compare: useComparison((state) => state.active !== null),
   };
   if (isCovered || wanted === 'terminal') return undefined;
@@ -70,8 +74,8 @@ function useSheet(isCovered: boolean): SheetContent | undefined {
 
 /** The panel below the picture: the inspector, the lesson or the comparison. Its handle makes it taller. */
 function Sheet({ shown, isReading }: { shown: SheetContent | undefined; isReading: boolean }) {
-  const isUp = usePanels((state) => state.sheetUp);
-  const hasLesson = usePanels((state) => state.lesson !== null || state.editingLesson);
+  const isUp = useDock((state) => state.sheetUp);
+  const hasLesson = useGuide((state) => state.lesson !== null || state.editingLesson);
   const lessonBar = <Suspense fallback={null}>{hasLesson && shown !== 'lesson' && <LessonBar />}</Suspense>;
   if (!shown) return <aside aria-label={t`Guide`}>{lessonBar}</aside>;
   return (
@@ -83,7 +87,7 @@ function Sheet({ shown, isReading }: { shown: SheetContent | undefined; isReadin
         type="button"
         aria-expanded={isUp}
         aria-label={isUp ? t`Collapse the panel` : t`Expand the panel`}
-        onClick={() => usePanels.getState().set({ sheetUp: !isUp })}
+        onClick={() => useDock.getState().set({ sheetUp: !isUp })}
         className="flex h-6 w-full flex-none items-center justify-center"
       >
         <span className="h-1 w-9 rounded-full bg-line2" />

@@ -1,4 +1,5 @@
 /** Presentation mode: the caption, the view, the scrubber and the last command, scaled up for the back of a classroom. */
+
 import { t } from '@lingui/core/macro';
 import { Minimize2 } from 'lucide-react';
 import { useEffect } from 'react';
@@ -7,9 +8,10 @@ import { playNextCaption, setStepByStep, stepStoryBack } from '../actions/step-b
 import { Button } from '../components/button.tsx';
 import { Scrubber } from '../features/timeline/scrubber.tsx';
 import { StepButtons } from '../features/timeline/transport.tsx';
-import { usePanels } from '../state/panels.ts';
+import { useCapability } from '../state/capabilities.ts';
+import { useGuide } from '../state/guide.ts';
+import { changeSettings } from '../state/settings.ts';
 import { useStories } from '../state/stories.ts';
-import { useWatched } from '../state/watched.ts';
 import { CommandAndResult, LastCommand } from './last-command.tsx';
 import { ViewTabs } from './top-bar/view-tabs.tsx';
 import { useZoom } from './use-zoom.ts';
@@ -20,7 +22,7 @@ const LAYOUT = { width: 960, height: 540 } as const;
 
 export function Presentation() {
   const zoom = useZoom(LAYOUT);
-  const isPresenting = usePanels((state) => state.presenting);
+  const isPresenting = useGuide((state) => state.presenting);
   useStoriesByClicker();
   return (
     <div
@@ -36,7 +38,7 @@ export function Presentation() {
           icon={Minimize2}
           aria-label={t`Exit presentation mode`}
           shortcut="v"
-          onClick={() => usePanels.getState().set({ presentationMode: false })}
+          onClick={() => changeSettings({ presentationMode: false })}
         />
       </header>
       <main className="flex min-h-0 min-w-0 flex-1">
@@ -54,9 +56,9 @@ export function Presentation() {
 
 /** In front of a class, a story waits for the speaker. A real swarm cannot wait. */
 function useStoriesByClicker(): void {
-  const isWatched = useWatched() !== undefined;
+  const canWait = useCapability('virtualTime');
   useEffect(() => {
-    if (isWatched) return;
+    if (!canWait) return;
     const before = useStories.getState().stepByStep;
     setStepByStep(true);
     const stopListening = onClicker('presentation', (direction) => {
@@ -68,5 +70,5 @@ function useStoriesByClicker(): void {
       stopListening();
       setStepByStep(before);
     };
-  }, [isWatched]);
+  }, [canWait]);
 }

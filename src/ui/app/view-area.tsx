@@ -1,4 +1,5 @@
 /** The current view, with the caption above it. */
+
 import { t } from '@lingui/core/macro';
 import { Suspense, useEffect, useRef } from 'react';
 import { retrying } from '../../lib/retry.ts';
@@ -6,11 +7,11 @@ import { lazyWithRetry } from '../components/lazy.tsx';
 import { Caption } from '../features/caption/caption.tsx';
 import { useIsListOpen } from '../features/problems/list-state.ts';
 import { ProblemCount } from '../features/problems/problem-count.tsx';
+import { useCapability } from '../state/capabilities.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
 import { markViewMounted, useAfterFirstPaint } from '../state/first-paint.ts';
 import { useGoalFlags } from '../state/goal-flags.ts';
-import { useWatched } from '../state/watched.ts';
 import { Overview } from '../views/overview/overview-view.tsx';
 import { ApplicationView, NetworkView, ProblemList, RaftView, SchedulerView } from './lazy-parts.ts';
 import { Withheld } from './withheld.tsx';
@@ -36,7 +37,7 @@ export function ViewOrComparison() {
 
 /** `isWall`: the view fills a wall display, which has no controls. */
 export function ViewArea({ isWall = false }: { isWall?: boolean }) {
-  const isWatched = useWatched() !== undefined;
+  const hasVirtualTime = useCapability('virtualTime');
   const isStale = useCluster((state) => Boolean(state.snapshot?.stale));
   const hasPainted = useAfterFirstPaint();
   const hasFlags = useGoalFlags((state) => state.flags.length > 0);
@@ -69,15 +70,15 @@ export function ViewArea({ isWall = false }: { isWall?: boolean }) {
   const count = <ProblemCount hasControls={!isWall} />;
   return (
     <div className="relative flex min-h-0 min-w-0 flex-1 flex-col bg-stage">
-      {isWatched ? (
+      {hasVirtualTime ? (
+        <Caption count={count} />
+      ) : (
         <Suspense fallback={<div className="h-[72px] flex-none" />}>
           <WatchedCaption hasControls={!isWall} count={count} />
         </Suspense>
-      ) : (
-        <Caption count={count} />
       )}
       <Suspense fallback={null}>{hasCuts && <CutStrip />}</Suspense>
-      <div className="flex min-h-0 flex-1 flex-col min-[721px]:flex-row-reverse">
+      <div className="flex min-h-0 flex-1 flex-col desktop:flex-row-reverse">
         <Suspense fallback={null}>{isListOpen && <ProblemList />}</Suspense>
         <div className="min-h-0 min-w-0 flex-1 overflow-x-hidden overflow-y-auto [scrollbar-width:none]">
           <div
@@ -107,13 +108,14 @@ export function ViewArea({ isWall = false }: { isWall?: boolean }) {
 
 function CurrentView() {
   const view = useCluster((state) => state.view);
-  const watched = useWatched();
+  const hasInternals = useCapability('internals');
+  const hasTraffic = useCapability('traffic');
   // During an incident, only the Overview is shown, and only if a manager reports something.
   const isWithheld = useCluster(
     ({ withheld, snapshot }) => withheld !== null && (view !== 'cluster' || !snapshot?.nodes.length),
   );
   if (isWithheld) return <Withheld />;
-  if (watched && (view === 'raft' || view === 'network')) return <Unavailable view={view} />;
+  if ((view === 'raft' && !hasInternals) || (view === 'network' && !hasTraffic)) return <Unavailable view={view} />;
   switch (view) {
     case 'cluster':
       return <Overview />;

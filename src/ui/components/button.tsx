@@ -59,7 +59,7 @@ export function Button(props: ButtonProps) {
         aria-keyshortcuts={shortcut}
         {...rest}
         {...triggerProps}
-        className={`inline-flex flex-none items-center justify-center rounded-control whitespace-nowrap transition-colors duration-120 ease-chrome disabled:opacity-45 max-[720px]:min-h-11 max-[720px]:min-w-11 ${variants[variant]} ${isIconOnly ? shape.square : shape.text} ${className}`}
+        className={`inline-flex flex-none items-center justify-center rounded-control whitespace-nowrap transition-colors duration-120 ease-chrome disabled:opacity-45 phone:min-h-11 phone:min-w-11 ${variants[variant]} ${isIconOnly ? shape.square : shape.text} ${className}`}
       >
         {Icon && <Icon size={shape.icon} aria-hidden="true" className="flex-none" />}
         {children}

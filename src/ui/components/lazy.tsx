@@ -26,7 +26,7 @@ export function ReloadButton() {
     <button
       type="button"
       onClick={() => location.reload()}
-      className="h-8 rounded-control border border-line2 px-3 hover:bg-raise max-[720px]:h-11"
+      className="h-8 rounded-control border border-line2 px-3 hover:bg-raise phone:h-11"
     >
       {t`Reload the page`}
     </button>

@@ -90,7 +90,7 @@ function Row({ id, item, isSelectable }: { id: string; item: Item; isSelectable:
       {...(href !== undefined && { href })}
       {...(onAction && { onAction })}
       {...(onHighlight && { onFocusChange: onHighlight })}
-      className={`flex min-h-6.5 cursor-pointer items-center gap-2 rounded-control px-2 py-[3px] data-disabled:cursor-default data-disabled:opacity-45 data-focused:bg-raise max-[720px]:min-h-11 ${item.danger ? 'text-danger' : ''}`}
+      className={`flex min-h-6.5 cursor-pointer items-center gap-2 rounded-control px-2 py-[3px] data-disabled:cursor-default data-disabled:opacity-45 data-focused:bg-raise phone:min-h-11 ${item.danger ? 'text-danger' : ''}`}
     >
       {Icon ? (
         <Icon size={16} aria-hidden="true" className="flex-none" />

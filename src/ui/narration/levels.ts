@@ -1,7 +1,8 @@
 /** Adapts an event's sentence to the reader: the concept for a beginner, the raw payload as well for an engineer. */
+
 import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../protocol/events.ts';
-import type { NarratorLevel } from '../state/panels.ts';
+import type { NarratorLevel } from '../state/settings.ts';
 import type { Sentence } from './sentence.ts';
 
 export const narratorLevels: readonly { level: NarratorLevel; about: string }[] = [

@@ -1,25 +1,26 @@
 /** Shows the rule that an event follows, its source, and how the simulation differs. */
+
 import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../protocol/events.ts';
-import { useWatched } from '../state/watched.ts';
+import { useCapability } from '../state/capabilities.ts';
 import { ruleOf } from './rules.ts';
 
 export function RuleLine({ event }: { event: Pick<TraceEvent, 'kind'> }) {
   const found = ruleOf(event);
-  const watched = useWatched();
+  const hasInternals = useCapability('internals');
   if (!found) return null;
   const { rule, source, url, simplified } = found;
   return (
     <div className="mt-4 rounded-card bg-raise px-3 py-2.5 text-small text-t2">
       <p className="font-semibold text-t1">{t`How Swarm works`}</p>
       <p className="mt-0.5">{rule}</p>
-      {simplified && !watched && <p className="mt-1">{t`Simplified: ${simplified}`}</p>}
+      {simplified && hasInternals && <p className="mt-1">{t`Simplified: ${simplified}`}</p>}
       {url && (
         <a
           href={url}
           target="_blank"
           rel="noreferrer"
-          className="inline-flex min-h-6 items-center text-caption underline underline-offset-2 wrap-anywhere hover:text-t1 max-[720px]:min-h-11"
+          className="inline-flex min-h-6 items-center text-caption underline underline-offset-2 wrap-anywhere hover:text-t1 phone:min-h-11"
         >
           {t`Source: ${source}`}
         </a>

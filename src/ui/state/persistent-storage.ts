@@ -1,5 +1,5 @@
 /** Asks the browser not to evict this site's storage. Firefox prompts the user, so callers wait until there is work to lose. */
-import { readSetting, writeSetting } from './panels.ts';
+import { readSetting, writeSetting } from './settings.ts';
 
 const setting = 'swarmscope.persist-asked';
 

@@ -2,8 +2,10 @@
  * Manages one terminal session per host. A session opens in the worker when it is first needed, and its output is
  * buffered until xterm, which loads after the first paint, can show it. Buttons type their commands here.
  */
+
 import { t } from '@lingui/core/macro';
-import { usePanels } from './panels.ts';
+import { useDock } from './dock.ts';
+import { useGuide } from './guide.ts';
 import { onTerminalOutput, send } from './worker-client.ts';
 
 /** Receives a host's output; in practice an xterm. */
@@ -43,7 +45,7 @@ let focusWanted = false;
 
 /** Returns true, once per request, if the terminal of `host` should take the focus. */
 export function takeFocusRequest(host: string): boolean {
-  const chosen = usePanels.getState().terminalHost;
+  const chosen = useDock.getState().terminalHost;
   if (!focusWanted || (chosen !== null && chosen !== host)) return false;
   focusWanted = false;
   return true;
@@ -73,7 +75,7 @@ export function ensureSession(host: string): Session {
     sessions.set(host, session);
     send({ type: 'terminal-open', host, columns: session.columns, rows: session.rows });
     // A scene would show the hint as the output of its first command.
-    if (sessions.size === 1 && !usePanels.getState().presenting)
+    if (sessions.size === 1 && !useGuide.getState().presenting)
       printNote(host, t`Type a docker command, or help for examples.`);
   }
   return session;

@@ -1,7 +1,8 @@
 /** Dark or light: the system's choice until the user makes one, which is then remembered. */
+
 import type { Theme } from '../look/palette.ts';
 import { useCluster } from './cluster-store.ts';
-import { readSetting, usePanels, writeSetting } from './panels.ts';
+import { readSetting, useSettings, writeSetting } from './settings.ts';
 
 const setting = 'swarmscope.theme';
 
@@ -27,8 +28,8 @@ export function startTheme(): void {
 /** Applies presentation mode before the first paint, and whenever it changes. */
 export function startPresentationMode(): void {
   const apply = (isOn: boolean) => document.documentElement.toggleAttribute('data-projector', isOn);
-  apply(usePanels.getState().presentationMode);
-  usePanels.subscribe(({ presentationMode }) => apply(presentationMode));
+  apply(useSettings.getState().presentationMode);
+  useSettings.subscribe(({ presentationMode }) => apply(presentationMode));
 }
 
 /** Applies and remembers the user's choice. */

@@ -1,6 +1,8 @@
 /** The state of the tour. */
+
 import { create } from 'zustand';
-import { usePanels } from './panels.ts';
+import { closeDialog } from './dialog.ts';
+import { changeSettings } from './settings.ts';
 
 interface TourState {
   /** The current stop; null while no tour is running. */
@@ -10,7 +12,8 @@ interface TourState {
 export const useTour = create<TourState>()(() => ({ stop: null }));
 
 export function beginTour(): void {
-  usePanels.getState().set({ dialog: null, presentationMode: false });
+  closeDialog();
+  changeSettings({ presentationMode: false });
   useTour.setState({ stop: 0 });
 }
 

@@ -3,6 +3,7 @@
  * the store. It confirms each snapshot once it is drawn, and only then does the worker send the next, so a slow page
  * gets fewer snapshots and never a backlog.
  */
+
 import type { ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import type { Fault, FaultResult } from '../../protocol/faults.ts';
 import { type FirstWorld, unpackEvents } from '../../protocol/first-world.ts';
@@ -16,7 +17,7 @@ import type {
 } from '../../protocol/worker-messages.ts';
 import { type TimeRequest, useCluster } from './cluster-store.ts';
 import { EVENT_CAP } from './event-log.ts';
-import { usePanels } from './panels.ts';
+import { useOpening } from './opening.ts';
 
 /** The part of a worker that the client uses. The server connection and test fakes implement it too. */
 export interface WorkerConnection {
@@ -243,7 +244,7 @@ function receive(message: WorkerMessage): void {
       compareListener(message);
       return;
     case 'opening':
-      usePanels.getState().set({ opening: message.world });
+      useOpening.setState({ opening: message.world });
       return;
     case 'kept':
     case 'kept-failed':

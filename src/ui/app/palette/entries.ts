@@ -1,4 +1,5 @@
 /** The entries of the search palette: objects, actions, commands, moments, breakpoints, views and scenarios. */
+
 import { t } from '@lingui/core/macro';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
@@ -17,8 +18,11 @@ import { sentenceText } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { compare, compareBranch, endComparison, useComparison } from '../../state/comparison.ts';
-import { usePanels } from '../../state/panels.ts';
+import { openDialog } from '../../state/dialog.ts';
+import { useDock } from '../../state/dock.ts';
 import { splitRef, taskName } from '../../state/rows.ts';
+import { changeSettings, useSettings } from '../../state/settings.ts';
+import { useSidePanel } from '../../state/side-panel.ts';
 import { sendInput, typeCommand } from '../../state/terminal-sessions.ts';
 import { chooseTheme } from '../../state/theme.ts';
 import { toggleTool, useTools } from '../../state/tools.ts';
@@ -46,7 +50,7 @@ type Ref = `${string}:${string}`;
 
 /** Returns the entries to search for a query. */
 export function entriesOf(snapshot: Snapshot, events: readonly TraceEvent[]): (query: string) => Entry[] {
-  const host = commandHost(snapshot, usePanels.getState().terminalHost) ?? snapshot.machines[0]?.name ?? null;
+  const host = commandHost(snapshot, useDock.getState().terminalHost) ?? snapshot.machines[0]?.name ?? null;
   const first = showing();
   const aboutObjects = objectEntries(snapshot);
   const last = [
@@ -92,13 +96,13 @@ export function eventSearch(query: string): Entry {
     text: t`Search the events for "${query}"`,
     run: () => {
       useCluster.getState().select(null);
-      usePanels.getState().set({ eventsOpen: true, eventText: query, sheet: 'inspector' });
+      useSidePanel.setState({ eventsOpen: true, eventText: query });
+      useDock.getState().set({ sheet: 'inspector' });
     },
   };
 }
 
 function showing(): Entry[] {
-  const { set } = usePanels.getState();
   const show = (text: string, run: () => void): Entry => ({ group: t`Show`, text, run });
   const time = (text: string, run: () => void): Entry => ({ group: t`Time`, text, run });
   return [
@@ -111,16 +115,16 @@ function showing(): Entry[] {
     time(t`Back to now`, () => void lookNow()),
     ...[0.001, 0.1, 1, 10, 100, 1000].map((speed) => time(t`Speed ×${speed}`, () => setSpeed(speed))),
     show(t`Events`, eventSearch('').run),
-    show(t`Timeline`, () => set({ timelineOpen: true })),
+    show(t`Timeline`, () => useDock.getState().set({ timelineOpen: true })),
     show(t`Dark theme`, () => chooseTheme('dark')),
     show(t`Light theme`, () => chooseTheme('light')),
-    show(t`Presentation mode`, () => set({ presentationMode: !usePanels.getState().presentationMode })),
-    show(t`Learn: all lessons`, () => set({ dialog: 'lessons' })),
-    show(t`Glossary`, () => set({ dialog: 'glossary' })),
-    show(t`Share this moment`, () => set({ dialog: 'share', sessionFailure: '' })),
+    show(t`Presentation mode`, () => changeSettings({ presentationMode: !useSettings.getState().presentationMode })),
+    show(t`Learn: all lessons`, () => openDialog('lessons')),
+    show(t`Glossary`, () => openDialog('glossary')),
+    show(t`Share this moment`, () => openDialog('share')),
     show(t`Present: speaker notes, clicker keys, prepared scenes`, () => void present()),
     show(t`Take the tour`, beginTour),
-    show(t`Help and shortcuts`, () => set({ dialog: 'help' })),
+    show(t`Help and shortcuts`, () => openDialog('help')),
   ];
 }
 
@@ -222,7 +226,7 @@ function linkActions(snapshot: Snapshot): Entry[] {
 function running(command: string): Entry {
   const onManager = (act: (host: string, command: string) => void) => () => {
     const { snapshot } = useCluster.getState();
-    const panels = usePanels.getState();
+    const panels = useDock.getState();
     const host = snapshot && (commandHost(snapshot, panels.terminalHost) ?? snapshot.machines[0]?.name);
     if (!host) return;
     panels.set({ terminalHost: host, terminalFolded: false, terminalInUse: true, sheet: 'terminal' });
@@ -243,7 +247,7 @@ function comparing(): Entry[] {
     ...branches
       .filter(({ id }) => id !== branch)
       .map(({ id }) => entry(t`Compare with branch ${id}`, () => void compareBranch(id))),
-    entry(t`Compare side by side`, () => usePanels.getState().set({ dialog: 'compare' })),
+    entry(t`Compare side by side`, () => openDialog('compare')),
   ];
 }
 

@@ -1,9 +1,10 @@
 /** The search palette (Ctrl-K): the keyboard's way to every object and action. */
+
 import { t } from '@lingui/core/macro';
 import { type KeyboardEvent, useId, useMemo, useState } from 'react';
 import { Dialog } from '../../components/dialog.tsx';
 import { eventsShown, useCluster } from '../../state/cluster-store.ts';
-import { usePanels } from '../../state/panels.ts';
+import { closeDialog } from '../../state/dialog.ts';
 import { entriesOf, entriesOfQuery, eventSearch } from './entries.ts';
 import { type Entry, rank } from './rank.ts';
 
@@ -11,7 +12,7 @@ export default function PaletteDialog() {
   const [query, setQuery] = useState('');
   const [active, setActive] = useState(0);
   const list = useId();
-  const close = () => usePanels.getState().set({ dialog: null });
+  const close = () => closeDialog();
   // The entries come from one snapshot, so that the list does not move under the pointer.
   const entriesFor = useMemo((): ((query: string) => Entry[]) => {
     const state = useCluster.getState();

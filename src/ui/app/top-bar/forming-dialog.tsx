@@ -1,13 +1,14 @@
 /** Shows the progress of the chosen cluster above the "New cluster" dialog, if it takes a while to form. */
+
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { OpeningBar } from '../../features/sharing/opening-progress.tsx';
-import { usePanels } from '../../state/panels.ts';
+import { useOpening } from '../../state/opening.ts';
 
 export function FormingDialog({ title, onCancel }: { title: string; onCancel: () => void }): JSX.Element | null {
-  const opening = usePanels((state) => state.opening);
+  const opening = useOpening((state) => state.opening);
   if (opening?.from !== 'start') return null;
   return (
     <Dialog title={title} onClose={onCancel} width="w-[400px]">

@@ -1,11 +1,13 @@
 /** A short description of the page, and its keyboard shortcuts. */
+
 import { t } from '@lingui/core/macro';
 import { keyBindings } from '../../actions/keyboard.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
-import { usePanels } from '../../state/panels.ts';
+import { useCapability } from '../../state/capabilities.ts';
+import { closeDialog, openDialog } from '../../state/dialog.ts';
+import { changeSettings, useSettings } from '../../state/settings.ts';
 import { beginTour } from '../../state/tour-state.ts';
-import { useWatched } from '../../state/watched.ts';
 
 const keyNames: Readonly<Record<string, string>> = {
   ' ': t`Space`,
@@ -20,11 +22,10 @@ const keyNames: Readonly<Record<string, string>> = {
 const spokenKeys: Readonly<Record<string, string>> = { '←': t`left`, '→': t`right`, '↑': t`up`, '↓': t`down` };
 
 export default function HelpDialog() {
-  const singleKeys = usePanels((state) => state.singleKeys);
-  const set = usePanels((state) => state.set);
-  const watched = useWatched();
+  const singleKeys = useSettings((state) => state.singleKeys);
+  const hasScenarios = useCapability('scenarios');
   return (
-    <Dialog title={t`Help and shortcuts`} onClose={() => set({ dialog: null })} width="w-[760px]">
+    <Dialog title={t`Help and shortcuts`} onClose={() => closeDialog()} width="w-[760px]">
       <div className="space-y-2 text-t2">
         <p>{t`Swarmscope simulates a whole Docker Swarm in this tab. The managers run Raft, the scheduler places tasks, and requests travel through the routing mesh. Nothing leaves your browser.`}</p>
         <ul className="list-disc space-y-1 pl-5">
@@ -34,8 +35,8 @@ export default function HelpDialog() {
           <li>{t`Drag the scrubber to go back in time. Timeline has stepping, bookmarks and branches; Events lists everything that happened.`}</li>
         </ul>
         <p className="flex flex-wrap gap-2 pt-1">
-          {!watched && <Button onClick={beginTour}>{t`Take the tour`}</Button>}
-          <Button onClick={() => set({ dialog: 'palette' })}>{t`Search`}</Button>
+          {hasScenarios && <Button onClick={beginTour}>{t`Take the tour`}</Button>}
+          <Button onClick={() => openDialog('palette')}>{t`Search`}</Button>
         </p>
       </div>
       <h3 className="mt-5 mb-2 font-[650]">{t`Keyboard shortcuts`}</h3>
@@ -64,7 +65,7 @@ export default function HelpDialog() {
         <input
           type="checkbox"
           checked={singleKeys}
-          onChange={(event) => set({ singleKeys: event.target.checked })}
+          onChange={(event) => changeSettings({ singleKeys: event.target.checked })}
           className="size-4 accent-(--t1)"
         />
         {t`Single-key shortcuts (turn them off for speech input)`}

@@ -1,17 +1,20 @@
 /** Offers the course's first lesson during the first visit only. */
+
 import { t } from '@lingui/core/macro';
 import { useEffect } from 'react';
 import { FIRST_LESSON } from '../../../content/lessons/first-lesson.ts';
 import { Button } from '../../components/button.tsx';
+import { useDock } from '../../state/dock.ts';
+import { useGuide } from '../../state/guide.ts';
 import { useMedia } from '../../state/hooks.ts';
-import { readSetting, usePanels, writeSetting } from '../../state/panels.ts';
+import { readSetting, writeSetting } from '../../state/settings.ts';
 
 /** The key is public, and dates from when the tour was offered here. */
 const setting = 'swarmscope.tour';
 const isFirstVisit = readSetting(setting) === null;
 
 export function IntroOffer() {
-  const hasLesson = usePanels((state) => state.lesson !== null || state.editingLesson);
+  const hasLesson = useGuide((state) => state.lesson !== null || state.editingLesson);
   const isWide = useMedia('(min-width: 1360px)');
   const isMedium = useMedia('(min-width: 1260px)');
   useEffect(() => {
@@ -22,8 +25,11 @@ export function IntroOffer() {
     <Button
       variant="quiet"
       tooltip={t`New to Swarm? Kill a container, kill the leader, follow a request and roll out an update.`}
-      onClick={() => usePanels.getState().set({ lesson: FIRST_LESSON, sheet: 'lesson' })}
-      className="font-semibold text-accent! max-[359px]:hidden min-[721px]:max-[859px]:hidden"
+      onClick={() => {
+        useGuide.setState({ lesson: FIRST_LESSON });
+        useDock.getState().set({ sheet: 'lesson' });
+      }}
+      className="font-semibold text-accent! max-2xs:hidden desktop:max-[859px]:hidden"
     >
       {isWide ? t`Take the 10-minute intro` : isMedium ? t`10-minute intro` : t`Intro`}
     </Button>

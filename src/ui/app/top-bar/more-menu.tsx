@@ -1,4 +1,5 @@
 /** The menu of everything that is needed less often. */
+
 import { t } from '@lingui/core/macro';
 import {
   CircleQuestionMark,
@@ -13,12 +14,14 @@ import {
   Sun,
 } from 'lucide-react';
 import { Menu, type MenuItem, type MenuSection } from '../../components/menu.tsx';
+import { isPhoneNow } from '../../state/breakpoints.ts';
+import { hasCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { usePanels } from '../../state/panels.ts';
+import { openDialog } from '../../state/dialog.ts';
 import { servedSession } from '../../state/server-connection.ts';
+import { changeSettings } from '../../state/settings.ts';
 import { chooseTheme } from '../../state/theme.ts';
 import { beginTour } from '../../state/tour-state.ts';
-import { watchedNow } from '../../state/watched.ts';
 
 export function MoreMenu({ iconOnly }: { iconOnly: boolean }) {
   return (
@@ -33,21 +36,20 @@ export function MoreMenu({ iconOnly }: { iconOnly: boolean }) {
 }
 
 function sections(): MenuSection[] {
-  const { set } = usePanels.getState();
   const { theme, snapshot, select } = useCluster.getState();
-  const ifSimulated = (item: MenuItem): MenuItem[] => (watchedNow() ? [] : [item]);
-  const isNarrow = matchMedia('(max-width: 720px)').matches;
+  const ifSimulated = (item: MenuItem): MenuItem[] => (hasCapability('scenarios') ? [item] : []);
+  const isNarrow = isPhoneNow();
   return [
     {
       items: [
-        { label: t`Search`, icon: Search, shortcut: 'Ctrl+K', onAction: () => set({ dialog: 'palette' }) },
+        { label: t`Search`, icon: Search, shortcut: 'Ctrl+K', onAction: () => openDialog('palette') },
         {
           label: t`Quorum and swarm settings`,
           icon: Info,
           disabled: !snapshot?.quorum,
           onAction: () => select('swarm:quorum'),
         },
-        ...ifSimulated({ label: t`Compare side by side`, icon: Columns2, onAction: () => set({ dialog: 'compare' }) }),
+        ...ifSimulated({ label: t`Compare side by side`, icon: Columns2, onAction: () => openDialog('compare') }),
       ],
     },
     {
@@ -59,7 +61,7 @@ function sections(): MenuSection[] {
                 label: t`Presentation mode`,
                 icon: Presentation,
                 shortcut: 'V',
-                onAction: () => set({ presentationMode: true }),
+                onAction: () => changeSettings({ presentationMode: true }),
               },
             ]),
         theme === 'dark'
@@ -75,7 +77,7 @@ function sections(): MenuSection[] {
           label: t`Help and shortcuts`,
           icon: CircleQuestionMark,
           shortcut: '?',
-          onAction: () => set({ dialog: 'help' }),
+          onAction: () => openDialog('help'),
         },
       ],
     },

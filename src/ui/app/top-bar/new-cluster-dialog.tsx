@@ -1,4 +1,5 @@
 /** The "New cluster" dialog: a named scenario, a custom size, a copy of a real swarm, or an autosaved cluster. */
+
 import { t } from '@lingui/core/macro';
 import { type JSX, useRef, useState } from 'react';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
@@ -6,7 +7,8 @@ import type { Start } from '../../../protocol/start.ts';
 import { Dialog } from '../../components/dialog.tsx';
 import SavedClusterList from '../../features/sharing/autosave/saved-cluster-list.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
-import { usePanels } from '../../state/panels.ts';
+import { closeDialog } from '../../state/dialog.ts';
+import { useOpening } from '../../state/opening.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { loadScenario, send } from '../../state/worker-client.ts';
 import { FormingDialog } from './forming-dialog.tsx';
@@ -29,10 +31,13 @@ const descriptions: Readonly<Record<string, string>> = {
 
 export default function NewClusterDialog(): JSX.Element {
   const current = useCluster((state) => state.start?.name);
-  const [failure, setFailure] = useState(() => usePanels.getState().scenarioFailure);
+  const [failure, setFailure] = useState(() => useOpening.getState().scenarioFailure);
   const [chosenTitle, setChosenTitle] = useState('');
   const isCancelled = useRef(false);
-  const close = (): void => usePanels.getState().set({ dialog: null, scenarioFailure: '' });
+  const close = (): void => {
+    closeDialog();
+    useOpening.setState({ scenarioFailure: '' });
+  };
   const create = (start: Start, command?: string): void => {
     const finish = (): void => {
       close();
@@ -51,17 +56,14 @@ export default function NewClusterDialog(): JSX.Element {
   };
   return (
     <>
-      <Dialog title={t`New cluster`} onClose={close} width="w-[760px] min-[1200px]:w-[1160px]">
+      <Dialog title={t`New cluster`} onClose={close} width="w-[760px] xl:w-[1160px]">
         {failure && (
           <p role="alert" className="mb-3 rounded-control bg-danger-soft px-3 py-2 font-semibold text-danger">
             {failure}
           </p>
         )}
         <p className="mb-3 text-t2">{t`Choose a scenario. It replaces the cluster that is running now.`}</p>
-        <ul
-          aria-label={t`Scenarios`}
-          className="grid gap-2 min-[480px]:grid-cols-2 min-[720px]:grid-cols-3 min-[1200px]:grid-cols-6"
-        >
+        <ul aria-label={t`Scenarios`} className="grid gap-2 xs:grid-cols-2 desktop:grid-cols-3 xl:grid-cols-6">
           {scenarios.map((start) => (
             <li key={start.name} className="flex">
               <button

@@ -42,7 +42,7 @@ export default function PasteForm({ onCreate }: { onCreate: (start: Start, comma
   };
   return (
     <details onToggle={reveal} className="mt-4 border-t border-line pt-2">
-      <summary className="cursor-pointer py-1 font-[650] max-[720px]:py-3">{t`Import a Compose file or a real swarm`}</summary>
+      <summary className="cursor-pointer py-1 font-[650] phone:py-3">{t`Import a Compose file or a real swarm`}</summary>
       <form ref={form} onSubmit={submit} className="mt-1 flex flex-col gap-2">
         <label htmlFor={id} className="text-small text-t2">
           <Trans>

@@ -77,7 +77,7 @@ function NumberField(props: {
         max={max}
         value={Number.isNaN(value) ? '' : value}
         onChange={(event) => onChange(event.target.valueAsNumber)}
-        className="h-8 w-24 rounded-control border border-line2 bg-stage px-2 font-mono text-t1 max-[720px]:h-11"
+        className="h-8 w-24 rounded-control border border-line2 bg-stage px-2 font-mono text-t1 phone:h-11"
       />
     </div>
   );

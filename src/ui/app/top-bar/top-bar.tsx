@@ -1,4 +1,5 @@
 /** The bar at the top: scenario, views, lessons, sharing and the More menu. */
+
 import { t } from '@lingui/core/macro';
 import { BookOpen, ChevronDown, Share2 } from 'lucide-react';
 import { Suspense } from 'react';
@@ -6,11 +7,12 @@ import { Button } from '../../components/button.tsx';
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { Logo } from '../../components/logo.tsx';
 import { timeText } from '../../narration/time-text.ts';
+import { TIGHT } from '../../state/breakpoints.ts';
+import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { openDialog } from '../../state/dialog.ts';
 import { useAfterFirstPaint } from '../../state/first-paint.ts';
 import { useMedia } from '../../state/hooks.ts';
-import { usePanels } from '../../state/panels.ts';
-import { useWatched } from '../../state/watched.ts';
 import { IntroOffer } from './intro-offer.tsx';
 import { MoreMenu } from './more-menu.tsx';
 import { ViewTabs } from './view-tabs.tsx';
@@ -20,8 +22,8 @@ const CopyNotes = lazyWithRetry(() => import('./copy-notes.tsx'));
 const ToolsMenu = lazyWithRetry(() => import('../../views/canvas/tools/tools-menu.tsx'));
 
 export function TopBar() {
-  const watched = useWatched();
-  const isTight = useMedia('(max-width: 1000px)');
+  const hasScenarios = useCapability('scenarios');
+  const isTight = useMedia(TIGHT);
   return (
     <header className="grid h-11 flex-none grid-cols-[minmax(0,1fr)_auto_minmax(max-content,1fr)] items-center gap-2 border-b border-line bg-chrome pr-2 pl-5">
       <div className="flex min-w-0 items-center gap-1">
@@ -30,7 +32,7 @@ export function TopBar() {
           <span className={isTight ? 'sr-only' : ''}>Swarmscope</span>
         </h1>
         <ScenarioButton />
-        {!watched && <IntroOffer />}
+        {hasScenarios && <IntroOffer />}
       </div>
       <ViewTabs />
       <Actions iconsOnly={isTight} />
@@ -39,7 +41,7 @@ export function TopBar() {
 }
 
 export function PhoneTopBar() {
-  const watched = useWatched();
+  const hasScenarios = useCapability('scenarios');
   return (
     <header className="flex-none border-b border-line bg-chrome">
       <div className="flex min-h-11 items-center pr-1 pl-3">
@@ -48,7 +50,7 @@ export function PhoneTopBar() {
           <Logo size={22} />
         </h1>
         <ScenarioButton />
-        {!watched && <IntroOffer />}
+        {hasScenarios && <IntroOffer />}
         <Actions iconsOnly />
       </div>
       <div className="h-11">
@@ -59,34 +61,33 @@ export function PhoneTopBar() {
 }
 
 function Actions({ iconsOnly }: { iconsOnly: boolean }) {
-  const watched = useWatched();
+  const hasScenarios = useCapability('scenarios');
   const hasPainted = useAfterFirstPaint();
   const isCopy = useCluster((state) => state.start?.name === 'taken-home');
-  const set = usePanels((state) => state.set);
   const dialogButton = { variant: 'quiet', 'aria-haspopup': 'dialog', className: 'font-semibold text-t1!' } as const;
   return (
     <div className="ml-auto flex flex-none items-center">
       <Suspense fallback={null}>{hasPainted && <ToolsMenu iconOnly={iconsOnly} />}</Suspense>
       <Suspense fallback={null}>{hasPainted && isCopy && <CopyNotes />}</Suspense>
-      {watched ? (
-        <Suspense fallback={null}>
-          <SimulateButton />
-        </Suspense>
-      ) : (
+      {hasScenarios ? (
         <>
           <Button
             {...dialogButton}
             data-tour="learn"
-            onClick={() => set({ dialog: 'lessons' })}
+            onClick={() => openDialog('lessons')}
             {...(iconsOnly ? { icon: BookOpen, 'aria-label': t`Learn` } : { children: t`Learn` })}
           />
           <Button
             {...dialogButton}
             aria-label={t`Share this moment`}
-            onClick={() => set({ dialog: 'share', sessionFailure: '' })}
+            onClick={() => openDialog('share')}
             {...(iconsOnly ? { icon: Share2 } : { children: t`Share` })}
           />
         </>
+      ) : (
+        <Suspense fallback={null}>
+          <SimulateButton />
+        </Suspense>
       )}
       <MoreMenu iconOnly={iconsOnly} />
     </div>
@@ -98,13 +99,14 @@ function ScenarioButton() {
   const title = useCluster((state) => state.start?.title) ?? t`Loading`;
   const seed = useCluster((state) => state.snapshot?.seed) ?? 0;
   const stale = useCluster((state) => state.snapshot?.stale ?? null);
-  const watched = useWatched();
-  if (watched) {
+  const canChoose = useCapability('scenarios');
+  const canWrite = useCapability('write');
+  if (!canChoose) {
     const time = timeText(stale?.lastGoodAt ?? stale?.since ?? 0, 0);
     return (
       <span title={stale?.reason ?? title} className="flex min-w-0 items-baseline gap-2 px-2 text-t2">
         <span className="truncate">{title}</span>
-        {!watched.allowWrite && <span className="flex-none text-caption max-[720px]:hidden">{t`read-only`}</span>}
+        {!canWrite && <span className="flex-none text-caption phone:hidden">{t`read-only`}</span>}
         {stale && <span className="flex-none text-caption font-semibold text-danger">{t`Stale since ${time}`}</span>}
       </span>
     );
@@ -115,7 +117,7 @@ function ScenarioButton() {
       aria-haspopup="dialog"
       aria-label={t`Scenario: ${title}, seed ${seed}`}
       tooltip={t`Choose another scenario (this one has seed ${seed})`}
-      onClick={() => usePanels.getState().set({ dialog: 'starts' })}
+      onClick={() => openDialog('starts')}
       className="min-w-0 shrink!"
     >
       <span className="truncate">{title}</span>

@@ -10,12 +10,12 @@ export function ViewTabs() {
     <TabList
       name={t`View`}
       controls="stage"
-      className="flex h-full max-[720px]:w-full"
+      className="flex h-full phone:w-full"
       tabs={viewIds.map((id, index) => ({ id, label: viewName(id), shortcut: String(index + 1) }))}
       active={view}
       onChange={(id) => useCluster.getState().setView(id)}
       tabClass={(active) =>
-        `h-full px-3.5 text-lens max-[1000px]:px-2 max-[720px]:flex-auto max-[720px]:px-0 max-[720px]:text-body ${
+        `h-full px-3.5 text-lens max-md:px-2 phone:flex-auto phone:px-0 phone:text-body ${
           active ? 'text-t1 shadow-[inset_0_-3px_0_var(--accent)] [-webkit-text-stroke:0.5px]' : 'text-t2 hover:text-t1'
         }`
       }

@@ -1,8 +1,9 @@
 /** Chooses how much detail captions have. */
+
 import { t } from '@lingui/core/macro';
 import { useId } from 'react';
 import { narratorLevels } from '../../narration/levels.ts';
-import { type NarratorLevel, usePanels } from '../../state/panels.ts';
+import { changeSettings, type NarratorLevel, useSettings } from '../../state/settings.ts';
 
 const names: Readonly<Record<NarratorLevel, string>> = {
   beginner: t`Beginner`,
@@ -11,18 +12,18 @@ const names: Readonly<Record<NarratorLevel, string>> = {
 };
 
 export function LevelChoice() {
-  const level = usePanels((state) => state.narratorLevel);
+  const level = useSettings((state) => state.narratorLevel);
   const name = useId();
   return (
     <fieldset>
       <legend className="mb-1 font-[650]">{t`Level of detail`}</legend>
       {narratorLevels.map((one) => (
-        <label key={one.level} className="flex min-h-6 items-baseline gap-2 py-[3px] max-[720px]:min-h-11">
+        <label key={one.level} className="flex min-h-6 items-baseline gap-2 py-[3px] phone:min-h-11">
           <input
             type="radio"
             name={name}
             checked={level === one.level}
-            onChange={() => usePanels.getState().set({ narratorLevel: one.level })}
+            onChange={() => changeSettings({ narratorLevel: one.level })}
             className="accent-accent"
           />
           <span className="whitespace-nowrap">{names[one.level]}</span>

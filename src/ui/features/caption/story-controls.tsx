@@ -1,4 +1,5 @@
 /** The controls of a story: Next in step-by-step mode, and Replay and Dismiss for its recap. */
+
 import { t } from '@lingui/core/macro';
 import { Footprints, RotateCcw, StepForward, X } from 'lucide-react';
 import { useEffect } from 'react';
@@ -8,7 +9,7 @@ import { playNextCaption, setStepByStep, showPreviousCaption, stepStoryBack } fr
 import { lookAt, lookNow, setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { isPast, useCluster, wantedTime } from '../../state/cluster-store.ts';
-import { usePanels } from '../../state/panels.ts';
+import { useGuide } from '../../state/guide.ts';
 import { dismissRecaps, useStories } from '../../state/stories.ts';
 
 /** Plays the story again from just before its trigger, then returns to the newest moment. Looking back changes nothing. */
@@ -50,7 +51,7 @@ function NextButton() {
     () =>
       onClicker('story', (direction) => {
         if (direction === 'next') playNextCaption();
-        else if (usePanels.getState().lesson !== null) return showPreviousCaption();
+        else if (useGuide.getState().lesson !== null) return showPreviousCaption();
         else stepStoryBack();
         return true;
       }),

@@ -1,4 +1,5 @@
 /** Gives the caption its text, for a simulated and a watched swarm alike. */
+
 import { t } from '@lingui/core/macro';
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
@@ -8,7 +9,8 @@ import type { StoryView } from '../../../protocol/story.ts';
 import { type CaptionText, say } from '../../narration/wording.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { eventWithId } from '../../state/event-log.ts';
-import { usePanels } from '../../state/panels.ts';
+import { useGuide } from '../../state/guide.ts';
+import { useSettings } from '../../state/settings.ts';
 import { useShownStory } from '../../state/stories.ts';
 import { type Cluster, describeCluster } from './idle-caption.ts';
 
@@ -20,14 +22,14 @@ const NO_LINKS: NonNullable<Cluster['links']> = [];
 export const useFindings = (): readonly Finding[] => useCluster(({ snapshot }) => snapshot?.findings ?? NO_FINDINGS);
 
 /** A lesson or a presenter says what to do next. */
-export const useIsGuided = (): boolean => usePanels(({ lesson, presenting }) => lesson !== null || presenting);
+export const useIsGuided = (): boolean => useGuide(({ lesson, presenting }) => lesson !== null || presenting);
 
 /** `story` is the one whose steps are shown. `parts` is null until they have been loaded. */
 export function useCaption(parts: StoryParts | null): { text: CaptionText; story: StoryView | null } {
   const findings = useFindings();
   const choice = chooseCaption(useShownStory(), findings);
   const healthy = useHealthyText(choice.is === 'healthy');
-  const level = usePanels((state) => state.narratorLevel);
+  const level = useSettings((state) => state.narratorLevel);
   const skips = useCluster(({ time, snapshot }) => time.autoSlow && time.pace.waiting && !snapshot?.machines[0]?.known);
   if (choice.is === 'healthy') return { text: healthy, story: null };
   if (!parts) return { text: say(t`Loading the explanation…`), story: null };

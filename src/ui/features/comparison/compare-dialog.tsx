@@ -9,7 +9,7 @@ import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { compare, compareBranch, useComparison } from '../../state/comparison.ts';
 import type { Comparison } from '../../state/comparison-plan.ts';
-import { usePanels } from '../../state/panels.ts';
+import { closeDialog } from '../../state/dialog.ts';
 import { comparisons, settingText, withSetting } from './presets.ts';
 
 export default function CompareDialog() {
@@ -17,7 +17,7 @@ export default function CompareDialog() {
   const isPreparing = useComparison((state) => state.isPreparing);
   const branches = useCluster((state) => state.branches);
   const branch = useCluster((state) => state.branch);
-  const close = () => usePanels.getState().set({ dialog: null });
+  const close = () => closeDialog();
   const begin = (going: Promise<boolean>) => void going.then((isThere) => isThere && close());
   const others = branches.filter(({ id }) => id !== branch);
   return (
@@ -91,7 +91,7 @@ function Choices(props: {
   );
 }
 
-const field = 'h-9 rounded-control border border-line2 bg-stage px-2 text-t1 max-[720px]:h-11';
+const field = 'h-9 rounded-control border border-line2 bg-stage px-2 text-t1 phone:h-11';
 
 /** Compares the current scenario with a copy that has other settings. */
 function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: Promise<boolean>): void }) {
@@ -168,7 +168,7 @@ function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: 
             <option value="paper">{t`Raft paper (150 to 300 ms)`}</option>
           </select>
         </p>
-        <label className="flex h-9 items-center gap-2 text-small text-t2 max-[720px]:h-11">
+        <label className="flex h-9 items-center gap-2 text-small text-t2 phone:h-11">
           <input
             type="checkbox"
             checked={preVote}

@@ -17,7 +17,7 @@ export default function ComparePanel() {
   if (!active) return null;
   return (
     <section aria-label={t`Comparison`} className="flex min-h-0 flex-1 flex-col">
-      <header className="flex items-start gap-3 px-5 pt-3 max-[720px]:px-[14px] max-[720px]:pt-0">
+      <header className="flex items-start gap-3 px-5 pt-3 phone:px-[14px] phone:pt-0">
         <div className="min-w-0 flex-1">
           <h2 className="text-heading font-[650]">{active.title}</h2>
           <p className="text-small text-t2">{active.about}</p>
@@ -32,9 +32,9 @@ export default function ComparePanel() {
       </header>
       <ScrollRegion
         name={t`Actions and differences`}
-        className="min-h-0 flex-1 overflow-y-auto px-5 pb-3 max-[720px]:px-[14px]"
+        className="min-h-0 flex-1 overflow-y-auto px-5 pb-3 phone:px-[14px]"
       >
-        <label className="mt-2 flex min-h-6 items-center gap-2 text-small text-t2 max-[720px]:min-h-11">
+        <label className="mt-2 flex min-h-6 items-center gap-2 text-small text-t2 phone:min-h-11">
           <input
             type="checkbox"
             checked={both}

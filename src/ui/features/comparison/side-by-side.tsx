@@ -1,9 +1,10 @@
 /** Shows the views of both clusters side by side. The right one is a page of its own in an iframe. A narrow screen shows one at a time. */
+
 import { t } from '@lingui/core/macro';
 import { type ReactNode, useMemo } from 'react';
+import { useIsPhone } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useComparison } from '../../state/comparison.ts';
-import { useMedia } from '../../state/hooks.ts';
 import { DifferenceMarks } from './difference-marks.tsx';
 import { differences, marked } from './differences.ts';
 
@@ -11,7 +12,7 @@ export default function SideBySide({ children }: { children: ReactNode }) {
   const active = useComparison((state) => state.active);
   const right = useComparison((state) => state.right);
   const shownSide = useComparison((state) => state.shownSide);
-  const isNarrow = useMedia('(max-width: 720px)');
+  const isNarrow = useIsPhone();
   const leftMarks = useMarks('left');
   if (!active) return children;
   const { left: leftName, right: rightName } = active;

@@ -1,4 +1,5 @@
 /** Draws a chain of causes, oldest first. A step's time goes to that moment, and its text selects the event. */
+
 import { plural, t } from '@lingui/core/macro';
 import { Fragment, useState } from 'react';
 import type { EventId, TraceEvent } from '../../../protocol/events.ts';
@@ -8,13 +9,13 @@ import { namesOf } from '../../narration/event-subjects.ts';
 import { isKeyEvent } from '../../narration/key-events.ts';
 import { sentenceOf } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
+import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { useWatched } from '../../state/watched.ts';
 import { withoutMiddle, withoutSmallSteps } from './why-chain.ts';
 
 export function Chain({ chain, ends }: { chain: readonly TraceEvent[]; ends: ReadonlySet<EventId> }) {
   const [showsAll, setShowsAll] = useState(false);
-  const watched = useWatched();
+  const hasWholeHistory = useCapability('wholeHistory');
   const keySteps = withoutSmallSteps(chain, (event) => ends.has(event.id) || isKeyEvent(event));
   const shortened = withoutMiddle(keySteps, ends);
   const isShortened = shortened.length < keySteps.length;
@@ -33,7 +34,7 @@ export function Chain({ chain, ends }: { chain: readonly TraceEvent[]; ends: Rea
           </Fragment>
         ))}
       </ol>
-      {watched && chain[0]?.cause === 0 && (
+      {!hasWholeHistory && chain[0]?.cause === 0 && (
         <p className="mt-1 text-small text-t3">{t`A real swarm does not report any earlier cause.`}</p>
       )}
       {hidden > 0 && (
@@ -78,7 +79,7 @@ function Step({ event, isLast }: { event: TraceEvent; isLast: boolean }) {
       <button
         type="button"
         onClick={() => useCluster.getState().select(`event:${event.id}`)}
-        className="min-h-6 pt-0.5 pb-1.5 text-left text-body underline-offset-2 wrap-anywhere hover:underline max-[720px]:min-h-11"
+        className="min-h-6 pt-0.5 pb-1.5 text-left text-body underline-offset-2 wrap-anywhere hover:underline phone:min-h-11"
       >
         <span className={isInput || isLast ? 'font-[650]' : ''}>{lead}</span> <span className="text-t2">{rest}</span>
       </button>

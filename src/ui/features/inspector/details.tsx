@@ -27,7 +27,7 @@ export function Details({
       {children}
       {more.length > 0 && (
         <details className="mt-3">
-          <summary className="cursor-pointer py-1 text-body text-t2 hover:text-t1 max-[720px]:py-3">
+          <summary className="cursor-pointer py-1 text-body text-t2 hover:text-t1 phone:py-3">
             {inspected.kind === 'swarm' ? t`Swarm settings` : t`More details`}
           </summary>
           <Rows rows={more} />

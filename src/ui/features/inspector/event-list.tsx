@@ -1,4 +1,5 @@
 /** The event log, newest first. It stands still while it is scrolled away from the top. */
+
 import { t } from '@lingui/core/macro';
 import { type KeyboardEvent, memo, useCallback, useEffect, useRef, useState } from 'react';
 import { i18n } from '#i18n';
@@ -11,10 +12,11 @@ import { say } from '../../narration/sentence.ts';
 import { endpointNewsText } from '../../narration/sentences/network.ts';
 import { sentenceOf, sentenceText } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
+import { useIsPhone } from '../../state/breakpoints.ts';
 import { eventsShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
 import { EVENT_CAP } from '../../state/event-log.ts';
-import { useMedia, useThrottled } from '../../state/hooks.ts';
-import { usePanels } from '../../state/panels.ts';
+import { useThrottled } from '../../state/hooks.ts';
+import { useSidePanel } from '../../state/side-panel.ts';
 import { type EventFilter, type EventRow, filterEvents, MAX_ROWS } from './filter-events.ts';
 
 const REFRESH_MS = 250;
@@ -33,21 +35,20 @@ const lanes: readonly (EventLane | 'all')[] = [
 
 /** The log with its heading and filters. */
 export function LiveEvents() {
-  const text = usePanels((state) => state.eventText);
-  const lane = usePanels((state) => state.eventLane);
-  const set = usePanels((state) => state.set);
+  const text = useSidePanel((state) => state.eventText);
+  const lane = useSidePanel((state) => state.eventLane);
   return (
-    <div className="flex min-h-0 flex-1 flex-col max-[720px]:min-h-fit max-[720px]:flex-none">
-      <h2 className="px-4 pt-4 text-heading font-[650] max-[720px]:pt-0 min-[721px]:pl-11">{t`Events`}</h2>
-      <p className="px-4 text-small text-t2 min-[721px]:pl-11">{t`Select an event to see why it happened.`}</p>
+    <div className="flex min-h-0 flex-1 flex-col phone:min-h-fit phone:flex-none">
+      <h2 className="px-4 pt-4 text-heading font-[650] phone:pt-0 desktop:pl-11">{t`Events`}</h2>
+      <p className="px-4 text-small text-t2 desktop:pl-11">{t`Select an event to see why it happened.`}</p>
       <div className="flex gap-2 px-4 pt-2.5 pb-1">
         <input
           type="search"
           value={text}
-          onChange={(event) => set({ eventText: event.target.value })}
+          onChange={(event) => useSidePanel.setState({ eventText: event.target.value })}
           placeholder={t`Search: node3, vote`}
           aria-label={t`Search events`}
-          className="h-8 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 text-body placeholder:text-t3 max-[720px]:h-11"
+          className="h-8 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 text-body placeholder:text-t3 phone:h-11"
         />
         <Menu
           sections={[
@@ -56,7 +57,7 @@ export function LiveEvents() {
               items: lanes.map((one) => ({
                 label: laneNames[one],
                 checked: one === lane,
-                onAction: () => set({ eventLane: one }),
+                onAction: () => useSidePanel.setState({ eventLane: one }),
               })),
             },
           ]}
@@ -76,7 +77,7 @@ export function EventList({ text = '', lane = 'all', objects }: Partial<Omit<Eve
   const shown = useRef<{ rows: EventRow[]; by: unknown } | null>(null);
   const [showsRoutine, setShowsRoutine] = useState(false);
   // A phone scrolls the whole sheet, so the region itself never scrolls.
-  const isPhone = useMedia('(max-width: 720px)');
+  const isPhone = useIsPhone();
   const [hasScrolled, setHasScrolled] = useState(false);
   useEffect(() => {
     const element = region.current;
@@ -104,7 +105,7 @@ export function EventList({ text = '', lane = 'all', objects }: Partial<Omit<Eve
   const capacity = EVENT_CAP.toLocaleString(i18n.locale);
   return (
     <>
-      <label className="mx-4 flex min-h-7 items-center gap-2 self-start text-small text-t2 max-[720px]:min-h-11">
+      <label className="mx-4 flex min-h-7 items-center gap-2 self-start text-small text-t2 phone:min-h-11">
         <input
           type="checkbox"
           checked={showsRoutine || text.trim() !== ''}
@@ -116,7 +117,7 @@ export function EventList({ text = '', lane = 'all', objects }: Partial<Omit<Eve
       </label>
       <ScrollRegion
         ref={region}
-        className="min-h-0 flex-1 overflow-y-auto contain-strict max-[720px]:overflow-visible max-[720px]:contain-none"
+        className="min-h-0 flex-1 overflow-y-auto contain-strict phone:overflow-visible phone:contain-none"
         name={t`List of events, newest first`}
       >
         {/* The list is one Tab stop; the arrow keys move between its rows. */}
@@ -166,7 +167,7 @@ const Row = memo(function Row({ event, times, isTabStop }: EventRow & { isTabSto
         onMouseLeave={unhighlight}
         onFocus={highlight}
         onBlur={unhighlight}
-        className="flex min-h-6 w-full items-baseline gap-3 px-4 py-[3px] text-left text-small -outline-offset-2 hover:bg-raise max-[720px]:min-h-11"
+        className="flex min-h-6 w-full items-baseline gap-3 px-4 py-[3px] text-left text-small -outline-offset-2 hover:bg-raise phone:min-h-11"
       >
         <time className="min-w-11 flex-none text-caption text-t3">{timeText(event.at, 1)}</time>
         <span className="min-w-0 wrap-anywhere">

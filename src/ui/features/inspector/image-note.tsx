@@ -39,7 +39,7 @@ export function ImageNote({ snapshot, inspected }: { snapshot: Snapshot; inspect
         <>
           <p>{t`This image is a stand-in. Its real software does not run here: a generic server listens on its ports and stays up.`}</p>
           <details>
-            <summary className="cursor-pointer py-1 hover:text-t1 max-[720px]:py-3">{t`Define its behaviour`}</summary>
+            <summary className="cursor-pointer py-1 hover:text-t1 phone:py-3">{t`Define its behaviour`}</summary>
             <p>{t`Add a block like this to its service in the stack file. Real Docker ignores it.`}</p>
             <Code text={EXAMPLE} />
             <p>

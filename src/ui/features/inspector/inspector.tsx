@@ -1,4 +1,5 @@
 /** The inspector of the selected object: its state, its actions, and the tabs Details, Why, Events and JSON. */
+
 import { t } from '@lingui/core/macro';
 import { ArrowLeft, History, X } from 'lucide-react';
 import { useState } from 'react';
@@ -11,7 +12,7 @@ import { TabList } from '../../components/tabs.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
 import { networkColour } from '../../look/network-colour.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { type InspectorTab, usePanels } from '../../state/panels.ts';
+import { type InspectorTab, useSidePanel } from '../../state/side-panel.ts';
 import { Details } from './details.tsx';
 import { EventList, LiveEvents } from './event-list.tsx';
 import { JsonView } from './json-view.tsx';
@@ -33,10 +34,7 @@ function ObjectInspector({ selection }: { selection: ObjectRef }) {
   if (!snapshot) return null;
   const inspected = inspect(snapshot, useCluster.getState().events.list, selection);
   return (
-    <div
-      className="flex min-h-0 flex-1 flex-col max-[720px]:min-h-fit max-[720px]:flex-none"
-      data-selection={selection}
-    >
+    <div className="flex min-h-0 flex-1 flex-col phone:min-h-fit phone:flex-none" data-selection={selection}>
       <Heading snapshot={snapshot} inspected={inspected} />
       {inspected.kind === 'event' ? (
         <TimeButtons event={inspected.event} />
@@ -55,9 +53,9 @@ function ObjectInspector({ selection }: { selection: ObjectRef }) {
 /** The close button is on the left: on the right, a second click would hit "Kill the leader", which moves there. */
 function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspected }) {
   const { type, title, status, isFailing } = summaryOf(snapshot, inspected);
-  const isOverLog = usePanels((state) => state.eventsOpen);
+  const isOverLog = useSidePanel((state) => state.eventsOpen);
   return (
-    <div className="flex items-start gap-2 px-4 pt-3 max-[720px]:pt-0">
+    <div className="flex items-start gap-2 px-4 pt-3 phone:pt-0">
       <div className="min-w-0 flex-1">
         <p className="text-caption text-t3">{type}</p>
         <h2
@@ -76,7 +74,7 @@ function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspe
         aria-label={isOverLog ? t`Back to the event log` : t`Close the inspector`}
         shortcut="Escape"
         onClick={() => useCluster.getState().select(null)}
-        className="-mr-1 min-[721px]:order-first min-[721px]:-ml-2"
+        className="-mr-1 desktop:order-first desktop:-ml-2"
       />
     </div>
   );
@@ -113,10 +111,10 @@ const eventTabs: readonly InspectorTab[] = ['why', 'facts'];
 function Tabs({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspected }) {
   // Objects share one remembered tab. An event always opens on Why.
   const isEvent = inspected.kind === 'event';
-  const objectTab = usePanels((state) => state.inspectorTab);
+  const objectTab = useSidePanel((state) => state.inspectorTab);
   const [eventTab, setEventTab] = useState<InspectorTab>('why');
   const active = isEvent ? eventTab : objectTab;
-  const open = (tab: InspectorTab) => (isEvent ? setEventTab(tab) : usePanels.getState().set({ inspectorTab: tab }));
+  const open = (tab: InspectorTab) => (isEvent ? setEventTab(tab) : useSidePanel.setState({ inspectorTab: tab }));
   const known = useQuestions(inspected, active === 'facts' || active === 'why');
   const [asked, setAsked] = useState('');
   const ask = (question: string) => {
@@ -134,7 +132,7 @@ function Tabs({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspecte
         active={active}
         onChange={open}
         tabClass={(isActive) =>
-          `px-2 py-2 text-body max-[720px]:min-h-11 ${isActive ? 'font-[650] text-t1 shadow-[inset_0_-2px_0_var(--accent)]' : 'text-t2 hover:text-t1'}`
+          `px-2 py-2 text-body phone:min-h-11 ${isActive ? 'font-[650] text-t1 shadow-[inset_0_-2px_0_var(--accent)]' : 'text-t2 hover:text-t1'}`
         }
       />
       <div
@@ -143,7 +141,7 @@ function Tabs({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspecte
         role="tabpanel"
         aria-labelledby={`inspector-tab-tab-${active}`}
         tabIndex={active === 'events' ? undefined : 0}
-        className={`min-h-0 flex-1 max-[720px]:min-h-fit max-[720px]:flex-none max-[720px]:overflow-visible ${active === 'events' ? 'flex flex-col pt-2' : 'overflow-y-auto px-4 py-3'}`}
+        className={`min-h-0 flex-1 phone:min-h-fit phone:flex-none phone:overflow-visible ${active === 'events' ? 'flex flex-col pt-2' : 'overflow-y-auto px-4 py-3'}`}
       >
         {active === 'facts' && (
           <Details snapshot={snapshot} inspected={inspected}>

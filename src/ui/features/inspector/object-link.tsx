@@ -19,7 +19,7 @@ export function ObjectLink({ to, children }: { to: ObjectRef; children: ReactNod
       onMouseLeave={hover(null)}
       onFocus={hover(to)}
       onBlur={hover(null)}
-      className="min-h-6 min-w-6 text-left text-t1 underline decoration-line2 underline-offset-2 wrap-anywhere hover:decoration-t1 max-[720px]:min-h-11 max-[720px]:min-w-11"
+      className="min-h-6 min-w-6 text-left text-t1 underline decoration-line2 underline-offset-2 wrap-anywhere hover:decoration-t1 phone:min-h-11 phone:min-w-11"
     >
       {children}
     </button>

@@ -36,7 +36,7 @@ export function RequestInspector(): JSX.Element | null {
           icon={X}
           aria-label={t`Close`}
           shortcut="Escape"
-          className="min-[721px]:order-first min-[721px]:-ml-3"
+          className="desktop:order-first desktop:-ml-3"
           onClick={() => world.select(null)}
         />
       </div>

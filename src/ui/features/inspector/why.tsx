@@ -1,4 +1,5 @@
 /** The Why tab: the findings about the selected object, a question with the chain of events that answers it, and the figures behind a decision. */
+
 import { t } from '@lingui/core/macro';
 import { ChevronRight } from 'lucide-react';
 import { useEffect, useState } from 'react';
@@ -6,10 +7,10 @@ import { type EventId, isKind, type TraceEvent } from '../../../protocol/events.
 import { namesOf } from '../../narration/event-subjects.ts';
 import { RuleLine } from '../../narration/rule-line.tsx';
 import { sentenceText } from '../../narration/sentences.ts';
+import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { eventWithId } from '../../state/event-log.ts';
 import { findingsNow, useRemedies } from '../../state/findings.ts';
-import { useWatched } from '../../state/watched.ts';
 import { fetchEvents } from '../../state/worker-client.ts';
 import { Chain } from './chain.tsx';
 import { Decision } from './decision.tsx';
@@ -32,14 +33,14 @@ interface WhyProps {
 
 export function Why({ inspected, known: { own, questions, isLoaded }, asked, onAsk }: WhyProps) {
   const question = questions.find((one) => one.question === asked) ?? questions[0];
-  const watched = useWatched();
+  const hasWholeHistory = useCapability('wholeHistory');
   const findings = findingsNow();
   const ownFindings = findingsAbout(inspected, findings);
   if (!isLoaded) return null;
   if (!question && ownFindings.length === 0)
     return (
       <p className="text-t2">
-        {watched ? t`Nothing has happened to it since the page connected.` : t`The log has no events about it.`}
+        {hasWholeHistory ? t`The log has no events about it.` : t`Nothing has happened to it since the page connected.`}
       </p>
     );
   return (
@@ -73,7 +74,7 @@ export function QuestionList({ name, questions, onAsk, previewsFirst = false }: 
           key={question}
           type="button"
           onClick={() => onAsk(question)}
-          className="flex w-full items-center gap-2 px-3 py-2 text-left text-body -outline-offset-2 hover:bg-raise max-[720px]:min-h-11"
+          className="flex w-full items-center gap-2 px-3 py-2 text-left text-body -outline-offset-2 hover:bg-raise phone:min-h-11"
         >
           <span className="min-w-0 flex-1 wrap-anywhere">
             <span className="block font-semibold text-accent">{question}</span>

@@ -1,9 +1,10 @@
 /** The Learn dialog: the course map, incidents, the learner's progress and their own lessons. */
+
 import { t } from '@lingui/core/macro';
 import { incidentOfDay } from '../../../content/lessons/incidents/incident.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
-import { usePanels } from '../../state/panels.ts';
+import { closeDialog, openDialog } from '../../state/dialog.ts';
 import { beginTour } from '../../state/tour-state.ts';
 import { courseChapters } from './course.ts';
 import { ChapterList } from './course-map/chapter-list.tsx';
@@ -22,24 +23,23 @@ function jumpTo(id: string): void {
 
 export default function ChooserDialog() {
   const progress = useLesson((state) => state.progress);
-  const { set } = usePanels.getState();
   return (
-    <Dialog title={t`Learn`} onClose={() => set({ dialog: null })} width="w-[1180px]">
+    <Dialog title={t`Learn`} onClose={() => closeDialog()} width="w-[1180px]">
       <ContinueCard progress={progress} />
       <div className="my-3 flex flex-wrap items-center gap-2">
-        <Button onClick={() => set({ dialog: 'glossary' })}>{t`Glossary`}</Button>
+        <Button onClick={() => openDialog('glossary')}>{t`Glossary`}</Button>
         <Button onClick={() => jumpTo('incidents')}>{t`Incidents`}</Button>
         <Button onClick={() => jumpTo('own-lessons')}>{t`Your own lessons`}</Button>
         <Button onClick={startPresenting}>{t`Present to a class`}</Button>
         <Button onClick={beginTour}>{t`Take the tour`}</Button>
-        <p className="text-small text-t2 min-[721px]:ml-auto">{t`Each lesson replaces the current cluster with its own.`}</p>
+        <p className="text-small text-t2 desktop:ml-auto">{t`Each lesson replaces the current cluster with its own.`}</p>
       </div>
       <div className="columns-[300px] gap-x-8">
         {courseChapters.map((chapter, index) => (
           <ChapterList key={chapter.id} chapter={chapter} number={index + 1} progress={progress} />
         ))}
       </div>
-      <div className="grid gap-x-8 gap-y-4 border-t border-line pt-4 min-[900px]:grid-cols-2">
+      <div className="grid gap-x-8 gap-y-4 border-t border-line pt-4 md:grid-cols-2">
         <Incidents fixed={progress.done.filter((id) => id.startsWith('incident-')).length} points={progress.points} />
         <ProgressTransfer />
       </div>

@@ -34,7 +34,7 @@ export function CheckField({ check, onChange }: { check: Check; onChange: (check
   };
   return (
     <details className="mt-1 text-small">
-      <summary className="cursor-pointer max-[720px]:min-h-11">{t`Check (JSON)`}</summary>
+      <summary className="cursor-pointer phone:min-h-11">{t`Check (JSON)`}</summary>
       <textarea
         aria-label={t`Check (JSON)`}
         rows={2}

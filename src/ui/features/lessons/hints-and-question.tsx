@@ -16,7 +16,7 @@ export function Hints() {
     changeStep({ hints: hints.map((hint, index) => (index === at ? { ...hint, ...one } : hint)) });
   return (
     <details open={hints.length > 0 || undefined}>
-      <summary className="cursor-pointer text-caption text-t2 max-[720px]:min-h-11">{t`Hints for mistakes`}</summary>
+      <summary className="cursor-pointer text-caption text-t2 phone:min-h-11">{t`Hints for mistakes`}</summary>
       {hints.map((hint, index) => {
         // Two hints may have the same condition, and hints are never reordered.
         const key = index;
@@ -50,7 +50,7 @@ export function Hints() {
           aria-label={t`Condition for a new hint`}
           value=""
           onChange={({ target }) => addHint(proposed[Number(target.value)]!)}
-          className="mt-1 h-9 w-full rounded-control border border-line2 bg-stage px-2 max-[720px]:h-11"
+          className="mt-1 h-9 w-full rounded-control border border-line2 bg-stage px-2 phone:h-11"
         >
           <option value="" disabled>
             {t`Add a hint for when…`}

@@ -23,7 +23,7 @@ export function DiagnosisFooter({ className }: { className: string }): JSX.Eleme
   return (
     <div
       data-busy={isBusy || undefined}
-      className={`flex flex-none items-center gap-2 py-2.5 max-[720px]:py-1.5 ${className}`}
+      className={`flex flex-none items-center gap-2 py-2.5 phone:py-1.5 ${className}`}
     >
       <Button
         disabled={isBusy}

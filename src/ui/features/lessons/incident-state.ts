@@ -1,4 +1,5 @@
 /** The state of an incident: its fault is hidden until the learner names the cause, and fixing it earns points. */
+
 import { create } from 'zustand';
 import type { CauseId } from '../../../content/lessons/incidents/causes.ts';
 import type { Incident } from '../../../content/lessons/incidents/incident.ts';
@@ -6,7 +7,7 @@ import { maskSnapshot } from '../../../content/lessons/incidents/mask.ts';
 import { pointsFor } from '../../../content/lessons/incidents/points.ts';
 import type { Lesson } from '../../../content/lessons/lesson.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { usePanels } from '../../state/panels.ts';
+import { useDock } from '../../state/dock.ts';
 import { dismissRecaps } from '../../state/stories.ts';
 import { revealWithheld } from '../../state/worker-client.ts';
 import { type LessonState, saveProgress, stepOf, updateVisit, useLesson, visitOf } from './lesson-store.ts';
@@ -37,7 +38,7 @@ export function hideFault(): void {
   const state = useLesson.getState();
   if (!isDiagnosing(state)) return;
   // An open terminal would announce that its host goes down.
-  usePanels.getState().set({ terminalHost: stepOf(state)?.host ?? null });
+  useDock.getState().set({ terminalHost: stepOf(state)?.host ?? null });
   useCluster.getState().withhold(maskSnapshot);
 }
 

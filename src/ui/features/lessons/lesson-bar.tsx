@@ -1,10 +1,11 @@
 /** On a phone, stands in for the lesson while it is collapsed or covered. It shows the next goal and leads back to the text. */
+
 import { t } from '@lingui/core/macro';
 import { ChevronUp } from 'lucide-react';
 import type { JSX } from 'react';
 import { plainText } from '../../../content/lessons/blocks.ts';
 import { readInline } from '../../../content/lessons/markdown/read-inline.ts';
-import { usePanels } from '../../state/panels.ts';
+import { useDock } from '../../state/dock.ts';
 import { isIncident } from './incident-state.ts';
 import { nextStep } from './lesson-state.ts';
 import { awaitsAnswer, canContinue, type LessonState, stepOf, useLesson, visitOf } from './lesson-store.ts';
@@ -14,7 +15,7 @@ export default function LessonBar(): JSX.Element {
   const wasIncident = useLesson(({ lesson }) => lesson !== null && isIncident(lesson));
   const goal = useLesson(openGoal);
   const isDone = useLesson(canContinue) && step?.goals !== undefined;
-  const open = (): void => usePanels.getState().set({ sheet: 'lesson', sheetUp: true, browserOpen: false });
+  const open = (): void => useDock.getState().set({ sheet: 'lesson', sheetUp: true, browserOpen: false });
   return (
     <div className="flex min-h-11 flex-none items-stretch border-y border-line bg-chrome">
       <button type="button" onClick={open} className="flex min-w-0 flex-1 items-center gap-2 px-3.5 py-1 text-left">

@@ -33,9 +33,9 @@ export function LessonEditor() {
   const [number, total] = [stepIndex + 1, lesson.steps.length];
   return (
     <section aria-label={t`Lesson editor`} className="flex min-h-0 flex-1 flex-col">
-      <header className="flex items-center gap-3 px-5 pt-3 pb-2 max-[720px]:px-[14px] max-[720px]:pt-0">
+      <header className="flex items-center gap-3 px-5 pt-3 pb-2 phone:px-[14px] phone:pt-0">
         <p className="min-w-0 flex-1 text-caption text-t3">{t`Step ${number} of ${total}`}</p>
-        <label className="flex items-center gap-2 text-small max-[720px]:min-h-11">
+        <label className="flex items-center gap-2 text-small phone:min-h-11">
           <input
             type="checkbox"
             checked={isRecording}
@@ -46,7 +46,7 @@ export function LessonEditor() {
         </label>
         <Button variant="quiet" icon={X} aria-label={t`Save and close the editor`} onClick={closeRecorder} />
       </header>
-      <div className="min-h-0 flex-1 space-y-2 overflow-y-auto px-5 pb-3 text-t2 max-[720px]:px-[14px]">
+      <div className="min-h-0 flex-1 space-y-2 overflow-y-auto px-5 pb-3 text-t2 phone:px-[14px]">
         {stepIndex === 0 && (
           <>
             <Labelled name={t`Lesson title`}>
@@ -106,7 +106,7 @@ export function LessonEditor() {
           {notice || (isLost && t`This browser cannot store the lesson. Save it as a file.`)}
         </p>
       </div>
-      <footer className="flex flex-none flex-wrap items-center gap-2 border-t border-line px-5 py-[10px] max-[720px]:px-[14px]">
+      <footer className="flex flex-none flex-wrap items-center gap-2 border-t border-line px-5 py-[10px] phone:px-[14px]">
         <Button variant="primary" onClick={() => goToStep(stepIndex + 1)}>
           {t`Next step`}
         </Button>
@@ -154,7 +154,7 @@ const keyOf = ({ check }: Goal): string => JSON.stringify(check);
 function GoalLine({ goal, isGoal }: { goal: Goal; isGoal: boolean }) {
   const { say } = goal;
   return (
-    <div className="flex items-start gap-2 py-[3px] max-[720px]:min-h-11">
+    <div className="flex items-start gap-2 py-[3px] phone:min-h-11">
       <input
         type="checkbox"
         aria-label={t`Goal: ${say}`}

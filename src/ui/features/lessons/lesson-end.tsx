@@ -1,9 +1,10 @@
 /** The closing screen of a lesson, which offers the next one. */
+
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, useEffect, useRef } from 'react';
 import type { Lesson } from '../../../content/lessons/lesson.ts';
 import { Button } from '../../components/button.tsx';
-import { usePanels } from '../../state/panels.ts';
+import { openDialog } from '../../state/dialog.ts';
 import { IncidentResult } from './incident-result.tsx';
 import { isIncident } from './incident-state.ts';
 import { chapterOf, lessonAfter } from './lesson-lookup.ts';
@@ -27,7 +28,7 @@ export function LessonEnd({ lesson }: { lesson: Lesson }): JSX.Element {
           <Button variant="primary" onClick={() => void beginIncident()}>{t`Another incident`}</Button>
         )}
         <Button onClick={() => enterStep(lesson.steps.length - 1)}>{t`Back`}</Button>
-        <Button onClick={() => usePanels.getState().set({ dialog: 'lessons' })}>{t`All lessons`}</Button>
+        <Button onClick={() => openDialog('lessons')}>{t`All lessons`}</Button>
         <Button onClick={() => void beginLesson(lesson)}>{t`Repeat this lesson`}</Button>
       </div>
     </div>

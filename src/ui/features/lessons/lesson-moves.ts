@@ -1,12 +1,13 @@
 /** Carries out the actions of a lesson: its setup out of sight, and everything else as the learner would. */
+
 import { resolveFault } from '../../../content/lessons/fault-text.ts';
 import { joinTokens, type Move, moveOf, withRoles } from '../../../content/lessons/move.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { setClientRate } from '../../actions/quick-actions.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { BROWSER_BESIDE, useDock } from '../../state/dock.ts';
 import { storeUntil } from '../../state/first-paint.ts';
-import { BROWSER_BESIDE, usePanels } from '../../state/panels.ts';
 import { printNote, typeCommand } from '../../state/terminal-sessions.ts';
 import { call, causeFault, onTerminalOutput } from '../../state/worker-client.ts';
 import { needsTallTerminal } from './output-size.ts';
@@ -69,7 +70,7 @@ export async function skipTime(seconds: number): Promise<void> {
 export async function perform(move: Move): Promise<void> {
   if (move.kind === 'clients') return setClientRate(move.perSecond);
   if (move.kind === 'wait') return skipTime(move.seconds);
-  const { browserOpen, set } = usePanels.getState();
+  const { browserOpen, set } = useDock.getState();
   if (move.kind === 'command') {
     set({
       terminalHost: move.host,
@@ -96,7 +97,7 @@ export async function performAll(moves: readonly Move[], isWanted: () => boolean
     const printed = move.kind === 'command' ? outputOf(move.host) : null;
     await perform(move);
     const output = await printed;
-    if (output !== null && isWanted()) usePanels.getState().set({ terminalInUse: needsTallTerminal(output) });
+    if (output !== null && isWanted()) useDock.getState().set({ terminalInUse: needsTallTerminal(output) });
   }
 }
 

@@ -1,9 +1,12 @@
 /** The column of the current lesson: its title and progress, then the current step or the closing screen. */
+
 import { t } from '@lingui/core/macro';
 import { Pencil, X } from 'lucide-react';
 import { type JSX, useEffect } from 'react';
 import { Button } from '../../components/button.tsx';
-import { usePanels } from '../../state/panels.ts';
+import { openDialog } from '../../state/dialog.ts';
+import { useDock } from '../../state/dock.ts';
+import { useGuide } from '../../state/guide.ts';
 import { LessonEditor } from './lesson-editor.tsx';
 import { LessonEnd } from './lesson-end.tsx';
 import { chapterOf, lessonWithId } from './lesson-lookup.ts';
@@ -16,15 +19,16 @@ import { isUserLesson } from './user-lessons.ts';
 export default function LessonPanel(): JSX.Element | null {
   const lesson = useLesson((state) => state.lesson);
   const stepIndex = useLesson((state) => state.stepIndex);
-  const requested = usePanels((state) => state.lesson);
+  const requested = useGuide((state) => state.lesson);
   useEffect(() => {
     const found = requested === null ? undefined : lessonWithId(requested);
     if (found && useLesson.getState().lesson?.id !== found.id) void beginLesson(found);
     // The URL names a lesson that does not exist, so the list of lessons opens instead.
-    else if (!found && requested !== null && useLesson.getState().lesson === null)
-      usePanels.getState().set({ lesson: null, sheet: 'inspector', dialog: 'lessons' });
+    else if (!found && requested !== null && useLesson.getState().lesson === null) useGuide.setState({ lesson: null });
+    useDock.getState().set({ sheet: 'inspector' });
+    openDialog('lessons');
   }, [requested]);
-  const isEditing = usePanels((state) => state.editingLesson);
+  const isEditing = useGuide((state) => state.editingLesson);
   if (isEditing) return <LessonEditor />;
   if (!lesson) return null;
   const step = lesson.steps[stepIndex];
@@ -32,7 +36,7 @@ export default function LessonPanel(): JSX.Element | null {
   const [number, total] = [stepIndex + 1, lesson.steps.length];
   return (
     <section aria-label={t`Lesson`} data-lesson={lesson.id} className="flex min-h-0 flex-1 flex-col">
-      <header className="flex flex-none items-center gap-1 px-5 pt-2 pb-1.5 max-[720px]:px-3.5 max-[720px]:py-0">
+      <header className="flex flex-none items-center gap-1 px-5 pt-2 pb-1.5 phone:px-3.5 phone:py-0">
         <div className="min-w-0 flex-1 text-small">
           <h2 className="truncate font-semibold">{lesson.title}</h2>
           <p className="truncate text-t2">
@@ -50,7 +54,7 @@ export default function LessonPanel(): JSX.Element | null {
         )}
         <Button variant="quiet" icon={X} aria-label={t`Leave the lesson`} onClick={leaveLesson} className="-mr-2" />
       </header>
-      <div aria-hidden="true" className="mx-5 flex flex-none gap-1 max-[720px]:mx-3.5">
+      <div aria-hidden="true" className="mx-5 flex flex-none gap-1 phone:mx-3.5">
         {[...lesson.steps.keys()].map((index) => (
           <span key={index} className={`h-1 flex-1 rounded-full ${index <= stepIndex ? 'bg-accent' : 'bg-line'}`} />
         ))}

@@ -18,8 +18,10 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Start } from '../../../protocol/start.ts';
 import { exportBookmarks } from '../../actions/bookmarks.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { closeDialog } from '../../state/dialog.ts';
+import { useDock } from '../../state/dock.ts';
 import { eventsAfter } from '../../state/event-log.ts';
-import { usePanels } from '../../state/panels.ts';
+import { useGuide } from '../../state/guide.ts';
 import { throttled } from '../../state/throttle.ts';
 import { call, loadScenario, onCommandRun, onFaultCaused } from '../../state/worker-client.ts';
 import { promptOf, tokensNow } from './lesson-moves.ts';
@@ -106,7 +108,9 @@ export function changeSource(source: string): void {
 
 function open(lesson: Lesson, isRecording: boolean): void {
   leaveLesson();
-  usePanels.getState().set({ dialog: null, editingLesson: true, sheet: 'lesson', sheetUp: true, browserOpen: false });
+  closeDialog();
+  useGuide.setState({ editingLesson: true });
+  useDock.getState().set({ sheet: 'lesson', sheetUp: true, browserOpen: false });
   set({ ...nothing, lesson, isRecording });
   beginStep();
 }
@@ -114,8 +118,9 @@ function open(lesson: Lesson, isRecording: boolean): void {
 export function closeRecorder(): void {
   set(nothing);
   before = null;
-  const { sheet } = usePanels.getState();
-  usePanels.getState().set({ editingLesson: false, ...(sheet === 'lesson' && { sheet: 'inspector' }) });
+  const { sheet } = useDock.getState();
+  useGuide.setState({ editingLesson: false });
+  useDock.getState().set({ ...(sheet === 'lesson' && { sheet: 'inspector' }) });
 }
 
 /** Takes the lesson from its beginning, as a learner would. */
@@ -263,7 +268,7 @@ async function withoutTokens(command: string): Promise<string> {
 let written: Promise<void> = Promise.resolve();
 
 /** Another lesson may have taken the place of the editor. */
-const isRecordingNow = (): boolean => get().isRecording && usePanels.getState().editingLesson;
+const isRecordingNow = (): boolean => get().isRecording && useGuide.getState().editingLesson;
 
 onCommandRun((host, command) => {
   if (!isRecordingNow()) return;

@@ -1,12 +1,15 @@
 /** Begins and leaves lessons, and moves between their steps. */
+
 import { INCIDENTS, incident } from '../../../content/lessons/incidents/incident.ts';
 import { type Lesson, solutionOf } from '../../../content/lessons/lesson.ts';
 import { type Move, moveOf, withRoles } from '../../../content/lessons/move.ts';
 import { openSession } from '../../actions/share-link.ts';
 import { lookAt, setPlaying } from '../../actions/time-control.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { closeDialog } from '../../state/dialog.ts';
+import { useDock } from '../../state/dock.ts';
 import { storeUntil } from '../../state/first-paint.ts';
-import { usePanels } from '../../state/panels.ts';
+import { useGuide } from '../../state/guide.ts';
 import { dismissRecaps } from '../../state/stories.ts';
 import { loadScenario, revealWithheld } from '../../state/worker-client.ts';
 import { stopWatchingGoals, watchGoals } from './goal-watch.ts';
@@ -37,14 +40,9 @@ export async function beginLesson(lesson: Lesson, firstStep = 0): Promise<void> 
   stopWatchingGoals();
   clearScene();
   set({ ...notStarted, lesson, stepIndex: firstStep, busy: 'beginning' });
-  usePanels.getState().set({
-    lesson: lesson.id,
-    editingLesson: false,
-    dialog: null,
-    sheet: 'lesson',
-    sheetUp: true,
-    browserOpen: false,
-  });
+  useGuide.setState({ lesson: lesson.id, editingLesson: false });
+  closeDialog();
+  useDock.getState().set({ sheet: 'lesson', sheetUp: true, browserOpen: false });
   await loadLessonCluster(lesson);
   if (!isWanted()) return;
   useCluster.getState().setView(lesson.lens ?? 'cluster');
@@ -77,7 +75,8 @@ export function resumeLesson(lesson: Lesson, saved: number): void {
   const index = saved === length ? length : Math.max(0, Math.min(Math.trunc(saved), length - 1));
   set({ ...notStarted, lesson, stepIndex: index, reached: index });
   hideFault();
-  usePanels.getState().set({ lesson: lesson.id, sheet: 'lesson', sheetUp: true });
+  useGuide.setState({ lesson: lesson.id });
+  useDock.getState().set({ sheet: 'lesson', sheetUp: true });
   const { snapshot, view } = useCluster.getState();
   if (index === length || !snapshot) return;
   startVisit(index);
@@ -96,7 +95,8 @@ export function leaveLesson(): void {
   clearScene();
   void revealWithheld();
   set(notStarted);
-  usePanels.getState().set({ lesson: null, ...(usePanels.getState().sheet === 'lesson' && { sheet: 'inspector' }) });
+  useGuide.setState({ lesson: null });
+  useDock.getState().set({ ...(useDock.getState().sheet === 'lesson' && { sheet: 'inspector' }) });
 }
 
 /** Shows a step. One that was opened before keeps its answer and its goals, and does not repeat its own actions. */
@@ -131,7 +131,7 @@ async function playOpening(): Promise<void> {
   if (step.run) {
     if (!(await playMoves(step.run.map(moveOf), 'running'))) return;
     // On a phone, a command has put the terminal in front of a text that has not been read yet.
-    usePanels.getState().set({ sheet: 'lesson' });
+    useDock.getState().set({ sheet: 'lesson' });
     // The page may only exist now.
     const { browserRequest } = get();
     if (step.url && browserRequest) set({ browserRequest: { ...browserRequest } });
@@ -156,7 +156,7 @@ async function playMoves(moves: readonly Move[], busy: 'running' | 'showing'): P
 export function nextStep(): void {
   const { lesson, stepIndex, progress } = get();
   if (!lesson) return;
-  usePanels.getState().set({ sheet: 'lesson', sheetUp: true });
+  useDock.getState().set({ sheet: 'lesson', sheetUp: true });
   if (stepIndex + 1 < lesson.steps.length) return enterStep(stepIndex + 1);
   stopWatchingGoals();
   clearScene();

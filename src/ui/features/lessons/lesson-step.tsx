@@ -1,11 +1,12 @@
 /** One step of a lesson. Its text scrolls, while its goals and buttons stay in sight below. */
+
 import { t } from '@lingui/core/macro';
 import { Globe } from 'lucide-react';
 import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { Block } from '../../../content/lessons/blocks.ts';
 import { blocksOf, type Step } from '../../../content/lessons/lesson.ts';
 import { Button } from '../../components/button.tsx';
-import { usePanels } from '../../state/panels.ts';
+import { useDock } from '../../state/dock.ts';
 import { DiagnosisFooter } from './incident-diagnosis.tsx';
 import { isDiagnosing } from './incident-state.ts';
 import { awaitsAnswer, useLesson, visitOf } from './lesson-store.ts';
@@ -16,7 +17,7 @@ import { Goals } from './step-goals.tsx';
 import { AnswerFeedback } from './step-question.tsx';
 import { Revealed, StepScroller } from './step-scroller.tsx';
 
-export const padding = 'px-5 max-[720px]:px-3.5';
+export const padding = 'px-5 phone:px-3.5';
 
 export function LessonStep({ step }: { step: Step }): JSX.Element {
   const heading = useRef<HTMLHeadingElement>(null);
@@ -35,7 +36,7 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
   const rest = isAsking ? [] : render(blocks.slice(questionEnd));
   return (
     <>
-      <StepScroller className={`space-y-2.5 pt-3 pb-2.5 text-large wrap-anywhere max-[720px]:pt-2 ${padding}`}>
+      <StepScroller className={`space-y-2.5 pt-3 pb-2.5 text-large wrap-anywhere phone:pt-2 ${padding}`}>
         <h3 ref={heading} tabIndex={-1} className="mb-2 text-narrator font-bold outline-none">
           {step.title}
         </h3>
@@ -47,7 +48,7 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
       </StepScroller>
       {step.goals && !isAsking && (
         <div
-          className={`relative max-h-2/5 flex-none overflow-y-auto border-t border-line pt-1 max-[720px]:max-h-[16dvh] ${padding}`}
+          className={`relative max-h-2/5 flex-none overflow-y-auto border-t border-line pt-1 phone:max-h-[16dvh] ${padding}`}
         >
           <Goals goals={step.goals} />
         </div>
@@ -59,9 +60,9 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
 
 /** Brings back the Browser that the step uses. A phone starts without it, because it would cover the text. */
 function OpenBrowser(): JSX.Element | null {
-  const isOpen = usePanels((state) => state.browserOpen);
+  const isOpen = useDock((state) => state.browserOpen);
   if (isOpen) return null;
-  const open = (): void => usePanels.getState().set({ browserOpen: true, terminalFolded: false });
+  const open = (): void => useDock.getState().set({ browserOpen: true, terminalFolded: false });
   return <Button icon={Globe} onClick={open}>{t`Open the Browser`}</Button>;
 }
 

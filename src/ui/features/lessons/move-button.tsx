@@ -34,9 +34,9 @@ export function MoveButton({ move: written }: { move: Move }): JSX.Element {
       aria-busy={phase === 'running'}
       onClick={() => void press()}
       aria-label={host === null ? undefined : t`Run on ${host}: ${command}`}
-      className="flex w-full items-start gap-2 rounded-control border border-line2 bg-stage px-2.5 py-1.5 text-left enabled:hover:border-accent enabled:hover:bg-accent-soft disabled:opacity-60 max-[720px]:min-h-11 max-[720px]:items-center"
+      className="flex w-full items-start gap-2 rounded-control border border-line2 bg-stage px-2.5 py-1.5 text-left enabled:hover:border-accent enabled:hover:bg-accent-soft disabled:opacity-60 phone:min-h-11 phone:items-center"
     >
-      <Icon size={14} aria-hidden="true" className="mt-0.5 flex-none text-accent max-[720px]:mt-0" />
+      <Icon size={14} aria-hidden="true" className="mt-0.5 flex-none text-accent phone:mt-0" />
       {host === null ? (
         <span className="text-body font-semibold">{command}</span>
       ) : (

@@ -1,6 +1,7 @@
 /** The learner's progress through the course, persisted in local storage. */
+
 import * as v from 'valibot';
-import { readSetting, writeSetting } from '../../state/panels.ts';
+import { readSetting, writeSetting } from '../../state/settings.ts';
 
 export interface Progress {
   /** The ids of the lessons that have been completed. */

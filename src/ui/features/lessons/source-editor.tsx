@@ -28,7 +28,7 @@ export function SourceEditor({ lesson, source }: { lesson: Lesson; source: strin
   };
   return (
     <section aria-label={t`Lesson editor`} className="flex min-h-0 flex-1 flex-col">
-      <header className="flex flex-none items-center gap-3 px-5 py-2 max-[720px]:px-3.5 max-[720px]:py-0">
+      <header className="flex flex-none items-center gap-3 px-5 py-2 phone:px-3.5 phone:py-0">
         <h2 className="min-w-0 flex-1 truncate font-semibold">{lesson.title}</h2>
         <Button variant="quiet" icon={X} aria-label={t`Save and close the editor`} onClick={closeRecorder} />
       </header>
@@ -62,7 +62,7 @@ export function SourceEditor({ lesson, source }: { lesson: Lesson; source: strin
           />
         </div>
       </div>
-      <footer className="flex flex-none flex-wrap items-center gap-2 px-5 py-2.5 max-[720px]:px-3.5">
+      <footer className="flex flex-none flex-wrap items-center gap-2 px-5 py-2.5 phone:px-3.5">
         <p role="status" className={`basis-full text-small wrap-anywhere ${problem ? 'text-danger' : 'text-t2'}`}>
           {problem ?? plural(stepCount, { one: '# step, no mistakes.', other: '# steps, no mistakes.' })}{' '}
           {isLost && t`This browser cannot store the lesson. Save it as a file.`}

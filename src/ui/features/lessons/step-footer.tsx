@@ -36,13 +36,13 @@ export function StepFooter({ step, className }: { step: Step; className: string 
   return (
     <div
       data-busy={isBusy || undefined}
-      className={`flex flex-none items-center gap-2 py-2.5 max-[720px]:gap-1.5 max-[720px]:py-1.5 ${className}`}
+      className={`flex flex-none items-center gap-2 py-2.5 phone:gap-1.5 phone:py-1.5 ${className}`}
     >
       <Button
         ref={back}
         disabled={stepIndex === 0 || isBusy}
         onClick={() => enterStep(stepIndex - 1)}
-        className="min-[721px]:min-w-18"
+        className="desktop:min-w-18"
       >
         {t`Back`}
       </Button>
@@ -51,13 +51,13 @@ export function StepFooter({ step, className }: { step: Step; className: string 
           disabled={isBusy}
           tooltip={hasClue ? undefined : t`Run the solution`}
           onClick={hasClue ? showNextClue : () => void showSolution()}
-          className="min-[721px]:min-w-18"
+          className="desktop:min-w-18"
         >
           {hasClue ? t`Hint` : t`Show me`}
         </Button>
       )}
       {step.goals && !isAsking && (
-        <div className="flex min-[721px]:hidden">
+        <div className="flex desktop:hidden">
           <GoalControls isCompact />
         </div>
       )}
@@ -66,7 +66,7 @@ export function StepFooter({ step, className }: { step: Step; className: string 
         variant="primary"
         disabled={!isReady}
         onClick={nextStep}
-        className="ml-auto min-w-22 max-[720px]:min-w-16!"
+        className="ml-auto min-w-22 phone:min-w-16!"
       >
         {isLast ? t`Finish` : t`Next`}
       </Button>

@@ -17,7 +17,7 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
   const title = useId();
   return (
     <>
-      <div className="-mr-1 flex min-h-6 items-center max-[720px]:hidden">
+      <div className="-mr-1 flex min-h-6 items-center phone:hidden">
         <p id={title} className="flex-1 text-small font-semibold text-accent">{t`Goals`}</p>
         <GoalControls />
       </div>

@@ -36,7 +36,7 @@ export function Question({ predict }: { predict: Prediction }): JSX.Element {
             aria-pressed={isChosen}
             aria-disabled={!isOpen}
             onClick={() => isOpen && answerWith(index)}
-            className={`flex w-full items-center gap-2 rounded-control border px-2.5 py-[5px] text-left text-body max-[720px]:min-h-11 ${isOpen ? 'border-line2 hover:border-accent hover:bg-accent-soft' : `cursor-default ${settled}`}`}
+            className={`flex w-full items-center gap-2 rounded-control border px-2.5 py-[5px] text-left text-body phone:min-h-11 ${isOpen ? 'border-line2 hover:border-accent hover:bg-accent-soft' : `cursor-default ${settled}`}`}
           >
             <span className="min-w-0 flex-1">
               <Answer text={text} />

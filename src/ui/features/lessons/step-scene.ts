@@ -1,14 +1,15 @@
 /** Arranges the page for a step: its view, panels, spotlight and time. */
+
 import type { Step } from '../../../content/lessons/lesson.ts';
 import { setStepByStep } from '../../actions/step-by-step.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { eventsAfter } from '../../state/event-log.ts';
-import { usePanels } from '../../state/panels.ts';
 import { useSpotlight } from '../../state/spotlight.ts';
 import { useStories } from '../../state/stories.ts';
 import { onCommandRun } from '../../state/worker-client.ts';
 import { useLesson } from './lesson-store.ts';
+import { closeStepPanels, openStepPanels } from './step-panels.ts';
 import type { StepSettings } from './step-settings.ts';
 
 /** Time is paused until the learner does something after this event. */
@@ -16,25 +17,14 @@ let heldAfter: number | null = null;
 /** The lesson, and not the learner, has turned on pausing at each step of a story. */
 let isStepping = false;
 
-const isPhone = (): boolean => matchMedia('(max-width: 720px)').matches;
-
-export function showScene({ view, panels, host, url, spotlight, keepsOutput }: StepSettings): void {
+export function showScene(settings: StepSettings): void {
+  const { view, url, spotlight } = settings;
   const cluster = useCluster.getState();
   // The inspector takes room from a picture that the step is about to explain.
   if (cluster.view !== view || spotlight.length > 0) cluster.select(null);
   cluster.setView(view);
   useSpotlight.setState({ names: spotlight, pointed: null });
-  const { terminalInUse, set } = usePanels.getState();
-  set({
-    ...(host !== null && { terminalHost: host }),
-    terminalFolded: !panels.includes('terminal') && !panels.includes('browser'),
-    // The output of the previous step stays readable if this one only discusses it.
-    terminalInUse: terminalInUse && keepsOutput,
-    // On a phone the Browser would cover the text, so the step offers a button for it.
-    browserOpen: panels.includes('browser') && !isPhone(),
-    eventsOpen: panels.includes('events'),
-    timelineOpen: panels.includes('timeline'),
-  });
+  openStepPanels(settings);
   if (url !== null) useLesson.setState({ browserRequest: { url } });
 }
 
@@ -60,7 +50,7 @@ export function releaseTime(): void {
 /** Undoes what a step has set, when the lesson ends. */
 export function clearScene(): void {
   useSpotlight.setState({ names: [], pointed: null });
-  usePanels.getState().set({ terminalFolded: false });
+  closeStepPanels();
   setStepping(false);
   releaseTime();
 }

@@ -68,7 +68,7 @@ function UserLesson({ lesson, onRemoved }: { lesson: Lesson; onRemoved: (lesson:
       <button
         type="button"
         onClick={() => (draftProblem(lesson) === null ? void beginLesson(tidied(lesson)) : editUserLesson(lesson.id))}
-        className="min-w-0 flex-1 px-3 py-[7px] text-left hover:bg-raise max-[720px]:min-h-11"
+        className="min-w-0 flex-1 px-3 py-[7px] text-left hover:bg-raise phone:min-h-11"
       >
         <span className="block font-semibold">{title}</span>
         <span className="block text-small text-t2">{lesson.about}</span>
@@ -97,14 +97,14 @@ function RecordForm({ onFailure }: { onFailure: (words: string) => void }) {
   return (
     <form onSubmit={submit} className="flex flex-wrap items-center gap-2">
       <Button type="submit">{t`Make a lesson`}</Button>
-      <label htmlFor={id} className="flex h-9 items-center text-t2 max-[720px]:h-11">
+      <label htmlFor={id} className="flex h-9 items-center text-t2 phone:h-11">
         {t`Starting from:`}
       </label>
       <select
         id={id}
         value={from}
         onChange={(event) => setFrom(event.target.value)}
-        className="h-8 min-w-0 rounded-control border border-line2 bg-stage px-2 max-[720px]:h-11"
+        className="h-8 min-w-0 rounded-control border border-line2 bg-stage px-2 phone:h-11"
       >
         <option value={here}>{t`The current cluster`}</option>
         {scenarios.map(({ name, title }) => (
@@ -132,7 +132,7 @@ function TemplateForm() {
         aria-label={t`Lesson to use as a template`}
         value={chosen}
         onChange={(event) => setChosen(event.target.value)}
-        className="h-8 max-w-full min-w-0 rounded-control border border-line2 bg-stage px-2 max-[720px]:h-11"
+        className="h-8 max-w-full min-w-0 rounded-control border border-line2 bg-stage px-2 phone:h-11"
       >
         {lessons.map(({ id, title }) => (
           <option key={id} value={id}>
@@ -159,7 +159,7 @@ function OpenFile({ onFailure }: { onFailure: (failure: FileFailure | null) => v
         type="file"
         accept="text/markdown,.md,.markdown,.txt,application/json,.json"
         onChange={(event) => void open(event)}
-        className="block w-full text-small text-t2 file:mr-3 file:h-8 file:rounded-control file:border file:border-solid file:border-line2 file:bg-transparent file:px-3 file:text-t1 max-[720px]:file:h-11"
+        className="block w-full text-small text-t2 file:mr-3 file:h-8 file:rounded-control file:border file:border-solid file:border-line2 file:bg-transparent file:px-3 file:text-t1 phone:file:h-11"
       />
     </label>
   );

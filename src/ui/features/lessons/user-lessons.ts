@@ -1,4 +1,5 @@
 /** Persists the lessons that the user made or opened in local storage: the form's drafts in format 1, the others as their Markdown. */
+
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { create } from 'zustand';
@@ -7,8 +8,8 @@ import { readLesson, unreadableButton, writeLesson } from '../../../content/less
 import { readWithSource } from '../../../content/lessons/lesson-formats.ts';
 import { BadLesson } from '../../../content/lessons/markdown/mistake.ts';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
-import { readSetting } from '../../state/panels.ts';
 import { askForPersistentStorage } from '../../state/persistent-storage.ts';
+import { readSetting } from '../../state/settings.ts';
 
 interface UserLessonState {
   lessons: readonly Lesson[];

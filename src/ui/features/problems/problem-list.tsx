@@ -38,7 +38,7 @@ export default function ProblemList(): JSX.Element {
       tabIndex={-1}
       data-keeps-terminal=""
       onKeyDown={closeOnEscape}
-      className="relative flex min-h-0 flex-none flex-col overflow-hidden rounded-card border border-line2 bg-stage outline-none in-data-reading:hidden max-[720px]:mx-2 max-[720px]:mb-1 max-[720px]:max-h-[max(60%,min(240px,100%-4px))] min-[721px]:my-1.5 min-[721px]:mr-2 min-[721px]:w-[clamp(264px,100%-730px,max(360px,23%))] min-[721px]:max-w-1/2"
+      className="relative flex min-h-0 flex-none flex-col overflow-hidden rounded-card border border-line2 bg-stage outline-none in-data-reading:hidden phone:mx-2 phone:mb-1 phone:max-h-[max(60%,min(240px,100%-4px))] desktop:my-1.5 desktop:mr-2 desktop:w-[clamp(264px,100%-730px,max(360px,23%))] desktop:max-w-1/2"
     >
       <Button
         variant="quiet"
@@ -47,7 +47,7 @@ export default function ProblemList(): JSX.Element {
         aria-label={t`Close the problem list`}
         shortcut="Escape"
         onClick={closeList}
-        className="absolute top-0.5 right-3 z-2 max-[720px]:top-0 max-[720px]:right-0"
+        className="absolute top-0.5 right-3 z-2 phone:top-0 phone:right-0"
       />
       <div className="min-h-0 scroll-pt-12 overflow-y-auto overscroll-contain">
         {groups.length === 0 && <p className="p-3 pr-11 text-body text-t2">{t`No problems were found.`}</p>}
@@ -81,7 +81,7 @@ function Section({ title, groups, findings }: SectionProps): JSX.Element | null 
   if (groups.length === 0) return null;
   return (
     <div>
-      <h2 className="sticky top-0 z-1 flex h-7 items-center bg-chrome px-3 text-small font-[650] text-t2 max-[720px]:h-11">
+      <h2 className="sticky top-0 z-1 flex h-7 items-center bg-chrome px-3 text-small font-[650] text-t2 phone:h-11">
         {title}
       </h2>
       <PagedList name={title} items={groups} first={FIRST_GROUPS} className="divide-y divide-line *:px-3 *:py-2">

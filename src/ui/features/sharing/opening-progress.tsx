@@ -1,10 +1,12 @@
 /** Shows the progress of a cluster that takes a while to open. */
+
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { OpeningWorld } from '../../../protocol/worker-messages.ts';
 import { Button } from '../../components/button.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
-import { usePanels } from '../../state/panels.ts';
+import { useDialog } from '../../state/dialog.ts';
+import { useOpening } from '../../state/opening.ts';
 import { send } from '../../state/worker-client.ts';
 
 const titles: Readonly<Record<OpeningWorld['from'], string>> = {
@@ -14,8 +16,8 @@ const titles: Readonly<Record<OpeningWorld['from'], string>> = {
 };
 
 export function OpeningProgress(): JSX.Element | null {
-  const opening = usePanels((state) => state.opening);
-  const isChoosing = usePanels((state) => state.dialog === 'starts');
+  const opening = useOpening((state) => state.opening);
+  const isChoosing = useDialog((state) => state.dialog === 'starts');
   const isFirst = useCluster((state) => state.snapshot === null);
   // The "New cluster" dialog shows the progress of forming itself.
   if (!opening || (isChoosing && opening.from === 'start')) return null;

@@ -1,12 +1,13 @@
 /** Offers the files of saved work whose cluster could not be opened. */
+
 import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
 import { Button } from '../../components/button.tsx';
 import { downloadText } from '../../components/download.ts';
-import { usePanels } from '../../state/panels.ts';
+import { useOpening } from '../../state/opening.ts';
 
 export function RescuedFiles() {
-  const files = usePanels((state) => state.rescuedFiles);
+  const files = useOpening((state) => state.rescuedFiles);
   if (files.length === 0) return null;
   return (
     <div className="my-2 w-full min-w-0 pr-3">

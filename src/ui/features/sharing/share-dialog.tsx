@@ -1,4 +1,5 @@
 /** Shares the moment shown as a link or a file, and opens a file that someone else shared. */
+
 import { plural, t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { Check, Copy, Download } from 'lucide-react';
@@ -8,7 +9,8 @@ import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { downloadText } from '../../components/download.ts';
 import { timeText } from '../../narration/time-text.ts';
-import { usePanels } from '../../state/panels.ts';
+import { closeDialog } from '../../state/dialog.ts';
+import { useOpening } from '../../state/opening.ts';
 import { readCast } from './asciicast/read-cast.ts';
 import { Exports } from './exports/exports.tsx';
 import { qrSvg } from './exports/handout.ts';
@@ -16,12 +18,15 @@ import { qrCode } from './qr-code.ts';
 import { RescuedFiles } from './rescued-files.tsx';
 
 export default function ShareDialog() {
-  const failure = usePanels((state) => state.sessionFailure);
+  const failure = useOpening((state) => state.sessionFailure);
   const [shared, setShared] = useState<Shared | string | null>(null);
   useEffect(() => {
     shareMoment().then(setShared, (error: Error) => setShared(error.message));
   }, []);
-  const close = () => usePanels.getState().set({ dialog: null, sessionFailure: '' });
+  const close = () => {
+    closeDialog();
+    useOpening.setState({ sessionFailure: '' });
+  };
   // The dialog waits for the link, which would otherwise push the buttons away under the pointer.
   if (!failure && shared === null) return null;
   return (
@@ -101,7 +106,7 @@ function LinkLine({ address }: { address: string }) {
           aria-label={t`Link to this moment`}
           value={address}
           onFocus={(event) => event.target.select()}
-          className="h-9 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 font-mono text-small text-t1 max-[720px]:h-11"
+          className="h-9 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 font-mono text-small text-t1 phone:h-11"
         />
         <Button variant="primary" size="large" icon={copied === 'yes' ? Check : Copy} onClick={copy}>
           {t`Copy`}
@@ -176,7 +181,7 @@ function OpenFile({ onOpened }: { onOpened: () => void }) {
     const { target } = event;
     const file = target.files?.[0];
     if (!file) return;
-    usePanels.getState().set({ sessionFailure: '' });
+    useOpening.setState({ sessionFailure: '' });
     const text = await file.text();
     target.value = '';
     const cast = readCast(text);
@@ -191,7 +196,7 @@ function OpenFile({ onOpened }: { onOpened: () => void }) {
           type="file"
           accept="application/json,.json,.cast"
           onChange={(event) => void open(event)}
-          className="block w-full text-small text-t2 file:mr-3 file:h-9 file:rounded-control file:border file:border-solid file:border-line2 file:bg-transparent file:px-3 file:text-t1 max-[720px]:file:h-11"
+          className="block w-full text-small text-t2 file:mr-3 file:h-9 file:rounded-control file:border file:border-solid file:border-line2 file:bg-transparent file:px-3 file:text-t1 phone:file:h-11"
         />
       </label>
     </div>

@@ -2,11 +2,12 @@
  * Turns names in the terminal into links: hovering highlights the object in the view, a click selects it, and a URL
  * opens the Browser. Hovering over an object in the view marks its name in the terminal.
  */
+
 import type { IDecoration, ILink, Terminal } from '@xterm/xterm';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { palettes } from '../../look/palette.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { usePanels } from '../../state/panels.ts';
+import { useDock } from '../../state/dock.ts';
 import { type NameInLine, namesInLine } from './names-in-line.ts';
 
 /** Output comes in bursts, so the marks are refreshed at most this often. */
@@ -52,7 +53,7 @@ function linkOf({ from, to, target }: NameInLine, y: number, hovering: (ref: Obj
 }
 
 async function openPage(url: string): Promise<void> {
-  usePanels.getState().set({ browserOpen: true, terminalFolded: false });
+  useDock.getState().set({ browserOpen: true, terminalFolded: false });
   const { useBrowser } = await import('./browser/browser-state.ts');
   useBrowser.getState().setAddress(url);
   useBrowser.getState().go();

@@ -30,9 +30,9 @@ function Hint({ onClick }: { onClick(): void }) {
         onClick();
         focusTerminal();
       }}
-      className="pointer-events-auto flex h-11 items-center gap-2 rounded-control border border-line2 bg-chrome px-3 text-small min-[721px]:h-7"
+      className="pointer-events-auto flex h-11 items-center gap-2 rounded-control border border-line2 bg-chrome px-3 text-small desktop:h-7"
     >
-      <span className="hidden font-mono text-t2 min-[721px]:inline">Alt+P</span>
+      <span className="hidden font-mono text-t2 desktop:inline">Alt+P</span>
       {t`Preview this command`}
     </button>
   );
@@ -76,7 +76,7 @@ function Verdicts({ preview }: { preview: Preview }) {
           ...taskSentences(preview.goes.length, preview.comes.length),
           t`Simulated for ${seconds} s on a copy of the cluster.`,
         ].join(' ')}
-        <span className="hidden min-[721px]:inline"> {t`Esc closes the preview; Enter runs the command.`}</span>
+        <span className="hidden desktop:inline"> {t`Esc closes the preview; Enter runs the command.`}</span>
       </p>
     </section>
   );

@@ -1,9 +1,11 @@
 /** Commands to run with one click: as many as fit on the line. A lesson shows none, because they could lead away from its goals. */
+
 import { t } from '@lingui/core/macro';
 import { useRef } from 'react';
 import { useWidth } from '../../components/use-width.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { usePanels } from '../../state/panels.ts';
+import { useDock } from '../../state/dock.ts';
+import { useGuide } from '../../state/guide.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { suggestions } from './suggestions.ts';
 
@@ -15,7 +17,7 @@ const MOST_SHOWN = 3;
 export function SuggestedCommands({ host, className }: { host: string; className: string }) {
   const row = useRef<HTMLFieldSetElement>(null);
   let room = useWidth(row);
-  const hasLesson = usePanels((state) => state.lesson !== null);
+  const hasLesson = useGuide((state) => state.lesson !== null);
   const lines = useCluster(({ snapshot, selection }) =>
     snapshot && !hasLesson ? suggestions(snapshot, host, selection).join('\n') : '',
   );
@@ -29,7 +31,7 @@ export function SuggestedCommands({ host, className }: { host: string; className
       return true;
     });
   const run = (command: string) => {
-    usePanels.getState().set({ sheet: 'terminal', terminalFolded: false, terminalInUse: true });
+    useDock.getState().set({ sheet: 'terminal', terminalFolded: false, terminalInUse: true });
     typeCommand(host, command);
   };
   return (
@@ -44,7 +46,7 @@ export function SuggestedCommands({ host, className }: { host: string; className
           key={position}
           type="button"
           onClick={() => run(command)}
-          className="h-6 flex-none rounded-full border border-line2 px-2.5 font-mono text-caption whitespace-nowrap text-t2 hover:bg-raise hover:text-t1 max-[720px]:h-11 max-[720px]:rounded-control"
+          className="h-6 flex-none rounded-full border border-line2 px-2.5 font-mono text-caption whitespace-nowrap text-t2 hover:bg-raise hover:text-t1 phone:h-11 phone:rounded-control"
         >
           {command}
         </button>

@@ -1,8 +1,9 @@
 /** Holds one xterm per host, and shows that of the chosen host. */
+
 import { useEffect, useRef } from 'react';
 import { retrying } from '../../../lib/retry.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { usePanels } from '../../state/panels.ts';
+import { useSettings } from '../../state/settings.ts';
 import { takeFocusRequest } from '../../state/terminal-sessions.ts';
 import type { TerminalView } from './xterm-view.ts';
 
@@ -10,7 +11,7 @@ export default function TerminalBody({ host }: { host: string }) {
   const parent = useRef<HTMLDivElement>(null);
   const views = useRef(new Map<string, Promise<TerminalView>>());
   const sessionNumber = useCluster((state) => state.sessionNumber);
-  const readerMode = usePanels((state) => state.readerMode);
+  const readerMode = useSettings((state) => state.readerMode);
 
   // A new cluster gets new terminals.
   // biome-ignore lint/correctness/useExhaustiveDependencies: worldNumber is the reason to start anew.

@@ -1,14 +1,16 @@
 /** Decides which host's terminal is shown, and moves it off a node that has died. */
+
 import { t } from '@lingui/core/macro';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
+import { hasCapability, onlyShell } from '../../state/capabilities.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
-import { usePanels } from '../../state/panels.ts';
+import { useDock } from '../../state/dock.ts';
 import { moveTerminal } from '../../state/terminal-sessions.ts';
 
 /** Returns the chosen host while it exists, otherwise the first one. */
 export function useTerminalHost(): string | null {
-  const chosen = usePanels((state) => state.terminalHost);
-  return useCluster(({ start, snapshot }) => start?.watched?.terminal ?? hostOf(snapshot, chosen)?.name ?? null);
+  const chosen = useDock((state) => state.terminalHost);
+  return useCluster(({ start, snapshot }) => onlyShell(start) ?? hostOf(snapshot, chosen)?.name ?? null);
 }
 
 function hostOf(snapshot: Snapshot | null, chosen: string | null): MachineView | undefined {
@@ -28,21 +30,21 @@ export function startFollowingLiveHost(): void {
     const world = useCluster.getState();
     const { snapshot } = world;
     // Reviewing an earlier failure does not move the terminal.
-    if (!snapshot || world.start?.watched || isPast(world)) return;
-    const current = hostOf(snapshot, usePanels.getState().terminalHost);
+    if (!snapshot || !hasCapability('shells') || isPast(world)) return;
+    const current = hostOf(snapshot, useDock.getState().terminalHost);
     if (!current || current.power) return;
     const target = liveHost(snapshot.machines);
     if (!target) return;
     const from = current.name;
     const to = target.name;
     // Unlike `set`, this leaves an open Browser tab in front.
-    usePanels.setState({ terminalHost: to });
+    useDock.setState({ terminalHost: to });
     moveTerminal(from, to, t`${from} is down, so this terminal moved to ${to}.`);
   };
   useCluster.subscribe((state, before) => {
     if (state.snapshot?.machines !== before.snapshot?.machines || isPast(state) !== isPast(before)) follow();
   });
-  usePanels.subscribe((state, before) => {
+  useDock.subscribe((state, before) => {
     if (state.terminalHost !== before.terminalHost) follow();
   });
 }

@@ -1,15 +1,17 @@
 /** The panel below the picture: a host's terminal, or the Browser or an editor in its place. */
+
 import { t } from '@lingui/core/macro';
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { type ReactNode, Suspense, useEffect } from 'react';
 import { Button } from '../../components/button.tsx';
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { Menu, type MenuSection } from '../../components/menu.tsx';
+import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { useDock } from '../../state/dock.ts';
 import { useAfterFirstPaint } from '../../state/first-paint.ts';
-import { usePanels } from '../../state/panels.ts';
+import { changeSettings, useSettings } from '../../state/settings.ts';
 import { ensureSession } from '../../state/terminal-sessions.ts';
-import { useWatched } from '../../state/watched.ts';
 import { useEditorOf } from './editor/open-editors.ts';
 import { SuggestedCommands } from './suggested-commands.tsx';
 import { useTerminalHost } from './terminal-host.ts';
@@ -45,7 +47,7 @@ interface TerminalPanelProps {
 
 export function TerminalPanel({ folded = false, onFold, isBrowserBeside = false, children }: TerminalPanelProps) {
   const host = useTerminalHost();
-  const browserOpen = usePanels((state) => state.browserOpen) && !isBrowserBeside;
+  const browserOpen = useDock((state) => state.browserOpen) && !isBrowserBeside;
   const editor = useEditorOf(host);
   const afterPicture = useAfterFirstPaint();
   const sessionNumber = useCluster((state) => state.sessionNumber);
@@ -59,17 +61,13 @@ export function TerminalPanel({ folded = false, onFold, isBrowserBeside = false,
       <div
         id="terminal-tabs"
         data-theme="dark"
-        className="flex h-8 flex-none items-center gap-1 border-t border-line bg-stage px-2 text-t1 max-[720px]:h-auto max-[720px]:min-h-12 max-[720px]:flex-wrap max-[720px]:gap-0 max-[720px]:px-1"
+        className="flex h-8 flex-none items-center gap-1 border-t border-line bg-stage px-2 text-t1 phone:h-auto phone:min-h-12 phone:flex-wrap phone:gap-0 phone:px-1"
       >
         {host && <Header host={host} isCovered={browserOpen} />}
         {host && (
           <SuggestedCommands
             host={host}
-            className={
-              folded || browserOpen
-                ? ''
-                : 'max-[720px]:order-last max-[720px]:mb-1 max-[720px]:basis-full max-[720px]:justify-start'
-            }
+            className={folded || browserOpen ? '' : 'phone:order-last phone:mb-1 phone:basis-full phone:justify-start'}
           />
         )}
         {onFold && (
@@ -105,14 +103,15 @@ export function TerminalPanel({ folded = false, onFold, isBrowserBeside = false,
 }
 
 function Header({ host, isCovered }: { host: string; isCovered: boolean }) {
-  const watched = useWatched();
-  const browserOpen = usePanels((state) => state.browserOpen);
-  const readerMode = usePanels((state) => state.readerMode);
-  const set = usePanels((state) => state.set);
+  const hasShells = useCapability('shells');
+  const hasTraffic = useCapability('traffic');
+  const browserOpen = useDock((state) => state.browserOpen);
+  const readerMode = useSettings((state) => state.readerMode);
+  const set = useDock((state) => state.set);
   const hostButton = { variant: 'quiet', size: 'small', 'aria-label': t`Terminal host: ${host}` } as const;
   return (
     <>
-      {watched || isCovered ? (
+      {!hasShells || isCovered ? (
         <Button
           {...hostButton}
           className={isCovered ? '' : 'font-semibold text-t1!'}
@@ -130,7 +129,7 @@ function Header({ host, isCovered }: { host: string; isCovered: boolean }) {
           {host}
         </Menu>
       )}
-      {!watched && (
+      {hasTraffic && (
         <Button
           variant="quiet"
           size="small"
@@ -144,7 +143,7 @@ function Header({ host, isCovered }: { host: string; isCovered: boolean }) {
       <button
         type="button"
         aria-pressed={readerMode}
-        onClick={() => set({ readerMode: !readerMode })}
+        onClick={() => changeSettings({ readerMode: !readerMode })}
         className="sr-only bg-inverse px-2 text-on-inverse focus-visible:not-sr-only"
       >
         {t`Screen reader mode`}
@@ -154,7 +153,7 @@ function Header({ host, isCovered }: { host: string; isCovered: boolean }) {
 }
 
 function showTerminal(host: string): void {
-  usePanels.getState().set({ terminalHost: host, terminalFolded: false, terminalInUse: true, sheet: 'terminal' });
+  useDock.getState().set({ terminalHost: host, terminalFolded: false, terminalInUse: true, sheet: 'terminal' });
   // The menu holds the focus until it has closed.
   setTimeout(() => document.dispatchEvent(new CustomEvent('swarmscope:focus-terminal')));
 }

@@ -2,7 +2,7 @@
  * Tracks whether the terminal is in use, which makes it taller. Its height never changes while a pointer is down, so a
  * click always ends on the element on which it began.
  */
-import { usePanels } from '../../state/panels.ts';
+import { useDock } from '../../state/dock.ts';
 
 /** Listens on the whole page. Returns a function that stops it. */
 export function watchTerminalUse(): () => void {
@@ -12,7 +12,7 @@ export function watchTerminalUse(): () => void {
     const isInside = Boolean(element?.closest('#terminal'));
     // The time bar and the terminal's header move with its height, and so do their menus. A lesson and a finding set it themselves.
     if (!isInside && element?.closest('[data-dock], [data-overlay], [data-lesson], [data-keeps-terminal]')) return;
-    const { terminalInUse, set } = usePanels.getState();
+    const { terminalInUse, set } = useDock.getState();
     if (isInside !== terminalInUse) set({ terminalInUse: isInside });
   };
   const release = (): void => {

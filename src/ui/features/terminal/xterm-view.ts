@@ -7,12 +7,12 @@ import { t } from '@lingui/core/macro';
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
 import { themeOf } from '../../look/terminal-theme.ts';
+import { useDock } from '../../state/dock.ts';
 import '@xterm/xterm/css/xterm.css';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { fontMono } from '../../look/palette.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { fontsLoaded } from '../../state/fonts.ts';
-import { usePanels } from '../../state/panels.ts';
 import { clearPreview } from '../../state/preview-state.ts';
 import { attachSink, PREVIEW_KEY, resizeTerminal, sendInput } from '../../state/terminal-sessions.ts';
 import { takeDroppedFiles } from './drop-files.ts';
@@ -36,7 +36,7 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
   await fontLoaded();
   const element = document.createElement('div');
   element.className =
-    'absolute inset-y-0 right-0 left-4 max-[720px]:left-2 data-dropping:outline-2 data-dropping:-outline-offset-4 data-dropping:outline-t1';
+    'absolute inset-y-0 right-0 left-4 phone:left-2 data-dropping:outline-2 data-dropping:-outline-offset-4 data-dropping:outline-t1';
   parent.append(element);
   const terminal = new Terminal({
     fontFamily: fontMono,
@@ -98,7 +98,7 @@ function keepForTerminal(event: KeyboardEvent, terminal: Terminal): boolean {
   if (event.type !== 'keydown') return true;
   if (event.key === 'Escape' && event.shiftKey) {
     document.getElementById('terminal-tabs')?.querySelector('button')?.focus();
-    usePanels.getState().set({ terminalInUse: false });
+    useDock.getState().set({ terminalInUse: false });
     return false;
   }
   if (!event.ctrlKey || event.altKey || event.metaKey) return true;

@@ -1,7 +1,8 @@
 /** Converts between times, lanes and CSS pixels, for both drawing and hit-testing. */
+
 import type { Micros } from '../../../protocol/events.ts';
 import { type TimelineLane, timelineLanes } from '../../narration/lanes.ts';
-import { watchedNow } from '../../state/watched.ts';
+import { hasCapability } from '../../state/capabilities.ts';
 import { plainScale, type TimeScale } from './time-scale.ts';
 
 /** From the playhead to the right edge. */
@@ -14,7 +15,7 @@ export const axisHeight = 24;
 const watchedLanes: readonly TimelineLane[] = ['commands', 'raft', 'nodes', 'scheduling', 'tasks'];
 
 /** Returns the lanes from top to bottom. */
-export const shownLanes = (): readonly TimelineLane[] => (watchedNow() ? watchedLanes : timelineLanes);
+export const shownLanes = (): readonly TimelineLane[] => (hasCapability('internals') ? timelineLanes : watchedLanes);
 
 /** The geometry of the lanes. */
 export interface LaneGeometry {

@@ -1,4 +1,5 @@
 /** The one-line time bar: play, clock, speed, the track, and the buttons that open the timeline and the event log. */
+
 import { t } from '@lingui/core/macro';
 import { ChartNoAxesGantt, ChevronsRight, List, OctagonPause, X } from 'lucide-react';
 import { type ReactNode, Suspense, useRef, useState } from 'react';
@@ -6,9 +7,10 @@ import { lookNow, stopAt } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { Menu } from '../../components/menu.tsx';
+import { useCapability } from '../../state/capabilities.ts';
 import { type ClusterState, isPast, useCluster } from '../../state/cluster-store.ts';
-import { usePanels } from '../../state/panels.ts';
-import { useWatched } from '../../state/watched.ts';
+import { useDock } from '../../state/dock.ts';
+import { useSidePanel } from '../../state/side-panel.ts';
 import { SpeedMenu } from './speed-menu.tsx';
 import { Track } from './track.tsx';
 import { Clock, PlayButton } from './transport.tsx';
@@ -18,14 +20,14 @@ const TimelinePanel = lazyWithRetry(loadTimeline);
 
 /** The scrubber with the timeline's lanes below it, when they are open. */
 export function TimeBar({ phone = false }: { phone?: boolean }) {
-  const timelineOpen = usePanels((state) => state.timelineOpen);
+  const timelineOpen = useDock((state) => state.timelineOpen);
   return (
     <section aria-label={t`Time`} data-tour="time" className="flex-none border-t border-line bg-chrome">
       <Scrubber phone={phone}>
         <PanelButtons phone={phone} />
       </Scrubber>
       {timelineOpen && (
-        <div className="h-[clamp(160px,22dvh,200px)] border-t border-line max-[720px]:h-[210px]">
+        <div className="h-[clamp(160px,22dvh,200px)] border-t border-line phone:h-[210px]">
           <Suspense fallback={null}>
             <TimelinePanel />
           </Suspense>
@@ -44,7 +46,7 @@ function paceNote({ isRecorded, time: { slowed, skipping } }: ClusterState, isBr
 
 /** `children` are placed after the track. */
 export function Scrubber({ phone = false, children }: { phone?: boolean; children?: ReactNode }) {
-  const watched = useWatched();
+  const hasVirtualTime = useCapability('virtualTime');
   const [isDragging, setDragging] = useState(false);
   // The track must keep its width under the pointer.
   const showsPast = useHeld(useCluster(isPast), isDragging);
@@ -54,9 +56,9 @@ export function Scrubber({ phone = false, children }: { phone?: boolean; childre
   );
   return (
     <div className={`flex items-center ${phone ? 'h-12 px-1' : 'h-9 gap-1 pr-2 pl-4'}`}>
-      {!watched && <PlayButton />}
+      {hasVirtualTime && <PlayButton />}
       <Clock mostDecimals={phone ? 2 : 3} className={phone ? 'ml-1.5 text-small!' : 'ml-1'} />
-      {watched ? <LiveNote showsPast={showsPast} /> : !(phone && showsPast) && <SpeedMenu note={note} />}
+      {hasVirtualTime ? !(phone && showsPast) && <SpeedMenu note={note} /> : <LiveNote showsPast={showsPast} />}
       <Breakpoints phone={phone} />
       <Track onDragging={setDragging} />
       {showsPast && (
@@ -64,7 +66,7 @@ export function Scrubber({ phone = false, children }: { phone?: boolean; childre
           icon={ChevronsRight}
           aria-label={t`Back to now`}
           shortcut="n"
-          tooltip={watched ? t`Back to now` : t`You are viewing the past. Any action here starts a new branch.`}
+          tooltip={hasVirtualTime ? t`You are viewing the past. Any action here starts a new branch.` : t`Back to now`}
           onClick={() => void lookNow()}
         >
           {phone ? undefined : t`Back to now`}
@@ -89,14 +91,15 @@ function LiveNote({ showsPast }: { showsPast: boolean }) {
 }
 
 function PanelButtons({ phone }: { phone: boolean }) {
-  const timelineOpen = usePanels((state) => state.timelineOpen);
-  const eventsOpen = usePanels((state) => state.eventsOpen);
+  const timelineOpen = useDock((state) => state.timelineOpen);
+  const eventsOpen = useSidePanel((state) => state.eventsOpen);
   const isInspecting = useCluster((state) => state.isInspecting);
   const showsEvents = eventsOpen && !isInspecting;
-  const set = usePanels((state) => state.set);
+  const set = useDock((state) => state.set);
   const toggleEvents = () => {
     if (!showsEvents) useCluster.getState().select(null);
-    set({ eventsOpen: !showsEvents, ...(!showsEvents && { sheet: 'inspector' }) });
+    useSidePanel.setState({ eventsOpen: !showsEvents });
+    if (!showsEvents) set({ sheet: 'inspector' });
   };
   const [timeline, events] = [t`Timeline`, t`Events`];
   return (

@@ -11,9 +11,9 @@ import { StepButtons } from './transport.tsx';
 export default function TimelinePanel() {
   const folded = useTimeline((state) => state.folded);
   return (
-    <div className="flex h-full max-[720px]:flex-col-reverse">
+    <div className="flex h-full phone:flex-col-reverse">
       <Lanes />
-      <div className="flex flex-none flex-col items-start gap-0.5 border-l border-line p-2 max-[720px]:flex-row max-[720px]:border-0 max-[720px]:px-1 max-[720px]:py-0 max-[720px]:[&_[data-label]]:sr-only">
+      <div className="flex flex-none flex-col items-start gap-0.5 border-l border-line p-2 phone:flex-row phone:border-0 phone:px-1 phone:py-0 phone:[&_[data-label]]:sr-only">
         <StepButtons />
         <BookmarkMenu />
         <BranchPicker />

@@ -47,7 +47,7 @@ export function Track({ onDragging }: { onDragging: (isDragging: boolean) => voi
       aria-label={t`Playhead`}
       aria-valuemin={0}
       aria-valuenow={0}
-      className="relative mx-3 h-8 min-w-10 flex-1 cursor-pointer touch-none rounded-control outline-offset-2 contain-layout contain-size select-none max-[720px]:h-11"
+      className="relative mx-3 h-8 min-w-10 flex-1 cursor-pointer touch-none rounded-control outline-offset-2 contain-layout contain-size select-none phone:h-11"
       onKeyDown={(event) => onKey(event, milestones)}
       onPointerDown={(event) => {
         if (event.button !== 0) return;

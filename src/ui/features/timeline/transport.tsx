@@ -1,14 +1,15 @@
 /** The basic controls of virtual time: play, step, and the clock. */
+
 import { t } from '@lingui/core/macro';
 import { Pause, Play, SkipBack, StepBack, StepForward } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { lookAt, stepToNextEvent, togglePlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { decimalsFor, timeText } from '../../narration/time-text.ts';
+import { useCapability } from '../../state/capabilities.ts';
 import { useCluster, wantedTime } from '../../state/cluster-store.ts';
 import { onTick } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
-import { useWatched } from '../../state/watched.ts';
 
 export function PlayButton() {
   const playing = useCluster((state) => wantedTime(state).playing);
@@ -26,10 +27,10 @@ export function PlayButton() {
 
 /** A real swarm cannot be stepped forward, but its past can be reviewed. */
 export function StepButtons() {
-  const watched = useWatched();
+  const hasVirtualTime = useCapability('virtualTime');
   return (
     <span className="flex flex-none">
-      {!watched && (
+      {hasVirtualTime && (
         <Button
           variant="quiet"
           icon={SkipBack}
@@ -45,7 +46,7 @@ export function StepButtons() {
         shortcut=","
         onClick={() => void lookAt('back')}
       />
-      {!watched && (
+      {hasVirtualTime && (
         <Button
           variant="quiet"
           icon={StepForward}
@@ -67,7 +68,7 @@ interface ClockProps {
 
 /** The virtual clock. It is updated on every beat, outside React, and shows fractions only while paused or in slow motion. */
 export function Clock({ className = '', leastDigits = 7, mostDecimals = 3 }: ClockProps) {
-  const isWatched = useWatched() !== undefined;
+  const hasVirtualTime = useCapability('virtualTime');
   const ref = useRef<HTMLTimeElement>(null);
   useEffect(() => {
     let shown = '';
@@ -86,7 +87,7 @@ export function Clock({ className = '', leastDigits = 7, mostDecimals = 3 }: Clo
     <time
       ref={ref}
       role="timer"
-      aria-label={isWatched ? t`Time of day` : t`Virtual time`}
+      aria-label={hasVirtualTime ? t`Virtual time` : t`Time of day`}
       aria-live="off"
       className={`block h-6 flex-none overflow-hidden text-center text-lens leading-6 font-semibold whitespace-nowrap contain-strict ${className}`}
     />

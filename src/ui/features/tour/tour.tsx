@@ -1,9 +1,10 @@
 /** The tour: frames one part of the page after another, with a card that explains it. The page stays usable. */
+
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { Button } from '../../components/button.tsx';
-import { usePanels } from '../../state/panels.ts';
+import { useDock } from '../../state/dock.ts';
 import { endTour, useTour } from '../../state/tour-state.ts';
 import { cardPosition, type Rectangle } from './card-position.ts';
 
@@ -53,7 +54,7 @@ export default function Tour() {
   useReturnOfFocus();
   useEffect(() => {
     // On a phone, open panels would leave little of the picture.
-    usePanels.getState().set({ browserOpen: false, sheetUp: false, sheet: 'inspector' });
+    useDock.getState().set({ browserOpen: false, sheetUp: false, sheet: 'inspector' });
     const onKey = (event: KeyboardEvent) => {
       if (event.key !== 'Escape') return;
       event.preventDefault();

@@ -1,9 +1,10 @@
 /** The bar below the diagram. It explains one thing at a time: a step of a followed request, a link, or the picture itself. */
+
 import { plural, t } from '@lingui/core/macro';
 import { ChevronLeft, ChevronRight, X } from 'lucide-react';
 import type { JSX, ReactNode } from 'react';
 import { Button } from '../../components/button.tsx';
-import { useWatched } from '../../state/watched.ts';
+import { useCapability } from '../../state/capabilities.ts';
 import { ClientRateMenu } from '../canvas/controls/client-rate-menu.tsx';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import { type Diagram, type Link, linksOf, worstPort } from './diagram.ts';
@@ -18,9 +19,9 @@ import { takesVotes } from './workloads.ts';
 
 export function InfoBar({ diagram, emphasis }: { diagram: Diagram; emphasis: Emphasis }): JSX.Element {
   const { walk, active } = emphasis;
-  const isWatched = useWatched() !== undefined;
+  const hasTraffic = useCapability('traffic');
   const isPending = useFollowing(({ following }) => following !== null && following.phase !== 'walking');
-  const entrances = isWatched ? [] : entrancesOf(diagram.shown);
+  const entrances = hasTraffic ? entrancesOf(diagram.shown) : [];
   return (
     <div className="flex min-h-11 flex-none items-center gap-x-3 gap-y-1 border-t border-line px-4 py-0.5 @max-2xl:flex-wrap @max-2xl:py-2">
       <div className={walk ? 'contents @max-5xl:hidden' : 'contents'}>
@@ -33,7 +34,7 @@ export function InfoBar({ diagram, emphasis }: { diagram: Diagram; emphasis: Emp
         {walk ? (
           <Step walk={walk} link={active} />
         ) : (
-          <Situation diagram={diagram} picked={active} isWatched={isWatched} />
+          <Situation diagram={diagram} picked={active} hasTraffic={hasTraffic} />
         )}
       </div>
       <div className="ml-auto flex flex-none items-center gap-1">
@@ -59,8 +60,8 @@ function problemsOf(diagram: Diagram): Link[] {
   return problems.sort((a, b) => Number(!a.from) - Number(!b.from) || byStatus(worstPort(a), worstPort(b)));
 }
 
-function Situation(props: { diagram: Diagram; picked: Link | undefined; isWatched: boolean }): JSX.Element {
-  const { diagram, picked, isWatched } = props;
+function Situation(props: { diagram: Diagram; picked: Link | undefined; hasTraffic: boolean }): JSX.Element {
+  const { diagram, picked, hasTraffic } = props;
   const following = useFollowing((state) => state.following);
   if (following?.phase === 'sending')
     return <Message headline={t`The request is on its way.`}>{t`Waiting for the answer…`}</Message>;
@@ -71,7 +72,7 @@ function Situation(props: { diagram: Diagram; picked: Link | undefined; isWatche
       </Message>
     );
   const link = picked ?? problemsOf(diagram)[0];
-  const { headline, detail } = link ? explainLink(link) : legendOf(diagram, isWatched);
+  const { headline, detail } = link ? explainLink(link) : legendOf(diagram, hasTraffic);
   return (
     <Message headline={headline} isBad={link && isProblem(worstPort(link).status)}>
       {detail}
@@ -79,11 +80,11 @@ function Situation(props: { diagram: Diagram; picked: Link | undefined; isWatche
   );
 }
 
-function legendOf(diagram: Diagram, isWatched: boolean): Explanation {
+function legendOf(diagram: Diagram, hasTraffic: boolean): Explanation {
   const { shown, groups } = diagram;
   const boxes = groups.flatMap((group) => [...group.boxes.values()]);
   const hasAreas = shown.some(({ networks }) => networks.length > 0) || boxes.some(({ kind }) => kind === 'vacancy');
-  if (isWatched)
+  if (!hasTraffic)
     return {
       headline: t`Boxes are services, and areas are networks.`,
       detail: t`Docker does not report the connections of a real swarm, so there are no arrows between services.`,

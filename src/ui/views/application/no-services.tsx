@@ -1,14 +1,16 @@
 /** Stands in for the diagram while there is nothing to draw. */
+
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { Button } from '../../components/button.tsx';
+import { useCapability } from '../../state/capabilities.ts';
+import { openDialog } from '../../state/dialog.ts';
 import { useFilter } from '../../state/filter.ts';
-import { usePanels } from '../../state/panels.ts';
-import { useWatched } from '../../state/watched.ts';
+import { useGuide } from '../../state/guide.ts';
 
 export function NoServices({ isFiltered }: { isFiltered: boolean }): JSX.Element {
-  const isWatched = useWatched() !== undefined;
-  const hasLesson = usePanels((state) => state.lesson !== null);
+  const hasScenarios = useCapability('scenarios');
+  const hasLesson = useGuide((state) => state.lesson !== null);
   return (
     <div className="grid flex-1 place-content-center justify-items-center gap-2 px-6 text-center">
       <p className="text-heading font-bold">{isFiltered ? t`No service matches the filter` : t`No services yet`}</p>
@@ -22,8 +24,8 @@ export function NoServices({ isFiltered }: { isFiltered: boolean }): JSX.Element
           <code className="rounded-control bg-chrome px-3 py-2 font-mono text-small select-all">
             docker service create --name web -p 80:80 nginx
           </code>
-          {!isWatched && (
-            <Button className="mt-2" onClick={() => usePanels.getState().set({ dialog: 'starts' })}>
+          {hasScenarios && (
+            <Button className="mt-2" onClick={() => openDialog('starts')}>
               {t`Choose an example scenario`}
             </Button>
           )}

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { MonitorSmartphone } from 'lucide-react';
 import type { JSX } from 'react';
-import { watchedNow } from '../../state/watched.ts';
+import { hasCapability } from '../../state/capabilities.ts';
 import type { Box, Group } from './diagram.ts';
 import { fitText } from './fit-text.ts';
 import type { Density, Rect } from './layout/types.ts';
@@ -67,7 +67,7 @@ function textsOf(box: Props['box'], { links, stack }: Group): [string, Line[]] {
   switch (box.kind) {
     case 'clients': {
       // A real swarm does not reveal its clients, only where they can connect.
-      if (watchedNow()) return [t`Published`, []];
+      if (!hasCapability('traffic')) return [t`Published`, []];
       const rows = [...links.values()].flatMap(({ from, ports }) =>
         from === null ? ports.flatMap(({ connection }) => connection ?? []) : [],
       );

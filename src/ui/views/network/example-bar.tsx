@@ -1,9 +1,10 @@
 /** Leads through an example one step at a time, in a bar that leaves the picture in sight. */
+
 import { t } from '@lingui/core/macro';
 import { Play, X } from 'lucide-react';
 import { type JSX, useState } from 'react';
 import { Button } from '../../components/button.tsx';
-import { usePanels } from '../../state/panels.ts';
+import { useDock } from '../../state/dock.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { causeFault } from '../../state/worker-client.ts';
 import { type ExampleStep, useExample } from './examples.ts';
@@ -17,7 +18,7 @@ export function ExampleBar(): JSX.Element | null {
   const run = async (next: ExampleStep) => {
     setError('');
     if ('command' in next) {
-      usePanels.getState().set({ terminalHost: next.host });
+      useDock.getState().set({ terminalHost: next.host });
       typeCommand(next.host, next.command);
     } else {
       const result = await causeFault(next.fault);

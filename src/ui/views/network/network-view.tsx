@@ -1,4 +1,5 @@
 /** The Network view: one real request at three depths, with the controls to send another. */
+
 import { t } from '@lingui/core/macro';
 import { Network, Play } from 'lucide-react';
 import { type JSX, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
@@ -11,9 +12,9 @@ import { Button } from '../../components/button.tsx';
 import { TabList } from '../../components/tabs.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useComparison } from '../../state/comparison.ts';
+import { useDock } from '../../state/dock.ts';
 import { filterSnapshot, useFilter } from '../../state/filter.ts';
 import { isComparisonFrame } from '../../state/is-comparison-frame.ts';
-import { usePanels } from '../../state/panels.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { send } from '../../state/worker-client.ts';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
@@ -75,7 +76,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
       aria-label={t`Network`}
       className="@container flex h-full w-full flex-col overflow-y-auto bg-stage"
     >
-      <div className="flex flex-none flex-wrap items-center gap-x-2 gap-y-1 px-4 pt-1 max-[720px]:px-2.5">
+      <div className="flex flex-none flex-wrap items-center gap-x-2 gap-y-1 px-4 pt-1 phone:px-2.5">
         <DepthTabs depth={depth} />
         {!isNarrow && <FilterControl />}
         {canSend && <ExamplesMenu isIconOnly={isNarrow} />}
@@ -167,9 +168,9 @@ function DepthTabs({ depth }: { depth: Depth }) {
       ]}
       active={depth}
       onChange={useNetworkView.getState().setDepth}
-      className="mr-auto flex rounded-control border border-line2 max-[720px]:w-full"
+      className="mr-auto flex rounded-control border border-line2 phone:w-full"
       tabClass={(isActive) =>
-        `h-[30px] px-3 text-body whitespace-nowrap first:rounded-l-[5px] last:rounded-r-[5px] not-first:border-l not-first:border-line2 max-[720px]:h-11 max-[720px]:flex-auto max-[720px]:px-1 ${isActive ? 'bg-inverse font-semibold text-on-inverse' : 'text-t2 hover:bg-raise hover:text-t1'}`
+        `h-[30px] px-3 text-body whitespace-nowrap first:rounded-l-[5px] last:rounded-r-[5px] not-first:border-l not-first:border-line2 phone:h-11 phone:flex-auto phone:px-1 ${isActive ? 'bg-inverse font-semibold text-on-inverse' : 'text-t2 hover:bg-raise hover:text-t1'}`
       }
     />
   );
@@ -195,7 +196,7 @@ function Summary({ snapshot, route, port, canSend, isTraced, children }: Summary
   else if (isWaiting && route?.status !== 'pending') text = { lead: t`The request is on its way.`, explanation: '' };
   else text = route ? routeText(snapshot, route) : invitation(port, isFiltered, canSend);
   return (
-    <div className="flex min-h-11 flex-none flex-wrap items-center gap-x-2 px-4 py-0.5 max-[720px]:px-2.5">
+    <div className="flex min-h-11 flex-none flex-wrap items-center gap-x-2 px-4 py-0.5 phone:px-2.5">
       <p
         role="status"
         // Samples of the background traffic change every few seconds and would talk over everything else.
@@ -242,8 +243,8 @@ function invitation(published: PublishedPort | undefined, isFiltered: boolean, c
 
 function publishService(): void {
   const { snapshot } = useCluster.getState();
-  const host = snapshot && typingHost(snapshot, usePanels.getState().terminalHost, PUBLISH_COMMAND);
+  const host = snapshot && typingHost(snapshot, useDock.getState().terminalHost, PUBLISH_COMMAND);
   if (!host) return;
-  usePanels.getState().set({ terminalHost: host });
+  useDock.getState().set({ terminalHost: host });
   typeCommand(host, PUBLISH_COMMAND);
 }

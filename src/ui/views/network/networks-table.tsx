@@ -73,7 +73,7 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
                     <button
                       type="button"
                       {...objectProps(`machine:${machine.name}`)}
-                      className={`h-6 rounded-control text-lens font-bold max-[720px]:h-11 ${highlight(`machine:${machine.name}`)}`}
+                      className={`h-6 rounded-control text-lens font-bold phone:h-11 ${highlight(`machine:${machine.name}`)}`}
                     >
                       {machine.name}
                     </button>
@@ -205,7 +205,7 @@ function Members({ snapshot, network, label, balancers, endpoints, rates }: Memb
             type="button"
             {...objectProps(ref)}
             style={{ background: fill, borderColor: edge, color: ink }}
-            className={`flex h-6 items-center gap-1.5 rounded-control border px-1.5 text-caption whitespace-nowrap max-[720px]:h-11 ${highlight(ref)}`}
+            className={`flex h-6 items-center gap-1.5 rounded-control border px-1.5 text-caption whitespace-nowrap phone:h-11 ${highlight(ref)}`}
           >
             <b>{withoutIds(endpoint.name)}</b>
             <span className="font-mono">{endpoint.interfaces.find((one) => one.network === network)?.address}</span>

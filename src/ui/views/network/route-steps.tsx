@@ -89,7 +89,7 @@ function StepCard(props: { step: Step; number: number; route: Route; hasFailed: 
             <button
               type="button"
               onClick={openHops}
-              className="-my-1 h-6 flex-none underline underline-offset-2 hover:text-t1 max-[720px]:-my-3.5 max-[720px]:h-11"
+              className="-my-1 h-6 flex-none underline underline-offset-2 hover:text-t1 phone:-my-3.5 phone:h-11"
             >
               {first === last ? t`Hop ${first}` : t`Hops ${first}–${last}`}
             </button>

@@ -5,9 +5,9 @@ import { Trans } from '@lingui/react/macro';
 import { type CSSProperties, type JSX, useLayoutEffect, useRef } from 'react';
 import { isLaptop } from '../../../protocol/start.ts';
 import { useCanFault } from '../../actions/quick-actions.ts';
+import { useCapability } from '../../state/capabilities.ts';
+import { useGuide } from '../../state/guide.ts';
 import { useMedia } from '../../state/hooks.ts';
-import { usePanels } from '../../state/panels.ts';
-import { useWatched } from '../../state/watched.ts';
 import { tileInset } from './card-layout.ts';
 import type { Density } from './density.ts';
 import { FlightLayer } from './flight-layer.ts';
@@ -24,9 +24,10 @@ import './overview.css';
 export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: Measure }): JSX.Element {
   const { model, density, width, height, tray } = layout;
   const canKill = useCanFault();
-  const isWatched = useWatched() !== undefined;
+  const hasShells = useCapability('shells');
+  const hasTraffic = useCapability('traffic');
   // A lesson gives its own instructions.
-  const hasLesson = usePanels((state) => state.lesson !== null);
+  const hasLesson = useGuide((state) => state.lesson !== null);
   const reducedMotion = useMedia('(prefers-reduced-motion: reduce)');
   const root = useRef<HTMLDivElement>(null);
   const markers = useRef<HTMLDivElement>(null);
@@ -52,13 +53,13 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
       {...diagramHandlers}
     >
       <RaftBands layout={layout} />
-      {!model.raft && !hasLesson && !isWatched && <NoSwarmHint layout={layout} />}
+      {!model.raft && !hasLesson && hasShells && <NoSwarmHint layout={layout} />}
       {cards.map((card) => (
         <NodeCard key={card.node.name} card={card} density={density} canKill={canKill} />
       ))}
       <svg aria-hidden="true" width={width} height={height} fill="none" className="overview-lines">
         <RaftArcs layout={layout} />
-        {!isWatched && <ClientLines layout={layout} />}
+        {hasTraffic && <ClientLines layout={layout} />}
         {model.networks.map((network) => (
           <NetworkLine key={network.id} layout={layout} network={network} />
         ))}

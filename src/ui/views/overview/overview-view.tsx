@@ -1,7 +1,8 @@
 /** The Overview: the sidebar, and the cluster as cards. A cluster that is too large for cards is shown on the zoomable map instead. */
+
 import { type JSX, type RefObject, Suspense, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { lazyWithRetry } from '../../components/lazy.tsx';
-import { useMedia } from '../../state/hooks.ts';
+import { useIsPhone } from '../../state/breakpoints.ts';
 import { ClusterDiagram } from './cluster-diagram.tsx';
 import { layoutOverview } from './layout.ts';
 import { useMeasure } from './measure.ts';
@@ -25,7 +26,7 @@ export function Overview(): JSX.Element {
   const { width, height } = useSize(root);
   const model = useOverviewModel();
   const measure = useMeasure();
-  const touch = useMedia('(max-width: 720px)');
+  const touch = useIsPhone();
   const isStacked = width < STACKED_BELOW;
   const sidebar = isStacked ? 0 : width >= WIDE_FROM ? SIDEBAR_WIDTH.wide : SIDEBAR_WIDTH.usual;
   const layout = useMemo(() => {

@@ -1,8 +1,9 @@
 /** Handles selection, hover and the context menu for every element with a `data-ref`, at the picture's root. */
+
 import type { DOMAttributes, MouseEvent } from 'react';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { usePanels } from '../../state/panels.ts';
+import { useDock } from '../../state/dock.ts';
 
 /** Tooltips are portals, whose events bubble through React although they lie outside the picture. */
 function targetOf({ target, currentTarget }: MouseEvent): Element | null {
@@ -25,7 +26,7 @@ export const diagramHandlers: DOMAttributes<HTMLElement> = {
       clickedNode = isAction(event) ? undefined : targetOf(event)?.closest<HTMLElement>('[data-node]')?.dataset.node;
     } else if (clickedNode !== undefined) {
       event.stopPropagation();
-      usePanels.getState().set({ terminalHost: clickedNode, terminalFolded: false });
+      useDock.getState().set({ terminalHost: clickedNode, terminalFolded: false });
     }
   },
   onClick(event) {

@@ -1,4 +1,5 @@
 /** The Raft view: the ring of managers beside the message sequence chart and the replicated log. */
+
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useMemo, useRef, useState } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
@@ -6,7 +7,8 @@ import type { RaftView as RaftState } from '../../../protocol/snapshot.ts';
 import { TabList } from '../../components/tabs.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useFilter, useFiltered } from '../../state/filter.ts';
-import { usePanels } from '../../state/panels.ts';
+import { useGuide } from '../../state/guide.ts';
+import { useRaftPanel } from '../../state/raft-panel.ts';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import { useElementSize } from '../canvas/element-size.ts';
 import { LogTable } from './log-table.tsx';
@@ -32,7 +34,7 @@ export default function RaftView(): JSX.Element {
   // Followers count as silent after two seconds, so half-second steps are precise enough.
   const now = useCluster((state) => Math.floor((state.snapshot?.now ?? 0) / 500_000) * 500_000);
   const managers = useMemo(() => managersOf({ machines: machines ?? [], quorum }), [machines, quorum]);
-  const hasLesson = usePanels((state) => state.lesson !== null);
+  const hasLesson = useGuide((state) => state.lesson !== null);
   const isWide = width >= TWO_COLUMNS;
   return (
     <div ref={root} data-view="raft" className={`h-full bg-stage ${isWide ? 'flex' : 'overflow-y-auto'}`}>
@@ -121,7 +123,7 @@ interface DetailsProps {
 }
 
 function Details({ managers, now, width, showsBoth, className }: DetailsProps): JSX.Element {
-  const tab = usePanels((state) => state.raftPanel);
+  const tab = useRaftPanel((state) => state.raftPanel);
   const [collapse, setCollapse] = useState(true);
   const logs = useLastKnownLogs(managers, now);
   const panel = useRef<HTMLDivElement>(null);
@@ -146,16 +148,16 @@ function Details({ managers, now, width, showsBoth, className }: DetailsProps): 
               { id: 'log', label: t`Replicated log` },
             ]}
             active={tab}
-            onChange={(raftPanel) => usePanels.getState().set({ raftPanel })}
+            onChange={(raftPanel) => useRaftPanel.setState({ raftPanel })}
             controls="raft-details"
             className="flex gap-4 px-3"
             tabClass={(active) =>
-              `h-8 border-b-2 max-[720px]:h-11 ${active ? 'border-accent font-semibold' : 'border-transparent text-t2 hover:text-t1'}`
+              `h-8 border-b-2 phone:h-11 ${active ? 'border-accent font-semibold' : 'border-transparent text-t2 hover:text-t1'}`
             }
           />
         )}
         {showsChart && (
-          <label className="flex min-h-6 cursor-pointer items-center gap-1.5 pl-3 text-small text-t2 max-[720px]:min-h-11">
+          <label className="flex min-h-6 cursor-pointer items-center gap-1.5 pl-3 text-small text-t2 phone:min-h-11">
             <input
               type="checkbox"
               checked={collapse}

@@ -1,10 +1,11 @@
 /** The ring of managers, with the network links between them and the messages on those links. */
+
 import { t } from '@lingui/core/macro';
 import { type JSX, useMemo } from 'react';
 import { linkBetween } from '../../actions/link-effects.ts';
+import { useIsPhone } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Point } from '../../state/geometry.ts';
-import { useMedia } from '../../state/hooks.ts';
 import { useTools } from '../../state/tools.ts';
 import type { Manager } from './managers.ts';
 import { layoutRing, pointOnLink } from './ring-layout.ts';
@@ -23,7 +24,7 @@ interface Props {
 const MAX_LINKED = 9;
 
 export function Ring({ managers, matching, width, height }: Props): JSX.Element {
-  const isPhone = useMedia('(max-width: 720px)');
+  const isPhone = useIsPhone();
   const names = managers.map(({ name }) => name).join(' ');
   const { layout, centers } = useMemo(() => {
     const list = names.split(' ');

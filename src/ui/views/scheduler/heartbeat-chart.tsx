@@ -28,7 +28,7 @@ export function HeartbeatChart({ nodes, width }: { nodes: ReadonlySet<string>; w
     <>
       <TimeChart name={t`Node heartbeats`} window={window} labelWidth={LABEL_WIDTH}>
         {rows.map((row) => (
-          <div key={row.machine} className="flex h-8 border-t border-line max-[720px]:h-[45px]">
+          <div key={row.machine} className="flex h-8 border-t border-line phone:h-[45px]">
             <button
               type="button"
               {...objectProps(`machine:${row.machine}`)}

@@ -107,7 +107,7 @@ function NodeName({ name }: { name: string }): JSX.Element {
       <button
         type="button"
         {...objectProps(`machine:${name}`)}
-        className="h-6 px-2 font-semibold whitespace-nowrap hover:underline max-[720px]:h-11"
+        className="h-6 px-2 font-semibold whitespace-nowrap hover:underline phone:h-11"
       >
         {name}
       </button>

@@ -1,4 +1,5 @@
 /** Shows how the scheduler chose a node for one task of a service, and steps through its earlier decisions. */
+
 import { t } from '@lingui/core/macro';
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { type JSX, type ReactNode, useCallback, useMemo, useState } from 'react';
@@ -7,9 +8,9 @@ import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
 import { timeText } from '../../narration/time-text.ts';
+import { useCapability } from '../../state/capabilities.ts';
 import { eventsShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
-import { useWatched } from '../../state/watched.ts';
 import { NodeTable } from './node-table.tsx';
 import { decisionsOf, filterText, type Placement, placementOf, rankText } from './placement.ts';
 
@@ -31,20 +32,20 @@ export function PlacementPanel({ service, nodes, className }: Props): JSX.Elemen
   const index = pinned === null ? decisions.length - 1 : decisions.findLastIndex((event) => event.id <= pinned);
   const event = decisions[index] ?? decisions[0];
   const placement = useMemo(() => event && placementOf(event, useCluster.getState().snapshot, name), [event, name]);
-  const watched = useWatched();
+  const hasInternals = useCapability('internals');
   const look = serviceIdentity(
     service.hueIndex,
     useCluster((state) => state.theme),
   );
   const label = t`Scheduling decision`;
-  if (watched || !placement) {
+  if (!hasInternals || !placement) {
     return (
       <section aria-label={label} className={`grid place-content-center px-6 py-4 text-center text-t2 ${className}`}>
-        {watched
-          ? t`A real swarm reports where its tasks run, but not how the scheduler chose those nodes.`
-          : service.mode.startsWith('global')
+        {hasInternals
+          ? service.mode.startsWith('global')
             ? t`${name} is a global service. It gets one task on every eligible node, so the scheduler has no nodes to rank.`
-            : t`There is no recent scheduling decision for ${name}. Scale it up to see one.`}
+            : t`There is no recent scheduling decision for ${name}. Scale it up to see one.`
+          : t`A real swarm reports where its tasks run, but not how the scheduler chose those nodes.`}
       </section>
     );
   }
@@ -55,10 +56,10 @@ export function PlacementPanel({ service, nodes, className }: Props): JSX.Elemen
   return (
     <section aria-label={label} className={`@container flex min-w-0 flex-col ${className}`}>
       <div className="flex min-h-8 flex-none flex-wrap items-center gap-x-2 px-4">
-        <h2 className="mr-auto text-large font-semibold wrap-anywhere max-[720px]:mt-2 max-[720px]:w-full">
+        <h2 className="mr-auto text-large font-semibold wrap-anywhere phone:mt-2 phone:w-full">
           {chosen === null ? t`Why ${task} has no node` : t`Why ${task} went to ${chosen}`}
         </h2>
-        <span className="text-small text-t2 max-[720px]:mr-auto">{t`Decision ${number} of ${total}, at ${time}`}</span>
+        <span className="text-small text-t2 phone:mr-auto">{t`Decision ${number} of ${total}, at ${time}`}</span>
         <Button
           size="small"
           icon={ChevronLeft}

@@ -1,12 +1,13 @@
 /** The Scheduler view: for one service, how the scheduler chose a node for a task, beside the history of its tasks. */
+
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useMemo, useState } from 'react';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { TabList } from '../../components/tabs.tsx';
+import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useFiltered } from '../../state/filter.ts';
 import { splitRef, taskWithId } from '../../state/rows.ts';
-import { useWatched } from '../../state/watched.ts';
 import { CommandButton } from '../canvas/controls/command-button.tsx';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import { useElementSize } from '../canvas/element-size.ts';
@@ -39,7 +40,7 @@ export default function SchedulerView(): JSX.Element {
               <span className="text-small text-t2">{t`Service`}</span>
               <ServicePicker services={services} shown={service} onChoose={setChosen} width={width - HEADER_RESERVE} />
               {service.updateStatus && (
-                <p className="text-small text-t2 first-letter:uppercase max-[720px]:order-last">
+                <p className="text-small text-t2 first-letter:uppercase phone:order-last">
                   {service.updateStatus.message}
                 </p>
               )}
@@ -102,7 +103,7 @@ function History({ service, nodes, isFiltered, isWide }: HistoryProps): JSX.Elem
   const [panel, { width, height }] = useElementSize<HTMLDivElement>();
   const [tab, setTab] = useState<'tasks' | 'heartbeats'>('tasks');
   // A real swarm does not report heartbeats.
-  const heartbeats = useWatched() ? [] : [{ id: 'heartbeats', label: t`Node heartbeats` } as const];
+  const heartbeats = useCapability('internals') ? [{ id: 'heartbeats', label: t`Node heartbeats` } as const] : [];
   return (
     <div className={`flex min-w-0 flex-col border-line ${isWide ? 'flex-1 border-l' : 'border-t'}`}>
       <TabList
@@ -113,7 +114,7 @@ function History({ service, nodes, isFiltered, isWide }: HistoryProps): JSX.Elem
         controls="scheduler-history"
         className="flex flex-none gap-4 px-4"
         tabClass={(active) =>
-          `h-8 border-b-2 max-[720px]:h-11 ${active ? 'border-accent font-semibold' : 'border-transparent text-t2 hover:text-t1'}`
+          `h-8 border-b-2 phone:h-11 ${active ? 'border-accent font-semibold' : 'border-transparent text-t2 hover:text-t1'}`
         }
       />
       <div ref={panel} id="scheduler-history" role="tabpanel" className="flex min-h-0 flex-auto flex-col">

@@ -47,11 +47,7 @@ export function TaskHistory({ service, nodes, width, height }: Props): JSX.Eleme
     <>
       <TimeChart name={t`Task history of ${name}`} window={window} labelWidth={labelWidth} marks={marks}>
         {shown.map((lane) => (
-          <div
-            key={lane.key}
-            className="flex border-t border-line max-[720px]:min-h-[45px]"
-            style={{ height: rowHeight }}
-          >
+          <div key={lane.key} className="flex border-t border-line phone:min-h-[45px]" style={{ height: rowHeight }}>
             <LaneLabel lane={lane} width={labelWidth} />
             <div className="relative flex-1">
               {lane.bars.map((bar) => (

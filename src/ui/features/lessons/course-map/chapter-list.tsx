@@ -1,9 +1,11 @@
 /** One chapter of the course map, with its lessons and its test. */
+
 import { t } from '@lingui/core/macro';
 import { Circle, CircleCheck, CircleDotDashed, Flag } from 'lucide-react';
 import type { LessonSummary } from '../../../../content/lessons/markdown/read-summary.ts';
 import { isChapterTest } from '../../../../content/lessons/outline.ts';
 import { useTooltip } from '../../../components/tooltip.tsx';
+import { PHONE } from '../../../state/breakpoints.ts';
 import { useMedia } from '../../../state/hooks.ts';
 import type { CourseChapter } from '../course.ts';
 import type { Progress } from '../progress.ts';
@@ -51,7 +53,7 @@ const iconColours: Record<LessonStatus, string> = {
 function LessonRow({ lesson: { id, title, about, minutes }, status }: { lesson: LessonSummary; status: LessonStatus }) {
   const isRunning = useRunningLesson() === id;
   // Without a pointer that hovers, the description is part of the row.
-  const showsAbout = useMedia('(max-width: 720px), (hover: none)');
+  const showsAbout = useMedia(`${PHONE}, (hover: none)`);
   const { triggerProps, overlay } = useTooltip(showsAbout ? undefined : about, undefined, {});
   const Icon = { done: CircleCheck, started: CircleDotDashed, new: isChapterTest(id) ? Flag : Circle }[status];
   return (
@@ -61,7 +63,7 @@ function LessonRow({ lesson: { id, title, about, minutes }, status }: { lesson: 
         {...triggerProps}
         aria-current={isRunning ? 'true' : undefined}
         onClick={() => openLesson(id)}
-        className="flex w-full items-start gap-2 rounded-control px-1.5 py-[3px] text-left hover:bg-raise aria-[current]:bg-accent/10 max-[720px]:min-h-11 max-[720px]:py-1.5"
+        className="flex w-full items-start gap-2 rounded-control px-1.5 py-[3px] text-left hover:bg-raise aria-[current]:bg-accent/10 phone:min-h-11 phone:py-1.5"
       >
         <Icon size={16} aria-hidden="true" className={`mt-0.5 flex-none ${iconColours[status]}`} />
         <span className="min-w-0 flex-1">

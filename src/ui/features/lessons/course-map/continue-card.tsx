@@ -31,7 +31,7 @@ export function ContinueCard({ progress }: { progress: Progress }) {
             data-begin-here=""
             aria-describedby={titleId}
             onClick={running ? returnToLesson : () => continueLesson(next.id)}
-            className="max-[720px]:order-1 max-[720px]:w-full"
+            className="phone:order-1 phone:w-full"
           >
             {isNew && !running ? t`Start the course` : t`Continue`}
           </Button>
@@ -43,7 +43,7 @@ export function ContinueCard({ progress }: { progress: Progress }) {
       ) : (
         <p className="flex-1 basis-64 text-large font-[650]">{t`You have completed the course. Try an incident next.`}</p>
       )}
-      <div className="grid w-60 gap-1 text-small text-t2 max-[720px]:order-2 max-[720px]:w-full">
+      <div className="grid w-60 gap-1 text-small text-t2 phone:order-2 phone:w-full">
         <span className="font-semibold text-t1">{t`You have completed ${done} of ${total}.`}</span>
         <ProgressBar standing={standing} />
         <span>{done === 0 || done === total ? t`About ${time} in total` : t`About ${left} left of ${time}`}</span>

@@ -1,5 +1,6 @@
 /** Opens a lesson from the course map. */
-import { usePanels } from '../../../state/panels.ts';
+import { closeDialog } from '../../../state/dialog.ts';
+import { useDock } from '../../../state/dock.ts';
 import { courseLesson } from '../course.ts';
 import { beginLesson } from '../lesson-state.ts';
 import { useLesson } from '../lesson-store.ts';
@@ -22,5 +23,6 @@ export function useRunningLesson(): string | null {
 }
 
 export function returnToLesson(): void {
-  usePanels.getState().set({ dialog: null, sheet: 'lesson' });
+  closeDialog();
+  useDock.getState().set({ sheet: 'lesson' });
 }

@@ -1,16 +1,17 @@
 /** The whole glossary, with a search field. */
+
 import { t } from '@lingui/core/macro';
 import { useState } from 'react';
 import { searchGlossary } from '../../../../content/lessons/glossary/search.ts';
 import { Dialog } from '../../../components/dialog.tsx';
-import { usePanels } from '../../../state/panels.ts';
+import { closeDialog } from '../../../state/dialog.ts';
 
 export default function GlossaryDialog() {
   const [query, setQuery] = useState('');
   const entries = searchGlossary(query);
   const count = entries.length;
   return (
-    <Dialog title={t`Glossary`} onClose={() => usePanels.getState().set({ dialog: null })} width="w-[760px]">
+    <Dialog title={t`Glossary`} onClose={() => closeDialog()} width="w-[760px]">
       <div className="mb-3 flex items-center gap-3">
         <input
           type="search"
@@ -19,7 +20,7 @@ export default function GlossaryDialog() {
           placeholder={t`Search the glossary`}
           value={query}
           onChange={(event) => setQuery(event.target.value)}
-          className="h-9 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2.5 text-large max-[720px]:h-11"
+          className="h-9 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2.5 text-large phone:h-11"
         />
         <p role="status" className="text-t2">
           {count === 0 ? t`No results` : t`Terms: ${count}`}

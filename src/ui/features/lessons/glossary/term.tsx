@@ -1,10 +1,11 @@
 /** A term in a lesson's text. Activating it shows the definition. */
+
 import { t } from '@lingui/core/macro';
 import { type KeyboardEvent, type ReactNode, useState } from 'react';
 import { glossary } from '../../../../content/lessons/glossary/glossary.ts';
 import { isTermId } from '../../../../content/lessons/glossary/term-ids.ts';
 import { AnchoredPopover } from '../../../components/popover.tsx';
-import { usePanels } from '../../../state/panels.ts';
+import { openDialog } from '../../../state/dialog.ts';
 
 export function Term({ id, children }: { id: string; children?: ReactNode }) {
   const [anchor, setAnchor] = useState<HTMLElement | null>(null);
@@ -19,7 +20,7 @@ export function Term({ id, children }: { id: string; children?: ReactNode }) {
   };
   const openGlossary = (): void => {
     setAnchor(null);
-    usePanels.getState().set({ dialog: 'glossary' });
+    openDialog('glossary');
   };
   return (
     <>
@@ -43,7 +44,7 @@ export function Term({ id, children }: { id: string; children?: ReactNode }) {
             <button
               type="button"
               onClick={openGlossary}
-              className="mt-1 min-h-6 text-body text-accent underline max-[720px]:min-h-11"
+              className="mt-1 min-h-6 text-body text-accent underline phone:min-h-11"
             >
               {t`Open the glossary`}
             </button>

@@ -1,11 +1,16 @@
 /** The presenter's state: the current scene and step, the blank screen and the spotlight. The clicker keys and the notes window share it. */
+
 import { create } from 'zustand';
 import { lectureScenes, type Scene, type SceneMove } from '../../../../content/scenarios/lecture-scenes.ts';
 import { type Direction, onClicker } from '../../../actions/clicker.ts';
 import { playNextCaption, showPreviousCaption } from '../../../actions/step-by-step.ts';
 import { lookAt } from '../../../actions/time-control.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { usePanels } from '../../../state/panels.ts';
+import { closeDialog } from '../../../state/dialog.ts';
+import { useDock } from '../../../state/dock.ts';
+import { useGuide } from '../../../state/guide.ts';
+import { useRaftPanel } from '../../../state/raft-panel.ts';
+import { changeSettings } from '../../../state/settings.ts';
 import { typeCommand } from '../../../state/terminal-sessions.ts';
 import { call, causeFault, send } from '../../../state/worker-client.ts';
 
@@ -49,7 +54,9 @@ let stopListening: (() => void) | null = null;
 export function startPresenting(): void {
   stopListening?.();
   set({ ...begun, on: true });
-  usePanels.getState().set({ presentationMode: true, presenting: true, dialog: null });
+  changeSettings({ presentationMode: true });
+  useGuide.setState({ presenting: true });
+  closeDialog();
   document.addEventListener('keydown', onKey, true);
   const stopClicker = onClicker('scene', onClick);
   stopListening = () => {
@@ -73,7 +80,8 @@ export function stopPresenting(): void {
   stopListening?.();
   stopListening = null;
   set(begun);
-  usePanels.getState().set({ presentationMode: false, presenting: false });
+  changeSettings({ presentationMode: false });
+  useGuide.setState({ presenting: false });
 }
 
 /** Loads a scene, paused before its first step. */
@@ -86,7 +94,7 @@ export async function beginScene(show: Scene): Promise<void> {
   if (mine !== take) return;
   clock = now;
   useCluster.getState().setView(show.view);
-  usePanels.getState().set({ raftPanel: show.raftPanel ?? 'messages' });
+  useRaftPanel.setState({ raftPanel: show.raftPanel ?? 'messages' });
   set({ busy: false });
 }
 
@@ -123,7 +131,7 @@ export async function stepBack(): Promise<void> {
 async function perform(move: SceneMove): Promise<void> {
   if (move.kind === 'fault') await causeFault(move.fault);
   else if (move.kind === 'type') {
-    usePanels.getState().set({ terminalHost: move.host });
+    useDock.getState().set({ terminalHost: move.host });
     typeCommand(move.host, move.command);
   } else await waitFor(move.seconds);
 }

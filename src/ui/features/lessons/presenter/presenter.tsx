@@ -38,7 +38,7 @@ export default function Presenter() {
       {/* The bar floats over the top bar where that has room for it. Otherwise it is the last row of the page. */}
       <aside
         aria-label={t`Presenter`}
-        className="flex flex-none flex-wrap items-center justify-end gap-1.5 border-t border-line2 bg-chrome p-1 min-[1100px]:fixed min-[1100px]:top-0.5 min-[1100px]:right-16 min-[1100px]:z-20 min-[1100px]:rounded-card min-[1100px]:border"
+        className="flex flex-none flex-wrap items-center justify-end gap-1.5 border-t border-line2 bg-chrome p-1 lg:fixed lg:top-0.5 lg:right-16 lg:z-20 lg:rounded-card lg:border"
       >
         {unknownScene && (
           <p role="alert" className="max-w-64 truncate px-2 text-danger">{t`There is no scene “${unknownScene}”.`}</p>

@@ -11,14 +11,14 @@ import { fontMono } from '../../../look/palette.ts';
 import { themeOf } from '../../../look/terminal-theme.ts';
 import { timeText } from '../../../narration/time-text.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { usePanels } from '../../../state/panels.ts';
+import { closeDialog, openDialog } from '../../../state/dialog.ts';
 import type { Cast } from './read-cast.ts';
 
 export const useCast = create<{ cast: Cast | null }>()(() => ({ cast: null }));
 
 export function playCast(cast: Cast): void {
   useCast.setState({ cast });
-  usePanels.getState().set({ dialog: 'cast' });
+  openDialog('cast');
 }
 
 /** The ratio of a character's width to its height. */
@@ -29,7 +29,7 @@ const PADDING = 34;
 export default function CastPlayer() {
   const cast = useCast((state) => state.cast);
   const host = cast?.title;
-  const close = () => usePanels.getState().set({ dialog: null });
+  const close = () => closeDialog();
   return (
     <Dialog title={host ? t`Terminal of ${host}` : t`Terminal`} onClose={close} width="w-[1000px]">
       {cast && <Player cast={cast} />}
@@ -127,7 +127,7 @@ function Player({ cast }: { cast: Cast }) {
           aria-label={t`Speed`}
           value={speed}
           onChange={(event) => setSpeed(Number(event.target.value))}
-          className="h-9 rounded-control border border-line2 bg-stage px-2 max-[720px]:h-11"
+          className="h-9 rounded-control border border-line2 bg-stage px-2 phone:h-11"
         >
           {[0.5, 1, 2, 4].map((one) => (
             <option key={one} value={one}>

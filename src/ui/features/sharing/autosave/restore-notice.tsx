@@ -1,4 +1,5 @@
 /** Reports what happened to the autosaved cluster: it was restored, another tab has it, or it cannot be opened. Also shows how any reopened work differs. It needs no answer. */
+
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import { useEffect } from 'react';
@@ -7,7 +8,7 @@ import { openSession } from '../../../actions/share-link.ts';
 import { Button } from '../../../components/button.tsx';
 import { timeText } from '../../../narration/time-text.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { type AutosaveNotice as Notice, usePanels } from '../../../state/panels.ts';
+import { type AutosaveNotice, useOpening } from '../../../state/opening.ts';
 import { loadScenario } from '../../../state/worker-client.ts';
 import { takeNewVersion } from '../offline/offline.ts';
 import { ReplayDifferences } from '../replay-differences.tsx';
@@ -20,12 +21,12 @@ const SHOWN_MS = 20_000;
 const card =
   'fixed right-3 bottom-3 z-20 flex max-w-[min(420px,calc(100vw-24px))] gap-x-3 gap-y-1 rounded-card border border-line2 bg-chrome py-[6px] pr-1 pl-4 shadow-overlay';
 
-const close = (): void => usePanels.getState().set({ autosaveNotice: null, differences: [] });
+const close = (): void => useOpening.setState({ autosaveNotice: null, differences: [] });
 
 export default function RestoreNotice() {
-  const notice = usePanels((state) => state.autosaveNotice);
+  const notice = useOpening((state) => state.autosaveNotice);
   const sessionNumber = useCluster((state) => state.sessionNumber);
-  const differences = usePanels((state) => state.differences);
+  const differences = useOpening((state) => state.differences);
   const isRestored = notice?.is === 'here' && differences.length === 0;
   useEffect(() => {
     if (!isRestored || sessionNumber === 0) return;
@@ -62,7 +63,7 @@ export default function RestoreNotice() {
   );
 }
 
-function noticeText(notice: Notice): string | null {
+function noticeText(notice: AutosaveNotice): string | null {
   switch (notice.is) {
     case 'here': {
       const [title, time] = [notice.title, timeText(notice.at, 1)];
@@ -91,7 +92,7 @@ function noticeText(notice: Notice): string | null {
   }
 }
 
-function Buttons({ notice }: { notice: Notice }) {
+function Buttons({ notice }: { notice: AutosaveNotice }) {
   const start = useCluster((state) => state.start);
   if (notice.is === 'here')
     return (

@@ -1,4 +1,5 @@
 /** Lists the autosaved clusters. One that failed to open can be tried again, or downloaded. */
+
 import { t } from '@lingui/core/macro';
 import { Download, Trash2 } from 'lucide-react';
 import { useEffect, useState } from 'react';
@@ -7,7 +8,7 @@ import { type AutosaveSummary, hasWork } from '../../../../protocol/autosave.ts'
 import { openSession } from '../../../actions/share-link.ts';
 import { Button } from '../../../components/button.tsx';
 import { timeText } from '../../../narration/time-text.ts';
-import { usePanels } from '../../../state/panels.ts';
+import { useOpening } from '../../../state/opening.ts';
 import { deleteSavedCluster, downloadSavedCluster, savedClusters } from './saved-clusters.ts';
 
 const SHOWN_AT_FIRST = 8;
@@ -25,7 +26,7 @@ export default function SavedClusterList({ onOpened }: { onOpened: () => void })
   const open = async ({ id, elsewhere }: Pick<AutosaveSummary, 'id' | 'elsewhere'>) => {
     await openSession(elsewhere ? { copy: id } : { kept: [id] });
     // A failure is explained behind this dialog, or in one that has replaced it.
-    if (!usePanels.getState().sessionFailure) onOpened();
+    if (!useOpening.getState().sessionFailure) onOpened();
   };
   return (
     <section aria-labelledby="kept-worlds" className="mt-4">

@@ -1,4 +1,5 @@
 /** The exports of the share dialog: images, a video, events, a script for real hosts, terminal recordings and a handout. */
+
 import { plural, t } from '@lingui/core/macro';
 import { Bookmark, FileCode, FileJson, Image, Printer, SquareTerminal, Trash2, Video } from 'lucide-react';
 import { useState } from 'react';
@@ -14,7 +15,7 @@ import { Button } from '../../../components/button.tsx';
 import { downloadBlob, downloadText } from '../../../components/download.ts';
 import { timeText } from '../../../narration/time-text.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { usePanels } from '../../../state/panels.ts';
+import { closeDialog } from '../../../state/dialog.ts';
 import { terminalSize } from '../../../state/terminal-sessions.ts';
 import { fetchEvents } from '../../../state/worker-client.ts';
 import { readCast } from '../asciicast/read-cast.ts';
@@ -46,7 +47,7 @@ export function Exports() {
   };
   const record = async () => {
     await startRecording(name);
-    usePanels.getState().set({ dialog: null });
+    closeDialog();
   };
   const saveCast = () => downloadText(`${name}-${host}.cast`, terminalCast(host), 'application/x-asciicast');
   return (
@@ -90,7 +91,7 @@ export function Exports() {
             aria-label={t`Terminal to export`}
             value={host}
             onChange={(event) => setHost(event.target.value)}
-            className="h-8 rounded-control border border-line2 bg-stage px-2 max-[720px]:h-11"
+            className="h-8 rounded-control border border-line2 bg-stage px-2 phone:h-11"
           >
             {castHosts().map((one) => (
               <option key={one}>{one}</option>
@@ -144,7 +145,7 @@ function Handout({ run }: { run: Run }) {
                 placeholder={t`Leave empty to use the page's caption`}
                 value={name === defaultName(at) ? '' : name}
                 onChange={(event) => renameBookmark(id, event.target.value || defaultName(at))}
-                className="h-8 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 max-[720px]:h-11"
+                className="h-8 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 phone:h-11"
               />
               <Button
                 variant="quiet"

@@ -22,13 +22,13 @@ export default function BrowserWindow() {
       <div className="flex h-full @max-[720px]:flex-col @max-[720px]:overflow-y-auto">
         <section
           aria-label={t`Browser`}
-          className="flex min-h-0 min-w-0 flex-1 flex-col @max-[720px]:min-h-64 max-[720px]:flex-none"
+          className="flex min-h-0 min-w-0 flex-1 flex-col @max-[720px]:min-h-64 phone:flex-none"
         >
           <AddressBar />
           <Content />
           <StatusLine />
         </section>
-        <div className="flex w-88 flex-none flex-col border-l border-line px-4 py-2 @max-[720px]:w-auto @max-[720px]:border-t @max-[720px]:border-l-0 @max-[720px]:px-[14px] min-[721px]:@max-[720px]:max-h-1/2">
+        <div className="flex w-88 flex-none flex-col border-l border-line px-4 py-2 @max-[720px]:w-auto @max-[720px]:border-t @max-[720px]:border-l-0 @max-[720px]:px-[14px] desktop:@max-[720px]:max-h-1/2">
           <LoadGenerator />
         </div>
       </div>
@@ -66,7 +66,7 @@ function AddressBar() {
         autoComplete="off"
         onChange={(event) => setAddress(event.target.value)}
         onFocus={(event) => event.target.select()}
-        className="h-8 max-[720px]:h-11 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-3 font-mono text-small"
+        className="h-8 phone:h-11 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-3 font-mono text-small"
       />
       <Button type="submit">{t`Go`}</Button>
     </form>
@@ -78,7 +78,7 @@ function Content() {
   const problem = useBrowser((state) => state.problem);
   // The key resets the scroll position for each page.
   return (
-    <div key={page?.number} className="min-h-0 flex-1 overflow-y-auto px-5 py-3 max-[720px]:px-[14px]">
+    <div key={page?.number} className="min-h-0 flex-1 overflow-y-auto px-5 py-3 phone:px-[14px]">
       {problem !== '' ? (
         <p role="alert">{problem}</p>
       ) : !page ? (
@@ -218,7 +218,7 @@ function StatusLine() {
     <p
       role="status"
       aria-label={t`Response`}
-      className="flex min-h-7 flex-none flex-wrap items-center gap-x-3 border-t border-line px-5 py-0.5 text-small text-t2 max-[720px]:px-[14px]"
+      className="flex min-h-7 flex-none flex-wrap items-center gap-x-3 border-t border-line px-5 py-0.5 text-small text-t2 phone:px-[14px]"
     >
       {loading ? (
         isPaused ? (

@@ -70,8 +70,7 @@ function Controls({ running }: { running: LoadView | null }) {
       startLoad({ targets, path: url.path, perSecond: rate, timeoutMs: TIMEOUT_MS }).catch(failed);
     }
   };
-  const field =
-    'h-8 max-[720px]:h-11 min-w-0 rounded-control border border-line2 bg-stage px-2 font-mono disabled:text-t2';
+  const field = 'h-8 phone:h-11 min-w-0 rounded-control border border-line2 bg-stage px-2 font-mono disabled:text-t2';
   return (
     <form onSubmit={press} className="flex flex-none flex-wrap items-center gap-x-2 gap-y-1">
       <input

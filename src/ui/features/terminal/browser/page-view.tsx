@@ -124,7 +124,7 @@ function elementOf(element: Element, fields: Fields, key: number): ReactNode {
           value={element.getAttribute('value') ?? undefined}
           disabled={element.hasAttribute('disabled')}
           aria-pressed={element.getAttribute('aria-pressed') === 'true' || undefined}
-          className="h-8 max-[720px]:h-11 min-w-24 rounded-control border border-line2 bg-raise px-4 font-[650] enabled:hover:border-t1 disabled:border-t1"
+          className="h-8 phone:h-11 min-w-24 rounded-control border border-line2 bg-raise px-4 font-[650] enabled:hover:border-t1 disabled:border-t1"
         >
           {children()}
         </button>

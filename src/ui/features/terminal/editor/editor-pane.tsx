@@ -119,9 +119,9 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
     <section
       data-editor
       aria-label={t`${program} ${title} on ${host}`}
-      className="fixed inset-0 z-40 flex flex-col bg-stage min-[721px]:absolute min-[721px]:z-10"
+      className="fixed inset-0 z-40 flex flex-col bg-stage desktop:absolute desktop:z-10"
     >
-      <header className="flex h-11 flex-none items-center gap-3 border-b border-line bg-chrome px-3 min-[721px]:h-8">
+      <header className="flex h-11 flex-none items-center gap-3 border-b border-line bg-chrome px-3 desktop:h-8">
         <h2 className="min-w-0 truncate font-mono text-small font-[650]">
           <span className="text-t3">{opened.host}: </span>
           {title}
@@ -166,12 +166,12 @@ function KeyButton(props: { keys: string; name: string; wide?: boolean; onClick(
     <button
       type="button"
       onClick={onClick}
-      className={`h-10 items-center gap-2 rounded-control border border-line2 bg-stage px-3 text-small min-[721px]:h-6 min-[721px]:px-2 ${
-        wide ? 'hidden min-[480px]:flex' : 'flex'
+      className={`h-10 items-center gap-2 rounded-control border border-line2 bg-stage px-3 text-small desktop:h-6 desktop:px-2 ${
+        wide ? 'hidden xs:flex' : 'flex'
       }`}
     >
       {name}
-      <span aria-hidden="true" className="hidden font-mono text-t3 min-[721px]:inline">
+      <span aria-hidden="true" className="hidden font-mono text-t3 desktop:inline">
         {keys}
       </span>
     </button>
@@ -211,7 +211,7 @@ function Problems({ problems, onChoose }: { problems: readonly EditorProblem[]; 
 }
 
 const answerClass =
-  'h-10 rounded-control border border-line2 bg-stage px-4 text-small min-[721px]:h-7 focus-visible:outline-2';
+  'h-10 rounded-control border border-line2 bg-stage px-4 text-small desktop:h-7 focus-visible:outline-2';
 
 /** Asks whether to save, with nano's keys. */
 function UnsavedQuestion({ onAnswer }: { onAnswer(answer: 'yes' | 'no' | 'cancel'): void }) {

@@ -1,8 +1,9 @@
 /** A button that types a command in the terminal. */
+
 import type { JSX } from 'react';
 import { typingHost } from '../../../actions/actions.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { usePanels } from '../../../state/panels.ts';
+import { useDock } from '../../../state/dock.ts';
 import { typeCommand } from '../../../state/terminal-sessions.ts';
 
 /** A command that a click types in the terminal. */
@@ -15,11 +16,11 @@ export function CommandButton({ command }: { command: string }): JSX.Element {
 }
 
 export const stepLook =
-  'min-h-9 max-w-full rounded-control border border-line2 bg-stage px-3 py-1 text-left font-mono text-small break-words hover:bg-raise max-[720px]:min-h-11';
+  'min-h-9 max-w-full rounded-control border border-line2 bg-stage px-3 py-1 text-left font-mono text-small break-words hover:bg-raise phone:min-h-11';
 
 export function typeOn(host: string | null, command: string): void {
   const { snapshot } = useCluster.getState();
-  const panels = usePanels.getState();
+  const panels = useDock.getState();
   const on = host ?? (snapshot && typingHost(snapshot, panels.terminalHost, command));
   if (!on) return;
   panels.set({ terminalHost: on, terminalFolded: false, sheet: 'terminal' });

@@ -1,16 +1,17 @@
 /** A small button that opens the filter for nodes and services. While a filter is set, it shows its text and can clear it. */
+
 import { t } from '@lingui/core/macro';
 import { ListFilter, X } from 'lucide-react';
 import type { JSX } from 'react';
 import { Button } from '../../../components/button.tsx';
 import { Popover } from '../../../components/popover.tsx';
+import { useIsPhone } from '../../../state/breakpoints.ts';
 import { useFilter } from '../../../state/filter.ts';
-import { useMedia } from '../../../state/hooks.ts';
 import { FilterForm } from './filter-form.tsx';
 
 export function FilterControl(): JSX.Element {
   const text = useFilter((state) => state.text.trim());
-  const isPhone = useMedia('(max-width: 720px)');
+  const isPhone = useIsPhone();
   return (
     <div className={`flex min-w-0 items-center rounded-control ${text ? 'bg-accent-soft' : ''}`}>
       <Popover

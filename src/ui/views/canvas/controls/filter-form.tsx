@@ -52,7 +52,7 @@ export function FilterForm({ onDone }: { onDone: () => void }): JSX.Element {
           autoComplete="off"
           autoCapitalize="off"
           spellCheck={false}
-          className="h-8 min-w-0 rounded-control border border-line2 bg-stage px-2 text-body font-normal placeholder:text-t3 max-[720px]:h-11"
+          className="h-8 min-w-0 rounded-control border border-line2 bg-stage px-2 text-body font-normal placeholder:text-t3 phone:h-11"
         />
       </label>
       <div className="flex flex-wrap gap-1 empty:hidden">

@@ -2,6 +2,7 @@
  * The zoomable map of a large cluster: two canvases, their pointer input, and an outline for keyboards and screen readers. Snapshots go
  * from the store to the painter without a React render.
  */
+
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, Suspense, useEffect, useMemo, useRef, useState } from 'react';
 import { retrying } from '../../../../lib/retry.ts';
@@ -14,8 +15,8 @@ import { firstPaint, useAfterFirstPaint } from '../../../state/first-paint.ts';
 import { fontsLoaded } from '../../../state/fonts.ts';
 import { useMedia } from '../../../state/hooks.ts';
 import { withoutStaleLeader } from '../../../state/last-known.ts';
-import { usePanels } from '../../../state/panels.ts';
 import { usePreview } from '../../../state/preview-state.ts';
+import { useSettings } from '../../../state/settings.ts';
 import { throttled } from '../../../state/throttle.ts';
 import { useTools, wholeView } from '../../../state/tools.ts';
 import { virtualNow } from '../../../state/virtual-now.ts';
@@ -110,7 +111,7 @@ export default function ClusterMap(): JSX.Element {
     };
   }, [focus, reducedMotion]);
 
-  const isPresentation = usePanels((state) => state.presentationMode);
+  const isPresentation = useSettings((state) => state.presentationMode);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another palette is read from the page itself.
   useEffect(() => painter.current?.setPalette(), [isPresentation]);
 

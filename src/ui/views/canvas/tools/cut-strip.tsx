@@ -37,7 +37,7 @@ export default function CutStrip(): JSX.Element {
   return (
     <section
       aria-label={t`Network faults`}
-      className="flex flex-none flex-wrap items-center gap-x-5 gap-y-1 px-5 pb-1 text-small max-[720px]:px-[14px]"
+      className="flex flex-none flex-wrap items-center gap-x-5 gap-y-1 px-5 pb-1 text-small phone:px-[14px]"
     >
       {entries.slice(0, MAX_ENTRIES).map(({ tag, names, text, isGrave }) => (
         <span key={tag} className="flex min-h-6 items-center gap-2">

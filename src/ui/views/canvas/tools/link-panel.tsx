@@ -65,7 +65,7 @@ export default function LinkPanel({ link: { from, to } }: { link: LinkChoice }):
     };
   }, []);
   const names = useCluster(({ snapshot }) => snapshot?.machines.map(({ name }) => name).join(' ') ?? '').split(' ');
-  const select = 'h-8 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-1 max-[720px]:h-11';
+  const select = 'h-8 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-1 phone:h-11';
   return (
     <section
       ref={panel}
@@ -164,7 +164,7 @@ function QualitySlider({ scale, from, to }: { scale: Scale } & LinkChoice): JSX.
         onPointerDown={() => setPressed(true)}
         onPointerUp={() => setPressed(false)}
         onPointerCancel={() => setPressed(false)}
-        className="h-7 min-w-0 flex-1 accent-accent max-[720px]:h-11"
+        className="h-7 min-w-0 flex-1 accent-accent phone:h-11"
       />
       <span className="w-16 flex-none text-right font-mono text-caption">{text(wanted)}</span>
     </label>

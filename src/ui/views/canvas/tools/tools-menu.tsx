@@ -1,4 +1,5 @@
 /** The menu of the expert tools: network faults, multiple selection, the map's zoom and the invariants. */
+
 import { t } from '@lingui/core/macro';
 import {
   Cable,
@@ -17,10 +18,10 @@ import type { CheckView } from '../../../../protocol/snapshot.ts';
 import { lazyWithRetry } from '../../../components/lazy.tsx';
 import { Menu, type MenuItem, type MenuSection } from '../../../components/menu.tsx';
 import { AnchoredPopover } from '../../../components/popover.tsx';
+import { hasCapability } from '../../../state/capabilities.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { splitRef } from '../../../state/rows.ts';
 import { toggleTool, useTools } from '../../../state/tools.ts';
-import { watchedNow } from '../../../state/watched.ts';
 import { restoreLinks } from './cut-strip.tsx';
 
 const InvariantList = lazyWithRetry(() => import('./invariant-list.tsx'));
@@ -77,7 +78,7 @@ function toolSections(): MenuSection[] {
         { label: t`Show all`, icon: Maximize, shortcut: '0', disabled: view.k <= 1, onAction: move.showAll },
       ]
     : [];
-  return [{ items: watchedNow() ? [] : networkItems() }, { items: [select, ...zoom] }];
+  return [{ items: hasCapability('faults') ? networkItems() : [] }, { items: [select, ...zoom] }];
 }
 
 function networkItems(): MenuItem[] {

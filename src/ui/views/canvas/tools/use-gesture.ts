@@ -2,13 +2,14 @@
  * Pointer input that works the same in every view: drawing with a tool (or with Alt or Shift held), Shift-click to select several
  * objects, and a long press for the context menu.
  */
+
 import { useEffect, useState } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
+import { hasCapability } from '../../../state/capabilities.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { unzoomedPoint } from '../../../state/element-scale.ts';
 import type { Point } from '../../../state/geometry.ts';
 import { type Tool, useTools } from '../../../state/tools.ts';
-import { watchedNow } from '../../../state/watched.ts';
 import { objectBoxes } from '../objects/object-boxes.ts';
 import { finishGesture, type Gesture, gestureOf } from './gesture.ts';
 
@@ -34,7 +35,7 @@ const refOf = (event: Event) => closest(event, '[data-ref]')?.getAttribute('data
 function toolFor(event: PointerEvent): Tool | null {
   if (closest(event, '[data-tool-panel]')) return null;
   const tool = useTools.getState().tool ?? (event.altKey ? 'scissors' : event.shiftKey ? 'lasso' : null);
-  return tool === 'scissors' && watchedNow() ? null : tool;
+  return tool === 'scissors' && !hasCapability('faults') ? null : tool;
 }
 
 function listen(stage: HTMLElement, onGesture: (gesture: Gesture | null) => void): () => void {

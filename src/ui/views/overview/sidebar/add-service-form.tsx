@@ -53,7 +53,7 @@ export default function AddServiceForm({ onDone }: { onDone: () => void }): JSX.
         onChange={({ target }) =>
           edit({ ...draft, [name]: target.value.trim(), ...(name === 'image' && { args: '' }) })
         }
-        className="h-8 w-full min-w-0 rounded-control border border-line2 bg-stage px-2 text-body text-t1 placeholder:text-t3 disabled:bg-raise aria-invalid:border-danger max-[720px]:h-11"
+        className="h-8 w-full min-w-0 rounded-control border border-line2 bg-stage px-2 text-body text-t1 placeholder:text-t3 disabled:bg-raise aria-invalid:border-danger phone:h-11"
       />
     </label>
   );
@@ -79,7 +79,7 @@ export default function AddServiceForm({ onDone }: { onDone: () => void }): JSX.
         {field('replicas', t`Replicas`)}
         {field('port', t`Published port`, t`none`)}
       </div>
-      <label className="flex min-h-6 items-center gap-2 text-small max-[720px]:min-h-11">
+      <label className="flex min-h-6 items-center gap-2 text-small phone:min-h-11">
         <input
           type="checkbox"
           checked={draft.isGlobal}

@@ -56,8 +56,8 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact, label }
       }}
       className={`flex ${isSelected ? 'bg-raise' : ''} ${
         isCompact
-          ? `min-h-[31px] ${label ? 'flex-none' : 'shrink basis-11'} items-center gap-1 pr-1 pl-1.5 max-[720px]:min-h-13`
-          : 'flex-none flex-col gap-1 rounded-card border border-node-edge px-2 pt-1 pb-2 max-[720px]:flex-row max-[720px]:items-center max-[720px]:gap-3 max-[720px]:py-1'
+          ? `min-h-[31px] ${label ? 'flex-none' : 'shrink basis-11'} items-center gap-1 pr-1 pl-1.5 phone:min-h-13`
+          : 'flex-none flex-col gap-1 rounded-card border border-node-edge px-2 pt-1 pb-2 phone:flex-row phone:items-center phone:gap-3 phone:py-1'
       } ${isCompact || isSelected ? '' : 'bg-node'}`}
     >
       <Tooltip content={[summary, note, image].filter(Boolean).join(' · ')}>
@@ -66,7 +66,7 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact, label }
           data-ref={ref}
           aria-pressed={isSelected}
           onClick={() => select(ref)}
-          className="flex min-h-6 min-w-0 grow items-center gap-1.5 rounded-control text-left max-[720px]:min-h-11"
+          className="flex min-h-6 min-w-0 grow items-center gap-1.5 rounded-control text-left phone:min-h-11"
         >
           <Swatch hueIndex={service.hueIndex} />
           {isCompact ? (
@@ -87,7 +87,7 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact, label }
           />
         )}
         <span
-          className={`grid grow content-center text-center ${isCompact ? 'min-w-8 px-0.5 max-[720px]:min-w-14' : 'h-8 max-[720px]:w-28'}`}
+          className={`grid grow content-center text-center ${isCompact ? 'min-w-8 px-0.5 phone:min-w-14' : 'h-8 phone:w-28'}`}
         >
           <span
             className={`font-bold whitespace-nowrap ${isFailing ? 'text-danger' : ''} ${isCompact ? 'text-small' : `${cardCountSize} leading-[18px]`}`}

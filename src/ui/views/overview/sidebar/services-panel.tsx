@@ -1,4 +1,5 @@
 /** The list of services, with the buttons that scale them and add services and nodes. */
+
 import { t } from '@lingui/core/macro';
 import { Plus } from 'lucide-react';
 import { type ComponentProps, type JSX, memo, Suspense } from 'react';
@@ -7,9 +8,9 @@ import { addNode, useCanChange, useCanFault } from '../../../actions/quick-actio
 import { lazyWithRetry } from '../../../components/lazy.tsx';
 import { Menu, type MenuSection } from '../../../components/menu.tsx';
 import { Popover } from '../../../components/popover.tsx';
+import { useCapability } from '../../../state/capabilities.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useFiltered } from '../../../state/filter.ts';
-import { useWatched } from '../../../state/watched.ts';
 import { FilterControl } from '../../canvas/controls/filter-control.tsx';
 import { ServiceRow } from './service-row.tsx';
 
@@ -23,8 +24,8 @@ const noServices: readonly ServiceView[] = [];
 
 export const ServicesPanel = memo(function ServicesPanel({ hasAddButtons }: { hasAddButtons: boolean }): JSX.Element {
   const services = useFiltered((snapshot) => snapshot?.services ?? noServices);
-  const isWatched = useWatched() !== undefined;
-  const isCompact = isWatched || services.length > MAX_CARDS;
+  const hasFaults = useCapability('faults');
+  const isCompact = !hasFaults || services.length > MAX_CARDS;
   return (
     <section aria-label={t`Services`} className={`flex min-h-0 flex-1 flex-col ${isCompact ? 'gap-1' : 'gap-1.5'}`}>
       <div className="flex flex-none items-center justify-between gap-2">
@@ -39,14 +40,14 @@ export const ServicesPanel = memo(function ServicesPanel({ hasAddButtons }: { ha
             isCompact ? 'divide-y divide-line rounded-card border border-node-edge bg-node' : 'gap-1.5'
           }`}
         >
-          {isWatched ? (
-            <Suspense fallback={null}>
-              <WatchedServices services={services} />
-            </Suspense>
-          ) : (
+          {hasFaults ? (
             services
               .toSorted((a, b) => a.hueIndex - b.hueIndex)
               .map((service) => <ServiceRow key={service.id} service={service} isCompact={isCompact} />)
+          ) : (
+            <Suspense fallback={null}>
+              <WatchedServices services={services} />
+            </Suspense>
           )}
         </ul>
       )}

@@ -1,0 +1,10 @@
+/** The dialog that is open. There is at most one. */
+import { create } from 'zustand';
+
+export type DialogId = 'help' | 'starts' | 'palette' | 'share' | 'cast' | 'lessons' | 'glossary' | 'compare';
+
+export const useDialog = create<{ dialog: DialogId | null }>()(() => ({ dialog: null }));
+
+export const openDialog = (dialog: DialogId): void => useDialog.setState({ dialog });
+
+export const closeDialog = (): void => useDialog.setState({ dialog: null });

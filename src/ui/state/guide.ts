@@ -1,0 +1,13 @@
+/** Says whether a lesson or a scene leads the page. Their own state is in `features/lessons`, which loads later. */
+import { create } from 'zustand';
+
+interface GuideState {
+  /** The lesson being taken, by its id. */
+  lesson: string | null;
+  /** The lesson editor is open in the lesson's column. */
+  editingLesson: boolean;
+  /** The presenter's notes and clicker keys are active. */
+  presenting: boolean;
+}
+
+export const useGuide = create<GuideState>()(() => ({ lesson: null, editingLesson: false, presenting: false }));

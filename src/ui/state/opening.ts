@@ -1,0 +1,35 @@
+/** The progress and the outcome of opening saved work or a scenario, for the notices and dialogs that report them. */
+import { create } from 'zustand';
+import type { SavedFile } from '../../protocol/autosave.ts';
+import type { ReplayDifference } from '../../protocol/replay.ts';
+import type { AutosaveOutcome, OpeningWorld } from '../../protocol/worker-messages.ts';
+
+/** A notice about autosaved sessions. */
+export type AutosaveNotice =
+  | AutosaveOutcome
+  | { is: 'failed'; why: string; isFull?: boolean }
+  | { is: 'beside newer' }
+  | { is: 'new version' };
+
+interface OpeningState {
+  /** Another session is loading. */
+  opening: OpeningWorld | null;
+  autosaveNotice: AutosaveNotice | null;
+  /** How the cluster that was just opened differs from what was saved. */
+  differences: readonly ReplayDifference[];
+  /** The files of the saved work that could not be opened. */
+  rescuedFiles: readonly SavedFile[];
+  /** Why a session could not be opened. */
+  sessionFailure: string;
+  /** An error for the scenario chooser to show, such as an unknown scenario in the URL. */
+  scenarioFailure: string;
+}
+
+export const useOpening = create<OpeningState>()(() => ({
+  opening: null,
+  autosaveNotice: null,
+  differences: [],
+  rescuedFiles: [],
+  sessionFailure: '',
+  scenarioFailure: '',
+}));
