@@ -20,9 +20,9 @@ import { TopBar } from './top-bar/top-bar.tsx';
 import { ViewOrComparison } from './view-area.tsx';
 
 /** Views are designed for this height. Under a tall terminal the picture scrolls instead of shrinking further. */
-const viewHeightLimit = { '--least-picture': '330px' } as CSSProperties;
+const viewHeightLimit = { '--least-picture': '180px' } as CSSProperties;
 /** A lesson points at the picture and at the output together, so its picture shrinks further. */
-const lessonViewHeightLimit = { '--least-picture': '200px' } as CSSProperties;
+const lessonViewHeightLimit = { '--least-picture': '180px' } as CSSProperties;
 
 export function Desktop() {
   const isBrowserBeside = useMedia(BROWSER_BESIDE);
