@@ -57,7 +57,7 @@ test('3 vs. 4 managers: in the same partition, three keep a leader and four do n
   // The time controls of either side drive both.
   await frame.evaluate(() => window.swarmscope.time.advance(5));
   await expect.poll(async () => (await swarm.snapshot()).now).toBe(left.now + 5e6);
-  await page.keyboard.press('<');
+  await page.keyboard.press('Alt+<');
   await expect.poll(async () => (await swarm.snapshot()).now).toBeLessThan(left.now);
   await expect.poll(async () => new Set((await both(swarm)).map(({ now }) => now)).size).toBe(1);
 

@@ -41,7 +41,7 @@ test('a line partitions the network, and says beforehand what each side can do',
   expect((await swarm.snapshot()).links, 'Escape cancels').toEqual([]);
 
   await swarm.blur();
-  await page.keyboard.press('x');
+  await page.keyboard.press('Alt+x');
   await drag(page, line, false);
   await expect(hint(page).getByRole('listitem')).toHaveText([
     /^A\s*node1, node2.* 2 of 5 managers: no quorum$/,
@@ -101,7 +101,7 @@ test('several nodes are selected by Shift-click, lasso or keys, and acted on tog
   await expect(bar.getByRole('button', { name: 'Reconnect' })).toBeVisible();
   expect([(await swarm.machine('node4')).cable, (await swarm.machine('node5')).cable]).toEqual([false, false]);
   await swarm.terminal('node1').expectText('docker-machine ssh node5 sudo ip link set eth0 down');
-  await page.keyboard.press('c');
+  await page.keyboard.press('Alt+c');
   await expect.poll(async () => (await swarm.machine('node5')).cable).toBe(true);
   await bar.getByRole('button', { name: 'Clear the selection' }).click();
   await expect(bar).toBeHidden();
@@ -168,7 +168,7 @@ test('the context menu works by mouse and by keyboard @long', async ({ swarm }) 
   const node = swarm.selectButton('node4, Worker');
   await node.press('Shift+F10');
   await expect(page.getByRole('menu', { name: 'node4' })).toBeVisible();
-  await page.keyboard.press('d');
+  await page.keyboard.press('Alt+d');
   await expect.poll(async () => (await swarm.node('node4')).availability).toBe('drain');
   await expect(swarm.selectButton('node4')).toBeFocused();
 });

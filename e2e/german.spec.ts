@@ -43,7 +43,7 @@ test('a leader dies in German, in every view, and the page leads back to English
     expect(await englishLines(page), `view ${key}`).toEqual([]);
   }
   // A successful and a failed request show the rule of every hop.
-  await page.keyboard.press('4');
+  await page.keyboard.press('Alt+4');
   await page.locator('#stage').getByRole('tab').last().click();
   for (const port of [80, 99]) {
     await page.evaluate((to) => window.swarmscope.run('node2', `curl -s -m 3 localhost:${to}`), port);
@@ -58,7 +58,7 @@ test('a leader dies in German, in every view, and the page leads back to English
     const lines = (await englishLines(page)).filter((line) => !/^DOCKER(-INGRESS)?: /.test(line));
     expect(lines, `port ${port}`).toEqual([]);
   }
-  await page.keyboard.press('?');
+  await page.keyboard.press('Alt+?');
   await expect(page.getByRole('dialog')).toBeVisible();
   expect(await englishLines(page)).toEqual([]);
   await page.keyboard.press('Escape');

@@ -10,7 +10,7 @@ test('the mini-map shows what is in sight, and moves it', async ({ swarm }) => {
   const map = page.getByRole('button', { name: /^Mini-map/ });
   await expect(map).toBeHidden();
   const whole = await swarm.pixels();
-  for (let press = 0; press < 4; press++) await page.keyboard.press('+');
+  for (let press = 0; press < 4; press++) await page.keyboard.press('Alt++');
   await expect(map).toBeVisible();
   const name = () => map.getAttribute('aria-label');
   const before = await name();
@@ -27,7 +27,7 @@ test('the mini-map shows what is in sight, and moves it', async ({ swarm }) => {
   await page.mouse.click(box.x + box.width - 4, box.y + box.height - 4);
   await expect.poll(() => swarm.pixels()).not.toBe(moved);
   await swarm.blur();
-  await page.keyboard.press('0');
+  await page.keyboard.press('Alt+0');
   await expect(map).toBeHidden();
   await expect.poll(() => swarm.pixels()).toBe(whole);
 });

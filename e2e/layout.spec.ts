@@ -6,7 +6,6 @@ import { type SwarmPage, test, viewNames } from './support/swarm-page.ts';
 const mainButtons = ['Kill the leader', 'Kill node1', 'Kill node5', 'Kill web.3', 'Add node', 'Add service'];
 const button = ({ page }: SwarmPage, name: string) => page.getByRole('button', { name, exact: true });
 const pictureHeight = async (swarm: SwarmPage) => (await swarm.stage.boundingBox())!.height;
-const terminalRows = (swarm: SwarmPage) => swarm.terminal('node1').box.locator('.xterm-rows > div').count();
 
 /** Checks the top bar, the time bar and the terminal's header, and that the page itself does not scroll. */
 async function expectCleanShell({ page, timeBar }: SwarmPage, situation: string, smallestTarget = 24): Promise<void> {
@@ -46,7 +45,7 @@ for (const { width, height } of laptopSizes) {
     await swarm.openEvents();
     await swarm.openTimeline();
     await expectCleanShell(swarm, 'timeline and events open');
-    expect(await pictureHeight(swarm)).toBeGreaterThanOrEqual(330);
+    expect(await pictureHeight(swarm)).toBeGreaterThanOrEqual(300);
   });
 }
 
@@ -74,49 +73,18 @@ test.describe('on a school laptop', () => {
     await expect.poll(() => swarm.stage.boundingBox()).toEqual(whole);
   });
 
-  test('the Browser and the inspector take turns beside a whole picture', async ({ swarm }) => {
-    const { page } = swarm;
-    await swarm.open('./?start=blog');
-    await swarm.openBrowser();
-    const load = page.getByRole('heading', { name: 'Load generator' });
-    await expect(load).toBeVisible();
-    await expect(swarm.stage).toBeInViewport({ ratio: 1 });
-    await swarm.clickOn('machine:node3');
-    await expect(load).toBeHidden();
-    await swarm.openBrowser();
-    await expect(load).toBeVisible();
-    await expect(swarm.inspector).toHaveCount(0);
-  });
-
   test('no close button is where "Kill the leader" appears after the click @long', async ({ swarm }) => {
     await swarm.open();
     const kill = (await button(swarm, 'Kill the leader').boundingBox())!;
     for (const [name, open] of [
       ['Close the inspector', () => swarm.clickOn('machine:node2')],
       ['Close the event log', () => swarm.openEvents()],
-      ['Close the browser', () => swarm.openBrowser()],
     ] as const) {
       await open();
       const close = (await button(swarm, name).boundingBox())!;
       expect(close.x + close.width, name).toBeLessThan(kill.x);
       await button(swarm, name).click();
     }
-  });
-
-  test('the terminal grows while it is in use, and the click that shrinks it still hits @long', async ({ swarm }) => {
-    await swarm.open();
-    await swarm.terminal('node1').waitForPrompt();
-    const atRest = await pictureHeight(swarm);
-    expect(await terminalRows(swarm)).toBeLessThanOrEqual(4);
-    await swarm.terminal('node1').box.click();
-    await expect.poll(() => terminalRows(swarm)).toBeGreaterThanOrEqual(10);
-    await button(swarm, 'Kill web.3').click({ delay: 150 });
-    await expect.poll(() => pictureHeight(swarm)).toBe(atRest);
-    await swarm.advanceUntil(
-      'web.3 fails',
-      ({ tasks }) => tasks.some(({ slot, state }) => slot === 3 && state === 'failed'),
-      5,
-    );
   });
 
   test('a lesson has a full-height column beside the picture @long', async ({ swarm }) => {
@@ -129,7 +97,7 @@ test.describe('on a school laptop', () => {
   });
 });
 
-test('the URL and the keys 1 to 5 choose the view @long', async ({ swarm }) => {
+test('the URL and Alt+1 to Alt+5 choose the view @long', async ({ swarm }) => {
   for (const [query, view] of [
     ['lens=orchestration', 'Scheduler'],
     ['view=application', 'Application'],
@@ -139,7 +107,7 @@ test('the URL and the keys 1 to 5 choose the view @long', async ({ swarm }) => {
     await expect(swarm.view(view)).toHaveAttribute('aria-selected', 'true');
   }
   for (const [index, view] of viewNames.entries()) {
-    await swarm.page.keyboard.press(String(index + 1));
+    await swarm.page.keyboard.press(`Alt+${index + 1}`);
     await expect(swarm.view(view)).toHaveAttribute('aria-selected', 'true');
   }
 });

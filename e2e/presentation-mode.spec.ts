@@ -11,7 +11,7 @@ for (const theme of ['dark', 'light'] as const) {
     await page.addInitScript((chosen) => localStorage.setItem('swarmscope.theme', chosen), theme);
     await swarm.open();
     await swarm.blur();
-    await page.keyboard.press('v');
+    await page.keyboard.press('Alt+v');
     await expect(page.getByRole('button', { name: 'Exit presentation mode' })).toBeVisible();
     await swarm.painted();
     const small = await page.evaluate(() => {

@@ -59,7 +59,7 @@ test('once loaded, the page needs no network @long', async ({ swarm, context }) 
   await swarm.clickOn('machine:node3');
   await expect(swarm.selected).toHaveText(/^node3/);
   await swarm.blur();
-  await page.keyboard.press('?');
+  await page.keyboard.press('Alt+?');
   await expect(page.getByRole('dialog', { name: 'Help and shortcuts' })).toBeVisible();
   await page.keyboard.press('Escape');
   for (const view of viewNames) {

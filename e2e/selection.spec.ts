@@ -114,7 +114,7 @@ test('the arrow keys go from node to node @long', async ({ swarm }) => {
     await page.keyboard.press(key);
     await expect(selected).toHaveText(`node${node}`);
   }
-  await page.keyboard.press('t');
+  await page.keyboard.press('Alt+t');
   await expect(swarm.terminal('node5').input).toBeFocused();
 });
 
@@ -135,7 +135,7 @@ test('drain and promote run their docker commands, and the card follows @long', 
       .filter((tile) => tile.endsWith('Running')),
   ).toHaveLength(6);
 
-  await page.keyboard.press('d');
+  await page.keyboard.press('Alt+d');
   await terminal.expectText('docker node update --availability active node4');
   await swarm.advance(2);
   await expect(swarm.card('node4')).not.toContainText('Drain');
@@ -146,7 +146,7 @@ test('drain and promote run their docker commands, and the card follows @long', 
   await expect(swarm.raftTitle).toContainText('4 of 4 managers, quorum 3');
   await expect(swarm.selectButton('node4, Manager')).toBeVisible();
 
-  await page.keyboard.press('p');
+  await page.keyboard.press('Alt+p');
   await terminal.expectText('docker node demote node4');
   await swarm.advance(10);
   await expect(swarm.raftTitle).toContainText('3 of 3 managers, quorum 2');
@@ -159,7 +159,7 @@ test('faults print the commands that they stand for @long', async ({ swarm }) =>
   await swarm.actionButton('Kill node').click();
   await terminal.expectText('docker-machine kill node5');
   await expect(swarm.actionButton('Start daemon')).toHaveAttribute('aria-disabled', 'true');
-  await swarm.page.keyboard.press('k');
+  await swarm.page.keyboard.press('Alt+k');
   await terminal.expectText('docker-machine start node5');
   await swarm.advance(10);
   await swarm.actionButton('Restart daemon').click();
@@ -205,7 +205,7 @@ test('a disconnected node is marked Down while its containers still run, and sto
   await swarm.open();
   const task = await taskOn(swarm, 'node5');
   await swarm.clickOn('machine:node5');
-  await page.keyboard.press('c');
+  await page.keyboard.press('Alt+c');
   await expect(swarm.card('node5')).toContainText('Disconnected');
   await swarm.advance(10);
   await expect(swarm.card('node5')).toContainText(/Down in \d+ s/);
@@ -214,7 +214,7 @@ test('a disconnected node is marked Down while its containers still run, and sto
   await expect(swarm.selectButton(`${task.name}, Still running`)).toBeVisible();
   await expect(swarm.selectButton(`${task.name}, Running`)).toBeVisible();
 
-  await page.keyboard.press('c');
+  await page.keyboard.press('Alt+c');
   await expect(swarm.card('node5')).not.toContainText('Disconnected');
   await swarm.advance(30);
   await expect(swarm.card('node5')).not.toContainText('Down');

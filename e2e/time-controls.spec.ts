@@ -49,7 +49,7 @@ test('step goes to the next event and no further @long', async ({ swarm }) => {
   const first = await swarm.snapshot();
   expect(first.now).toBeGreaterThan(before.now);
   await swarm.blur();
-  await page.keyboard.press('.');
+  await page.keyboard.press('Alt+.');
   await expect.poll(async () => (await swarm.snapshot()).eventCount).toBeGreaterThan(first.eventCount);
   expect((await swarm.snapshot()).now).toBeGreaterThanOrEqual(first.now);
 
@@ -70,10 +70,10 @@ test('speed goes from 1/1000 to 1000, by menu and by keyboard @long', async ({ s
   const { page, speedButton } = swarm;
   await swarm.open();
   await expect(speedButton).toHaveText('×1');
-  await page.keyboard.press(']');
+  await page.keyboard.press('Alt+]');
   await expect(speedButton).toHaveText('×2');
-  await page.keyboard.press('[');
-  await page.keyboard.press('[');
+  await page.keyboard.press('Alt+[');
+  await page.keyboard.press('Alt+[');
   await expect(speedButton).toHaveText('×0.5');
   for (const speed of [1000, 0.001]) {
     await swarm.chooseSpeed(speed);

@@ -34,19 +34,19 @@ test('scrubbing shows each past moment, and one key returns to the present', asy
   await expect(button(swarm, 'Back to now')).toBeVisible();
   await expect.poll(async () => (await swarm.snapshot()).now).toBeLessThan(newest - 15e6);
   await swarm.blur();
-  await page.keyboard.press('n');
+  await page.keyboard.press('Alt+n');
   await expect.poll(async () => (await swarm.snapshot()).now).toBe(newest);
   await expect(button(swarm, 'Back to now')).toBeHidden();
 
-  await page.keyboard.press('<');
+  await page.keyboard.press('Alt+<');
   await expect.poll(async () => (await swarm.snapshot()).now).toBe(off);
   expect(await power(swarm)).toEqual([true, true, true, true, true]);
   await expect(swarm.card('node1')).toContainText('Leader');
   // Step forward again, event by event.
-  await page.keyboard.press('.');
+  await page.keyboard.press('Alt+.');
   await expect.poll(() => power(swarm)).toEqual([false, true, true, true, true]);
   await expect(swarm.card('node1')).toContainText('Powered off');
-  await page.keyboard.press(',');
+  await page.keyboard.press('Alt+,');
   await expect.poll(() => power(swarm)).toEqual([true, true, true, true, true]);
 });
 

@@ -68,7 +68,7 @@ test('a named bookmark leads back to its moment on its branch', async ({ swarm }
   await swarm.advance(5);
   const first = (await swarm.snapshot()).now;
   await swarm.blur();
-  await page.keyboard.press('m');
+  await page.keyboard.press('Alt+m');
   await page.getByRole('button', { name: 'Bookmarks: 1' }).click();
   await page.getByRole('textbox', { name: /^Name of the bookmark/ }).fill('before the storm');
   await page.keyboard.press('Escape');

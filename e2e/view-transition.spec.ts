@@ -39,7 +39,7 @@ test('with reduced motion the next view appears at once @long', async ({ swarm }
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await swarm.open();
   await swarm.blur();
-  await page.keyboard.press('2');
+  await page.keyboard.press('Alt+2');
   expect(await width(page)).toBe(0);
   expect(await page.locator('#stage > div').evaluate((content) => content.style.opacity)).toBe('');
 });

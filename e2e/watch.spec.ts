@@ -70,9 +70,9 @@ test("the page shows the daemon's data, says what is unavailable, and confirms c
   });
 
   await test.step('the Raft view explains that it has no data', async () => {
-    await shown.page.keyboard.press('3');
+    await shown.page.keyboard.press('Alt+3');
     await expect(shown.page.getByText('A real swarm does not expose its Raft messages.')).toBeVisible();
-    await shown.page.keyboard.press('1');
+    await shown.page.keyboard.press('Alt+1');
   });
 
   await test.step('a command asks before it changes anything', async () => {

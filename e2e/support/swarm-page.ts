@@ -179,15 +179,24 @@ export class SwarmPage extends CanvasPage {
     return this.page.getByRole('button', { name: /^Terminal host: / });
   }
 
-  /** Chooses a host in the terminal's menu, which focuses its terminal and makes it taller. */
+  /** Chooses a host in the terminal's menu, which focuses its terminal. The layout becomes Work, so that output has room. */
   async openTerminal(host: string): Promise<TerminalPane> {
-    if ((await this.browserButton.getAttribute('aria-pressed')) === 'true') await this.hostButton.click();
+    await this.chooseLayout('Work');
+    if ((await this.hostButton.getAttribute('aria-haspopup')) === null) await this.hostButton.click();
     await this.hostButton.click();
     await this.page.getByRole('menuitemradio', { name: host, exact: true }).click();
     const terminal = this.terminal(host);
     await terminal.expectText(terminal.prompt);
     await expect(terminal.input).toBeFocused();
     return terminal;
+  }
+
+  /** Presses the layout's button, unless the page has that layout already or has only one. */
+  async chooseLayout(layout: 'Watch' | 'Work'): Promise<void> {
+    const button = this.page.getByRole('button', {
+      name: `More room for the ${layout === 'Work' ? 'terminal' : 'picture'}`,
+    });
+    if (await button.isVisible()) await button.click();
   }
 
   get browserButton(): Locator {

@@ -11,7 +11,7 @@ import { subjectOf, wordsOf } from '../narration/findings/finding-words.ts';
 import { spanText } from '../narration/time-text.ts';
 import { onlyShell, useCapability } from '../state/capabilities.ts';
 import { useCluster } from '../state/cluster-store.ts';
-import { useDock } from '../state/dock.ts';
+import { noteTypedCommand, showTerminal, useDock } from '../state/dock.ts';
 import { useRemedies } from '../state/findings.ts';
 import { machineNamed } from '../state/rows.ts';
 import { typeCommand } from '../state/terminal-sessions.ts';
@@ -115,7 +115,6 @@ function Command({ command, host }: { command: string; host: string | undefined 
     <>
       <button
         type="button"
-        data-keeps-terminal=""
         onClick={run}
         className="min-h-6 max-w-full rounded-control border border-line2 bg-stage px-2 py-0.5 text-left font-mono text-caption hover:bg-raise phone:min-h-11"
       >
@@ -131,11 +130,10 @@ function Command({ command, host }: { command: string; host: string | undefined 
 
 function runInTerminal(wanted: string | undefined, command: string): void {
   const { snapshot, time } = useCluster.getState();
-  const panels = useDock.getState();
-  const host = wanted ?? (snapshot && typingHost(snapshot, panels.terminalHost, command));
+  const host = wanted ?? (snapshot && typingHost(snapshot, useDock.getState().terminalHost, command));
   if (!host) return;
-  // The output is the point of the click, so the terminal gets its full height.
-  panels.set({ terminalHost: host, terminalFolded: false, terminalInUse: true, sheet: 'terminal' });
+  showTerminal(host);
+  noteTypedCommand();
   // A typed command would wait for a paused clock, while a button's command advances it as far as it needs.
   if (time.playing) typeCommand(host, command);
   else void perform({ type: 'command', host, command });

@@ -1,6 +1,6 @@
 /**
- * The keyboard shortcuts. None applies while a text field or the terminal has the focus, and those without a modifier can be turned
- * off in the help.
+ * The keyboard shortcuts. A character typed alone goes to the terminal, so as a shortcut it takes Alt, except on a page
+ * without a terminal. None applies in a text field, and those without a modifier can be turned off in the help.
  */
 
 import { t } from '@lingui/core/macro';
@@ -9,16 +9,18 @@ import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { openDialog } from '../state/dialog.ts';
-import { useDock } from '../state/dock.ts';
+import { showTerminal, useDock } from '../state/dock.ts';
 import { firstPaint } from '../state/first-paint.ts';
 import { clearPreview } from '../state/preview-state.ts';
 import { containerWithId, machineNamed, splitRef, taskWithId } from '../state/rows.ts';
 import { changeSettings, useSettings } from '../state/settings.ts';
 import { useSidePanel } from '../state/side-panel.ts';
+import { requestTerminalFocus } from '../state/terminal-sessions.ts';
 import { toggleTool, useTools } from '../state/tools.ts';
 import { viewIds, viewName } from '../state/views.ts';
 import { addBookmark } from './bookmarks.ts';
 import { changeSpeed, lookAt, lookNow, stepToNextEvent, togglePlaying } from './time-control.ts';
+import { hasTerminal, typeIntoTerminal } from './typing.ts';
 
 /** A shortcut with its description for the help. `press` returns true if it handled the key. */
 export interface KeyBinding {
@@ -147,27 +149,53 @@ export function listenToKeys(): () => void {
       openPalette();
       return;
     }
-    if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || event.isComposing) return;
-    if (!useSettings.getState().singleKeys || takesKeys(event.target, event.key)) return;
-    const key =
-      event.key === 'F10' && event.shiftKey
-        ? 'ContextMenu'
-        : event.key.length === 1
-          ? event.key.toLowerCase()
-          : event.key;
-    const binding = keyBindings.find((row) => row.keys.includes(key));
-    if (binding?.press(key, event.shiftKey)) event.preventDefault();
+    if (event.defaultPrevented || event.isComposing || takesKeys(event.target, event.key)) return;
+    // Windows reports AltGr, which types characters such as | and @, as Ctrl+Alt.
+    const isPlain = event.getModifierState('AltGraph') || !(event.ctrlKey || event.metaKey || event.altKey);
+    if (isPlain && hasTerminal() && typeIntoTerminal(event)) return;
+    const isAllowed = isPlain ? useSettings.getState().singleKeys : !event.ctrlKey && !event.metaKey;
+    if (!isAllowed) return;
+    for (const key of isPlain ? [keyOf(event)] : keysUnderAlt(event)) {
+      const binding = keyBindings.find((row) => row.keys.includes(key));
+      if (!binding) continue;
+      if (binding.press(key, event.shiftKey)) event.preventDefault();
+      return;
+    }
   };
   void firstPaint.then(fetchActions);
   document.addEventListener('keydown', onKeyDown);
   return () => document.removeEventListener('keydown', onKeyDown);
 }
 
+function keyOf({ key, shiftKey }: KeyboardEvent): string {
+  return key === 'F10' && shiftKey ? 'ContextMenu' : key.length === 1 ? key.toLowerCase() : key;
+}
+
+/** The characters of the punctuation keys that have shortcuts, without and with Shift. */
+const PUNCTUATION: Readonly<Record<string, string>> = {
+  Period: '.',
+  Comma: ',<',
+  Slash: '/?',
+  BracketLeft: '[',
+  BracketRight: ']',
+  Minus: '-',
+  Equal: '++',
+};
+
+/** On a Mac, Option changes the character, so the key's position is tried too. Alt with an arrow or Space is the system's. */
+function keysUnderAlt(event: KeyboardEvent): string[] {
+  const { code, shiftKey } = event;
+  const atPosition = /^(?:Key|Digit)(.)$/.exec(code)?.[1]?.toLowerCase() ?? PUNCTUATION[code]?.[shiftKey ? 1 : 0];
+  return [keyOf(event), atPosition ?? ''].filter((key) => key.length === 1 && key !== ' ');
+}
+
 /** Returns true if the focused element needs this key itself. */
 function takesKeys(target: EventTarget | null, key: string): boolean {
   if (document.querySelector('dialog[open], [role="menu"], [data-overlay]')) return true;
   if (!(target instanceof HTMLElement)) return false;
-  if (target.closest('input:not([type=range]):not([type=checkbox]), textarea, select, [contenteditable="true"]'))
+  if (
+    target.closest('input:not([type=range], [type=checkbox], [type=radio]), textarea, select, [contenteditable="true"]')
+  )
     return true;
   if (key === ' ' || key === 'Enter')
     return target.closest('button, a, summary, input, [role="treeitem"], [role="option"]') !== null;
@@ -225,14 +253,6 @@ function openMenuOfSelection(): boolean {
 /** Unfolds and focuses the terminal, switching to the selected node's if there is one. */
 export function focusTerminal(): void {
   const { snapshot, selection } = useCluster.getState();
-  const panels = useDock.getState();
-  const host = snapshot && selection ? hostOfRef(snapshot, selection) : null;
-  panels.set({
-    terminalFolded: false,
-    terminalInUse: true,
-    sheet: 'terminal',
-    sheetUp: true,
-    ...(host ? { terminalHost: host } : {}),
-  });
-  document.dispatchEvent(new CustomEvent('swarmscope:focus-terminal'));
+  showTerminal(snapshot && selection && hostOfRef(snapshot, selection));
+  requestTerminalFocus();
 }

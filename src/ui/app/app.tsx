@@ -1,6 +1,7 @@
 /** The page: chooses one of its four layouts, and shows the dialogs above it. */
 
 import { Suspense, useEffect } from 'react';
+import { keepFocus } from '../actions/keep-focus.ts';
 import { listenToKeys } from '../actions/keyboard.ts';
 import { embeddedIn } from '../actions/requested-view.ts';
 import { lazyWithRetry } from '../components/lazy.tsx';
@@ -49,6 +50,7 @@ export function App() {
   const isPresentation = useSettings((state) => state.presentationMode);
   const hasPainted = useAfterFirstPaint();
   useEffect(listenToKeys, []);
+  useEffect(keepFocus, []);
   useEffect(() => {
     if (!hasPainted) {
       const timer = setTimeout(watchWorker, LATE_PAINT_MS);

@@ -3,8 +3,6 @@
 import { t } from '@lingui/core/macro';
 import { Suspense, useEffect } from 'react';
 import { lazyWithRetry } from '../components/lazy.tsx';
-import { useEditorOf } from '../features/terminal/editor/open-editors.ts';
-import { useTerminalHost } from '../features/terminal/terminal-host.ts';
 import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
 import { TimeBar } from '../features/timeline/scrubber.tsx';
 import { useCluster } from '../state/cluster-store.ts';
@@ -24,15 +22,14 @@ export function Phone() {
     () =>
       useCluster.subscribe((state, before) => {
         if (state.isInspecting && (state.selection !== before.selection || !before.isInspecting))
-          useDock.getState().set({ sheet: 'inspector', browserOpen: false });
+          useDock.getState().set({ sheet: 'inspector', tab: 'terminal' });
       }),
     [],
   );
-  const hasEditor = useEditorOf(useTerminalHost()) !== null;
-  const browserOpen = useDock((state) => state.browserOpen);
-  const terminalOpen = useDock((state) => state.sheet === 'terminal') || browserOpen || hasEditor;
+  const tab = useDock((state) => state.tab);
+  const terminalOpen = useDock((state) => state.sheet === 'terminal') || tab !== 'terminal';
   const onFold = (folded: boolean) =>
-    useDock.getState().set({ sheet: folded ? 'inspector' : 'terminal', browserOpen: false });
+    useDock.getState().set({ sheet: folded ? 'inspector' : 'terminal', tab: 'terminal' });
   const shown = useSheet(terminalOpen);
   const isReading = useGuide((state) => state.lesson !== null) && shown === 'lesson';
   // While a lesson's text is open, the picture gets the room of the caption and of a terminal that the step does not need.
@@ -48,7 +45,7 @@ export function Phone() {
       <TimeBar phone />
       <div
         hidden={!needsTerminal}
-        className={`flex-none ${browserOpen ? 'h-[50dvh]' : terminalOpen ? 'h-[40dvh]' : 'h-12'}`}
+        className={`flex-none ${tab === 'browser' ? 'h-[50dvh]' : terminalOpen ? 'h-[40dvh]' : 'h-12'}`}
       >
         <TerminalPanel folded={!terminalOpen} onFold={onFold} />
       </div>

@@ -1,6 +1,8 @@
 /** The page's button. It is a native element, so the first paint needs no library code for it. */
+
 import type { LucideIcon } from 'lucide-react';
 import type { ComponentProps, ReactNode } from 'react';
+import { shortcutName } from './shortcut.ts';
 import { useTooltip } from './tooltip.tsx';
 
 export type ButtonVariant = 'primary' | 'default' | 'quiet' | 'danger' | 'inverse';
@@ -56,7 +58,7 @@ export function Button(props: ButtonProps) {
     <>
       <button
         type="button"
-        aria-keyshortcuts={shortcut}
+        aria-keyshortcuts={shortcutName(shortcut)}
         {...rest}
         {...triggerProps}
         className={`inline-flex flex-none items-center justify-center rounded-control whitespace-nowrap transition-colors duration-120 ease-chrome disabled:opacity-45 phone:min-h-11 phone:min-w-11 ${variants[variant]} ${isIconOnly ? shape.square : shape.text} ${className}`}

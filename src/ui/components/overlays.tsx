@@ -1,4 +1,5 @@
 /** The open menu, popover and tooltip. React Aria positions them and handles focus, keys and dismissal. */
+
 import { Check } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo } from 'react';
 import {
@@ -15,6 +16,7 @@ import {
 } from 'react-aria-components';
 import { useReplayedKeys } from './early-keys.ts';
 import type { AnchoredMenuProps, AnchoredPopoverProps, MenuItem as Item } from './overlay-props.ts';
+import { shortcutName } from './shortcut.ts';
 
 const surface =
   'max-w-[calc(100vw-24px)] overflow-auto rounded-card border border-line2 bg-stage text-t1 shadow-overlay outline-none';
@@ -105,7 +107,7 @@ function Row({ id, item, isSelectable }: { id: string; item: Item; isSelectable:
           </Text>
         )}
       </span>
-      {shortcut && <Keyboard className="pl-4 text-caption text-t2">{shortcut}</Keyboard>}
+      {shortcut && <Keyboard className="pl-4 text-caption text-t2">{shortcutName(shortcut)}</Keyboard>}
     </MenuItem>
   );
 }

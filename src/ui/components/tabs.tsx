@@ -1,5 +1,7 @@
 /** A row of tabs with one stop for the Tab key and arrows between them. */
+
 import type { KeyboardEvent, ReactNode } from 'react';
+import { shortcutName } from './shortcut.ts';
 
 export interface Tab<Id extends string> {
   id: Id;
@@ -41,7 +43,7 @@ export function TabList<Id extends string>(props: {
           aria-controls={controls}
           aria-selected={tab.id === active}
           aria-label={tab.name}
-          aria-keyshortcuts={tab.shortcut}
+          aria-keyshortcuts={shortcutName(tab.shortcut)}
           tabIndex={tab.id === active ? 0 : -1}
           onClick={() => onChange(tab.id)}
           className={tabClass(tab.id === active)}

@@ -1,4 +1,5 @@
 /** A hint that appears on hover or keyboard focus, and goes on Escape or a press. */
+
 import {
   cloneElement,
   type DOMAttributes,
@@ -11,6 +12,7 @@ import {
   useState,
 } from 'react';
 import { TooltipOverlay } from './lazy-overlays.ts';
+import { shortcutName } from './shortcut.ts';
 
 const HOVER_DELAY_MS = 450;
 
@@ -69,7 +71,7 @@ export function useTooltip(
     <Suspense fallback={null}>
       <TooltipOverlay id={id} anchor={anchor} onClose={hide}>
         {content}
-        {shortcut && <kbd className="ml-2 opacity-80">{shortcut}</kbd>}
+        {shortcut && <kbd className="ml-2 opacity-80">{shortcutName(shortcut)}</kbd>}
       </TooltipOverlay>
     </Suspense>
   );

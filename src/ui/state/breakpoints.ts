@@ -5,6 +5,8 @@ import { useMedia } from './hooks.ts';
 export const PHONE = '(max-width: 720px)';
 /** The classes `max-md:`. The top bar has no room for all its labels. */
 export const TIGHT = '(width < 1000px)';
+/** The classes `lg:`. Two tabs of the area below the picture can stand side by side. */
+export const WIDE = '(width >= 1100px)';
 
 export const useIsPhone = (): boolean => useMedia(PHONE);
 

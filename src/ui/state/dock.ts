@@ -1,38 +1,93 @@
-/** The area below the picture: the timeline, the terminal and the Browser, and a phone's sheet. */
+/**
+ * The area below the picture: its layout, its tabs, the timeline, and a phone's sheet. The page holds still, so only the
+ * user and a lesson's step change the layout. The one exception is the first typed command.
+ */
+
 import { create } from 'zustand';
+import { WIDE } from './breakpoints.ts';
+import { readSetting, writeSetting } from './settings.ts';
+
+/** Watch gives the room to the picture. Work shares it with the terminal. */
+export type Layout = 'watch' | 'work';
+
+export type DockTab = 'terminal' | 'editor' | 'browser';
 
 export interface DockState {
-  terminalHost: string | null;
+  layout: Layout;
+  /** The height chosen with the divider, in pixels; null for the layout's own. */
+  height: number | null;
+  /** Only the tabs are shown. */
   terminalFolded: boolean;
-  /** The terminal was used last, so it is taller. */
-  terminalInUse: boolean;
+  terminalHost: string | null;
+  tab: DockTab;
+  /** On a wide window, the terminal stays in sight beside the editor or the Browser. */
+  sideBySide: boolean;
   /** The timeline's lanes are open below the scrubber. */
   timelineOpen: boolean;
-  /** The Browser is shown in place of the terminal. */
-  browserOpen: boolean;
-  /** The size chosen with the splitter, in pixels; null for the default. */
-  terminalHeight: number | null;
   /** The panel that a phone shows below the picture. */
   sheet: 'inspector' | 'terminal' | 'lesson' | 'compare';
   sheetUp: boolean;
   set(change: Partial<Omit<DockState, 'set'>>): void;
 }
 
-/** In such a window, a Browser below the picture would cover it, and there is room for one beside it. */
-export const BROWSER_BESIDE = '(max-height: 819px) and (min-width: 1100px)';
+type LayoutChoice = Pick<DockState, 'layout' | 'height'>;
+
+const LAYOUT_SETTING = 'swarmscope.layout';
+const HEIGHT_SETTING = 'swarmscope.dock-height';
+
+/** Null until the user has chosen a layout or typed a command. */
+let choice = savedChoice();
+
+/** Returns the user's own layout, which comes back when a lesson ends. */
+export const chosenLayout = (): LayoutChoice => choice ?? { layout: 'watch', height: null };
 
 export const useDock = create<DockState>()((set) => ({
-  terminalHost: null,
+  ...chosenLayout(),
   terminalFolded: false,
-  terminalInUse: false,
+  terminalHost: null,
+  tab: 'terminal',
+  sideBySide: false,
   timelineOpen: false,
-  browserOpen: false,
-  terminalHeight: null,
   sheet: 'inspector',
   sheetUp: false,
-  set: (change) => {
-    // Choosing a terminal brings it in front of the Browser.
-    const isTerminal = change.terminalHost !== undefined || change.sheet === 'terminal';
-    set(isTerminal ? { browserOpen: false, ...change } : change);
-  },
+  set: (change) => set(change),
 }));
+
+/** The editor and the Browser are of no use in a few rows, so they are always shown in Work. */
+export const shownLayout = ({ layout, tab, terminalFolded }: DockState): Layout =>
+  terminalFolded ? 'watch' : tab === 'terminal' ? layout : 'work';
+
+/** Changes the layout on the user's request, and remembers it for the next visit. */
+export function chooseLayout(layout: Layout, height: number | null = null): void {
+  choice = { layout, height };
+  writeSetting(LAYOUT_SETTING, layout);
+  writeSetting(HEIGHT_SETTING, String(height ?? ''));
+  useDock.setState({ ...choice, terminalFolded: false, ...(layout === 'watch' && { tab: 'terminal' }) });
+}
+
+/** The first command that the user types switches to Work. Later ones change nothing. */
+export function noteTypedCommand(): void {
+  if (choice === null) chooseLayout('work');
+}
+
+/** Brings a terminal into sight: that of `host`, or else the current one. */
+export function showTerminal(host?: string | null): void {
+  const { sideBySide, tab } = useDock.getState();
+  const staysOpen = sideBySide && matchMedia(WIDE).matches;
+  showTab(staysOpen ? tab : 'terminal');
+  useDock.setState({ sheet: 'terminal', ...(host && { terminalHost: host }) });
+}
+
+/** Below this height, the timeline and the tabs take turns. */
+export const SHORT_WINDOW = 820;
+
+export function showTab(tab: DockTab): void {
+  useDock.setState({ tab, terminalFolded: false, ...(innerHeight < SHORT_WINDOW && { timelineOpen: false }) });
+}
+
+function savedChoice(): LayoutChoice | null {
+  const layout = readSetting(LAYOUT_SETTING);
+  if (layout !== 'watch' && layout !== 'work') return null;
+  const height = Number(readSetting(HEIGHT_SETTING));
+  return { layout, height: height > 0 ? height : null };
+}

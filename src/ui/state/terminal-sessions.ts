@@ -4,7 +4,7 @@
  */
 
 import { t } from '@lingui/core/macro';
-import { useDock } from './dock.ts';
+import { noteTypedCommand, useDock } from './dock.ts';
 import { useGuide } from './guide.ts';
 import { onTerminalOutput, send } from './worker-client.ts';
 
@@ -42,6 +42,10 @@ export function startTerminals(): void {
 
 /** The focus was requested for a terminal that may not be on screen yet. */
 let focusWanted = false;
+
+export function requestTerminalFocus(): void {
+  document.dispatchEvent(new CustomEvent('swarmscope:focus-terminal'));
+}
 
 /** Returns true, once per request, if the terminal of `host` should take the focus. */
 export function takeFocusRequest(host: string): boolean {
@@ -103,6 +107,17 @@ export const PREVIEW_KEY = '\x1bp';
 
 export function sendInput(host: string, data: string): void {
   send({ type: 'terminal-input', host, data });
+}
+
+/** The user has typed something other than Enter. */
+let hasTyped = false;
+
+/** Sends what the user types or pastes. */
+export function sendTyped(host: string, data: string): void {
+  ensureSession(host);
+  sendInput(host, data);
+  hasTyped ||= /\w/.test(data);
+  if (hasTyped && data.includes('\r')) noteTypedCommand();
 }
 
 /** Sends the terminal's new size to the worker, whose line editor and tables depend on it. */

@@ -19,11 +19,11 @@ import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { compare, compareBranch, endComparison, useComparison } from '../../state/comparison.ts';
 import { openDialog } from '../../state/dialog.ts';
-import { useDock } from '../../state/dock.ts';
+import { noteTypedCommand, showTerminal, useDock } from '../../state/dock.ts';
 import { splitRef, taskName } from '../../state/rows.ts';
 import { changeSettings, useSettings } from '../../state/settings.ts';
 import { useSidePanel } from '../../state/side-panel.ts';
-import { sendInput, typeCommand } from '../../state/terminal-sessions.ts';
+import { requestTerminalFocus, sendInput, typeCommand } from '../../state/terminal-sessions.ts';
 import { chooseTheme } from '../../state/theme.ts';
 import { toggleTool, useTools } from '../../state/tools.ts';
 import { beginTour } from '../../state/tour-state.ts';
@@ -226,13 +226,13 @@ function linkActions(snapshot: Snapshot): Entry[] {
 function running(command: string): Entry {
   const onManager = (act: (host: string, command: string) => void) => () => {
     const { snapshot } = useCluster.getState();
-    const panels = useDock.getState();
-    const host = snapshot && (commandHost(snapshot, panels.terminalHost) ?? snapshot.machines[0]?.name);
+    const host = snapshot && (commandHost(snapshot, useDock.getState().terminalHost) ?? snapshot.machines[0]?.name);
     if (!host) return;
-    panels.set({ terminalHost: host, terminalFolded: false, terminalInUse: true, sheet: 'terminal' });
+    showTerminal(host);
+    noteTypedCommand();
     act(host, command);
     // The palette holds the focus until it has closed.
-    setTimeout(() => document.dispatchEvent(new CustomEvent('swarmscope:focus-terminal')));
+    setTimeout(requestTerminalFocus);
   };
   const harmless = { group: t`Type`, text: command, isCommand: true, run: onManager(sendInput) };
   return { ...harmless, group: t`Run`, changes: !isReadOnly(command), harmless, run: onManager(typeCommand) };

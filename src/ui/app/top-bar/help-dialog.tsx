@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import { keyBindings } from '../../actions/keyboard.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
+import { shortcutName } from '../../components/shortcut.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { closeDialog, openDialog } from '../../state/dialog.ts';
 import { changeSettings, useSettings } from '../../state/settings.ts';
@@ -45,7 +46,7 @@ export default function HelpDialog() {
           <div key={binding.does} className="contents">
             <dt className="flex gap-1">
               {binding.keys.map((key) => {
-                const name = keyNames[key] ?? key.toUpperCase();
+                const name = keyNames[key] ?? shortcutName(key) ?? key;
                 return (
                   <kbd
                     key={key}
@@ -71,7 +72,7 @@ export default function HelpDialog() {
         {t`Single-key shortcuts (turn them off for speech input)`}
       </label>
       <p className="mt-3 text-small text-t3">
-        {t`Shortcuts are off while you type in a terminal or a field. Shift+Esc leaves the terminal.`}
+        {t`Whatever you type goes to the terminal. Shortcuts are off there and in fields, and Shift+Esc leaves the terminal. In presentation mode, shortcuts need no Alt.`}
       </p>
     </Dialog>
   );

@@ -1,6 +1,6 @@
 /**
  * The caption above the view says what matters most now and what comes next: the current phase of a story, a finding, or else
- * the state of the cluster. Its height depends only on its width, so the picture below never jumps.
+ * the state of the cluster. Its height depends only on its width and the layout, so the picture below never jumps.
  */
 import { t } from '@lingui/core/macro';
 import { SlidersHorizontal } from 'lucide-react';
@@ -33,24 +33,24 @@ export function Caption({ count }: { count: ReactNode }) {
   const rows = !hasSteps ? 'row-end-3' : isRecap ? '@max-[1240px]:row-end-3' : '';
   return (
     <div className="@container flex-none in-data-reading:hidden">
-      <div className="grid h-[72px] grid-cols-[minmax(0,1fr)_auto] grid-rows-[42px_24px] gap-x-4 px-5 pt-1 @max-[640px]:h-auto @max-[640px]:grid-rows-[60px_22px_auto] @max-[640px]:gap-x-0 @max-[640px]:px-3 @max-[640px]:pb-1">
-        <div className={`col-start-1 row-start-1 flex min-h-0 gap-2 @max-[640px]:col-end-3 ${rows}`}>
+      <div className="grid h-[72px] grid-cols-[minmax(0,1fr)_auto] grid-rows-[42px_24px] gap-x-4 px-5 pt-1 @max-[640px]:h-auto @max-[640px]:grid-rows-[60px_22px_auto] @max-[640px]:gap-x-0 @max-[640px]:px-3 @max-[640px]:pb-1 compact:flex compact:h-[52px] compact:gap-x-2 compact:py-px">
+        <div className={`col-start-1 row-start-1 flex min-h-0 min-w-0 flex-1 gap-2 @max-[640px]:col-end-3 ${rows}`}>
           <FittedText text={text} className="flex-1" />
           {count}
         </div>
         {hasSteps && parts && (
           <parts.StepBar
             story={story}
-            className={`col-start-1 row-start-2 flex @max-[640px]:col-end-3 ${isRecap ? '@max-[1240px]:hidden' : ''}`}
+            className={`col-start-1 row-start-2 flex compact:hidden @max-[640px]:col-end-3 ${isRecap ? '@max-[1240px]:hidden' : ''}`}
           />
         )}
-        <div className="col-start-2 row-start-1 flex items-center justify-end gap-2 @max-[640px]:row-start-3 @max-[640px]:gap-1">
+        <div className="col-start-2 row-start-1 flex items-center justify-end gap-2 compact:order-1 @max-[640px]:row-start-3 @max-[640px]:gap-1">
           {story && parts && <parts.StoryButtons story={story} />}
           {isSimulated && <KillLeaderButton isPrimary={story === null} />}
         </div>
         <div className="col-start-2 row-start-2 flex items-center justify-end gap-1 @max-[640px]:col-start-1 @max-[640px]:row-start-3 @max-[640px]:justify-start @max-[640px]:gap-0">
           {text.why && <WhyButton subject={text.why} />}
-          {parts && isSimulated && <parts.StepByStepToggle className="@max-[720px]:hidden" />}
+          {parts && isSimulated && <parts.StepByStepToggle className="compact:hidden @max-[720px]:hidden" />}
           <OptionsButton />
         </div>
       </div>
@@ -68,6 +68,7 @@ function KillLeaderButton({ isPrimary }: { isPrimary: boolean }) {
     <Button
       variant={isPrimary && leader && !isGuided ? 'primary' : 'default'}
       size="large"
+      data-control="faults"
       aria-disabled={!leader}
       tooltip={leader ? `docker-machine kill ${leader}` : t`There is no leader to kill.`}
       className="min-w-[148px] font-semibold aria-disabled:opacity-45 @max-[640px]:min-w-0 @max-[640px]:px-2.5!"
@@ -84,6 +85,7 @@ export function OptionsButton() {
       variant="quiet"
       size="small"
       icon={SlidersHorizontal}
+      data-control="story"
       aria-label={t`Caption options`}
       title={t`Caption options`}
       placement="bottom end"

@@ -37,7 +37,7 @@ export function FittedText({ text: { lead, rest, isAlarming }, className }: { te
       role="status"
       className={`${className} min-h-0 min-w-0 overflow-y-auto leading-[1.25] font-[450] transition-none [overflow-wrap:anywhere] **:transition-none`}
     >
-      <p className="flex min-h-[42px] items-center">
+      <p className="flex min-h-[42px] items-center compact:min-h-full">
         <span>
           <b className={isAlarming ? 'text-danger' : undefined}>{lead}</b> {rest}
         </span>

@@ -36,7 +36,7 @@ export function StoryButtons({ story }: { story: StoryView }) {
   if (story.phase.is !== 'recap') return stepByStep && <NextButton />;
   return (
     <>
-      <Button icon={RotateCcw} onClick={() => void replay(story)}>
+      <Button data-control="story" icon={RotateCcw} onClick={() => void replay(story)}>
         {t`Replay`}
       </Button>
       <Button variant="quiet" icon={X} aria-label={t`Dismiss the recap`} onClick={() => dismissRecaps(story.trigger)} />
@@ -79,6 +79,7 @@ export function StepByStepToggle({ className }: { className: string }) {
       variant="quiet"
       size="small"
       icon={Footprints}
+      data-control="story"
       aria-pressed={stepByStep}
       tooltip={t`Pause at each step of a story until you press Next`}
       className={className}

@@ -15,7 +15,7 @@ export default function LessonBar(): JSX.Element {
   const wasIncident = useLesson(({ lesson }) => lesson !== null && isIncident(lesson));
   const goal = useLesson(openGoal);
   const isDone = useLesson(canContinue) && step?.goals !== undefined;
-  const open = (): void => useDock.getState().set({ sheet: 'lesson', sheetUp: true, browserOpen: false });
+  const open = (): void => useDock.getState().set({ sheet: 'lesson', sheetUp: true, tab: 'terminal' });
   return (
     <div className="flex min-h-11 flex-none items-stretch border-y border-line bg-chrome">
       <button type="button" onClick={open} className="flex min-w-0 flex-1 items-center gap-2 px-3.5 py-1 text-left">

@@ -6,11 +6,10 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { setClientRate } from '../../actions/quick-actions.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { BROWSER_BESIDE, useDock } from '../../state/dock.ts';
+import { showTerminal } from '../../state/dock.ts';
 import { storeUntil } from '../../state/first-paint.ts';
 import { printNote, typeCommand } from '../../state/terminal-sessions.ts';
 import { call, causeFault, onTerminalOutput } from '../../state/worker-client.ts';
-import { needsTallTerminal } from './output-size.ts';
 import { slicesOf } from './time-slices.ts';
 
 /** Asks the worker, because the page's snapshot lags behind its replies. */
@@ -70,34 +69,26 @@ export async function skipTime(seconds: number): Promise<void> {
 export async function perform(move: Move): Promise<void> {
   if (move.kind === 'clients') return setClientRate(move.perSecond);
   if (move.kind === 'wait') return skipTime(move.seconds);
-  const { browserOpen, set } = useDock.getState();
   if (move.kind === 'command') {
-    set({
-      terminalHost: move.host,
-      terminalFolded: false,
-      sheet: 'terminal',
-      browserOpen: browserOpen && matchMedia(BROWSER_BESIDE).matches,
-    });
+    showTerminal(move.host);
     return typeCommand(move.host, await withTokens(move.command));
   }
   const host = 'machine' in move.fault ? move.fault.machine : null;
-  set({ terminalInUse: false });
   if (host) printNote(host, move.words);
   const { snapshot } = useCluster.getState();
   const result = await causeFault(snapshot ? resolveFault(move.fault, snapshot) : move.fault);
   if (result.ok || !host) return;
   printNote(host, result.error.message);
-  set({ terminalHost: host, terminalFolded: false });
+  showTerminal(host);
 }
 
 /** Carries out actions in order, each after the previous command has finished. */
 export async function performAll(moves: readonly Move[], isWanted: () => boolean): Promise<void> {
   for (const move of moves) {
     if (!isWanted()) return;
-    const printed = move.kind === 'command' ? outputOf(move.host) : null;
+    const finished = move.kind === 'command' ? nextPrompt(move.host) : null;
     await perform(move);
-    const output = await printed;
-    if (output !== null && isWanted()) useDock.getState().set({ terminalInUse: needsTallTerminal(output) });
+    await finished;
   }
 }
 
@@ -126,21 +117,21 @@ export async function promptOf(host: string): Promise<boolean> {
   return (await outputOf(host)) !== null;
 }
 
-/** Resolves to the end of what the host printed until its prompt returned, or to null after the timeout. */
-function outputOf(host: string): Promise<string | null> {
+/** Resolves when the host shows its next prompt, or after a while if the command keeps running. */
+function nextPrompt(host: string): Promise<void> {
   return new Promise((resolve) => {
     let seen = '';
-    const end = (output: string | null): void => {
+    const end = (): void => {
       stop();
       clearTimeout(timer);
-      resolve(output);
+      resolve();
     };
-    const timer = setTimeout(() => end(null), PROMPT_MS);
+    const timer = setTimeout(end, PROMPT_MS);
     const stop = onTerminalOutput((from, text) => {
       if (from !== host) return;
       seen = (seen + text).slice(-2000);
       const plain = seen.replace(/\u001b\[[0-9;?]*[A-Za-z]/g, '');
-      if (/\n[^\n]*:[~/][^\n]*\$ $/.test(plain)) end(seen);
+      if (/\n[^\n]*:[~/][^\n]*\$ $/.test(plain)) end();
     });
   });
 }

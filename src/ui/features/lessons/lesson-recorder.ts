@@ -110,7 +110,7 @@ function open(lesson: Lesson, isRecording: boolean): void {
   leaveLesson();
   closeDialog();
   useGuide.setState({ editingLesson: true });
-  useDock.getState().set({ sheet: 'lesson', sheetUp: true, browserOpen: false });
+  useDock.getState().set({ sheet: 'lesson', sheetUp: true, tab: 'terminal' });
   set({ ...nothing, lesson, isRecording });
   beginStep();
 }

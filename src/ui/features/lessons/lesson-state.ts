@@ -42,7 +42,7 @@ export async function beginLesson(lesson: Lesson, firstStep = 0): Promise<void> 
   set({ ...notStarted, lesson, stepIndex: firstStep, busy: 'beginning' });
   useGuide.setState({ lesson: lesson.id, editingLesson: false });
   closeDialog();
-  useDock.getState().set({ sheet: 'lesson', sheetUp: true, browserOpen: false });
+  useDock.getState().set({ sheet: 'lesson', sheetUp: true, tab: 'terminal' });
   await loadLessonCluster(lesson);
   if (!isWanted()) return;
   useCluster.getState().setView(lesson.lens ?? 'cluster');

@@ -6,7 +6,7 @@ import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { Block } from '../../../content/lessons/blocks.ts';
 import { blocksOf, type Step } from '../../../content/lessons/lesson.ts';
 import { Button } from '../../components/button.tsx';
-import { useDock } from '../../state/dock.ts';
+import { showTab, useDock } from '../../state/dock.ts';
 import { DiagnosisFooter } from './incident-diagnosis.tsx';
 import { isDiagnosing } from './incident-state.ts';
 import { awaitsAnswer, useLesson, visitOf } from './lesson-store.ts';
@@ -60,9 +60,9 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
 
 /** Brings back the Browser that the step uses. A phone starts without it, because it would cover the text. */
 function OpenBrowser(): JSX.Element | null {
-  const isOpen = useDock((state) => state.browserOpen);
+  const isOpen = useDock((state) => state.tab === 'browser');
   if (isOpen) return null;
-  const open = (): void => useDock.getState().set({ browserOpen: true, terminalFolded: false });
+  const open = (): void => showTab('browser');
   return <Button icon={Globe} onClick={open}>{t`Open the Browser`}</Button>;
 }
 

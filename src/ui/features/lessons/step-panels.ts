@@ -1,24 +1,28 @@
-/** Opens the panels that a lesson's step asks for. */
+/** Chooses the layout and the panels that a lesson's step asks for. */
 
 import { isPhoneNow } from '../../state/breakpoints.ts';
-import { useDock } from '../../state/dock.ts';
+import { chosenLayout, useDock } from '../../state/dock.ts';
 import { useSidePanel } from '../../state/side-panel.ts';
 import type { StepSettings } from './step-settings.ts';
 
-export function openStepPanels({ panels, host, keepsOutput }: StepSettings): void {
-  const { terminalInUse, set } = useDock.getState();
+export function openStepPanels({ panels, host }: StepSettings): void {
+  const hasTerminal = panels.includes('terminal');
+  const hasBrowser = panels.includes('browser');
+  const own = chosenLayout();
+  const layout = hasTerminal || hasBrowser ? 'work' : 'watch';
   useSidePanel.setState({ eventsOpen: panels.includes('events') });
-  set({
+  useDock.setState({
     ...(host !== null && { terminalHost: host }),
-    terminalFolded: !panels.includes('terminal') && !panels.includes('browser'),
-    // The output of the previous step stays readable if this one only discusses it.
-    terminalInUse: terminalInUse && keepsOutput,
+    layout,
+    height: own.layout === layout ? own.height : null,
+    terminalFolded: layout === 'watch',
     // On a phone the Browser would cover the text, so the step offers a button for it.
-    browserOpen: panels.includes('browser') && !isPhoneNow(),
+    tab: hasBrowser && !isPhoneNow() ? 'browser' : 'terminal',
+    sideBySide: hasTerminal && hasBrowser,
     timelineOpen: panels.includes('timeline'),
   });
 }
 
 export function closeStepPanels(): void {
-  useDock.getState().set({ terminalFolded: false });
+  useDock.setState({ ...chosenLayout(), terminalFolded: false });
 }

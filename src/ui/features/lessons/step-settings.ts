@@ -5,7 +5,6 @@ import {
   type LessonPanel,
   type LessonView,
   type Step,
-  solutionOf,
 } from '../../../content/lessons/lesson.ts';
 import { moveOf, withRoles } from '../../../content/lessons/move.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -15,8 +14,6 @@ export interface StepSettings {
   panels: readonly LessonPanel[];
   /** The host whose terminal is shown, or null to keep the current one. */
   host: string | null;
-  /** The step shows the terminal, but asks for nothing to be done. */
-  keepsOutput: boolean;
   url: string | null;
   spotlight: readonly string[];
 }
@@ -35,7 +32,6 @@ export function settingsOf(lesson: Lesson, index: number, start: Snapshot): Step
     view: lesson.steps.slice(0, index + 1).findLast(({ lens }) => lens)?.lens ?? lesson.lens ?? 'cluster',
     panels: step.url && !panels.includes('browser') ? [...panels, 'browser'] : panels,
     host: host === undefined ? null : resolve(host),
-    keepsOutput: panels.includes('terminal') && !step.goals && solutionOf(step).length === 0,
     url: step.url === undefined ? null : resolve(step.url),
     spotlight: (step.spotlight ?? []).map(resolve),
   };

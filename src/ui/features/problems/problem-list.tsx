@@ -36,7 +36,6 @@ export default function ProblemList(): JSX.Element {
       id={LIST_ID}
       aria-label={t`Problem list`}
       tabIndex={-1}
-      data-keeps-terminal=""
       onKeyDown={closeOnEscape}
       className="relative flex min-h-0 flex-none flex-col overflow-hidden rounded-card border border-line2 bg-stage outline-none in-data-reading:hidden phone:mx-2 phone:mb-1 phone:max-h-[max(60%,min(240px,100%-4px))] desktop:my-1.5 desktop:mr-2 desktop:w-[clamp(264px,100%-730px,max(360px,23%))] desktop:max-w-1/2"
     >

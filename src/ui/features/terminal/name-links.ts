@@ -7,7 +7,7 @@ import type { IDecoration, ILink, Terminal } from '@xterm/xterm';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { palettes } from '../../look/palette.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { useDock } from '../../state/dock.ts';
+import { showTab } from '../../state/dock.ts';
 import { type NameInLine, namesInLine } from './names-in-line.ts';
 
 /** Output comes in bursts, so the marks are refreshed at most this often. */
@@ -53,7 +53,7 @@ function linkOf({ from, to, target }: NameInLine, y: number, hovering: (ref: Obj
 }
 
 async function openPage(url: string): Promise<void> {
-  useDock.getState().set({ browserOpen: true, terminalFolded: false });
+  showTab('browser');
   const { useBrowser } = await import('./browser/browser-state.ts');
   useBrowser.getState().setAddress(url);
   useBrowser.getState().go();

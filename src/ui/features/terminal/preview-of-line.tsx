@@ -1,10 +1,11 @@
 /** Offers a preview while a destructive command is at the prompt, and lists its effects once it is requested. */
+
 import { plural, t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import type { Preview } from '../../../protocol/preview.ts';
 import { Button } from '../../components/button.tsx';
 import { clearPreview, usePreview } from '../../state/preview-state.ts';
-import { PREVIEW_KEY, sendInput } from '../../state/terminal-sessions.ts';
+import { PREVIEW_KEY, requestTerminalFocus, sendInput } from '../../state/terminal-sessions.ts';
 
 export function PreviewOfLine({ host }: { host: string | null }) {
   const preview = usePreview((state) => state.preview);
@@ -20,15 +21,13 @@ export function PreviewOfLine({ host }: { host: string | null }) {
   );
 }
 
-const focusTerminal = () => document.dispatchEvent(new CustomEvent('swarmscope:focus-terminal'));
-
 function Hint({ onClick }: { onClick(): void }) {
   return (
     <button
       type="button"
       onClick={() => {
         onClick();
-        focusTerminal();
+        requestTerminalFocus();
       }}
       className="pointer-events-auto flex h-11 items-center gap-2 rounded-control border border-line2 bg-chrome px-3 text-small desktop:h-7"
     >
@@ -57,7 +56,7 @@ function Verdicts({ preview }: { preview: Preview }) {
           shortcut="Escape"
           onClick={() => {
             clearPreview();
-            focusTerminal();
+            requestTerminalFocus();
           }}
         />
       </div>

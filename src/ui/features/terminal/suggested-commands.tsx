@@ -4,7 +4,7 @@ import { t } from '@lingui/core/macro';
 import { useRef } from 'react';
 import { useWidth } from '../../components/use-width.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { useDock } from '../../state/dock.ts';
+import { noteTypedCommand, showTerminal } from '../../state/dock.ts';
 import { useGuide } from '../../state/guide.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { suggestions } from './suggestions.ts';
@@ -31,12 +31,14 @@ export function SuggestedCommands({ host, className }: { host: string; className
       return true;
     });
   const run = (command: string) => {
-    useDock.getState().set({ sheet: 'terminal', terminalFolded: false, terminalInUse: true });
+    showTerminal();
+    noteTypedCommand();
     typeCommand(host, command);
   };
   return (
     <fieldset
       ref={row}
+      data-control="suggestions"
       aria-label={t`Suggested commands`}
       className={`flex min-w-0 flex-1 items-center justify-end gap-1.5 ${className}`}
     >

@@ -37,7 +37,6 @@ export function startFollowingLiveHost(): void {
     if (!target) return;
     const from = current.name;
     const to = target.name;
-    // Unlike `set`, this leaves an open Browser tab in front.
     useDock.setState({ terminalHost: to });
     moveTerminal(from, to, t`${from} is down, so this terminal moved to ${to}.`);
   };

@@ -1,17 +1,18 @@
-/** The panel below the picture: a host's terminal, or the Browser or an editor in its place. */
+/** The panel below the picture: a host's terminal, with the editor or the Browser in front of it or beside it. */
 
 import { t } from '@lingui/core/macro';
+import { Trans } from '@lingui/react/macro';
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { type ReactNode, Suspense, useEffect } from 'react';
 import { Button } from '../../components/button.tsx';
 import { lazyWithRetry } from '../../components/lazy.tsx';
-import { Menu, type MenuSection } from '../../components/menu.tsx';
-import { useCapability } from '../../state/capabilities.ts';
+import { WIDE } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useDock } from '../../state/dock.ts';
 import { useAfterFirstPaint } from '../../state/first-paint.ts';
-import { changeSettings, useSettings } from '../../state/settings.ts';
+import { useMedia } from '../../state/hooks.ts';
 import { ensureSession } from '../../state/terminal-sessions.ts';
+import { DockTabs } from './dock-tabs.tsx';
 import { useEditorOf } from './editor/open-editors.ts';
 import { SuggestedCommands } from './suggested-commands.tsx';
 import { useTerminalHost } from './terminal-host.ts';
@@ -39,15 +40,18 @@ interface TerminalPanelProps {
   folded?: boolean;
   /** Absent where the panel cannot be folded. */
   onFold?: (folded: boolean) => void;
-  /** The Browser opens outside this panel, so the terminal stays in sight. */
-  isBrowserBeside?: boolean;
+  /** The button that switches between Watch and Work, where the page has both. */
+  layoutButton?: ReactNode;
   /** The splitter that sizes the panel. */
   children?: ReactNode;
 }
 
-export function TerminalPanel({ folded = false, onFold, isBrowserBeside = false, children }: TerminalPanelProps) {
+export function TerminalPanel({ folded = false, onFold, layoutButton, children }: TerminalPanelProps) {
   const host = useTerminalHost();
-  const browserOpen = useDock((state) => state.browserOpen) && !isBrowserBeside;
+  const tab = useDock((state) => state.tab);
+  const isWide = useMedia(WIDE);
+  const isBeside = useDock((state) => state.sideBySide) && isWide && tab !== 'terminal';
+  const isCovered = tab !== 'terminal' && !isBeside;
   const editor = useEditorOf(host);
   const afterPicture = useAfterFirstPaint();
   const sessionNumber = useCluster((state) => state.sessionNumber);
@@ -63,13 +67,14 @@ export function TerminalPanel({ folded = false, onFold, isBrowserBeside = false,
         data-theme="dark"
         className="flex h-8 flex-none items-center gap-1 border-t border-line bg-stage px-2 text-t1 phone:h-auto phone:min-h-12 phone:flex-wrap phone:gap-0 phone:px-1"
       >
-        {host && <Header host={host} isCovered={browserOpen} />}
+        {host && <DockTabs host={host} isCovered={isCovered} hasDocument={editor !== null} />}
         {host && (
           <SuggestedCommands
             host={host}
-            className={folded || browserOpen ? '' : 'phone:order-last phone:mb-1 phone:basis-full phone:justify-start'}
+            className={folded || isCovered ? '' : 'phone:order-last phone:mb-1 phone:basis-full phone:justify-start'}
           />
         )}
+        {layoutButton}
         {onFold && (
           <Button
             variant="quiet"
@@ -83,96 +88,44 @@ export function TerminalPanel({ folded = false, onFold, isBrowserBeside = false,
       </div>
       <section
         id="terminal"
-        aria-label={browserOpen ? t`Browser window` : host ? t`Terminal of ${host}` : t`Terminal`}
+        aria-label={isCovered && tab === 'browser' ? t`Browser window` : host ? t`Terminal of ${host}` : t`Terminal`}
         className={`relative min-h-0 flex-1 ${folded ? 'hidden' : ''}`}
       >
         {/* A covered terminal keeps its size, because it counts its columns. */}
         <div
           data-theme="dark"
-          className={`absolute inset-0 bg-stage text-t1 ${browserOpen || editor ? 'invisible' : ''}`}
+          className={`absolute inset-y-0 left-0 bg-stage text-t1 ${isBeside ? 'w-1/2' : 'w-full'} ${isCovered ? 'invisible' : ''}`}
         >
           <Suspense fallback={null}>{host && afterPicture && <TerminalBody host={host} />}</Suspense>
           <Suspense fallback={null}>{afterPicture && <PreviewOfLine host={host} />}</Suspense>
         </div>
-        <Suspense fallback={null}>
-          {browserOpen ? <BrowserWindow /> : editor && <EditorPane key={editor.id} document={editor} />}
-        </Suspense>
+        {tab !== 'terminal' && (
+          <div className={`absolute inset-y-0 right-0 ${isBeside ? 'w-1/2 border-l border-line2' : 'w-full'}`}>
+            <Suspense fallback={null}>
+              {tab === 'browser' ? (
+                <BrowserWindow />
+              ) : editor ? (
+                <EditorPane key={editor.id} document={editor} />
+              ) : (
+                <NoDocument />
+              )}
+            </Suspense>
+          </div>
+        )}
       </section>
     </section>
   );
 }
 
-function Header({ host, isCovered }: { host: string; isCovered: boolean }) {
-  const hasShells = useCapability('shells');
-  const hasTraffic = useCapability('traffic');
-  const browserOpen = useDock((state) => state.browserOpen);
-  const readerMode = useSettings((state) => state.readerMode);
-  const set = useDock((state) => state.set);
-  const hostButton = { variant: 'quiet', size: 'small', 'aria-label': t`Terminal host: ${host}` } as const;
+function NoDocument() {
   return (
-    <>
-      {!hasShells || isCovered ? (
-        <Button
-          {...hostButton}
-          className={isCovered ? '' : 'font-semibold text-t1!'}
-          onClick={() => showTerminal(host)}
-        >
-          {host}
-        </Button>
-      ) : (
-        <Menu
-          {...hostButton}
-          placement="top start"
-          sections={() => hostSections(host)}
-          className="font-semibold text-t1!"
-        >
-          {host}
-        </Menu>
-      )}
-      {hasTraffic && (
-        <Button
-          variant="quiet"
-          size="small"
-          id="browser-button"
-          aria-pressed={browserOpen}
-          onClick={() => set({ browserOpen: !browserOpen, terminalFolded: false })}
-        >
-          {t`Browser`}
-        </Button>
-      )}
-      <button
-        type="button"
-        aria-pressed={readerMode}
-        onClick={() => changeSettings({ readerMode: !readerMode })}
-        className="sr-only bg-inverse px-2 text-on-inverse focus-visible:not-sr-only"
-      >
-        {t`Screen reader mode`}
-      </button>
-    </>
+    <p className="grid h-full place-content-center px-6 text-center text-t2">
+      <span>
+        <Trans>
+          No file is open. Type <code className="text-t1">nano docker-compose.yml</code> in the terminal to edit one
+          here.
+        </Trans>
+      </span>
+    </p>
   );
-}
-
-function showTerminal(host: string): void {
-  useDock.getState().set({ terminalHost: host, terminalFolded: false, terminalInUse: true, sheet: 'terminal' });
-  // The menu holds the focus until it has closed.
-  setTimeout(() => document.dispatchEvent(new CustomEvent('swarmscope:focus-terminal')));
-}
-
-function hostSections(current: string): MenuSection[] {
-  const items = (useCluster.getState().snapshot?.machines ?? []).map(({ name, power, role, isLeader }) => ({
-    label: name,
-    description: !power
-      ? t`Powered off`
-      : isLeader
-        ? t`Leader`
-        : role === 'manager'
-          ? t`Manager`
-          : role === 'worker'
-            ? t`Worker`
-            : t`Not in the swarm`,
-    checked: name === current,
-    disabled: !power,
-    onAction: () => showTerminal(name),
-  }));
-  return [{ title: t`Open a terminal on`, selection: 'single', items }];
 }

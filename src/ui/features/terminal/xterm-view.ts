@@ -4,18 +4,17 @@
  */
 
 import { t } from '@lingui/core/macro';
-import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
 import { themeOf } from '../../look/terminal-theme.ts';
-import { useDock } from '../../state/dock.ts';
 import '@xterm/xterm/css/xterm.css';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { fontMono } from '../../look/palette.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { fontsLoaded } from '../../state/fonts.ts';
 import { clearPreview } from '../../state/preview-state.ts';
-import { attachSink, PREVIEW_KEY, resizeTerminal, sendInput } from '../../state/terminal-sessions.ts';
+import { attachSink, PREVIEW_KEY, resizeTerminal, sendInput, sendTyped } from '../../state/terminal-sessions.ts';
 import { takeDroppedFiles } from './drop-files.ts';
+import { fitTables } from './fit-tables.ts';
 import { followOutput } from './follow-output.ts';
 import { markSelected, refInRow } from './mark-selected.ts';
 import { linkNames } from './name-links.ts';
@@ -36,7 +35,7 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
   await fontLoaded();
   const element = document.createElement('div');
   element.className =
-    'absolute inset-y-0 right-0 left-4 phone:left-2 data-dropping:outline-2 data-dropping:-outline-offset-4 data-dropping:outline-t1';
+    'absolute inset-y-0 right-0 left-4 overflow-x-auto overflow-y-hidden phone:left-2 data-dropping:outline-2 data-dropping:-outline-offset-4 data-dropping:outline-t1';
   parent.append(element);
   const terminal = new Terminal({
     fontFamily: fontMono,
@@ -53,32 +52,31 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
     // Needed for the decorations that mark the selected object's rows.
     allowProposedApi: true,
   });
-  const fit = new FitAddon();
-  terminal.loadAddon(fit);
-  terminal.open(element);
+  const inner = element.appendChild(document.createElement('div'));
+  inner.className = 'h-full';
+  terminal.open(inner);
   terminal.textarea?.setAttribute('aria-label', t`Terminal of ${host}. Shift+Escape leaves it.`);
   terminal.attachCustomKeyEventHandler((event) => keepForPreview(event, host) && keepForTerminal(event, terminal));
-  terminal.onData((data) => sendInput(host, data));
+  terminal.onData((data) => sendTyped(host, data));
   terminal.onResize(({ cols, rows }) => resizeTerminal(host, cols, rows));
   const rowHover = watchHover(terminal, element);
   const stopLinks = linkNames(terminal, host, rowHover.name);
   const stopMarking = markSelected(terminal);
   const stopDrops = takeDroppedFiles(element, host);
   const stopFollowing = followOutput(terminal, element, host);
-  const fitNow = () => {
-    if (element.offsetParent !== null) fit.fit();
-  };
-  fitNow();
-  const detach = attachSink(host, { write: (data) => terminal.write(data) });
+  const tables = fitTables(terminal, element, host);
+  tables.fit();
+  const detach = attachSink(host, tables);
   return {
     element,
-    fit: fitNow,
+    fit: tables.fit,
     focus: () => terminal.focus(),
     setScreenReaderMode: (on) => {
       terminal.options.screenReaderMode = on;
     },
     dispose: () => {
       detach();
+      tables.stop();
       rowHover.stop();
       stopLinks();
       stopMarking();
@@ -98,7 +96,6 @@ function keepForTerminal(event: KeyboardEvent, terminal: Terminal): boolean {
   if (event.type !== 'keydown') return true;
   if (event.key === 'Escape' && event.shiftKey) {
     document.getElementById('terminal-tabs')?.querySelector('button')?.focus();
-    useDock.getState().set({ terminalInUse: false });
     return false;
   }
   if (!event.ctrlKey || event.altKey || event.metaKey) return true;

@@ -106,6 +106,7 @@ function PanelButtons({ phone }: { phone: boolean }) {
     <>
       <Button
         variant="quiet"
+        data-control="history"
         aria-expanded={timelineOpen}
         onClick={() => set({ timelineOpen: !timelineOpen })}
         {...(phone ? { icon: ChartNoAxesGantt, 'aria-label': timeline } : { children: timeline })}
@@ -113,6 +114,7 @@ function PanelButtons({ phone }: { phone: boolean }) {
       <Button
         variant="quiet"
         id="events-button"
+        data-control="history"
         aria-expanded={showsEvents}
         onClick={toggleEvents}
         {...(phone ? { icon: List, 'aria-label': events } : { children: events })}

@@ -3,7 +3,7 @@
 import type { DOMAttributes, MouseEvent } from 'react';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { useDock } from '../../state/dock.ts';
+import { showTerminal } from '../../state/dock.ts';
 
 /** Tooltips are portals, whose events bubble through React although they lie outside the picture. */
 function targetOf({ target, currentTarget }: MouseEvent): Element | null {
@@ -26,7 +26,7 @@ export const diagramHandlers: DOMAttributes<HTMLElement> = {
       clickedNode = isAction(event) ? undefined : targetOf(event)?.closest<HTMLElement>('[data-node]')?.dataset.node;
     } else if (clickedNode !== undefined) {
       event.stopPropagation();
-      useDock.getState().set({ terminalHost: clickedNode, terminalFolded: false });
+      showTerminal(clickedNode);
     }
   },
   onClick(event) {

@@ -1,10 +1,11 @@
 /**
- * Shows an open file in place of its host's terminal: its name, the editor, docker's diagnostics, and the prompt before
+ * Shows an open file in the Editor tab: its name, the editor, docker's diagnostics, and the prompt before
  * unsaved changes are discarded. Every action has a key, which its button shows.
  */
 import { t } from '@lingui/core/macro';
 import { useEffect, useRef, useState } from 'react';
 import type { EditorDocument, EditorProblem } from '../../../../protocol/editor.ts';
+import { requestTerminalFocus } from '../../../state/terminal-sessions.ts';
 import { type CodeEditor, createCodeEditor, type EditorActions } from './code-editor.ts';
 import { askEditor, closeEditor, setModified, useEditors } from './open-editors.ts';
 
@@ -74,7 +75,7 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
     const hadFocus = parent.current?.closest('[data-editor]')?.contains(document.activeElement) ?? false;
     fileNames.delete(opened.id);
     closeEditor(opened.id, exit);
-    if (hadFocus) document.dispatchEvent(new CustomEvent('swarmscope:focus-terminal'));
+    if (hadFocus) requestTerminalFocus();
   };
 
   const close: EditorActions['close'] = ({ force = false, exit = 0 } = {}) => {

@@ -2,8 +2,10 @@
  * The documents that `nano` or `vi` has open in a terminal. The program waits in the worker until its editor is closed.
  * A document outlives its pane, because panes are remounted when the tab or the layout changes.
  */
+
 import { create } from 'zustand';
 import type { EditorAnswer, EditorDocument, EditorQuestion } from '../../../../protocol/editor.ts';
+import { showTab, useDock } from '../../../state/dock.ts';
 import { call, onEditor, send } from '../../../state/worker-client.ts';
 
 interface OpenEditors {
@@ -21,8 +23,9 @@ const savedStates = new Map<number, unknown>();
 export function startEditors(): void {
   onEditor((message) => {
     const { documents } = useEditors.getState();
-    if (message.type === 'editor-open') useEditors.setState({ documents: [...documents, message.document] });
-    else forget(message.editor);
+    if (message.type !== 'editor-open') return forget(message.editor);
+    useEditors.setState({ documents: [...documents, message.document] });
+    showTab('editor');
   });
   addEventListener('beforeunload', (event) => {
     if (useEditors.getState().modified.size > 0) event.preventDefault();
@@ -33,6 +36,11 @@ export function startEditors(): void {
 export function forgetEditors(): void {
   savedStates.clear();
   useEditors.setState({ documents: [], modified: new Set() });
+  leaveEditorTab();
+}
+
+function leaveEditorTab(): void {
+  if (useDock.getState().tab === 'editor') useDock.setState({ tab: 'terminal' });
 }
 
 function forget(editor: number): void {
@@ -40,11 +48,14 @@ function forget(editor: number): void {
   savedStates.delete(editor);
   setModified(editor, false);
   useEditors.setState({ documents: documents.filter(({ id }) => id !== editor) });
+  if (documents.some(({ id }) => id === editor)) leaveEditorTab();
 }
 
-/** Returns the document that is open in a host's terminal; the newest if background jobs have opened several. */
+/** Returns the newest document that is open in a host's terminal, or else in any terminal. */
 export function useEditorOf(host: string | null): EditorDocument | null {
-  return useEditors(({ documents }) => documents.findLast((document) => document.host === host) ?? null);
+  return useEditors(
+    ({ documents }) => documents.findLast((document) => document.host === host) ?? documents.at(-1) ?? null,
+  );
 }
 
 /** Sends a request to the editor's program. Resolves to null if the document is no longer open. */

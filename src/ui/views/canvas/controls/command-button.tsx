@@ -3,7 +3,7 @@
 import type { JSX } from 'react';
 import { typingHost } from '../../../actions/actions.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { useDock } from '../../../state/dock.ts';
+import { showTerminal, useDock } from '../../../state/dock.ts';
 import { typeCommand } from '../../../state/terminal-sessions.ts';
 
 /** A command that a click types in the terminal. */
@@ -20,9 +20,8 @@ export const stepLook =
 
 export function typeOn(host: string | null, command: string): void {
   const { snapshot } = useCluster.getState();
-  const panels = useDock.getState();
-  const on = host ?? (snapshot && typingHost(snapshot, panels.terminalHost, command));
+  const on = host ?? (snapshot && typingHost(snapshot, useDock.getState().terminalHost, command));
   if (!on) return;
-  panels.set({ terminalHost: on, terminalFolded: false, sheet: 'terminal' });
+  showTerminal(on);
   typeCommand(on, command);
 }

@@ -4,7 +4,7 @@ import { select } from 'd3-selection';
 import { type D3ZoomEvent, type ZoomBehavior, zoom, zoomIdentity } from 'd3-zoom';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { useDock } from '../../../state/dock.ts';
+import { showTerminal } from '../../../state/dock.ts';
 import { unzoomedPoint, unzoomedSize } from '../../../state/element-scale.ts';
 import type { View } from '../../../state/geometry.ts';
 import { splitRef } from '../../../state/rows.ts';
@@ -73,7 +73,7 @@ export function bindPointer(element: HTMLElement, painter: MapPainter, onView: (
     const ref = onCanvas(event) ? refAt(event) : null;
     if (ref === null) return;
     const machine = machineOf(ref);
-    if (machine !== null) useDock.getState().set({ terminalHost: machine, terminalFolded: false });
+    if (machine !== null) showTerminal(machine);
   });
   on('touchstart', (event) => {
     const touch = event.touches[0];

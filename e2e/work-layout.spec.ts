@@ -1,0 +1,140 @@
+/** Watch and Work: the page holds still, the terminal has room, and typing always reaches it. */
+import { expect } from '@playwright/test';
+import { type SwarmPage, test } from './support/swarm-page.ts';
+
+test.use({ viewport: { width: 1366, height: 650 } });
+
+const button = ({ page }: SwarmPage, name: string) => page.getByRole('button', { name, exact: true });
+const rows = (swarm: SwarmPage, host = 'node1') => swarm.terminal(host).box.locator('.xterm-rows > div').count();
+const layout = ({ page }: SwarmPage) => page.getByRole('main');
+const places = (swarm: SwarmPage) =>
+  Promise.all(
+    ['Kill the leader', 'Kill node5', 'Timeline', 'Browser'].map((name) => button(swarm, name).boundingBox()),
+  );
+
+test('the first typed command switches to Work, and after that only the user does', async ({ swarm }) => {
+  const terminal = swarm.terminal('node1');
+  await swarm.open();
+  await terminal.waitForPrompt();
+  const inWatch = await places(swarm);
+  await terminal.box.click();
+  await terminal.press('Enter');
+  await terminal.type('hostname');
+  expect(await places(swarm), 'focus and an empty line move nothing').toEqual(inWatch);
+
+  await terminal.press('Enter');
+  await expect.poll(() => rows(swarm)).toBeGreaterThanOrEqual(14);
+  await expect(swarm.stage).toBeInViewport({ ratio: 1 });
+  const inWork = await places(swarm);
+  await button(swarm, 'Kill web.3').click();
+  await swarm.run('node1', 'docker service create -d --name db postgres');
+  await swarm.advance(30);
+  await expect(swarm.caption).toContainText('db');
+  expect(await places(swarm), 'a click, a service and a long caption move nothing').toEqual(inWork);
+
+  await button(swarm, 'More room for the picture').click();
+  await terminal.enter('pwd');
+  await terminal.expectText('/home/docker');
+  await expect(layout(swarm)).toHaveAttribute('data-layout', 'watch');
+});
+
+test('the layout and the place of the divider are remembered', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open();
+  const divider = page.getByRole('separator', { name: 'Height of the terminal' });
+  await divider.hover();
+  await page.mouse.down();
+  await page.mouse.move(600, 400);
+  await page.mouse.up();
+  await expect(layout(swarm)).toHaveAttribute('data-layout', 'work');
+  const height = await divider.getAttribute('aria-valuenow');
+  await swarm.open();
+  await expect(layout(swarm)).toHaveAttribute('data-layout', 'work');
+  await expect(divider).toHaveAttribute('aria-valuenow', height!);
+});
+
+for (const [where, address] of [
+  ['on its own', './'],
+  ['in a lesson', './?lesson=leader-dies'],
+]) {
+  test(`service ps shows its header and ten unwrapped rows ${where}`, async ({ swarm }) => {
+    const name = 'production-webshop-europe_orders';
+    await swarm.open(address);
+    await swarm.run('node1', `docker service create -d --replicas 2 --name ${name} postgres`);
+    await swarm.advance(90);
+    const terminal = await swarm.openTerminal('node1');
+    await terminal.enter(`docker service ps ${name} | head -11`);
+    await swarm.advance(1);
+    await terminal.waitForPrompt();
+    const table = (await terminal.lines()).slice(-12, -1);
+    expect(table[0]).toMatch(/^ID .* ERROR +PORTS$/);
+    for (const row of table.slice(1)) expect(row).toMatch(/^\w{12} .*_orders\.\d .* ago/);
+    await expect(terminal.box.locator('.xterm-rows')).toHaveCSS('font-variant-ligatures', 'none');
+  });
+}
+
+test('the editor and the Browser are tabs, and can stand beside the terminal', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open();
+  const terminal = await swarm.openTerminal('node1');
+  const picture = await swarm.stage.boundingBox();
+  await button(swarm, 'Editor').click();
+  await expect(page.getByText('No file is open.')).toBeVisible();
+  await swarm.hostButton.click();
+  await terminal.enter('nano notes.txt');
+  const editor = page.getByRole('region', { name: 'nano notes.txt on node1' });
+  await expect(editor.getByRole('textbox')).toBeFocused();
+  await page.keyboard.type('kept');
+  await swarm.openBrowser();
+  await expect(page.getByRole('heading', { name: 'Load generator' })).toBeVisible();
+  await expect(terminal.box).toBeHidden();
+  await button(swarm, 'Beside the terminal').click();
+  await expect(terminal.box).toBeVisible();
+  await button(swarm, 'Editor').click();
+  await expect(editor).toContainText('kept');
+  await expect(terminal.box).toBeVisible();
+  expect(await swarm.stage.boundingBox()).toEqual(picture);
+  await button(swarm, 'Save').click();
+  await expect(editor).toContainText('Wrote 1 line');
+});
+
+test('a command typed after a click goes to the terminal, and presses nothing', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open();
+  await button(swarm, 'Kill the leader').click();
+  await swarm.advance(30);
+  await page.keyboard.type('docker service scale -d web=7\n');
+  await swarm.advance(2);
+  await swarm.terminal('node2').expectText('web scaled to 7');
+  expect((await swarm.snapshot()).machines.filter(({ power }) => !power)).toHaveLength(1);
+  await expect(button(swarm, 'Exit presentation mode')).toHaveCount(0);
+});
+
+test('no key is lost while the terminal is still loading', async ({ swarm }) => {
+  const letArrive = await swarm.holdBack(/\/xterm-view-[^/]*\.js$/);
+  await swarm.open();
+  await button(swarm, 'Kill node5').focus();
+  await swarm.page.keyboard.type('echo a != b\n');
+  letArrive();
+  await swarm.terminal('node1').expectText('\na != b');
+  expect((await swarm.machine('node5')).power).toBe(true);
+});
+
+test('when the focused control disappears, a harmless neighbour gets the focus', async ({ swarm }) => {
+  await swarm.open();
+  await button(swarm, 'Kill node4').click();
+  await swarm.advance(60);
+  await button(swarm, 'Dismiss the recap').press('Enter');
+  const focused = swarm.page.getByRole('main').locator(':focus');
+  await expect(focused).toHaveCount(1);
+  await expect(focused).not.toHaveAccessibleName(/^Kill/);
+});
+
+test('the Browser and the timeline leave the picture its height', async ({ swarm }) => {
+  await swarm.page.setViewportSize({ width: 1920, height: 950 });
+  await swarm.open();
+  await swarm.openBrowser();
+  await swarm.openTimeline();
+  await expect(swarm.stage).toBeInViewport({ ratio: 1 });
+  expect((await swarm.stage.boundingBox())!.height).toBeGreaterThanOrEqual(330);
+});

@@ -1,0 +1,67 @@
+/** When the control that has the keyboard focus disappears, a neighbour gets it, so that the user keeps their place. */
+
+const FOCUSABLE = 'button, a[href], input, select, summary, [tabindex]';
+/** A repeated key must not kill anything, and the terminal would keep the Tab key. */
+const UNSUITABLE = ':disabled, [tabindex="-1"], .sr-only, .xterm *, [data-control="faults"], [data-control="faults"] *';
+
+/** One ancestor of the focused element, and the position among its children of the child that contains it. */
+interface Place {
+  parent: Element;
+  index: number;
+}
+
+/** Listens on the whole page. Returns a function that stops it. */
+export function keepFocus(): () => void {
+  let focused: Element | null = null;
+  let places: Place[] = [];
+  // After a click, the space bar has to pause time and not press a button that the user never chose.
+  let usesKeyboard = false;
+  const observer = new MutationObserver(() => {
+    if (focused?.isConnected !== false) return;
+    observer.disconnect();
+    const lastPlaces = places;
+    // A dialog or a menu that closes returns the focus itself, within a frame.
+    requestAnimationFrame(() =>
+      setTimeout(() => {
+        if (usesKeyboard && document.activeElement === document.body)
+          neighbourAt(lastPlaces)?.focus({ preventScroll: true });
+      }),
+    );
+  });
+  const listening = new AbortController();
+  const options = { capture: true, signal: listening.signal };
+  const onFocus = ({ target }: Event): void => {
+    observer.disconnect();
+    focused = target instanceof Element ? target : null;
+    places = placesOf(focused);
+    for (const { parent } of places) observer.observe(parent, { childList: true });
+  };
+  const onInput = ({ type }: Event): void => {
+    usesKeyboard = type === 'keydown';
+  };
+  document.addEventListener('focusin', onFocus, options);
+  for (const type of ['keydown', 'pointerdown']) document.addEventListener(type, onInput, options);
+  return () => {
+    listening.abort();
+    observer.disconnect();
+  };
+}
+
+function placesOf(element: Element | null): Place[] {
+  const parent = element?.parentElement;
+  return element && parent ? [{ parent, index: [...parent.children].indexOf(element) }, ...placesOf(parent)] : [];
+}
+
+/** Looks in the innermost ancestor that is left: first after the gap, then before it. */
+function neighbourAt(places: readonly Place[]): HTMLElement | undefined {
+  for (const { parent, index } of places) {
+    if (!parent.isConnected) continue;
+    const controls = [...parent.querySelectorAll<HTMLElement>(FOCUSABLE)].filter(
+      (control) => !control.matches(UNSUITABLE) && control.checkVisibility({ visibilityProperty: true }),
+    );
+    const following = [...parent.children].slice(index);
+    const neighbour = controls.find((control) => following.some((child) => child.contains(control))) ?? controls.at(-1);
+    if (neighbour) return neighbour;
+  }
+  return undefined;
+}

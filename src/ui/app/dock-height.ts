@@ -1,0 +1,50 @@
+/** Divides a window's height between the picture and the area below it. When room runs out, that area gives way. */
+import { type Layout, SHORT_WINDOW } from '../state/dock.ts';
+
+export const TABS_HEIGHT = 32;
+const ROW = 17;
+const rows = (count: number): number => TABS_HEIGHT + count * ROW + 4;
+
+/** The top bar and the time bar. */
+const BARS = 44 + 37;
+const CAPTION = { full: 72, compact: 52 } as const;
+/** Below this height, even Watch has no room for the caption's second row. */
+const TINY_WINDOW = 520;
+/** No view can be read in less. */
+export const LEAST_PICTURE = 180;
+
+export interface DockSituation {
+  layout: Layout;
+  windowHeight: number;
+  /** The height chosen with the divider. */
+  chosen: number | null;
+  timelineOpen: boolean;
+}
+
+export const hasCompactCaption = (layout: Layout, windowHeight: number): boolean =>
+  windowHeight < (layout === 'work' ? SHORT_WINDOW : TINY_WINDOW);
+
+export const timelineHeight = (windowHeight: number): number => Math.min(200, Math.max(160, windowHeight * 0.22));
+
+/** Returns the height of the tabs and their content, in pixels. */
+export function dockHeight(situation: DockSituation): number {
+  const { layout, windowHeight, chosen, timelineOpen } = situation;
+  const wanted = layout === 'work' ? Math.max(rows(14), windowHeight * 0.42) : Math.max(92, windowHeight * 0.2 - 20);
+  const share = Math.min(340, windowHeight * (layout === 'work' ? 0.36 : 0.55));
+  // The divider may take more from the picture than a layout does.
+  const picture = chosen === null || timelineOpen ? Math.max(LEAST_PICTURE + 10, share) : LEAST_PICTURE;
+  return Math.round(Math.max(rows(2), Math.min(chosen ?? wanted, roomBelowCaption(situation) - picture)));
+}
+
+/** Returns the range of the divider, and the height from which its position counts as Work. */
+export function dividerRange(windowHeight: number): { min: number; max: number; work: number } {
+  const heightOf = (layout: Layout, chosen: number | null): number =>
+    dockHeight({ layout, windowHeight, chosen, timelineOpen: false });
+  const work = (heightOf('watch', null) + heightOf('work', null)) / 2;
+  return { min: rows(2), max: heightOf('work', windowHeight), work };
+}
+
+function roomBelowCaption({ layout, windowHeight, timelineOpen }: DockSituation): number {
+  const caption = hasCompactCaption(layout, windowHeight) ? CAPTION.compact : CAPTION.full;
+  return windowHeight - BARS - caption - (timelineOpen ? timelineHeight(windowHeight) : 0);
+}

@@ -1,0 +1,64 @@
+/** The time bar and the tabs below it, with the button and the divider that choose between Watch and Work. */
+
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import { Button } from '../components/button.tsx';
+import { Splitter } from '../components/splitter.tsx';
+import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
+import { TimeBar } from '../features/timeline/scrubber.tsx';
+import { chooseLayout, type Layout, SHORT_WINDOW, shownLayout, showTab, useDock } from '../state/dock.ts';
+import { useWindowHeight } from '../state/hooks.ts';
+import { dividerRange, dockHeight, TABS_HEIGHT } from './dock-height.ts';
+
+export function Dock(): JSX.Element {
+  const windowHeight = useWindowHeight();
+  const layout = useDock(shownLayout);
+  const timelineOpen = useDock((state) => state.timelineOpen);
+  const chosen = useDock((state) => (state.layout === layout ? state.height : null));
+  const folded = useDock((state) => state.terminalFolded) || (timelineOpen && windowHeight < SHORT_WINDOW);
+  const height = folded ? TABS_HEIGHT : dockHeight({ layout, windowHeight, chosen, timelineOpen });
+  const { min, max, work } = dividerRange(windowHeight);
+  return (
+    <div className="flex-none">
+      <TimeBar />
+      <div style={{ height }}>
+        <TerminalPanel folded={folded} onFold={fold} layoutButton={<LayoutButton layout={folded ? 'watch' : layout} />}>
+          {!folded && (
+            <Splitter
+              name={t`Height of the terminal`}
+              orientation="horizontal"
+              value={height}
+              min={min}
+              max={max}
+              onChange={(value) => chooseLayout(value === null ? layout : value < work ? 'watch' : 'work', value)}
+              className="top-0"
+            />
+          )}
+        </TerminalPanel>
+      </div>
+    </div>
+  );
+}
+
+function fold(isFolded: boolean): void {
+  if (isFolded) useDock.setState({ terminalFolded: true });
+  else showTab(useDock.getState().tab);
+}
+
+/** Both labels take their room, so that the button keeps its size. */
+function LayoutButton({ layout }: { layout: Layout }): JSX.Element {
+  const labels = { watch: t`More room for the terminal`, work: t`More room for the picture` };
+  const change = (): void => {
+    fold(false);
+    chooseLayout(layout === 'work' ? 'watch' : 'work');
+  };
+  return (
+    <Button variant="quiet" size="small" className="ml-1 inline-grid! border border-line2" onClick={change}>
+      {Object.entries(labels).map(([when, label]) => (
+        <span key={when} className={`col-start-1 row-start-1 ${when === layout ? '' : 'invisible'}`}>
+          {label}
+        </span>
+      ))}
+    </Button>
+  );
+}

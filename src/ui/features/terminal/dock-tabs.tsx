@@ -1,0 +1,116 @@
+/** The tabs of the area below the picture: a host's terminal, the editor and the Browser. */
+
+import { t } from '@lingui/core/macro';
+import { Columns2 } from 'lucide-react';
+import type { JSX } from 'react';
+import { Button } from '../../components/button.tsx';
+import { Menu, type MenuSection } from '../../components/menu.tsx';
+import { WIDE } from '../../state/breakpoints.ts';
+import { useCapability } from '../../state/capabilities.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { type DockTab, showTab, showTerminal, useDock } from '../../state/dock.ts';
+import { useMedia } from '../../state/hooks.ts';
+import { changeSettings, useSettings } from '../../state/settings.ts';
+import { requestTerminalFocus } from '../../state/terminal-sessions.ts';
+
+interface DockTabsProps {
+  host: string;
+  /** Another tab is in front of the terminal. */
+  isCovered: boolean;
+  hasDocument: boolean;
+}
+
+export function DockTabs({ host, isCovered, hasDocument }: DockTabsProps): JSX.Element {
+  const hasShells = useCapability('shells');
+  const hasTraffic = useCapability('traffic');
+  const isWide = useMedia(WIDE);
+  const readerMode = useSettings((state) => state.readerMode);
+  const hostButton = { variant: 'quiet', size: 'small', 'aria-label': t`Terminal host: ${host}` } as const;
+  return (
+    <>
+      {!hasShells || isCovered ? (
+        <Button {...hostButton} className={isCovered ? '' : 'font-semibold text-t1!'} onClick={() => enter(host)}>
+          {host}
+        </Button>
+      ) : (
+        <Menu
+          {...hostButton}
+          placement="top start"
+          sections={() => hostSections(host)}
+          className="font-semibold text-t1!"
+        >
+          {host}
+        </Menu>
+      )}
+      <Tab tab="editor" label={t`Editor`} className={hasDocument ? '' : 'phone:hidden'} />
+      {hasTraffic && <Tab tab="browser" label={t`Browser`} />}
+      {isWide && <SideBySideButton />}
+      <button
+        type="button"
+        aria-pressed={readerMode}
+        onClick={() => changeSettings({ readerMode: !readerMode })}
+        className="sr-only bg-inverse px-2 text-on-inverse focus-visible:not-sr-only"
+      >
+        {t`Screen reader mode`}
+      </button>
+    </>
+  );
+}
+
+/** A second click on an open tab goes back to the terminal. */
+function Tab({ tab, label, className }: { tab: DockTab; label: string; className?: string }): JSX.Element {
+  const isOpen = useDock((state) => state.tab === tab && !state.terminalFolded);
+  return (
+    <Button
+      variant="quiet"
+      size="small"
+      aria-pressed={isOpen}
+      className={className}
+      onClick={() => showTab(isOpen ? 'terminal' : tab)}
+    >
+      {label}
+    </Button>
+  );
+}
+
+function SideBySideButton(): JSX.Element | null {
+  const sideBySide = useDock((state) => state.sideBySide);
+  const hasSecondTab = useDock((state) => state.tab !== 'terminal' && !state.terminalFolded);
+  if (!hasSecondTab) return null;
+  return (
+    <Button
+      variant="quiet"
+      size="small"
+      icon={Columns2}
+      aria-pressed={sideBySide}
+      onClick={() => useDock.setState({ sideBySide: !sideBySide })}
+    >
+      {t`Beside the terminal`}
+    </Button>
+  );
+}
+
+function enter(host: string): void {
+  showTerminal(host);
+  // The menu holds the focus until it has closed.
+  setTimeout(requestTerminalFocus);
+}
+
+function hostSections(current: string): MenuSection[] {
+  const items = (useCluster.getState().snapshot?.machines ?? []).map(({ name, power, role, isLeader }) => ({
+    label: name,
+    description: !power
+      ? t`Powered off`
+      : isLeader
+        ? t`Leader`
+        : role === 'manager'
+          ? t`Manager`
+          : role === 'worker'
+            ? t`Worker`
+            : t`Not in the swarm`,
+    checked: name === current,
+    disabled: !power,
+    onAction: () => enter(name),
+  }));
+  return [{ title: t`Open a terminal on`, selection: 'single', items }];
+}

@@ -1,0 +1,63 @@
+/**
+ * Sizes a terminal to its element, except that a table is never wrapped: the terminal becomes as wide as the table and
+ * scrolls sideways. The next command narrows it again, so that messages wrap at the visible edge.
+ */
+import { FitAddon } from '@xterm/addon-fit';
+import type { Terminal } from '@xterm/xterm';
+import { onCommandRun } from '../../state/worker-client.ts';
+import { TableWidth } from './table-width.ts';
+
+/** Below this width in pixels, `docker service ps` needs the smaller type. */
+const ROOM_FOR_LARGE_TYPE = 1100;
+
+export interface TableFit {
+  fit(): void;
+  write(data: string): void;
+  stop(): void;
+}
+
+/** `element` scrolls, and contains the terminal's own element. */
+export function fitTables(terminal: Terminal, element: HTMLElement, host: string): TableFit {
+  const addon = new FitAddon();
+  terminal.loadAddon(addon);
+  const table = new TableWidth();
+  const refit = (): void => {
+    const inner = terminal.element?.parentElement;
+    if (element.offsetParent === null || !inner) return;
+    const { scrollLeft } = element;
+    terminal.options.fontSize = element.offsetWidth < ROOM_FOR_LARGE_TYPE ? 12 : 13;
+    inner.style.width = '';
+    const visible = addon.proposeDimensions();
+    if (!visible || Number.isNaN(visible.cols)) return;
+    const isWider = table.columns > visible.cols;
+    if (isWider) inner.style.width = `${Math.ceil((element.offsetWidth * table.columns) / visible.cols)}px`;
+    // A scrollbar may have taken a row.
+    const { rows } = addon.proposeDimensions() ?? visible;
+    terminal.resize(isWider ? table.columns : visible.cols, rows);
+    element.scrollLeft = scrollLeft;
+  };
+  const stopCommands = onCommandRun((on) => {
+    if (on !== host || table.columns === 0) return;
+    table.reset();
+    element.scrollLeft = 0;
+    refit();
+  });
+  const cursor = terminal.onCursorMove(() => {
+    if (table.columns < terminal.cols) return;
+    const x = (terminal.buffer.active.cursorX / terminal.cols) * element.scrollWidth;
+    const least = x + 40 - element.clientWidth;
+    if (x < element.scrollLeft || least > element.scrollLeft) element.scrollLeft = Math.max(0, least);
+  });
+  return {
+    fit: refit,
+    write: (data) => {
+      table.read(data);
+      if (table.columns > terminal.cols) refit();
+      terminal.write(data);
+    },
+    stop: () => {
+      stopCommands();
+      cursor.dispose();
+    },
+  };
+}

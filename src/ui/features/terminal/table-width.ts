@@ -1,0 +1,30 @@
+/** Measures the tables in a terminal's output, which arrives in pieces of any length. */
+
+const ESCAPES = /\u001b\[[0-9;?]*[A-Za-z]/g;
+/** Wider rows wrap after all. */
+const MOST_COLUMNS = 400;
+
+export class TableWidth {
+  /** The length of the longest row since the last reset. */
+  columns = 0;
+  #unfinished = '';
+  #isInTable = false;
+
+  read(data: string): void {
+    const lines = (this.#unfinished + data).split('\n');
+    this.#unfinished = (lines.pop() ?? '').slice(-4 * MOST_COLUMNS);
+    for (const line of lines) {
+      const row = line.replace(ESCAPES, '').trimEnd().split('\r').at(-1) ?? '';
+      this.#isInTable = row.includes('   ') && (this.#isInTable || isHeader(row));
+      if (this.#isInTable) this.columns = Math.max(this.columns, Math.min(row.length, MOST_COLUMNS));
+    }
+  }
+
+  reset(): void {
+    this.columns = 0;
+    this.#isInTable = false;
+  }
+}
+
+/** Docker's tables begin with a row of capitals. Their columns are at least three spaces apart. */
+const isHeader = (row: string): boolean => /^[A-Z][A-Z%/. ]*$/.test(row);
