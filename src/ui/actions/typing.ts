@@ -1,5 +1,5 @@
 /** Sends text that is typed outside any text field to the terminal, so that a command never acts as a row of shortcuts. */
-import { showTerminal, useDock } from '../state/dock.ts';
+import { showTerminal } from '../state/dock.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
 import { requestTerminalFocus, sendTyped } from '../state/terminal-sessions.ts';
 import { shownTerminal } from './effects.ts';
@@ -18,8 +18,8 @@ export function typeIntoTerminal(event: KeyboardEvent): boolean {
   const { key } = event;
   const text = key.length === 1 && key !== ' ' ? key : isHandingOver ? CONTINUING_KEYS[key] : undefined;
   if (text === undefined) return false;
-  const editor = useDock.getState().tab === 'editor' && document.querySelector<HTMLElement>('#terminal .cm-content');
-  if (editor && editor.checkVisibility()) {
+  const editor = document.querySelector<HTMLElement>('#terminal .cm-content');
+  if (editor?.checkVisibility()) {
     // The browser delivers the character to the element that has the focus by then.
     editor.focus();
     return true;

@@ -86,7 +86,7 @@ export async function perform(move: Move): Promise<void> {
 export async function performAll(moves: readonly Move[], isWanted: () => boolean): Promise<void> {
   for (const move of moves) {
     if (!isWanted()) return;
-    const finished = move.kind === 'command' ? nextPrompt(move.host) : null;
+    const finished = move.kind === 'command' ? promptOf(move.host) : null;
     await perform(move);
     await finished;
   }
@@ -113,25 +113,20 @@ export async function tokensNow(): Promise<Record<'Worker' | 'Manager', string> 
 const PROMPT_MS = 30_000;
 
 /** Resolves to true when the host's prompt returns, or to false after the timeout. */
-export async function promptOf(host: string): Promise<boolean> {
-  return (await outputOf(host)) !== null;
-}
-
-/** Resolves when the host shows its next prompt, or after a while if the command keeps running. */
-function nextPrompt(host: string): Promise<void> {
+export function promptOf(host: string): Promise<boolean> {
   return new Promise((resolve) => {
     let seen = '';
-    const end = (): void => {
+    const end = (hasPrompt: boolean): void => {
       stop();
       clearTimeout(timer);
-      resolve();
+      resolve(hasPrompt);
     };
-    const timer = setTimeout(end, PROMPT_MS);
+    const timer = setTimeout(() => end(false), PROMPT_MS);
     const stop = onTerminalOutput((from, text) => {
       if (from !== host) return;
       seen = (seen + text).slice(-2000);
       const plain = seen.replace(/\u001b\[[0-9;?]*[A-Za-z]/g, '');
-      if (/\n[^\n]*:[~/][^\n]*\$ $/.test(plain)) end();
+      if (/\n[^\n]*:[~/][^\n]*\$ $/.test(plain)) end(true);
     });
   });
 }

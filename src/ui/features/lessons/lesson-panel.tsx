@@ -24,9 +24,11 @@ export default function LessonPanel(): JSX.Element | null {
     const found = requested === null ? undefined : lessonWithId(requested);
     if (found && useLesson.getState().lesson?.id !== found.id) void beginLesson(found);
     // The URL names a lesson that does not exist, so the list of lessons opens instead.
-    else if (!found && requested !== null && useLesson.getState().lesson === null) useGuide.setState({ lesson: null });
-    useDock.getState().set({ sheet: 'inspector' });
-    openDialog('lessons');
+    else if (!found && requested !== null && useLesson.getState().lesson === null) {
+      useGuide.setState({ lesson: null });
+      useDock.getState().set({ sheet: 'inspector' });
+      openDialog('lessons');
+    }
   }, [requested]);
   const isEditing = useGuide((state) => state.editingLesson);
   if (isEditing) return <LessonEditor />;

@@ -75,7 +75,7 @@ function BookmarkList({ list, close }: { list: readonly Bookmark[]; close: () =>
         })}
       </ul>
       {list.length === 0 && (
-        <p className="text-small text-t2">{t`No bookmarks yet. Press M at any time to add one.`}</p>
+        <p className="text-small text-t2">{t`No bookmarks yet. Press Alt+M at any time to add one.`}</p>
       )}
     </div>
   );
