@@ -125,10 +125,10 @@ test('scheduling is slowed and waits are skipped; either can be turned off, and 
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node5'));
   await swarm.advance(7);
   await expect(speedButton).toHaveText('Skipping a wait');
-  await expect(caption).toContainText(/^Skipping a wait of \d+\ss: the leader waits before it gives up on node5\./);
+  // Time is paused, so the caption does not claim to skip.
+  await expect(caption).toContainText(/^The leader waits before it gives up on node5\./);
   await toggleAutoSpeed(swarm, 'Skip waits');
   await expect(speedButton).toHaveText('×1');
-  await expect(caption).toContainText(/^The leader waits before it gives up on node5\./);
 
   await swarm.open('./?start=first-swarm');
   await swarm.run('node1', 'docker service scale -d web=7');

@@ -77,6 +77,14 @@ export type Refusal =
   | 'external-network'
   | 'network-going'
   | 'no-network'
+  | 'no-service'
+  | 'no-node'
+  | 'no-stack'
+  | 'no-secret'
+  | 'no-config'
+  | 'no-container'
+  | 'no-volume'
+  | 'unknown-network'
   | 'network-in-use'
   | 'immutable'
   | 'file-in-use'
@@ -109,16 +117,19 @@ export interface FindingFigures {
   };
   /** No machine is a manager any more. `last` is the one that was, if that is known. */
   'no-manager': { workers: number; last: { node: string; outage: 'left' | 'state-lost' } | null };
-  /** Each of these managers leads a swarm of its own. */
-  'several-swarms': { leaders: string[] };
+  /** Each of these managers leads a swarm of its own. The snapshot is of `shown`'s. `forced` split from the others' swarm. */
+  'several-swarms': { leaders: string[]; shown: string | null; forced: string | null };
   'no-leader': { quorum: QuorumFigures; containers: number | null };
   /** The node runs, but its manager does not. */
   'manager-stopped': { error: string };
 
   /** The node is not Down yet. `tasks` is how many the managers count as running on it. */
   'node-silent': NodeFigures & { state: NodeView['state']; tasks: number; hasLeader: boolean };
-  /** `stillRunning` counts the task containers that run on it all the same. A watched swarm still counts its `listed` tasks as running. */
-  'node-down': NodeFigures & { stillRunning: number; listed: number };
+  /**
+   * `stillRunning` counts the task containers that run on it all the same. A watched swarm still counts its `listed` tasks as
+   * running. `otherLeader` leads the separate swarm in which it works.
+   */
+  'node-down': NodeFigures & { stillRunning: number; listed: number; otherLeader?: string };
   'node-left': { role: NodeView['role']; outage: 'left' | 'state-lost'; isDown: boolean; hasRejoined: boolean };
   /** The machine believes that it is in the swarm, which has no such node. */
   'node-removed': Record<never, never>;
@@ -127,7 +138,8 @@ export interface FindingFigures {
   /** `tasks` have yet to stop. */
   'node-drained': { tasks: number };
   'node-idle': Record<never, never>;
-  'disk-full': Record<never, never>;
+  /** `hasStoppedManager`: its manager has failed on a write, and fails again whenever it is restarted. */
+  'disk-full': { hasStoppedManager: boolean };
 
   /**
    * `cutOff` are the nodes that reach no majority of the managers. `link` is one of the `pairs` that are cut. `disconnected` is the
@@ -208,8 +220,11 @@ export interface FindingFigures {
   'job-running': { completed: number; running: number; total: number; awaits: { task: string; node: string } | null };
   'volume-left-behind': { task: string; volume: string; from: string; to: string };
 
-  /** The subject is the daemon's node. `names` are what the error is about, and `user` is what holds on to that. */
-  'command-refused': { command: string; reason: Refusal; names: readonly string[]; user: string };
+  /**
+   * The subject is the daemon's node. `names` are what the error is about, and `user` is what holds on to that. `similar` is an
+   * existing name that may have been meant.
+   */
+  'command-refused': { command: string; reason: Refusal; names: readonly string[]; user: string; similar?: string };
   'command-waiting': { command: string; obstacle: Obstacle };
   'check-needs-own-name': { name: string };
   'env-not-read': { variables: readonly string[] };

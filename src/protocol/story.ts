@@ -90,6 +90,8 @@ export type StoryPhase =
     }
   /** `by` is a manager that returned with a higher term. */
   | { is: 'stepped-down'; leader: string; by: { node: string; term: number } | null }
+  /** Its manager could not write to a full disk. Its daemon and its containers still run. */
+  | { is: 'leader-stopped'; leader: string }
   /** `missLeader`: the managers still believe in a leader that is gone. */
   | { is: 'timers'; first: string; seconds: number; missLeader: boolean }
   /** `isHandover`: the leader asked the candidate to take over. */

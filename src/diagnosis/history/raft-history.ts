@@ -19,6 +19,8 @@ export interface Leadership extends EventRef {
   ended: EventRef | null;
   /** Set if it stepped down while it ran: the term that it then had. */
   steppedDownTo: number | null;
+  /** Set if its manager stopped because it could not write to its disk. */
+  hasFailed: boolean;
   /** The `--force-new-cluster` that made it the only manager. */
   forced: EventRef | null;
 }
@@ -34,6 +36,8 @@ export class RaftHistory {
   /** The latest `docker swarm init`, and the latest change of the Raft group's members. */
   founded: EventRef | null = null;
   membersChanged: EventRef | null = null;
+  /** When a node last became a member of the Raft group, by its id. */
+  readonly admitted = new Map<string, EventRef & { raftId: string }>();
   #forced: (EventRef & { machine: string }) | null = null;
 
   note(event: TraceEvent): void {
@@ -57,12 +61,23 @@ export class RaftHistory {
         const won = { ...refOf(event), leader: machine, term, votes: votes.length, members };
         const forced = this.#forced?.machine === machine ? refOf(this.#forced) : null;
         this.#forced = null;
-        return append(this.leaderships, { ...won, ended: null, steppedDownTo: null, forced }, MOST_LEADERSHIPS);
+        return append(
+          this.leaderships,
+          { ...won, ended: null, steppedDownTo: null, hasFailed: false, forced },
+          MOST_LEADERSHIPS,
+        );
       }
       case 'swarm.init':
         this.founded = refOf(event);
         return;
-      case 'raft.member.add':
+      case 'raft.member.add': {
+        const { nodeId, raftId } = event.data;
+        // Every member applies the entry, and the first of them tells when it was committed.
+        if (nodeId && this.admitted.get(nodeId)?.raftId !== raftId)
+          this.admitted.set(nodeId, { ...refOf(event), raftId });
+        this.membersChanged = refOf(event);
+        return;
+      }
       case 'raft.member.remove':
         this.membersChanged = refOf(event);
         return;
@@ -74,6 +89,7 @@ export class RaftHistory {
       case 'machine.power-off':
       case 'daemon.stopped':
       case 'swarm.leave':
+      case 'manager.failed':
       case 'manager.stopped':
         return this.#end(event, null);
     }
@@ -94,5 +110,6 @@ export class RaftHistory {
     if (!own || own.ended) return;
     own.ended = refOf(event);
     own.steppedDownTo = term;
+    own.hasFailed = event.kind === 'manager.failed';
   }
 }

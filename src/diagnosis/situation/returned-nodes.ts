@@ -70,7 +70,12 @@ function readyAgain({ history, now, machineNamed, nodeWithId }: Input): Returned
 }
 
 /** Returns the machines that were cut off from the largest group of managers before this event, and are not now. */
-function healedBy(restored: EventRef, { history: { links }, managers, machines }: Input): string[] {
+function healedBy(restored: EventRef, input: Input): string[] {
+  const { history, machines, machineNamed } = input;
+  const { links, raft } = history;
+  const managers = input.managers.filter(
+    (name) => !isAfter(raft.admitted.get(machineNamed(name)?.nodeId ?? ''), restored),
+  );
   const cutOffBefore = (event: number): Set<string> => {
     const talks = (a: string, b: string): boolean => a === b || !links.cutSince(a, b, event);
     const [group = []] = managers
@@ -94,7 +99,8 @@ function rejoinedAt(
   const after = (ref: EventRef | null | undefined): EventRef | null => (ref && isAfter(ref, repaired) ? ref : null);
   const moment = latest([{ id: repaired.id, at: repaired.at + BOOT }, after(firstSession), after(ready)]);
   // A session is all that a worker needs. A manager may still cause an election, but not one that follows a later input.
-  const isSettled = machine.role !== 'manager' || isAfter(history.lastInput, moment);
+  const wasMember = machine.role === 'manager' && node.manager !== null && !after(history.raft.admitted.get(node.id));
+  const isSettled = !wasMember || isAfter(history.lastInput, moment);
   if (after(firstSession) && node.state !== 'down' && isSettled) return moment;
   const term = reach.group.find(({ name }) => name === reach.leader)?.raft?.term;
   // A manager that was removed from the Raft group while it was away has no leader to follow.

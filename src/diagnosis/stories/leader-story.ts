@@ -1,4 +1,7 @@
-/** The leader changes although no node has failed or returned: it steps down or hands over, or a new cluster is forced. */
+/**
+ * The leader changes although no node has failed or returned: it steps down or hands over, its manager stops on a full disk, or a
+ * new cluster is forced.
+ */
 import type { StoryStep } from '../../protocol/story.ts';
 import { isAfter } from '../history/event-ref.ts';
 import { electionOf, takingOver, voting, waiting } from './election.ts';
@@ -12,7 +15,7 @@ export const leaderStories: Teller = (situation, found) => {
   if (!isTold(trigger, situation) || !reach.hasQuorum || (won && !isAfter(won, trigger))) return [];
   // The stories of failures and returns tell their own elections.
   const isToldElsewhere =
-    old?.steppedDownTo === null ||
+    (old?.steppedDownTo === null && !old.hasFailed) ||
     absent.some(({ name, outage }) => name === old?.leader && outage) ||
     returned.some(
       ({ machine, repaired, rejoined }) =>
@@ -20,14 +23,19 @@ export const leaderStories: Teller = (situation, found) => {
     );
   if (!won?.forced && isToldElsewhere) return [];
 
-  const first: StoryStep = won?.forced ? 'new-cluster' : 'leader-steps-down';
+  const first: StoryStep = won?.forced ? 'new-cluster' : old?.hasFailed ? 'leader-fails' : 'leader-steps-down';
+  const leader = old?.leader ?? '';
   const wait = won ? null : waiting(trigger, trigger.at, situation);
   const stepDown: Moving | null =
     wait?.phase.is === 'timers'
-      ? { ...wait, step: first, phase: { is: 'stepped-down', leader: old?.leader ?? '', by: null } }
+      ? {
+          ...wait,
+          step: first,
+          phase: old?.hasFailed ? { is: 'leader-stopped', leader } : { is: 'stepped-down', leader, by: null },
+        }
       : wait;
   const recap: Ended | null =
-    won && won.leader === reach.leader
+    won && won.leader === reach.leader && (!won.forced || reach.total === 1)
       ? {
           ended: won,
           outcome: won.forced
@@ -47,6 +55,15 @@ export const leaderStories: Teller = (situation, found) => {
       : null;
   const reading = voting(trigger, situation) ?? stepDown ?? takingOver(won, situation) ?? recap;
   return reading
-    ? [{ trigger, action: trigger, steps: [first, 'election'], findings: [found.standstill], ...reading }]
+    ? [
+        {
+          trigger,
+          action: trigger,
+          steps: [first, 'election'],
+          nodes: first === 'leader-fails' ? [leader] : [],
+          findings: [found.standstill],
+          ...reading,
+        },
+      ]
     : [];
 };

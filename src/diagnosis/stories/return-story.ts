@@ -123,8 +123,11 @@ function tell(story: Return, situation: Situation, found: Found): Telling | null
 function returning({ nodes, action }: Return, { reach }: Situation): Omit<Moving, 'step'> {
   const names = nodes.map(({ machine }) => machine.name);
   const leaderTerm = reach.group.find(({ name }) => name === reach.leader)?.raft?.term;
-  const [ahead = null] = nodes.flatMap(({ machine: { name, raft } }) =>
-    raft && leaderTerm !== undefined && raft.term > leaderTerm ? { node: name, term: raft.term, leaderTerm } : [],
+  // The term of a manager that is no longer a member unseats nobody.
+  const [ahead = null] = nodes.flatMap(({ machine: { name, raft }, node }) =>
+    raft && node?.manager && leaderTerm !== undefined && raft.term > leaderTerm
+      ? { node: name, term: raft.term, leaderTerm }
+      : [],
   );
   const isManager = nodes.every(({ machine }) => machine.role === 'manager');
   return {
@@ -241,7 +244,7 @@ function returnedNode(
   { machine: { name, role, raft, known }, node }: ReturnedMachine,
   { reach, tasks, runs }: Situation,
 ): ReturnedNode {
-  const isFollower = known ? role === 'manager' : raft !== null;
+  const isFollower = known ? role === 'manager' : raft !== null && Boolean(node?.manager);
   return {
     name,
     role: name === reach.leader ? 'leader' : isFollower ? 'follower' : 'worker',

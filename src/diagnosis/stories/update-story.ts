@@ -59,7 +59,26 @@ function updateStory(row: ServiceView, record: ServiceRecord, situation: Situati
   const reading = read(row, record, update, situation, found);
   if (!reading || ('phase' in reading && isStalled(record, situation))) return null;
   const findings = [found.get(row.id, 'update-running', 'update-paused')];
-  return { trigger: update, action: update, steps, findings, ...reading };
+  return {
+    trigger: update,
+    action: update,
+    isResumed: wasHeldUp(record, update, situation),
+    steps,
+    findings,
+    ...reading,
+  };
+}
+
+/** Returns true if the story has given up the caption, because a new task waited long for a node, or for its node to return. */
+function wasHeldUp({ slots }: ServiceRecord, update: Update, { now, history: { nodes } }: Situation): boolean {
+  const hasWaited = ({ created, unfit, node, running, stopped, ended }: TaskRecord): boolean => {
+    if (!isAfter(created, update)) return false;
+    const until = (running ?? stopped ?? ended)?.at ?? now;
+    const rejoined = nodes.machines.get(node ?? '')?.firstSession;
+    if (rejoined && isAfter(rejoined, created) && rejoined.at <= until) return true;
+    return unfit !== null && until - unfit.at >= BLOCKED_AFTER;
+  };
+  return [...slots.values()].some((slot) => slot.some(hasWaited));
 }
 
 function read(

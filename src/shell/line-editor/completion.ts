@@ -3,10 +3,10 @@
  * `docker`'s) or completes file names.
  */
 
+import { suggestSpellings } from '../../lib/spelling-suggestions.ts';
 import { fileNames } from '../os/complete-file-name.ts';
 import type { Completer } from '../process.ts';
 import type { Shell } from '../shell.ts';
-import { suggestSpellings } from '../text/spelling-suggestions.ts';
 
 /** The word being typed. */
 export interface CompletionContext {

@@ -19,7 +19,11 @@ export const severalSwarms: Rule<'several-swarms'> = {
     const leading = snapshot.machines.filter(({ isLeader, raft }) => isLeader && raft);
     const apart = leading.filter((a) => leading.some((b) => a !== b && (hasDropped(a, b) || hasDropped(b, a))));
     if (apart.length < 2) return [];
-    const figures = { leaders: apart.map(({ name }) => name) };
+    const figures = {
+      leaders: apart.map(({ name }) => name),
+      shown: snapshot.quorum?.leader ?? null,
+      forced: apart.find((a) => leadershipOf(a)?.forced && apart.some((b) => a !== b && !lacks(b, a)))?.name ?? null,
+    };
     return [{ severity: 'problem', subject: CLUSTER, since: latest(apart.map(leadershipOf)), figures }];
   },
 };

@@ -2,7 +2,7 @@
 import { earliest } from '../../history/event-ref.ts';
 import { disconnectedManager } from '../../situation/absent-nodes.ts';
 import type { Situation } from '../../situation/situation.ts';
-import { CLUSTER, type Report, type Rule } from '../rule.ts';
+import { CLUSTER, type Found, type Report, type Rule } from '../rule.ts';
 import { pairsOf } from './link-pairs.ts';
 
 /** One fault cuts many links at once, so a sample of them tells when it began. */
@@ -10,7 +10,7 @@ const SAMPLE = 64;
 
 export const partition: Rule<'partition'> = {
   needs: 'simulator',
-  find: (situation) => [...disconnection(situation), ...cutLinks(situation)],
+  find: (situation, found) => [...disconnection(situation), ...cutLinks(situation, found)],
 };
 
 function disconnection({ snapshot, reach, history }: Situation): Report<'partition'>[] {
@@ -26,11 +26,12 @@ function disconnection({ snapshot, reach, history }: Situation): Report<'partiti
   return [{ severity: 'problem', subject: CLUSTER, key: manager.name, since, causes: [since], figures }];
 }
 
-function cutLinks({ snapshot, history, absent }: Situation): Report<'partition'>[] {
+function cutLinks({ snapshot, history, absent }: Situation, found: Found): Report<'partition'>[] {
   const { cut } = pairsOf(snapshot.links);
   const [first] = cut;
   if (!first) return [];
-  const cutOff = absent.filter(({ outage }) => outage === 'partition');
+  // If both sides have a leader, neither is cut off from its managers.
+  const cutOff = found.get(CLUSTER.id, 'several-swarms') ? [] : absent.filter(({ outage }) => outage === 'partition');
   const cuts = cut.slice(0, SAMPLE).map(({ from, to }) => history.links.cutSince(from, to));
   const since = earliest([...cuts, ...cutOff.map((node) => node.since)]);
   const link: [string, string] = [first.from, first.to];

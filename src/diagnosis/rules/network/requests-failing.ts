@@ -1,5 +1,6 @@
 /** Requests have failed just now, and whatever made them fail is still there. */
 import type { ConnectionView, FailureRun } from '../../../protocol/connection-view.ts';
+import type { Micros } from '../../../protocol/events.ts';
 import type { Severity } from '../../../protocol/finding.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { SECOND } from '../../history/event-ref.ts';
@@ -20,20 +21,22 @@ export const requestsFailing: Rule<'requests-failing'> = {
   find: (situation, found) =>
     (situation.snapshot.network?.connections ?? []).flatMap((connection) => {
       const { key, from, target, failures = [], lastFailure } = connection;
-      if (!lastFailure || situation.now - lastFailure.at >= RECENT) return [];
-      const service = targetOf(connection, situation);
+      if (!lastFailure) return [];
       const caller = situation.serviceWithId(from?.id ?? '');
+      const restart = caller && restartAfter(connection, caller, situation);
+      const isRecent = ({ at }: { at: Micros }): boolean =>
+        situation.now - at < RECENT || (restart !== undefined && at >= restart.from);
+      if (!isRecent(lastFailure)) return [];
+      const service = targetOf(connection, situation);
       const subject = service ?? caller;
       if (!subject || (from?.kind === 'service' && !caller)) return [];
-      const current = failures
-        .filter(({ at }) => situation.now - at < RECENT)
-        .flatMap((run) => {
-          const cause = causeOf(run, service, situation, found);
-          const isCurrent = cause
-            ? run.at >= cause.origin.at
-            : cause === null && isUnexplained(run, connection, subject, situation);
-          return isCurrent ? { run, cause } : [];
-        });
+      const current = failures.filter(isRecent).flatMap((run) => {
+        const cause = causeOf(run, service, situation, found);
+        const isCurrent = cause
+          ? run.at >= cause.origin.at
+          : cause === null && isUnexplained(run, connection, service, restart, situation);
+        return isCurrent ? { run, cause } : [];
+      });
       const [first] = current.sort((a, b) => Number(!a.cause) - Number(!b.cause) || a.run.since - b.run.since);
       if (!first) return [];
       const { run, cause } = first;
@@ -41,7 +44,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
         severity: severityOf(cause, situation),
         subject: serviceSubject(subject),
         key,
-        since: { id: 0, at: Math.max(run.since, cause?.origin.at ?? 0) },
+        since: { id: 0, at: Math.max(Math.min(run.since, restart?.loopSince ?? run.since), cause?.origin.at ?? 0) },
         causes: [cause],
         figures: {
           from: from?.name ?? null,
@@ -129,15 +132,46 @@ function causeOf(
   );
 }
 
+interface Restart {
+  /** When the task that failed last was created. */
+  from: Micros;
+  /** Set once task after task has failed. */
+  loopSince: Micros | undefined;
+}
+
+/**
+ * A caller sends nothing while it is being restarted, so the failures that its last task met still count. Returns undefined unless
+ * it is being restarted and has had no answer since that task was created.
+ */
+function restartAfter(
+  { lastSuccessAt }: ConnectionView,
+  caller: ServiceView,
+  situation: Situation,
+): Restart | undefined {
+  const slot = situation
+    .failuresOf(caller)
+    .find(({ failure }) => failure.kind === 'exited' || failure.kind === 'unhealthy');
+  const from = slot?.record.created?.at;
+  if (!slot || from === undefined || (lastSuccessAt ?? 0) >= from) return undefined;
+  return { from, loopSince: slot.isRepeating ? slot.failure.streakSince.at : undefined };
+}
+
 function isUnexplained(
   run: FailureRun,
-  { lastSuccessAt }: ConnectionView,
-  service: ServiceView,
-  situation: Situation,
+  { from, lastSuccessAt, failed }: ConnectionView,
+  target: ServiceView | undefined,
+  restart: Restart | undefined,
+  { now, history }: Situation,
 ): boolean {
-  const isOver = (lastSuccessAt ?? 0) > run.at && situation.now - run.at >= UNEXPLAINED_FOR;
-  const settledAt = (situation.historyOf(service)?.lastEvent.at ?? 0) + GOSSIP;
-  return run.count >= UNEXPLAINED_FROM && !isOver && run.at > settledAt;
+  const isOver = (lastSuccessAt ?? 0) > run.at && now - run.at >= UNEXPLAINED_FOR;
+  const { services } = history.services;
+  // The caller's restarts change nothing about a target that is missing, or that is the caller itself.
+  const change =
+    target && target.id !== from?.id ? services.get(target.id)?.lastEvent : services.get(from?.id ?? '')?.changed;
+  const isSettled = run.at > (change?.at ?? 0) + GOSSIP;
+  // A long restart delay breaks the failures up into short runs.
+  const count = restart?.loopSince === undefined ? run.count : failed;
+  return count >= UNEXPLAINED_FROM && !isOver && isSettled;
 }
 
 /** Requests that were on their way to a node fail for a while after it has been marked Down. */

@@ -1,4 +1,5 @@
 /** A host's disk has no space left. */
+import { isAfter } from '../../history/event-ref.ts';
 import { machineSubject, type Rule } from '../rule.ts';
 
 export const diskFull: Rule<'disk-full'> = {
@@ -7,7 +8,15 @@ export const diskFull: Rule<'disk-full'> = {
     snapshot.machines
       .filter(({ troubles }) => troubles?.diskFull)
       .map((machine) => {
-        const since = history.nodes.machines.get(machine.name)?.faults.get('disk-full');
-        return { severity: 'problem', subject: machineSubject(machine), since, causes: [since], figures: {} };
+        const record = history.nodes.machines.get(machine.name);
+        const since = record?.faults.get('disk-full');
+        const hasStoppedManager = machine.role === 'manager' && isAfter(record?.managerFailed, since);
+        return {
+          severity: 'problem',
+          subject: machineSubject(machine),
+          since,
+          causes: [since],
+          figures: { hasStoppedManager },
+        };
       }),
 };

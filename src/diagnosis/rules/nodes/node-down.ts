@@ -1,7 +1,7 @@
 /** The leader has given up on a node that is still a member of the swarm. */
 import { runningContainers } from '../../../protocol/reachability.ts';
 import { latest } from '../../history/event-ref.ts';
-import { nodeSubject, type Rule } from '../rule.ts';
+import { CLUSTER, nodeSubject, type Rule } from '../rule.ts';
 import { causesOf, failedNodes } from './absence.ts';
 
 export const nodeDown: Rule<'node-down'> = {
@@ -12,12 +12,16 @@ export const nodeDown: Rule<'node-down'> = {
       if (node?.state !== 'down') return [];
       const listed = situation.isWatched ? situation.tasks.on(id).filter(({ state }) => state === 'running').length : 0;
       const { down, givenUp } = situation.history.nodes.nodes.get(id) ?? {};
+      const several = found.get(CLUSTER.id, 'several-swarms');
+      const leader = situation.machineNamed(machine?.sessionWith ?? '')?.raft?.leaderMachine;
+      const otherLeader = several?.figures.leaders.find((one) => one === leader && one !== several.figures.shown);
+      const stillRunning = machine ? runningContainers({ machines: [machine] }) : 0;
       return {
         severity: 'problem',
         subject: nodeSubject(id, name),
         since: latest([down, givenUp]),
-        causes: causesOf(absent, found, situation),
-        figures: { role, outage, listed, stillRunning: machine ? runningContainers({ machines: [machine] }) : 0 },
+        causes: [otherLeader ? several : null, ...causesOf(absent, found, situation)],
+        figures: { role, outage, listed, stillRunning, ...(otherLeader && { otherLeader }) },
       };
     }),
 };

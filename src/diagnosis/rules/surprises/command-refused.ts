@@ -5,6 +5,7 @@ import { SECOND } from '../../history/event-ref.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { machineSubject, type Rule } from '../rule.ts';
 import { refusalOf } from './refusals.ts';
+import { similarName } from './similar-name.ts';
 
 const SHOWN_FOR = 20 * SECOND;
 
@@ -22,12 +23,13 @@ export const commandRefused: Rule<'command-refused'> = {
     const names = refusal.names.map(
       (name) => situation.nodeWithId(name)?.machine ?? snapshot.networks?.find(({ id }) => id === name)?.name ?? name,
     );
+    const similar = similarName(reason, names[0] ?? '', machine, snapshot);
     return [
       {
         severity: 'note',
         subject: machineSubject(machine),
         since: { id: 0, at },
-        figures: { command, reason, names, user: refusal.user },
+        figures: { command, reason, names, user: refusal.user, ...(similar && { similar }) },
       },
     ];
   },

@@ -1,6 +1,8 @@
 /** Tests the captions of combined faults and mistakes. Each case lists captions that must appear, in order; the last one stays. */
 import { expect, test } from 'vitest';
 import { scenarioNamed, scenarioOfSize } from '../../../content/scenarios/scenarios.ts';
+import { wordsOf } from '../../../ui/narration/findings/finding-words.ts';
+import { cutsOf } from '../../../ui/views/canvas/tools/cuts.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 
 const docker = (command) => `node1: docker ${command}`;
@@ -249,6 +251,52 @@ test.each([
     moves: [docker('service scale -d web=8'), 'wait 10', docker('service rollback -d web'), 'wait 15'],
     told: [/^web was rolled back in .* replicas 8 to 6/],
   },
+  {
+    name: 'a leader whose disk is full',
+    moves: ['!disk-full node1', 'wait 2', '!container-crash node4 web 1', 'wait 60'],
+    told: [
+      /^The leader, node1, has stopped its manager\. Its disk was too full/,
+      /^node[23] cannot know yet/,
+      /^The disk of node1 is full\..* Its manager has stopped/,
+    ],
+  },
+  {
+    name: 'a node that is Down, named once',
+    moves: ['!power-off node4', 'wait 40', docker('node update --label-add a=b node5'), 'wait 1'],
+    told: [/^node4 is marked Down\. It is powered off\.$/],
+  },
+  {
+    name: 'a split brain that heals',
+    moves: [
+      '!partition node3',
+      'wait 30',
+      'node3: docker swarm init --force-new-cluster',
+      'wait 50',
+      '!links-mend node3',
+      'wait 90',
+    ],
+    told: [/lead separate swarms\. A new cluster was forced on node3.* only the swarm of node3\./, /have rejoined/],
+    never: /node3 has rejoined/,
+  },
+  {
+    name: 'a forced new cluster that the other managers join again',
+    moves: [docker('swarm init --force-new-cluster'), 'wait 90'],
+    told: [/^node1 now leads as the only manager/, /^A swarm of 5 nodes/],
+  },
+  {
+    name: 'a partition that heals after a new cluster was forced',
+    moves: [
+      '!power-off node2',
+      '!partition node1 node4',
+      'wait 40',
+      docker('swarm init --force-new-cluster'),
+      'wait 70',
+      '!links-mend node1 node4',
+      'wait 5',
+    ],
+    told: [/^The links to node3 and node5 are restored/],
+    never: /Its term is now/,
+  },
 ])('$name', async ({ moves, told, never }) => {
   const { shown, transcript } = await play(...moves);
   const texts = shown.map(({ text }) => text);
@@ -292,4 +340,49 @@ test.each([26, 20])('a prebuilt cluster, whose tasks have no events, is scaled t
   const start = { ...scenarioOfSize(6, 24), prebuilt: true };
   const { caption } = await CaptionReader.of(start, docker(`service scale -d web=${replicas}`), 'wait 8');
   expect(caption).toMatch(`web was scaled from 24 to ${replicas} replicas`);
+});
+
+test('a manager that a forced new cluster has dropped is no follower until it is a member again', async () => {
+  const reader = await play('!power-off node2', docker('swarm init --force-new-cluster'), 'wait 90', '!power-on node2');
+  await reader.play('wait 2');
+  for (let second = 0; second < 90; second++) {
+    await reader.play('wait 1');
+    const isMember = reader.player.world.snapshot().quorum.members.some(({ machine }) => machine === 'node2');
+    if (!isMember) expect(reader.caption).not.toMatch(/follower/);
+  }
+  expect(reader.transcript).not.toMatch(/node2 has rejoined.*node2 is back/s);
+});
+
+test('in a split brain, the nodes of the other swarm are not called cut off from the managers', async () => {
+  const reader = await play('!partition node3', 'wait 30', 'node3: docker swarm init --force-new-cluster', 'wait 50');
+  const { findings } = reader.verdict;
+  const said = findings.map((finding) => Object.values(wordsOf(finding, findings)).join(' ')).join('\n');
+  expect(said).toContain('node4 is marked Down. It works in the other swarm, which node1 leads.');
+  expect(said).not.toMatch(/has cut off|unknown to the managers/);
+  const verdicts = cutsOf(reader.player.world.snapshot()).partitions.map(({ verdict }) => verdict);
+  expect(verdicts).toEqual(['2 of 3 managers: keeps leader node1', 'the only manager: keeps leader node3']);
+});
+
+test('a manager whose daemon has stopped gives its side of a partition no vote', async () => {
+  const { player } = await play('!partition node3', '!daemon-stop node2', 'wait 1');
+  expect(cutsOf(player.world.snapshot()).partitions[0].verdict).toBe('1 of 3 managers: no quorum');
+});
+
+test.each([
+  ['soon', '', 'sh -c "for i in 1 2 3 4; do sleep 1; wget -q db; done; exit 1"'],
+  ['after a long delay', '--restart-delay 25s', 'sh -c "for i in 1 2 3 4; do sleep 1; wget -q db; done; exit 1"'],
+  ['as unhealthy', '--health-cmd "wget -q db" --health-interval 2s --health-retries 4', 'sleep 1d'],
+])('the count of problems stays while a caller of a missing service is restarted %s', async (_, options, command) => {
+  const reader = await play(
+    docker('network create -d overlay back'),
+    docker(`service create -d --name app --network back ${options} alpine ${command}`),
+    'wait 45',
+  );
+  for (let second = 0; second < 60; second++) {
+    await reader.play('wait 1');
+    const problems = reader.verdict.findings.filter(({ severity }) => severity === 'problem');
+    expect(problems.map(({ code }) => code).slice(1)).toEqual(['requests-failing']);
+  }
+  await reader.play(docker('service create -d --name db --network back nginx'), 'wait 45');
+  expect(reader.verdict.findings.map(({ code }) => code)).not.toContain('requests-failing');
 });

@@ -20,7 +20,7 @@ const POSSIBLE_CAUSES: Partial<Record<FindingCode, readonly FindingCode[]>> = {
   'no-leader': [...ABSENCES, ...SILENCERS],
   'manager-stopped': ['disk-full'],
   'node-silent': SILENCERS,
-  'node-down': SILENCERS,
+  'node-down': [...SILENCERS, 'several-swarms'],
   'tasks-missing': [...ABSENCES, 'node-drained'],
   unschedulable: [...ABSENCES, 'node-drained'],
   'update-paused': FAILURES,

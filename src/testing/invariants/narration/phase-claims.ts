@@ -74,6 +74,10 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
     'that manager had raised the term':
       !by || trace.has(0, 'raft.election.started', ({ machine, data }) => machine === by.node && data.term === by.term),
   }),
+  'leader-stopped': ({ leader }, { truth, trace }, { trigger }) => ({
+    ...awaitsElection(truth),
+    'its manager has failed': trace.get(trigger)?.kind === 'manager.failed' && concernsHost(trace.get(trigger), leader),
+  }),
   timers: ({ first }, { truth }) => ({
     ...awaitsElection(truth),
     'that manager runs a timer': truth.members.some(

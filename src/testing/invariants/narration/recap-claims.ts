@@ -40,7 +40,7 @@ export function returnedClaims(returned: readonly ReturnedNode[], { truth }: Obs
   const idOf = (host: string): string => truth.machine(host)?.swarm.state.identity?.nodeId ?? '';
   const roleOf = (host: string): ReturnedNode['role'] => {
     if (truth.leader?.name === host) return 'leader';
-    return raftOf(truth.machine(host)) ? 'follower' : 'worker';
+    return raftOf(truth.machine(host)) && truth.isManager(host) ? 'follower' : 'worker';
   };
   const tasksOn = (host: string): number =>
     truth.tasks.filter(

@@ -168,6 +168,9 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
   }),
   'disk-full': (finding, observation) => ({
     'the disk is full': observation.truth.machine(finding.subject.name)?.hardwareState.disk.full === true,
+    'its manager has failed since':
+      !finding.figures.hasStoppedManager ||
+      observation.trace.has(finding.since, 'manager.failed', ({ machine }) => machine === finding.subject.name),
     'it filled up then': beganWith(finding, 'disk-full', observation),
   }),
 
@@ -200,13 +203,16 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
     ),
     'it was closed then': beganWith(finding, 'port-close', observation),
   }),
-  'requests-failing': ({ figures: { from, port, count } }, { truth }) => ({
-    'such requests have just failed': [...truth.cluster.fabric.state.connections.values()].some(
+  'requests-failing': ({ figures: { from, port, count } }, { truth, trace }) => ({
+    'such requests have just failed, or in a task that is being restarted': [
+      ...truth.cluster.fabric.state.connections.values(),
+    ].some(
       ({ from: caller, target, failed, lastFailure }) =>
         (caller?.name ?? null) === from &&
         target.port === port &&
         failed >= count &&
-        truth.now - (lastFailure?.at ?? 0) <= RECENT_FAILURE,
+        (truth.now - (lastFailure?.at ?? 0) <= RECENT_FAILURE ||
+          trace.has(lastFailure?.at ?? 0, 'container.exited', ({ data }) => data.serviceId === caller?.id)),
     ),
   }),
 

@@ -30,12 +30,18 @@ export function checkTermination(observation: Observation): void {
 }
 
 /** Some troubles show only now and then, so a healthy moment does not end them. */
-function mayLinger(finding: Finding, { truth, trace }: Observation): boolean {
+function mayLinger(finding: Finding, { truth, trace, findings }: Observation): boolean {
   const lastFailure = Math.max(
     0,
     ...[...truth.cluster.fabric.state.connections.values()].map(({ lastFailure }) => lastFailure?.at ?? 0),
   );
-  if (finding.code === 'requests-failing') return truth.now - lastFailure < REQUESTS_FORGOTTEN;
+  if (finding.code === 'requests-failing')
+    return (
+      truth.now - lastFailure < REQUESTS_FORGOTTEN ||
+      findings.some(
+        ({ code, subject }) => (code === 'crash-loop' || code === 'unhealthy') && subject.name === finding.figures.from,
+      )
+    );
   if (finding.code !== 'crash-loop' && finding.code !== 'unhealthy') return false;
   // The new task has yet to outlive the one that failed, by a good margin.
   const { taskId } = finding.figures;

@@ -23,7 +23,7 @@ const ruledPhases: readonly StoryView['phase']['is'][] = [
 
 export interface Reader {
   level: NarratorLevel;
-  /** Auto speed is allowed to skip waits. */
+  /** Auto speed is skipping a wait now. */
   skips: boolean;
   /** Returns an event, if the page still has it. */
   eventWithId(id: EventId): TraceEvent | undefined;

@@ -7,6 +7,7 @@ import { waitedFor } from '../../../worker/playback/idle-wait.ts';
 import { describeCluster } from './idle-caption.ts';
 import { describePhase } from './phase-text.ts';
 import { describeRecap } from './recap-text.ts';
+import { isSkipping } from './use-caption.ts';
 import { ageText } from './watched-caption.tsx';
 
 const read = ({ lead, rest }) => `${lead} ${rest}`.trim().replaceAll('\u00a0', ' ');
@@ -63,6 +64,14 @@ test('a wait is called skipped only if it is', () => {
     `Skipping a wait of 20 s: the leader waits before it gives up on node1. ${belief}`,
   );
   expect(read(describePhase(phase, false))).toBe(`The leader waits before it gives up on node1. ${belief}`);
+});
+
+test.each([
+  [true, 'Nothing happens until a timer expires.', true],
+  [false, 'Nothing happens until a timer expires.', false],
+  [true, null, false],
+])('with playing %s and skipping %j, a wait is being skipped: %s', (playing, skipping, expected) => {
+  expect(isSkipping({ playing, skipping })).toBe(expected);
 });
 
 test('long lists are counted', () => {

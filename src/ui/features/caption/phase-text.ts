@@ -15,7 +15,7 @@ type Phase<Name extends StoryPhase['is']> = Extract<StoryPhase, { is: Name }>;
 /** Waits shorter than this are played, not skipped. */
 const SKIPPED_FROM = 5;
 
-/** `skips`: auto speed is allowed to skip waits. */
+/** `skips`: auto speed is skipping a wait now. */
 export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
   switch (phase.is) {
     case 'failed':
@@ -31,6 +31,13 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       return say(
         t`${node} has unseated the leader, ${leader}.`,
         t`It raised its term to ${term} while it was alone, and a leader steps down when it sees a higher term.`,
+      );
+    }
+    case 'leader-stopped': {
+      const { leader } = phase;
+      return say(
+        t`The leader, ${leader}, has stopped its manager.`,
+        t`Its disk was too full to store a Raft entry. The first manager whose timer runs out starts an election.`,
       );
     }
     case 'timers': {

@@ -5,6 +5,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { chooseCaption } from '../../../diagnosis/caption-choice.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import type { StoryView } from '../../../protocol/story.ts';
+import type { TimeState } from '../../../protocol/worker-messages.ts';
 import { type CaptionText, say } from '../../narration/wording.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { eventWithId } from '../../state/event-log.ts';
@@ -22,13 +23,17 @@ export const useFindings = (): readonly Finding[] => useCluster(({ snapshot }) =
 /** A lesson or a presenter says what to do next. */
 export const useIsGuided = (): boolean => usePanels(({ lesson, presenting }) => lesson !== null || presenting);
 
+/** While time is paused, `skipping` tells what playing would do. */
+export const isSkipping = ({ playing, skipping }: Pick<TimeState, 'playing' | 'skipping'>): boolean =>
+  playing && skipping !== null;
+
 /** `story` is the one whose steps are shown. `parts` is null until they have been loaded. */
 export function useCaption(parts: StoryParts | null): { text: CaptionText; story: StoryView | null } {
   const findings = useFindings();
   const choice = chooseCaption(useShownStory(), findings);
   const healthy = useHealthyText(choice.is === 'healthy');
   const level = usePanels((state) => state.narratorLevel);
-  const skips = useCluster(({ time, snapshot }) => time.autoSlow && time.pace.waiting && !snapshot?.machines[0]?.known);
+  const skips = useCluster(({ time }) => isSkipping(time));
   if (choice.is === 'healthy') return { text: healthy, story: null };
   if (!parts) return { text: say(t`Loading the explanation…`), story: null };
   const reader = { level, skips, eventWithId: (id: number) => eventWithId(useCluster.getState().events.list, id) };

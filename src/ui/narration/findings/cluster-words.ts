@@ -69,13 +69,23 @@ export const clusterWords: WordsTable<
     remedy: t`Restore a backup of a manager's /var/lib/docker/swarm. Without one, create a new swarm, and have the workers leave the old one and join it.`,
   }),
   'several-swarms': ({ figures }) => {
+    const { shown, forced } = figures;
     const leaders = listOf(figures.leaders);
     return {
       symptom: t`${leaders} lead separate swarms.`,
-      cause: t`Each docker swarm init creates a new swarm. The page shows the nodes and services of only one of them.`,
+      cause: sentences(
+        forced
+          ? t`A new cluster was forced on ${forced}, but the other managers have a quorum too. Both sides accept changes.`
+          : t`Each docker swarm init creates a new swarm.`,
+        shown && t`The page shows only the swarm of ${shown}.`,
+      ),
       command: 'docker node ls',
       host: figures.leaders.at(-1) ?? '',
-      remedy: t`Keep one swarm. On the other's nodes, run docker swarm leave --force, and then the command that docker swarm join-token prints.`,
+      remedy: sentences(
+        t`Keep one swarm. On the other's nodes, run docker swarm leave --force, and then the command that docker swarm join-token prints.`,
+        forced &&
+          t`If the two sides meet before that, the swarm of ${forced} takes over, and the other's changes are lost.`,
+      ),
     };
   },
   'no-leader': ({ figures: { containers }, severity }) => ({

@@ -2,7 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import type { Finding } from '../../../protocol/finding.ts';
 import { errorText } from '../docker-terms.ts';
-import { outageRemedy, outageText } from './outage-text.ts';
+import { outageReason, outageRemedy, outageText } from './outage-text.ts';
 import { sentences, type WordsTable } from './words.ts';
 
 type Code =
@@ -38,23 +38,26 @@ export const nodeWords: WordsTable<Code> = {
     command: NODE_LS,
     remedy: outageRemedy(node, outage),
   }),
-  'node-down': ({ subject: { name: node }, figures: { outage, role, stillRunning, listed } }, cause) => ({
+  'node-down': ({ subject: { name: node }, figures: { outage, role, stillRunning, listed, otherLeader } }, cause) => ({
     symptom: t`${node} is marked Down.`,
-    cause: sentences(
-      outage
-        ? outageText(node, outage)
-        : silenceCause(cause) || t`Its heartbeats have stopped, and the managers cannot tell why.`,
-      stillRunning > 0 && stillRunningText(stillRunning),
-      listed > 0 &&
-        plural(listed, {
-          one: 'docker service ls still counts its task as running.',
-          other: 'docker service ls still counts its # tasks as running.',
-        }),
-      role === 'manager' && t`It still counts as a manager, so the swarm tolerates one failure fewer.`,
-    ),
+    cause: otherLeader
+      ? t`It works in the other swarm, which ${otherLeader} leads.`
+      : sentences(
+          outage
+            ? outageReason(outage)
+            : silenceCause(cause) || t`Its heartbeats have stopped, and the managers cannot tell why.`,
+          stillRunning > 0 && stillRunningText(stillRunning),
+          listed > 0 &&
+            plural(listed, {
+              one: 'docker service ls still counts its task as running.',
+              other: 'docker service ls still counts its # tasks as running.',
+            }),
+          role === 'manager' && t`It still counts as a manager, so the swarm tolerates one failure fewer.`,
+        ),
     command: NODE_LS,
-    remedy: outageRemedy(node, outage),
+    remedy: otherLeader ? '' : outageRemedy(node, outage),
   }),
+
   'node-left': ({ subject: { id, name: node }, figures: { role, outage, isDown, hasRejoined } }) => {
     // Two entries of one name can only be told apart by id.
     const entry = hasRejoined ? id.slice(0, 12) : node;
@@ -115,12 +118,17 @@ export const nodeWords: WordsTable<Code> = {
       cause: t`Last error: ${error}.`,
       command: 'docker info',
       host: node,
-      remedy: t`Remove the cause of the error, then restart the daemon on ${node}.`,
+      remedy: t`Remove the cause of the error. The daemon on ${node} keeps trying to start the manager again.`,
     };
   },
-  'disk-full': ({ subject: { name: node } }) => ({
+  'disk-full': ({ subject: { name: node }, figures: { hasStoppedManager } }) => ({
     symptom: t`The disk of ${node} is full.`,
-    cause: t`Running containers go on, but no image can be pulled and no container created. A manager stops at its next write.`,
+    cause: sentences(
+      t`Running containers go on, but no image can be pulled and no container created.`,
+      hasStoppedManager
+        ? t`Its manager has stopped, because it cannot write its Raft log.`
+        : t`A manager stops at its next write.`,
+    ),
     command: 'df -h',
     host: node,
     remedy: t`Free space on ${node}.`,

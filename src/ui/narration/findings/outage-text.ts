@@ -27,6 +27,32 @@ export function outageText(node: string, outage: NodeOutage): string {
   }
 }
 
+/** The same, after a sentence that has named the node. */
+export function outageReason(outage: NodeOutage): string {
+  switch (outage) {
+    case 'power':
+      return t`It is powered off.`;
+    case 'daemon':
+      return t`Its Docker daemon has stopped.`;
+    case 'paused':
+      return t`Its Docker daemon is frozen.`;
+    case 'cable':
+      return t`It is disconnected.`;
+    case 'partition':
+      return t`A partition has cut it off.`;
+    case 'left':
+      return t`It has left the swarm.`;
+    case 'state-lost':
+      return t`It has lost its swarm data.`;
+    case 'locked':
+      return t`It is locked.`;
+    case 'error':
+      return t`Its swarm mode has stopped with an error.`;
+    case 'machine-removed':
+      return t`Its host was removed.`;
+  }
+}
+
 export function outageRemedy(node: string, outage: NodeOutage | null): string {
   switch (outage) {
     case 'power':

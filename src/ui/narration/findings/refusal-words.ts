@@ -31,8 +31,12 @@ export const quorumRemedy = (): string =>
   t`Wait for the election. If half of the managers or more are out of reach, bring them back first.`;
 
 /** `node` is the host whose daemon the command was for. */
-export function explainRefusal({ reason, names, user }: FindingFigures['command-refused'], node: string): Explanation {
+export function explainRefusal(
+  { reason, names, user, similar }: FindingFigures['command-refused'],
+  node: string,
+): Explanation {
   const name = listOf(names);
+  const hint = similar && t`A similar name is ${similar}.`;
   switch (reason) {
     case 'worker':
       return explain(
@@ -155,9 +159,66 @@ export function explainRefusal({ reason, names, user }: FindingFigures['command-
       );
     case 'no-network':
       return explain(
-        t`The swarm has no network named ${name}. A network that is local to one node, such as a bridge, does not count.`,
+        sentences(
+          t`The swarm has no network named ${name}. A network that is local to one node, such as a bridge, does not count.`,
+          hint,
+        ),
         t`Check the name, which in a stack begins with the stack's. Or create a network with docker network create -d overlay.`,
         'docker network ls',
+      );
+    case 'unknown-network':
+      return explain(
+        sentences(t`${node} knows no network named ${name}.`, hint),
+        t`Check the name. A worker knows an overlay network only while one of its containers uses it.`,
+        'docker network ls',
+        node,
+      );
+    case 'no-service':
+      return explain(
+        sentences(t`The swarm has no service named ${name}.`, hint),
+        t`Use the whole name that docker service ls shows. In a stack, it begins with the stack's name.`,
+        'docker service ls',
+      );
+    case 'no-node':
+      return explain(
+        sentences(t`The swarm has no node named ${name}.`, hint),
+        t`Use a host name or an ID that docker node ls shows. A host is a node only once it has joined.`,
+        'docker node ls',
+      );
+    case 'no-stack':
+      return explain(
+        sentences(t`The swarm has no task of a stack named ${name}.`, hint),
+        t`Use the name that you gave docker stack deploy. For a single service, run docker service ps.`,
+        'docker stack ls',
+      );
+    case 'no-secret':
+      return explain(
+        t`The swarm has no secret named ${name}.`,
+        t`Check the name, or create it first with docker secret create.`,
+        'docker secret ls',
+      );
+    case 'no-config':
+      return explain(
+        t`The swarm has no config named ${name}.`,
+        t`Check the name, or create it first with docker config create.`,
+        'docker config ls',
+      );
+    case 'no-container':
+      return explain(
+        sentences(
+          t`${node} has no container named ${name}.`,
+          hint || t`A daemon knows only the containers on its own node.`,
+        ),
+        t`Use a name or an ID that docker ps shows on that node. The name of a task's container ends with the task's ID.`,
+        'docker ps -a',
+        node,
+      );
+    case 'no-volume':
+      return explain(
+        sentences(t`${node} has no volume named ${name}.`, hint || t`A volume belongs to one node.`),
+        t`Check the name, and run the command on the node whose container used the volume.`,
+        'docker volume ls',
+        node,
       );
     case 'network-in-use':
       return explain(

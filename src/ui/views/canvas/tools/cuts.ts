@@ -25,11 +25,14 @@ export interface OddLink {
 const none: Cuts = { partitions: [], letters: new Map(), odd: [] };
 const cache = new WeakMap<readonly LinkView[], { key: string; cuts: Cuts }>();
 
-/** Returns the same object until a link, a node's power or the quorum changes. */
+/** Returns the same object until a link, a node's power, a manager or the quorum changes. */
 export function cutsOf(snapshot: Snapshot | null): Cuts {
   if (!snapshot?.links?.length) return none;
   const { links, machines, quorum } = snapshot;
-  const key = `${machines.map(({ power, cable }) => Number(power) * 2 + Number(cable)).join('')} ${quorum?.leader} ${quorum?.members.length}`;
+  const states = machines.map(({ power, cable, raft, isLeader, troubles }) =>
+    [power, cable, isLeader, troubles?.paused, raft?.members.length].join(),
+  );
+  const key = `${states.join(' ')} ${quorum?.leader} ${quorum?.members.length}`;
   const cached = cache.get(links);
   if (cached?.key === key) return cached.cuts;
   const partitions = partitionsOf({ machines: machines.filter(({ cable }) => cable), links, quorum });

@@ -51,14 +51,28 @@ function cutPairs(links: readonly LinkView[]): AlsoCut {
   return (a, b) => cut.size > 0 && cut.has(`${a} ${b}`) && cut.has(`${b} ${a}`);
 }
 
-function verdictOf({ quorum }: Topology, partition: ReadonlySet<string>): Pick<Partition, 'verdict' | 'hasQuorum'> {
+/** A side goes by the Raft group of its own managers, which is not the other side's once a new cluster has been forced. */
+function verdictOf(
+  { machines, quorum }: Topology,
+  partition: ReadonlySet<string>,
+): Pick<Partition, 'verdict' | 'hasQuorum'> {
   if (!quorum || quorum.members.length === 0) return { verdict: t`no swarm yet`, hasQuorum: false };
-  const { leader, needed, members } = quorum;
+  const running = machines.filter(
+    ({ name, raft, troubles }) => partition.has(name) && raft !== null && !troubles?.paused,
+  );
+  const isListed = (name: string): boolean => quorum.members.some(({ machine }) => machine === name);
+  const own =
+    running.filter(({ isLeader }) => isLeader).sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0))[0] ??
+    running.find(({ name }) => isListed(name)) ??
+    running[0];
+  const members = own?.raft?.members ?? quorum.members.map(({ machine }) => machine);
+  const leader = own?.isLeader ? own.name : quorum.leader;
   const total = members.length;
-  const here = members.filter(({ machine }) => partition.has(machine)).length;
+  const needed = Math.floor(total / 2) + 1;
+  const here = running.filter(({ name }) => members.includes(name)).length;
   if (here === 0) return { verdict: t`no manager: containers keep running, nothing can change`, hasQuorum: false };
   if (here < needed) return { verdict: t`${here} of ${total} managers: no quorum`, hasQuorum: false };
-  if (leader === null || !partition.has(leader))
+  if (leader === null || !running.some(({ name }) => name === leader))
     return { verdict: t`${here} of ${total} managers: elects a new leader`, hasQuorum: true };
   const verdict = plural(total, {
     one: `the only manager: keeps leader ${leader}`,
