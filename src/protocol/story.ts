@@ -103,7 +103,7 @@ export type StoryPhase =
   /** `running` containers really run, while the managers count `counted`. `seconds` is null until the leader has a deadline. */
   | { is: 'heartbeats'; node: string; hasLeft: boolean; seconds: number | null; running: number; counted: number }
   /** A watched swarm does not show when the node failed, so `seconds` is null. */
-  | { is: 'down'; node: string; hasLeft: boolean; seconds: number | null; tasks: string[] }
+  | { is: 'down'; node: string; hasLeft: boolean; isCutOff: boolean; seconds: number | null; tasks: string[] }
   /** `isDelayed`: the new tasks wait for the restart delay. */
   | { is: 'rescheduling'; placements: Placement[]; isDelayed: boolean }
   | { is: 'draining'; node: string; tasks: string[] }

@@ -38,7 +38,10 @@ function read(
     since: trigger,
     subject: { id, name: node },
   } = drain;
-  const stopping = found.absenceOf(id) ? [] : situation.tasks.on(id).filter(({ serviceId }) => serviceId);
+  // A drain leaves standalone containers alone, and lets the task of a job finish.
+  const stopping = found.absenceOf(id)
+    ? []
+    : situation.tasks.on(id).filter(({ serviceId, desiredState }) => serviceId && desiredState !== 'complete');
   if (situation.now - trigger.at < PATIENCE) {
     const isPlacing = tasks.unfilled + tasks.pending.length > 0;
     const starting = isPlacing

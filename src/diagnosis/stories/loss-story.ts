@@ -191,9 +191,10 @@ function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
   const { now, reach } = situation;
   const last = nodes.find((node) => node.down === down) ?? nodes[0];
   const isMoving = now - down.at < PATIENCE;
-  if (isMoving && tasks.unfilled + tasks.pending.length > 0) {
-    const own = tasks.replaced.filter(({ nodeId }) => nodeId === last.id);
-    const names = (own.length > 0 ? own : tasks.replaced).map((record) => nameOfRecord(record, situation));
+  if (isMoving && tasks.unfilled + tasks.pending.length > 0 && tasks.replaced.some(({ left }) => !left)) {
+    const replaced = tasks.replaced.filter(({ left }) => !left);
+    const own = replaced.filter(({ nodeId }) => nodeId === last.id);
+    const names = (own.length > 0 ? own : replaced).map((record) => nameOfRecord(record, situation));
     return {
       step: 'down',
       cause: down.id,
@@ -202,6 +203,7 @@ function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
         node: last.name,
         seconds: last.outage ? toSeconds(down.at - last.began.at) : null,
         hasLeft: last.outage === 'left',
+        isCutOff: last.outage === 'partition' || last.outage === 'cable',
         tasks: names,
       },
       pacing: scheduling(`down ${down.id}`, 3000, 0.055),

@@ -1,4 +1,5 @@
 /** A running host believes that it is in the swarm, which has removed its node. */
+import { latest } from '../../history/event-ref.ts';
 import { machineSubject, type Rule } from '../rule.ts';
 
 export const nodeRemoved: Rule<'node-removed'> = {
@@ -6,8 +7,10 @@ export const nodeRemoved: Rule<'node-removed'> = {
   find: ({ snapshot, history, nodeWithId }) =>
     snapshot.machines.flatMap((machine) => {
       const { nodeId, power, daemon } = machine;
-      const since = nodeId && history.nodes.nodes.get(nodeId)?.removed;
-      if (!since || !power || daemon !== 'running' || !snapshot.quorum || nodeWithId(nodeId)) return [];
-      return { severity: 'note', subject: machineSubject(machine), since, causes: [since], figures: {} };
+      const removed = nodeId && history.nodes.nodes.get(nodeId)?.removed;
+      if (!removed || !power || daemon !== 'running' || !snapshot.quorum || nodeWithId(nodeId)) return [];
+      // A host that was off at its removal finds out when it returns.
+      const since = latest([removed, history.nodes.machines.get(machine.name)?.repaired]);
+      return { severity: 'note', subject: machineSubject(machine), since, causes: [removed], figures: {} };
     }),
 };

@@ -15,8 +15,10 @@ const isWantedRow = (row: TaskView | undefined): boolean => row !== undefined &&
 
 export function leftSlots(service: ServiceView, situation: Situation): LeftSlot[] {
   // The orchestrator of a replicated job creates another task for each that is missing, whatever the restart policy says.
-  if (!service.left || service.mode === 'replicated-job') return [];
-  return [...(situation.historyOf(service)?.troubled ?? [])].flatMap((slot) => {
+  if (service.mode === 'replicated-job') return [];
+  const most = Math.max(service.left ?? 0, unwantedSlots(service, situation));
+  if (most === 0) return [];
+  const slots = [...(situation.historyOf(service)?.troubled ?? [])].flatMap((slot) => {
     const record = slot.at(-1);
     const row = record && situation.tasks.get(record.id);
     if (!record || !row || record.stopped?.isRemoved) return [];
@@ -26,4 +28,10 @@ export function leftSlots(service: ServiceView, situation: Situation): LeftSlot[
     const isFinished = row.state === 'complete' && record.left?.condition !== 'any';
     return { record, task: nameOf(row), isFinished };
   });
+  return slots.slice(0, most);
+}
+
+/** `left` counts only tasks that ended by themselves, and not those that were lost with their node or drained. */
+function unwantedSlots({ id, mode, desired, running, live }: ServiceView, { tasks, isWatched }: Situation): number {
+  return mode === 'replicated' && !isWatched ? desired - (live ?? running) - tasks.waiting(id).length : 0;
 }

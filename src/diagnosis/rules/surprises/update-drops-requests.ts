@@ -1,11 +1,14 @@
 /** During the latest update, tasks without a health check refused connections that the load balancer had sent them. */
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
-import { isAfter } from '../../history/event-ref.ts';
+import { isAfter, SECOND } from '../../history/event-ref.ts';
 import type { ServiceRecord, Update } from '../../history/service-history.ts';
 import type { TaskRecord } from '../../history/task-record.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { serviceRule } from '../rule.ts';
+
+/** Gossip carries the end of a task to every load balancer within this time. */
+const NEWS_SPREADS_WITHIN = 2 * SECOND;
 
 export const updateDropsRequests = serviceRule<'update-drops-requests'>('simulator', (service, situation) => {
   const record = situation.historyOf(service);
@@ -22,6 +25,7 @@ export const updateDropsRequests = serviceRule<'update-drops-requests'>('simulat
           drop === 'connection refused' &&
           at > update.at &&
           since <= endedAt &&
+          !followsRestart(since, situation) &&
           // A port on which nothing has ever listened is another trouble.
           (lastSuccessAt ?? 0) > Math.max(since, update.at),
       ),
@@ -30,6 +34,14 @@ export const updateDropsRequests = serviceRule<'update-drops-requests'>('simulat
   if (!run || !task || hasCheck(task, situation) !== false) return null;
   return { severity: 'note', since: { id: 0, at: Math.max(run.since, update.at) }, causes: [update], figures: {} };
 });
+
+/** The load balancers go on sending requests to the containers that a restarted node has lost, until it has rejoined. */
+function followsRestart(at: number, { history }: Situation): boolean {
+  return [...history.nodes.machines.values()].some(
+    ({ halted, repaired, firstSession }) =>
+      halted && repaired && repaired.at <= at && at <= (firstSession?.at ?? at) + NEWS_SPREADS_WITHIN,
+  );
+}
 
 function leadsTo({ id, ports }: ServiceView, { from, to, target }: ConnectionView): boolean {
   if (from) return to?.id === id;

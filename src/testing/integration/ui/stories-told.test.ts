@@ -297,6 +297,53 @@ test.each([
     told: [/^The links to node3 and node5 are restored/],
     never: /Its term is now/,
   },
+  ...['!power-off node5', '!partition node5', docker('node update --availability drain node5')].map((move) => ({
+    name: `a task that its restart policy does not replace after ${move}`,
+    moves: [
+      docker('service create -d --name o --replicas 5 --restart-condition none nginx'),
+      'wait 10',
+      move,
+      'wait 40',
+    ],
+    told: [/^A task of o is not replaced\. Its restart condition is none\./],
+    never: /replaces .*\bo\.\d|has ended/,
+  })),
+  {
+    name: 'nodes that are cut off, and have not failed',
+    moves: ['!partition node4 node5', 'wait 30'],
+    told: [/^node4 is marked Down, \d+ s after it was cut off/, /were marked Down/],
+    never: /it failed/,
+  },
+  {
+    name: 'a removed node that is powered on again',
+    moves: ['!power-off node4', docker('node rm -f node4'), 'wait 20', '!power-on node4', 'wait 10'],
+    told: [/^node4 was removed from the swarm, but has not left it/],
+  },
+  {
+    name: 'a drain, which lets the task of a job finish',
+    moves: [
+      docker('service create -d --name j --mode replicated-job --replicas 5 alpine sleep 20'),
+      'wait 5',
+      docker('node update --availability drain node5'),
+      'wait 30',
+    ],
+    told: [/^The job j has finished/],
+    never: /stops j\./,
+  },
+  {
+    name: 'a node that returns without its containers during an update',
+    moves: [
+      docker('service update -d --image nginx:1.27 web'),
+      'wait 5',
+      '!power-off node2',
+      '!power-off node3',
+      'wait 40',
+      '!power-on node2',
+      'wait 50',
+    ],
+    told: [/^web was updated/],
+    never: /not listening/,
+  },
 ])('$name', async ({ moves, told, never }) => {
   const { shown, transcript } = await play(...moves);
   const texts = shown.map(({ text }) => text);

@@ -116,7 +116,7 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
       'that many run': running === tasks.filter(truth.runs).length,
     };
   },
-  down: ({ node, seconds }, { truth, trace }, { startedAt }) => {
+  down: ({ node, seconds, tasks }, { truth, trace }, { startedAt }) => {
     const marks = trace.since(startedAt, 'node.state', ({ data }) => data.hostname === node && data.state === 'down');
     const inputs = [
       ...trace.since(startedAt, 'input.fault'),
@@ -131,6 +131,14 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
       );
     return {
       'it is marked Down': truth.nodesOn(node).some(({ status }) => status.state === 'down'),
+      'the restart policy replaces those tasks': !trace.has(
+        startedAt,
+        'task.left',
+        (event) =>
+          tasks.includes(`${event.data.service}.${event.data.slot}`) &&
+          truth.nodesOn(node).some(({ id }) => id === idIn(event, 'node')) &&
+          !truth.tasksNamed(`${event.data.service}.${event.data.slot}`).some(isWanted),
+      ),
       'that came so long after its failure': seconds === null || isWait(seconds),
     };
   },

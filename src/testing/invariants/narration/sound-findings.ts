@@ -207,12 +207,17 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
     'such requests have just failed, or in a task that is being restarted': [
       ...truth.cluster.fabric.state.connections.values(),
     ].some(
-      ({ from: caller, target, failed, lastFailure }) =>
+      ({ from: caller, target, failed, lastFailure, lastSuccessAt }) =>
         (caller?.name ?? null) === from &&
         target.port === port &&
         failed >= count &&
         (truth.now - (lastFailure?.at ?? 0) <= RECENT_FAILURE ||
-          trace.has(lastFailure?.at ?? 0, 'container.exited', ({ data }) => data.serviceId === caller?.id)),
+          trace.has(0, 'container.exited', (exit) => {
+            const created = trace.ofTask(idIn(exit, 'task') ?? '', 'task.created')?.at ?? 0;
+            return (
+              exit.data.serviceId === caller?.id && created > (lastSuccessAt ?? -1) && created <= (lastFailure?.at ?? 0)
+            );
+          })),
     ),
   }),
 

@@ -129,7 +129,9 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
           ? t`${node} is marked Down.`
           : phase.hasLeft
             ? t`${node} is marked Down, ${time} after it left.`
-            : t`${node} is marked Down, ${time} after it failed.`,
+            : phase.isCutOff
+              ? t`${node} is marked Down, ${time} after it was cut off.`
+              : t`${node} is marked Down, ${time} after it failed.`,
         t`To get back to the desired count, the leader replaces ${tasks}.`,
       );
     }

@@ -158,6 +158,7 @@ function failureCause({ reason, detail }: FindingFigures['requests-failing'], ca
   if (!cause) return sentences(seen, t`The cause is unknown.`);
   const service = cause.subject.name;
   if (cause.subject.kind !== 'service') return seen;
+  if (cause.code === 'scaled-to-zero') return t`${service} is scaled to 0 replicas.`;
   return sentences(
     cause.code === 'update-running' ? t`${service} is being updated.` : t`${service} lacks working tasks.`,
     seen,

@@ -68,10 +68,16 @@ export const taskWords: WordsTable<
     remedy: t`Run the check's command in the container with docker exec. Correct it with --health-cmd, or allow a slow start with --health-start-period.`,
   }),
   'not-restarted': ({ subject: { name: service }, figures: { task, count, policy, exit } }) => ({
-    symptom: plural(count, {
-      one: `${task} has ended, and is not restarted.`,
-      other: `# tasks of ${service} have ended, and are not restarted.`,
-    }),
+    // The container of a task that was lost with its node may still run.
+    symptom: exit
+      ? plural(count, {
+          one: `${task} has ended, and is not restarted.`,
+          other: `# tasks of ${service} have ended, and are not restarted.`,
+        })
+      : plural(count, {
+          one: `A task of ${service} is not replaced.`,
+          other: `# tasks of ${service} are not replaced.`,
+        }),
     cause: sentences(
       policyText(policy),
       exit && exit.exitCode !== null && exitText(exit),
