@@ -185,7 +185,9 @@ export interface FindingFigures {
     unavailable: { node: string; is: 'drain' | 'pause' | 'down' }[];
   };
   unallocated: { task: string; taskId: string; count: number; reason: AllocationFailure | null };
+  /** `isJob`: its attempts move between slots, so `task` is only the latest. */
   'task-rejected': {
+    isJob?: true;
     task: string;
     taskId: string;
     node: string | null;
@@ -196,7 +198,7 @@ export interface FindingFigures {
   };
   'task-failed': ExitFigures;
   /** `slots` of the service are in such a loop. */
-  'crash-loop': ExitFigures & { slots: number };
+  'crash-loop': ExitFigures & { slots: number; isJob?: true };
   'task-paused': { task: string; node: string; container: string };
   /** `stopped` tasks in a row were stopped as unhealthy. `output` is the check's; it is empty on a watched swarm. */
   unhealthy: { task: string; taskId: string; node: string | null; stopped: number; output: string };

@@ -1,7 +1,7 @@
 /** Follows slots from an empty state to a running task. The history gives the milestones, and the snapshot the present state. */
 import type { TaskView } from '../../protocol/snapshot.ts';
 import type { Placement, TaskProblem } from '../../protocol/story.ts';
-import { type EventRef, latest } from '../history/event-ref.ts';
+import { type EventRef, isAfter, latest } from '../history/event-ref.ts';
 import type { TaskRecord } from '../history/task-record.ts';
 import type { Entry, Found } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
@@ -22,7 +22,7 @@ export interface SlotProgress {
   obstacle: Entry | undefined;
   /** Another story has taken over a slot: its new task has ended, or is on a node that has failed. */
   isInterrupted: boolean;
-  /** A task had to wait for a node. Its story has given up the caption once, and does not take it back from another. */
+  /** A task had to wait for a node, or for its node to rejoin. Its story has given up the caption once, and does not take it back from another. */
   wasStuck: boolean;
 }
 
@@ -50,7 +50,7 @@ export function slotProgress(
     if (!record || record.stopped?.isRemoved) continue;
     const successors = slot.slice(slot.indexOf(first)).filter((one) => !replaced.has(one));
     const obstacle = isOvertaken(successors) ? undefined : obstacleTo(record, task, situation, found);
-    progress.wasStuck ||= successors.some(({ unfit }) => unfit);
+    progress.wasStuck ||= successors.some((one) => one.unfit || hasAwaitedItsNode(one, situation));
     if (obstacle) progress.obstacle ??= obstacle;
     else if (isHandedOver(successors, task)) progress.isInterrupted = true;
     else if (replaced.has(record) || !task) progress.unfilled++;
@@ -61,6 +61,18 @@ export function slotProgress(
     } else (task.state === 'new' || task.state === 'pending' ? progress.pending : progress.starting).push(task);
   }
   return progress;
+}
+
+/** Returns true if the task's node rejoined the swarm while the task was waiting to start there. */
+export function hasAwaitedItsNode(
+  { created, running, stopped, node, nodeId }: TaskRecord,
+  { history }: Situation,
+): boolean {
+  const { machines, nodes } = history.nodes;
+  const until = running ?? stopped;
+  return [machines.get(node ?? '')?.firstSession, nodes.get(nodeId ?? '')?.changed].some(
+    (rejoined) => created && isAfter(rejoined, created) && (!until || isAfter(until, rejoined)),
+  );
 }
 
 /** The slot was filled for a while, so whatever keeps it empty now is not this story's problem. */

@@ -11,7 +11,7 @@ import { isJob } from '../situation/slot-failures.ts';
 import { nameOf } from '../situation/task-index.ts';
 import { isStalled, recentServices } from './recent-changes.ts';
 import { hasTrouble } from './scale-story.ts';
-import { NOTHING_REPLACED, slotProgress, sorted } from './slot-progress.ts';
+import { hasAwaitedItsNode, NOTHING_REPLACED, slotProgress, sorted } from './slot-progress.ts';
 import { type Ended, isTold, type Moving, scheduling, type Teller, type Telling } from './telling.ts';
 
 /** The updater reacts within this time, if there is a task to replace. A watched swarm is read less often. */
@@ -70,15 +70,12 @@ function updateStory(row: ServiceView, record: ServiceRecord, situation: Situati
 }
 
 /** Returns true if the story has given up the caption, because a new task waited long for a node, or for its node to return. */
-function wasHeldUp({ slots }: ServiceRecord, update: Update, { now, history: { nodes } }: Situation): boolean {
-  const hasWaited = ({ created, unfit, node, running, stopped, ended }: TaskRecord): boolean => {
-    if (!isAfter(created, update)) return false;
-    const until = (running ?? stopped ?? ended)?.at ?? now;
-    const rejoined = nodes.machines.get(node ?? '')?.firstSession;
-    if (rejoined && isAfter(rejoined, created) && rejoined.at <= until) return true;
-    return unfit !== null && until - unfit.at >= BLOCKED_AFTER;
-  };
-  return [...slots.values()].some((slot) => slot.some(hasWaited));
+function wasHeldUp({ slots }: ServiceRecord, update: Update, situation: Situation): boolean {
+  const wasBlocked = ({ unfit, running, stopped, ended }: TaskRecord): boolean =>
+    unfit !== null && ((running ?? stopped ?? ended)?.at ?? situation.now) - unfit.at >= BLOCKED_AFTER;
+  return [...slots.values()].some((slot) =>
+    slot.some((task) => isAfter(task.created, update) && (wasBlocked(task) || hasAwaitedItsNode(task, situation))),
+  );
 }
 
 function read(

@@ -1,5 +1,5 @@
 /** Task after task of one slot exits by itself. The loop is one finding, from its first exit until a task stays up. */
-import { exitFigures } from '../../situation/slot-failures.ts';
+import { exitFigures, isJob } from '../../situation/slot-failures.ts';
 import { nameOf } from '../../situation/task-index.ts';
 import { serviceRule } from '../rule.ts';
 import { exitCauses } from './exit-causes.ts';
@@ -19,6 +19,7 @@ export const crashLoop = serviceRule<'crash-loop'>('api', (service, situation, f
     figures: {
       ...exitFigures(record, failure, nameOf(current)),
       slots: loops.filter((one) => one.failure.exitCode === failure.exitCode).length,
+      ...(isJob(service) && { isJob: true }),
     },
   };
 });

@@ -1,5 +1,9 @@
 /** A node cannot start a task's container. */
 import type { FindingFigures } from '../../../protocol/finding.ts';
+import type { ServiceView } from '../../../protocol/snapshot.ts';
+import { type EventRef, earliest, isAfter } from '../../history/event-ref.ts';
+import type { Situation } from '../../situation/situation.ts';
+import { isJob } from '../../situation/slot-failures.ts';
 import { nameOf } from '../../situation/task-index.ts';
 import { serviceRule } from '../rule.ts';
 
@@ -23,7 +27,7 @@ export const taskRejected = serviceRule<'task-rejected'>('api', (service, situat
   const reason = full && known === 'no-image' ? 'disk-full' : known;
   return {
     severity: 'problem',
-    since: failure.streakSince,
+    since: (isJob(service) && firstRejection(service, situation)) || failure.streakSince,
     event: failure.id,
     // Each attempt can land on another node, so a full disk is named in the figures and not linked as the cause.
     figures: {
@@ -34,6 +38,18 @@ export const taskRejected = serviceRule<'task-rejected'>('api', (service, situat
       error,
       image: current.image,
       reason,
+      ...(isJob(service) && { isJob: true }),
     },
   };
 });
+
+/** A job tries its slots in turn, so its trouble is older than that of the slot in front. */
+function firstRejection(service: ServiceView, situation: Situation): EventRef | null {
+  const { troubled = [], changed } = situation.historyOf(service) ?? {};
+  const failures = [...troubled].map((slot) => slot.findLast(({ failure }) => failure)?.failure);
+  return earliest(
+    failures.map((failure) =>
+      failure?.kind === 'rejected' && isAfter(failure.streakSince, changed) ? failure.streakSince : null,
+    ),
+  );
+}

@@ -14,11 +14,12 @@ export function stepClaims(story: StoryView, observation: Observation): Claims {
   );
 }
 
-/** Returns true if one of the hosts won the last election before the story began, or within its first second. */
+/** Returns true if one of the hosts won the last election before the story began, or one within its first second. */
 export const hasLedBefore: Evidence = ({ nodes, startedAt }, { trace }) =>
-  [startedAt, startedAt + 1_000_000].some((time) =>
-    nodes.includes(trace.last('raft.leader', ({ at }) => at <= time)?.machine ?? ''),
-  );
+  [
+    trace.last('raft.leader', ({ at }) => at <= startedAt),
+    ...trace.since(startedAt, 'raft.leader', ({ at }) => at <= startedAt + 1_000_000),
+  ].some((won) => nodes.includes(won?.machine ?? ''));
 
 /** A change that a leader commits before it has started its control loops emits no event, so the store counts too. */
 const reached =

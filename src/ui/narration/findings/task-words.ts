@@ -16,7 +16,9 @@ export const taskWords: WordsTable<
   'task-rejected': ({ subject: { name: service }, figures }) => {
     const { task, count } = figures;
     return {
-      symptom: plural(count, { one: `${task} cannot be started.`, other: `# tasks of ${service} cannot be started.` }),
+      symptom: figures.isJob
+        ? t`The tasks of the job ${service} cannot be started.`
+        : plural(count, { one: `${task} cannot be started.`, other: `# tasks of ${service} cannot be started.` }),
       ...rejection(figures),
       command: servicePs(service),
     };
@@ -36,10 +38,12 @@ export const taskWords: WordsTable<
       symptom:
         exitCode === null
           ? t`${task} keeps exiting.`
-          : plural(slots, {
-              one: `${task} keeps exiting with code ${exitCode}.`,
-              other: `# tasks of ${service} keep exiting with code ${exitCode}.`,
-            }),
+          : figures.isJob
+            ? t`The tasks of the job ${service} keep exiting with code ${exitCode}.`
+            : plural(slots, {
+                one: `${task} keeps exiting with code ${exitCode}.`,
+                other: `# tasks of ${service} keep exiting with code ${exitCode}.`,
+              }),
       ...exitExplanation(figures),
       command: figures.reason.is === 'error' ? logsOf(service) : servicePs(service),
     };
