@@ -79,8 +79,10 @@ function timeToRecover({ kind, lifetime }: Failure, isRepeating: boolean): Micro
 }
 
 /** `task` is the name of the failed task. */
-export function exitFigures({ id, node, exitReason }: TaskRecord, failure: Failure, task: string): ExitFigures {
-  const { kind, exitCode, error, streak: count, log } = failure;
+export function exitFigures({ id, node, exited, exitReason }: TaskRecord, failure: Failure, task: string): ExitFigures {
+  const { kind, exitCode, streak: count, log } = failure;
+  // The leader's report follows the exit and only repeats its code, so it would change the explanation with every restart.
+  const error = exited && log.length === 0 && failure.error.includes('non-zero exit') ? '' : failure.error;
   // The kernel also kills a process of `docker exec`, which the task survives.
   const known =
     exitCode !== 0 && (exitReason?.is !== 'out-of-memory' || exitCode === 137 || exitCode === 1) ? exitReason : null;

@@ -433,3 +433,11 @@ test.each([
   await reader.play(docker('service create -d --name db --network back nginx'), 'wait 45');
   expect(reader.verdict.findings.map(({ code }) => code)).not.toContain('requests-failing');
 });
+
+test('the caption of a silent crash loop does not change with each restart', async () => {
+  const reader = await play(docker('service create -d --name c alpine false'), 'wait 15');
+  const before = reader.shown.length;
+  await reader.play('wait 60');
+  expect(reader.shown.length, reader.transcript).toBe(before);
+  expect(reader.caption).toBe('c.1 keeps exiting with code 1. It logged nothing.');
+});

@@ -84,7 +84,7 @@ export const clusterWords: WordsTable<
       remedy: sentences(
         t`Keep one swarm. On the other's nodes, run docker swarm leave --force, and then the command that docker swarm join-token prints.`,
         forced &&
-          t`If the two sides meet before that, the swarm of ${forced} takes over, and the other's changes are lost.`,
+          t`If the two sides meet before that, the swarm of ${forced} can take over, and then the other's changes are lost.`,
       ),
     };
   },
