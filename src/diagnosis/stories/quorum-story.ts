@@ -15,7 +15,7 @@ export const quorumStories: Teller = (situation, found) => {
     since: trigger,
     figures: { quorum, containers, missing },
   } = loss;
-  if (!quorum || containers === null) return [];
+  if (!quorum?.total || containers === null) return [];
   const reading =
     losing(
       trigger,

@@ -4,8 +4,13 @@ import { CLUSTER, type Rule } from '../rule.ts';
 
 export const noManager: Rule<'no-manager'> = {
   needs: 'simulator',
-  find({ snapshot, reach, history }) {
-    if (reach.total > 0 || snapshot.machines.some(({ swarm }) => swarm === 'locked')) return [];
+  find({ snapshot, reach, history }, found) {
+    if (
+      reach.total > 0 ||
+      found.get(CLUSTER.id, 'quorum-lost') ||
+      snapshot.machines.some(({ swarm }) => swarm === 'locked')
+    )
+      return [];
     const workers = snapshot.machines.filter(({ role }) => role === 'worker').length;
     if (workers === 0) return [];
     const leaders = new Set(history.raft.leaderships.map(({ leader }) => leader));

@@ -19,7 +19,8 @@ export const quorumLost: Rule<'quorum-lost'> = {
     const { snapshot, reach, isWatched } = situation;
     if (snapshot.stale)
       return snapshot.stale.cause === 'lost-quorum' ? [reportedLoss(situation, snapshot.stale.since)] : [];
-    if (reach.total === 0 || reach.hasQuorum) return [];
+    if (reach.total === 0) return withoutMembers(situation);
+    if (reach.hasQuorum) return [];
     const missing = missingManagers(situation);
     const starting = missing.filter(({ isStarting }) => isStarting);
     const isReturning = reach.group.length + starting.length >= reach.needed;
@@ -35,6 +36,14 @@ export const quorumLost: Rule<'quorum-lost'> = {
     return [{ severity: isReturning ? 'progress' : 'problem', subject: CLUSTER, since, causes: [fault], figures }];
   },
 };
+
+/** The only managers that run were added to the Raft group and never received its log, so they know of no member. */
+function withoutMembers({ snapshot, history, quorum }: Situation): Report<'quorum-lost'>[] {
+  const last = history.raft.leaderships.at(-1);
+  if (!snapshot.quorum || !last?.ended) return [];
+  const figures = { quorum, missing: [], containers: runningContainers(snapshot) };
+  return [{ severity: 'problem', subject: CLUSTER, since: last.ended, figures }];
+}
 
 /** The quorum went with the manager that was one too many. */
 function lostSince(missing: readonly MissingManager[], { reach, history }: Situation): EventRef | null {
