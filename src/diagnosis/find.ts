@@ -61,8 +61,11 @@ const FOREMOST: ReadonlySet<FindingCode> = new Set(['swarm-unreadable', 'quorum-
  * subjects, then the newest. Findings about one subject come and go, so counting those would make the order flicker.
  */
 export function ranked({ all }: Found, now: Micros): Entry[] {
-  const isLasting = ({ code, subject, since }: Entry): boolean =>
-    subject.kind === 'node' || (!FLEETING.has(code) && now - since.at >= LASTING_FROM);
+  // A node that is only unheard can be heard again through another manager.
+  const isUnheard = (entry: Entry): boolean => entry.code === 'node-silent' && entry.figures.outage === null;
+  const isLasting = (entry: Entry): boolean =>
+    (entry.subject.kind === 'node' && !isUnheard(entry)) ||
+    (!FLEETING.has(entry.code) && now - entry.since.at >= LASTING_FROM);
   const trees = new Map<Entry, Entry[]>();
   for (const entry of all) {
     const tree = trees.get(rootOf(entry));

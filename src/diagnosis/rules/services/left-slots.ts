@@ -17,13 +17,17 @@ export function leftSlots(service: ServiceView, situation: Situation): LeftSlot[
   // The orchestrator of a replicated job creates another task for each that is missing, whatever the restart policy says.
   if (service.mode === 'replicated-job') return [];
   const most = Math.max(service.left ?? 0, unwantedSlots(service, situation));
-  if (most === 0) return [];
-  const slots = [...(situation.historyOf(service)?.troubled ?? [])].flatMap((slot) => {
+  const troubled = situation.historyOf(service)?.troubled;
+  if (most === 0 || !troubled?.size) return [];
+  // An older task can outlive many newer ones, as when a start-first update fails, and the history keeps only the newest.
+  const filled = new Set(
+    situation.snapshot.tasks.filter((task) => task.serviceId === service.id && isWanted(task)).map(({ slot }) => slot),
+  );
+  const slots = [...troubled].flatMap((slot) => {
     const record = slot.at(-1);
     const row = record && situation.tasks.get(record.id);
     if (!record || !row || record.stopped?.isRemoved) return [];
-    // An older task can outlive the newest, as when a start-first update fails.
-    if (slot.some(({ id }) => isWantedRow(situation.tasks.get(id)))) return [];
+    if (row.slot > 0 ? filled.has(row.slot) : slot.some(({ id }) => isWantedRow(situation.tasks.get(id)))) return [];
     if (!record.left && !(situation.isWatched && record.failure)) return [];
     const isFinished = row.state === 'complete' && record.left?.condition !== 'any';
     return { record, task: nameOf(row), isFinished };
