@@ -64,15 +64,10 @@ export function slotProgress(
 }
 
 /** Returns true if the task's node rejoined the swarm while the task was waiting to start there. */
-export function hasAwaitedItsNode(
-  { created, running, stopped, node, nodeId }: TaskRecord,
-  { history }: Situation,
-): boolean {
-  const { machines, nodes } = history.nodes;
+export function hasAwaitedItsNode({ created, running, stopped, nodeId }: TaskRecord, { returned }: Situation): boolean {
+  const rejoined = returned.find(({ machine }) => machine.nodeId === nodeId)?.rejoined;
   const until = running ?? stopped;
-  return [machines.get(node ?? '')?.firstSession, nodes.get(nodeId ?? '')?.changed].some(
-    (rejoined) => created && isAfter(rejoined, created) && (!until || isAfter(until, rejoined)),
-  );
+  return created !== null && isAfter(rejoined, created) && (!until || isAfter(until, rejoined));
 }
 
 /** The slot was filled for a while, so whatever keeps it empty now is not this story's problem. */

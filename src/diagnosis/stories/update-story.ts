@@ -73,8 +73,13 @@ function updateStory(row: ServiceView, record: ServiceRecord, situation: Situati
 function wasHeldUp({ slots }: ServiceRecord, update: Update, situation: Situation): boolean {
   const wasBlocked = ({ unfit, running, stopped, ended }: TaskRecord): boolean =>
     unfit !== null && ((running ?? stopped ?? ended)?.at ?? situation.now) - unfit.at >= BLOCKED_AFTER;
+  const wasOnFailedNode = (task: TaskRecord): boolean =>
+    hasAwaitedItsNode(task, situation) &&
+    situation.returned.some(
+      ({ machine, repaired }) => machine.nodeId === task.nodeId && isAfter(repaired, task.created),
+    );
   return [...slots.values()].some((slot) =>
-    slot.some((task) => isAfter(task.created, update) && (wasBlocked(task) || hasAwaitedItsNode(task, situation))),
+    slot.some((task) => isAfter(task.created, update) && (wasBlocked(task) || wasOnFailedNode(task))),
   );
 }
 
@@ -131,7 +136,9 @@ function read(
   const obstacle = isUnfit ? found.get(row.id, 'unschedulable') : undefined;
   if (obstacle) return finish('blocked', { at: 'slots', finding: obstacle }, obstacle.figures.error);
   const running = found.get(row.id, 'update-running');
-  if (running?.figures.awaits) return null;
+  // A node that is rejoining answers soon, so the story keeps the caption meanwhile.
+  const awaited = situation.machineNamed(running?.figures.awaits?.node ?? '');
+  if (running?.figures.awaits && !found.get(awaited?.nodeId, 'node-rejoining')) return null;
   // A change that was not committed has started nothing.
   if (!running && situation.now - stateSet.at > SEEN_WITHIN) return null;
   if (isRollback)

@@ -1,7 +1,7 @@
 /** Fewer than a majority of the managers can reach each other, whether they failed, were cut off or left. */
 import type { NodeOutage } from '../../../protocol/finding.ts';
 import { runningContainers } from '../../../protocol/reachability.ts';
-import { type EventRef, isAfter, latest } from '../../history/event-ref.ts';
+import { type EventRef, isAfter, latest, SECOND } from '../../history/event-ref.ts';
 
 import type { Situation } from '../../situation/situation.ts';
 import { CLUSTER, type Report, type Rule } from '../rule.ts';
@@ -12,6 +12,9 @@ interface MissingManager {
   since: EventRef | null;
   isStarting: boolean;
 }
+
+/** A new member of the Raft group runs within this time, unless the answer to its request is lost. */
+const STARTS_WITHIN = 2 * SECOND;
 
 export const quorumLost: Rule<'quorum-lost'> = {
   needs: 'api',
@@ -24,8 +27,10 @@ export const quorumLost: Rule<'quorum-lost'> = {
     const missing = missingManagers(situation);
     const starting = missing.filter(({ isStarting }) => isStarting);
     const isReturning = reach.group.length + starting.length >= reach.needed;
-    // The first manager of a new swarm is starting.
-    if (isReturning && missing.every(({ since }) => since === null)) return [];
+    // The first manager of a new swarm is starting, or one that has just been added.
+    const { membersChanged } = situation.history.raft;
+    const isNew = reach.total === 1 || !membersChanged || situation.now - membersChanged.at < STARTS_WITHIN;
+    if (isNew && isReturning && missing.every(({ since }) => since === null)) return [];
     const since = lostSince(missing, situation);
     const fault = latest(missing.map((manager) => (isAfter(manager.since, since) ? null : manager.since)));
     const figures = {

@@ -6,7 +6,8 @@ export const nodeDrained: Rule<'node-drained'> = {
   needs: 'api',
   find: ({ snapshot, history, tasks }, found) =>
     snapshot.nodes.flatMap(({ id, machine, availability }) => {
-      if (availability !== 'drain') return [];
+      // A node has no host name until its agent has connected once.
+      if (availability !== 'drain' || machine === '') return [];
       const { drained, drainAsked, ready } = history.nodes.nodes.get(id) ?? {};
       // A node can also join as drained.
       const since = latest([drained, drainAsked]) ?? ready;
