@@ -1,4 +1,5 @@
 /** Gives the caption its text, for a simulated and a watched swarm alike. */
+
 import { t } from '@lingui/core/macro';
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
@@ -9,7 +10,8 @@ import type { TimeState } from '../../../protocol/worker-messages.ts';
 import { type CaptionText, say } from '../../narration/wording.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { eventWithId } from '../../state/event-log.ts';
-import { usePanels } from '../../state/panels.ts';
+import { useGuide } from '../../state/guide.ts';
+import { useSettings } from '../../state/settings.ts';
 import { useShownStory } from '../../state/stories.ts';
 import { type Cluster, describeCluster } from './idle-caption.ts';
 
@@ -21,7 +23,7 @@ const NO_LINKS: NonNullable<Cluster['links']> = [];
 export const useFindings = (): readonly Finding[] => useCluster(({ snapshot }) => snapshot?.findings ?? NO_FINDINGS);
 
 /** A lesson or a presenter says what to do next. */
-export const useIsGuided = (): boolean => usePanels(({ lesson, presenting }) => lesson !== null || presenting);
+export const useIsGuided = (): boolean => useGuide(({ lesson, presenting }) => lesson !== null || presenting);
 
 /** While time is paused, `skipping` tells what playing would do. */
 export const isSkipping = ({ playing, skipping }: Pick<TimeState, 'playing' | 'skipping'>): boolean =>
@@ -32,7 +34,7 @@ export function useCaption(parts: StoryParts | null): { text: CaptionText; story
   const findings = useFindings();
   const choice = chooseCaption(useShownStory(), findings);
   const healthy = useHealthyText(choice.is === 'healthy');
-  const level = usePanels((state) => state.narratorLevel);
+  const level = useSettings((state) => state.narratorLevel);
   const skips = useCluster(({ time }) => isSkipping(time));
   if (choice.is === 'healthy') return { text: healthy, story: null };
   if (!parts) return { text: say(t`Loading the explanation…`), story: null };
