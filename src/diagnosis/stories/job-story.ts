@@ -1,5 +1,6 @@
 /** A job runs its tasks to completion, a few at a time. */
 import type { StoryStep } from '../../protocol/story.ts';
+import { isAfter } from '../history/event-ref.ts';
 import { OBSTACLES } from '../rules/rule.ts';
 import { isJob } from '../situation/slot-failures.ts';
 import { isStalled, recentServices } from './recent-changes.ts';
@@ -15,7 +16,10 @@ export const jobStories: Teller = (situation, found) =>
     if (!row || !isJob(row) || !isTold(trigger, situation)) return [];
     const { name: service, completed = 0, running, desired: total } = row;
     const open = found.get(row.id, 'job-running');
-    const outline = { trigger, action: trigger, steps: STEPS, findings: [open] };
+    const isResumed = [...record.slots.values()].some((slot) =>
+      slot.some(({ created, unfit }) => unfit && isAfter(created, trigger)),
+    );
+    const outline = { trigger, action: trigger, isResumed, steps: STEPS, findings: [open] };
     const obstacle = found.get(row.id, ...OBSTACLES);
     if (obstacle?.severity === 'problem') {
       const outcome = { is: 'job', service, completed, problem: problemOf(obstacle) } as const;

@@ -86,7 +86,8 @@ function missingManagers(situation: Situation): MissingManager[] {
     if (out) return { node, outage: out.outage, since: out.since, isStarting: false };
     const machine = situation.machineNamed(node);
     const record = history.nodes.machines.get(node);
-    const failed = (!machine?.raft || machine.troubles?.diskFull) && record?.managerFailed;
+    const isOnFullDisk = machine?.troubles?.diskFull && isAfter(record?.managerFailed, record?.faults.get('disk-full'));
+    const failed = (!machine?.raft || isOnFullDisk) && record?.managerFailed;
     if (failed) return { node, outage: 'error', since: failed, isStarting: false };
     const cut = machine?.raft && latest(reach.group.map(({ name }) => history.links.cutSince(node, name)));
     if (cut) return { node, outage: 'partition', since: cut, isStarting: false };
