@@ -16,9 +16,7 @@ export const jobStories: Teller = (situation, found) =>
     if (!row || !isJob(row) || !isTold(trigger, situation)) return [];
     const { name: service, completed = 0, running, desired: total } = row;
     const open = found.get(row.id, 'job-running');
-    const isResumed = [...record.slots.values()].some((slot) =>
-      slot.some(({ created, unfit }) => unfit && isAfter(created, trigger)),
-    );
+    const isResumed = [...record.slots.values()].some((slot) => slot.some(({ unfit }) => isAfter(unfit, trigger)));
     const outline = { trigger, action: trigger, isResumed, steps: STEPS, findings: [open] };
     const obstacle = found.get(row.id, ...OBSTACLES);
     if (obstacle?.severity === 'problem') {
