@@ -100,7 +100,7 @@ test('the main job can be done by keyboard alone', async ({ swarm }) => {
   };
   await swarm.open();
 
-  await key('t');
+  await key('Alt+t');
   const first = swarm.terminal('node1');
   await expect(first.input).toBeFocused();
   await page.keyboard.type('docker service create --name shop --replicas 3 -d nginx:1.26');
@@ -119,7 +119,7 @@ test('the main job can be done by keyboard alone', async ({ swarm }) => {
   await tabTo('Start node1', 'Tab');
   await key('Space');
   await swarm.advanceUntil('node1 is back', ({ nodes }) => nodes.every(({ state }) => state === 'ready'));
-  await key('t');
+  await key('Alt+t');
   await expect(swarm.terminal('node2').input).toBeFocused();
   await page.keyboard.type('docker node ls\n');
   await swarm.advance(1);

@@ -10,7 +10,7 @@ test('a frame shows the shared moment in its view, with its bookmarks, and leads
   const { page } = swarm;
   await swarm.open();
   await swarm.blur();
-  await page.keyboard.press('m');
+  await page.keyboard.press('Alt+m');
   await page.getByRole('tab', { name: 'Raft' }).click();
   await page.getByRole('button', { name: 'Share this moment' }).click();
   await page.getByText('Embed in a slide or web page').click();

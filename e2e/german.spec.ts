@@ -38,7 +38,7 @@ test('a leader dies in German, in every view, and the page leads back to English
   await swarm.advance(60);
   for (const key of ['1', '2', '3', '4', '5']) {
     await page.keyboard.press('Escape');
-    await page.keyboard.press(key);
+    await page.keyboard.press(`Alt+${key}`);
     await swarm.painted();
     expect(await englishLines(page), `view ${key}`).toEqual([]);
   }

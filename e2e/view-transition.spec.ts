@@ -29,7 +29,7 @@ test('objects move from view to view, and the transition ends', async ({ swarm }
   expect(await swarm.tasksShown()).toEqual(cluster);
 
   // An interrupted transition ends in the view that was chosen last.
-  for (const key of ['3', '1', '3']) await page.keyboard.press(key);
+  for (const key of ['Alt+3', 'Alt+1', 'Alt+3']) await page.keyboard.press(key);
   await expect(swarm.view('Raft')).toHaveAttribute('aria-selected', 'true');
   await expect.poll(() => width(page)).toBe(0);
 });

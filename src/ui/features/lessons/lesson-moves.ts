@@ -6,7 +6,7 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { setClientRate } from '../../actions/quick-actions.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { showTerminal } from '../../state/dock.ts';
+import { showTerminal, useDock } from '../../state/dock.ts';
 import { storeUntil } from '../../state/first-paint.ts';
 import { printNote, typeCommand } from '../../state/terminal-sessions.ts';
 import { call, causeFault, onTerminalOutput } from '../../state/worker-client.ts';
@@ -70,6 +70,8 @@ export async function perform(move: Move): Promise<void> {
   if (move.kind === 'clients') return setClientRate(move.perSecond);
   if (move.kind === 'wait') return skipTime(move.seconds);
   if (move.kind === 'command') {
+    // The step's page stays in sight where there is room for both.
+    if (useDock.getState().tab === 'browser') useDock.setState({ sideBySide: true });
     showTerminal(move.host);
     return typeCommand(move.host, await withTokens(move.command));
   }

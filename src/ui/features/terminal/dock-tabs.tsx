@@ -12,6 +12,7 @@ import { type DockTab, showTab, showTerminal, useDock } from '../../state/dock.t
 import { useMedia } from '../../state/hooks.ts';
 import { changeSettings, useSettings } from '../../state/settings.ts';
 import { requestTerminalFocus } from '../../state/terminal-sessions.ts';
+import { useEditors } from './editor/open-editors.ts';
 
 interface DockTabsProps {
   host: string;
@@ -110,7 +111,11 @@ function hostSections(current: string): MenuSection[] {
             : t`Not in the swarm`,
     checked: name === current,
     disabled: !power,
-    onAction: () => enter(name),
+    onAction: () => {
+      enter(name);
+      // A host whose shell waits for its editor has nothing else to show.
+      if (useEditors.getState().documents.some(({ host }) => host === name)) showTab('editor');
+    },
   }));
   return [{ title: t`Open a terminal on`, selection: 'single', items }];
 }

@@ -88,7 +88,7 @@ export function TerminalPanel({ folded = false, onFold, layoutButton, children }
       </div>
       <section
         id="terminal"
-        aria-label={isCovered && tab === 'browser' ? t`Browser window` : host ? t`Terminal of ${host}` : t`Terminal`}
+        aria-label={host ? t`Terminal of ${host}` : t`Terminal`}
         className={`relative min-h-0 flex-1 ${folded ? 'hidden' : ''}`}
       >
         {/* A covered terminal keeps its size, because it counts its columns. */}
@@ -100,7 +100,10 @@ export function TerminalPanel({ folded = false, onFold, layoutButton, children }
           <Suspense fallback={null}>{afterPicture && <PreviewOfLine host={host} />}</Suspense>
         </div>
         {tab !== 'terminal' && (
-          <div className={`absolute inset-y-0 right-0 ${isBeside ? 'w-1/2 border-l border-line2' : 'w-full'}`}>
+          <section
+            aria-label={tab === 'browser' ? t`Browser window` : t`Editor`}
+            className={`absolute inset-y-0 right-0 ${isBeside ? 'w-1/2 border-l border-line2' : 'w-full'}`}
+          >
             <Suspense fallback={null}>
               {tab === 'browser' ? (
                 <BrowserWindow />
@@ -110,7 +113,7 @@ export function TerminalPanel({ folded = false, onFold, layoutButton, children }
                 <NoDocument />
               )}
             </Suspense>
-          </div>
+          </section>
         )}
       </section>
     </section>
