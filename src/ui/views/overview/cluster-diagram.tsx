@@ -1,4 +1,7 @@
-/** Draws a layout. From back to front: Raft band, cards, lines, tiles and labels, flights. */
+/**
+ * Draws a layout. From back to front: Raft band, cards, lines, tiles and labels, flights. Each part names its `data-layer`
+ * and each control its `data-control`, so that a lesson can hide them without moving anything.
+ */
 
 import { plural, t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
@@ -64,7 +67,7 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
           <NetworkLine key={network.id} layout={layout} network={network} />
         ))}
         <Partitions layout={layout} />
-        <g ref={trails} data-transient />
+        <g ref={trails} data-transient data-layer="network" />
       </svg>
       {model.networks.map((network) => (
         <NetworkNames key={network.id} layout={layout} network={network} measure={measure} />
@@ -110,6 +113,7 @@ function PendingTray({ tray: { box, title, tiles, more, density } }: { tray: Tra
     <div
       role="group"
       aria-label={plural(count, { one: '# task without a node', other: '# tasks without a node' })}
+      data-layer="tasks"
       className="overview-tray"
       style={{ left: box.x, top: box.y, width: box.w, height: box.h, ...sizesOf(density) }}
     >

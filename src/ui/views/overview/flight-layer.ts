@@ -114,8 +114,8 @@ export class FlightLayer {
   }
 
   #create(flight: Flight): Drawing {
-    const marker = this.#add('overview-flight');
     const { source, kind, label } = flight;
+    const marker = this.#add('overview-flight', 'from' in source ? 'managers' : 'network');
     marker.dataset.flight = kind;
     if ('from' in source) Object.assign(marker.dataset, { from: source.from, to: source.to });
     else Object.assign(marker.dataset, { from: source.entry ?? '', to: source.server?.container ?? '' });
@@ -208,9 +208,10 @@ export class FlightLayer {
     drawing.isRinged = true;
   }
 
-  #add(className: string): HTMLElement {
+  #add(className: string, layer: 'managers' | 'network' = 'network'): HTMLElement {
     const element = document.createElement('div');
     element.className = className;
+    element.dataset.layer = layer;
     this.#markers.append(element);
     return element;
   }

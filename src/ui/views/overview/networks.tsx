@@ -33,7 +33,7 @@ export function NetworkLine({ layout, network }: NetworkProps): JSX.Element {
   const stubs = position === 'ingress' ? cards.filter(({ node }) => node.hasMeshPort && node.power) : [];
   const joints = new Map(wires.map((wire) => [pathOf(wire.slice(-1)), wire.at(-1)!]));
   return (
-    <g stroke={colour} data-network-line={network.name}>
+    <g data-layer="network" stroke={colour} data-network-line={network.name}>
       <path
         d={lines}
         strokeWidth={layout.density.pitch * 0.62}
@@ -74,7 +74,12 @@ export function NetworkNames({ layout, network, measure }: NetworkProps & { meas
           : { top, left: nameSpotOf(layout, row, network, measure), translate: '-50% -50%' };
         return (
           <Tooltip key={row.top} content={hint}>
-            <span data-ref={`network:${id}`} className="overview-network" style={{ ...place, color }}>
+            <span
+              data-layer="network"
+              data-ref={`network:${id}`}
+              className="overview-network"
+              style={{ ...place, color }}
+            >
               {name}
               {position === 'ingress' && layout.hasNameColumn && (
                 <span className="absolute top-full right-1 text-caption font-normal">
@@ -100,7 +105,7 @@ export function ClientLines({ layout }: { layout: Layout }): JSX.Element {
       .map(({ port, row }) => `M${port.x} ${port.y}V${row.clientLine}`)
       .join('');
   return (
-    <g strokeWidth={1.25}>
+    <g data-layer="network" strokeWidth={1.25}>
       <path d={cards.map((card) => pathOf(clientRoute(layout, card))).join('') + stubs(true)} stroke="var(--line2)" />
       <path d={stubs(false)} stroke="var(--danger)" strokeDasharray="3 3" />
     </g>
@@ -119,6 +124,7 @@ export function PortLabel({ card, mode }: { card: Card; mode: 'ingress' | 'host'
   return (
     <Tooltip content={hint}>
       <span
+        data-layer="network"
         data-ports={name}
         data-closed={!node.isReachable || undefined}
         className="overview-port"

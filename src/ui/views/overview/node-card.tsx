@@ -10,7 +10,7 @@ import { CountdownText, ElectionRing } from './clocks.tsx';
 import type { Density } from './density.ts';
 import { useHighlight } from './highlight.ts';
 import type { Card } from './layout.ts';
-import type { Note } from './node-status.ts';
+import type { NodeTone, Note } from './node-status.ts';
 import { TaskTile } from './task-tile.tsx';
 
 const noteIcons = { volume: Database, secret: KeyRound, config: FileCog, label: Tag } as const;
@@ -19,6 +19,8 @@ const noteTones = {
   accent: 'font-semibold text-accent',
   danger: 'font-semibold text-danger',
 } as const;
+/** With these tones, the role line names a role in the swarm and not a state of the host. */
+const swarmRoles: readonly NodeTone[] = ['leader', 'candidate', 'member'];
 
 export function NodeCard({ card, density, canKill }: { card: Card; density: Density; canKill: boolean }): JSX.Element {
   const { node, box } = card;
@@ -42,6 +44,7 @@ export function NodeCard({ card, density, canKill }: { card: Card; density: Dens
       className="overview-card"
       style={{ left: box.x, top: box.y, width: box.w, height: box.h }}
     >
+      {(node.tone === 'leader' || node.tone === 'candidate') && <div data-layer="managers" className="overview-ring" />}
       <div className="flex items-center justify-between gap-1">
         <button
           type="button"
@@ -55,6 +58,7 @@ export function NodeCard({ card, density, canKill }: { card: Card; density: Dens
         {canKill && node.tone !== 'laptop' && (
           <Button
             data-action
+            data-control="faults"
             variant={power ? 'danger' : 'primary'}
             icon={Power}
             aria-label={power ? t`Kill ${name}` : t`Start ${name}`}
@@ -66,7 +70,7 @@ export function NodeCard({ card, density, canKill }: { card: Card; density: Dens
           </Button>
         )}
       </div>
-      <div className="overview-line overview-role">
+      <div data-layer={swarmRoles.includes(node.tone) ? 'managers' : undefined} className="overview-line overview-role">
         {node.tone === 'leader' && <Crown aria-hidden="true" className="overview-icon" fill="currentColor" />}
         {node.tone === 'laptop' && <Laptop aria-hidden="true" className="overview-icon" />}
         {node.hasTimer && <ElectionRing node={name} />}
@@ -86,7 +90,10 @@ function NoteLine({ node, note }: { node: string; note: Note }): JSX.Element {
   const Icon = note.icon && noteIcons[note.icon];
   return (
     <Tooltip content={note.hint}>
-      <div className={`overview-line ${noteTones[note.tone]}`}>
+      <div
+        data-layer={note.countdown === 'election' ? 'managers' : undefined}
+        className={`overview-line ${noteTones[note.tone]}`}
+      >
         {Icon && <Icon aria-hidden="true" className="overview-icon" />}
         {note.countdown ? (
           <CountdownText node={node} countdown={note.countdown} />

@@ -26,7 +26,7 @@ export function RaftBands({ layout }: { layout: Layout }): JSX.Element | null {
         const width = last.box.x + last.box.w + density.gap / 2 - band.x;
         const tone = raft.hasQuorum ? 'bg-accent-soft' : 'bg-danger-soft';
         return (
-          <div key={row.top}>
+          <div key={row.top} data-layer="managers">
             <div
               className={`absolute rounded-area ${tone}`}
               style={{ left: band.x, top: band.y, width, height: band.h + depth }}
@@ -61,7 +61,7 @@ export function RaftBands({ layout }: { layout: Layout }): JSX.Element | null {
 
 export function RaftArcs({ layout }: { layout: Layout }): JSX.Element {
   return (
-    <g>
+    <g data-layer="managers">
       {layout.model.raft?.links.map(({ from, to, broken }) => {
         const line = raftRoute(layout, from, to);
         if (!line) return null;

@@ -44,6 +44,7 @@ export function TaskTile({ placed: { tile, box, state, image }, origin, form, ca
   return (
     <div
       data-ref={tile.ref}
+      data-layer="tasks"
       data-look={tile.look}
       data-form={form}
       data-outdated={tile.outdated || undefined}
@@ -69,6 +70,7 @@ export function TaskTile({ placed: { tile, box, state, image }, origin, form, ca
           <button
             type="button"
             data-action
+            data-control="faults"
             aria-label={t`Kill ${name}`}
             className="overview-tile-kill"
             onClick={(event) => kill(tile, event.currentTarget)}

@@ -24,6 +24,7 @@ export function ClientRateMenu(): JSX.Element | null {
   const current = rateText(rate);
   return (
     <Menu
+      data-control="clients"
       variant="quiet"
       size="small"
       aria-label={t`Request rate: ${current}`}

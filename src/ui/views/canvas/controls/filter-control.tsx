@@ -13,7 +13,7 @@ export function FilterControl(): JSX.Element {
   const text = useFilter((state) => state.text.trim());
   const isPhone = useIsPhone();
   return (
-    <div className={`flex min-w-0 items-center rounded-control ${text ? 'bg-accent-soft' : ''}`}>
+    <div data-control="filter" className={`flex min-w-0 items-center rounded-control ${text ? 'bg-accent-soft' : ''}`}>
       <Popover
         variant="quiet"
         size="small"

@@ -10,6 +10,7 @@ export const ClientsBox = memo(function ClientsBox({ isBar = false }: { isBar?: 
   if (!useCanFault()) return null;
   return (
     <section
+      data-layer="network"
       aria-label={t`Clients`}
       className={`rounded-card border border-node-edge bg-node pr-1 pl-2.5 ${isBar ? 'grid grow grid-cols-[1fr_auto] items-center *:leading-tight' : 'flex-none pt-0.5 pb-1'}`}
     >

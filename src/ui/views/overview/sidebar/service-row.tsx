@@ -79,6 +79,7 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact, label }
       <div className="flex flex-none items-center justify-between">
         {isScalable && (
           <Button
+            data-control="scale"
             icon={Minus}
             size={size}
             aria-label={t`Scale down ${name}`}
@@ -101,7 +102,13 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact, label }
           )}
         </span>
         {isScalable && (
-          <Button icon={Plus} size={size} aria-label={t`Scale up ${name}`} onClick={() => scaleService(id, 1)} />
+          <Button
+            data-control="scale"
+            icon={Plus}
+            size={size}
+            aria-label={t`Scale up ${name}`}
+            onClick={() => scaleService(id, 1)}
+          />
         )}
       </div>
     </li>

@@ -27,7 +27,11 @@ export const ServicesPanel = memo(function ServicesPanel({ hasAddButtons }: { ha
   const hasFaults = useCapability('faults');
   const isCompact = !hasFaults || services.length > MAX_CARDS;
   return (
-    <section aria-label={t`Services`} className={`flex min-h-0 flex-1 flex-col ${isCompact ? 'gap-1' : 'gap-1.5'}`}>
+    <section
+      data-layer="tasks"
+      aria-label={t`Services`}
+      className={`flex min-h-0 flex-1 flex-col ${isCompact ? 'gap-1' : 'gap-1.5'}`}
+    >
       <div className="flex flex-none items-center justify-between gap-2">
         <h2 className="text-small font-semibold text-t2">{t`Services`}</h2>
         <FilterControl />
@@ -73,12 +77,17 @@ export function AddButtons(button: AddButtonProps): JSX.Element {
   return (
     <>
       {canChange && (
-        <Popover {...button} title={t`Add service`} content={(close) => <AddServiceForm onDone={close} />}>
+        <Popover
+          {...button}
+          data-control="add"
+          title={t`Add service`}
+          content={(close) => <AddServiceForm onDone={close} />}
+        >
           {t`Add service`}
         </Popover>
       )}
       {canAddNode && (
-        <Menu {...button} chevron={false} sections={nodeRoles}>
+        <Menu {...button} data-control="add" chevron={false} sections={nodeRoles}>
           {t`Add node`}
         </Menu>
       )}
