@@ -18,17 +18,22 @@ type Handlers = Pick<
   DOMAttributes<never>,
   'onPointerEnter' | 'onPointerLeave' | 'onPointerDown' | 'onFocus' | 'onBlur'
 >;
-type TriggerProps = Pick<DOMAttributes<Element>, keyof Handlers> & { 'aria-describedby'?: string };
+type TriggerProps = Pick<DOMAttributes<Element>, keyof Handlers | 'onClick'> & { 'aria-describedby'?: string };
 
-/** Returns the props for the trigger, which also call its `own` handlers, and the tooltip to render beside it. */
+/**
+ * Returns the props for the trigger, which also call its `own` handlers, and the tooltip to render beside it. With
+ * `opensOnTap`, a click shows it too. A finger cannot hover, so its first tap does nothing else, and its second goes through.
+ */
 export function useTooltip(
   content: ReactNode,
   shortcut: string | undefined,
   own: Handlers,
+  opensOnTap = false,
 ): { triggerProps: TriggerProps; overlay: ReactNode } {
   const id = useId();
   const [anchor, setAnchor] = useState<Element | null>(null);
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  const press = useRef({ isTouch: false, wasOpen: false });
   useEffect(() => () => clearTimeout(timer.current), []);
   useEffect(() => {
     if (!anchor) return;
@@ -54,8 +59,17 @@ export function useTooltip(
     },
     onPointerDown(event) {
       own.onPointerDown?.(event as never);
+      press.current = { isTouch: event.pointerType !== 'mouse', wasOpen: anchor !== null };
       hide();
     },
+    ...(opensOnTap && {
+      onClick(event) {
+        const { isTouch, wasOpen } = press.current;
+        if (isTouch && wasOpen) return;
+        if (isTouch) event.stopPropagation();
+        setAnchor(event.currentTarget);
+      },
+    }),
     onFocus(event) {
       own.onFocus?.(event as never);
       if (event.currentTarget.matches(':focus-visible')) setAnchor(event.currentTarget);
@@ -77,8 +91,13 @@ export function useTooltip(
 }
 
 /** Adds a tooltip to one HTML or SVG element. A `Button` has its own `tooltip` prop. */
-export function Tooltip(props: { content: ReactNode; shortcut?: string; children: ReactElement<Handlers> }) {
-  const { triggerProps, overlay } = useTooltip(props.content, props.shortcut, props.children.props);
+export function Tooltip(props: {
+  content: ReactNode;
+  shortcut?: string;
+  opensOnTap?: boolean;
+  children: ReactElement<Handlers>;
+}) {
+  const { triggerProps, overlay } = useTooltip(props.content, props.shortcut, props.children.props, props.opensOnTap);
   return (
     <>
       {cloneElement(props.children, triggerProps)}

@@ -42,6 +42,19 @@ export function serviceIdentity(hueIndex: number, theme: Theme): Identity {
   return identity(serviceHues[hueIndex % 6] as number, hueIndex >= 6, theme);
 }
 
+/** CSS images in the current text colour, for a narrow strip: hatching, a line, rungs and a dot. */
+const marks = [
+  'repeating-linear-gradient(135deg, currentColor 0 1.5px, transparent 1.5px 4px)',
+  'linear-gradient(90deg, transparent 3px, currentColor 3px 5.5px, transparent 5.5px)',
+  'repeating-linear-gradient(transparent 0 3px, currentColor 3px 6px)',
+  'radial-gradient(circle at 3.5px 50%, currentColor 2.5px, transparent 3px)',
+] as const;
+
+/** Returns the pattern that tells a service from the earlier ones of its hue. The first six have none. */
+export function hueMark(hueIndex: number): string | undefined {
+  return hueIndex < 6 ? undefined : marks[(Math.floor(hueIndex / 6) - 1) % marks.length];
+}
+
 /** Hue of a network by its order of creation. */
 export function networkIdentity(index: number, theme: Theme): Identity {
   return identity(networkHues[index % 6] as number, index >= 6, theme);

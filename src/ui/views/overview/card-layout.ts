@@ -1,11 +1,20 @@
 /** Lays out the inside of one node card: how its header wraps, and the grid of its tiles. */
 import { t } from '@lingui/core/macro';
+import { hueMark } from '../../look/identity.ts';
 import type { Density } from './density.ts';
 import type { Box, Measure } from './geometry.ts';
 import type { NodeModel } from './model.ts';
+import { wordsOf, wrapName } from './short-names.ts';
 import type { Tile } from './tiles.ts';
 
-export interface PlacedTile {
+interface FittedName {
+  /** The tile's whole label, line by line. */
+  lines: string[];
+  /** The name leaves room for the kill button. */
+  hasButtonRoom: boolean;
+}
+
+export interface PlacedTile extends FittedName {
   tile: Tile;
   box: Box;
   /** The wording of its state that fits; empty if none does. */
@@ -28,88 +37,190 @@ export function powerWord(power: boolean, label: ButtonLabel): string {
 
 export interface CardPlan {
   node: NodeModel;
+  /** The node's name, or its short name if only that fits. */
+  title: string;
   buttonLabel: ButtonLabel;
+  isRoleBeside: boolean;
   statusLines: number;
   columns: number;
-  rows: number;
+  /** The height of each row of tiles. */
+  rows: number[];
+  names: FittedName[];
   tileWidth: number;
   /** Space to the left of each column, for the wires of stacked tiles. */
   gutter: number;
+  wirePitch: number;
 }
 
 /** Distance between two wires in a gutter. */
 export const WIRE_PITCH = 4;
+const SQUEEZED_WIRE_PITCH = 2;
 /** Horizontal padding of a tile's text. */
 export const tileInset = ({ padding }: Density): number => Math.min(12, padding);
-/** A longer name is shortened with an ellipsis, so that one name cannot push the whole cluster out of the cards. */
+/** A longer name wraps, so that one name cannot push the whole cluster out of the cards. */
 const LONGEST_NAME_EM = 13;
+/** A longer word breaks before a node leaves its row. */
+const LONGEST_WORD_EM = 7.5;
+/** The width of a `hueMark` at a tile's left edge. */
+export const MARK_WIDTH = 6;
+/** The width of a tile's state icon, which takes the place of a missing button. */
+const ICON_WIDTH = 16;
 
 /** Returns null if the node's name, its button or one of its tiles does not fit into `width`. */
 export function planCard(node: NodeModel, width: number, density: Density, measure: Measure): CardPlan | null {
-  const { padding, tileGap, nodeName, status, powerButton } = density;
-  const inner = width - 2 * padding;
-  const nameWidth = Math.min(measure(node.name, nodeName, 700), LONGEST_NAME_EM * nodeName);
-  if (nameWidth + 4 + powerButton > inner) return null;
+  const inner = width - 2 * density.padding;
+  const header = planHeader(node, inner, density, measure);
+  const grid = header && planGrid(node.tiles, inner, density, measure);
+  return grid && { node, ...header, ...grid };
+}
+
+type Header = Pick<CardPlan, 'title' | 'buttonLabel' | 'isRoleBeside' | 'statusLines'>;
+
+function planHeader(node: NodeModel, inner: number, density: Density, measure: Measure): Header | null {
+  const { nodeName, status, powerButton, hasLowHeader, squeezesNames } = density;
+  const title = [node.name, ...(squeezesNames ? [node.shortName] : [])].find(
+    (name) => measure(name, nodeName, 700) + 4 + powerButton <= inner,
+  );
+  if (title === undefined) return null;
   const word = (label: ButtonLabel, size: number): number =>
     Math.max(...[true, false].map((power) => measure(powerWord(power, label), size, 600)));
   const fitsBelow = powerButton >= 3 * LABEL_BELOW && word('below', LABEL_BELOW) <= powerButton - 2;
 
-  const narrowest = Math.max(1, ...node.tiles.map((tile) => tileWidthOf(tile, density, measure)));
-  const columnsWith = (gutter: number) => Math.floor((inner + tileGap) / (narrowest + gutter + tileGap));
-  const wires = density.task === 'cell' ? 0 : new Set(node.tiles.flatMap(({ networks }) => networks)).size;
-  const gutter = node.tiles.length > columnsWith(0) && wires > 0 ? wires * WIRE_PITCH + 3 : 0;
-  const columns = columnsWith(gutter);
-  if (columns < 1) return null;
-  const widest = density.task === 'cell' ? narrowest : Math.max(narrowest, density.taskName * 8);
-
   const iconWidth = status + 5;
-  const hasRoleIcon = node.hasTimer || node.tone === 'leader' || node.tone === 'laptop';
-  const lines = (text: string, hasIcon: boolean) => lineCount(text, inner - (hasIcon ? iconWidth : 0), status, measure);
-  const noteLines = node.notes.reduce((sum, note) => sum + (note.icon ? 1 : lines(note.text, false)), 0);
+  const roleIcon = node.hasTimer || node.tone === 'leader' || node.tone === 'laptop' ? iconWidth : 0;
+  const nameWidth = measure(title, nodeName, 700);
+  // Every card allows for a manager's role, so that neighbours have equal buttons.
+  const roleWidth =
+    4 + Math.max(measure(node.role, status, 600) + roleIcon, measure(t`Manager`, status, 400) + iconWidth);
+  const isRoleBeside = hasLowHeader === true && nameWidth + roleWidth + 4 + powerButton <= inner;
+  const hasWord = nameWidth + (isRoleBeside ? roleWidth : 0) + word('beside', status) + status + 30 <= inner;
+  const noteLines = node.notes.reduce(
+    (sum, note) => sum + (note.icon ? 1 : lineCount(note.text, inner, status, measure)),
+    0,
+  );
+  const roleLines = isRoleBeside ? 0 : lineCount(node.role, inner - roleIcon, status, measure);
   return {
-    node,
-    buttonLabel: nameWidth + word('beside', status) + status + 30 <= inner ? 'beside' : fitsBelow ? 'below' : 'none',
+    title,
+    buttonLabel: hasWord ? 'beside' : fitsBelow ? 'below' : 'none',
+    isRoleBeside,
     // One line is reserved for notes, so that tiles do not jump when a countdown appears.
-    statusLines: lines(node.role, hasRoleIcon) + Math.max(1, noteLines),
-    columns,
-    rows: Math.ceil(node.tiles.length / columns),
-    tileWidth: Math.floor(Math.min(widest, (inner + tileGap) / columns - tileGap - gutter)),
-    gutter,
+    statusLines: roleLines + Math.max(hasLowHeader ? 0 : 1, noteLines),
   };
 }
 
-/** Returns the narrowest width at which a tile shows its whole name and its button. */
-export function tileWidthOf({ label, initial }: Tile, density: Density, measure: Measure): number {
-  const { task, taskName, killButton, tileHeight } = density;
-  if (task === 'cell') return Math.max(tileHeight, Math.ceil(measure(initial, taskName, 700)) + 4);
-  const name = Math.min(measure(label, taskName, 700), LONGEST_NAME_EM * taskName);
-  return Math.ceil(Math.max(name + tileInset(density) + killButton + 1, task === 'tile' ? taskName * 5.4 : 0));
+type Grid = Pick<CardPlan, 'columns' | 'rows' | 'names' | 'tileWidth' | 'gutter' | 'wirePitch'>;
+
+function planGrid(tiles: readonly Tile[], inner: number, density: Density, measure: Measure): Grid | null {
+  const { task, tileGap, taskName, isList } = density;
+  const widestOf = (widthOf: (tile: Tile) => number): number => Math.max(1, ...tiles.map(widthOf));
+  const narrowest = widestOf((tile) => tileWidthOf(tile, density, measure, LONGEST_NAME_EM));
+  const columnsWith = (gutter: number): number =>
+    Math.min(isList ? 1 : Number.POSITIVE_INFINITY, Math.floor((inner + tileGap) / (narrowest + gutter + tileGap)));
+  const wires = task === 'cell' ? 0 : new Set(tiles.flatMap(({ networks }) => networks)).size;
+  const hasGutter = tiles.length > columnsWith(0) && wires > 0;
+  const gutterWith = (pitch: number): number => (hasGutter ? wires * pitch + 3 : 0);
+  const isSqueezed = columnsWith(gutterWith(WIRE_PITCH)) < 1;
+  const wirePitch = !hasGutter ? 0 : isSqueezed ? SQUEEZED_WIRE_PITCH : WIRE_PITCH;
+  const gutter = gutterWith(wirePitch);
+  if (isSqueezed) {
+    if (!density.squeezesNames) return null;
+    if (widestOf((tile) => squeezedWidthOf(tile, density, measure)) + gutter > inner) return null;
+  }
+  const columns = Math.max(1, columnsWith(gutter));
+  const whole = widestOf((tile) => tileWidthOf(tile, density, measure));
+  const fillsColumn = isList || (density.isPinned && columns === 1);
+  const widest = task === 'cell' ? narrowest : fillsColumn ? inner : Math.max(whole, taskName * 8);
+  const tileWidth = Math.floor(Math.min(widest, (inner + tileGap) / columns - tileGap - gutter));
+  const fitted = tiles.map((tile) => fitName(tile, tileWidth, density, measure));
+  const rows = Array.from({ length: Math.ceil(tiles.length / columns) }, (_, row) =>
+    Math.max(...fitted.slice(row * columns, (row + 1) * columns).map(({ height }) => height)),
+  );
+  return { columns, rows, names: fitted.map(({ height: _, ...name }) => name), tileWidth, gutter, wirePitch };
 }
+
+const markWidthOf = ({ hueIndex }: Tile): number => (hueMark(hueIndex) ? MARK_WIDTH : 0);
+
+/** Returns the width of everything in a tile but its name. */
+function frameOf(tile: Tile, density: Density, hasButtonRoom = true): number {
+  const end = hasButtonRoom ? density.killButton : tile.canBeKilled ? 2 : ICON_WIDTH;
+  return tileInset(density) + markWidthOf(tile) + end + 1;
+}
+
+/** Returns the narrowest width at which a tile shows its button, and its name on one line unless it exceeds `longestEm`. */
+export function tileWidthOf(
+  tile: Tile,
+  density: Density,
+  measure: Measure,
+  longestEm = Number.POSITIVE_INFINITY,
+): number {
+  const { task, taskName, tileHeight } = density;
+  if (task === 'cell')
+    return Math.max(tileHeight, Math.ceil(measure(tile.initial, taskName, 700)) + 4 + markWidthOf(tile));
+  const name = Math.min(measure(tile.label, taskName, 700), longestEm * taskName);
+  return Math.ceil(Math.max(name + frameOf(tile, density), task === 'tile' ? taskName * 5.4 : 0));
+}
+
+/** Only a chip gives up its button: a tile is for a finger, which has no right-click to reach the task's menu. */
+const needsButton = ({ task }: Density): boolean => task !== 'chip';
+
+/** Returns the narrowest width at which a tile shows its name without breaking a word of ordinary length. */
+function squeezedWidthOf(tile: Tile, density: Density, measure: Measure): number {
+  if (density.task === 'cell') return tileWidthOf(tile, density, measure);
+  const word = Math.max(...wordsOf(tile.label).map((one) => measure(one, density.taskName, 700)));
+  return Math.ceil(Math.min(word, LONGEST_WORD_EM * density.taskName) + frameOf(tile, density, needsButton(density)));
+}
+
+/** Wraps a tile's name into `width`, and returns the height that the tile then needs. */
+export function fitName(
+  tile: Tile,
+  width: number,
+  density: Density,
+  measure: Measure,
+): FittedName & { height: number } {
+  const { task, taskName, tileHeight, squeezesNames } = density;
+  if (task === 'cell') return { lines: [tile.initial], hasButtonRoom: false, height: tileHeight };
+  const fits = (hasButtonRoom: boolean) => (line: string) =>
+    measure(line, taskName, 700) <= width - frameOf(tile, density, hasButtonRoom);
+  const beside = wrapName(tile.label, fits(true));
+  const isCramped = beside.length > 2 || !wordsOf(tile.label).every(fits(true));
+  const hasButtonRoom = !(isCramped && squeezesNames) || needsButton(density);
+  const lines = hasButtonRoom ? beside : wrapName(tile.label, fits(false));
+  const line = nameLineOf(density);
+  const height =
+    task === 'chip' ? Math.max(tileHeight, lines.length * line + 2) : tileHeight + (lines.length - 1) * line;
+  return { lines, hasButtonRoom, height };
+}
+
+/** Returns the line height of a tile's name. */
+export const nameLineOf = ({ task, taskName }: Density): number => (task === 'chip' ? taskName : taskName * 1.25);
+
+/** Returns the height of a card's tiles, with a gap after each row. An empty card is as high as one with a task. */
+export const gridHeightOf = ({ rows }: CardPlan, { tileHeight, tileGap }: Density): number =>
+  Math.max(tileHeight + tileGap, Math.ceil(rows.reduce((sum, height) => sum + height + tileGap, 0)));
 
 /** Places the tiles row by row from the point `x`, `y`. */
 export function placeTiles(plan: CardPlan, x: number, y: number, density: Density, measure: Measure): PlacedTile[] {
-  const { columns, tileWidth, gutter } = plan;
-  const { tileGap, tileHeight } = density;
+  const { columns, rows, tileWidth, gutter } = plan;
+  const { tileGap } = density;
+  let top = y;
   return plan.node.tiles.map((tile, index) => {
-    const box = {
-      x: x + gutter + (index % columns) * (gutter + tileWidth + tileGap),
-      y: y + Math.floor(index / columns) * (tileHeight + tileGap),
-      w: tileWidth,
-      h: tileHeight,
-    };
-    const room = tileWidth - tileInset(density) - 3;
+    const [row, column] = [Math.floor(index / columns), index % columns];
+    if (row > 0 && column === 0) top += rows[row - 1]! + tileGap;
+    const box = { x: x + gutter + column * (gutter + tileWidth + tileGap), y: top, w: tileWidth, h: rows[row]! };
+    const name = plan.names[index]!;
+    const room = tileWidth - tileInset(density) - markWidthOf(tile);
     const hasLine = density.name === 'large' && !tile.states.includes(tile.image);
-    const image = hasLine && measure(tile.image, density.taskState, 400) <= room ? tile.image : '';
-    return { tile, box, state: stateThatFits(tile, tileWidth, density, measure), image };
+    const image = hasLine && measure(tile.image, density.taskState, 400) <= room - 3 ? tile.image : '';
+    return { tile, box, ...name, state: stateThatFits(tile, name, room, density, measure), image };
   });
 }
 
-function stateThatFits(tile: Tile, width: number, density: Density, measure: Measure): string {
+function stateThatFits(tile: Tile, name: FittedName, width: number, density: Density, measure: Measure): string {
   const { task, taskName, taskState, killButton, tileHeight } = density;
   if (task === 'cell') return '';
-  const isButtonBeside = tile.canBeKilled && killButton > tileHeight * 0.7;
-  const beside = task === 'chip' ? measure(tile.label, taskName, 700) + 6 : 0;
-  const room = width - tileInset(density) - beside - (isButtonBeside ? killButton : 3);
+  const isButtonBeside = tile.canBeKilled && name.hasButtonRoom && killButton > tileHeight * 0.7;
+  const beside = task === 'chip' ? Math.max(...name.lines.map((line) => measure(line, taskName, 700))) + 6 : 0;
+  const room = width - beside - (isButtonBeside ? killButton : 3);
   return tile.states.find((state) => measure(state, taskState, 400) <= room) ?? '';
 }
 

@@ -11,17 +11,18 @@ import { useCanFault } from '../../actions/quick-actions.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useMedia } from '../../state/hooks.ts';
-import { tileInset } from './card-layout.ts';
+import { nameLineOf, tileInset } from './card-layout.ts';
 import type { Density } from './density.ts';
 import { FlightLayer } from './flight-layer.ts';
 import type { Measure } from './geometry.ts';
-import type { Layout, Tray } from './layout.ts';
+import type { Layout } from './layout.ts';
 import { ClientLines, NetworkLine, NetworkNames, PortLabel } from './networks.tsx';
 import { NodeCard } from './node-card.tsx';
 import { diagramHandlers } from './pointer.ts';
 import { RaftArcs, RaftBands } from './raft-group.tsx';
 import { TaskTile } from './task-tile.tsx';
 import { useTileMotion } from './tile-motion.ts';
+import type { Tray } from './tray.ts';
 import './overview.css';
 
 export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: Measure }): JSX.Element {
@@ -50,6 +51,7 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
     <div
       ref={root}
       data-density={density.name}
+      data-pinned={density.isPinned}
       data-wrapped={layout.rows.length > 1 || undefined}
       className="overview"
       style={{ width, height, ...sizesOf(density) }}
@@ -69,8 +71,8 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
         <Partitions layout={layout} />
         <g ref={trails} data-transient data-layer="network" />
       </svg>
-      {model.networks.map((network) => (
-        <NetworkNames key={network.id} layout={layout} network={network} measure={measure} />
+      {layout.rows.map((row) => (
+        <NetworkNames key={row.top} layout={layout} row={row} measure={measure} />
       ))}
       {cards.map((card) => card.portLabel && <PortLabel key={card.node.name} card={card} mode="ingress" />)}
       {cards.map((card) => card.hostPortLabel && <PortLabel key={card.node.name} card={card} mode="host" />)}
@@ -88,6 +90,7 @@ function sizesOf(density: Density): CSSProperties {
     '--status': density.status,
     '--status-line': density.statusLine,
     '--task-name': density.taskName,
+    '--name-line': nameLineOf(density),
     '--task-state': density.taskState,
     '--label': density.label,
     '--kill': density.killButton,

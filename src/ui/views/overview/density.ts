@@ -1,7 +1,7 @@
 /** The sizes of the Overview's parts at each density, in pixels. The layout takes the roomiest density that fits. */
 
 export interface Density {
-  name: 'large' | 'normal' | 'small' | 'chips' | 'cells';
+  name: 'large' | 'normal' | 'small' | 'chips' | 'list' | 'low' | 'tight' | 'cells';
   /** `tile`: name and state on two lines, and the image on a third if the density is large. `chip`: one line. `cell`: a numbered square without a button. */
   task: 'tile' | 'chip' | 'cell';
   /** Between cards, inside a card, and between tiles. */
@@ -23,6 +23,14 @@ export interface Density {
   band: number;
   /** Between two network lines. */
   pitch: number;
+  /** The cards begin at a fixed place and fill the height, so that their buttons hold still whatever the swarm runs. */
+  isPinned?: true;
+  /** Each tile takes the whole width of its card. */
+  isList?: true;
+  /** The role stands beside the node's name if it fits, and no line is reserved for notes. */
+  hasLowHeader?: true;
+  /** Names wrap and, if that is not enough, tiles go without their kill button. */
+  squeezesNames?: true;
 }
 
 const large: Density = {
@@ -80,7 +88,7 @@ const small: Density = {
   pitch: 16,
 };
 
-export const chips: Density = {
+const chips: Density = {
   ...small,
   name: 'chips',
   task: 'chip',
@@ -98,21 +106,50 @@ export const chips: Density = {
   pitch: 15,
 };
 
-const cells: Density = { ...chips, name: 'cells', task: 'cell', tileGap: 2, taskName: 12 };
+const low: Density = { ...chips, name: 'low', isPinned: true, gap: 5, padding: 4, tileGap: 2, band: 26, pitch: 7 };
+const list: Density = { ...low, name: 'list', isList: true };
+const tight: Density = { ...low, name: 'tight', hasLowHeader: true, squeezesNames: true, tileGap: 1, taskName: 12 };
+
+export const trayDensity: Density = { ...chips, taskName: 12 };
+
+const asCells = (density: Density): Density => ({ ...density, name: 'cells', task: 'cell', tileGap: 2, taskName: 12 });
 
 const TOUCH_TARGET = 44;
 /** In a lower picture, large cards would fit only until the first service is created. */
 const LARGE_FROM = 480;
+/** A lower picture shares the window with the terminal. */
+export const LOW_BELOW = 300;
 
 function forTouch(density: Density): Density {
   const tileHeight = density.task === 'cell' ? density.tileHeight : Math.max(density.tileHeight, TOUCH_TARGET);
   return { ...density, powerButton: TOUCH_TARGET, killButton: TOUCH_TARGET, tileHeight };
 }
 
-/** Returns the densities that show task names, roomiest first, and the one that does not. */
-export function densities(touch: boolean, height: number): { named: Density[]; cells: Density } {
-  // A one-line chip would be as tall as a tile at the size of a finger.
-  if (touch)
-    return { named: [normal, small, { ...chips, task: 'tile' as const }].map(forTouch), cells: forTouch(cells) };
-  return { named: [...(height >= LARGE_FROM ? [large] : []), normal, small, chips], cells };
+export interface Densities {
+  /** Worth a second row of nodes. Like `compact`, roomiest first. */
+  roomy: Density[];
+  compact: Density[];
+  /** The last that shows task names. */
+  tightest: Density;
+  cells: Density;
+}
+
+export function densities(touch: boolean, height: number): Densities {
+  if (touch) {
+    // A one-line chip would be as tall as a tile at the size of a finger.
+    const tightest = forTouch({ ...chips, task: 'tile', squeezesNames: true });
+    return { roomy: [normal, small].map(forTouch), compact: [], tightest, cells: forTouch(asCells(chips)) };
+  }
+  // The band of pinned cards depends on the height alone.
+  const band = Math.round(Math.max(low.band, Math.min(40, low.band + (height - 240) / 4)));
+  const tightest = { ...tight, band };
+  if (height < LOW_BELOW)
+    return {
+      roomy: [],
+      compact: [list, low].map((density) => ({ ...density, band })),
+      tightest,
+      cells: asCells(tightest),
+    };
+  const roomy = [...(height >= LARGE_FROM ? [large] : []), normal, small];
+  return { roomy, compact: [chips], tightest, cells: asCells(chips) };
 }

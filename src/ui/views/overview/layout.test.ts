@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { layoutOf, modelOf, testCluster, web } from '../../../testing/fixtures/ui/overview.ts';
 import { taskOf } from '../../../testing/fixtures/ui/snapshots.ts';
 import { type Box, overlaps } from './geometry.ts';
@@ -55,6 +56,37 @@ describe('the layout of the Overview', () => {
     expectSound(layout);
   });
 
+  it.each([
+    [1138, 239],
+    [791, 239],
+    [705, 189],
+  ])('shows the default cluster whole in %i x %i pixels', (width, height) => {
+    const layout = layoutOf(clusters['the default cluster'], { width, height })!;
+    expect(layout.rows).toHaveLength(1);
+    expect(layout.height).toBe(height);
+    expectSound(layout);
+  });
+
+  it('keeps the cards of a low picture in place, whatever they hold', () => {
+    const corners = (snapshot: Snapshot) =>
+      [...layoutOf(snapshot, { height: 239 })!.cards.values()].map(({ box: { x, y, w } }) => ({ x, y, w }));
+    for (const services of [[], web(30), voting])
+      expect(corners(testCluster(3, 2, services))).toEqual(corners(clusters['the default cluster']));
+  });
+
+  it('wraps a long name before a node leaves its row', () => {
+    const name = 'checkout-payments-reconciliation-api';
+    const layout = layoutOf(testCluster(3, 2, [{ name, replicas: 10, networks: ['ingress'] }]), {
+      width: 790,
+      height: 239,
+    })!;
+    expect(layout.rows).toHaveLength(1);
+    const { lines, tile } = layout.cards.get('node1')!.tiles[0]!;
+    expect(lines.length).toBeGreaterThan(1);
+    expect(lines.join('')).toBe(tile.label);
+    expectSound(layout);
+  });
+
   it('uses large type in a large window', () => {
     expect(layoutOf(clusters['the default cluster'], { width: 1680, height: 680 })?.density.name).toBe('large');
   });
@@ -65,8 +97,8 @@ describe('the layout of the Overview', () => {
   });
 
   it('scrolls rather than drop the names of a small cluster', () => {
-    const layout = layoutOf(clusters['the voting app'], { height: 150 })!;
-    expect(layout.height).toBeGreaterThan(150);
+    const layout = layoutOf(clusters['the voting app'], { height: 120 })!;
+    expect(layout.height).toBeGreaterThan(120);
     expect(layout.density.task).toBe('chip');
   });
 

@@ -96,7 +96,7 @@ describe('the model of the Overview', () => {
 
   it('keeps running containers, with their names and colours, when no manager is left', () => {
     const headless = { ...steady, quorum: null, nodes: [], services: [], tasks: [] };
-    const model = overviewModel(headless, headless, new Map([['web', 3]]));
+    const model = overviewModel(headless, headless, new Map([['web', { hueIndex: 3, label: 'web' }]]));
     expect(model.nodes[3]?.tiles).toMatchObject([{ label: 'web.4', hueIndex: 3, look: 'running' }]);
     expect(model.raft).toMatchObject({ titles: ['Raft: no manager is running'], hasQuorum: false });
   });

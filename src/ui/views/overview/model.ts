@@ -5,16 +5,18 @@
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import type { MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
-import { NO_SERVICE } from '../../look/identity.ts';
 import { isUnreachable } from '../../state/actual-state.ts';
 import { machineNamed, nodeOfMachine, nodeWithId, serviceWithId, taskWithId } from '../../state/rows.ts';
 import { GHOST_MICROS, hasEnded, isVisible, isWantedDown } from '../canvas/map/scene/task-look.ts';
 import { cutsOf, type OddLink } from '../canvas/tools/cuts.ts';
 import { isAlive, type NodeStatus, type Note, nodeStatus } from './node-status.ts';
-import { containerTile, slotOf, type Tile, taskTile } from './tiles.ts';
+import { shortNames, withoutSharedPrefix } from './short-names.ts';
+import { containerTile, type ServiceLook, slotOf, type Tile, taskTile } from './tiles.ts';
 
 export interface NodeModel extends NodeStatus {
   name: string;
+  /** Without the prefix that all nodes share. */
+  shortName: string;
   address: string;
   /** It is a member of the Raft group, whether or not it is running. */
   isManager: boolean;
@@ -34,6 +36,8 @@ export interface NodeModel extends NodeStatus {
 export interface NetworkModel {
   id: string;
   name: string;
+  /** Without its stack's prefix. */
+  label: string;
   /** Selects its colour. */
   position: number | 'ingress';
 }
@@ -67,13 +71,24 @@ export interface OverviewModel {
 /** The rows that pass the filter. */
 export type Shown = Pick<Snapshot, 'machines' | 'tasks'>;
 
-/** `hues` holds the colours of services by name, for containers that outlive the last manager. */
-export function overviewModel(snapshot: Snapshot, shown: Shown, hues: ReadonlyMap<string, number>): OverviewModel {
-  const tiles = tilesByMachine(snapshot, shown, hues);
+/** Returns the colour and short name of each service, by its name. */
+export function serviceLooks({ services }: Snapshot): Map<string, ServiceLook> {
+  const labels = shortNames(services);
+  return new Map(services.map(({ id, name, hueIndex }) => [name, { hueIndex, label: labels.get(id) ?? name }]));
+}
+
+/** `looks` may include earlier services, for containers that outlive the last manager. */
+export function overviewModel(
+  snapshot: Snapshot,
+  shown: Shown,
+  looks: ReadonlyMap<string, ServiceLook>,
+): OverviewModel {
+  const tiles = tilesByMachine(snapshot, shown, looks);
+  const hostNames = withoutSharedPrefix(shown.machines.map(({ name }) => name));
   const { letters, odd } = cutsOf(snapshot);
   const members = new Set(snapshot.quorum?.members.map(({ machine }) => machine));
   const nodes = shown.machines
-    .map((machine): NodeModel => {
+    .map((machine, index): NodeModel => {
       const { name, address, power } = machine;
       const status = nodeStatus(machine, nodeOfMachine(snapshot, name), snapshot);
       const partition = letters.get(name) ?? null;
@@ -81,6 +96,7 @@ export function overviewModel(snapshot: Snapshot, shown: Shown, hues: ReadonlyMa
         ...status,
         notes: [...status.notes, ...linkNotes(name, partition, odd, snapshot.links)],
         name,
+        shortName: hostNames[index]!,
         address,
         isManager: snapshot.quorum ? members.has(name) : machine.role === 'manager',
         power,
@@ -97,7 +113,7 @@ export function overviewModel(snapshot: Snapshot, shown: Shown, hues: ReadonlyMa
 function tilesByMachine(
   snapshot: Snapshot,
   shown: Shown,
-  hues: ReadonlyMap<string, number>,
+  looks: ReadonlyMap<string, ServiceLook>,
 ): Map<string | null, Tile[]> {
   const endpoints = new Map(snapshot.network?.endpoints.map((endpoint) => [endpoint.container, endpoint]));
   const networksOf = (container: string): string[] =>
@@ -121,6 +137,7 @@ function tilesByMachine(
     const node = nodeWithId(snapshot, task.nodeId);
     const tile = taskTile(task, {
       service: serviceWithId(snapshot, task.serviceId),
+      serviceLabel: looks.get(task.serviceName)?.label ?? task.serviceName,
       machine,
       nodeIsDown: node?.state === 'down',
       nodeIsUnreachable: isUnreachable(machine, node),
@@ -142,7 +159,7 @@ function tilesByMachine(
       if (isUnaccounted)
         add(
           machine.name,
-          containerTile(container, machine, networksOf, (name) => hues.get(name) ?? NO_SERVICE),
+          containerTile(container, machine, networksOf, (name) => looks.get(name)),
         );
     }
   }
@@ -227,11 +244,17 @@ function networksOf({ networks = [], network }: Snapshot): NetworkModel[] {
   for (const { network: id, name, ingress } of network?.overlays ?? [])
     known.set(id, { name, ingress, isOverlay: true });
   const all = [...known].map(([id, facts]) => ({ id, ...facts }));
+  const stacks = new Map(networks.map(({ id, stack }) => [id, stack]));
+  const drawn = all.filter(({ ingress, isOverlay }) => ingress || isOverlay);
+  const labels = shortNames(drawn.map(({ id, name }) => ({ id, name, stack: stacks.get(id) ?? null })));
+  const named = (id: string, name: string) => ({ id, name, label: labels.get(id) ?? name });
   return [
     ...all
       .filter(({ ingress }) => !ingress)
-      .flatMap(({ id, name, isOverlay }, position) => (isOverlay ? [{ id, name, position }] : [])),
-    ...all.filter(({ ingress }) => ingress).map(({ id, name }) => ({ id, name, position: 'ingress' as const })),
+      .flatMap(({ id, name, isOverlay }, position) => (isOverlay ? [{ ...named(id, name), position }] : [])),
+    ...all
+      .filter(({ ingress }) => ingress)
+      .map(({ id, name }) => ({ ...named(id, name), position: 'ingress' as const })),
   ];
 }
 

@@ -6,9 +6,11 @@ import { networkColour } from '../../look/network-colour.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { type Measure, pathOf } from './geometry.ts';
 import { useHighlight } from './highlight.ts';
-import type { Card, Layout } from './layout.ts';
+import type { Card, Layout, Row } from './layout.ts';
 import type { NetworkModel } from './model.ts';
-import { clientRoute, nameSpotOf, trunkOf, wireOf } from './routes.ts';
+import { nameSpots } from './network-names.ts';
+import { clientRoute, trunkOf, wireOf } from './routes.ts';
+import { Term } from './term.tsx';
 
 interface NetworkProps {
   layout: Layout;
@@ -36,7 +38,7 @@ export function NetworkLine({ layout, network }: NetworkProps): JSX.Element {
     <g data-layer="network" stroke={colour} data-network-line={network.name}>
       <path
         d={lines}
-        strokeWidth={layout.density.pitch * 0.62}
+        strokeWidth={Math.min(layout.pitch, Math.max(layout.density.pitch, 15)) * 0.62}
         strokeLinecap="round"
         opacity={highlight ? 0.35 : 0.14}
       />
@@ -49,39 +51,40 @@ export function NetworkLine({ layout, network }: NetworkProps): JSX.Element {
         strokeWidth={highlight ? 2.5 : 1.5}
       />
       {[...joints].map(([key, { x, y }]) => (
-        <circle key={key} cx={x} cy={y} r={3.5} strokeWidth={2} fill="var(--stage)" />
+        <circle key={key} cx={x} cy={y} r={Math.min(3.5, layout.pitch / 3)} strokeWidth={2} fill="var(--stage)" />
       ))}
     </g>
   );
 }
 
-export function NetworkNames({ layout, network, measure }: NetworkProps & { measure: Measure }): JSX.Element {
-  const { id, name, position } = network;
-  const color = networkColour(
-    position,
-    useCluster((state) => state.theme),
-  );
-  const hint =
-    position === 'ingress'
-      ? t`The routing mesh: every node accepts a published port, and forwards each request over this network to one of the service's tasks.`
-      : t`Overlay network ${name}. The containers on this line can reach each other by name, whichever node they run on.`;
+export function NetworkNames({ layout, row, measure }: { layout: Layout; row: Row; measure: Measure }): JSX.Element {
+  const theme = useCluster((state) => state.theme);
+  const spots = layout.hasNameColumn ? null : nameSpots(layout, row, measure);
   return (
     <>
-      {layout.rows.map((row) => {
-        const top = row.lines.get(id);
-        const place = layout.hasNameColumn
-          ? { top, right: layout.width - layout.left + 14, translate: '0 -50%' }
-          : { top, left: nameSpotOf(layout, row, network, measure), translate: '-50% -50%' };
+      {layout.model.networks.map(({ id, name, label, position }) => {
+        const side = spots ? { left: spots.get(id) } : { right: layout.width - layout.left + 14 };
+        const style = { ...side, top: row.lines.get(id), color: networkColour(position, theme) };
+        const isIngress = position === 'ingress';
         return (
-          <Tooltip key={row.top} content={hint}>
-            <span
-              data-layer="network"
-              data-ref={`network:${id}`}
-              className="overview-network"
-              style={{ ...place, color }}
-            >
-              {name}
-              {position === 'ingress' && layout.hasNameColumn && (
+          <Tooltip
+            key={id}
+            content={
+              !isIngress &&
+              t`Overlay network ${name}. The containers on this line can reach each other by name, whichever node they run on.`
+            }
+          >
+            <span data-layer="network" data-ref={`network:${id}`} className="overview-network" style={style}>
+              {isIngress ? (
+                <Term
+                  explanation={t`The routing mesh: every node accepts a published port, and forwards each request over this network to one of the service's tasks.`}
+                >
+                  {label}
+                </Term>
+              ) : (
+                label
+              )}
+              {isIngress && !spots && (
                 <span className="absolute top-full right-1 text-caption font-normal">
                   {t({ message: 'network', context: 'under the name ingress' })}
                 </span>

@@ -10,6 +10,7 @@ import { CountdownText, ElectionRing } from './clocks.tsx';
 import type { Density } from './density.ts';
 import { useHighlight } from './highlight.ts';
 import type { Card } from './layout.ts';
+import type { NodeModel } from './model.ts';
 import type { NodeTone, Note } from './node-status.ts';
 import { TaskTile } from './task-tile.tsx';
 
@@ -53,8 +54,9 @@ export function NodeCard({ card, density, canKill }: { card: Card; density: Dens
           className="overview-name"
           style={{ height }}
         >
-          {name}
+          {card.title}
         </button>
+        {card.isRoleBeside && <RoleLine node={node} />}
         {canKill && node.tone !== 'laptop' && (
           <Button
             data-action
@@ -70,18 +72,27 @@ export function NodeCard({ card, density, canKill }: { card: Card; density: Dens
           </Button>
         )}
       </div>
-      <div data-layer={swarmRoles.includes(node.tone) ? 'managers' : undefined} className="overview-line overview-role">
-        {node.tone === 'leader' && <Crown aria-hidden="true" className="overview-icon" fill="currentColor" />}
-        {node.tone === 'laptop' && <Laptop aria-hidden="true" className="overview-icon" />}
-        {node.hasTimer && <ElectionRing node={name} />}
-        <span>{node.role}</span>
-      </div>
+      {!card.isRoleBeside && <RoleLine node={node} />}
       {node.notes.map((note) => (
         <NoteLine key={note.text} node={name} note={note} />
       ))}
       {card.tiles.map((placed) => (
         <TaskTile key={placed.tile.ref} placed={placed} origin={box} form={density.task} canKill={canKill} />
       ))}
+    </div>
+  );
+}
+
+function RoleLine({ node }: { node: NodeModel }): JSX.Element {
+  return (
+    <div
+      data-layer={swarmRoles.includes(node.tone) ? 'managers' : undefined}
+      className="overview-line overview-role grow"
+    >
+      {node.tone === 'leader' && <Crown aria-hidden="true" className="overview-icon" fill="currentColor" />}
+      {node.tone === 'laptop' && <Laptop aria-hidden="true" className="overview-icon" />}
+      {node.hasTimer && <ElectionRing node={node.name} />}
+      <span>{node.role}</span>
     </div>
   );
 }

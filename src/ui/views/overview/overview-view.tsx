@@ -4,18 +4,18 @@ import { type JSX, type RefObject, Suspense, useLayoutEffect, useMemo, useRef, u
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { ClusterDiagram } from './cluster-diagram.tsx';
+import { LOW_BELOW } from './density.ts';
 import { layoutOverview } from './layout.ts';
 import { useMeasure } from './measure.ts';
 import { ClientsBox } from './sidebar/clients-box.tsx';
 import { AddButtons, ServicesPanel } from './sidebar/services-panel.tsx';
+import { sidebarWidth, useHasLongNames } from './sidebar/sidebar-width.ts';
 import { useOverviewModel } from './use-model.ts';
 
 const ClusterMap = lazyWithRetry(() => import('../canvas/map/cluster-map.tsx'));
 
-const SIDEBAR_WIDTH = { usual: 206, wide: 250 } as const;
-/** Below this width the sidebar moves under the picture; from the other on it gets wider. */
+/** Below this width the sidebar moves under the picture. */
 const STACKED_BELOW = 720;
-const WIDE_FROM = 1700;
 /** Kept free when the picture scrolls, so that a scrollbar covers nothing. */
 const SCROLLBAR = 10;
 /** Kept free under a stacked picture, so that the Clients box is in sight if possible. */
@@ -27,8 +27,10 @@ export function Overview(): JSX.Element {
   const model = useOverviewModel();
   const measure = useMeasure();
   const touch = useIsPhone();
+  const hasLongNames = useHasLongNames();
+  const isLow = height < LOW_BELOW;
   const isStacked = width < STACKED_BELOW;
-  const sidebar = isStacked ? 0 : width >= WIDE_FROM ? SIDEBAR_WIDTH.wide : SIDEBAR_WIDTH.usual;
+  const sidebar = isStacked ? 0 : sidebarWidth(width, isLow, hasLongNames);
   const layout = useMemo(() => {
     if (model === null || model === 'too large' || width === 0) return null;
     const within = (room: number) =>
@@ -40,7 +42,8 @@ export function Overview(): JSX.Element {
         clients: isStacked ? 'below' : 'left',
       });
     const whole = within(width - sidebar);
-    const scrolls = whole !== null && (isStacked || whole.height > height);
+    // Pinned cards hold still: the scrollbar takes their margin.
+    const scrolls = whole !== null && !whole.density.isPinned && (isStacked || whole.height > height);
     return scrolls && !touch ? within(width - sidebar - SCROLLBAR) : whole;
   }, [model, width, height, sidebar, isStacked, touch, measure]);
 
@@ -63,16 +66,23 @@ export function Overview(): JSX.Element {
       className={`relative h-full overflow-x-hidden bg-stage ${isStacked ? 'scroll-pb-14 overflow-y-auto' : 'flex overflow-y-hidden'}`}
     >
       {!isStacked && (
-        <div className="flex flex-none flex-col justify-between gap-2 py-1.5 pl-5" style={{ width: sidebar }}>
-          <ServicesPanel hasAddButtons />
-          <ClientsBox />
+        <div
+          className={`flex flex-none flex-col justify-between ${isLow ? 'gap-1 pb-0.5 pl-2' : 'gap-2 py-1.5 pl-5'}`}
+          style={{ width: sidebar }}
+        >
+          <ServicesPanel hasAddButtons isLow={isLow} />
+          <ClientsBox form={isLow ? 'low' : 'box'} />
         </div>
       )}
-      <div className={isStacked ? undefined : 'min-w-0 flex-1 overflow-x-hidden overflow-y-auto'}>{picture}</div>
+      <div
+        className={isStacked ? undefined : 'min-w-0 flex-1 overflow-x-hidden overflow-y-auto [scrollbar-width:thin]'}
+      >
+        {picture}
+      </div>
       {isStacked && (
         <>
           <div className="sticky bottom-0 z-1 flex gap-1 bg-stage px-1 pb-0.5 in-data-reading:static">
-            <ClientsBox isBar />
+            <ClientsBox form="bar" />
             <AddButtons
               placement="top"
               size="small"

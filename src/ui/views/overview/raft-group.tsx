@@ -1,10 +1,10 @@
 /** The Raft group: a band behind the managers with its state in words, and an arc between the managers that talk to each other. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { Tooltip } from '../../components/tooltip.tsx';
 import { lengthOf, pathOf, pointAlong } from './geometry.ts';
 import type { Layout } from './layout.ts';
 import { raftRoute } from './routes.ts';
+import { Term } from './term.tsx';
 
 const legendSymbols = {
   heartbeat: 'size-2.5 rounded-full bg-accent',
@@ -33,16 +33,22 @@ export function RaftBands({ layout }: { layout: Layout }): JSX.Element | null {
             />
             {index === 0 && (
               <div
-                className={`absolute flex items-start rounded-area px-3 pt-1 font-semibold whitespace-nowrap ${tone}`}
-                style={{ left: band.x, top: band.y, width: band.w, height: band.h - 2 }}
+                className={`absolute flex items-start rounded-area pl-3 font-semibold whitespace-nowrap ${density.isPinned ? 'pt-px' : 'pt-1'} ${tone}`}
+                style={{
+                  left: band.x,
+                  top: band.y,
+                  width: band.w,
+                  height: band.h - 2,
+                  paddingRight: 12 + layout.legendInset,
+                }}
               >
-                <Tooltip
-                  content={t`The managers replicate the cluster's state with Raft. Electing a leader and changing anything takes a majority of them: the quorum. Each election begins a new term.`}
+                <Term
+                  data-raft-title
+                  className={raft.hasQuorum ? 'text-t2' : 'text-danger'}
+                  explanation={t`The managers replicate the cluster's state with Raft. Electing a leader and changing anything takes a majority of them: the quorum. Each election begins a new term.`}
                 >
-                  <span data-raft-title className={raft.hasQuorum ? 'text-t2' : 'text-danger'}>
-                    {layout.raftTitle}
-                  </span>
-                </Tooltip>
+                  {layout.raftTitle}
+                </Term>
                 <span className="flex-1" />
                 {layout.legend.map(({ symbol, text }) => (
                   <span key={symbol} className="ml-3.5 flex items-center gap-1 font-normal text-accent">

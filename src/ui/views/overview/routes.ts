@@ -1,9 +1,8 @@
 /** Computes the lines of a layout: the wires of tasks, the arcs between managers, and the way that a request takes along them. */
 import type { RequestView } from '../../../protocol/network-view.ts';
 import { type PlacedTile, WIRE_PITCH } from './card-layout.ts';
-import { type Box, lengthOf, type Measure, type Point, type Polyline } from './geometry.ts';
-import { type Card, CLIENT_TRUNK, type Layout, type Row } from './layout.ts';
-import type { NetworkModel } from './model.ts';
+import { type Box, lengthOf, type Point, type Polyline } from './geometry.ts';
+import { type Card, CLIENT_TRUNK, type Layout } from './layout.ts';
 
 const ARC_SEGMENTS = 28;
 
@@ -23,7 +22,7 @@ export function wireOf(layout: Layout, card: Card, { tile, box }: PlacedTile, ne
   }
   const own = ids.filter((id) => tile.networks.includes(id));
   const share = (own.indexOf(network) + 1) / (own.length + 1);
-  if (!card.hasGutter) {
+  if (card.wirePitch === 0) {
     const x = Math.round(box.x + box.w * share);
     return [
       { x, y: box.y + box.h },
@@ -32,7 +31,7 @@ export function wireOf(layout: Layout, card: Card, { tile, box }: PlacedTile, ne
   }
   // The lowest line gets the outermost wire and the highest stub, so that wires cross as little as possible.
   const used = ids.filter((id) => card.tiles.some((other) => other.tile.networks.includes(id)));
-  const x = box.x - (used.indexOf(network) + 1) * WIRE_PITCH - 1;
+  const x = box.x - (used.indexOf(network) + 1) * card.wirePitch - 1;
   const stub = Math.round(box.y + box.h * (1 - share));
   return [
     { x: box.x, y: stub },
@@ -46,20 +45,6 @@ export function trunkOf(layout: Layout, network: string): number {
   return layout.left - 5 - layout.model.networks.findIndex(({ id }) => id === network) * WIRE_PITCH;
 }
 
-/** Returns the centre of the first stretch of a network's line that is free for its name, or else of the longest stretch. */
-export function nameSpotOf(layout: Layout, row: Row, network: NetworkModel, measure: Measure): number {
-  const cards = [...layout.cards.values()].filter((card) => card.row === row);
-  const wires = cards.flatMap((card) => [
-    ...card.tiles.flatMap((placed) => wireOf(layout, card, placed, network.id)?.at(-1)?.x ?? []),
-    ...(network.position === 'ingress' && card.node.hasMeshPort ? [card.port.x] : []),
-  ]);
-  const stops = [layout.left, ...wires, layout.right].sort((a, b) => a - b);
-  const needed = measure(network.name, layout.density.label, 700) + 22;
-  const gaps = stops.slice(1).map((end, index) => ({ start: stops[index]!, length: end - stops[index]! }));
-  const gap = gaps.find(({ length }) => length >= needed) ?? gaps.reduce((a, b) => (b.length > a.length ? b : a));
-  return gap.start + Math.min(gap.length, needed) / 2;
-}
-
 /** Returns the way from one manager to another, the same in both directions; null if one of them is not in the Raft band. */
 export function raftRoute(layout: Layout, from: string, to: string): Polyline | null {
   const [a, b] = [layout.cards.get(from), layout.cards.get(to)];
@@ -71,8 +56,9 @@ export function raftRoute(layout: Layout, from: string, to: string): Polyline | 
     return [start, { x: start.x, y: over }, { x, y: over }, { x, y: under }, { x: end.x, y: under }, end];
   }
   const { band } = a.row;
+  const { label, isPinned } = layout.density;
   const widest = Math.max(a.box.w, band.w - a.box.w);
-  const rise = (band.h - layout.density.label - 12) * Math.min(1, 0.25 + (0.75 * Math.abs(end.x - start.x)) / widest);
+  const rise = (band.h - label - (isPinned ? 5 : 12)) * Math.min(1, 0.25 + (0.75 * Math.abs(end.x - start.x)) / widest);
   return Array.from({ length: ARC_SEGMENTS + 1 }, (_, index) => {
     const share = index / ARC_SEGMENTS;
     return { x: start.x + (end.x - start.x) * share, y: start.y - 4 * rise * share * (1 - share) };

@@ -11,6 +11,7 @@ import type { PlacedTile } from './card-layout.ts';
 import type { Density } from './density.ts';
 import type { Point } from './geometry.ts';
 import { useTileHighlight } from './highlight.ts';
+import { markStyle } from './hue-mark.ts';
 import type { Tile, TileLook } from './tiles.ts';
 
 /** Stand for the state where its word has no room. */
@@ -32,13 +33,17 @@ interface Props {
   canKill: boolean;
 }
 
-export function TaskTile({ placed: { tile, box, state, image }, origin, form, canKill }: Props): JSX.Element {
+export function TaskTile({ placed, origin, form, canKill }: Props): JSX.Element {
+  const { tile, box, lines, state, image } = placed;
   const theme = useCluster((world) => world.theme);
   const highlight = useTileHighlight(tile);
   const { fill, edge, ink } = serviceIdentity(tile.hueIndex, theme);
   const { name } = tile;
-  const hasButton = canKill && tile.canBeKilled && form !== 'cell';
-  const Icon = state === '' && !hasButton && form !== 'cell' ? icons[tile.look] : undefined;
+  const hasButton = canKill && tile.canBeKilled && placed.hasButtonRoom;
+  const Icon =
+    state === '' && !hasButton && form !== 'cell' && (placed.hasButtonRoom || !tile.canBeKilled)
+      ? icons[tile.look]
+      : undefined;
   const style = { left: box.x - origin.x, top: box.y - origin.y, width: box.w, height: box.h };
   const description = `${name}, ${tile.states[0]}`;
   return (
@@ -49,8 +54,8 @@ export function TaskTile({ placed: { tile, box, state, image }, origin, form, ca
       data-form={form}
       data-outdated={tile.outdated || undefined}
       data-highlight={highlight}
-      className="overview-tile"
-      style={{ ...style, '--fill': fill, '--edge': edge, '--ink': ink } as CSSProperties}
+      className="overview-tile overview-marked"
+      style={{ ...style, ...markStyle(tile.hueIndex), '--fill': fill, '--edge': edge, '--ink': ink } as CSSProperties}
     >
       <Tooltip content={[description, ...tile.facts].join(' · ')}>
         <button
@@ -59,7 +64,7 @@ export function TaskTile({ placed: { tile, box, state, image }, origin, form, ca
           aria-pressed={highlight === 'selected'}
           className="overview-tile-text"
         >
-          <b>{form === 'cell' ? tile.initial : tile.label}</b>
+          <b>{lines.join('\n')}</b>
           {state && <span>{state}</span>}
           {image && <span>{image}</span>}
           {Icon && <Icon aria-hidden="true" size={13} className="flex-none" />}

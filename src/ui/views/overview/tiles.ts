@@ -29,7 +29,7 @@ export interface Tile {
   ref: ObjectRef;
   /** The same for a task and its replacement. */
   slot: string;
-  /** `web.3` */
+  /** `web.3`, without its stack's prefix. */
   label: string;
   /** Unique on the page: a global service's task is `agent on node1`. */
   name: string;
@@ -56,8 +56,13 @@ export interface Tile {
 
 type State = Pick<Tile, 'look' | 'states'>;
 
+/** What a service's tiles have in common. */
+export type ServiceLook = Pick<Tile, 'hueIndex' | 'label'>;
+
 export interface TaskContext {
   service: ServiceView | undefined;
+  /** The service's short name. */
+  serviceLabel: string;
   machine: MachineView | undefined;
   /** The managers have marked the task's node as Down. */
   nodeIsDown: boolean;
@@ -72,16 +77,16 @@ export interface TaskContext {
 }
 
 export function taskTile(task: TaskView, context: TaskContext): Tile {
-  const { service, machine } = context;
+  const { service, serviceLabel, machine } = context;
   const container = machine?.containers.find(({ taskId }) => taskId === task.id);
   const runs = container !== undefined && container === liveContainer(task, machine);
   const isOnlyListed = task.state === 'running' && stopCause(task, machine) !== null;
   return {
     ref: `task:${task.id}`,
     slot: slotOf(task),
-    label: task.slot > 0 || !task.serviceName ? taskName(task) : task.serviceName,
+    label: task.slot > 0 || !serviceLabel ? taskName({ ...task, serviceName: serviceLabel }) : serviceLabel,
     name: taskName(task),
-    initial: task.slot > 0 ? String(task.slot) : task.serviceName.slice(0, 1),
+    initial: task.slot > 0 ? String(task.slot) : serviceLabel.slice(0, 1),
     serviceId: task.serviceId,
     hueIndex: service?.hueIndex ?? NO_SERVICE,
     ...taskState(task, container, context),
@@ -144,7 +149,7 @@ function problemOf({ state, health }: ContainerView): State | null {
   return health === 'starting' ? { look: 'starting', states: [t`Health: starting`, t`Starting`] } : null;
 }
 
-const shortImage = (image: string): string => image.slice(image.lastIndexOf('/') + 1);
+export const shortImage = (image: string): string => image.slice(image.lastIndexOf('/') + 1);
 
 /** `registry/shop/api:2.1` becomes `api:2.1`, then `2.1`. */
 function imageNames(image: string): string[] {
@@ -154,27 +159,29 @@ function imageNames(image: string): string[] {
 
 /**
  * Returns the tile of a container that no known task accounts for: one started by `docker run` or Compose, or a task's container while no
- * manager is left to describe the task. `hueOf` recalls a service's colour by its name.
+ * manager is left to describe the task. `lookOf` recalls a service by its name.
  */
 export function containerTile(
   container: ContainerView,
   machine: MachineView,
   networksOf: TaskContext['networksOf'],
-  hueOf: (service: string) => number,
+  lookOf: (service: string) => ServiceLook | undefined,
 ): Tile {
   const { id, compose, taskId } = container;
   const [, service, slot] = (taskId !== null && /^(.+)\.([^.]+)\.[^.]+$/.exec(container.name)) || [];
-  const taskLabel = service && (/^\d+$/.test(slot!) ? `${service}.${slot}` : service);
-  const label = taskLabel ?? (compose ? `${compose.service}-${compose.number}` : container.name);
+  const known = service ? lookOf(service) : undefined;
+  const withSlot = (prefix: string): string => (/^\d+$/.test(slot!) ? `${prefix}.${slot}` : prefix);
+  const name = service ? withSlot(service) : compose ? `${compose.service}-${compose.number}` : container.name;
+  const label = known ? withSlot(known.label) : name;
   const runs = machine.power && (container.state === 'running' || container.state === 'paused');
   return {
     ref: `container:${id}`,
     slot: id,
     label,
-    name: label,
+    name,
     initial: label.slice(0, 1),
     serviceId: null,
-    hueIndex: service ? hueOf(service) : NO_SERVICE,
+    hueIndex: known?.hueIndex ?? NO_SERVICE,
     ...containerState(container, machine.power),
     image: shortImage(container.image),
     facts: [container.image, ...(taskId === null ? [t`A standalone container: the swarm does not manage it.`] : [])],

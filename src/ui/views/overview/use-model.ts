@@ -5,7 +5,8 @@ import { filterSnapshot, useFilter } from '../../state/filter.ts';
 import { usePreview } from '../../state/preview-state.ts';
 import { throttled } from '../../state/throttle.ts';
 import { withPreview } from '../canvas/map/scene/with-preview.ts';
-import { type OverviewModel, overviewModel } from './model.ts';
+import { type OverviewModel, overviewModel, serviceLooks } from './model.ts';
+import type { ServiceLook } from './tiles.ts';
 
 /** No window has room for cards beyond this size, so no model is built. */
 const LARGEST = { nodes: 48, tasks: 900 } as const;
@@ -16,12 +17,12 @@ const BUSY = { tasks: 120, intervalMs: 250 } as const;
 export type ModelState = OverviewModel | 'too large' | null;
 
 export function useOverviewModel(): ModelState {
-  const [hues] = useState(() => new Map<string, number>());
-  const [model, setModel] = useState(() => currentModel(hues));
+  const [looks] = useState(() => new Map<string, ServiceLook>());
+  const [model, setModel] = useState(() => currentModel(looks));
   useEffect(() => {
     let shown = '';
     const update = (): void => {
-      const next = currentModel(hues);
+      const next = currentModel(looks);
       const text = JSON.stringify(next);
       if (text !== shown) setModel(next);
       shown = text;
@@ -41,16 +42,16 @@ export function useOverviewModel(): ModelState {
     return () => {
       for (const stop of stops) stop();
     };
-  }, [hues]);
+  }, [looks]);
   return model;
 }
 
-function currentModel(hues: Map<string, number>): ModelState {
+function currentModel(looks: Map<string, ServiceLook>): ModelState {
   const { snapshot } = useCluster.getState();
   if (!snapshot) return null;
   const whole = withPreview(snapshot, usePreview.getState().preview);
   const shown = filterSnapshot(whole, useFilter.getState().text);
   if (shown.machines.length > LARGEST.nodes || shown.tasks.length > LARGEST.tasks) return 'too large';
-  for (const { name, hueIndex } of snapshot.services) hues.set(name, hueIndex);
-  return overviewModel(whole, shown, hues);
+  for (const [name, look] of serviceLooks(whole)) looks.set(name, look);
+  return overviewModel(whole, shown, looks);
 }

@@ -5,17 +5,25 @@ import { useCanFault } from '../../../actions/quick-actions.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { ClientRateMenu } from '../../canvas/controls/client-rate-menu.tsx';
 
-/** `isBar`: the box shares a low bar under the picture, so its menu stands beside both lines. */
-export const ClientsBox = memo(function ClientsBox({ isBar = false }: { isBar?: boolean }): JSX.Element | null {
+const forms = {
+  box: 'flex-none pt-0.5 pb-1',
+  low: 'flex-none [&_h2]:text-small [&_p]:-mt-1',
+  bar: 'grid grow grid-cols-[1fr_auto] items-center *:leading-tight',
+} as const;
+
+/** `bar`: the box shares a bar under the picture, so its menu stands beside both lines. */
+export const ClientsBox = memo(function ClientsBox({ form }: { form: keyof typeof forms }): JSX.Element | null {
   if (!useCanFault()) return null;
   return (
     <section
       data-layer="network"
       aria-label={t`Clients`}
-      className={`rounded-card border border-node-edge bg-node pr-1 pl-2.5 ${isBar ? 'grid grow grid-cols-[1fr_auto] items-center *:leading-tight' : 'flex-none pt-0.5 pb-1'}`}
+      className={`rounded-card border border-node-edge bg-node pr-1 pl-2.5 ${forms[form]}`}
     >
       <div
-        className={isBar ? 'contents *:leading-tight [&>button]:row-span-2' : 'flex items-center justify-between gap-1'}
+        className={
+          form === 'bar' ? 'contents *:leading-tight [&>button]:row-span-2' : 'flex items-center justify-between gap-1'
+        }
       >
         <h2 className="text-lens font-bold">{t`Clients`}</h2>
         <ClientRateMenu />

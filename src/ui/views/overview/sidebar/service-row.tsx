@@ -1,7 +1,7 @@
 /** One service in the sidebar: its colour, name, image and replica count, between the buttons that scale it. */
 import { t } from '@lingui/core/macro';
 import { Minus, Plus } from 'lucide-react';
-import { type JSX, memo } from 'react';
+import { Fragment, type JSX, memo } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { scaleService, useCanChange } from '../../../actions/quick-actions.ts';
@@ -9,39 +9,47 @@ import { Button } from '../../../components/button.tsx';
 import { Tooltip } from '../../../components/tooltip.tsx';
 import { serviceIdentity } from '../../../look/identity.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
+import { markStyle } from '../hue-mark.ts';
+import { wordsOf } from '../short-names.ts';
+import { shortImage } from '../tiles.ts';
+import { ROW_CHARACTERS } from './sidebar-width.ts';
 import { useServiceStatus } from './use-service-status.ts';
+
+/** A `detailed` row always names the image and the ports, and takes the height that they need. */
+export type RowForm = 'card' | 'row' | 'detailed';
 
 interface Props {
   service: ServiceView;
-  isCompact: boolean;
-  /** Replaces the name and image of a compact row, which then takes the height that it needs. */
-  label?: JSX.Element;
+  /** Its name without the prefix that the list has already written. */
+  label: string;
+  form: RowForm;
+  isFailing: boolean;
 }
 
-/** About how many characters fit on the two lines of a row, and on the first line of a card. */
-const ROW_NAME_CHARACTERS = 9;
-const ROW_CHARACTERS = 12;
+/** About how many characters fit on the first line of a card. */
 const CARD_CHARACTERS = 21;
 /** From here on, counts need smaller type and the shorter note to fit between the buttons. */
 const LONG_COUNT = 1000;
 
 /** Shortens an image by its registry and then its tag. If it still does not fit, it is left to the tooltip. */
 function imageLabel(image: string, room: number): string {
-  const short = image.slice(image.lastIndexOf('/') + 1).replace(/:latest$/, '');
+  const short = shortImage(image).replace(/:latest$/, '');
   return [short, short.split(':')[0]!].find((label) => label.length <= room) ?? '';
 }
 
-export const ServiceRow = memo(function ServiceRow({ service, isCompact, label }: Props): JSX.Element {
+export const ServiceRow = memo(function ServiceRow({ service, label, form, isFailing }: Props): JSX.Element {
+  const isCompact = form !== 'card';
   const { id, name, image, desired, mode } = service;
   const ref: ObjectRef = `service:${id}`;
   const isSelected = useCluster(({ selection, picked }) => selection === ref || picked.includes(ref));
   const isScalable = useCanChange() && (mode === 'replicated' || mode === 'replicated-job');
   const status = useServiceStatus(service);
-  const { count, longNote, summary, isFailing } = status;
+  const { count, longNote, summary } = status;
   // An incident hides why tasks are missing.
   const note = useCluster((state) => state.withheld !== null) ? '' : status.note;
   const { select, setHover, openMenu } = useCluster.getState();
   const size = isCompact ? 'small' : 'medium';
+  const variant = isCompact ? 'quiet' : 'default';
   const isLong = desired >= LONG_COUNT;
   const cardCountSize = isLong ? 'text-small' : 'text-large';
   const noteColour = isFailing ? 'text-danger' : 'text-t2';
@@ -56,7 +64,7 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact, label }
       }}
       className={`flex ${isSelected ? 'bg-raise' : ''} ${
         isCompact
-          ? `min-h-[31px] ${label ? 'flex-none' : 'shrink basis-11'} items-center gap-1 pr-1 pl-1.5 phone:min-h-13`
+          ? 'min-h-[31px] items-center gap-0.5 pl-1.5 phone:min-h-13 phone:pr-1'
           : 'flex-none flex-col gap-1 rounded-card border border-node-edge px-2 pt-1 pb-2 phone:flex-row phone:items-center phone:gap-3 phone:py-1'
       } ${isCompact || isSelected ? '' : 'bg-node'}`}
     >
@@ -70,9 +78,15 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact, label }
         >
           <Swatch hueIndex={service.hueIndex} />
           {isCompact ? (
-            (label ?? <RowLabel name={name} image={image} note={note} noteColour={noteColour} />)
+            <RowLabel
+              service={service}
+              label={label}
+              note={note}
+              isFailing={isFailing}
+              isDetailed={form === 'detailed'}
+            />
           ) : (
-            <CardLabel name={name} image={image} />
+            <CardLabel name={label} image={image} />
           )}
         </button>
       </Tooltip>
@@ -81,6 +95,7 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact, label }
           <Button
             data-control="scale"
             icon={Minus}
+            variant={variant}
             size={size}
             aria-label={t`Scale down ${name}`}
             disabled={desired === 0}
@@ -88,7 +103,7 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact, label }
           />
         )}
         <span
-          className={`grid grow content-center text-center ${isCompact ? 'min-w-8 px-0.5 phone:min-w-14' : 'h-8 phone:w-28'}`}
+          className={`grid grow content-center text-center ${isCompact ? `min-w-6 phone:min-w-14 ${isScalable ? '' : 'pr-1.5'}` : 'h-8 phone:w-28'}`}
         >
           <span
             className={`font-bold whitespace-nowrap ${isFailing ? 'text-danger' : ''} ${isCompact ? 'text-small' : `${cardCountSize} leading-[18px]`}`}
@@ -105,6 +120,7 @@ export const ServiceRow = memo(function ServiceRow({ service, isCompact, label }
           <Button
             data-control="scale"
             icon={Plus}
+            variant={variant}
             size={size}
             aria-label={t`Scale up ${name}`}
             onClick={() => scaleService(id, 1)}
@@ -126,47 +142,59 @@ function CardLabel({ name, image }: { name: string; image: string }): JSX.Elemen
   );
 }
 
-/** A name that does not fit breaks after its stack, if it has one. */
+/** Wraps between the words of a name. */
 function BreakableName({ name }: { name: string }): JSX.Element {
-  const split = name.indexOf('_') + 1;
   return (
     <>
-      {name.slice(0, split)}
-      <wbr />
-      {name.slice(split)}
+      {wordsOf(name).map((word, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: words have no identity besides their position.
+        <Fragment key={index}>
+          {word}
+          <wbr />
+        </Fragment>
+      ))}
     </>
   );
 }
 
-/** A long name takes both lines. */
-function RowLabel({
-  name,
-  image,
-  note,
-  noteColour,
-}: Record<'name' | 'image' | 'note' | 'noteColour', string>): JSX.Element {
-  if (name.length > ROW_NAME_CHARACTERS) {
-    return (
-      <span className="line-clamp-2 text-caption leading-[15px] font-bold wrap-anywhere">
-        <BreakableName name={name} />
-      </span>
-    );
-  }
+interface RowLabelProps extends Pick<Props, 'service' | 'label' | 'isFailing'> {
+  note: string;
+  isDetailed: boolean;
+}
+
+/** A long name takes the line of the image, and of a note unless the service is failing. */
+function RowLabel({ service: { image, ports }, label, note, isFailing, isDetailed }: RowLabelProps): JSX.Element {
+  const isShort = label.length <= ROW_CHARACTERS;
+  const published = ports
+    .filter((one) => one.published > 0)
+    .map((one) => `${one.published}${one.protocol === 'tcp' ? '' : `/${one.protocol}`}`);
+  const port = [...new Set(published)].join(', ');
   return (
-    <span className="grid min-w-0">
-      <span className="truncate text-small leading-[15px] font-bold">{name}</span>{' '}
-      <span className={`truncate text-caption leading-[15px] ${note ? noteColour : 'text-t2'}`}>
-        {note || imageLabel(image, ROW_CHARACTERS)}
-      </span>
+    <span className={`grid min-w-0 text-caption leading-[15px] text-t2 wrap-anywhere ${isDetailed ? 'py-1' : ''}`}>
+      <span className={`leading-[15px] font-bold text-t1 ${isShort || isDetailed ? 'text-small' : ''}`}>
+        <BreakableName name={label} />
+      </span>{' '}
+      {isDetailed ? (
+        <span className="flex flex-wrap gap-x-2">
+          <span>{shortImage(image)}</span> {port && <span>{t`Port ${port}`}</span>}
+        </span>
+      ) : (
+        isShort && !note && <span>{imageLabel(image, ROW_CHARACTERS + 1)}</span>
+      )}{' '}
+      {note && (isShort || isFailing || isDetailed) && <span className={isFailing ? 'text-danger' : ''}>{note}</span>}
     </span>
   );
 }
 
 function Swatch({ hueIndex }: { hueIndex: number }): JSX.Element {
-  const { fill, edge, ink, striped } = serviceIdentity(
+  const { fill, edge, ink } = serviceIdentity(
     hueIndex,
     useCluster((state) => state.theme),
   );
-  const background = striped ? `linear-gradient(135deg, ${fill} 42%, ${ink} 42% 58%, ${fill} 58%)` : fill;
-  return <span className="size-3.5 flex-none rounded-[3px] border" style={{ background, borderColor: edge }} />;
+  return (
+    <span
+      className="overview-marked relative size-3.5 flex-none rounded-[3px] border"
+      style={{ background: fill, borderColor: edge, color: ink, ...markStyle(hueIndex) }}
+    />
+  );
 }

@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { Plus } from 'lucide-react';
-import { type ComponentProps, type JSX, memo, Suspense } from 'react';
+import { type ComponentProps, type JSX, memo } from 'react';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { addNode, useCanChange, useCanFault } from '../../../actions/quick-actions.ts';
 import { lazyWithRetry } from '../../../components/lazy.tsx';
@@ -12,53 +12,41 @@ import { useCapability } from '../../../state/capabilities.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useFiltered } from '../../../state/filter.ts';
 import { FilterControl } from '../../canvas/controls/filter-control.tsx';
-import { ServiceRow } from './service-row.tsx';
+import { MAX_CARDS } from './service-groups.ts';
+import { ServiceList } from './service-list.tsx';
 
-const WatchedServices = lazyWithRetry(() => import('./watched-services.tsx'));
 const AddServiceForm = lazyWithRetry(() => import('./add-service-form.tsx'));
-
-/** More services than this are shown as one-line rows instead of cards. */
-const MAX_CARDS = 2;
 
 const noServices: readonly ServiceView[] = [];
 
-export const ServicesPanel = memo(function ServicesPanel({ hasAddButtons }: { hasAddButtons: boolean }): JSX.Element {
+interface Props {
+  hasAddButtons: boolean;
+  /** The picture shares the window with the terminal. */
+  isLow?: boolean;
+}
+
+export const ServicesPanel = memo(function ServicesPanel({ hasAddButtons, isLow = false }: Props): JSX.Element {
   const services = useFiltered((snapshot) => snapshot?.services ?? noServices);
   const hasFaults = useCapability('faults');
-  const isCompact = !hasFaults || services.length > MAX_CARDS;
+  // An operator of a real swarm looks for image tags and ports first.
+  const form = !hasFaults ? 'detailed' : isLow || services.length > MAX_CARDS ? 'row' : 'card';
+  const isCompact = form !== 'card';
   return (
     <section
       data-layer="tasks"
       aria-label={t`Services`}
-      className={`flex min-h-0 flex-1 flex-col ${isCompact ? 'gap-1' : 'gap-1.5'}`}
+      className={`flex min-h-0 flex-1 flex-col ${isLow ? 'gap-0.5' : isCompact ? 'gap-1' : 'gap-1.5'}`}
     >
       <div className="flex flex-none items-center justify-between gap-2">
         <h2 className="text-small font-semibold text-t2">{t`Services`}</h2>
         <FilterControl />
       </div>
-      {services.length === 0 ? (
-        <NoServices />
-      ) : (
-        <ul
-          className={`flex min-h-0 flex-col overflow-y-auto [scrollbar-width:thin] ${
-            isCompact ? 'divide-y divide-line rounded-card border border-node-edge bg-node' : 'gap-1.5'
-          }`}
-        >
-          {hasFaults ? (
-            services
-              .toSorted((a, b) => a.hueIndex - b.hueIndex)
-              .map((service) => <ServiceRow key={service.id} service={service} isCompact={isCompact} />)
-          ) : (
-            <Suspense fallback={null}>
-              <WatchedServices services={services} />
-            </Suspense>
-          )}
-        </ul>
-      )}
+      {services.length === 0 ? <NoServices /> : <ServiceList services={services} form={form} />}
       {hasAddButtons && (
-        <div className="flex flex-none flex-col gap-[inherit]">
+        <div className={`flex flex-none ${isCompact ? 'gap-1' : 'flex-col gap-1.5'} ${isLow ? 'mt-auto' : ''}`}>
           <AddButtons
             icon={Plus}
+            isBrief={isCompact}
             size={isCompact ? 'small' : 'medium'}
             placement="right top"
             className="min-w-0 grow"
@@ -71,7 +59,8 @@ export const ServicesPanel = memo(function ServicesPanel({ hasAddButtons }: { ha
 
 type AddButtonProps = Pick<ComponentProps<typeof Menu>, 'icon' | 'size' | 'placement' | 'className'>;
 
-export function AddButtons(button: AddButtonProps): JSX.Element {
+/** `isBrief`: the plus icon stands for the verb. */
+export function AddButtons({ isBrief = false, ...button }: AddButtonProps & { isBrief?: boolean }): JSX.Element {
   const canChange = useCanChange();
   const canAddNode = useCanFault();
   return (
@@ -80,15 +69,16 @@ export function AddButtons(button: AddButtonProps): JSX.Element {
         <Popover
           {...button}
           data-control="add"
+          aria-label={t`Add service`}
           title={t`Add service`}
           content={(close) => <AddServiceForm onDone={close} />}
         >
-          {t`Add service`}
+          {isBrief ? t`Service` : t`Add service`}
         </Popover>
       )}
       {canAddNode && (
-        <Menu {...button} data-control="add" chevron={false} sections={nodeRoles}>
-          {t`Add node`}
+        <Menu {...button} data-control="add" aria-label={t`Add node`} chevron={false} sections={nodeRoles}>
+          {isBrief ? t`Node` : t`Add node`}
         </Menu>
       )}
     </>

@@ -1,0 +1,119 @@
+/** The Overview in a low picture and with real stacks: every node stays in sight, and no name is cut. */
+import { expect, type Locator } from '@playwright/test';
+import { expectCleanLayout, phoneSize } from './support/layout-checks.ts';
+import { deployRealStacks } from './support/real-stacks.ts';
+import { type SwarmPage, test } from './support/swarm-page.ts';
+
+type Size = readonly [width: number, height: number];
+
+const WATCH: Size = [1366, 385];
+const WORK: Size = [1366, 240];
+const otherSizes: Size[] = [
+  [997, 240],
+  [1024, 290],
+  [1920, 430],
+  [911, 265],
+  [911, 190],
+];
+
+const picture = (swarm: SwarmPage): Locator => swarm.stage.locator('[data-density]');
+const services = (swarm: SwarmPage): Locator => swarm.stage.getByRole('region', { name: 'Services' });
+
+/** Gives the view an exact size, whatever the page around it takes. */
+async function resizeView(swarm: SwarmPage, [width, height]: Size): Promise<void> {
+  await swarm.page.setViewportSize({ width, height: 1000 });
+  await swarm.stage.evaluate((stage, pixels) => stage.style.setProperty('height', `${pixels}px`), height);
+  await swarm.painted();
+}
+
+/** Asserts that the picture needs no scrolling. The list of services may. */
+async function expectWhole(swarm: SwarmPage, size: Size): Promise<void> {
+  await resizeView(swarm, size);
+  await expectCleanLayout(picture(swarm), `the picture at ${size.join('x')}`);
+  await expectCleanLayout(swarm.stage, `the view at ${size.join('x')}`, { mayScroll: true });
+  expect((await picture(swarm).boundingBox())!.height).toBeLessThanOrEqual(size[1]);
+}
+
+test('the default cluster is whole at every size, and a new service moves no button of a low picture', async ({
+  swarm,
+}) => {
+  await swarm.open();
+  for (const size of [WATCH, ...otherSizes, WORK]) {
+    await expectWhole(swarm, size);
+    await expectCleanLayout(swarm.stage, `the sidebar at ${size.join('x')}`);
+  }
+  const buttons = swarm.stage.getByRole('button', { name: /^(Kill node|Add |Scale up web)/ });
+  const places = () => buttons.evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())));
+  const before = await places();
+  await swarm.run('node1', 'docker network create -d overlay backend');
+  await swarm.run('node1', 'docker service create -d --name session-cache --replicas 5 --network backend redis');
+  await swarm.advance(20);
+  await expect(services(swarm)).toContainText('5/5');
+  expect(await places()).toEqual(before);
+});
+
+test('the microservices example is whole, and writes its prefix once @long', async ({ swarm }) => {
+  await swarm.open('./?start=microservices');
+  for (const size of [WATCH, WORK, ...otherSizes]) await expectWhole(swarm, size);
+  await expect(services(swarm).getByRole('heading', { level: 3 })).toHaveText(['Stack demo']);
+  await expect(swarm.stage).not.toContainText('demo_');
+});
+
+test('14 services with long names keep every node in sight, with the failing ones first @long', async ({ swarm }) => {
+  await swarm.open();
+  await deployRealStacks(swarm);
+  for (const size of [WATCH, WORK]) await expectWhole(swarm, size);
+  await expect(services(swarm).getByRole('heading', { level: 3 })).toHaveText([
+    'Failing',
+    'Stack production-monitoring',
+    'Stack production-webshop-europe',
+    'Stack production-webshop-search',
+  ]);
+  const failing = services(swarm).getByRole('list', { name: 'Failing' }).getByRole('listitem');
+  await expect(failing).toContainText(['orders-database', 'synonyms-database']);
+  await expect(failing.last()).toBeInViewport({ ratio: 1 });
+  await expect(picture(swarm).locator('[data-ref^="network:"]')).toHaveCount(5);
+  await expect(picture(swarm)).not.toContainText('production');
+
+  const looks = (all: Locator) =>
+    all.evaluateAll((elements) =>
+      elements.map(
+        (one) => `${getComputedStyle(one).backgroundColor} ${getComputedStyle(one).getPropertyValue('--mark')}`,
+      ),
+    );
+  const swatches = await looks(services(swarm).locator('.overview-marked'));
+  expect(new Set(swatches).size).toBe(14);
+  const tiles = new Set(await looks(picture(swarm).locator('[data-look="running"]')));
+  expect(tiles.size).toBeGreaterThanOrEqual(12);
+  expect(swatches).toEqual(expect.arrayContaining([...tiles]));
+
+  for (const size of otherSizes) {
+    await resizeView(swarm, size);
+    await expectCleanLayout(swarm.stage, size.join('x'), { mayScroll: true });
+    await expect(picture(swarm), 'the nodes share one row').not.toHaveAttribute('data-wrapped');
+  }
+  await resizeView(swarm, [phoneSize.width, 520]);
+  await expectCleanLayout(swarm.stage, 'on a phone', { mayScroll: true });
+  await expect(swarm.stage.getByRole('group', { name: '1 task without a node' })).toContainText('synonyms-database.1');
+});
+
+test.describe('on a touch screen', () => {
+  test.use({ hasTouch: true });
+
+  test('quorum, term and ingress are explained on a tap and on keyboard focus', async ({ swarm }) => {
+    const { page } = swarm;
+    await swarm.open();
+    const tooltip = page.getByRole('tooltip');
+    const ingress = picture(swarm).getByText('ingress', { exact: true });
+    await swarm.raftTitle.tap();
+    await expect(tooltip).toContainText(/the quorum.*a new term/);
+    await ingress.tap();
+    await expect(tooltip).toHaveText([/^The routing mesh/]);
+    await ingress.tap();
+    await expect(swarm.selected, 'a second tap selects the network').toContainText('ingress');
+
+    await swarm.selectButton('node1, Leader').focus();
+    await page.keyboard.press('Shift+Tab');
+    await expect(tooltip).toContainText('the quorum');
+  });
+});

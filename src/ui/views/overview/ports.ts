@@ -1,0 +1,42 @@
+/** Lays out the labels of a node's published ports. */
+import type { Density } from './density.ts';
+import type { Point } from './geometry.ts';
+import type { Card } from './layout.ts';
+import type { NodeModel } from './model.ts';
+
+const MONO_EM = 0.6;
+/** The padding and border on both sides of a label. */
+const FRAME = 16;
+
+export const portWidthOf = (label: string, density: Density): number => label.length * density.label * MONO_EM + FRAME;
+
+/** Places the boxes of a node's ports on the lower edge of its card, which begins at `corner`. */
+export function placePorts(
+  { ports, hostPorts }: NodeModel,
+  corner: Point,
+  width: number,
+  density: Density,
+): Pick<Card, 'port' | 'portLabel' | 'hostPort' | 'hostPortLabel'> {
+  const meshPorts = ports.filter((port) => !hostPorts.includes(port));
+  const hasBoth = meshPorts.length > 0 && hostPorts.length > 0;
+  const at = (share: number): Point => ({ x: Math.round(corner.x + width * (hasBoth ? share : 0.5)), y: corner.y });
+  const characters = (hasBoth ? width / 2 - FRAME : width - 24) / (density.label * MONO_EM);
+  const host = portLabelOf(hostPorts, characters);
+  const named = `host ${host}`;
+  return {
+    port: at(0.25),
+    portLabel: portLabelOf(meshPorts, characters),
+    hostPort: at(0.75),
+    hostPortLabel: host && named.length <= characters ? named : host,
+  };
+}
+
+/** Lists as many ports as fit into so many characters, and counts the others. */
+function portLabelOf(ports: readonly number[], characters: number): string {
+  for (let count = ports.length; count > 0; count--) {
+    const more = count < ports.length ? [`+${ports.length - count}`] : [];
+    const label = [...ports.slice(0, count).map((port) => `:${port}`), ...more].join(' ');
+    if (label.length <= characters || count === 1) return label;
+  }
+  return '';
+}
