@@ -91,7 +91,11 @@ function planHeader(node: NodeModel, inner: number, density: Density, measure: M
   const nameWidth = measure(title, nodeName, 700);
   // Every card allows for a manager's role, so that neighbours have equal buttons.
   const roleWidth =
-    4 + Math.max(measure(node.role, status, 600) + roleIcon, measure(t`Manager`, status, 400) + iconWidth);
+    4 +
+    Math.max(
+      measure(node.role, status, node.tone === 'member' ? 400 : 600) + roleIcon,
+      measure(t`Manager`, status, 400) + iconWidth,
+    );
   const isRoleBeside = hasLowHeader === true && nameWidth + roleWidth + 4 + powerButton <= inner;
   const hasWord = nameWidth + (isRoleBeside ? roleWidth : 0) + word('beside', status) + status + 30 <= inner;
   const noteLines = node.notes.reduce(

@@ -175,7 +175,7 @@ export class FlightLayer {
     const leftEdge = (y: number): number => (hasNameColumn && y < (rows[0]?.bottom ?? 0) ? left - 10 : 0);
     const inside = ({ x, y }: Point): Point => ({
       x: Math.max(leftEdge(y) + width / 2, Math.min(this.#layout.width - width / 2, x)),
-      y,
+      y: width > 0 ? Math.min(this.#layout.height - LABEL_HEIGHT / 2, y) : y,
     });
     if (width > 0) {
       const box = { x: inside(at).x - width / 2, y: at.y - LABEL_HEIGHT / 2, w: width, h: LABEL_HEIGHT };

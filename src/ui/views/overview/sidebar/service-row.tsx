@@ -64,7 +64,7 @@ export const ServiceRow = memo(function ServiceRow({ service, label, form, isFai
       }}
       className={`flex ${isSelected ? 'bg-raise' : ''} ${
         isCompact
-          ? 'min-h-[31px] items-center gap-0.5 pl-1.5 phone:min-h-13 phone:pr-1'
+          ? 'box-content min-h-7.5 items-center gap-0.5 pl-1.5 phone:min-h-13 phone:pr-1'
           : 'flex-none flex-col gap-1 rounded-card border border-node-edge px-2 pt-1 pb-2 phone:flex-row phone:items-center phone:gap-3 phone:py-1'
       } ${isCompact || isSelected ? '' : 'bg-node'}`}
     >
