@@ -49,7 +49,7 @@ test('step goes to the next event and no further @long', async ({ swarm }) => {
   const first = await swarm.snapshot();
   expect(first.now).toBeGreaterThan(before.now);
   await swarm.blur();
-  await page.keyboard.press('.');
+  await page.keyboard.press('Alt+.');
   await expect.poll(async () => (await swarm.snapshot()).eventCount).toBeGreaterThan(first.eventCount);
   expect((await swarm.snapshot()).now).toBeGreaterThanOrEqual(first.now);
 
@@ -70,10 +70,10 @@ test('speed goes from 1/1000 to 1000, by menu and by keyboard @long', async ({ s
   const { page, speedButton } = swarm;
   await swarm.open();
   await expect(speedButton).toHaveText('×1');
-  await page.keyboard.press(']');
+  await page.keyboard.press('Alt+]');
   await expect(speedButton).toHaveText('×2');
-  await page.keyboard.press('[');
-  await page.keyboard.press('[');
+  await page.keyboard.press('Alt+[');
+  await page.keyboard.press('Alt+[');
   await expect(speedButton).toHaveText('×0.5');
   for (const speed of [1000, 0.001]) {
     await swarm.chooseSpeed(speed);
@@ -125,10 +125,10 @@ test('scheduling is slowed and waits are skipped; either can be turned off, and 
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node5'));
   await swarm.advance(7);
   await expect(speedButton).toHaveText('Skipping a wait');
-  await expect(caption).toContainText(/^Skipping a wait of \d+\ss: the leader waits before it gives up on node5\./);
+  // Time is paused, so the caption does not claim to skip.
+  await expect(caption).toContainText(/^The leader waits before it gives up on node5\./);
   await toggleAutoSpeed(swarm, 'Skip waits');
   await expect(speedButton).toHaveText('×1');
-  await expect(caption).toContainText(/^The leader waits before it gives up on node5\./);
 
   await swarm.open('./?start=first-swarm');
   await swarm.run('node1', 'docker service scale -d web=7');

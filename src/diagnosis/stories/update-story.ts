@@ -11,7 +11,7 @@ import { isJob } from '../situation/slot-failures.ts';
 import { nameOf } from '../situation/task-index.ts';
 import { isStalled, recentServices } from './recent-changes.ts';
 import { hasTrouble } from './scale-story.ts';
-import { NOTHING_REPLACED, slotProgress, sorted } from './slot-progress.ts';
+import { hasAwaitedItsNode, NOTHING_REPLACED, slotProgress, sorted } from './slot-progress.ts';
 import { type Ended, isTold, type Moving, scheduling, type Teller, type Telling } from './telling.ts';
 
 /** The updater reacts within this time, if there is a task to replace. A watched swarm is read less often. */
@@ -59,7 +59,28 @@ function updateStory(row: ServiceView, record: ServiceRecord, situation: Situati
   const reading = read(row, record, update, situation, found);
   if (!reading || ('phase' in reading && isStalled(record, situation))) return null;
   const findings = [found.get(row.id, 'update-running', 'update-paused')];
-  return { trigger: update, action: update, steps, findings, ...reading };
+  return {
+    trigger: update,
+    action: update,
+    isResumed: wasHeldUp(record, update, situation),
+    steps,
+    findings,
+    ...reading,
+  };
+}
+
+/** Returns true if the story has given up the caption, because a new task waited long for a node, or for its node to return. */
+function wasHeldUp({ slots }: ServiceRecord, update: Update, situation: Situation): boolean {
+  const wasBlocked = ({ unfit, running, stopped, ended }: TaskRecord): boolean =>
+    unfit !== null && ((running ?? stopped ?? ended)?.at ?? situation.now) - unfit.at >= BLOCKED_AFTER;
+  const wasOnFailedNode = (task: TaskRecord): boolean =>
+    hasAwaitedItsNode(task, situation) &&
+    situation.returned.some(
+      ({ machine, repaired }) => machine.nodeId === task.nodeId && isAfter(repaired, task.created),
+    );
+  return [...slots.values()].some((slot) =>
+    slot.some((task) => isAfter(task.created, update) && (wasBlocked(task) || wasOnFailedNode(task))),
+  );
 }
 
 function read(
@@ -115,7 +136,9 @@ function read(
   const obstacle = isUnfit ? found.get(row.id, 'unschedulable') : undefined;
   if (obstacle) return finish('blocked', { at: 'slots', finding: obstacle }, obstacle.figures.error);
   const running = found.get(row.id, 'update-running');
-  if (running?.figures.awaits) return null;
+  // A node that is rejoining answers soon, so the story keeps the caption meanwhile.
+  const awaited = situation.machineNamed(running?.figures.awaits?.node ?? '');
+  if (running?.figures.awaits && !found.get(awaited?.nodeId, 'node-rejoining')) return null;
   // A change that was not committed has started nothing.
   if (!running && situation.now - stateSet.at > SEEN_WITHIN) return null;
   if (isRollback)

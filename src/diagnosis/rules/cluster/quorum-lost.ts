@@ -1,7 +1,7 @@
 /** Fewer than a majority of the managers can reach each other, whether they failed, were cut off or left. */
 import type { NodeOutage } from '../../../protocol/finding.ts';
 import { runningContainers } from '../../../protocol/reachability.ts';
-import { type EventRef, isAfter, latest } from '../../history/event-ref.ts';
+import { type EventRef, isAfter, latest, SECOND } from '../../history/event-ref.ts';
 
 import type { Situation } from '../../situation/situation.ts';
 import { CLUSTER, type Report, type Rule } from '../rule.ts';
@@ -13,18 +13,24 @@ interface MissingManager {
   isStarting: boolean;
 }
 
+/** A new member of the Raft group runs within this time, unless the answer to its request is lost. */
+const STARTS_WITHIN = 2 * SECOND;
+
 export const quorumLost: Rule<'quorum-lost'> = {
   needs: 'api',
   find(situation) {
     const { snapshot, reach, isWatched } = situation;
     if (snapshot.stale)
       return snapshot.stale.cause === 'lost-quorum' ? [reportedLoss(situation, snapshot.stale.since)] : [];
-    if (reach.total === 0 || reach.hasQuorum) return [];
+    if (reach.total === 0) return withoutMembers(situation);
+    if (reach.hasQuorum) return [];
     const missing = missingManagers(situation);
     const starting = missing.filter(({ isStarting }) => isStarting);
     const isReturning = reach.group.length + starting.length >= reach.needed;
-    // The first manager of a new swarm is starting.
-    if (isReturning && missing.every(({ since }) => since === null)) return [];
+    // The first manager of a new swarm is starting, or one that has just been added.
+    const { membersChanged } = situation.history.raft;
+    const isNew = reach.total === 1 || !membersChanged || situation.now - membersChanged.at < STARTS_WITHIN;
+    if (isNew && isReturning && missing.every(({ since }) => since === null)) return [];
     const since = lostSince(missing, situation);
     const fault = latest(missing.map((manager) => (isAfter(manager.since, since) ? null : manager.since)));
     const figures = {
@@ -35,6 +41,14 @@ export const quorumLost: Rule<'quorum-lost'> = {
     return [{ severity: isReturning ? 'progress' : 'problem', subject: CLUSTER, since, causes: [fault], figures }];
   },
 };
+
+/** The only managers that run were added to the Raft group and never received its log, so they know of no member. */
+function withoutMembers({ snapshot, history, quorum }: Situation): Report<'quorum-lost'>[] {
+  const last = history.raft.leaderships.at(-1);
+  if (!snapshot.quorum || !last?.ended) return [];
+  const figures = { quorum, missing: [], containers: runningContainers(snapshot) };
+  return [{ severity: 'problem', subject: CLUSTER, since: last.ended, figures }];
+}
 
 /** The quorum went with the manager that was one too many. */
 function lostSince(missing: readonly MissingManager[], { reach, history }: Situation): EventRef | null {
@@ -72,7 +86,8 @@ function missingManagers(situation: Situation): MissingManager[] {
     if (out) return { node, outage: out.outage, since: out.since, isStarting: false };
     const machine = situation.machineNamed(node);
     const record = history.nodes.machines.get(node);
-    const failed = (!machine?.raft || machine.troubles?.diskFull) && record?.managerFailed;
+    const isOnFullDisk = machine?.troubles?.diskFull && isAfter(record?.managerFailed, record?.faults.get('disk-full'));
+    const failed = (!machine?.raft || isOnFullDisk) && record?.managerFailed;
     if (failed) return { node, outage: 'error', since: failed, isStarting: false };
     const cut = machine?.raft && latest(reach.group.map(({ name }) => history.links.cutSince(node, name)));
     if (cut) return { node, outage: 'partition', since: cut, isStarting: false };

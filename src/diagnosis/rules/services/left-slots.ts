@@ -15,15 +15,27 @@ const isWantedRow = (row: TaskView | undefined): boolean => row !== undefined &&
 
 export function leftSlots(service: ServiceView, situation: Situation): LeftSlot[] {
   // The orchestrator of a replicated job creates another task for each that is missing, whatever the restart policy says.
-  if (!service.left || service.mode === 'replicated-job') return [];
-  return [...(situation.historyOf(service)?.troubled ?? [])].flatMap((slot) => {
+  if (service.mode === 'replicated-job') return [];
+  const most = Math.max(service.left ?? 0, unwantedSlots(service, situation));
+  const troubled = situation.historyOf(service)?.troubled;
+  if (most === 0 || !troubled?.size) return [];
+  // An older task can outlive many newer ones, as when a start-first update fails, and the history keeps only the newest.
+  const filled = new Set(
+    situation.snapshot.tasks.filter((task) => task.serviceId === service.id && isWanted(task)).map(({ slot }) => slot),
+  );
+  const slots = [...troubled].flatMap((slot) => {
     const record = slot.at(-1);
     const row = record && situation.tasks.get(record.id);
     if (!record || !row || record.stopped?.isRemoved) return [];
-    // An older task can outlive the newest, as when a start-first update fails.
-    if (slot.some(({ id }) => isWantedRow(situation.tasks.get(id)))) return [];
+    if (row.slot > 0 ? filled.has(row.slot) : slot.some(({ id }) => isWantedRow(situation.tasks.get(id)))) return [];
     if (!record.left && !(situation.isWatched && record.failure)) return [];
     const isFinished = row.state === 'complete' && record.left?.condition !== 'any';
     return { record, task: nameOf(row), isFinished };
   });
+  return slots.slice(0, most);
+}
+
+/** `left` counts only tasks that ended by themselves, and not those that were lost with their node or drained. */
+function unwantedSlots({ id, mode, desired, running, live }: ServiceView, { tasks, isWatched }: Situation): number {
+  return mode === 'replicated' && !isWatched ? desired - (live ?? running) - tasks.waiting(id).length : 0;
 }

@@ -16,7 +16,9 @@ export const taskWords: WordsTable<
   'task-rejected': ({ subject: { name: service }, figures }) => {
     const { task, count } = figures;
     return {
-      symptom: plural(count, { one: `${task} cannot be started.`, other: `# tasks of ${service} cannot be started.` }),
+      symptom: figures.isJob
+        ? t`The tasks of the job ${service} cannot be started.`
+        : plural(count, { one: `${task} cannot be started.`, other: `# tasks of ${service} cannot be started.` }),
       ...rejection(figures),
       command: servicePs(service),
     };
@@ -36,10 +38,12 @@ export const taskWords: WordsTable<
       symptom:
         exitCode === null
           ? t`${task} keeps exiting.`
-          : plural(slots, {
-              one: `${task} keeps exiting with code ${exitCode}.`,
-              other: `# tasks of ${service} keep exiting with code ${exitCode}.`,
-            }),
+          : figures.isJob
+            ? t`The tasks of the job ${service} keep exiting with code ${exitCode}.`
+            : plural(slots, {
+                one: `${task} keeps exiting with code ${exitCode}.`,
+                other: `# tasks of ${service} keep exiting with code ${exitCode}.`,
+              }),
       ...exitExplanation(figures),
       command: figures.reason.is === 'error' ? logsOf(service) : servicePs(service),
     };
@@ -68,10 +72,16 @@ export const taskWords: WordsTable<
     remedy: t`Run the check's command in the container with docker exec. Correct it with --health-cmd, or allow a slow start with --health-start-period.`,
   }),
   'not-restarted': ({ subject: { name: service }, figures: { task, count, policy, exit } }) => ({
-    symptom: plural(count, {
-      one: `${task} has ended, and is not restarted.`,
-      other: `# tasks of ${service} have ended, and are not restarted.`,
-    }),
+    // The container of a task that was lost with its node may still run.
+    symptom: exit
+      ? plural(count, {
+          one: `${task} has ended, and is not restarted.`,
+          other: `# tasks of ${service} have ended, and are not restarted.`,
+        })
+      : plural(count, {
+          one: `A task of ${service} is not replaced.`,
+          other: `# tasks of ${service} are not replaced.`,
+        }),
     cause: sentences(
       policyText(policy),
       exit && exit.exitCode !== null && exitText(exit),
