@@ -1,4 +1,7 @@
-/** Draws a layout. From back to front: Raft band, cards, lines, tiles and labels, flights. */
+/**
+ * Draws a layout. From back to front: Raft band, cards, lines, tiles and labels, flights. Each part names its `data-layer`
+ * and each control its `data-control`, so that a lesson can hide them without moving anything.
+ */
 
 import { plural, t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
@@ -8,17 +11,18 @@ import { useCanFault } from '../../actions/quick-actions.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useMedia } from '../../state/hooks.ts';
-import { tileInset } from './card-layout.ts';
+import { nameLineOf, tileInset } from './card-layout.ts';
 import type { Density } from './density.ts';
 import { FlightLayer } from './flight-layer.ts';
 import type { Measure } from './geometry.ts';
-import type { Layout, Tray } from './layout.ts';
+import type { Layout } from './layout.ts';
 import { ClientLines, NetworkLine, NetworkNames, PortLabel } from './networks.tsx';
 import { NodeCard } from './node-card.tsx';
 import { diagramHandlers } from './pointer.ts';
 import { RaftArcs, RaftBands } from './raft-group.tsx';
 import { TaskTile } from './task-tile.tsx';
 import { useTileMotion } from './tile-motion.ts';
+import type { Tray } from './tray.ts';
 import './overview.css';
 
 export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: Measure }): JSX.Element {
@@ -47,6 +51,7 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
     <div
       ref={root}
       data-density={density.name}
+      data-pinned={density.isPinned}
       data-wrapped={layout.rows.length > 1 || undefined}
       className="overview"
       style={{ width, height, ...sizesOf(density) }}
@@ -64,10 +69,10 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
           <NetworkLine key={network.id} layout={layout} network={network} />
         ))}
         <Partitions layout={layout} />
-        <g ref={trails} data-transient />
+        <g ref={trails} data-transient data-layer="network" />
       </svg>
-      {model.networks.map((network) => (
-        <NetworkNames key={network.id} layout={layout} network={network} measure={measure} />
+      {layout.rows.map((row) => (
+        <NetworkNames key={row.top} layout={layout} row={row} measure={measure} />
       ))}
       {cards.map((card) => card.portLabel && <PortLabel key={card.node.name} card={card} mode="ingress" />)}
       {cards.map((card) => card.hostPortLabel && <PortLabel key={card.node.name} card={card} mode="host" />)}
@@ -85,6 +90,7 @@ function sizesOf(density: Density): CSSProperties {
     '--status': density.status,
     '--status-line': density.statusLine,
     '--task-name': density.taskName,
+    '--name-line': nameLineOf(density),
     '--task-state': density.taskState,
     '--label': density.label,
     '--kill': density.killButton,
@@ -110,6 +116,7 @@ function PendingTray({ tray: { box, title, tiles, more, density } }: { tray: Tra
     <div
       role="group"
       aria-label={plural(count, { one: '# task without a node', other: '# tasks without a node' })}
+      data-layer="tasks"
       className="overview-tray"
       style={{ left: box.x, top: box.y, width: box.w, height: box.h, ...sizesOf(density) }}
     >

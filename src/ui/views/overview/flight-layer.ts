@@ -114,8 +114,8 @@ export class FlightLayer {
   }
 
   #create(flight: Flight): Drawing {
-    const marker = this.#add('overview-flight');
     const { source, kind, label } = flight;
+    const marker = this.#add('overview-flight', 'from' in source ? 'managers' : 'network');
     marker.dataset.flight = kind;
     if ('from' in source) Object.assign(marker.dataset, { from: source.from, to: source.to });
     else Object.assign(marker.dataset, { from: source.entry ?? '', to: source.server?.container ?? '' });
@@ -175,7 +175,7 @@ export class FlightLayer {
     const leftEdge = (y: number): number => (hasNameColumn && y < (rows[0]?.bottom ?? 0) ? left - 10 : 0);
     const inside = ({ x, y }: Point): Point => ({
       x: Math.max(leftEdge(y) + width / 2, Math.min(this.#layout.width - width / 2, x)),
-      y,
+      y: width > 0 ? Math.min(this.#layout.height - LABEL_HEIGHT / 2, y) : y,
     });
     if (width > 0) {
       const box = { x: inside(at).x - width / 2, y: at.y - LABEL_HEIGHT / 2, w: width, h: LABEL_HEIGHT };
@@ -208,9 +208,10 @@ export class FlightLayer {
     drawing.isRinged = true;
   }
 
-  #add(className: string): HTMLElement {
+  #add(className: string, layer: 'managers' | 'network' = 'network'): HTMLElement {
     const element = document.createElement('div');
     element.className = className;
+    element.dataset.layer = layer;
     this.#markers.append(element);
     return element;
   }
