@@ -3,6 +3,8 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator } from '@playwright/test';
 import { openBrowser } from './support/browser-window.ts';
 import { expectCleanLayout, laptopSizes, phoneSize } from './support/layout-checks.ts';
+import { lowStages, resizeStage } from './support/low-stages.ts';
+import { deployRealStacks } from './support/real-stacks.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 
 const votingApp = `version: "3.8"
@@ -341,6 +343,50 @@ for (const start of ['first-swarm', 'voting-app', '7+0', '10x40'])
       if (await back.isVisible()) await back.click();
     }
   });
+
+for (const start of ['first-swarm', 'microservices', 'real stacks'])
+  test(`a low view shows the whole route with ${start} @long`, async ({ swarm }) => {
+    test.slow();
+    const { page } = swarm;
+    await swarm.open(start === 'real stacks' ? './' : `./?start=${start}`);
+    if (start === 'real stacks') await deployRealStacks(swarm);
+    const network = await Network.open(swarm);
+    await network.send(start === 'real stacks' ? 'node1:8080' : 'node1:80', 0.5);
+    for (const { mayScroll, ...size } of lowStages) {
+      const name = await resizeStage(page, size);
+      await network.depth('Client, node, task');
+      await expectCleanLayout(network.view, `the route at ${name}`, { mayScroll });
+      // The layout check reads font sizes, and would not notice a picture that is scaled down.
+      const port = await network.view.getByRole('button', { name: /^Send a request to node1/ }).evaluate(scaleOf);
+      expect(port, `the scale at ${name}`).toBeGreaterThan(0.98);
+      await network.depth('VIP, DNS, VXLAN');
+      await expectCleanLayout(network.steps.locator('..'), `the steps at ${name}`, { mayScroll });
+      await network.showNetworks();
+      await expectCleanLayout(network.view, `the networks at ${name}`, { mayScroll: true, ignore: 'thead' });
+      const back = network.view.getByRole('button', { name: 'Show this request' });
+      if (await back.isVisible()) await back.click();
+      await network.depth('Hop table');
+      await expectCleanLayout(network.view, `the hops at ${name}`, { mayScroll: true, ignore: 'thead' });
+    }
+  });
+
+const scaleOf = (element: HTMLElement): number => element.getBoundingClientRect().width / element.offsetWidth;
+
+test('a low view names both ends of a request between services with long names @long', async ({ swarm }) => {
+  await swarm.open();
+  await deployRealStacks(swarm);
+  const network = await Network.open(swarm);
+  const client = 'production-webshop-europe_recommendation-engine';
+  const inside = `docker exec $(docker ps -q -f name=${client})`;
+  await swarm.run(await machineOf(swarm, client), `${inside} curl -s -m 3 storefront-frontend`);
+  for (const { mayScroll, ...size } of lowStages) {
+    const name = await resizeStage(swarm.page, size);
+    await expectCleanLayout(network.view, name, { mayScroll });
+    if (size.width < 1366) continue;
+    for (const text of ['recommendation-engine.1', 'storefront-frontend.3', 'production-webshop-europe_services'])
+      await expect(network.view.getByText(text, { exact: true })).toBeVisible();
+  }
+});
 
 async function seriousFindings({ page }: SwarmPage): Promise<string[]> {
   const axe = new AxeBuilder({ page }).include('#stage');

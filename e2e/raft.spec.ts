@@ -2,6 +2,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
 import { expectCleanLayout, laptopSizes, phoneSize } from './support/layout-checks.ts';
+import { lowStages, resizeStage } from './support/low-stages.ts';
 import { test } from './support/swarm-page.ts';
 
 test('killing the leader runs down the timers and shows the election as a sequence', async ({ swarm }) => {
@@ -78,5 +79,24 @@ for (const managers of [1, 3, 5, 7]) {
     }
     await page.setViewportSize(phoneSize);
     await expectCleanLayout(page.locator('#stage'), 'a phone', { mayScroll: true, smallestTarget: 44 });
+  });
+}
+
+for (const managers of [3, 5]) {
+  test(`a low view shows all ${managers} managers during an election @long`, async ({ swarm }) => {
+    const { page } = swarm;
+    await swarm.open(`./?lens=raft&start=${managers}+0`);
+    await page.getByRole('button', { name: 'Kill node1', exact: true }).click();
+    for (let number = 3; number <= managers; number++)
+      await page.evaluate((name) => window.swarmscope.fault('link-cut', 'node2', name), `node${number}`);
+    if (managers === 5) await page.getByRole('button', { name: 'Kill node5', exact: true }).click();
+    await swarm.advanceUntil('an election', ({ machines }) => machines.some(({ raft }) => raft?.role === 'candidate'));
+    const chart = page.getByRole('region', { name: 'Message sequence chart' });
+    for (const { mayScroll, ...size } of lowStages) {
+      const name = await resizeStage(page, size);
+      await expectCleanLayout(page.getByRole('region', { name: 'Managers' }), `the ring at ${name}`, { mayScroll });
+      await expectCleanLayout(page.locator('#stage'), `the view at ${name}`, { mayScroll: true });
+      if (!mayScroll) await expect(chart.getByRole('listitem').last()).toBeInViewport();
+    }
   });
 }

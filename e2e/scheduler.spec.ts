@@ -2,6 +2,8 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
 import { expectCleanLayout, laptopSizes, phoneSize } from './support/layout-checks.ts';
+import { lowStages, resizeStage } from './support/low-stages.ts';
+import { deployRealStacks } from './support/real-stacks.ts';
 import { test } from './support/swarm-page.ts';
 
 test('an update goes through the slots two at a time, and failed tasks are replaced', async ({ swarm }) => {
@@ -101,3 +103,29 @@ for (const start of ['first-swarm', 'voting-app', '10x40']) {
     }
   });
 }
+
+for (const start of ['first-swarm', 'microservices']) {
+  test(`a low view shows the whole decision and history in ${start} @long`, async ({ swarm }) => {
+    await swarm.open(`./?lens=orchestration&start=${start}`);
+    await swarm.advance(5);
+    await expect(swarm.page.getByRole('region', { name: 'Scheduling decision' })).toContainText('Rank');
+    for (const { mayScroll, ...size } of lowStages)
+      await expectCleanLayout(swarm.page.locator('#stage'), await resizeStage(swarm.page, size), { mayScroll });
+  });
+}
+
+test('a low view writes the stack of a long name once @long', async ({ swarm }) => {
+  test.slow();
+  const { page } = swarm;
+  await swarm.open('./?lens=orchestration');
+  await deployRealStacks(swarm);
+  for (const service of ['storefront-frontend', 'synonyms-database']) {
+    await page.getByRole('button', { name: /^production-\S+ \d+\/\d+$/ }).click();
+    await page.getByRole('menuitemradio', { name: service }).click();
+    await expect(page.getByRole('heading', { name: new RegExp(`^Why ${service}\\.\\d `) })).toBeVisible();
+    for (const { mayScroll, ...size } of lowStages) {
+      const name = await resizeStage(page, size);
+      await expectCleanLayout(page.locator('#stage'), `${service} at ${name}`, { mayScroll });
+    }
+  }
+});

@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { Candidate } from '../../../protocol/network-view.ts';
+import { useShortNames } from '../short-names.ts';
 import { withoutIds } from './names.ts';
 
 interface Props {
@@ -14,6 +15,7 @@ interface Props {
 }
 
 export function Candidates({ candidates, choice, stale, limit = candidates.length }: Props): JSX.Element {
+  const shorten = useShortNames();
   const size = candidates.length > limit ? limit - 1 : limit;
   const chosen = candidates.findIndex(({ endpoint }) => endpoint === choice);
   const first = Math.max(0, Math.min(chosen - 1, candidates.length - size));
@@ -28,17 +30,17 @@ export function Candidates({ candidates, choice, stale, limit = candidates.lengt
           <li
             key={endpoint}
             aria-current={isChosen || undefined}
-            className={`flex gap-2 rounded-control px-1.5 py-px ${isChosen ? 'bg-inverse font-bold text-on-inverse' : ''}`}
+            className={`flex flex-wrap gap-x-2 rounded-control px-1.5 py-px in-data-compact:py-0 ${isChosen ? 'bg-inverse font-bold text-on-inverse' : ''}`}
           >
-            <span className="min-w-0 truncate" title={name}>
-              {withoutIds(name)}
+            <span className="min-w-0 wrap-anywhere" title={name}>
+              {shorten(withoutIds(name))}
             </span>
             {note && <span className={`flex-none font-bold ${isChosen ? '' : 'text-danger'}`}>{note}</span>}
             <span className="ml-auto font-mono">{address}</span>
           </li>
         );
       })}
-      {count > 0 && <li className="px-1.5 py-px text-t2">{t`+${count} more`}</li>}
+      {count > 0 && <li className="px-1.5 py-px text-t2 in-data-compact:py-0">{t`+${count} more`}</li>}
     </ul>
   );
 }

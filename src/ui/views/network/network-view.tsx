@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { Network, Play } from 'lucide-react';
-import { type JSX, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { type JSX, type ReactNode, useEffect, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { FlowView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -18,6 +18,8 @@ import { isComparisonFrame } from '../../state/is-comparison-frame.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { send } from '../../state/worker-client.ts';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
+import { useElementSize } from '../canvas/element-size.ts';
+import { isCompactView } from '../compact-view.ts';
 import { ExampleBar } from './example-bar.tsx';
 import { HopTable } from './hop-table.tsx';
 import { NetworksTable } from './networks-table.tsx';
@@ -50,7 +52,8 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   // A comparison applies its own actions to both sides at once.
   const canSend = useComparison((state) => state.active === null) && !isComparisonFrame();
   const [showsNetworks, setShowsNetworks] = useState(false);
-  const [body, size] = useSize();
+  const [root, viewSize] = useElementSize<HTMLElement>();
+  const [body, size] = useElementSize<HTMLDivElement>();
   const traced = shownFlow(snapshot.network, selection, picked);
   const sample = useSample(snapshot, depth !== 'route');
   const flow = traced ?? sample;
@@ -67,12 +70,15 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   }, [depth]);
 
   const isNarrow = size.width < NARROW;
+  const isCompact = isCompactView(viewSize) && !isNarrow;
   const isTall = size.height >= TALL && size.width >= 1100;
   const hasNetworks = depth === 'steps' && (showsNetworks || isTall || !route);
   const hasSteps = depth === 'steps' && (!showsNetworks || isTall);
   return (
     <section
+      ref={root}
       data-stage
+      data-compact={isCompact || undefined}
       aria-label={t`Network`}
       className="@container flex h-full w-full flex-col overflow-y-auto bg-stage"
     >
@@ -82,7 +88,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
         {canSend && <ExamplesMenu isIconOnly={isNarrow} />}
         {canSend && port && <SendControls machines={machines} ports={ports} port={port} />}
       </div>
-      <Summary snapshot={snapshot} route={route} port={port} canSend={canSend} isTraced={traced !== null}>
+      <Summary {...{ snapshot, route, port, canSend, isCompact }} isTraced={traced !== null}>
         {depth === 'steps' && route && !isTall && (
           <Button size="small" icon={Network} onClick={() => setShowsNetworks(!showsNetworks)}>
             {showsNetworks ? t`Show this request` : t`Show all networks`}
@@ -97,15 +103,15 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
         id="network-depth"
         role="tabpanel"
         aria-labelledby={`network-depth-tab-${depth}`}
-        className="flex min-h-0 flex-1 flex-col overflow-x-hidden overflow-y-auto @max-[440px]:flex-none"
+        className="flex min-h-24 flex-1 flex-col overflow-x-hidden overflow-y-auto @max-[440px]:flex-none"
       >
         {depth === 'route' && size.width > 0 && (
           <RouteDiagram
             model={routeModel(snapshot, machines, route, port ?? { service: services[0] })}
-            {...{ snapshot, route, size, canSend }}
+            {...{ route, size, canSend }}
           />
         )}
-        {hasSteps && route && <RouteSteps snapshot={snapshot} route={route} />}
+        {hasSteps && route && <RouteSteps snapshot={snapshot} route={route} isCompact={isCompact} />}
         {hasNetworks && <NetworksTable machines={machines} services={services} />}
         {depth === 'hops' &&
           (route ? (
@@ -142,20 +148,6 @@ function useSample({ network, now }: Snapshot, isHeld: boolean): FlowView | null
   return isValid ? held.sample : latest;
 }
 
-function useSize() {
-  const element = useRef<HTMLDivElement>(null);
-  const [size, setSize] = useState({ width: 0, height: 0 });
-  useLayoutEffect(() => {
-    const target = element.current!;
-    const measure = () => setSize({ width: target.clientWidth, height: target.clientHeight });
-    const observer = new ResizeObserver(measure);
-    observer.observe(target);
-    measure();
-    return () => observer.disconnect();
-  }, []);
-  return [element, size] as const;
-}
-
 function DepthTabs({ depth }: { depth: Depth }) {
   return (
     <TabList<Depth>
@@ -182,10 +174,11 @@ interface SummaryProps {
   port: PublishedPort | undefined;
   canSend: boolean;
   isTraced: boolean;
+  isCompact: boolean;
   children: ReactNode;
 }
 
-function Summary({ snapshot, route, port, canSend, isTraced, children }: SummaryProps) {
+function Summary({ snapshot, route, port, canSend, isTraced, isCompact, children }: SummaryProps) {
   const { isWaiting, error } = useSender();
   const isPaused = useCluster((state) => !state.time.playing);
   const isFiltered = useFilter((state) => state.text.trim() !== '');
@@ -196,13 +189,13 @@ function Summary({ snapshot, route, port, canSend, isTraced, children }: Summary
   else if (isWaiting && route?.status !== 'pending') text = { lead: t`The request is on its way.`, explanation: '' };
   else text = route ? routeText(snapshot, route) : invitation(port, isFiltered, canSend);
   return (
-    <div className="flex min-h-11 flex-none flex-wrap items-center gap-x-2 px-4 py-0.5 phone:px-2.5">
+    <div className="flex min-h-11 flex-none flex-wrap items-center gap-x-2 px-4 py-0.5 in-data-compact:min-h-8 in-data-compact:py-0 phone:px-2.5">
       <p
         role="status"
         // Samples of the background traffic change every few seconds and would talk over everything else.
         aria-live={isTraced ? 'polite' : 'off'}
         aria-label={t`Outcome of the request`}
-        className="min-w-0 flex-1 basis-80 text-large leading-5 @max-[900px]:text-lens @max-[440px]:min-h-[60px]"
+        className={`min-w-0 flex-1 basis-80 ${isCompact ? 'text-body/4' : 'text-large leading-5 @max-[900px]:text-lens @max-[440px]:min-h-[60px]'}`}
       >
         <b className={hasFailed ? 'text-danger' : ''}>{text.lead}</b> {text.explanation}
       </p>

@@ -1,7 +1,7 @@
 /** Shows every overlay network node by node: the containers on it, each node's load balancers, the traffic, and the state of gossip. */
 import { plural, t } from '@lingui/core/macro';
 import { Split } from 'lucide-react';
-import { type JSX, useState } from 'react';
+import { type JSX, type RefObject, useLayoutEffect, useState } from 'react';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { BalancerView, EndpointView, LoadFailure, LoadView, OverlayView } from '../../../protocol/network-view.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
@@ -11,6 +11,8 @@ import { dropReasonText } from '../../narration/reasons.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { serviceWithId } from '../../state/rows.ts';
+import { useElementSize } from '../canvas/element-size.ts';
+import { useShortNames } from '../short-names.ts';
 import { Candidates } from './candidates.tsx';
 import { gapsOf } from './gossip-gap.ts';
 import { gapSentences, membershipSentences } from './gossip-text.ts';
@@ -24,6 +26,7 @@ const REFRESH_MS = 400;
 const MAX_NODES = 50;
 const MAX_CONTAINERS = 24;
 const MAX_GOSSIP_SENTENCES = 3;
+const LEAST_COLUMNS_WIDTH = 728;
 
 const readSnapshot = () => useCluster.getState().snapshot;
 
@@ -38,6 +41,7 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
   const [meter] = useState(() => new LoadMeter());
   const colorOf = useNetworkColour();
   const highlight = useHighlight();
+  const [scroller, isStacked] = useStacking(new Set(snapshot?.network?.overlays.map(({ name }) => name)).size);
   if (!snapshot?.network) return null;
   const { overlays, endpoints, balancers, loads } = snapshot.network;
   const networks = [...new Map(overlays.map((overlay) => [overlay.network, overlay])).values()].sort(
@@ -51,14 +55,17 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
   const shownServices = new Set<string | null>([null, ...services.map(({ id }) => id)]);
   const hidden = machines.length - MAX_NODES;
   return (
-    <section aria-label={t`Overlay networks`} className="flex min-h-40 flex-1 flex-col border-t border-line">
+    <section
+      aria-label={t`Overlay networks`}
+      data-stacked={isStacked || undefined}
+      className="flex min-h-40 flex-1 flex-col border-t border-line in-data-compact:min-h-24"
+    >
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard. */}
-      <div tabIndex={0} className="relative min-h-0 flex-1 overflow-auto px-4">
-        {/* Where the view is narrow, the cells of a row are stacked. */}
-        <table className="w-full border-collapse text-left text-small @max-[760px]:[&_:is(th,td)]:block @max-[760px]:[&_th]:w-auto">
-          <thead className="top-0 z-10 bg-stage @min-[760px]:sticky">
-            <tr>
-              <th scope="col" className="w-px py-1 pr-4 font-normal text-t2 @max-[760px]:sr-only">{t`Node`}</th>
+      <div ref={scroller} tabIndex={0} className="relative min-h-0 flex-1 overflow-auto px-4">
+        <table className="w-full border-collapse text-left text-small in-data-stacked:[&_:is(th,td)]:block in-data-stacked:[&_th]:w-auto">
+          <thead className={isStacked ? undefined : 'sticky top-0 z-10 bg-stage'}>
+            <tr className="in-data-stacked:flex in-data-stacked:flex-wrap">
+              <th scope="col" className="w-px py-1 pr-4 font-normal text-t2 in-data-stacked:sr-only">{t`Node`}</th>
               {networks.map((overlay) => (
                 <NetworkHeading key={overlay.network} overlay={overlay} color={colorOf(overlay.name)} />
               ))}
@@ -98,7 +105,7 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
                         snapshot={snapshot}
                         network={network}
                         label={
-                          <b className="@min-[760px]:hidden" style={{ color: colorOf(name) }}>
+                          <b className="hidden in-data-stacked:block" style={{ color: colorOf(name) }}>
                             {name}
                           </b>
                         }
@@ -133,6 +140,18 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
       <Status snapshot={snapshot} loads={loads.filter(({ running }) => running)} />
     </section>
   );
+}
+
+/** Returns a ref for the table's scroller, and whether the cells of each row are stacked because the columns do not fit. */
+function useStacking(columns: number): [RefObject<HTMLDivElement | null>, boolean] {
+  const [scroller, { width }] = useElementSize<HTMLDivElement>();
+  const [tooWide, setTooWide] = useState({ columns: 0, width: 0 });
+  const isStacked = width < LEAST_COLUMNS_WIDTH || (tooWide.columns === columns && tooWide.width === width);
+  useLayoutEffect(() => {
+    const element = scroller.current;
+    if (element && !isStacked && element.scrollWidth > element.clientWidth) setTooWide({ columns, width });
+  });
+  return [scroller, isStacked];
 }
 
 function NetworkHeading({ overlay, color }: { overlay: OverlayView; color: string }) {
@@ -184,13 +203,14 @@ interface MembersProps {
 function Members({ snapshot, network, label, balancers, endpoints, rates }: MembersProps) {
   const theme = useCluster((state) => state.theme);
   const highlight = useHighlight();
+  const shorten = useShortNames();
   const count = endpoints.length - MAX_CONTAINERS;
   if (balancers.length + endpoints.length === 0) return null;
   return (
     <div className="flex flex-wrap items-center gap-1 py-1">
       {label}
       {balancers.map((balancer) => (
-        <Balancer key={balancer.key} snapshot={snapshot} balancer={balancer} />
+        <Balancer key={balancer.key} snapshot={snapshot} balancer={balancer} label={shorten(balancer.name)} />
       ))}
       {endpoints.slice(0, MAX_CONTAINERS).map((endpoint) => {
         const ref: ObjectRef = endpoint.task ? `task:${endpoint.task}` : `container:${endpoint.container}`;
@@ -207,7 +227,7 @@ function Members({ snapshot, network, label, balancers, endpoints, rates }: Memb
             style={{ background: fill, borderColor: edge, color: ink }}
             className={`flex h-6 items-center gap-1.5 rounded-control border px-1.5 text-caption whitespace-nowrap phone:h-11 ${highlight(ref)}`}
           >
-            <b>{withoutIds(endpoint.name)}</b>
+            <b>{shorten(withoutIds(endpoint.name))}</b>
             <span className="font-mono">{endpoint.interfaces.find((one) => one.network === network)?.address}</span>
             {endpoint.service !== null && endpoint.binding !== 'enabled' && <span>{t`no new connections`}</span>}
             {rate !== undefined && <b>{rateText(rate)}</b>}
@@ -219,7 +239,7 @@ function Members({ snapshot, network, label, balancers, endpoints, rates }: Memb
   );
 }
 
-function Balancer({ snapshot, balancer }: { snapshot: Snapshot; balancer: BalancerView }) {
+function Balancer({ snapshot, balancer, label }: { snapshot: Snapshot; balancer: BalancerView; label: string }) {
   const { name: service, machine: node, virtualIp, destinations } = balancer;
   const gap = gapsOf(snapshot).get(balancer.key);
   const pointer = snapshot.network?.pointers.find((one) => one.balancer === balancer.key);
@@ -247,11 +267,15 @@ function Balancer({ snapshot, balancer }: { snapshot: Snapshot; balancer: Balanc
       )}
     >
       <span className="text-caption">
-        {plural(tasks, { one: `${service} VIP: # task`, other: `${service} VIP: # tasks` })}
+        {balancerText(label, tasks)}
         {gap && ` (${t`out of date`})`}
       </span>
     </Popover>
   );
+}
+
+function balancerText(service: string, tasks: number): string {
+  return plural(tasks, { one: `${service} VIP: # task`, other: `${service} VIP: # tasks` });
 }
 
 function Status({ snapshot, loads }: { snapshot: Snapshot; loads: readonly LoadView[] }) {

@@ -9,7 +9,7 @@ export function PacketHeaders({ hop }: { hop: Hop }): JSX.Element {
   const outer = decapsulates(hop) ? undefined : hop.encapsulation;
   const protocol = hop.after.protocol.toUpperCase();
   const inner = (
-    <div className="rounded-control border border-line2 bg-stage px-2 py-0.5">
+    <div className="rounded-control border border-line2 bg-stage px-2 py-0.5 in-data-compact:px-1 in-data-compact:py-0">
       <p className="font-semibold">{outer ? t`Inner packet (${protocol})` : t`Packet (${protocol})`}</p>
       <Addresses src={hop.after.src} dst={hop.after.dst} before={hop.before} />
     </div>
@@ -18,7 +18,7 @@ export function PacketHeaders({ hop }: { hop: Hop }): JSX.Element {
   const { vni, mtu, port, encrypted } = outer;
   const spi = `0x${encrypted?.spi}`;
   return (
-    <div className="rounded-control border border-t1 bg-raise px-1.5 pt-0.5 pb-1.5 text-caption">
+    <div className="rounded-control border border-t1 bg-raise px-1.5 pt-0.5 pb-1.5 text-caption in-data-compact:px-1 in-data-compact:pt-0 in-data-compact:pb-0.5 in-data-compact:leading-3.5">
       <p className="font-semibold">{t`UDP ${port}, VNI ${vni}, MTU ${mtu}`}</p>
       {encrypted && (
         <p className="flex items-center gap-1 font-semibold">
@@ -26,7 +26,7 @@ export function PacketHeaders({ hop }: { hop: Hop }): JSX.Element {
           {t`IPsec ESP, SPI ${spi}`}
         </p>
       )}
-      <div className="pb-1">
+      <div className="pb-1 in-data-compact:pb-0">
         <Addresses src={outer.outerSrc} dst={outer.outerDst} />
       </div>
       {inner}

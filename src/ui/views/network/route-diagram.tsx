@@ -2,12 +2,12 @@
 import { plural, t } from '@lingui/core/macro';
 import { Check, Laptop, Package, SquareTerminal, X } from 'lucide-react';
 import { type CSSProperties, type JSX, useEffect, useRef } from 'react';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box, Point } from '../../state/geometry.ts';
 import { useMedia } from '../../state/hooks.ts';
-import { containerName, targetName } from './names.ts';
+import { nameLines, useShortNames } from '../short-names.ts';
+import { targetName } from './names.ts';
 import { useNetworkColour } from './network-colour.ts';
 import { objectProps, useHighlight } from './object-props.ts';
 import type { Route } from './route.ts';
@@ -15,16 +15,17 @@ import { layoutRoute, type NodeLayout, pathOf, type RouteLayout } from './route-
 import type { RouteModel } from './route-model.ts';
 import { sendRequest } from './send-request.ts';
 
-const MIN_HEIGHT = 216;
 const MAX_HEIGHT = 330;
 /** The picture is designed for this size, and magnified where there is more space. */
 const DESIGN = { width: 1280, height: 280 };
-const MIN_SCALE = 0.7;
 const MAX_SCALE = 1.5;
+/** Captions with a name longer than this are set smaller. */
+const LONG_CAPTION = 18;
 const FLIGHT_MS = 1500;
+/** The average width of a character of a task's name, in its smaller size. */
+const NAME_CHARACTER_WIDTH = 7.2;
 
 interface Props {
-  snapshot: Snapshot;
   model: RouteModel;
   route: Route | null;
   size: { width: number; height: number };
@@ -34,11 +35,10 @@ interface Props {
 const place = ({ x, y, w, h }: Box): CSSProperties => ({ position: 'absolute', left: x, top: y, width: w, height: h });
 const line = (points: readonly Point[]): string => `M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`;
 
-export function RouteDiagram({ snapshot, model, route, size, canSend }: Props): JSX.Element {
-  const leastScale = Math.max(MIN_SCALE, Math.min(1, size.height / MIN_HEIGHT));
-  const scale = Math.max(leastScale, Math.min(MAX_SCALE, size.width / DESIGN.width, size.height / DESIGN.height));
+export function RouteDiagram({ model, route, size, canSend }: Props): JSX.Element {
+  const scale = Math.max(1, Math.min(MAX_SCALE, size.width / DESIGN.width, size.height / DESIGN.height));
   const width = size.width / scale;
-  const layout = layoutRoute(model, route, width, Math.max(MIN_HEIGHT, Math.min(MAX_HEIGHT, size.height / scale)));
+  const layout = layoutRoute(model, route, width, Math.min(MAX_HEIGHT, size.height / scale));
   const path = route ? pathOf(layout, route) : [];
   const highlight = useHighlight();
   return (
@@ -54,10 +54,15 @@ export function RouteDiagram({ snapshot, model, route, size, canSend }: Props): 
         ))}
         <Lines layout={layout} model={model} route={route} path={path} width={width} />
         {route && route.status !== 'pending' && <Packet key={route.flow.id} path={line(path)} />}
-        <Client snapshot={snapshot} route={route} box={layout.client} />
+        <Client model={model} route={route} layout={layout} />
         <Captions layout={layout} model={model} />
         {layout.nodes.map((node) => (
-          <NodeContents key={node.node.name} {...{ node, model, route, canSend }} isColumn={layout.isColumn} />
+          <NodeContents
+            key={node.node.name}
+            {...{ node, model, route, canSend }}
+            isColumn={layout.isColumn}
+            isLow={layout.isLow}
+          />
         ))}
         {route && (route.drop || route.status === 'failed') && <DropMark at={path.at(-1)!} />}
       </div>
@@ -150,26 +155,29 @@ function DropMark({ at }: { at: Point }) {
   );
 }
 
-function Client({ snapshot, route, box }: { snapshot: Snapshot; route: Route | null; box: Box }) {
+function Client({ model, route, layout }: { model: RouteModel; route: Route | null; layout: RouteLayout }) {
+  const { client: box, isLow } = layout;
   const origin = route?.flow.origin ?? { kind: 'outside' };
   const node = origin.kind === 'outside' ? '' : origin.machine;
   const [Icon, name, where] =
     origin.kind === 'container'
-      ? [Package, containerName(snapshot, origin.container), t`container on ${node}`]
+      ? [Package, model.client ?? '', t`container on ${node}`]
       : origin.kind === 'host'
         ? [SquareTerminal, t`Client`, t`shell on ${node}`]
         : [Laptop, t`Client`, t`outside the cluster`];
   const isOneLine = box.h < 40;
+  const nameWidth = box.w - 42;
+  const isSmall = isLow || name.length * 9.5 > nameWidth;
   const request = route ? `${origin.kind === 'outside' && box.w > 150 ? 'curl ' : ''}${targetName(route.flow)}` : '';
   return (
     <div
       style={place(box)}
       className={`flex rounded-card border-2 border-t1 bg-stage px-2 ${isOneLine ? 'items-center gap-2' : 'flex-col justify-center'}`}
     >
-      <p className="flex items-center gap-1.5 text-large font-bold">
-        <Icon size={18} aria-hidden="true" className="flex-none" />
+      <p className={`flex items-center gap-1.5 font-bold ${isSmall ? 'text-small/4' : 'text-large'}`}>
+        <Icon size={isSmall ? 16 : 18} aria-hidden="true" className="flex-none" />
         <span className="truncate" title={name}>
-          {name}
+          {nameLines(name, Math.floor(nameWidth / NAME_CHARACTER_WIDTH), false)}
         </span>
       </p>
       {!isOneLine && <p className="truncate text-caption text-t2">{where}</p>}
@@ -184,14 +192,18 @@ function Captions({ layout, model: { network, service, port } }: { layout: Route
   const color = useNetworkColour()(network?.name ?? '');
   const align = layout.isColumn ? 'justify-end' : 'text-right';
   const name = network?.name ?? '';
-  const serviceName = service?.name ?? '';
+  const serviceName = useShortNames()(service?.name ?? '');
+  const isSmall = layout.isLow || Math.max(name.length, serviceName.length) > LONG_CAPTION;
+  const heading = isSmall ? 'text-small/4' : 'text-lens';
   const count = layout.moreNodes?.count ?? 0;
   return (
     <>
       {network && layout.overlayLabel && (
         <p style={place(layout.overlayLabel)} className={`flex flex-col ${align}`}>
-          <b style={{ color }} className="truncate text-lens">
-            {network.isMesh ? t`Routing mesh` : name}
+          <b style={{ color }} title={name} className={`truncate ${heading}`}>
+            {network.isMesh
+              ? t`Routing mesh`
+              : nameLines(name, Math.floor(layout.overlayLabel.w / NAME_CHARACTER_WIDTH), false)}
           </b>
           <span className="text-caption text-t2">{network.isMesh ? t`${name} network` : t`overlay network`}</span>
         </p>
@@ -203,8 +215,8 @@ function Captions({ layout, model: { network, service, port } }: { layout: Route
       )}
       {layout.tasksLabel && service && !layout.moreNodes && (
         <p style={place(layout.tasksLabel)} className="flex flex-col text-right">
-          <b className="line-clamp-2 text-lens break-words">{t`Tasks of ${serviceName}`}</b>
-          <span className="text-caption text-t2">{t`one container each`}</span>
+          <b className={`line-clamp-2 flex-none break-words ${heading}`}>{t`Tasks of ${serviceName}`}</b>
+          {layout.tasksLabel.h >= 48 && <span className="text-caption text-t2">{t`one container each`}</span>}
         </p>
       )}
       {layout.moreNodes && (
@@ -219,9 +231,10 @@ function Captions({ layout, model: { network, service, port } }: { layout: Route
 interface NodeProps extends Pick<Props, 'model' | 'route' | 'canSend'> {
   node: NodeLayout;
   isColumn: boolean;
+  isLow: boolean;
 }
 
-function NodeContents({ node: layout, model, route, canSend, isColumn }: NodeProps) {
+function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: NodeProps) {
   const {
     node: { name: node, problem, port: state },
     tasks,
@@ -247,7 +260,7 @@ function NodeContents({ node: layout, model, route, canSend, isColumn }: NodePro
         style={place(label)}
         className={`flex ${isColumn ? 'flex-col justify-between text-left' : 'flex-wrap content-center items-baseline justify-center gap-x-2'}`}
       >
-        <b className={`truncate ${label.w < 100 ? 'text-lens' : 'text-heading'}`}>{node}</b>
+        <b className={`truncate ${isLow || label.w < 100 ? 'text-lens' : 'text-heading'}`}>{node}</b>
         {problem && <span className="truncate text-caption font-semibold text-danger">{problem}</span>}
       </button>
       {port !== null && (
@@ -277,23 +290,25 @@ function NodeContents({ node: layout, model, route, canSend, isColumn }: NodePro
         const hasAnswered = isChosen && route?.status === 'answered';
         const paint = task.isGone ? {} : { background: identity.fill, borderColor: identity.edge, color: identity.ink };
         const note = task.isGone ? t`not running` : hasAnswered ? t`answered` : '';
+        const lines = nameLines(task.name, Math.floor((box.w - 10) / NAME_CHARACTER_WIDTH), box.h >= 32);
+        const hasNote = box.h >= 26 + 14 * lines.length && box.w >= 76;
         return (
           <button
             key={task.ref}
             type="button"
-            title={task.name}
+            title={task.fullName}
             aria-current={isChosen || undefined}
             {...objectProps(task.ref)}
             style={{ ...place(box), ...paint }}
             className={`flex flex-col items-center justify-center rounded-control border px-1 ${task.isGone ? 'border-dashed border-danger bg-stage text-danger' : ''} ${isChosen && !task.isGone ? 'outline-3 outline-t1' : highlight(task.ref)}`}
           >
             <b
-              className={`max-w-full truncate ${box.h >= 40 && box.w >= task.name.length * 9.5 ? 'text-large' : 'text-small'}`}
+              className={`max-w-full whitespace-pre ${box.h >= 40 && box.w >= task.name.length * 9.5 ? 'text-large' : 'text-small/3.5'}`}
             >
-              {task.name}
+              {lines.join('\n')}
             </b>
             {note && (
-              <span className={box.h >= 40 && box.w >= 76 ? 'flex items-center gap-0.5 text-caption' : 'sr-only'}>
+              <span className={hasNote ? 'flex items-center gap-0.5 text-caption' : 'sr-only'}>
                 {hasAnswered && !task.isGone && <Check size={13} strokeWidth={3} aria-hidden="true" />}
                 {note}
               </span>

@@ -23,6 +23,8 @@ export interface NodeLayout {
 export interface RouteLayout {
   height: number;
   isColumn: boolean;
+  /** The row has little height, so its lines are shorter and its text is smaller. */
+  isLow: boolean;
   client: Box;
   nodes: NodeLayout[];
   overlay: [Point, Point];
@@ -40,6 +42,13 @@ const MIN_NODE_WIDTH = 84;
 const MAX_COLUMN_NODES = 12;
 const MARGIN = 16;
 const CHARACTER_WIDTH = 8;
+const LOW_BELOW = 216;
+/** The least distance from one row of tasks to the next. */
+const ROW_PITCH = 27;
+
+/** The vertical measures of the row. `toOverlay` starts at the top of a node, and `toTasks` at the overlay network. */
+const ROOMY = { clientHeight: 68, busY: 16, top: 48, portHeight: 30, toOverlay: 40, toTasks: 22, label: 32, margin: 8 };
+const LOW = { clientHeight: 52, busY: 11, top: 34, portHeight: 24, toOverlay: 27, toTasks: 17, label: 24, margin: 3 };
 
 export function layoutRoute(model: RouteModel, route: Route | null, width: number, height: number): RouteLayout {
   return width < COLUMN_BELOW ? layoutColumn(model, route, width) : layoutRow(model, route, width, height);
@@ -58,35 +67,40 @@ const keepNodes = (model: RouteModel, route: Route | null, limit: number): Diagr
 const keepTasks = ({ tasks }: DiagramNode, route: Route | null, cells: number): DiagramTask[] =>
   keep(tasks, tasks.length > cells ? cells - 1 : cells, ({ ref }) => ref === route?.task?.ref);
 
-function layoutRow(model: RouteModel, route: Route | null, width: number, height: number): RouteLayout {
+function layoutRow(model: RouteModel, route: Route | null, width: number, room: number): RouteLayout {
   const isCompact = width < COMPACT_BELOW;
-  const left = isCompact ? MARGIN : width < 900 ? 152 : 212;
+  const isLow = room < LOW_BELOW;
+  const { portHeight, toOverlay, toTasks, ...measures } = isLow ? LOW : ROOMY;
+  const captionWidth = Math.min(width / 4, model.longestCaption * CHARACTER_WIDTH + 84);
+  const left = isCompact ? MARGIN : Math.max(width < 900 ? 152 : 212, captionWidth);
   const client = isCompact
     ? { x: MARGIN, y: 0, w: Math.min(300, width - 190), h: 28 }
-    : { x: MARGIN, y: 2, w: left - MARGIN - 24, h: 68 };
+    : { x: MARGIN, y: 2, w: left - MARGIN - 24, h: measures.clientHeight };
   const gap = width / Math.max(1, model.nodes.length) < 150 ? 6 : 14;
   const space = width - left - MARGIN + gap;
   const shown = keepNodes(model, route, Math.max(2, Math.floor(space / (MIN_NODE_WIDTH + gap))));
   const pitch = Math.min(300, space / Math.max(1, shown.length));
-  const [busY, top] = isCompact ? [38, 62] : [16, 48];
+  const [busY, top] = isCompact ? [38, 62] : [measures.busY, measures.top];
   const exit = isCompact
     ? [client.h, busY].map((y) => ({ x: client.x + 12, y }))
     : [{ x: client.x + client.w, y: busY }];
-  const bottom = height - 8;
-  const labelHeight = pitch < 190 && shown.some(({ problem }) => problem !== '') ? 46 : 32;
-  const tasksHeight = bottom - labelHeight - top - 62;
+  const labelHeight = measures.label + (pitch < 190 && shown.some(({ problem }) => problem !== '') ? 14 : 0);
+  const frameHeight = top + toOverlay + toTasks + labelHeight + measures.margin;
   const longestName = Math.max(5, ...shown.flatMap(({ tasks }) => tasks.map(({ name }) => name.length)));
   const mostTasks = Math.max(1, ...shown.map(({ tasks }) => tasks.length));
   // The 12 px before each column of tasks are a gutter for the path.
   const inner = pitch - gap - (pitch < 120 ? 16 : 24);
   const columns = Math.max(1, Math.min(mostTasks, Math.floor((inner + 12) / (longestName * CHARACTER_WIDTH + 36))));
-  const rows = Math.max(2, Math.min(Math.ceil(mostTasks / columns), Math.floor((tasksHeight + 3) / 27)));
+  const rows = Math.max(2, Math.min(Math.ceil(mostTasks / columns), Math.floor((room - frameHeight + 3) / ROW_PITCH)));
   const usedRows = Math.min(rows, Math.ceil(mostTasks / columns));
+  const tasksHeight = Math.max(room - frameHeight, usedRows * ROW_PITCH - 3);
+  const height = frameHeight + tasksHeight;
+  const bottom = height - measures.margin;
   const rowPitch = Math.min(68, (tasksHeight + 3) / usedRows);
   // Height that the tasks do not need lengthens the lines, which makes the path easier to follow.
   const spare = Math.max(0, tasksHeight - usedRows * rowPitch);
-  const overlayY = Math.round(top + 40 + spare * 0.35);
-  const tasksTop = Math.round(overlayY + 22 + spare * 0.4);
+  const overlayY = Math.round(top + toOverlay + spare * 0.35);
+  const tasksTop = Math.round(overlayY + toTasks + spare * 0.4);
   const nodes = shown.map((node, index): NodeLayout => {
     const box = { x: left + index * pitch, y: top, w: pitch - gap, h: bottom - top };
     const middle = box.x + box.w / 2;
@@ -104,7 +118,7 @@ function layoutRow(model: RouteModel, route: Route | null, width: number, height
     return {
       node,
       box,
-      port: { x: middle - portWidth / 2, y: top - 15, w: portWidth, h: 30 },
+      port: { x: middle - portWidth / 2, y: top - portHeight / 2, w: portWidth, h: portHeight },
       label: { x: box.x + 4, y: bottom - labelHeight, w: box.w - 8, h: labelHeight },
       junction: { x: middle, y: overlayY },
       tasks: tasks.map((task, at) => {
@@ -115,29 +129,31 @@ function layoutRow(model: RouteModel, route: Route | null, width: number, height
       }),
       more:
         tasks.length < node.tasks.length ? { count: node.tasks.length - tasks.length, box: cell(tasks.length) } : null,
-      access: [...exit, { x: middle, y: busY }, { x: middle, y: top - 15 }],
+      access: [...exit, { x: middle, y: busY }, { x: middle, y: top - portHeight / 2 }],
     };
   });
   const hidden = model.nodes.length - shown.length;
   const moreBox = isCompact
     ? { x: width - MARGIN - 150, y: 0, w: 150, h: 34 }
-    : { x: MARGIN, y: bottom - 40, w: left - MARGIN - 20, h: 36 };
+    : { x: MARGIN, y: bottom - (isLow ? 36 : 40), w: left - MARGIN - 20, h: 36 };
+  const tasksLabelY = Math.max(overlayY + (isLow ? 28 : 34), tasksTop + rowPitch / 2 - 22);
   return {
     height,
     isColumn: false,
+    isLow,
     client,
     nodes,
     overlay: [
       { x: left - 6, y: overlayY },
       { x: left + shown.length * pitch - gap + 2, y: overlayY },
     ],
-    overlayLabel: isCompact ? null : { x: MARGIN, y: overlayY - 11, w: left - MARGIN - 24, h: 38 },
+    overlayLabel: isCompact ? null : { x: MARGIN, y: overlayY - (isLow ? 7 : 11), w: left - MARGIN - 24, h: 38 },
     tasksLabel: isCompact
       ? null
-      : { x: MARGIN, y: Math.max(overlayY + 34, tasksTop + rowPitch / 2 - 22), w: left - MARGIN - 24, h: 54 },
+      : { x: MARGIN, y: tasksLabelY, w: left - MARGIN - 24, h: Math.min(54, height - tasksLabelY) },
     portLabel:
       !isCompact && pitch >= 180 && nodes[0]
-        ? { x: nodes[0].port.x + nodes[0].port.w + 6, y: top - 20, w: pitch - 80, h: 18 }
+        ? { x: nodes[0].port.x + nodes[0].port.w + 6, y: top - (isLow ? 18 : 20), w: pitch - 80, h: 18 }
         : null,
     moreNodes: hidden > 0 ? { count: hidden, box: moreBox } : null,
   };
@@ -180,6 +196,7 @@ function layoutColumn(model: RouteModel, route: Route | null, width: number): Ro
   return {
     height: y + (hidden > 0 ? 28 : 0),
     isColumn: true,
+    isLow: false,
     client,
     nodes,
     overlay: [

@@ -2,13 +2,16 @@
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { EndpointView } from '../../../protocol/network-view.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
-import { nodeProblem, withoutIds } from './names.ts';
+import { type Shorten, shortener } from '../short-names.ts';
+import { containerName, nodeProblem, withoutIds } from './names.ts';
 import { openPorts } from './published-ports.ts';
 import type { Route } from './route.ts';
 
 export interface DiagramTask {
   ref: ObjectRef;
+  /** A long name has no stack prefix. */
   name: string;
+  fullName: string;
   /** Its container no longer runs; it is shown because the request was sent to it. */
   isGone: boolean;
 }
@@ -25,6 +28,10 @@ export interface DiagramNode {
 export interface RouteModel {
   nodes: DiagramNode[];
   service: ServiceView | undefined;
+  /** The container that sent the request, if one did. */
+  client: string | null;
+  /** The length of the longest name that stands beside the nodes. */
+  longestCaption: number;
   /** The published port that the picture is about. Null for a request between containers. */
   port: number | null;
   /** The overlay network that joins the nodes. Null if the request uses none. */
@@ -43,6 +50,7 @@ export function routeModel(
   const port = route ? (usesPort && route.flow.target.port) || null : (fallback.port ?? null);
   const open = openPorts(snapshot.network);
   const candidates = new Map<string, EndpointView[]>();
+  const shorten = shortener(snapshot.services);
   const chosen = route?.task;
   for (const endpoint of snapshot.network?.endpoints ?? []) {
     const isCandidate = service
@@ -64,24 +72,35 @@ export function routeModel(
         port: port === null ? null : isOpen ? 'open' : 'closed',
         // The picture has room for a dozen nodes, so the tasks of the others are never named and sorted.
         get tasks() {
-          tasks ??= tasksOn(machine, candidates.get(machine.name) ?? [], route);
+          tasks ??= tasksOn(machine, candidates.get(machine.name) ?? [], route, shorten);
           return tasks;
         },
       };
     });
-  return { nodes, service, port, network: networkOf(snapshot, route, service, port) };
+  const origin = route?.flow.origin;
+  const client = origin?.kind === 'container' ? shorten(containerName(snapshot, origin.container)) : null;
+  const network = networkOf(snapshot, route, service, port);
+  const captions = [client, client && route?.flow.target.host, network?.name, service && shorten(service.name)];
+  const longestCaption = Math.max(...captions.map((name) => name?.length ?? 0));
+  return { nodes, service, client, longestCaption, port, network };
 }
 
 const refOf = ({ task, container }: EndpointView): ObjectRef => (task ? `task:${task}` : `container:${container}`);
 const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
-function tasksOn(machine: MachineView, endpoints: readonly EndpointView[], route: Route | null): DiagramTask[] {
+function tasksOn(
+  machine: MachineView,
+  endpoints: readonly EndpointView[],
+  route: Route | null,
+  shorten: Shorten,
+): DiagramTask[] {
+  const names = (fullName: string): Pick<DiagramTask, 'name' | 'fullName'> => ({ name: shorten(fullName), fullName });
   const tasks = (machine.power ? endpoints : []).map(
-    (endpoint): DiagramTask => ({ ref: refOf(endpoint), name: withoutIds(endpoint.name), isGone: false }),
+    (endpoint): DiagramTask => ({ ref: refOf(endpoint), ...names(withoutIds(endpoint.name)), isGone: false }),
   );
   const chosen = route?.task;
   if (chosen?.machine === machine.name && !tasks.some(({ ref }) => ref === chosen.ref))
-    tasks.push({ ref: chosen.ref, name: chosen.name, isGone: true });
+    tasks.push({ ref: chosen.ref, ...names(chosen.name), isGone: true });
   return tasks.sort((a, b) => compareNames(a.name, b.name));
 }
 

@@ -6,6 +6,7 @@ import type { Hop, PacketStage } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { useShortNames } from '../short-names.ts';
 import { Candidates } from './candidates.tsx';
 import { gapsOf } from './gossip-gap.ts';
 import { addressOf, portOf } from './names.ts';
@@ -25,13 +26,15 @@ interface Step {
 }
 
 const MAX_CANDIDATES = 6;
+const MAX_COMPACT_CANDIDATES = 3;
 const MAX_ADDRESSES = 3;
 
-export function RouteSteps({ snapshot, route }: { snapshot: Snapshot; route: Route }): JSX.Element {
+export function RouteSteps(props: { snapshot: Snapshot; route: Route; isCompact: boolean }): JSX.Element {
+  const { snapshot, route, isCompact } = props;
   const steps = [
     lookupStep(snapshot, route),
     entryStep(route),
-    balancingStep(snapshot, route),
+    balancingStep(snapshot, route, isCompact ? MAX_COMPACT_CANDIDATES : MAX_CANDIDATES),
     overlayStep(route),
     taskStep(route),
   ].filter((step) => step !== null);
@@ -39,7 +42,7 @@ export function RouteSteps({ snapshot, route }: { snapshot: Snapshot; route: Rou
   return (
     <ol
       aria-label={t`Steps of the request`}
-      className="grid flex-none grid-cols-1 gap-x-4 gap-y-2 px-4 pb-1.5 @min-[440px]:grid-cols-2 @min-[640px]:grid-cols-3 @min-[900px]:max-h-72 @min-[900px]:grow @min-[900px]:grid-cols-[repeat(5,1fr)]"
+      className="grid flex-none grid-cols-1 gap-x-4 gap-y-2 px-4 pb-1.5 in-data-compact:gap-x-1.5 in-data-compact:pb-1 @min-[440px]:grid-cols-2 @min-[640px]:grid-cols-3 @min-[900px]:max-h-72 @min-[900px]:grow @min-[900px]:grid-cols-[repeat(5,1fr)]"
     >
       {steps.map((step, index) => (
         <StepCard
@@ -47,6 +50,7 @@ export function RouteSteps({ snapshot, route }: { snapshot: Snapshot; route: Rou
           step={step}
           number={index + 1}
           route={route}
+          isCompact={isCompact}
           hasFailed={isFailing && index === steps.length - 1}
         />
       ))}
@@ -54,8 +58,8 @@ export function RouteSteps({ snapshot, route }: { snapshot: Snapshot; route: Rou
   );
 }
 
-function StepCard(props: { step: Step; number: number; route: Route; hasFailed: boolean }) {
-  const { step, number, route, hasFailed } = props;
+function StepCard(props: { step: Step; number: number; route: Route; hasFailed: boolean; isCompact: boolean }) {
+  const { step, number, route, hasFailed, isCompact } = props;
   const { flow } = route;
   const [first = 0, last = 0] = [step.hops[0], step.hops.at(-1)].map((hop) => (hop ? flow.hops.indexOf(hop) + 1 : 0));
   const openHops = () => {
@@ -65,9 +69,9 @@ function StepCard(props: { step: Step; number: number; route: Route; hasFailed: 
   };
   return (
     <li
-      className={`relative flex ${step.isWide ? 'min-w-50' : 'min-w-0'} flex-col gap-1 rounded-card border px-2.5 py-1.5 @max-[1100px]:px-1.5 ${hasFailed ? 'border-danger bg-danger-soft' : 'border-node-edge bg-node'}`}
+      className={`relative flex ${step.isWide ? 'min-w-50 in-data-compact:min-w-57' : 'min-w-0'} flex-col rounded-card border ${isCompact ? 'px-1.5 py-0.5' : 'gap-1 px-2.5 py-1.5 @max-[1100px]:px-1.5'} ${hasFailed ? 'border-danger bg-danger-soft' : 'border-node-edge bg-node'}`}
     >
-      {number > 1 && (
+      {number > 1 && !isCompact && (
         <ChevronRight
           size={18}
           aria-hidden="true"
@@ -75,9 +79,11 @@ function StepCard(props: { step: Step; number: number; route: Route; hasFailed: 
         />
       )}
       <div>
-        <h3 className="flex items-center gap-1.5 text-lens font-bold @max-[1100px]:text-body">
+        <h3
+          className={`flex items-center gap-1.5 font-bold ${isCompact ? 'text-small' : 'text-lens @max-[1100px]:text-body'}`}
+        >
           <span
-            className={`grid size-5 flex-none place-items-center rounded-full text-caption text-on-inverse ${hasFailed ? 'bg-danger' : 'bg-inverse'}`}
+            className={`grid size-5 flex-none in-data-compact:size-4 place-items-center rounded-full text-caption text-on-inverse ${hasFailed ? 'bg-danger' : 'bg-inverse'}`}
           >
             {hasFailed ? <X size={14} strokeWidth={3} role="img" aria-label={t`Failed`} /> : number}
           </span>
@@ -96,14 +102,17 @@ function StepCard(props: { step: Step; number: number; route: Route; hasFailed: 
           )}
         </p>
       </div>
-      <div className="flex flex-1 flex-col justify-center">{step.figure}</div>
-      <p className="text-small text-t2 @min-[1100px]:min-h-[54px]">{step.text}</p>
+      <div className="flex flex-1 flex-col justify-center in-data-compact:pt-0.5">{step.figure}</div>
+      <p className={`text-t2 ${isCompact ? 'text-caption/3.5' : 'text-small @min-[1100px]:min-h-[54px]'}`}>
+        {step.text}
+      </p>
     </li>
   );
 }
 
 /** Shows that one name or address is turned into others. */
 function Translation({ from, to, isError = false }: { from: string; to: readonly string[]; isError?: boolean }) {
+  const shorten = useShortNames();
   const count = to.length - MAX_ADDRESSES;
   return (
     <div className="flex flex-col items-center text-center font-mono text-body break-all @max-[1100px]:text-caption">
@@ -111,7 +120,7 @@ function Translation({ from, to, isError = false }: { from: string; to: readonly
       <ArrowDown size={16} aria-hidden="true" />
       {to.slice(0, MAX_ADDRESSES).map((one) => (
         <b key={one} className={isError ? 'font-ui text-danger' : ''}>
-          {one}
+          {shorten(one)}
         </b>
       ))}
       {count > 0 && <span className="font-ui text-caption text-t2">{t`+${count} more`}</span>}
@@ -201,7 +210,7 @@ function entryStep(route: Route): Step | null {
   };
 }
 
-function balancingStep(snapshot: Snapshot, route: Route): Step | null {
+function balancingStep(snapshot: Snapshot, route: Route, limit: number): Step | null {
   const { balancing, entry: node } = route;
   const hops = hopsIn(route, 'mark', 'ipvs', 'snat');
   if (node === null || !hops.some(({ room }) => room === 'ipvs')) return null;
@@ -211,12 +220,7 @@ function balancingStep(snapshot: Snapshot, route: Route): Step | null {
     where: t`on ${node}`,
     hops,
     figure: balancing?.candidates ? (
-      <Candidates
-        candidates={balancing.candidates}
-        choice={balancing.choice}
-        stale={gap?.stale}
-        limit={MAX_CANDIDATES}
-      />
+      <Candidates candidates={balancing.candidates} choice={balancing.choice} stale={gap?.stale} limit={limit} />
     ) : (
       <p className="text-center font-bold text-danger">{t`No healthy task`}</p>
     ),
@@ -274,6 +278,7 @@ function taskStep(route: Route): Step | null {
 
 function TaskFigure({ route: { task, service }, address }: { route: Route; address: string }) {
   const theme = useCluster((state) => state.theme);
+  const shorten = useShortNames();
   if (!task) return null;
   const { fill, edge, ink } = serviceIdentity(service?.hueIndex ?? NO_SERVICE, theme);
   return (
@@ -281,9 +286,9 @@ function TaskFigure({ route: { task, service }, address }: { route: Route; addre
       type="button"
       {...objectProps(task.ref)}
       style={{ background: fill, borderColor: edge, color: ink }}
-      className="mx-auto flex max-w-full flex-col items-center rounded-control border px-4 py-2"
+      className="mx-auto flex max-w-full flex-col items-center rounded-control border px-4 py-2 in-data-compact:px-1.5 in-data-compact:py-0.5"
     >
-      <b className="text-large break-all">{task.name}</b>
+      <b className="text-large wrap-anywhere in-data-compact:text-small">{shorten(task.name)}</b>
       <span className="font-mono text-small">{address}</span>
     </button>
   );

@@ -162,6 +162,7 @@ describe('the picture of a request', () => {
     const filler = Array.from({ length: 30 }, (_, slot) => ({
       ref: `task:${slot}` as const,
       name: `web.${slot}`,
+      fullName: `web.${slot}`,
       isGone: false,
     }));
     const extra = Array.from({ length: 197 }, (_, index) => ({ ...model.nodes[1]!, name: `extra${index}` }));

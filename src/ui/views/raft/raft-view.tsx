@@ -24,6 +24,8 @@ const TWO_COLUMNS = 820;
 const BOTH_PANELS = 620;
 /** The ring's height where the chart stands below it. */
 const RING_HEIGHT = 290;
+/** Three managers need this height. In a lower region the legend gives way, and is reached by scrolling. */
+const LEAST_RING_HEIGHT = 156;
 
 startMessageLog();
 
@@ -66,15 +68,15 @@ function RingPanel({ managers, now, isWide }: { managers: Manager[]; now: Micros
   const matching = new Set(useFiltered((snapshot) => snapshot?.machines)?.map(({ name }) => name));
   const isFiltered = useFilter((state) => state.text.trim() !== '');
   return (
-    <section aria-label={t`Managers`} className={`flex min-w-0 flex-col ${isWide ? 'flex-1' : ''}`}>
+    <section aria-label={t`Managers`} className={`flex min-w-0 flex-col ${isWide ? 'flex-1 overflow-y-auto' : ''}`}>
       <div className="flex flex-none items-center justify-between pr-2">
         <RaftStatus managers={managers} now={now} />
         {isFiltered && <FilterControl />}
       </div>
       <div
         ref={area}
-        className={isWide ? 'min-h-0 flex-1 overflow-auto' : 'overflow-x-auto'}
-        style={{ minHeight: isWide ? undefined : RING_HEIGHT }}
+        className={isWide ? 'flex-1 overflow-auto' : 'overflow-x-auto'}
+        style={{ minHeight: isWide ? LEAST_RING_HEIGHT : RING_HEIGHT }}
       >
         {width > 0 && (
           <Ring managers={managers} matching={matching} width={width} height={isWide ? height : RING_HEIGHT} />

@@ -6,6 +6,10 @@ describe('the ring', () => {
     expect(layoutRing(count, 660, 290, 32)).toMatchObject({ width: 660, height: 290 });
   });
 
+  it.each([1, 2, 3, 4, 5])('fits %i managers above a tall terminal, also beside a lesson', (count) => {
+    for (const width of [710, 518]) expect(layoutRing(count, width, 188, 32)).toMatchObject({ width, height: 188 });
+  });
+
   it.each([1, 3, 5, 7])('grows only downwards for %i managers on a phone', (count) => {
     expect(layoutRing(count, 390, 290, 44).width).toBe(390);
   });

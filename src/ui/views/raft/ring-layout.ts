@@ -13,6 +13,8 @@ export interface RingLayout {
   /** Radius of a manager, including its election timer. */
   radius: number;
   positions: RingPosition[];
+  /** Without labels, the power buttons show only their icon. */
+  hasButtonLabels: boolean;
 }
 
 const LARGEST_RADIUS = 84;
@@ -20,19 +22,36 @@ const SMALLEST_RADIUS = 40;
 const MARGIN = 6;
 /** The timer's label sits on the lower rim and reaches this far beyond it. */
 const TIMER_LABEL = 9;
-const BUTTON_WIDTH = 72;
+const LABELLED_BUTTON_WIDTH = 72;
 const BUTTON_GAP = 6;
-/** The ellipse is at most this many times as wide as it is high, or the reverse. */
-const MAX_ASPECT = 2.4;
+
+interface Shape {
+  /** The ellipse is at most this many times as wide as it is high, or the reverse. */
+  maxAspect: number;
+  /** A flat ring has the smallest managers and shorter links. */
+  isFlat: boolean;
+  hasButtonLabels: boolean;
+}
+
+/** In order of preference. Only if none fits does the ring outgrow its region. */
+const SHAPES: readonly Shape[] = [
+  { maxAspect: 2.4, isFlat: false, hasButtonLabels: true },
+  { maxAspect: 6, isFlat: true, hasButtonLabels: true },
+  { maxAspect: 6, isFlat: true, hasButtonLabels: false },
+];
 
 export function layoutRing(count: number, width: number, height: number, buttonHeight: number): RingLayout {
   for (let extra = 0; ; extra += 40) {
     // A narrow region grows downwards first, because it scrolls that way anyway.
     const size = { width: width + Math.max(0, extra - 320), height: height + extra };
-    for (let radius = LARGEST_RADIUS; radius >= SMALLEST_RADIUS; radius -= 2) {
-      for (const side of ['beside', 'below'] as const) {
-        const positions = place(count, size, radius, side, buttonHeight);
-        if (positions && isClear(positions, radius)) return { ...size, radius, positions };
+    for (const shape of SHAPES) {
+      const { isFlat, hasButtonLabels } = shape;
+      if (isFlat && size.width < 2 * size.height) continue;
+      for (let radius = isFlat ? SMALLEST_RADIUS : LARGEST_RADIUS; radius >= SMALLEST_RADIUS; radius -= 2) {
+        for (const side of ['beside', 'below'] as const) {
+          const positions = place(count, size, radius, side, buttonHeight, shape);
+          if (positions && isClear(positions, radius, shape)) return { ...size, radius, positions, hasButtonLabels };
+        }
       }
     }
   }
@@ -44,32 +63,35 @@ function place(
   radius: number,
   side: 'beside' | 'below',
   buttonHeight: number,
+  { maxAspect, isFlat, hasButtonLabels }: Shape,
 ): RingPosition[] | null {
-  const units = unitPositions(count, width > height * 1.5 && count > 5 ? 1.35 : 1);
+  const buttonWidth = hasButtonLabels ? LABELLED_BUTTON_WIDTH : buttonHeight;
+  const units = unitPositions(count, isFlat && count > 3 ? 2 : width > height * 1.5 && count > 5 ? 1.35 : 1);
   const top = Math.min(0, ...units.map(({ y }) => y));
   const bottom = Math.max(0, ...units.map(({ y }) => y));
   const widest = Math.max(0.01, ...units.map(({ x }) => Math.abs(x)));
   const above = radius + MARGIN;
   const below = above + TIMER_LABEL + (side === 'below' ? BUTTON_GAP + buttonHeight : 0);
-  const freeWidth = width / 2 - above - (side === 'beside' ? BUTTON_GAP + BUTTON_WIDTH : 0);
+  const freeWidth = width / 2 - above - (side === 'beside' ? BUTTON_GAP + buttonWidth : 0);
   const freeHeight = height - above - below;
   if (freeWidth < 0 || freeHeight < 0) return null;
   const maxX = freeWidth / widest;
   const maxY = freeHeight / Math.max(0.01, bottom - top);
-  const radiusX = Math.min(maxX, maxY * MAX_ASPECT);
-  const radiusY = Math.min(maxY, maxX * MAX_ASPECT);
+  const radiusX = Math.min(maxX, maxY * maxAspect);
+  const radiusY = Math.min(maxY, maxX * maxAspect);
   const centerY = above - top * radiusY + (freeHeight - (bottom - top) * radiusY) / 2;
   return units.map((unit) => {
     const center = { x: Math.round(width / 2 + unit.x * radiusX), y: Math.round(centerY + unit.y * radiusY) };
+    // Where managers stand close, a button moves up or down, away from its neighbour.
+    const outwards = (isFlat ? Math.abs(unit.y) > 0.75 : count > 5 && unit.y < -0.99) ? Math.sign(unit.y) : 0;
     const corner =
       side === 'below'
-        ? { x: center.x - BUTTON_WIDTH / 2, y: center.y + radius + TIMER_LABEL + BUTTON_GAP }
+        ? { x: center.x - buttonWidth / 2, y: center.y + radius + TIMER_LABEL + BUTTON_GAP }
         : {
-            x: unit.x < -0.01 ? center.x - radius - BUTTON_GAP - BUTTON_WIDTH : center.x + radius + BUTTON_GAP,
-            // The top manager's button stays high, clear of its right-hand neighbour.
-            y: count > 5 && unit.y < -0.99 ? center.y - radius : center.y - buttonHeight / 2,
+            x: unit.x < -0.01 ? center.x - radius - BUTTON_GAP - buttonWidth : center.x + radius + BUTTON_GAP,
+            y: center.y - buttonHeight / 2 + outwards * (radius - buttonHeight / 2),
           };
-    return { center, button: { ...corner, w: BUTTON_WIDTH, h: buttonHeight } };
+    return { center, button: { ...corner, w: buttonWidth, h: buttonHeight } };
   });
 }
 
@@ -86,8 +108,8 @@ function unitPositions(count: number, aspect: number): Point[] {
 }
 
 /** Returns true if nothing overlaps and the links are long enough to watch a message travel. */
-function isClear(positions: readonly RingPosition[], radius: number): boolean {
-  const link = positions.length <= 3 ? 2.2 * radius : positions.length <= 5 ? 0.9 * radius : 0.5 * radius;
+function isClear(positions: readonly RingPosition[], radius: number, { isFlat }: Shape): boolean {
+  const link = radius * (positions.length <= 3 ? 2.2 : positions.length <= 5 ? 0.9 : 0.5) * (isFlat ? 0.5 : 1);
   return positions.every((a) =>
     positions.every(
       (b) =>

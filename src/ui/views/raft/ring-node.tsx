@@ -15,6 +15,7 @@ interface Props {
   manager: Manager;
   position: RingPosition;
   radius: number;
+  hasButtonLabel: boolean;
   /** The manager does not match the filter. */
   isDimmed: boolean;
 }
@@ -22,7 +23,7 @@ interface Props {
 /** From this radius on, a manager has room for larger text. */
 const LARGE_RADIUS = 54;
 
-export function RingNode({ manager, position, radius, isDimmed }: Props): JSX.Element {
+export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }: Props): JSX.Element {
   const { name, status, raft, connected } = manager;
   const { center, button } = position;
   const emphasis = useEmphasis(`machine:${name}`);
@@ -39,6 +40,9 @@ export function RingNode({ manager, position, radius, isDimmed }: Props): JSX.El
           ? 'bg-node text-t1'
           : 'border-2 border-dashed border-danger bg-danger-soft text-danger';
   const isOff = status === 'off';
+  const action = isOff
+    ? t({ message: 'Start', context: 'node button' })
+    : t({ message: 'Kill', context: 'node button' });
   return (
     <div className={isDimmed ? 'opacity-35' : undefined}>
       <button
@@ -70,7 +74,7 @@ export function RingNode({ manager, position, radius, isDimmed }: Props): JSX.El
           aria-label={isOff ? t`Start ${name}` : t`Kill ${name}`}
           onClick={() => toggleNodePower(name)}
         >
-          {isOff ? t({ message: 'Start', context: 'node button' }) : t({ message: 'Kill', context: 'node button' })}
+          {hasButtonLabel ? action : undefined}
         </Button>
       </div>
     </div>

@@ -45,6 +45,7 @@ export function Ring({ managers, matching, width, height }: Props): JSX.Element 
           manager={manager}
           position={layout.positions[index]!}
           radius={layout.radius}
+          hasButtonLabel={layout.hasButtonLabels}
           isDimmed={!matching.has(manager.name)}
         />
       ))}

@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { type JSX, memo, useCallback, useLayoutEffect, useRef } from 'react';
 import { eventsShown, useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
+import { useElementSize } from '../canvas/element-size.ts';
 import { loggedMessages } from './message-log.ts';
 import { type Row, sequenceRows } from './sequence.ts';
 import { Lifelines, SequenceRow } from './sequence-row.tsx';
@@ -36,11 +37,12 @@ export const SequenceChart = memo(function SequenceChart(props: { names: string;
   const rows = useThrottled(subscribe, read, REFRESH_MS);
   const managers = names.split(' ');
 
-  const scroller = useRef<HTMLElement>(null);
+  const [scroller, { height }] = useElementSize<HTMLElement>();
   const followsEnd = useRef(true);
   useLayoutEffect(() => {
-    if (followsEnd.current && rows.length > 0) scroller.current?.scrollTo({ top: scroller.current.scrollHeight });
-  }, [rows]);
+    if (followsEnd.current && rows.length > 0 && height > 0)
+      scroller.current?.scrollTo({ top: scroller.current.scrollHeight });
+  }, [rows, height, scroller]);
 
   return (
     <div className="min-h-0 flex-1 overflow-x-auto">

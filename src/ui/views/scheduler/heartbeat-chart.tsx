@@ -28,7 +28,7 @@ export function HeartbeatChart({ nodes, width }: { nodes: ReadonlySet<string>; w
     <>
       <TimeChart name={t`Node heartbeats`} window={window} labelWidth={LABEL_WIDTH}>
         {rows.map((row) => (
-          <div key={row.machine} className="flex h-8 border-t border-line phone:h-[45px]">
+          <div key={row.machine} className="flex h-8 in-data-compact:h-7 border-t border-line phone:h-[45px]">
             <button
               type="button"
               {...objectProps(`machine:${row.machine}`)}
@@ -63,7 +63,10 @@ export function HeartbeatChart({ nodes, width }: { nodes: ReadonlySet<string>; w
           </p>
         )}
       </TimeChart>
-      <ul aria-label={t`Legend`} className="flex flex-none flex-wrap gap-x-3 px-4 py-1 text-caption text-t2">
+      <ul
+        aria-label={t`Legend`}
+        className="flex flex-none flex-wrap gap-x-3 px-4 py-1 in-data-compact:py-px text-caption text-t2"
+      >
         <li className={item}>
           <span className={sentMark} />
           {t`Heartbeat`}

@@ -11,21 +11,25 @@ interface Props {
   service: string;
   nodes: ReadonlySet<string>;
   look: Identity;
+  isCompact: boolean;
 }
 
 /** A count above this is shown as a number only. */
 const MAX_SQUARES = 6;
+/** A compact table does not repeat a service name longer than this. The heading above it has the name. */
+const LONGEST_COMPACT_NAME = 8;
 
-export function NodeTable({ placement, service, nodes, look }: Props): JSX.Element {
+export function NodeTable({ placement, service, nodes, look, isCompact }: Props): JSX.Element {
   const { ranked, rejected, eligible, chosen, task, decidedBy } = placement;
+  const hasName = !isCompact || service.length <= LONGEST_COMPACT_NAME;
   const columns: { criterion: Criterion; title: string }[] = [
     ...(ranked.some(({ failures }) => failures > 0) ? [{ criterion: 'failures', title: t`Failures` } as const] : []),
-    { criterion: 'serviceTasks', title: t`${service} tasks` },
+    { criterion: 'serviceTasks', title: hasName ? t`${service} tasks` : t`Its tasks` },
     { criterion: 'allTasks', title: t`All tasks` },
   ];
   const unlisted = eligible - ranked.length;
   const filters = placement.filters.join(', ');
-  const cell = 'border-t border-line px-2';
+  const cell = 'border-t border-line px-2 in-data-compact:px-1';
   const count = (node: RankedNode, criterion: Criterion): JSX.Element => (
     <td key={criterion} className={cell}>
       <span className={`flex items-center gap-0.5 ${criterion === decidedBy ? 'font-bold' : ''}`}>
@@ -36,14 +40,14 @@ export function NodeTable({ placement, service, nodes, look }: Props): JSX.Eleme
   );
   return (
     <>
-      <table className="w-full border-separate border-spacing-0 text-left text-small">
+      <table className="w-full border-separate border-spacing-0 text-left text-small in-data-compact:text-caption">
         <thead className="text-caption text-t2">
-          <tr className="h-6 *:px-2 *:font-normal">
+          <tr className="h-6 *:px-2 *:font-normal in-data-compact:h-4 in-data-compact:*:px-1">
             <th scope="col">{t`Node`}</th>
             <th scope="col">{t`Filter`}</th>
             {ranked.length > 0 &&
               columns.map(({ criterion, title }) => (
-                <th key={criterion} scope="col" className="wrap-anywhere">
+                <th key={criterion} scope="col" className="wrap-anywhere in-data-compact:wrap-normal">
                   {title}
                 </th>
               ))}
@@ -64,10 +68,10 @@ export function NodeTable({ placement, service, nodes, look }: Props): JSX.Eleme
                 <td className={cell}>
                   {row.node === chosen && (
                     <b
-                      className="inline-block rounded-control border px-1.5 wrap-anywhere"
+                      className="inline-block rounded-control border px-1.5 wrap-anywhere in-data-compact:wrap-normal"
                       style={{ background: look.fill, borderColor: look.edge, color: look.ink }}
                     >
-                      {task}
+                      {hasName ? task : <Check size={14} role="img" aria-label={task} className="inline" />}
                     </b>
                   )}
                 </td>
@@ -92,7 +96,7 @@ export function NodeTable({ placement, service, nodes, look }: Props): JSX.Eleme
             })}
         </tbody>
       </table>
-      <p className="border-t border-line px-2 pt-1 text-caption text-t2">
+      <p className="border-t border-line px-2 pt-1 text-caption text-t2 in-data-compact:col-span-full in-data-compact:border-0 in-data-compact:px-0 in-data-compact:pt-0.5 in-data-compact:leading-3.5">
         {unlisted > 0 &&
           `${plural(unlisted, { one: '# more node is eligible.', other: '# more nodes are eligible.' })} `}
         {t`Filters applied: ${filters}. Counts are from just before the decision.`}
@@ -107,7 +111,7 @@ function NodeName({ name }: { name: string }): JSX.Element {
       <button
         type="button"
         {...objectProps(`machine:${name}`)}
-        className="h-6 px-2 font-semibold whitespace-nowrap hover:underline phone:h-11"
+        className="h-6 px-2 in-data-compact:px-1 font-semibold whitespace-nowrap hover:underline phone:h-11"
       >
         {name}
       </button>

@@ -11,6 +11,7 @@ import { timeText } from '../../narration/time-text.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { eventsShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
+import { useShortNames } from '../short-names.ts';
 import { NodeTable } from './node-table.tsx';
 import { decisionsOf, filterText, type Placement, placementOf, rankText } from './placement.ts';
 
@@ -20,18 +21,22 @@ interface Props {
   service: ServiceView;
   /** Names of the nodes that match the filter. */
   nodes: ReadonlySet<string>;
+  isCompact: boolean;
   className: string;
 }
 
-export function PlacementPanel({ service, nodes, className }: Props): JSX.Element {
-  const { id, name } = service;
+export function PlacementPanel({ service, nodes, isCompact, className }: Props): JSX.Element {
+  const { id } = service;
+  const shorten = useShortNames();
+  const name = shorten(service.name);
   const read = useCallback(() => decisionsOf(eventsShown(useCluster.getState()), id), [id]);
   const decisions = useThrottled(subscribeToEvents, read, REFRESH_MS);
   /** Null follows the newest decision. */
   const [pinned, setPinned] = useState<EventId | null>(null);
   const index = pinned === null ? decisions.length - 1 : decisions.findLastIndex((event) => event.id <= pinned);
   const event = decisions[index] ?? decisions[0];
-  const placement = useMemo(() => event && placementOf(event, useCluster.getState().snapshot, name), [event, name]);
+  const found = useMemo(() => event && placementOf(event, useCluster.getState().snapshot, name), [event, name]);
+  const placement = found && { ...found, task: shorten(found.task) };
   const hasInternals = useCapability('internals');
   const look = serviceIdentity(
     service.hueIndex,
@@ -55,11 +60,11 @@ export function PlacementPanel({ service, nodes, className }: Props): JSX.Elemen
   const time = timeText(placement.event.at, 0);
   return (
     <section aria-label={label} className={`@container flex min-w-0 flex-col ${className}`}>
-      <div className="flex min-h-8 flex-none flex-wrap items-center gap-x-2 px-4">
-        <h2 className="mr-auto text-large font-semibold wrap-anywhere phone:mt-2 phone:w-full">
+      <div className="flex min-h-8 flex-none flex-wrap items-center gap-x-2 px-4 in-data-compact:min-h-7 in-data-compact:gap-x-1">
+        <h2 className="mr-auto text-large font-semibold wrap-anywhere in-data-compact:flex-1 in-data-compact:text-body/3.5 phone:mt-2 phone:w-full">
           {chosen === null ? t`Why ${task} has no node` : t`Why ${task} went to ${chosen}`}
         </h2>
-        <span className="text-small text-t2 phone:mr-auto">{t`Decision ${number} of ${total}, at ${time}`}</span>
+        <span className="text-small text-t2 in-data-compact:text-caption phone:mr-auto">{t`Decision ${number} of ${total}, at ${time}`}</span>
         <Button
           size="small"
           icon={ChevronLeft}
@@ -78,21 +83,25 @@ export function PlacementPanel({ service, nodes, className }: Props): JSX.Elemen
           {t`Details`}
         </Button>
       </div>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the table. */}
-      <div tabIndex={0} className="relative min-h-0 flex-1 overflow-y-auto px-4 pb-2">
-        <Stages placement={placement} service={name} />
-        <NodeTable placement={placement} service={name} nodes={nodes} look={look} />
+      <div
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the table.
+        tabIndex={0}
+        className="relative min-h-0 flex-1 overflow-y-auto px-4 pb-2 in-data-compact:grid in-data-compact:grid-cols-[2fr_3fr] in-data-compact:content-start in-data-compact:items-start in-data-compact:gap-x-2 in-data-compact:pb-0"
+      >
+        <Stages placement={placement} service={name} isCompact={isCompact} />
+        <NodeTable placement={placement} service={name} nodes={nodes} look={look} isCompact={isCompact} />
       </div>
     </section>
   );
 }
 
-function Stages({ placement, service }: { placement: Placement; service: string }): JSX.Element {
+function Stages(props: { placement: Placement; service: string; isCompact: boolean }): JSX.Element {
+  const { placement, service, isCompact } = props;
   const { task, requirements, chosen, error } = placement;
   const list = requirements.join(', ');
   return (
-    <>
-      <ol className="grid grid-cols-2 gap-2 py-1 @lg:grid-cols-4 @lg:gap-x-4">
+    <div>
+      <ol className={`grid ${isCompact ? 'gap-0.5' : 'grid-cols-2 gap-2 py-1 @lg:grid-cols-4 @lg:gap-x-4'}`}>
         <Stage number={1} title={t`Pending`}>
           {requirements.length === 0 ? t`${task} has no constraints or reservations` : t`${task} requires: ${list}`}
         </Stage>
@@ -107,7 +116,7 @@ function Stages({ placement, service }: { placement: Placement; service: string 
         </Stage>
       </ol>
       {chosen === null && <p className="py-1 font-mono text-caption text-danger">{error}</p>}
-    </>
+    </div>
   );
 }
 
@@ -120,18 +129,22 @@ const tones = {
 function Stage(props: { number: number; title: string; tone?: keyof typeof tones; children: ReactNode }): JSX.Element {
   const { number, title, tone = 'plain', children } = props;
   return (
-    <li className={`relative rounded-card border px-2.5 py-1.5 ${tones[tone]}`}>
+    <li
+      className={`relative rounded-card border px-2.5 py-1.5 in-data-compact:px-1.5 in-data-compact:py-0.5 in-data-compact:text-caption/3.5 ${tones[tone]}`}
+    >
       {number > 1 && (
         <ChevronRight
           size={16}
           aria-hidden="true"
-          className="absolute top-1/2 -left-[17px] hidden -translate-y-1/2 text-t2 @lg:block"
+          className="absolute top-1/2 -left-[17px] hidden -translate-y-1/2 text-t2 in-data-compact:invisible @lg:block"
         />
       )}
-      <b className="block">
+      <b className="block in-data-compact:mr-1.5 in-data-compact:inline">
         {number}. {title}
       </b>
-      <span className="block text-small/4 text-t2 wrap-anywhere">{children}</span>
+      <span className="block text-small/4 text-t2 wrap-anywhere in-data-compact:inline in-data-compact:text-caption/3.5">
+        {children}
+      </span>
     </li>
   );
 }

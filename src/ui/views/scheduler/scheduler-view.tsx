@@ -11,6 +11,7 @@ import { splitRef, taskWithId } from '../../state/rows.ts';
 import { CommandButton } from '../canvas/controls/command-button.tsx';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import { useElementSize } from '../canvas/element-size.ts';
+import { isCompactView } from '../compact-view.ts';
 import { HeartbeatChart } from './heartbeat-chart.tsx';
 import { PlacementPanel } from './placement-panel.tsx';
 import { ServicePicker } from './service-picker.tsx';
@@ -20,9 +21,12 @@ import { TaskHistory } from './task-history.tsx';
 const TWO_COLUMNS = 900;
 /** The label, the filter and the update status share the line of the service buttons. */
 const HEADER_RESERVE = 420;
+/** In a compact view the header and the decision take this share of the width, and the history has the full height. */
+const COMPACT_SHARE = 0.58;
 
 export default function SchedulerView(): JSX.Element {
-  const [root, { width }] = useElementSize<HTMLDivElement>();
+  const [root, size] = useElementSize<HTMLDivElement>();
+  const { width } = size;
   const services = useFiltered((snapshot) => snapshot?.services) ?? [];
   const machines = useFiltered((snapshot) => snapshot?.machines);
   const hasServices = useCluster((state) => (state.snapshot?.services.length ?? 0) > 0);
@@ -31,14 +35,29 @@ export default function SchedulerView(): JSX.Element {
   const [chosen, setChosen] = useChosenService();
   const service = services.find(({ id }) => id === chosen) ?? services[0];
   const isWide = width >= TWO_COLUMNS;
+  const isCompact = isWide && service !== undefined && isCompactView(size);
+  const headerWidth = isCompact ? width * COMPACT_SHARE : width;
+  const belief = t`This view shows what the managers believe. A task listed as Running may already have stopped.`;
   return (
-    <div ref={root} data-view="scheduler" className={`h-full bg-stage ${isWide ? 'flex flex-col' : 'overflow-y-auto'}`}>
+    <div
+      ref={root}
+      data-view="scheduler"
+      data-compact={isCompact || undefined}
+      className={`h-full bg-stage ${isCompact ? 'grid grid-rows-[auto_minmax(0,1fr)]' : isWide ? 'flex flex-col' : 'overflow-y-auto'}`}
+      style={isCompact ? { gridTemplateColumns: `${COMPACT_SHARE * 100}% minmax(0, 1fr)` } : undefined}
+    >
       {hasServices && (
-        <div className="flex flex-none flex-wrap items-center gap-x-2 gap-y-1 border-b border-line px-4 py-1">
+        <div className="flex flex-none flex-wrap items-center gap-x-2 gap-y-1 border-b border-line px-4 py-1 in-data-compact:gap-y-0 in-data-compact:py-px">
           {service && (
             <>
-              <span className="text-small text-t2">{t`Service`}</span>
-              <ServicePicker services={services} shown={service} onChoose={setChosen} width={width - HEADER_RESERVE} />
+              <span className="text-small text-t2 in-data-compact:sr-only">{t`Service`}</span>
+              <ServicePicker
+                services={services}
+                shown={service}
+                onChoose={setChosen}
+                width={headerWidth - HEADER_RESERVE}
+                size={isCompact ? 'small' : 'medium'}
+              />
               {service.updateStatus && (
                 <p className="text-small text-t2 first-letter:uppercase phone:order-last">
                   {service.updateStatus.message}
@@ -48,21 +67,27 @@ export default function SchedulerView(): JSX.Element {
           )}
           <div className="ml-auto">
             <FilterControl />
-          </div>{' '}
+          </div>
+          {isCompact && <p className="w-full text-caption/3.5 text-t2">{belief}</p>}
         </div>
       )}
-      {service && (
-        <p className="flex-none border-b border-line px-4 py-0.5 text-caption text-t2">
-          {t`This view shows what the managers believe. A task listed as Running may already have stopped.`}
-        </p>
+      {service && !isCompact && (
+        <p className="flex-none border-b border-line px-4 py-0.5 text-caption text-t2">{belief}</p>
       )}
       {service ? (
-        <div key={service.id} className={isWide ? 'flex min-h-0 flex-1' : undefined}>
-          <PlacementPanel service={service} nodes={nodes} className={isWide ? 'w-[54%] flex-none' : ''} />
-          <History service={service} nodes={nodes} isFiltered={!allNodes} isWide={isWide} />
+        <div key={service.id} className={isCompact ? 'contents' : isWide ? 'flex min-h-0 flex-1' : undefined}>
+          <PlacementPanel
+            service={service}
+            nodes={nodes}
+            isCompact={isCompact}
+            className={isCompact ? 'row-start-2' : isWide ? 'w-[54%] flex-none' : ''}
+          />
+          <History service={service} nodes={nodes} isFiltered={!allNodes} isWide={isWide} isCompact={isCompact} />
         </div>
       ) : (
-        <div className="grid min-h-56 flex-1 place-content-center justify-items-center gap-3 px-5 text-center">
+        <div
+          className={`grid ${isWide ? 'min-h-0' : 'min-h-56'} flex-1 place-content-center justify-items-center gap-3 px-5 text-center`}
+        >
           <p className="text-large font-semibold">
             {hasServices ? t`No service matches the filter.` : t`There are no services yet.`}
           </p>
@@ -97,15 +122,18 @@ interface HistoryProps {
   nodes: ReadonlySet<string>;
   isFiltered: boolean;
   isWide: boolean;
+  isCompact: boolean;
 }
 
-function History({ service, nodes, isFiltered, isWide }: HistoryProps): JSX.Element {
+function History({ service, nodes, isFiltered, isWide, isCompact }: HistoryProps): JSX.Element {
   const [panel, { width, height }] = useElementSize<HTMLDivElement>();
   const [tab, setTab] = useState<'tasks' | 'heartbeats'>('tasks');
   // A real swarm does not report heartbeats.
   const heartbeats = useCapability('internals') ? [{ id: 'heartbeats', label: t`Node heartbeats` } as const] : [];
   return (
-    <div className={`flex min-w-0 flex-col border-line ${isWide ? 'flex-1 border-l' : 'border-t'}`}>
+    <div
+      className={`flex min-w-0 flex-col border-line in-data-compact:col-start-2 in-data-compact:row-span-full ${isWide ? 'flex-1 border-l' : 'border-t'}`}
+    >
       <TabList
         name={t`History`}
         tabs={[{ id: 'tasks', label: t`Task history` }, ...heartbeats]}
@@ -114,7 +142,7 @@ function History({ service, nodes, isFiltered, isWide }: HistoryProps): JSX.Elem
         controls="scheduler-history"
         className="flex flex-none gap-4 px-4"
         tabClass={(active) =>
-          `h-8 border-b-2 phone:h-11 ${active ? 'border-accent font-semibold' : 'border-transparent text-t2 hover:text-t1'}`
+          `h-8 border-b-2 in-data-compact:h-6.5 phone:h-11 ${active ? 'border-accent font-semibold' : 'border-transparent text-t2 hover:text-t1'}`
         }
       />
       <div ref={panel} id="scheduler-history" role="tabpanel" className="flex min-h-0 flex-auto flex-col">
@@ -125,6 +153,7 @@ function History({ service, nodes, isFiltered, isWide }: HistoryProps): JSX.Elem
               nodes={isFiltered ? nodes : null}
               width={width}
               height={isWide ? height : 0}
+              isCompact={isCompact}
             />
           ) : (
             <HeartbeatChart nodes={nodes} width={width} />

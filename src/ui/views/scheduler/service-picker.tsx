@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
-import { Button } from '../../components/button.tsx';
+import { Button, type ButtonSize } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -15,9 +15,10 @@ interface Props {
   onChoose(id: string): void;
   /** The room for the buttons. */
   width: number;
+  size: ButtonSize;
 }
 
-export function ServicePicker({ services, shown, onChoose, width }: Props): JSX.Element {
+export function ServicePicker({ services, shown, onChoose, width, size }: Props): JSX.Element {
   const needed = services.reduce((sum, { name }) => sum + name.length * 8 + 84, 0);
   if (services.length > 1 && needed > width) {
     const items = services.map((service) => ({
@@ -26,7 +27,7 @@ export function ServicePicker({ services, shown, onChoose, width }: Props): JSX.
       onAction: () => onChoose(service.id),
     }));
     return (
-      <Menu sections={[{ title: t`Services`, selection: 'single', items }]}>
+      <Menu size={size} className="max-w-full" sections={[{ title: t`Services`, selection: 'single', items }]}>
         <ServiceLabel service={shown} />
       </Menu>
     );
@@ -37,6 +38,8 @@ export function ServicePicker({ services, shown, onChoose, width }: Props): JSX.
         <Button
           key={service.id}
           {...objectProps(`service:${service.id}`)}
+          size={size}
+          className="max-w-full"
           variant={service === shown ? 'default' : 'quiet'}
           aria-pressed={service === shown}
           // The first click shows the service here; the second also opens the inspector.
@@ -56,8 +59,8 @@ function ServiceLabel({ service }: { service: ServiceView }): JSX.Element {
   const { fill, edge } = serviceIdentity(service.hueIndex, theme);
   return (
     <>
-      <span className="size-3 rounded-[3px] border" style={{ background: fill, borderColor: edge }} />
-      <b>{service.name}</b> {countText(service)}
+      <span className="size-3 flex-none rounded-[3px] border" style={{ background: fill, borderColor: edge }} />
+      <b className="phone:whitespace-normal phone:wrap-anywhere">{service.name}</b> {countText(service)}
     </>
   );
 }

@@ -106,7 +106,10 @@ export function BarLegend({ look }: { look: Identity }): JSX.Element {
   ];
   const item = 'flex items-center gap-1 whitespace-nowrap';
   return (
-    <ul aria-label={t`Legend`} className="flex flex-none flex-wrap gap-x-2.5 px-4 py-1 text-caption text-t2">
+    <ul
+      aria-label={t`Legend`}
+      className="flex flex-none flex-wrap gap-x-2.5 px-4 py-1 in-data-compact:py-px text-caption text-t2"
+    >
       {phases.map(([label, phase, isCurrentSpec]) => (
         <li key={label} className={item}>
           <span className="size-3" style={phaseStyle(phase, isCurrentSpec, look)} />

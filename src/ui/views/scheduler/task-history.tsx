@@ -5,6 +5,7 @@ import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { serviceIdentity } from '../../look/identity.ts';
 import { eventsShown, useCluster } from '../../state/cluster-store.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
+import { useShortNames } from '../short-names.ts';
 import { firstSlots, type Lane, slotLanes } from './slot-lanes.ts';
 import { BarLegend, barSummary, TaskBar } from './task-bar.tsx';
 import { TimeChart, textWidth } from './time-chart.tsx';
@@ -15,6 +16,9 @@ const MAX_LANES = 60;
 const RIGHT_MARGIN = 24;
 /** The axis and the legend take this much of the height. */
 const FRAME_HEIGHT = 80;
+/** From this height on, a row has its node below its name. Only a compact view has lower rows. */
+const TWO_LINE_ROW = 34;
+const ONE_LINE_ROW = 24;
 
 interface Props {
   service: ServiceView;
@@ -22,11 +26,14 @@ interface Props {
   nodes: ReadonlySet<string> | null;
   width: number;
   height: number;
+  isCompact: boolean;
 }
 
-export function TaskHistory({ service, nodes, width, height }: Props): JSX.Element {
+export function TaskHistory({ service, nodes, width, height, isCompact }: Props): JSX.Element {
   const { name } = service;
-  const labelWidth = Math.min(width * 0.4, Math.max(76, textWidth(`${name}.00`) + 28));
+  const shorten = useShortNames();
+  const nameWidth = Math.max(76, textWidth(`${shorten(name)}.00`) + 28);
+  const labelWidth = Math.min(width * (isCompact ? 0.45 : 0.4), nameWidth + (isCompact ? 36 : 0));
   const window = useTimeWindow(width - labelWidth - RIGHT_MARGIN);
   const theme = useCluster((state) => state.theme);
   const look = serviceIdentity(service.hueIndex, theme);
@@ -42,13 +49,16 @@ export function TaskHistory({ service, nodes, width, height }: Props): JSX.Eleme
   const matching = lanes.filter(({ bars }) => !nodes || bars.some(({ machine }) => !machine || nodes.has(machine)));
   const shown = matching.slice(0, MAX_LANES);
   const hidden = (first?.total ?? matching.length) - shown.length;
-  const rowHeight = Math.max(34, Math.min(56, Math.floor((height - FRAME_HEIGHT) / Math.max(1, shown.length))));
+  const rowHeight = Math.max(
+    isCompact ? ONE_LINE_ROW : TWO_LINE_ROW,
+    Math.min(56, Math.floor((height - FRAME_HEIGHT) / Math.max(1, shown.length))),
+  );
   return (
     <>
       <TimeChart name={t`Task history of ${name}`} window={window} labelWidth={labelWidth} marks={marks}>
         {shown.map((lane) => (
-          <div key={lane.key} className="flex border-t border-line phone:min-h-[45px]" style={{ height: rowHeight }}>
-            <LaneLabel lane={lane} width={labelWidth} />
+          <div key={lane.key} className="flex border-t border-line" style={{ minHeight: rowHeight }}>
+            <LaneLabel lane={lane} text={shorten(lane.label)} width={labelWidth} isOneLine={rowHeight < TWO_LINE_ROW} />
             <div className="relative flex-1">
               {lane.bars.map((bar) => (
                 <TaskBar key={bar.task} bar={bar} lane={lane} window={window} look={look} />
@@ -69,18 +79,21 @@ export function TaskHistory({ service, nodes, width, height }: Props): JSX.Eleme
 }
 
 /** The label selects the slot's newest task, and describes the row for screen readers. */
-function LaneLabel({ lane, width }: { lane: Lane; width: number }): JSX.Element {
+function LaneLabel(props: { lane: Lane; text: string; width: number; isOneLine: boolean }): JSX.Element {
+  const { lane, text, width, isOneLine } = props;
   const node = lane.bars.at(-1)?.machine;
   return (
     <button
       type="button"
       {...objectProps(`task:${lane.bars.at(-1)?.task}`)}
       aria-label={`${lane.label}: ${lane.bars.map(barSummary).join('; ')}`}
-      className={`flex-none pr-1 pl-4 text-left text-small/3.5 wrap-anywhere hover:bg-raise ${lane.isChanging ? 'font-bold text-accent' : 'font-semibold'}`}
+      className={`flex-none pr-1 pl-4 text-left text-small/3.5 wrap-anywhere hover:bg-raise in-data-compact:-mt-px phone:min-h-11 ${lane.isChanging ? 'font-bold text-accent' : 'font-semibold'}`}
       style={{ width }}
     >
-      {lane.label}
-      {node !== lane.label && <span className="block text-caption/3.5 font-normal text-t2">{node}</span>}
+      {text}{' '}
+      {node !== lane.label && (
+        <span className={`text-caption/3.5 font-normal text-t2 ${isOneLine ? 'inline-block' : 'block'}`}>{node}</span>
+      )}
     </button>
   );
 }

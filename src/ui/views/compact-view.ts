@@ -1,0 +1,7 @@
+/** The rule by which the Raft, Network and Scheduler views become compact. Their parts follow it with `in-data-compact:`. */
+import type { Size } from './canvas/element-size.ts';
+
+const COMPACT_BELOW = 330;
+
+/** Returns true if a view of this size must save height. A view that is not measured yet is not compact. */
+export const isCompactView = ({ height }: Size): boolean => height > 0 && height < COMPACT_BELOW;

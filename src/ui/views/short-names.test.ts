@@ -1,0 +1,25 @@
+import { describe, expect, it } from 'vitest';
+import { nameLines, shortener } from './short-names.ts';
+
+describe('short names', () => {
+  const shorten = shortener([
+    { name: 'production-shop_gateway', stack: 'production-shop' },
+    { name: 'production-shop_database', stack: 'production-shop' },
+    { name: 'production-search_database', stack: 'production-search' },
+    { name: 'shop_web', stack: 'shop' },
+  ]);
+
+  it('drop the stack from a long name of a service or task', () => {
+    expect(['production-shop_gateway', 'production-shop_gateway.12'].map(shorten)).toEqual(['gateway', 'gateway.12']);
+  });
+
+  it.each(['production-shop_database.1', 'shop_web.1', 'a-standalone-container'])('leave %s as it is', (name) => {
+    expect(shorten(name)).toBe(name);
+  });
+
+  it('break after a separator, and otherwise keep the end', () => {
+    expect(nameLines('ingress-gateway.1', 17, true)).toEqual(['ingress-gateway.1']);
+    expect(nameLines('ingress-gateway.1', 12, true)).toEqual(['ingress-', 'gateway.1']);
+    expect(nameLines('ingress-gateway.1', 10, false)).toEqual(['…gateway.1']);
+  });
+});

@@ -1,0 +1,40 @@
+/** Shortens the names of services and tasks without losing the part that tells them apart. */
+import { useMemo } from 'react';
+import type { ServiceView } from '../../protocol/snapshot.ts';
+import { useCluster } from '../state/cluster-store.ts';
+import { nameWithin } from './application/workloads.ts';
+
+/** A service name up to this length keeps the prefix of its stack. */
+const LONGEST_FULL_NAME = 16;
+
+/** Takes the name of a service or of one of its tasks. Any other name is returned as it is. */
+export type Shorten = (name: string) => string;
+
+/** Drops the stack's prefix from long names, unless another service would then have the same name. */
+export function shortener(services: readonly Pick<ServiceView, 'name' | 'stack'>[]): Shorten {
+  const names = new Map(services.map(({ name, stack }) => [name, nameWithin(name, stack ?? null)]));
+  const uses = new Map<string, number>();
+  for (const short of names.values()) uses.set(short, (uses.get(short) ?? 0) + 1);
+  return (name) => {
+    const service = names.has(name) ? name : name.replace(/\.\d+$/, '');
+    const short = names.get(service);
+    if (short === undefined || service.length <= LONGEST_FULL_NAME || uses.get(short) !== 1) return name;
+    return short + name.slice(service.length);
+  };
+}
+
+export function useShortNames(): Shorten {
+  const services = useCluster((state) => state.snapshot?.services);
+  return useMemo(() => shortener(services ?? []), [services]);
+}
+
+/**
+ * Fits a name into lines of `length` characters. It breaks after a separator if `mayBreak`, and otherwise loses its
+ * beginning, because the tasks of a service differ at the end.
+ */
+export function nameLines(name: string, length: number, mayBreak: boolean): string[] {
+  if (name.length <= length) return [name];
+  const head = mayBreak ? /^.*[-_]/.exec(name.slice(0, length))?.[0] : undefined;
+  if (head) return [head, ...nameLines(name.slice(head.length), length, false)];
+  return [`…${name.slice(-Math.max(2, length - 1))}`];
+}
