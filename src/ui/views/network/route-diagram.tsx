@@ -64,7 +64,9 @@ export function RouteDiagram({ model, route, size, canSend }: Props): JSX.Elemen
             isLow={layout.isLow}
           />
         ))}
-        {route && (route.drop || route.status === 'failed') && <DropMark at={path.at(-1)!} />}
+        {route && (route.drop || route.status === 'failed') && (
+          <DropMark at={path.at(-1)!} radius={layout.isLow ? 11 : 13} />
+        )}
       </div>
     </div>
   );
@@ -141,13 +143,13 @@ function Packet({ path }: { path: string }) {
   );
 }
 
-function DropMark({ at }: { at: Point }) {
+function DropMark({ at, radius }: { at: Point; radius: number }) {
   return (
     <div
       role="img"
       aria-label={t`The request stopped here`}
       data-transient
-      style={place({ x: at.x - 13, y: at.y - 13, w: 26, h: 26 })}
+      style={place({ x: at.x - radius, y: at.y - radius, w: 2 * radius, h: 2 * radius })}
       className="pointer-events-none z-10 grid place-items-center rounded-full bg-danger text-on-inverse"
     >
       <X size={18} strokeWidth={3} aria-hidden="true" />

@@ -66,7 +66,10 @@ function place(
   { maxAspect, isFlat, hasButtonLabels }: Shape,
 ): RingPosition[] | null {
   const buttonWidth = hasButtonLabels ? LABELLED_BUTTON_WIDTH : buttonHeight;
-  const units = unitPositions(count, isFlat && count > 3 ? 2 : width > height * 1.5 && count > 5 ? 1.35 : 1);
+  const aspect = isFlat && count > 3 ? 2 : width > height * 1.5 && count > 5 ? 1.35 : 1;
+  // An even number of managers would put two above each other, for which a flat ring has no room.
+  const turn = isFlat && count > 2 && count % 2 === 0 ? -Math.PI / count / 2 : 0;
+  const units = unitPositions(count, aspect, turn);
   const top = Math.min(0, ...units.map(({ y }) => y));
   const bottom = Math.max(0, ...units.map(({ y }) => y));
   const widest = Math.max(0.01, ...units.map(({ x }) => Math.abs(x)));
@@ -96,9 +99,9 @@ function place(
 }
 
 /** Spaces points on the unit circle so that they stay apart once it is stretched to at least `aspect`. */
-function unitPositions(count: number, aspect: number): Point[] {
+function unitPositions(count: number, aspect: number, turn: number): Point[] {
   if (count === 1) return [{ x: 0, y: 0 }];
-  const start = count === 2 ? Math.PI : -Math.PI / 2;
+  const start = turn + (count === 2 ? Math.PI : -Math.PI / 2);
   return Array.from({ length: count }, (_, index) => {
     const even = start + (index * 2 * Math.PI) / count;
     // This first-order correction moves points away from the tightly curved ends of the ellipse.
@@ -115,6 +118,7 @@ function isClear(positions: readonly RingPosition[], radius: number, { isFlat }:
       (b) =>
         a === b ||
         (Math.hypot(a.center.x - b.center.x, a.center.y - b.center.y) >= 2 * radius + link &&
+          (!isFlat || Math.max(Math.abs(a.center.x - b.center.x), Math.abs(a.center.y - b.center.y)) >= 2 * radius) &&
           distanceToBox(a.center, b.button) >= radius + 4 &&
           !boxesOverlap(a.button, b.button)),
     ),

@@ -50,7 +50,7 @@ export default function SchedulerView(): JSX.Element {
         <div className="flex flex-none flex-wrap items-center gap-x-2 gap-y-1 border-b border-line px-4 py-1 in-data-compact:gap-y-0 in-data-compact:py-px">
           {service && (
             <>
-              <span className="text-small text-t2 in-data-compact:sr-only">{t`Service`}</span>
+              <span className="text-small text-t2 in-data-compact:hidden">{t`Service`}</span>
               <ServicePicker
                 services={services}
                 shown={service}
