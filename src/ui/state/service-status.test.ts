@@ -62,3 +62,8 @@ test.each<[Partial<ServiceView>, number, string, boolean]>([
   const service = { ...web, ...change };
   expect(statusOf(service, service.running, { finished })).toMatchObject({ note, isFailing });
 });
+
+test('the missing tasks of a crash loop are not called starting', () => {
+  const counts = { running: 4, unconfirmed: 0, finished: 0 };
+  expect(serviceStatus({ ...web, running: 4 }, counts, true).note).toBe('2 restarting');
+});

@@ -20,7 +20,7 @@ export interface ServiceStatus {
 export const missingTasks = ({ desired, mode }: ServiceView, { running, finished }: TaskCounts): number =>
   Math.max(0, desired - running - (mode === 'global' ? 0 : finished));
 
-export function serviceStatus(service: ServiceView, counts: TaskCounts): ServiceStatus {
+export function serviceStatus(service: ServiceView, counts: TaskCounts, isCrashLooping = false): ServiceStatus {
   const { running, unconfirmed, finished } = counts;
   const { name, desired, completed, running: counted, unfit = 0, left = 0, failed = 0 } = service;
   const isPaused = service.live !== undefined && service.updateStatus?.state.endsWith('paused') === true;
@@ -54,7 +54,7 @@ export function serviceStatus(service: ServiceView, counts: TaskCounts): Service
       : t`${name}: ${running} of ${desired} running`;
   return {
     count: running,
-    note: progressNote(service, counts),
+    note: progressNote(service, counts, isCrashLooping),
     summary,
     isFailing: isStuck || (failed > 0 && isShort),
   };
@@ -70,7 +70,7 @@ function jobNote(service: ServiceView, counts: TaskCounts): string {
     : progressNote(service, { ...counts, running: completed ?? 0, finished: 0 });
 }
 
-function progressNote(service: ServiceView, counts: TaskCounts): string {
+function progressNote(service: ServiceView, counts: TaskCounts, isCrashLooping = false): string {
   const { unfit = 0, updateStatus, mode } = service;
   const { running, finished } = counts;
   const left = (service.left ?? 0) - finished;
@@ -87,7 +87,7 @@ function progressNote(service: ServiceView, counts: TaskCounts): string {
   if (unfit > 0) return t`${unfit} pending`;
   if (left > 0) return t`${left} not restarted`;
   const starting = missingTasks(service, counts);
-  if (starting > 0) return t`${starting} starting`;
+  if (starting > 0) return isCrashLooping ? t`${starting} restarting` : t`${starting} starting`;
   if (finished > 0) return running > 0 ? t`${finished} completed` : t`completed`;
   return mode === 'global' ? t`global` : '';
 }

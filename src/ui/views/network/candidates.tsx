@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { Candidate } from '../../../protocol/network-view.ts';
-import { useShortNames } from '../short-names.ts';
+import { useShortNames } from '../canvas/task-names.ts';
 import { withoutIds } from './names.ts';
 
 interface Props {

@@ -12,7 +12,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { serviceWithId } from '../../state/rows.ts';
 import { useElementSize } from '../canvas/element-size.ts';
-import { useShortNames } from '../short-names.ts';
+import { useShortNames } from '../canvas/task-names.ts';
 import { Candidates } from './candidates.tsx';
 import { gapsOf } from './gossip-gap.ts';
 import { gapSentences, membershipSentences } from './gossip-text.ts';

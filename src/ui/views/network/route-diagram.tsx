@@ -6,7 +6,7 @@ import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box, Point } from '../../state/geometry.ts';
 import { useMedia } from '../../state/hooks.ts';
-import { nameLines, useShortNames } from '../short-names.ts';
+import { nameLines, useShortNames } from '../canvas/task-names.ts';
 import { targetName } from './names.ts';
 import { useNetworkColour } from './network-colour.ts';
 import { objectProps, useHighlight } from './object-props.ts';

@@ -2,7 +2,7 @@
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { EndpointView } from '../../../protocol/network-view.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
-import { type Shorten, shortener } from '../short-names.ts';
+import { type Shorten, shortener } from '../canvas/task-names.ts';
 import { containerName, nodeProblem, withoutIds } from './names.ts';
 import { openPorts } from './published-ports.ts';
 import type { Route } from './route.ts';

@@ -6,7 +6,7 @@ import type { Hop, PacketStage } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { useShortNames } from '../short-names.ts';
+import { useShortNames } from '../canvas/task-names.ts';
 import { Candidates } from './candidates.tsx';
 import { gapsOf } from './gossip-gap.ts';
 import { addressOf, portOf } from './names.ts';

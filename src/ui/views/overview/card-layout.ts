@@ -1,10 +1,10 @@
 /** Lays out the inside of one node card: how its header wraps, and the grid of its tiles. */
 import { t } from '@lingui/core/macro';
 import { hueMark } from '../../look/identity.ts';
+import { wordsOf, wrapName } from '../canvas/short-names.ts';
 import type { Density } from './density.ts';
 import type { Box, Measure } from './geometry.ts';
 import type { NodeModel } from './model.ts';
-import { wordsOf, wrapName } from './short-names.ts';
 import type { Tile } from './tiles.ts';
 
 interface FittedName {

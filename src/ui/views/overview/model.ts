@@ -8,9 +8,9 @@ import type { MachineView, Snapshot, TaskView } from '../../../protocol/snapshot
 import { isUnreachable } from '../../state/actual-state.ts';
 import { machineNamed, nodeOfMachine, nodeWithId, serviceWithId, taskWithId } from '../../state/rows.ts';
 import { GHOST_MICROS, hasEnded, isVisible, isWantedDown } from '../canvas/map/scene/task-look.ts';
+import { shortNames, withoutSharedPrefix } from '../canvas/short-names.ts';
 import { cutsOf, type OddLink } from '../canvas/tools/cuts.ts';
 import { isAlive, type NodeStatus, type Note, nodeStatus } from './node-status.ts';
-import { shortNames, withoutSharedPrefix } from './short-names.ts';
 import { containerTile, type ServiceLook, slotOf, type Tile, taskTile } from './tiles.ts';
 
 export interface NodeModel extends NodeStatus {

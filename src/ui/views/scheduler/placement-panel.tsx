@@ -11,7 +11,7 @@ import { timeText } from '../../narration/time-text.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { eventsShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
-import { useShortNames } from '../short-names.ts';
+import { useShortNames } from '../canvas/task-names.ts';
 import { NodeTable } from './node-table.tsx';
 import { decisionsOf, filterText, type Placement, placementOf, rankText } from './placement.ts';
 

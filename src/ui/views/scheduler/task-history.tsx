@@ -5,7 +5,7 @@ import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { serviceIdentity } from '../../look/identity.ts';
 import { eventsShown, useCluster } from '../../state/cluster-store.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
-import { useShortNames } from '../short-names.ts';
+import { useShortNames } from '../canvas/task-names.ts';
 import { firstSlots, type Lane, slotLanes } from './slot-lanes.ts';
 import { BarLegend, barSummary, TaskBar } from './task-bar.tsx';
 import { TimeChart, textWidth } from './time-chart.tsx';

@@ -116,6 +116,8 @@ function firstState(document: EditorDocument, actions: EditorActions, keys: Exte
       EditorView.updateListener.of((update) => {
         if (update.docChanged) actions.changed();
       }),
+      // The list of problems takes its room from the bottom, and must not cover the line that has just caused one.
+      EditorView.scrollMargins.of(() => ({ bottom: 54 })),
       syntaxHighlighting(editorHighlighting),
       isYaml ? [yaml(), diagnostics(document, actions), suggestions(document)] : [],
       keymap.of([

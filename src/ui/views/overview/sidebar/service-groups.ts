@@ -1,7 +1,7 @@
 /** Orders the list of services: the failing ones first, then the others by stack. */
 import { t } from '@lingui/core/macro';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
-import { shortNames, withoutStack } from '../short-names.ts';
+import { shortNames, withoutStack } from '../../canvas/short-names.ts';
 
 /** More services than this are shown as rows instead of cards, and may need scrolling. */
 export const MAX_CARDS = 2;

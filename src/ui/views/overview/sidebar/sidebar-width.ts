@@ -1,6 +1,6 @@
 /** Decides how much of the picture's width the sidebar takes. */
 import { useCluster } from '../../../state/cluster-store.ts';
-import { withoutStack } from '../short-names.ts';
+import { withoutStack } from '../../canvas/short-names.ts';
 import { MAX_CARDS } from './service-groups.ts';
 
 const WIDTH = { usual: 206, low: 228, longNames: 240, wide: 250 } as const;

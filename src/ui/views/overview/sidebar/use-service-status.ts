@@ -9,7 +9,10 @@ const none: TaskCounts = { running: 0, unconfirmed: 0, finished: 0 };
 
 export function useServiceStatus(service: ServiceView): ServiceStatus {
   const counts = useCluster(useShallow(({ snapshot }) => (snapshot ? taskCounts(snapshot, service) : none)));
-  return serviceStatus(service, counts);
+  const isCrashLooping = useCluster(({ snapshot }) =>
+    snapshot?.findings?.some(({ code, subject }) => code === 'crash-loop' && subject.id === service.id),
+  );
+  return serviceStatus(service, counts, isCrashLooping);
 }
 
 /** Returns the ids of the services that have lost tasks or have a problem, such as a crash loop. */

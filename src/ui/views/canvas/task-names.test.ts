@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { nameLines, shortener } from './short-names.ts';
+import { nameLines, shortener } from './task-names.ts';
 
 describe('short names', () => {
   const shorten = shortener([
@@ -13,7 +13,11 @@ describe('short names', () => {
     expect(['production-shop_gateway', 'production-shop_gateway.12'].map(shorten)).toEqual(['gateway', 'gateway.12']);
   });
 
-  it.each(['production-shop_database.1', 'shop_web.1', 'a-standalone-container'])('leave %s as it is', (name) => {
+  it('keep the part of the stack that tells namesakes apart', () => {
+    expect(shorten('production-shop_database.1')).toBe('shop_database.1');
+  });
+
+  it.each(['shop_web.1', 'a-standalone-container'])('leave %s as it is', (name) => {
     expect(shorten(name)).toBe(name);
   });
 

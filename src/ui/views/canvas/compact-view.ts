@@ -1,5 +1,5 @@
 /** The rule by which the Raft, Network and Scheduler views become compact. Their parts follow it with `in-data-compact:`. */
-import type { Size } from './canvas/element-size.ts';
+import type { Size } from './element-size.ts';
 
 const COMPACT_BELOW = 330;
 

@@ -1,8 +1,8 @@
 /** Shortens the names of services and tasks without losing the part that tells them apart. */
 import { useMemo } from 'react';
-import type { ServiceView } from '../../protocol/snapshot.ts';
-import { useCluster } from '../state/cluster-store.ts';
-import { nameWithin } from './application/workloads.ts';
+import type { ServiceView } from '../../../protocol/snapshot.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { shortNames } from './short-names.ts';
 
 /** A service name up to this length keeps the prefix of its stack. */
 const LONGEST_FULL_NAME = 16;
@@ -10,15 +10,13 @@ const LONGEST_FULL_NAME = 16;
 /** Takes the name of a service or of one of its tasks. Any other name is returned as it is. */
 export type Shorten = (name: string) => string;
 
-/** Drops the stack's prefix from long names, unless another service would then have the same name. */
+/** Drops the stack's prefix from long names, as the Overview does. */
 export function shortener(services: readonly Pick<ServiceView, 'name' | 'stack'>[]): Shorten {
-  const names = new Map(services.map(({ name, stack }) => [name, nameWithin(name, stack ?? null)]));
-  const uses = new Map<string, number>();
-  for (const short of names.values()) uses.set(short, (uses.get(short) ?? 0) + 1);
+  const names = shortNames(services.map(({ name, stack }) => ({ id: name, name, stack })));
   return (name) => {
     const service = names.has(name) ? name : name.replace(/\.\d+$/, '');
     const short = names.get(service);
-    if (short === undefined || service.length <= LONGEST_FULL_NAME || uses.get(short) !== 1) return name;
+    if (short === undefined || service.length <= LONGEST_FULL_NAME) return name;
     return short + name.slice(service.length);
   };
 }
