@@ -1,21 +1,34 @@
 /** Draws the diagram in the middle of its container, which scrolls if even the smallest layout does not fit. */
 import { type JSX, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { Diagram, Group } from './diagram.ts';
+import { type Diagram, type Group, isLarge } from './diagram.ts';
 import { fitText } from './fit-text.ts';
 import { graphOf, NAME_FONT, titleOf } from './graph.ts';
 import { layOut } from './layout/layout.ts';
 import type { GraphGroup, Layout, PlacedGroup, Point, Size } from './layout/types.ts';
+import { LegendButton } from './legend-button.tsx';
 import { type Emphasis, LinkArrows } from './link-arrows.tsx';
 import { NetworkArea } from './network-area.tsx';
 import { PlainBox } from './plain-box.tsx';
 import { rectStyle } from './rect-style.ts';
+import { StackToggle, toggleWidth } from './stack-toggle.tsx';
 import { sendDot, showTraffic } from './traffic-dots.ts';
+import type { Collapsing } from './use-collapsing.ts';
 import { WorkloadBox } from './workload-box.tsx';
+import type { NetworkInfo, WorkloadInfo } from './workloads.ts';
 
 /** Free space on each side. The horizontal one also leaves room for a scrollbar. */
 const MARGIN = { x: 16, y: 4 };
 
-export function ApplicationDiagram({ diagram, emphasis }: { diagram: Diagram; emphasis: Emphasis }): JSX.Element {
+interface Props {
+  diagram: Diagram;
+  emphasis: Emphasis;
+  /** Null if groups cannot be collapsed. */
+  collapsing: Collapsing | null;
+  /** Zoomed out, the diagram is laid out for a larger container. */
+  zoom: number;
+}
+
+export function ApplicationDiagram({ diagram, emphasis, collapsing, zoom }: Props): JSX.Element {
   const container = useRef<HTMLDivElement>(null);
   const [size, setSize] = useState<Size | null>(null);
   useLayoutEffect(() => {
@@ -28,12 +41,17 @@ export function ApplicationDiagram({ diagram, emphasis }: { diagram: Diagram; em
     return () => observer.disconnect();
   }, []);
   // The graph is rebuilt with every diagram; as text it can be compared.
-  const graph = JSON.stringify(graphOf(diagram));
-  const layout = useMemo(() => size && layOut(JSON.parse(graph) as GraphGroup[], size), [graph, size]);
+  const graph = JSON.stringify(graphOf(diagram, collapsing?.collapsed ?? null));
+  const groups = useMemo(() => JSON.parse(graph) as GraphGroup[], [graph]);
+  const mayUseAreas = !isLarge(diagram);
+  const layout = useMemo(
+    () => size && layOut(groups, { width: size.width / zoom, height: size.height / zoom }, mayUseAreas),
+    [groups, size, zoom, mayUseAreas],
+  );
   return (
     <div ref={container} className="flex min-h-0 flex-1 overflow-auto" style={{ paddingBlock: MARGIN.y }}>
       {layout && (
-        <div className="relative isolate m-auto flex-none" style={{ width: layout.width, height: layout.height }}>
+        <div className="relative isolate m-auto flex-none" style={{ width: layout.width, height: layout.height, zoom }}>
           {layout.groups.map((placed, index) => (
             <GroupDiagram
               key={placed.id}
@@ -41,6 +59,7 @@ export function ApplicationDiagram({ diagram, emphasis }: { diagram: Diagram; em
               placed={placed}
               diagram={diagram}
               emphasis={emphasis}
+              collapsing={collapsing}
             />
           ))}
           <Traffic diagram={diagram} layout={layout} emphasis={emphasis} />
@@ -50,25 +69,34 @@ export function ApplicationDiagram({ diagram, emphasis }: { diagram: Diagram; em
   );
 }
 
-function GroupDiagram(props: {
-  group: Group;
-  placed: PlacedGroup & Point;
-  diagram: Diagram;
-  emphasis: Emphasis;
-}): JSX.Element {
-  const { group, placed, diagram, emphasis } = props;
+function GroupDiagram(props: Omit<Props, 'zoom'> & { group: Group; placed: PlacedGroup & Point }): JSX.Element {
+  const { group, placed, diagram, emphasis, collapsing } = props;
   const { density } = placed;
   const { active } = emphasis;
   const title = titleOf(group, diagram);
   const activeBoxes = active && group.links.has(active.id) ? [active.fromBox, active.toBox] : [];
   const boxes = placed.boxes.toSorted((a, b) => a.rect.x - b.rect.x || a.rect.y - b.rect.y);
+  const marksOf = ({ networks }: WorkloadInfo): NetworkInfo[] | null =>
+    placed.legend && networks.map((id) => diagram.networks.get(id)!).sort((a, b) => a.position - b.position);
   return (
     <section aria-label={title || undefined} className="absolute" style={rectStyle(placed)}>
       {placed.title && (
-        <h2 className="absolute text-body leading-[18px] font-bold whitespace-nowrap" style={rectStyle(placed.title)}>
-          {fitText(title, placed.title.width, NAME_FONT)}
+        <h2
+          className="absolute flex items-center text-body leading-[18px] font-bold whitespace-nowrap"
+          style={rectStyle(placed.title)}
+        >
+          {collapsing ? (
+            <StackToggle group={group} collapsing={collapsing}>
+              {fitText(title, placed.title.width - toggleWidth(group), NAME_FONT)}
+            </StackToggle>
+          ) : (
+            fitText(title, placed.title.width, NAME_FONT)
+          )}
         </h2>
       )}
+      {placed.legend?.map(({ network, rect }) => (
+        <LegendButton key={network} network={diagram.networks.get(network)!} stack={group.stack} rect={rect} />
+      ))}
       {placed.areas.map((area) => (
         <NetworkArea
           key={`${area.network} ${area.rect.x} ${area.rect.y}`}
@@ -82,7 +110,7 @@ function GroupDiagram(props: {
         const box = group.boxes.get(id)!;
         const common = { rect, density, isActive: activeBoxes.includes(id) };
         return box.kind === 'workload' ? (
-          <WorkloadBox key={id} workload={box.workload} {...common} />
+          <WorkloadBox key={id} workload={box.workload} marks={marksOf(box.workload)} {...common} />
         ) : (
           <PlainBox key={id} box={box} group={group} {...common} />
         );

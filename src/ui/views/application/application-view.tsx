@@ -1,16 +1,18 @@
-/** The Application view: services as boxes, networks as areas, and arrows for the connections that containers really opened. */
+/** The Application view: services as boxes, networks as areas or marks, and arrows for the connections that containers really opened. */
 import { type JSX, useEffect, useMemo, useState } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useFilter } from '../../state/filter.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { ApplicationDiagram } from './application-diagram.tsx';
-import { carries, diagramOf, type Link, linksOf } from './diagram.ts';
+import { carries, diagramOf, isLarge, type Link, linksOf } from './diagram.ts';
 import { stopFollowing, useFollowing } from './follow-request.ts';
 import { InfoBar } from './info-bar.tsx';
 import type { Emphasis } from './link-arrows.tsx';
 import { NoServices } from './no-services.tsx';
+import { useCollapsing } from './use-collapsing.ts';
 import { useWalk } from './use-walk.ts';
+import { ZoomButtons } from './zoom-buttons.tsx';
 
 /** Counts and statuses need no faster updates; the moving dots do not go through React. */
 const REFRESH_MS = 250;
@@ -26,7 +28,10 @@ export default function ApplicationView(): JSX.Element | null {
   const walk = useWalk();
   const [picked, setPicked] = useState<string | null>(null);
   useEffect(() => useFollowing.subscribe(({ following }) => following && setPicked(null)), []);
+  const collapsing = useCollapsing(diagram, walk, picked);
+  const [zoom, setZoom] = useState(1);
   if (!diagram) return null;
+  const canZoom = isLarge(diagram);
   const hop = walk?.hops[walk.step];
   const emphasis: Emphasis = {
     walk,
@@ -42,8 +47,10 @@ export default function ApplicationView(): JSX.Element | null {
         <NoServices isFiltered={diagram.isFiltered} />
       ) : (
         <>
-          <ApplicationDiagram diagram={diagram} emphasis={emphasis} />
-          <InfoBar diagram={diagram} emphasis={emphasis} />
+          <ApplicationDiagram diagram={diagram} emphasis={emphasis} collapsing={collapsing} zoom={canZoom ? zoom : 1} />
+          <InfoBar diagram={diagram} emphasis={emphasis}>
+            {canZoom && <ZoomButtons zoom={zoom} onZoom={setZoom} />}
+          </InfoBar>
         </>
       )}
     </div>

@@ -174,6 +174,11 @@ class GroupBuilder {
   }
 }
 
+/** A diagram with more workloads can be zoomed, and its stacks can be collapsed. */
+const MOST_SHOWN_IN_FULL = 30;
+
+export const isLarge = ({ shown }: Diagram): boolean => shown.length > MOST_SHOWN_IN_FULL;
+
 export const linksOf = ({ groups }: Diagram): Link[] => groups.flatMap(({ links }) => [...links.values()]);
 
 export const worstPort = ({ ports }: Link): LinkPort => ports[0]!;

@@ -1,7 +1,6 @@
 /** Fits a name into the header of a box. It is shortened only if smaller type, the whole header and a second line all fail. */
-import { type Font, fitText, onTwoLines, textWidth } from './fit-text.ts';
-
-const SMALLEST: Font = { size: 12, style: 'bold' };
+import { SMALLEST_NAME } from './box-sizes.ts';
+import { fitText, onTwoLines, textWidth } from './fit-text.ts';
 
 export interface FittedName {
   readonly lines: readonly string[];
@@ -18,9 +17,9 @@ export function fitName(
 ): FittedName {
   const widths = room.alone === null ? [room.besideCount] : [room.besideCount, room.alone];
   for (const [index, width] of widths.entries())
-    for (let size = largest; size >= SMALLEST.size; size--)
+    for (let size = largest; size >= SMALLEST_NAME.size; size--)
       if (textWidth(name, { size, style: 'bold' }) <= width) return { lines: [name], size, isAlone: index > 0 };
   const width = room.alone ?? room.besideCount;
-  const lines = onTwoLines(name, width, SMALLEST) ?? [fitText(name, width, SMALLEST)];
-  return { lines, size: SMALLEST.size, isAlone: room.alone !== null };
+  const lines = onTwoLines(name, width, SMALLEST_NAME) ?? [fitText(name, width, SMALLEST_NAME)];
+  return { lines, size: SMALLEST_NAME.size, isAlone: room.alone !== null };
 }

@@ -1,18 +1,24 @@
 /** Reduces the diagram to what decides its layout, so that counts and statuses can change without moving anything. */
 import { t } from '@lingui/core/macro';
+import { plainWidths, workloadWidths } from './box-sizes.ts';
 import type { Box, Diagram, Group, Link } from './diagram.ts';
 import { type Font, textWidth } from './fit-text.ts';
 import type { GraphBox, GraphGroup } from './layout/types.ts';
+import { textsOf } from './plain-box.tsx';
+import { toggleWidth } from './stack-toggle.tsx';
 import { nameWithin } from './workloads.ts';
 
 export const NAME_FONT: Font = { size: 14, style: 'bold' };
 export const DETAIL_FONT: Font = { size: 12, style: 'mono' };
 const LABEL_PADDING = 8;
 
-export function graphOf(diagram: Diagram): GraphGroup[] {
+/** `collapsed`: the ids of the groups that show only their title. Null if groups cannot be collapsed. */
+export function graphOf(diagram: Diagram, collapsed: ReadonlySet<string> | null): GraphGroup[] {
   return diagram.groups.map((group) => {
     const title = titleOf(group, diagram);
-    const boxes = [...group.boxes.values()].map(graphBox);
+    const titleWidth = title ? textWidth(title, NAME_FONT) + (collapsed ? toggleWidth(group) : 0) : 0;
+    if (collapsed?.has(group.id)) return { id: group.id, titleWidth, boxes: [], arrows: [], networkWidths: {} };
+    const boxes = [...group.boxes.values()].map((box) => graphBox(box, group));
     const names = [...new Set(boxes.flatMap(({ networks }) => networks))].map((id) => {
       const name = nameWithin(diagram.networks.get(id)!.name, group.stack);
       return [id, textWidth(name, NAME_FONT)] as const;
@@ -25,7 +31,7 @@ export function graphOf(diagram: Diagram): GraphGroup[] {
     }));
     return {
       id: group.id,
-      titleWidth: title ? textWidth(title, NAME_FONT) : 0,
+      titleWidth,
       boxes,
       arrows,
       networkWidths: Object.fromEntries(names),
@@ -44,17 +50,28 @@ export function portsText({ ports }: Link): string {
   return `${first === 0 ? 'ping' : `:${first}`}${others.length > 0 ? `+${others.length}` : ''}`;
 }
 
-function graphBox(box: Box): GraphBox {
-  const plain = { id: box.id, networks: [], hasVolume: false, isNarrow: false };
+function graphBox(box: Box, group: Group): GraphBox {
+  const { id } = box;
+  if (box.kind === 'workload') {
+    const { networks, mounts } = box.workload;
+    return {
+      id,
+      role: 'member',
+      networks,
+      hasVolume: mounts.length > 0,
+      isNarrow: false,
+      ...workloadWidths(box.workload),
+    };
+  }
+  const isNarrow = box.kind === 'clients';
+  const plain = { id, networks: [], hasVolume: false, isNarrow, ...plainWidths(textsOf(box, group)[0], isNarrow) };
   switch (box.kind) {
-    case 'workload':
-      return { ...plain, role: 'member', networks: box.workload.networks, hasVolume: box.workload.mounts.length > 0 };
     case 'vacancy':
-      return { ...plain, role: 'outsider', networks: [box.network] };
+      return { ...plain, role: 'outsider', networks: [box.network], markedWidths: null };
     case 'reference':
       return { ...plain, role: box.isCaller ? 'caller' : 'outsider' };
     case 'clients':
-      return { ...plain, role: 'caller', isNarrow: true };
+      return { ...plain, role: 'caller' };
     case 'address':
       return { ...plain, role: 'outsider' };
   }

@@ -17,7 +17,9 @@ import { byStatus, isProblem } from './link-status.ts';
 import type { Walk } from './use-walk.ts';
 import { takesVotes } from './workloads.ts';
 
-export function InfoBar({ diagram, emphasis }: { diagram: Diagram; emphasis: Emphasis }): JSX.Element {
+/** `children`: further controls of the diagram. */
+export function InfoBar(props: { diagram: Diagram; emphasis: Emphasis; children: ReactNode }): JSX.Element {
+  const { diagram, emphasis, children } = props;
   const { walk, active } = emphasis;
   const hasTraffic = useCapability('traffic');
   const isPending = useFollowing(({ following }) => following !== null && following.phase !== 'walking');
@@ -46,6 +48,7 @@ export function InfoBar({ diagram, emphasis }: { diagram: Diagram; emphasis: Emp
           <>
             <NextProblem problems={problemsOf(diagram)} emphasis={emphasis} />
             {entrances.length > 0 && <ClientRateMenu />}
+            {children}
             <FilterControl />
           </>
         )}
@@ -83,10 +86,10 @@ function Situation(props: { diagram: Diagram; picked: Link | undefined; hasTraff
 function legendOf(diagram: Diagram, hasTraffic: boolean): Explanation {
   const { shown, groups } = diagram;
   const boxes = groups.flatMap((group) => [...group.boxes.values()]);
-  const hasAreas = shown.some(({ networks }) => networks.length > 0) || boxes.some(({ kind }) => kind === 'vacancy');
+  const hasNetworks = shown.some(({ networks }) => networks.length > 0) || boxes.some(({ kind }) => kind === 'vacancy');
   if (!hasTraffic)
     return {
-      headline: t`Boxes are services, and areas are networks.`,
+      headline: t`Boxes are services, shown with their networks.`,
       detail: t`Docker does not report the connections of a real swarm, so there are no arrows between services.`,
     };
   const voting = shown.find(takesVotes);
@@ -97,10 +100,10 @@ function legendOf(diagram: Diagram, hasTraffic: boolean): Explanation {
       detail: t`Arrows appear as services connect. Once all of them run, cast a vote and follow it.`,
     };
   }
-  if (hasAreas)
+  if (hasNetworks)
     return {
       headline: t`Services find each other by name only on a shared network.`,
-      detail: t`The coloured areas are networks. Choose the port on an arrow to see its requests.`,
+      detail: t`Choose a network to see its services, or a port to see its requests.`,
     };
   return {
     headline: t`Clients reach a service through its published port.`,

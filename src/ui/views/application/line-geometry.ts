@@ -1,14 +1,15 @@
-/** Geometry of the arrows' lines, whose segments are horizontal or vertical. */
+/** Geometry of the arrows' lines. */
 import type { Point } from './layout/types.ts';
 
 const CORNER_RADIUS = 10;
 const HEAD_LENGTH = 9;
 const HEAD_WIDTH = 5;
 
-const distance = (a: Point, b: Point): number => Math.abs(a.x - b.x) + Math.abs(a.y - b.y);
+const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
 
 function towards(from: Point, to: Point, length: number): Point {
-  return { x: from.x + Math.sign(to.x - from.x) * length, y: from.y + Math.sign(to.y - from.y) * length };
+  const share = length / (distance(from, to) || 1);
+  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }
 
 /** SVG path with rounded corners. With an arrowhead, it ends where the head begins. */
@@ -28,6 +29,7 @@ export function linePath(points: readonly Point[], hasHead: boolean): string {
     .join('');
 }
 
+/** The last segment must be horizontal or vertical. */
 export function headPath(points: readonly Point[]): string {
   const tip = points.at(-1)!;
   const base = towards(tip, points.at(-2)!, HEAD_LENGTH);

@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import { MonitorSmartphone } from 'lucide-react';
 import type { JSX } from 'react';
 import { hasCapability } from '../../state/capabilities.ts';
+import { looks, PLAIN_PADDING } from './box-sizes.ts';
 import type { Box, Group } from './diagram.ts';
 import { fitText } from './fit-text.ts';
 import type { Density, Rect } from './layout/types.ts';
@@ -23,17 +24,10 @@ interface Line {
   isBad?: boolean;
 }
 
-const looks: Record<Density, { name: number; text: number; lines: number }> = {
-  large: { name: 20, text: 16, lines: 2 },
-  full: { name: 16, text: 13, lines: 2 },
-  compact: { name: 14, text: 12, lines: 1 },
-  tiny: { name: 14, text: 12, lines: 0 },
-};
-
 export function PlainBox({ box, group, rect, density, isActive }: Props): JSX.Element {
   const look = looks[density];
   const [name, lines] = textsOf(box, group);
-  const width = rect.width - 12;
+  const width = rect.width - PLAIN_PADDING;
   const frame =
     box.kind === 'clients' ? 'bg-node' : box.kind === 'vacancy' ? 'border-transparent' : 'border-dashed bg-stage';
   const props = {
@@ -42,11 +36,11 @@ export function PlainBox({ box, group, rect, density, isActive }: Props): JSX.El
   };
   const content = (
     <>
-      {box.kind === 'clients' && look.lines > 1 && (
+      {box.kind === 'clients' && look.nodeLines > 1 && (
         <MonitorSmartphone size={look.name + 4} aria-hidden="true" className="flex-none text-t2" />
       )}
       {name && <b style={{ fontSize: look.name }}>{fitText(name, width, { size: look.name, style: 'bold' })}</b>}
-      {(name ? lines.slice(Math.max(0, lines.length - look.lines)) : lines).map(({ text, isBad }) => (
+      {(name ? lines.slice(Math.max(0, lines.length - look.nodeLines)) : lines).map(({ text, isBad }) => (
         <span key={text} className={isBad ? 'text-danger' : 'text-t2'}>
           {fitText(text, width, { size: look.text }, 1)}
         </span>
@@ -63,7 +57,7 @@ export function PlainBox({ box, group, rect, density, isActive }: Props): JSX.El
 }
 
 /** Returns the name and the lines below it. If there is room for one line only, it is the last. */
-function textsOf(box: Props['box'], { links, stack }: Group): [string, Line[]] {
+export function textsOf(box: Props['box'], { links, stack }: Group): [string, Line[]] {
   switch (box.kind) {
     case 'clients': {
       // A real swarm does not reveal its clients, only where they can connect.

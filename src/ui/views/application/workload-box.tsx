@@ -5,20 +5,15 @@ import type { JSX } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { countFont, countWidthOf, looks, marksWidth, spaceBesideName } from './box-sizes.ts';
 import { fitName } from './fit-name.ts';
 import { type Font, firstThatFits, fitText, onTwoLines, textWidth } from './fit-text.ts';
 import { metricsOf } from './layout/metrics.ts';
 import type { Density, Rect } from './layout/types.ts';
+import { NetworkMarks, useHighlight } from './network-marks.tsx';
 import { objectProps } from './object-props.ts';
 import { rectStyle } from './rect-style.ts';
-import { nameWithin, type WorkloadInfo } from './workloads.ts';
-
-const looks: Record<Density, { header: number; name: number; text: number; padding: number; nodeLines: number }> = {
-  large: { header: 42, name: 20, text: 16, padding: 14, nodeLines: 2 },
-  full: { header: 32, name: 16, text: 13, padding: 10, nodeLines: 2 },
-  compact: { header: 26, name: 14, text: 12, padding: 7, nodeLines: 1 },
-  tiny: { header: 26, name: 14, text: 12, padding: 7, nodeLines: 0 },
-};
+import { type NetworkInfo, nameWithin, type WorkloadInfo } from './workloads.ts';
 
 interface Props {
   workload: WorkloadInfo;
@@ -26,9 +21,11 @@ interface Props {
   density: Density;
   /** It takes part in the step or the connection that is being explained. */
   isActive: boolean;
+  /** The networks that the box shows as marks. Null where they are drawn as areas. */
+  marks: readonly NetworkInfo[] | null;
 }
 
-export function WorkloadBox({ workload, rect, density, isActive }: Props): JSX.Element {
+export function WorkloadBox({ workload, rect, density, isActive, marks }: Props): JSX.Element {
   const { ref, name, stack, replicas, mounts, isShort } = workload;
   const theme = useCluster((state) => state.theme);
   const isSelected = useCluster((state) => state.selection === ref);
@@ -36,25 +33,28 @@ export function WorkloadBox({ workload, rect, density, isActive }: Props): JSX.E
   const { fill, ink } = serviceIdentity(workload.hueIndex, theme);
   const look = looks[density];
   const { boxHeight, volumeHeight } = metricsOf[density];
+  const highlight = useHighlight(marks);
+  const hasDetails = look.nodeLines > 0;
+  const forMarks = marksWidth(marks?.length ?? 0);
   const inner = rect.width - 2 * look.padding - 2;
   const count = replicas ? `${replicas.achieved}/${replicas.desired}` : '';
-  const hasInlineVolume = mounts.length > 0 && volumeHeight === 0;
-  const countSize = Math.max(12, look.name - 2);
-  const countWidth = textWidth(count, { size: countSize, style: 'bold' }) + (isShort ? 8 : 0);
-  const nameWidth = inner - countWidth - (hasInlineVolume ? 20 : 4);
+  const hasInlineVolume = mounts.length > 0 && (volumeHeight === 0 || marks !== null);
+  const countWidth = countWidthOf(count, isShort, density);
+  const nameWidth = rect.width - spaceBesideName(countWidth, hasInlineVolume, density) - (hasDetails ? 0 : forMarks);
   // A name that is alone in the header may reach into the padding on its right.
-  const alone = look.nodeLines > 0 ? inner + look.padding - 1 : null;
+  const alone = hasDetails ? inner + look.padding - 1 : null;
   const title = fitName(nameWithin(name, stack), look.name, { besideCount: nameWidth, alone });
   const counter = (
     <span
       className={`font-bold ${isShort ? 'rounded-sm bg-danger px-1 text-on-inverse' : ''}`}
-      style={{ fontSize: countSize }}
+      style={{ fontSize: countFont(density).size }}
     >
       {count}
     </span>
   );
   const ring = isActive ? 'ring-3 ring-accent' : isSelected ? 'ring-2 ring-t1' : isHovered ? 'ring-1 ring-t1' : '';
-  const facts = factsOf(workload);
+  const facts = factsOf(workload, marks ?? []);
+  const markRow = marks && marks.length > 0 && <NetworkMarks networks={marks} owner={ref} />;
   return (
     <Tooltip content={<Facts name={name} facts={facts} />}>
       <button
@@ -62,31 +62,47 @@ export function WorkloadBox({ workload, rect, density, isActive }: Props): JSX.E
         {...objectProps(ref)}
         aria-label={[name, ...facts].join(', ')}
         aria-current={isSelected || undefined}
-        className="absolute flex flex-col rounded-card text-left whitespace-nowrap focus-visible:outline-offset-2"
-        style={{ ...rectStyle(rect), fontSize: look.text }}
+        data-highlight={highlight?.kind}
+        className="absolute flex flex-col rounded-card text-left whitespace-nowrap focus-visible:outline-offset-2 data-[highlight=other]:opacity-40"
+        style={{
+          ...rectStyle(rect),
+          fontSize: look.text,
+          boxShadow: highlight?.kind === 'member' ? `0 0 0 3px ${highlight.colour}` : undefined,
+        }}
       >
         <span
           className={`flex w-full flex-none flex-col overflow-hidden rounded-card border bg-stage ${isShort ? 'border-danger' : 'border-node-edge'} ${ring}`}
           style={{ height: boxHeight }}
         >
-          <span
-            className="flex flex-none items-center gap-1 font-bold"
-            style={{ height: look.header, paddingInline: look.padding, background: fill, color: ink }}
-          >
-            <span className="mr-auto leading-none whitespace-pre" style={{ fontSize: title.size }}>
-              {title.lines.join('\n')}
+          <span className="flex flex-none" style={{ height: look.header }}>
+            <span
+              className="flex min-w-0 flex-1 items-center gap-1 font-bold"
+              style={{ paddingInline: look.padding, background: fill, color: ink }}
+            >
+              <span className="mr-auto leading-none whitespace-pre" style={{ fontSize: title.size }}>
+                {title.lines.join('\n')}
+              </span>
+              {hasInlineVolume && <Database size={13} aria-hidden="true" className="flex-none" />}
+              {!title.isAlone && counter}
             </span>
-            {hasInlineVolume && <Database size={13} aria-hidden="true" className="flex-none" />}
-            {!title.isAlone && counter}
+            {!hasDetails && markRow}
           </span>
-          {look.nodeLines > 0 && (
-            <span className="flex min-h-0 flex-1 items-center" style={{ paddingInline: look.padding }}>
-              <Details workload={workload} density={density} width={title.isAlone ? inner - countWidth - 2 : inner} />
+          {hasDetails && (
+            <span
+              className="flex min-h-0 flex-1 items-center"
+              style={{ paddingLeft: look.padding, paddingRight: markRow ? 0 : look.padding }}
+            >
+              <Details
+                workload={workload}
+                density={density}
+                width={inner - forMarks - (title.isAlone ? countWidth + 2 : 0)}
+              />
               {title.isAlone && counter}
+              {markRow}
             </span>
           )}
         </span>
-        {mounts.length > 0 && volumeHeight > 0 && <Volumes mounts={mounts} stack={stack} width={rect.width} />}
+        {mounts.length > 0 && !hasInlineVolume && <Volumes mounts={mounts} stack={stack} width={rect.width} />}
       </button>
     </Tooltip>
   );
@@ -154,7 +170,7 @@ function Volumes({ mounts, stack, width }: Pick<WorkloadInfo, 'mounts' | 'stack'
 }
 
 /** Everything that the box knows, including what it has no room for. */
-function factsOf({ replicas, note, image, nodes, mounts }: WorkloadInfo): string[] {
+function factsOf({ replicas, note, image, nodes, mounts }: WorkloadInfo, networks: readonly NetworkInfo[]): string[] {
   const { achieved = 0, desired = 0, isJob } = replicas ?? {};
   const tasks = isJob ? t`${achieved} of ${desired} tasks completed` : t`${achieved} of ${desired} tasks running`;
   const names = nodes.join(', ');
@@ -168,6 +184,7 @@ function factsOf({ replicas, note, image, nodes, mounts }: WorkloadInfo): string
     ...(nodes.length > 0 ? [where] : []),
     t`Image ${image}`,
     ...stored,
+    ...networks.map(({ name }) => t`Network ${name}`),
   ];
 }
 

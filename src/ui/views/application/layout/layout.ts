@@ -1,104 +1,23 @@
 /**
- * Lays out the Application view: a pure function of the graph and the container's size. It tries each density, number of rows and
- * number of groups side by side, and takes the most readable result that fits. If none fits, the shortest one scrolls.
+ * Lays out the Application view: a pure function of the graph and the container's size. Networks are areas where those fit with
+ * whole names, and marks on the boxes of a dependency graph otherwise. If neither fits, the one that overflows less scrolls.
  */
-import { arrange, type Grid, orderedZones, type Zone } from './arrange.ts';
-import { densities, metricsOf } from './metrics.ts';
-import { placeAcross } from './place-across.ts';
-import { placeDown } from './place-down.ts';
-import type { Density, GraphGroup, Layout, PlacedGroup, Size } from './types.ts';
+import { layOutAreas, showsWholeNames } from './area-layout.ts';
+import { layOutGraph } from './graph-layout.ts';
+import { overflowOf } from './overflow.ts';
+import type { GraphGroup, Layout, PlacedGroup, Size } from './types.ts';
 
-/** In a narrower container, every group runs from top to bottom. */
-const LEAST_WIDTH_ACROSS = 520;
-const MOST_GROUPS_ACROSS = 3;
-const GAP_ACROSS = 32;
-/** How many numbers of rows are tried, beginning with the smallest that fits the width. */
-const ROW_CHOICES = 5;
-/** One step towards smaller boxes is as bad as this much `Grid.cost` per group. */
-const DENSITY_COST = 4;
-const DOWNWARD_COST = 100;
-
-interface Candidate {
-  readonly placed: PlacedGroup;
-  readonly cost: number;
+/** Pass the same `groups` while only the size changes, so that their ranks are computed once. */
+export function layOut(groups: readonly GraphGroup[], size: Size, mayUseAreas: boolean): Layout {
+  const areas = mayUseAreas ? layOutAreas(groups, size) : null;
+  if (!areas?.groups.every((placed, index) => showsWholeNames(groups[index]!, placed)))
+    return layOutGraph(groups, size);
+  if (overflowOf(areas, size) === 0 && areas.groups.every(isClear)) return areas;
+  const graph = layOutGraph(groups, size);
+  return overflowOf(areas, size) < overflowOf(graph, size) ? areas : graph;
 }
 
-export function layOut(groups: readonly GraphGroup[], size: Size): Layout {
-  const placers = groups.map((group) => new GroupPlacer(group));
-  if (size.width < LEAST_WIDTH_ACROSS || groups.length === 0) {
-    const placed = placers.map((placer) => placer.down(size.width).placed);
-    return pack(placed, 1, metricsOf.full.groupGap);
-  }
-  const options = densities.flatMap((density, step) =>
-    Array.from({ length: Math.min(groups.length, MOST_GROUPS_ACROSS) }, (_, index) => {
-      const across = index + 1;
-      const share = {
-        width: Math.floor((size.width - index * GAP_ACROSS) / across),
-        height: size.height / Math.ceil(groups.length / across),
-      };
-      const chosen = placers.map((placer) => placer.best(density, share));
-      const placed = chosen.map((one) => one.placed);
-      const layout = pack(placed, across, metricsOf[density].groupGap);
-      const cost = chosen.reduce((sum, one) => sum + one.cost + step * DENSITY_COST, index);
-      return { layout, cost };
-    }),
-  );
-  const overflow = ({ width, height }: Size): number =>
-    10 * Math.max(0, width - size.width) + Math.max(0, height - size.height);
-  return options.sort((a, b) => overflow(a.layout) - overflow(b.layout) || a.cost - b.cost)[0]!.layout;
-}
-
-/** Places one group in several ways, and arranges each grid only once. */
-class GroupPlacer {
-  private readonly group: GraphGroup;
-  private readonly zones: readonly Zone[];
-  private readonly grids = new Map<number, Grid>();
-
-  constructor(group: GraphGroup) {
-    this.group = group;
-    this.zones = orderedZones(group);
-  }
-
-  best(density: Density, { width, height }: Size): Candidate {
-    const { boxWidth, narrowWidth, gutter } = metricsOf[density];
-    const mostColumns = (width + gutter[0] + boxWidth[0] - narrowWidth[0]) / (boxWidth[0] + gutter[0]);
-    const mostRows = Math.max(...this.zones.map(({ length }) => length));
-    const candidates: Candidate[] = [];
-    for (let rows = 1; rows <= mostRows && candidates.length < ROW_CHOICES; rows++) {
-      if (this.zones.reduce((sum, { length }) => sum + Math.ceil(length / rows), 0) > mostColumns) continue;
-      const grid = this.grid(rows);
-      const placed = placeAcross(this.group, grid, density, width);
-      if (placed) candidates.push({ placed, cost: grid.cost });
-    }
-    const overflow = ({ placed }: Candidate): number => Math.max(0, placed.height - height);
-    return candidates.sort((a, b) => overflow(a) - overflow(b) || a.cost - b.cost)[0] ?? this.down(width);
-  }
-
-  down(width: number): Candidate {
-    const grid = this.grid(1);
-    return { placed: placeDown(this.group, grid, width), cost: grid.cost + DOWNWARD_COST };
-  }
-
-  private grid(rows: number): Grid {
-    const grid = this.grids.get(rows) ?? arrange(this.zones, this.group.arrows, rows);
-    this.grids.set(rows, grid);
-    return grid;
-  }
-}
-
-/** Puts groups into a table with `across` columns, in reading order. */
-function pack(groups: readonly PlacedGroup[], across: number, gap: number): Layout {
-  const lefts = [0];
-  for (let column = 0; column < across; column++) {
-    const widths = groups.filter((_, index) => index % across === column).map(({ width }) => width);
-    lefts.push(lefts[column]! + Math.max(0, ...widths) + GAP_ACROSS);
-  }
-  let top = 0;
-  let bottom = 0;
-  const placed = groups.map((group, index) => {
-    if (index > 0 && index % across === 0) top = bottom + gap;
-    bottom = Math.max(bottom, top + group.height);
-    return { ...group, x: lefts[index % across]!, y: top };
-  });
-  return { width: lefts[across]! - GAP_ACROSS, height: bottom, groups: placed };
+/** Returns true if each network is one area, and each arrow has its label. */
+function isClear({ areas, arrows }: PlacedGroup): boolean {
+  return new Set(areas.map(({ network }) => network)).size === areas.length && arrows.every(({ label }) => label);
 }

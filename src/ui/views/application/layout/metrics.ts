@@ -87,3 +87,7 @@ export const LABEL_HEIGHT = 24;
 export const AREA_INSET = 5;
 /** Between two parallel arrows in a gutter. */
 export const TRACK_PITCH = 7;
+/** The width of a network's mark, with the space after it. */
+export const MARK_PITCH = 14;
+/** In a narrower container, areas run from top to bottom. */
+export const LEAST_WIDTH_ACROSS = 520;

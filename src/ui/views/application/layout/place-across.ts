@@ -1,6 +1,6 @@
 /** Gives sizes and positions to a group whose columns run from left to right. */
 import type { Grid } from './arrange.ts';
-import { AREA_INSET, LABEL_HEIGHT, type Metrics, metricsOf, NAME_HEIGHT, type Range, TRACK_PITCH } from './metrics.ts';
+import { AREA_INSET, LABEL_HEIGHT, metricsOf, NAME_HEIGHT, type Range, TRACK_PITCH } from './metrics.ts';
 import { networkRuns, type Run, shareColumn } from './network-runs.ts';
 import { placeLabels } from './place-labels.ts';
 import { planRoutes, type RoutePlan } from './plan-routes.ts';
@@ -20,7 +20,7 @@ export function placeAcross(group: GraphGroup, grid: Grid, density: Density, ava
   const { boxHeight, volumeHeight, padding, header, stagger, lanePitch, rowGap } = metrics;
   const plan = planRoutes(grid, group.arrows);
   const runs = networkRuns(grid);
-  const measured = measureColumns(grid, plan, runs, metrics, available);
+  const measured = measureColumns(grid, plan, runs, density, available);
   if (!measured) return null;
   const { columns, width } = measured;
 
@@ -88,17 +88,18 @@ export function placeAcross(group: GraphGroup, grid: Grid, density: Density, ava
     gutter: (index) => [columns[index]![1], columns[index + 1]?.[0] ?? width],
   }).map((line) => line.map(([u, v]) => ({ x: u, y: v })));
 
-  const title =
-    group.titleWidth > 0 ? { x: 0, y: 0, width: Math.min(group.titleWidth, width), height: NAME_HEIGHT } : null;
+  const titleWidth = Math.min(group.titleWidth, available);
+  const title = titleWidth > 0 ? { x: 0, y: 0, width: titleWidth, height: NAME_HEIGHT } : null;
   const obstacles = [...rects.values(), ...areas.map(({ label }) => label), ...(title ? [title] : [])];
   return {
     id: group.id,
     density,
-    width,
+    width: Math.max(width, titleWidth),
     height,
     title,
     boxes: [...rects].map(([id, rect]) => ({ id, rect })),
     areas,
+    legend: null,
     arrows: placeLabels(group.arrows, lines, obstacles, { x: 0, y: 0, width, height }, density !== 'tiny'),
   };
 }
@@ -108,16 +109,19 @@ function measureColumns(
   grid: Grid,
   { tracks }: RoutePlan,
   runs: readonly Run[],
-  metrics: Metrics,
+  density: Density,
   available: number,
 ): { columns: Span[]; width: number } | null {
+  const metrics = metricsOf[density];
   const edges = (side: 'first' | 'last', column: number): number => {
     const count = runs.filter((run) => run[side] === column).length;
     return count > 0 ? metrics.padding + (count - 1) * AREA_INSET : 0;
   };
-  const boxes = grid.columns.map(({ boxes }) =>
-    boxes.every(({ isNarrow }) => isNarrow) ? metrics.narrowWidth : metrics.boxWidth,
-  );
+  const boxes = grid.columns.map(({ boxes }): Range => {
+    const [least, most] = boxes.every(({ isNarrow }) => isNarrow) ? metrics.narrowWidth : metrics.boxWidth;
+    const forNames = Math.max(...boxes.map(({ leastWidths }) => leastWidths[density]));
+    return [Math.max(least, forNames), Math.max(most, forNames)];
+  });
   const gutters = tracks.map((count, column): Range => {
     const forTracks = count > 0 ? TRACK_MARGIN + (count - 1) * TRACK_PITCH : 0;
     const forAreas = edges('last', column) + edges('first', column + 1);

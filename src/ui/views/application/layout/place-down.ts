@@ -77,6 +77,7 @@ export function placeDown(group: GraphGroup, grid: Grid, available: number): Pla
     title,
     boxes: group.boxes.map(({ id }) => ({ id, rect: rectOf(id) })),
     areas,
+    legend: null,
     arrows: placeLabels(group.arrows, lines, obstacles, { x: 0, y: 0, width, height }, true),
   };
 }

@@ -8,6 +8,10 @@ export interface GraphBox {
   readonly hasVolume: boolean;
   /** It holds only a word or two. */
   readonly isNarrow: boolean;
+  /** The least width that shows its whole name on one line. */
+  readonly leastWidths: Readonly<Record<Density, number>>;
+  /** Its width in a dependency graph, with the marks of its networks. Null: it only holds an area open, and is left out there. */
+  readonly markedWidths: Readonly<Record<Density, number>> | null;
 }
 
 /** There is at most one arrow from one box to another, and none from a box to itself. */
@@ -56,9 +60,15 @@ export interface PlacedArea {
   readonly label: Rect;
 }
 
+/** Names the network that a mark stands for. */
+export interface LegendEntry {
+  readonly network: string;
+  readonly rect: Rect;
+}
+
 export interface PlacedArrow {
   readonly id: string;
-  /** Corners of a line with only horizontal and vertical segments. */
+  /** Corners of its line. A curve has many. */
   readonly points: readonly Point[];
   /** Null if there is no room for it. */
   readonly label: Rect | null;
@@ -73,6 +83,9 @@ export interface PlacedGroup extends Size {
   readonly title: Rect | null;
   readonly boxes: readonly PlacedBox[];
   readonly areas: readonly PlacedArea[];
+  /** Null if networks are drawn as areas, and not as marks on the boxes. */
+  readonly legend: readonly LegendEntry[] | null;
+  /** In the order of the graph's arrows. */
   readonly arrows: readonly PlacedArrow[];
 }
 
@@ -91,4 +104,8 @@ export function contains(outer: Rect, inner: Rect): boolean {
     inner.x + inner.width <= outer.x + outer.width &&
     inner.y + inner.height <= outer.y + outer.height
   );
+}
+
+export function moved<Shape extends Point>(shape: Shape, by: Point): Shape {
+  return { ...shape, x: shape.x + by.x, y: shape.y + by.y };
 }

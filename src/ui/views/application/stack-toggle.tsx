@@ -1,0 +1,46 @@
+/** The title of a stack that can be collapsed, with how many of its services have all their tasks. */
+import { t } from '@lingui/core/macro';
+import { ChevronDown, ChevronRight } from 'lucide-react';
+import type { JSX } from 'react';
+import type { Group } from './diagram.ts';
+import { textWidth } from './fit-text.ts';
+import type { Collapsing } from './use-collapsing.ts';
+import type { WorkloadInfo } from './workloads.ts';
+
+/** The chevron, the gaps and the summary's padding. */
+const DECORATION_WIDTH = 34;
+
+export function StackToggle(props: { group: Group; collapsing: Collapsing; children: string }): JSX.Element {
+  const { group, collapsing, children } = props;
+  const isCollapsed = collapsing.collapsed.has(group.id);
+  const Chevron = isCollapsed ? ChevronRight : ChevronDown;
+  const members = membersOf(group);
+  const complete = members.filter(({ isShort }) => !isShort).length;
+  return (
+    <button
+      type="button"
+      aria-expanded={!isCollapsed}
+      onClick={() => collapsing.onToggle(group.id)}
+      className="flex size-full items-center gap-1 rounded-control bg-chrome hover:bg-raise"
+    >
+      <Chevron size={16} aria-hidden="true" className="flex-none" />
+      {children}{' '}
+      <span
+        className={`rounded-sm px-1 text-caption ${complete < members.length ? 'bg-danger text-on-inverse' : 'font-normal text-t2'}`}
+      >
+        {summaryOf(complete, members.length)}
+      </span>
+    </button>
+  );
+}
+
+/** Returns the width that the toggle needs besides the title. It does not depend on the state of the services. */
+export function toggleWidth(group: Group): number {
+  const total = membersOf(group).length;
+  return DECORATION_WIDTH + textWidth(summaryOf(total, total).replace(/\d/g, '0'), { size: 12, style: 'bold' });
+}
+
+const summaryOf = (complete: number, total: number): string => t`${complete} of ${total} services up`;
+
+const membersOf = ({ boxes }: Group): WorkloadInfo[] =>
+  [...boxes.values()].flatMap((box) => (box.kind === 'workload' ? box.workload : []));
