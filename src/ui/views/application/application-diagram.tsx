@@ -1,6 +1,6 @@
 /** Draws the diagram in the middle of its container, which scrolls if even the smallest layout does not fit. */
 import { type JSX, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { type Diagram, type Group, isLarge } from './diagram.ts';
+import { type Diagram, type Group, isLarge, needsMarks } from './diagram.ts';
 import { fitText } from './fit-text.ts';
 import { graphOf, NAME_FONT, titleOf } from './graph.ts';
 import { layOut } from './layout/layout.ts';
@@ -76,7 +76,8 @@ function GroupDiagram(props: Omit<Props, 'zoom'> & { group: Group; placed: Place
   const title = titleOf(group, diagram);
   const activeBoxes = active && group.links.has(active.id) ? [active.fromBox, active.toBox] : [];
   const boxes = placed.boxes.toSorted((a, b) => a.rect.x - b.rect.x || a.rect.y - b.rect.y);
-  const marksOf = ({ networks }: WorkloadInfo): NetworkInfo[] | null =>
+  const hasMarks = needsMarks(diagram);
+  const networksOf = ({ networks }: WorkloadInfo): NetworkInfo[] | null =>
     placed.legend && networks.map((id) => diagram.networks.get(id)!).sort((a, b) => a.position - b.position);
   return (
     <section aria-label={title || undefined} className="absolute" style={rectStyle(placed)}>
@@ -110,7 +111,13 @@ function GroupDiagram(props: Omit<Props, 'zoom'> & { group: Group; placed: Place
         const box = group.boxes.get(id)!;
         const common = { rect, density, isActive: activeBoxes.includes(id) };
         return box.kind === 'workload' ? (
-          <WorkloadBox key={id} workload={box.workload} marks={marksOf(box.workload)} {...common} />
+          <WorkloadBox
+            key={id}
+            workload={box.workload}
+            networks={networksOf(box.workload)}
+            hasMarks={hasMarks}
+            {...common}
+          />
         ) : (
           <PlainBox key={id} box={box} group={group} {...common} />
         );

@@ -42,7 +42,7 @@ export default function ApplicationView(): JSX.Element | null {
     },
   };
   return (
-    <div className="@container flex h-full flex-col">
+    <div className="flex h-full flex-col [container-type:size]">
       {diagram.groups.length === 0 ? (
         <NoServices isFiltered={diagram.isFiltered} />
       ) : (

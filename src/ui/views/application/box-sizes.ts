@@ -34,7 +34,7 @@ export const spaceBesideName = (countWidth: number, hasVolumeIcon: boolean, dens
   2 * looks[density].padding + 2 + countWidth + (hasVolumeIcon ? 21 : 4);
 
 /** Leaves room for the widest count with as many digits, so that a task that fails or starts moves nothing. */
-export function workloadWidths({ name, stack, replicas, mounts, networks }: WorkloadInfo): Widths {
+export function workloadWidths({ name, stack, replicas, mounts, networks }: WorkloadInfo, hasMarks: boolean): Widths {
   const shown = nameWithin(name, stack);
   const count = replicas ? `${replicas.desired}/${replicas.desired}`.replace(/\d/g, '0') : '';
   const beside = (density: Density): number =>
@@ -47,7 +47,7 @@ export function workloadWidths({ name, stack, replicas, mounts, networks }: Work
     markedWidths: byDensity((density) => {
       const { nodeLines, padding, text } = looks[density];
       const header = textWidth(shown, nameFont(density)) + beside(density);
-      const marks = marksWidth(networks.length);
+      const marks = hasMarks ? marksWidth(networks.length) : 0;
       return nodeLines > 0 ? Math.max(header, Math.ceil(DETAIL_WIDTH * text) + 2 * padding + marks) : header + marks;
     }),
   };

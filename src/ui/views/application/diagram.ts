@@ -179,6 +179,10 @@ const MOST_SHOWN_IN_FULL = 30;
 
 export const isLarge = ({ shown }: Diagram): boolean => shown.length > MOST_SHOWN_IN_FULL;
 
+/** Marks would say nothing if all workloads are on the same networks. The legend still names those. */
+export const needsMarks = ({ shown }: Diagram): boolean =>
+  new Set(shown.map(({ networks }) => networks.toSorted().join())).size > 1;
+
 export const linksOf = ({ groups }: Diagram): Link[] => groups.flatMap(({ links }) => [...links.values()]);
 
 export const worstPort = ({ ports }: Link): LinkPort => ports[0]!;

@@ -1,7 +1,7 @@
 /** Reduces the diagram to what decides its layout, so that counts and statuses can change without moving anything. */
 import { t } from '@lingui/core/macro';
 import { plainWidths, workloadWidths } from './box-sizes.ts';
-import type { Box, Diagram, Group, Link } from './diagram.ts';
+import { type Box, type Diagram, type Group, type Link, needsMarks } from './diagram.ts';
 import { type Font, textWidth } from './fit-text.ts';
 import type { GraphBox, GraphGroup } from './layout/types.ts';
 import { textsOf } from './plain-box.tsx';
@@ -14,15 +14,15 @@ const LABEL_PADDING = 8;
 
 /** `collapsed`: the ids of the groups that show only their title. Null if groups cannot be collapsed. */
 export function graphOf(diagram: Diagram, collapsed: ReadonlySet<string> | null): GraphGroup[] {
+  const hasMarks = needsMarks(diagram);
   return diagram.groups.map((group) => {
     const title = titleOf(group, diagram);
     const titleWidth = title ? textWidth(title, NAME_FONT) + (collapsed ? toggleWidth(group) : 0) : 0;
     if (collapsed?.has(group.id)) return { id: group.id, titleWidth, boxes: [], arrows: [], networkWidths: {} };
-    const boxes = [...group.boxes.values()].map((box) => graphBox(box, group));
-    const names = [...new Set(boxes.flatMap(({ networks }) => networks))].map((id) => {
-      const name = nameWithin(diagram.networks.get(id)!.name, group.stack);
-      return [id, textWidth(name, NAME_FONT)] as const;
-    });
+    const boxes = [...group.boxes.values()].map((box) => graphBox(box, group, hasMarks));
+    const names = [...diagram.networks.values()]
+      .filter(({ id }) => boxes.some(({ networks }) => networks.includes(id)))
+      .map(({ id, name }) => [id, textWidth(nameWithin(name, group.stack), NAME_FONT)] as const);
     const arrows = [...group.links.values()].map((link) => ({
       id: link.id,
       from: link.fromBox,
@@ -50,7 +50,7 @@ export function portsText({ ports }: Link): string {
   return `${first === 0 ? 'ping' : `:${first}`}${others.length > 0 ? `+${others.length}` : ''}`;
 }
 
-function graphBox(box: Box, group: Group): GraphBox {
+function graphBox(box: Box, group: Group, hasMarks: boolean): GraphBox {
   const { id } = box;
   if (box.kind === 'workload') {
     const { networks, mounts } = box.workload;
@@ -60,7 +60,7 @@ function graphBox(box: Box, group: Group): GraphBox {
       networks,
       hasVolume: mounts.length > 0,
       isNarrow: false,
-      ...workloadWidths(box.workload),
+      ...workloadWidths(box.workload, hasMarks),
     };
   }
   const isNarrow = box.kind === 'clients';

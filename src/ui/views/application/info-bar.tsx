@@ -17,6 +17,9 @@ import { byStatus, isProblem } from './link-status.ts';
 import type { Walk } from './use-walk.ts';
 import { takesVotes } from './workloads.ts';
 
+/** In a narrow and low view, a general hint would take as much room as the diagram. */
+const HIDDEN_IF_SMALL = '@max-2xl:[@container(max-height:420px)]:hidden';
+
 /** `children`: further controls of the diagram. */
 export function InfoBar(props: { diagram: Diagram; emphasis: Emphasis; children: ReactNode }): JSX.Element {
   const { diagram, emphasis, children } = props;
@@ -24,6 +27,8 @@ export function InfoBar(props: { diagram: Diagram; emphasis: Emphasis; children:
   const hasTraffic = useCapability('traffic');
   const isPending = useFollowing(({ following }) => following !== null && following.phase !== 'walking');
   const entrances = hasTraffic ? entrancesOf(diagram.shown) : [];
+  const problems = problemsOf(diagram);
+  const isHint = !walk && !active && !isPending && problems.length === 0;
   return (
     <div className="flex min-h-11 flex-none items-center gap-x-3 gap-y-1 border-t border-line px-4 py-0.5 @max-2xl:flex-wrap @max-2xl:py-2">
       <div className={walk ? 'contents @max-5xl:hidden' : 'contents'}>
@@ -31,7 +36,7 @@ export function InfoBar(props: { diagram: Diagram; emphasis: Emphasis; children:
       </div>
       <div
         role="status"
-        className="min-w-0 flex-1 text-lens leading-[19px] @max-2xl:order-first @max-2xl:min-h-[57px] @max-2xl:basis-full"
+        className={`min-w-0 flex-1 text-lens leading-[19px] @max-2xl:order-first @max-2xl:min-h-[57px] @max-2xl:basis-full ${isHint ? HIDDEN_IF_SMALL : ''}`}
       >
         {walk ? (
           <Step walk={walk} link={active} />
@@ -46,7 +51,7 @@ export function InfoBar(props: { diagram: Diagram; emphasis: Emphasis; children:
           <StopButton />
         ) : (
           <>
-            <NextProblem problems={problemsOf(diagram)} emphasis={emphasis} />
+            <NextProblem problems={problems} emphasis={emphasis} />
             {entrances.length > 0 && <ClientRateMenu />}
             {children}
             <FilterControl />

@@ -47,11 +47,11 @@ export function NetworkMarks({ networks, owner }: { networks: readonly NetworkIn
 
 export type Highlight = { readonly kind: 'member'; readonly colour: string } | { readonly kind: 'other' };
 
-/** Says how a box with these marks relates to the network that is pointed at or selected. Null if there is none. */
-export function useHighlight(marks: readonly NetworkInfo[] | null): Highlight | null {
+/** Says how a box on these networks relates to the one that is pointed at or selected. Null if there is none. */
+export function useHighlight(networks: readonly NetworkInfo[] | null): Highlight | null {
   const theme = useCluster((state) => state.theme);
   const ref = useCluster(({ hover, selection }) => [hover, selection].find((one) => one?.startsWith('network:')));
-  if (!marks || !ref) return null;
-  const network = marks.find(({ id }) => ref === `network:${id}`);
+  if (!networks || !ref) return null;
+  const network = networks.find(({ id }) => ref === `network:${id}`);
   return network ? { kind: 'member', colour: networkColour(network.position, theme) } : { kind: 'other' };
 }

@@ -21,11 +21,12 @@ interface Props {
   density: Density;
   /** It takes part in the step or the connection that is being explained. */
   isActive: boolean;
-  /** The networks that the box shows as marks. Null where they are drawn as areas. */
-  marks: readonly NetworkInfo[] | null;
+  /** Its networks. Null where they are drawn as areas. */
+  networks: readonly NetworkInfo[] | null;
+  hasMarks: boolean;
 }
 
-export function WorkloadBox({ workload, rect, density, isActive, marks }: Props): JSX.Element {
+export function WorkloadBox({ workload, rect, density, isActive, networks, hasMarks }: Props): JSX.Element {
   const { ref, name, stack, replicas, mounts, isShort } = workload;
   const theme = useCluster((state) => state.theme);
   const isSelected = useCluster((state) => state.selection === ref);
@@ -33,12 +34,13 @@ export function WorkloadBox({ workload, rect, density, isActive, marks }: Props)
   const { fill, ink } = serviceIdentity(workload.hueIndex, theme);
   const look = looks[density];
   const { boxHeight, volumeHeight } = metricsOf[density];
-  const highlight = useHighlight(marks);
+  const highlight = useHighlight(networks);
+  const marks = (hasMarks && networks) || [];
   const hasDetails = look.nodeLines > 0;
-  const forMarks = marksWidth(marks?.length ?? 0);
+  const forMarks = marksWidth(marks.length);
   const inner = rect.width - 2 * look.padding - 2;
   const count = replicas ? `${replicas.achieved}/${replicas.desired}` : '';
-  const hasInlineVolume = mounts.length > 0 && (volumeHeight === 0 || marks !== null);
+  const hasInlineVolume = mounts.length > 0 && (volumeHeight === 0 || networks !== null);
   const countWidth = countWidthOf(count, isShort, density);
   const nameWidth = rect.width - spaceBesideName(countWidth, hasInlineVolume, density) - (hasDetails ? 0 : forMarks);
   // A name that is alone in the header may reach into the padding on its right.
@@ -53,8 +55,8 @@ export function WorkloadBox({ workload, rect, density, isActive, marks }: Props)
     </span>
   );
   const ring = isActive ? 'ring-3 ring-accent' : isSelected ? 'ring-2 ring-t1' : isHovered ? 'ring-1 ring-t1' : '';
-  const facts = factsOf(workload, marks ?? []);
-  const markRow = marks && marks.length > 0 && <NetworkMarks networks={marks} owner={ref} />;
+  const facts = factsOf(workload, networks ?? []);
+  const markRow = marks.length > 0 && <NetworkMarks networks={marks} owner={ref} />;
   return (
     <Tooltip content={<Facts name={name} facts={facts} />}>
       <button

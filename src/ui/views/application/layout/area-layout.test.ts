@@ -1,87 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { layOut } from './layout.ts';
-import {
-  contains,
-  type GraphBox,
-  type GraphGroup,
-  overlaps,
-  type PlacedGroup,
-  type Point,
-  type Rect,
-} from './types.ts';
-
-const NETWORKS = ['a', 'b', 'c', 'd'];
-const networkWidths = { a: 70, b: 64, c: 40, d: 150 };
-
-function group(id: string, boxes: readonly GraphBox[], pairs: readonly string[]): GraphGroup {
-  const arrows = pairs.map((pair) => ({
-    id: pair,
-    from: pair.split('>')[0]!,
-    to: pair.split('>')[1]!,
-    labelWidth: 46,
-  }));
-  return { id, titleWidth: 80, boxes, arrows, networkWidths };
-}
-
-const member = (id: string, ...networks: string[]): GraphBox => ({
-  id,
-  role: 'member',
-  networks,
-  hasVolume: id === 'db',
-  isNarrow: false,
-});
-
-const votingApp = (id: string): GraphGroup =>
-  group(
-    id,
-    [
-      { id: 'clients', role: 'caller', networks: [], hasVolume: false, isNarrow: true },
-      member('vote', 'a'),
-      member('redis', 'a'),
-      member('db', 'b'),
-      member('worker', 'a', 'b'),
-      member('result', 'b'),
-    ],
-    ['clients>vote', 'clients>result', 'vote>redis', 'worker>redis', 'worker>db', 'result>db'],
-  );
-
-const anyBox = fc.record({
-  role: fc.constantFrom<GraphBox['role']>('member', 'member', 'member', 'member', 'caller', 'outsider'),
-  networks: fc.subarray(NETWORKS),
-  hasVolume: fc.boolean(),
-  isNarrow: fc.boolean(),
-});
-
-const anyGroup = fc
-  .tuple(fc.array(anyBox, { minLength: 1, maxLength: 12 }), fc.array(fc.tuple(fc.nat(), fc.nat()), { maxLength: 16 }))
-  .map(([drafts, ends]) => {
-    const boxes = drafts.map((box, index) => ({
-      ...box,
-      id: String(index),
-      networks: box.role === 'caller' ? [] : box.networks,
-    }));
-    const pairs = ends.map((pair) => pair.map((end) => end % boxes.length)).filter(([from, to]) => from !== to);
-    return group('any', boxes, [...new Set(pairs.map((pair) => pair.join('>')))]);
-  });
-
-const anySize = fc.record({ width: fc.integer({ min: 300, max: 1900 }), height: fc.integer({ min: 250, max: 800 }) });
+import { layOutAreas } from './area-layout.ts';
+import { anyGroup, anySize, overlapping, votingApp } from './sample-graphs.ts';
+import { between, contains, type GraphGroup, overlaps, type PlacedGroup, type Point } from './types.ts';
 
 function forAnyGroup(check: (graph: GraphGroup, placed: PlacedGroup) => void): void {
-  const property = fc.property(anyGroup, anySize, (graph, size) => check(graph, layOut([graph], size).groups[0]!));
+  const property = fc.property(anyGroup, anySize, (graph, size) => check(graph, layOutAreas([graph], size).groups[0]!));
   fc.assert(property, { numRuns: 300 });
 }
-
-function overlapping(rects: readonly Rect[]): Rect[][] {
-  return rects.flatMap((a, index) => rects.slice(index + 1).flatMap((b) => (overlaps(a, b) ? [[a, b]] : [])));
-}
-
-const between = (a: Point, b: Point): Rect => ({
-  x: Math.min(a.x, b.x),
-  y: Math.min(a.y, b.y),
-  width: Math.abs(a.x - b.x),
-  height: Math.abs(a.y - b.y),
-});
 
 describe('for any graph and any size', () => {
   test('a box lies inside the areas of its networks, and touches no other', () => {
@@ -122,7 +48,7 @@ describe('for any graph and any size', () => {
 
   test('groups do not overlap', () => {
     const property = fc.property(fc.array(anyGroup, { maxLength: 5 }), anySize, (graphs, size) => {
-      expect(overlapping(layOut(graphs, size).groups)).toEqual([]);
+      expect(overlapping(layOutAreas(graphs, size).groups)).toEqual([]);
     });
     fc.assert(property, { numRuns: 40 });
   });
@@ -134,21 +60,21 @@ describe('the voting app', () => {
   const path = ['clients', 'vote', 'redis', 'worker', 'db', 'result'];
 
   test.each([1334, 970, 890])('follows the path of a vote from left to right in %d px', (width) => {
-    const [placed] = layOut([votingApp('app')], { width, height: 310 }).groups;
+    const [placed] = layOutAreas([votingApp('app')], { width, height: 310 }).groups;
     expect(order(placed!, 'x')).toEqual(path);
     expect(placed!.areas).toHaveLength(2);
     expect(placed!.arrows.filter(({ label }) => label === null)).toEqual([]);
   });
 
   test('follows it from top to bottom on a phone', () => {
-    const { groups, width } = layOut([votingApp('app')], { width: 366, height: 500 });
+    const { groups, width } = layOutAreas([votingApp('app')], { width: 366, height: 500 });
     expect(order(groups[0]!, 'y')).toEqual(path);
     expect(groups[0]!.arrows.filter(({ label }) => label === null)).toEqual([]);
     expect(width).toBeLessThanOrEqual(366);
   });
 
   test('fits a laptop four times', () => {
-    const { width, height } = layOut(['1', '2', '3', '4'].map(votingApp), { width: 1334, height: 326 });
+    const { width, height } = layOutAreas(['1', '2', '3', '4'].map(votingApp), { width: 1334, height: 326 });
     expect(width).toBeLessThanOrEqual(1334);
     expect(height).toBeLessThanOrEqual(326);
   });

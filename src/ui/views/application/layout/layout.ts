@@ -5,7 +5,15 @@
 import { layOutAreas, showsWholeNames } from './area-layout.ts';
 import { layOutGraph } from './graph-layout.ts';
 import { overflowOf } from './overflow.ts';
-import type { GraphGroup, Layout, PlacedGroup, Size } from './types.ts';
+import {
+  between,
+  type GraphGroup,
+  type Layout,
+  overlaps,
+  type PlacedArrow,
+  type PlacedGroup,
+  type Size,
+} from './types.ts';
 
 /** Pass the same `groups` while only the size changes, so that their ranks are computed once. */
 export function layOut(groups: readonly GraphGroup[], size: Size, mayUseAreas: boolean): Layout {
@@ -17,7 +25,14 @@ export function layOut(groups: readonly GraphGroup[], size: Size, mayUseAreas: b
   return overflowOf(areas, size) < overflowOf(graph, size) ? areas : graph;
 }
 
-/** Returns true if each network is one area, and each arrow has its label. */
+/** Returns true if each network is one area and each arrow has its label. A single area is not worth arrows that cross. */
 function isClear({ areas, arrows }: PlacedGroup): boolean {
-  return new Set(areas.map(({ network }) => network)).size === areas.length && arrows.every(({ label }) => label);
+  const isSplit = new Set(areas.map(({ network }) => network)).size < areas.length;
+  return !isSplit && arrows.every(({ label }) => label) && (areas.length > 1 || !hasCrossing(arrows));
+}
+
+/** The segments must be horizontal or vertical. */
+function hasCrossing(arrows: readonly PlacedArrow[]): boolean {
+  const segments = arrows.flatMap(({ points }) => points.slice(1).map((to, index) => between(points[index]!, to)));
+  return segments.some((a) => segments.some((b) => overlaps(a, b)));
 }

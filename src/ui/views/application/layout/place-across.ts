@@ -28,7 +28,7 @@ export function placeAcross(group: GraphGroup, grid: Grid, density: Density, ava
   const freeOf = (run: Run, isShared: boolean): Span => nameSpace(run, spans, isShared);
   // Names share one line if each has a stretch of its area to itself. Otherwise every level gets a line.
   const isShared = runs.every((run) => lengthOf(freeOf(run, true)) >= group.networkWidths[run.network]!);
-  const step = isShared ? stagger : Math.max(stagger, NAME_HEIGHT + 2);
+  const step = isShared ? stagger : Math.max(stagger, LABEL_HEIGHT);
   const deepest = Math.max(0, ...runs.map(({ level }) => level));
   const headers = runs.length > 0 ? header + deepest * step : 0;
   const firstArea = Math.min(width, ...[...spans.values()].map(([start]) => start));

@@ -109,3 +109,8 @@ export function contains(outer: Rect, inner: Rect): boolean {
 export function moved<Shape extends Point>(shape: Shape, by: Point): Shape {
   return { ...shape, x: shape.x + by.x, y: shape.y + by.y };
 }
+
+/** The rectangle that has the two points as opposite corners. */
+export function between(a: Point, b: Point): Rect {
+  return { x: Math.min(a.x, b.x), y: Math.min(a.y, b.y), width: Math.abs(a.x - b.x), height: Math.abs(a.y - b.y) };
+}

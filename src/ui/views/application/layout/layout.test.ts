@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import { layOut } from './layout.ts';
+import { group, member, votingApp, widths } from './sample-graphs.ts';
+import type { GraphGroup, Size } from './types.ts';
+
+const LAPTOP = { width: 1334, height: 330 };
+
+function styleOf(graph: GraphGroup, size: Size, mayUseAreas = true): string {
+  return layOut([graph], size, mayUseAreas).groups[0]!.legend ? 'marks' : 'areas';
+}
+
+test.each([
+  [1334, 330],
+  [879, 120],
+  [358, 200],
+])('the voting app keeps its areas in %d x %d px', (width, height) => {
+  expect(styleOf(votingApp('app'), { width, height })).toBe('areas');
+});
+
+test('areas give way to marks before a name is shortened', () => {
+  const networks = [['a'], ['a', 'b'], ['b'], ['b', 'c'], ['c'], []];
+  const named = (width: number): GraphGroup =>
+    group(
+      'app',
+      networks.map((ids, index) => ({ ...member(String(index), ...ids), ...widths(width) })),
+      [],
+    );
+  expect([styleOf(named(60), LAPTOP), styleOf(named(220), LAPTOP)]).toEqual(['areas', 'marks']);
+});
+
+test('networks that cannot each be one area become marks', () => {
+  const ring = group('ring', [member('x', 'a', 'b'), member('y', 'b', 'c'), member('z', 'a', 'c')], []);
+  expect(styleOf(ring, LAPTOP)).toBe('marks');
+});
+
+test('areas can be ruled out', () => {
+  expect(styleOf(votingApp('app'), LAPTOP, false)).toBe('marks');
+});
