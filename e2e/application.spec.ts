@@ -1,7 +1,8 @@
-/** The Application view: networks as areas, real connections as arrows, and one request followed step by step. */
+/** The Application view: networks as areas or marks, real connections as arrows, and one request followed step by step. */
 import { expect, type Locator } from '@playwright/test';
 import { scenarioNamed } from '../src/content/scenarios/scenarios.ts';
 import { expectCleanLayout, laptopSizes, phoneSize } from './support/layout-checks.ts';
+import { deployRealStacks } from './support/real-stacks.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 
 const view = (swarm: SwarmPage): Locator => swarm.page.getByRole('tabpanel', { name: 'The swarm' });
@@ -18,6 +19,30 @@ function areasAround(swarm: SwarmPage, service: string): Promise<string[]> {
     });
     return around.map(({ dataset }) => dataset.network!).sort();
   });
+}
+
+const services = (swarm: SwarmPage): Locator => view(swarm).locator('[data-ref^="service:"]');
+
+/** The sizes that the page's layouts leave for the view. */
+const viewSizes = [
+  [1366, 385],
+  [1366, 240],
+  [997, 240],
+  [1024, 290],
+  [1920, 430],
+  [911, 265],
+  [911, 190],
+  [390, 520],
+  [390, 330],
+] as const;
+
+/** Resizes the window until the view has about this height. */
+async function resizeView(swarm: SwarmPage, width: number, height: number): Promise<void> {
+  await swarm.page.setViewportSize({ width, height: 800 });
+  await swarm.painted();
+  const around = 800 - (await view(swarm).boundingBox())!.height;
+  await swarm.page.setViewportSize({ width, height: Math.round(height + around) });
+  await swarm.painted();
 }
 
 test('one vote is followed from the client to result', async ({ swarm }) => {
@@ -124,4 +149,96 @@ volumes: {data: {}}
   await swarm.page.getByRole('dialog').locator('input').fill('stack=qa');
   await expect(view(swarm).getByRole('heading')).toHaveText(['Stack qa']);
   await expect(button(swarm, /^qa_db,/)).toContainText('Volume data');
+});
+
+for (const [name, address] of [
+  ['the default cluster', './?lens=application'],
+  ['the voting app', './?start=voting-app&lens=application'],
+  ['the microservices', './?start=microservices&lens=application'],
+] as const)
+  test(`${name} can be read at every size of the view, and needs no scrolling above a phone's width @long`, async ({
+    swarm,
+  }) => {
+    await swarm.open(address);
+    await swarm.advance(10);
+    for (const [width, height] of viewSizes) {
+      await resizeView(swarm, width, height);
+      await expectCleanLayout(view(swarm), `${width}x${height}`, { mayScroll: width === phoneSize.width });
+    }
+  });
+
+test('14 services keep their whole names at every size of the view @long', async ({ swarm }) => {
+  await swarm.open('./?lens=application');
+  await deployRealStacks(swarm);
+  const names = (await swarm.snapshot()).services.map(({ name }) => name.split('_')[1]!);
+  await expect(services(swarm)).toHaveCount(14);
+  for (const [width, height] of viewSizes) {
+    await resizeView(swarm, width, height);
+    await expectCleanLayout(view(swarm), `${width}x${height}`, { mayScroll: width < 1024 });
+    expect((await view(swarm).innerText()).split(/\s+/)).toEqual(expect.arrayContaining(names));
+  }
+});
+
+test('where areas do not fit, a network highlights the boxes that carry its mark', async ({ swarm }) => {
+  await swarm.open('./?lens=application');
+  await deployRealStacks(swarm);
+  await resizeView(swarm, 1366, 240);
+  const members = view(swarm).locator('[data-highlight="member"]');
+  await expect(view(swarm).locator('[data-network]')).toHaveCount(0);
+
+  await button(swarm, /_grafana-dashboards,/)
+    .locator('[data-mark]')
+    .hover();
+  await expect(members).toHaveText([/grafana-dashboards/, /grafana-image-renderer/, /node-exporter/, /prometheus/]);
+  await explanation(swarm).hover();
+  await expect(members).toHaveCount(0);
+
+  await button(swarm, /^Network .*_edge$/).press('Enter');
+  await expect(swarm.selected).toContainText('edge');
+  await expect(members).toHaveText([/ingress-gateway/]);
+});
+
+test('a dependency graph runs from left to right, and a request can be followed through it', async ({ swarm }) => {
+  await swarm.open('./?start=microservices&lens=application');
+  await swarm.advance(10);
+  await resizeView(swarm, 911, 265);
+  await expect(button(swarm, /webapp connects to demo_products/)).toBeVisible();
+  const path = ['api-gateway', 'webapp', 'products', 'products_db'];
+  const lefts = await Promise.all(
+    path.map(async (name) => (await button(swarm, new RegExp(`^demo_${name},`)).boundingBox())!.x),
+  );
+  expect(lefts).toEqual([...new Set(lefts)].sort((a, b) => a - b));
+
+  await button(swarm, 'Follow a request').click();
+  await swarm.page.getByRole('menuitem', { name: /api-gateway/ }).click();
+  await button(swarm, 'Step 2').click();
+  await expect(explanation(swarm)).toContainText('webapp');
+  await expectCleanLayout(view(swarm), 'following');
+});
+
+test('beyond 30 services, stacks are collapsed and the diagram can be zoomed @long', async ({ swarm }) => {
+  await swarm.open('./?lens=application');
+  await deployRealStacks(swarm);
+  await expect(button(swarm, 'Zoom out')).toBeHidden();
+  const jobs = Array.from({ length: 17 }, (_, index) => `  nightly-report-${index}: {image: nginx}`).join('\n');
+  await swarm.run('node1', `cat > batch.yml <<'EOF'\nservices:\n${jobs}\nEOF`);
+  await swarm.run('node1', 'docker stack deploy -d -c batch.yml batch');
+  await swarm.advance(20);
+  await expect(button(swarm, /^Stack production-webshop-search/)).toContainText('2 of 3 services up');
+  await expect(services(swarm)).toHaveCount(0);
+
+  const batch = button(swarm, /^Stack batch/);
+  await batch.click();
+  await expect(batch).toHaveAttribute('aria-expanded', 'true');
+  await expect(services(swarm)).toHaveCount(17);
+  await expectCleanLayout(view(swarm), 'one stack expanded', { mayScroll: true });
+
+  const height = async (): Promise<number> => (await batch.boundingBox())!.height;
+  const before = await height();
+  await button(swarm, 'Zoom out').click();
+  await expect.poll(height).toBeLessThan(before);
+  await button(swarm, 'Zoom in').click();
+  await expect.poll(height).toBe(before);
+  await batch.click();
+  await expect(services(swarm)).toHaveCount(0);
 });

@@ -1,4 +1,7 @@
-/** Draws the diagram in the middle of its container, which scrolls if even the smallest layout does not fit. */
+/**
+ * Draws the diagram in the middle of its container, which scrolls if even the smallest layout does not fit. A list of stacks that
+ * can be collapsed begins at the top left instead, so that a title stays under the pointer.
+ */
 import { type JSX, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { type Diagram, type Group, isLarge, needsMarks } from './diagram.ts';
 import { fitText } from './fit-text.ts';
@@ -43,15 +46,23 @@ export function ApplicationDiagram({ diagram, emphasis, collapsing, zoom }: Prop
   // The graph is rebuilt with every diagram; as text it can be compared.
   const graph = JSON.stringify(graphOf(diagram, collapsing?.collapsed ?? null));
   const groups = useMemo(() => JSON.parse(graph) as GraphGroup[], [graph]);
-  const mayUseAreas = !isLarge(diagram);
+  const large = isLarge(diagram);
   const layout = useMemo(
-    () => size && layOut(groups, { width: size.width / zoom, height: size.height / zoom }, mayUseAreas),
-    [groups, size, zoom, mayUseAreas],
+    () => size && layOut(groups, { width: size.width / zoom, height: size.height / zoom }, large),
+    [groups, size, zoom, large],
   );
   return (
     <div ref={container} className="flex min-h-0 flex-1 overflow-auto" style={{ paddingBlock: MARGIN.y }}>
       {layout && (
-        <div className="relative isolate m-auto flex-none" style={{ width: layout.width, height: layout.height, zoom }}>
+        <div
+          className={`relative isolate flex-none ${collapsing ? '' : 'm-auto'}`}
+          style={{
+            width: layout.width,
+            height: layout.height,
+            zoom,
+            marginLeft: collapsing ? MARGIN.x / zoom : undefined,
+          }}
+        >
           {layout.groups.map((placed, index) => (
             <GroupDiagram
               key={placed.id}

@@ -1,6 +1,6 @@
 /** The arrows of one group: their lines, their port labels, and the numbers of a followed request. */
 import { t } from '@lingui/core/macro';
-import { X } from 'lucide-react';
+import { MonitorSmartphone, X } from 'lucide-react';
 import type { JSX } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { networkColour } from '../../look/network-colour.ts';
@@ -71,6 +71,12 @@ export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis:
             );
           })}
       </svg>
+      {placed.arrows.map(
+        ({ id, origin }) =>
+          origin && (
+            <MonitorSmartphone key={id} aria-hidden="true" className="absolute text-t2" style={rectStyle(origin)} />
+          ),
+      )}
       {arrows.map(({ arrow, link, steps, status }) =>
         walk && steps.length > 0 ? (
           <StepNumber key={arrow.id} at={middleOf(arrow.points)} steps={steps} walk={walk} />
@@ -90,7 +96,8 @@ function PortLabel(props: { arrow: PlacedArrow; link: Link; status: LinkStatus; 
   const ingressColour = useCluster(({ theme }) => networkColour('ingress', theme));
   const [start, end] = arrow.points as [Point, Point];
   const isIngress = link.from === null && link.to?.ports.every(({ mode }) => mode === 'ingress');
-  const hasRoomForRoute = isIngress && arrow.points.length === 2 && end.x - start.x >= ROUTE_NOTE_WIDTH;
+  const isLabelAbove = arrow.label !== null && arrow.label.y + arrow.label.height <= middle.y + 1;
+  const hasRoomForRoute = isIngress && arrow.points.length === 2 && end.x - start.x >= ROUTE_NOTE_WIDTH && isLabelAbove;
   return (
     <>
       {status === 'failing' && <Cross at={middle} label={arrow.label} />}
@@ -110,7 +117,7 @@ function PortLabel(props: { arrow: PlacedArrow; link: Link; status: LinkStatus; 
             aria-label={`${ports} ${headline}`}
             aria-pressed={link === emphasis.active}
             onClick={() => emphasis.onPick(link)}
-            className={`group absolute z-1 flex ${status === 'failing' && arrow.label.y + arrow.label.height <= middle.y + 1 ? 'items-start' : 'items-center'}`}
+            className={`group absolute z-1 flex ${status === 'failing' && isLabelAbove ? 'items-start' : 'items-center'}`}
             style={rectStyle(arrow.label)}
           >
             <span
@@ -128,7 +135,9 @@ function PortLabel(props: { arrow: PlacedArrow; link: Link; status: LinkStatus; 
 /** Marks a failing arrow, unless its label lies on the same spot. */
 function Cross({ at, label }: { at: Point; label: Rect | null }): JSX.Element | null {
   const isCovered =
-    label && Math.abs(label.y + label.height / 2 - at.y) < 8 && Math.abs(label.x + label.width / 2 - at.x) < 20;
+    label &&
+    Math.abs(label.y + label.height / 2 - at.y) < 8 &&
+    Math.abs(label.x + label.width / 2 - at.x) < label.width / 2 + 7;
   if (isCovered) return null;
   return (
     <X

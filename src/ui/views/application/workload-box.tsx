@@ -65,7 +65,7 @@ export function WorkloadBox({ workload, rect, density, isActive, networks, hasMa
         aria-label={[name, ...facts].join(', ')}
         aria-current={isSelected || undefined}
         data-highlight={highlight?.kind}
-        className="absolute flex flex-col rounded-card text-left whitespace-nowrap focus-visible:outline-offset-2 data-[highlight=other]:opacity-40"
+        className="absolute flex flex-col rounded-card text-left whitespace-nowrap focus-visible:outline-offset-2 data-[highlight=other]:opacity-55"
         style={{
           ...rectStyle(rect),
           fontSize: look.text,

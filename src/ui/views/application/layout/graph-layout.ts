@@ -8,7 +8,16 @@ import { type Block, placePaths } from './place-paths.ts';
 import { type RankedPaths, rankPaths } from './rank-paths.ts';
 import { packSkyline } from './skyline.ts';
 import { type LoneBox, splitPaths } from './split-paths.ts';
-import { type Density, type GraphGroup, type Layout, moved, type PlacedGroup, type Size } from './types.ts';
+import {
+  type Density,
+  type GraphGroup,
+  type Layout,
+  moved,
+  type PlacedArrow,
+  type PlacedGroup,
+  type Point,
+  type Size,
+} from './types.ts';
 
 interface Variant {
   readonly density: Density;
@@ -28,24 +37,40 @@ const variants: readonly Variant[] = [
   { density: 'tiny', packing: 'rows', usesStubs: true, separatesLabels: true },
   { density: 'tiny', packing: 'flow', usesStubs: true, separatesLabels: true },
   { density: 'tiny', packing: 'flow', usesStubs: true, separatesLabels: false },
+  // With the marks below the names, boxes are narrower, which can save a long path from scrolling sideways.
+  { density: 'compact', packing: 'flow', usesStubs: true, separatesLabels: false },
 ];
 
 const BOX_GAP = 12;
 const GROUP_GAP = 32;
 /** The part of a stub that its label leaves free. */
 const STUB_LENGTH = 16;
+/** The client symbol before a stub. Without it, the stub would seem to come from the box on its left. */
+const ORIGIN_SIZE = 16;
 
-export function layOutGraph(groups: readonly GraphGroup[], size: Size): Layout {
+/** `isList`: every group begins a row, so that its title stays in place when it is expanded. */
+export function layOutGraph(groups: readonly GraphGroup[], size: Size, isList = false): Layout {
   const tried: Layout[] = [];
   for (const variant of variants) {
+    if (variant.packing !== 'flow' && boxArea(groups, variant.density) > size.width * size.height) continue;
     const placed = groups.map((group) => placeGroup(group, variant, size.width));
     const gap = { x: GROUP_GAP, y: metricsOf[variant.density].rowGap };
-    const { width, height, positions } = packSkyline(placed, size.width, gap);
+    const { width, height, positions } = packSkyline(
+      placed.map((group) => ({ ...group, startsRow: isList })),
+      size.width,
+      gap,
+    );
     const layout = { width, height, groups: placed.map((group, index) => ({ ...group, ...positions[index]! })) };
     if (overflowOf(layout, size) === 0) return layout;
     tried.push(layout);
   }
   return tried.sort((a, b) => overflowOf(a, size) - overflowOf(b, size))[0]!;
+}
+
+/** A lower bound that spares ranking the variants that cannot fit. */
+function boxArea(groups: readonly GraphGroup[], density: Density): number {
+  const widths = groups.flatMap(({ boxes }) => boxes.map(({ markedWidths }) => markedWidths?.[density] ?? 0));
+  return widths.reduce((sum, width) => sum + width, 0) * metricsOf[density].boxHeight;
 }
 
 function placeGroup(group: GraphGroup, variant: Variant, available: number): PlacedGroup {
@@ -58,7 +83,9 @@ function placeGroup(group: GraphGroup, variant: Variant, available: number): Pla
     ...lone.map((one) => placeLone(one, density, Math.min(available, Math.max(cell, loneWidth(one, density))))),
   ];
   const items = blocks.map((block, index) => ({
-    ...block,
+    width: block.width,
+    // Extra space sets the paths apart from the rows below them.
+    height: block.height + (packing !== 'flow' && index < paths.length && lone.length > 0 ? BOX_GAP : 0),
     startsRow: packing !== 'flow' && (index === 0 || index === paths.length),
   }));
   // The header counts as a row of boxes where boxes can stand beside it, so that rows stay level.
@@ -66,14 +93,9 @@ function placeGroup(group: GraphGroup, variant: Variant, available: number): Pla
   const header = headerSize.width > 0 ? [{ width: headerSize.width, height: headerSize.height + 2 * inset }] : [];
   const gap = { x: BOX_GAP, y: metricsOf[density].rowGap / (packing === 'flow' ? 2 : 1) };
   const { width, height, positions } = packSkyline([...header, ...items], available, gap);
-  const origins = positions.slice(header.length);
+  const offsets = positions.slice(header.length);
   const arrows = new Map(
-    blocks.flatMap((block, index) =>
-      block.arrows.map(({ id, points, label }) => {
-        const origin = origins[index]!;
-        return [id, { id, points: points.map((point) => moved(point, origin)), label: label && moved(label, origin) }];
-      }),
-    ),
+    blocks.flatMap((block, index) => block.arrows.map((arrow) => [arrow.id, movedArrow(arrow, offsets[index]!)])),
   );
   return {
     id: group.id,
@@ -84,10 +106,15 @@ function placeGroup(group: GraphGroup, variant: Variant, available: number): Pla
     legend: legend!.map(({ network, rect }) => ({ network, rect: moved(rect, { x: 0, y: inset }) })),
     areas: [],
     boxes: blocks.flatMap(({ boxes }, index) =>
-      boxes.map(({ id, rect }) => ({ id, rect: moved(rect, origins[index]!) })),
+      boxes.map(({ id, rect }) => ({ id, rect: moved(rect, offsets[index]!) })),
     ),
     arrows: group.arrows.map(({ id }) => arrows.get(id)!),
   };
+}
+
+function movedArrow({ id, points, label, origin }: PlacedArrow, by: Point): PlacedArrow {
+  const line = points.map((point) => moved(point, by));
+  return { id, points: line, label: label && moved(label, by), ...(origin && { origin: moved(origin, by) }) };
 }
 
 interface RankedParts {
@@ -128,7 +155,7 @@ function placeHeader(
   return { width, height, title, legend: networks.map((network, index) => ({ network, rect: rects[index]! })) };
 }
 
-const stubWidth = ({ stub }: LoneBox): number => (stub ? stub.labelWidth + STUB_LENGTH : 0);
+const stubWidth = ({ stub }: LoneBox): number => (stub ? ORIGIN_SIZE + stub.labelWidth + STUB_LENGTH : 0);
 
 const loneWidth = (lone: LoneBox, density: Density): number => stubWidth(lone) + lone.box.markedWidths![density];
 
@@ -138,10 +165,11 @@ function placeLone(lone: LoneBox, density: Density, width: number): Block {
   const [x, y] = [stubWidth(lone), height / 2];
   const boxes = [{ id: box.id, rect: { x, y: 0, width: width - x, height } }];
   if (!stub) return { width, height, boxes, arrows: [] };
-  const label = { x: 0, y: y - LABEL_HEIGHT / 2, width: stub.labelWidth, height: LABEL_HEIGHT };
+  const origin = { x: 0, y: y - ORIGIN_SIZE / 2, width: ORIGIN_SIZE, height: ORIGIN_SIZE };
+  const label = { x: ORIGIN_SIZE, y: y - LABEL_HEIGHT / 2, width: stub.labelWidth, height: LABEL_HEIGHT };
   const points = [
-    { x: stub.labelWidth / 2, y },
+    { x: label.x + label.width / 2, y },
     { x, y },
   ];
-  return { width, height, boxes, arrows: [{ id: stub.id, points, label }] };
+  return { width, height, boxes, arrows: [{ id: stub.id, points, label, origin }] };
 }

@@ -5,8 +5,8 @@ import type { GraphGroup, Size } from './types.ts';
 
 const LAPTOP = { width: 1334, height: 330 };
 
-function styleOf(graph: GraphGroup, size: Size, mayUseAreas = true): string {
-  return layOut([graph], size, mayUseAreas).groups[0]!.legend ? 'marks' : 'areas';
+function styleOf(graph: GraphGroup, size: Size, isLarge = false): string {
+  return layOut([graph], size, isLarge).groups[0]!.legend ? 'marks' : 'areas';
 }
 
 test.each([
@@ -33,6 +33,6 @@ test('networks that cannot each be one area become marks', () => {
   expect(styleOf(ring, LAPTOP)).toBe('marks');
 });
 
-test('areas can be ruled out', () => {
-  expect(styleOf(votingApp('app'), LAPTOP, false)).toBe('marks');
+test('a large diagram has no areas', () => {
+  expect(styleOf(votingApp('app'), LAPTOP, true)).toBe('marks');
 });

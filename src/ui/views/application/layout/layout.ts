@@ -15,20 +15,30 @@ import {
   type Size,
 } from './types.ts';
 
-/** Pass the same `groups` while only the size changes, so that their ranks are computed once. */
-export function layOut(groups: readonly GraphGroup[], size: Size, mayUseAreas: boolean): Layout {
-  const areas = mayUseAreas ? layOutAreas(groups, size) : null;
-  if (!areas?.groups.every((placed, index) => showsWholeNames(groups[index]!, placed)))
-    return layOutGraph(groups, size);
-  if (overflowOf(areas, size) === 0 && areas.groups.every(isClear)) return areas;
+/**
+ * Pass the same `groups` while only the size changes, so that their ranks are computed once.
+ * `isLarge`: the groups have too many boxes for areas, and are listed one below the other.
+ */
+export function layOut(groups: readonly GraphGroup[], size: Size, isLarge: boolean): Layout {
+  if (isLarge) return layOutGraph(groups, size, true);
+  const areas = layOutAreas(groups, size);
+  const every = (check: (group: GraphGroup, placed: PlacedGroup) => boolean): boolean =>
+    areas.groups.every((placed, index) => check(groups[index]!, placed));
+  if (areas.width > size.width || !every(showsWholeNames)) return layOutGraph(groups, size);
+  if (overflowOf(areas, size) === 0 && every(isClear)) return areas;
   const graph = layOutGraph(groups, size);
   return overflowOf(areas, size) < overflowOf(graph, size) ? areas : graph;
 }
 
-/** Returns true if each network is one area and each arrow has its label. A single area is not worth arrows that cross. */
-function isClear({ areas, arrows }: PlacedGroup): boolean {
+/**
+ * Returns true if each network is one area and each arrow has its label. A single area says little, so it is not worth arrows
+ * that cross, or names in smaller type.
+ */
+function isClear(group: GraphGroup, { areas, arrows, boxes, density }: PlacedGroup): boolean {
   const isSplit = new Set(areas.map(({ network }) => network)).size < areas.length;
-  return !isSplit && arrows.every(({ label }) => label) && (areas.length > 1 || !hasCrossing(arrows));
+  if (isSplit || arrows.some(({ label }) => label === null)) return false;
+  const wanted = new Map(group.boxes.map(({ id, markedWidths }) => [id, markedWidths?.[density] ?? 0]));
+  return areas.length > 1 || (!hasCrossing(arrows) && boxes.every(({ id, rect }) => rect.width >= wanted.get(id)!));
 }
 
 /** The segments must be horizontal or vertical. */

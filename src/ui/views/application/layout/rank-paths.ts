@@ -20,6 +20,8 @@ export interface RankedPaths {
 
 /** Centred columns look best, but another alignment is taken if it saves more than this share of the height. */
 const WORTHWHILE_SAVING = 0.1;
+/** Each alignment is another run of dagre, which is too slow for more arrows. */
+const MOST_ARROWS_REALIGNED = 24;
 
 /** `separatesLabels`: every label has a place of its own. Otherwise arrows run close together, and some lose their labels. */
 export function rankPaths(
@@ -30,6 +32,7 @@ export function rankPaths(
 ): RankedPaths {
   const rank = (align?: Alignment): RankedPaths => rankAligned(boxes, arrows, density, separatesLabels, align);
   const centred = rank();
+  if (arrows.length > MOST_ARROWS_REALIGNED) return centred;
   const lowest = [rank('UL'), rank('UR')].sort((a, b) => a.height - b.height)[0]!;
   return lowest.height < centred.height * (1 - WORTHWHILE_SAVING) ? lowest : centred;
 }

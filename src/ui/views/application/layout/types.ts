@@ -72,6 +72,8 @@ export interface PlacedArrow {
   readonly points: readonly Point[];
   /** Null if there is no room for it. */
   readonly label: Rect | null;
+  /** The place of a client symbol, if the arrow is a stub that begins there and not at the box of the clients. */
+  readonly origin?: Rect;
 }
 
 export type Density = 'large' | 'full' | 'compact' | 'tiny';
