@@ -203,6 +203,7 @@ test('a dependency graph runs from left to right, and a request can be followed 
   await swarm.advance(10);
   await resizeView(swarm, 911, 265);
   await expect(button(swarm, /webapp connects to demo_products/)).toBeVisible();
+  await expect(view(swarm).locator('[data-network]')).toHaveCount(0);
   const path = ['api-gateway', 'webapp', 'products', 'products_db'];
   const lefts = await Promise.all(
     path.map(async (name) => (await button(swarm, new RegExp(`^demo_${name},`)).boundingBox())!.x),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { layOut } from './layout.ts';
-import { group, member, votingApp, widths } from './sample-graphs.ts';
+import { clients, group, member, votingApp, widths } from './sample-graphs.ts';
 import type { GraphGroup, Size } from './types.ts';
 
 const LAPTOP = { width: 1334, height: 330 };
@@ -31,6 +31,13 @@ test('areas give way to marks before a name is shortened', () => {
 test('networks that cannot each be one area become marks', () => {
   const ring = group('ring', [member('x', 'a', 'b'), member('y', 'b', 'c'), member('z', 'a', 'c')], []);
   expect(styleOf(ring, LAPTOP)).toBe('marks');
+});
+
+test('a single area is kept only while its arrows are easy to follow', () => {
+  const boxes = [clients, ...['web', 'x', 'y', 'z', 'x-db', 'y-db', 'z-db'].map((id) => member(id, 'a'))];
+  const calls = ['x', 'y', 'z'].flatMap((id) => [`web>${id}`, `${id}>${id}-db`]);
+  expect(styleOf(group('app', boxes.slice(0, 3), ['clients>web', 'web>x']), LAPTOP)).toBe('areas');
+  expect(styleOf(group('app', boxes, ['clients>web', ...calls, 'z>web']), LAPTOP)).toBe('marks');
 });
 
 test('a large diagram has no areas', () => {

@@ -32,17 +32,18 @@ export function layOut(groups: readonly GraphGroup[], size: Size, isLarge: boole
 
 /**
  * Returns true if each network is one area and each arrow has its label. A single area says little, so it is not worth arrows
- * that cross, or names in smaller type.
+ * that cross or run backwards, or names in smaller type.
  */
 function isClear(group: GraphGroup, { areas, arrows, boxes, density }: PlacedGroup): boolean {
   const isSplit = new Set(areas.map(({ network }) => network)).size < areas.length;
   if (isSplit || arrows.some(({ label }) => label === null)) return false;
   const wanted = new Map(group.boxes.map(({ id, markedWidths }) => [id, markedWidths?.[density] ?? 0]));
-  return areas.length > 1 || (!hasCrossing(arrows) && boxes.every(({ id, rect }) => rect.width >= wanted.get(id)!));
+  return areas.length > 1 || (!isTangled(arrows) && boxes.every(({ id, rect }) => rect.width >= wanted.get(id)!));
 }
 
 /** The segments must be horizontal or vertical. */
-function hasCrossing(arrows: readonly PlacedArrow[]): boolean {
+function isTangled(arrows: readonly PlacedArrow[]): boolean {
+  if (arrows.some(({ points }) => points.at(-1)!.x < points[0]!.x)) return true;
   const segments = arrows.flatMap(({ points }) => points.slice(1).map((to, index) => between(points[index]!, to)));
   return segments.some((a) => segments.some((b) => overlaps(a, b)));
 }
