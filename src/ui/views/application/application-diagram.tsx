@@ -7,7 +7,7 @@ import { type Diagram, type Group, isLarge, needsMarks } from './diagram.ts';
 import { fitText } from './fit-text.ts';
 import { graphOf, NAME_FONT, titleOf } from './graph.ts';
 import { layOut } from './layout/layout.ts';
-import type { GraphGroup, Layout, PlacedGroup, Point, Size } from './layout/types.ts';
+import type { GraphGroup, Layout, PlacedBox, PlacedGroup, Point, Size } from './layout/types.ts';
 import { LegendButton } from './legend-button.tsx';
 import { type Emphasis, LinkArrows } from './link-arrows.tsx';
 import { NetworkArea } from './network-area.tsx';
@@ -21,6 +21,8 @@ import type { NetworkInfo, WorkloadInfo } from './workloads.ts';
 
 /** Free space on each side. The horizontal one also leaves room for a scrollbar. */
 const MARGIN = { x: 16, y: 4 };
+/** The part of the horizontal margin that remains beside a scrollbar. */
+const SIDE_PADDING = 7;
 
 interface Props {
   diagram: Diagram;
@@ -51,8 +53,18 @@ export function ApplicationDiagram({ diagram, emphasis, collapsing, zoom }: Prop
     () => size && layOut(groups, { width: size.width / zoom, height: size.height / zoom }, large),
     [groups, size, zoom, large],
   );
+  const hasOpened = useRef(false);
+  useLayoutEffect(() => {
+    if (!layout || hasOpened.current) return;
+    hasOpened.current = true;
+    container.current!.scrollTop = openingScroll(layout, container.current!.clientHeight);
+  }, [layout]);
   return (
-    <div ref={container} className="flex min-h-0 flex-1 overflow-auto" style={{ paddingBlock: MARGIN.y }}>
+    <div
+      ref={container}
+      className="flex min-h-0 flex-1 overflow-auto"
+      style={{ paddingBlock: MARGIN.y, paddingInline: SIDE_PADDING }}
+    >
       {layout && (
         <div
           className={`relative isolate flex-none ${collapsing ? '' : 'm-auto'}`}
@@ -60,7 +72,6 @@ export function ApplicationDiagram({ diagram, emphasis, collapsing, zoom }: Prop
             width: layout.width,
             height: layout.height,
             zoom,
-            marginLeft: collapsing ? MARGIN.x / zoom : undefined,
           }}
         >
           {layout.groups.map((placed, index) => (
@@ -80,13 +91,21 @@ export function ApplicationDiagram({ diagram, emphasis, collapsing, zoom }: Prop
   );
 }
 
+const fromLeft = (a: PlacedBox, b: PlacedBox): number => a.rect.x - b.rect.x || a.rect.y - b.rect.y;
+
+/** The top left corner of a tall graph can be empty, so the view opens with the box in sight at which its paths begin. */
+function openingScroll({ groups }: Layout, height: number): number {
+  const first = groups[0]?.boxes.toSorted(fromLeft)[0]?.rect;
+  return first && first.y + first.height > height ? first.y - (height - first.height) / 2 : 0;
+}
+
 function GroupDiagram(props: Omit<Props, 'zoom'> & { group: Group; placed: PlacedGroup & Point }): JSX.Element {
   const { group, placed, diagram, emphasis, collapsing } = props;
   const { density } = placed;
   const { active } = emphasis;
   const title = titleOf(group, diagram);
   const activeBoxes = active && group.links.has(active.id) ? [active.fromBox, active.toBox] : [];
-  const boxes = placed.boxes.toSorted((a, b) => a.rect.x - b.rect.x || a.rect.y - b.rect.y);
+  const boxes = placed.boxes.toSorted(fromLeft);
   const hasMarks = needsMarks(diagram);
   const networksOf = ({ networks }: WorkloadInfo): NetworkInfo[] | null =>
     placed.legend && networks.map((id) => diagram.networks.get(id)!).sort((a, b) => a.position - b.position);
