@@ -1,21 +1,39 @@
-/** Draws the diagram in the middle of its container, which scrolls if even the smallest layout does not fit. */
+/**
+ * Draws the diagram in the middle of its container, which scrolls if even the smallest layout does not fit. A list of stacks that
+ * can be collapsed begins at the top left instead, so that a title stays under the pointer.
+ */
 import { type JSX, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { Diagram, Group } from './diagram.ts';
+import { type Diagram, type Group, isLarge, needsMarks } from './diagram.ts';
 import { fitText } from './fit-text.ts';
 import { graphOf, NAME_FONT, titleOf } from './graph.ts';
 import { layOut } from './layout/layout.ts';
-import type { GraphGroup, Layout, PlacedGroup, Point, Size } from './layout/types.ts';
+import type { GraphGroup, Layout, PlacedBox, PlacedGroup, Point, Size } from './layout/types.ts';
+import { LegendButton } from './legend-button.tsx';
 import { type Emphasis, LinkArrows } from './link-arrows.tsx';
 import { NetworkArea } from './network-area.tsx';
 import { PlainBox } from './plain-box.tsx';
 import { rectStyle } from './rect-style.ts';
+import { StackToggle, toggleWidth } from './stack-toggle.tsx';
 import { sendDot, showTraffic } from './traffic-dots.ts';
+import type { Collapsing } from './use-collapsing.ts';
 import { WorkloadBox } from './workload-box.tsx';
+import type { NetworkInfo, WorkloadInfo } from './workloads.ts';
 
 /** Free space on each side. The horizontal one also leaves room for a scrollbar. */
 const MARGIN = { x: 16, y: 4 };
+/** The part of the horizontal margin that remains beside a scrollbar. */
+const SIDE_PADDING = 7;
 
-export function ApplicationDiagram({ diagram, emphasis }: { diagram: Diagram; emphasis: Emphasis }): JSX.Element {
+interface Props {
+  diagram: Diagram;
+  emphasis: Emphasis;
+  /** Null if groups cannot be collapsed. */
+  collapsing: Collapsing | null;
+  /** Zoomed out, the diagram is laid out for a larger container. */
+  zoom: number;
+}
+
+export function ApplicationDiagram({ diagram, emphasis, collapsing, zoom }: Props): JSX.Element {
   const container = useRef<HTMLDivElement>(null);
   const [size, setSize] = useState<Size | null>(null);
   useLayoutEffect(() => {
@@ -28,12 +46,34 @@ export function ApplicationDiagram({ diagram, emphasis }: { diagram: Diagram; em
     return () => observer.disconnect();
   }, []);
   // The graph is rebuilt with every diagram; as text it can be compared.
-  const graph = JSON.stringify(graphOf(diagram));
-  const layout = useMemo(() => size && layOut(JSON.parse(graph) as GraphGroup[], size), [graph, size]);
+  const graph = JSON.stringify(graphOf(diagram, collapsing?.collapsed ?? null));
+  const groups = useMemo(() => JSON.parse(graph) as GraphGroup[], [graph]);
+  const large = isLarge(diagram);
+  const layout = useMemo(
+    () => size && layOut(groups, { width: size.width / zoom, height: size.height / zoom }, large),
+    [groups, size, zoom, large],
+  );
+  const hasOpened = useRef(false);
+  useLayoutEffect(() => {
+    if (!layout || hasOpened.current) return;
+    hasOpened.current = true;
+    container.current!.scrollTop = openingScroll(layout, container.current!.clientHeight);
+  }, [layout]);
   return (
-    <div ref={container} className="flex min-h-0 flex-1 overflow-auto" style={{ paddingBlock: MARGIN.y }}>
+    <div
+      ref={container}
+      className="flex min-h-0 flex-1 overflow-auto"
+      style={{ paddingBlock: MARGIN.y, paddingInline: SIDE_PADDING }}
+    >
       {layout && (
-        <div className="relative isolate m-auto flex-none" style={{ width: layout.width, height: layout.height }}>
+        <div
+          className={`relative isolate flex-none ${collapsing ? '' : 'm-auto'}`}
+          style={{
+            width: layout.width,
+            height: layout.height,
+            zoom,
+          }}
+        >
           {layout.groups.map((placed, index) => (
             <GroupDiagram
               key={placed.id}
@@ -41,6 +81,7 @@ export function ApplicationDiagram({ diagram, emphasis }: { diagram: Diagram; em
               placed={placed}
               diagram={diagram}
               emphasis={emphasis}
+              collapsing={collapsing}
             />
           ))}
           <Traffic diagram={diagram} layout={layout} emphasis={emphasis} />
@@ -50,25 +91,43 @@ export function ApplicationDiagram({ diagram, emphasis }: { diagram: Diagram; em
   );
 }
 
-function GroupDiagram(props: {
-  group: Group;
-  placed: PlacedGroup & Point;
-  diagram: Diagram;
-  emphasis: Emphasis;
-}): JSX.Element {
-  const { group, placed, diagram, emphasis } = props;
+const fromLeft = (a: PlacedBox, b: PlacedBox): number => a.rect.x - b.rect.x || a.rect.y - b.rect.y;
+
+/** The top left corner of a tall graph can be empty, so the view opens with the box in sight at which its paths begin. */
+function openingScroll({ groups }: Layout, height: number): number {
+  const first = groups[0]?.boxes.toSorted(fromLeft)[0]?.rect;
+  return first && first.y + first.height > height ? first.y - (height - first.height) / 2 : 0;
+}
+
+function GroupDiagram(props: Omit<Props, 'zoom'> & { group: Group; placed: PlacedGroup & Point }): JSX.Element {
+  const { group, placed, diagram, emphasis, collapsing } = props;
   const { density } = placed;
   const { active } = emphasis;
   const title = titleOf(group, diagram);
   const activeBoxes = active && group.links.has(active.id) ? [active.fromBox, active.toBox] : [];
-  const boxes = placed.boxes.toSorted((a, b) => a.rect.x - b.rect.x || a.rect.y - b.rect.y);
+  const boxes = placed.boxes.toSorted(fromLeft);
+  const hasMarks = needsMarks(diagram);
+  const networksOf = ({ networks }: WorkloadInfo): NetworkInfo[] | null =>
+    placed.legend && networks.map((id) => diagram.networks.get(id)!).sort((a, b) => a.position - b.position);
   return (
     <section aria-label={title || undefined} className="absolute" style={rectStyle(placed)}>
       {placed.title && (
-        <h2 className="absolute text-body leading-[18px] font-bold whitespace-nowrap" style={rectStyle(placed.title)}>
-          {fitText(title, placed.title.width, NAME_FONT)}
+        <h2
+          className="absolute flex items-center text-body leading-[18px] font-bold whitespace-nowrap"
+          style={rectStyle(placed.title)}
+        >
+          {collapsing ? (
+            <StackToggle group={group} collapsing={collapsing}>
+              {fitText(title, placed.title.width - toggleWidth(group), NAME_FONT)}
+            </StackToggle>
+          ) : (
+            fitText(title, placed.title.width, NAME_FONT)
+          )}
         </h2>
       )}
+      {placed.legend?.map(({ network, rect }) => (
+        <LegendButton key={network} network={diagram.networks.get(network)!} stack={group.stack} rect={rect} />
+      ))}
       {placed.areas.map((area) => (
         <NetworkArea
           key={`${area.network} ${area.rect.x} ${area.rect.y}`}
@@ -82,7 +141,13 @@ function GroupDiagram(props: {
         const box = group.boxes.get(id)!;
         const common = { rect, density, isActive: activeBoxes.includes(id) };
         return box.kind === 'workload' ? (
-          <WorkloadBox key={id} workload={box.workload} {...common} />
+          <WorkloadBox
+            key={id}
+            workload={box.workload}
+            networks={networksOf(box.workload)}
+            hasMarks={hasMarks}
+            {...common}
+          />
         ) : (
           <PlainBox key={id} box={box} group={group} {...common} />
         );

@@ -174,6 +174,15 @@ class GroupBuilder {
   }
 }
 
+/** A diagram with more workloads can be zoomed, and its stacks can be collapsed. */
+const MOST_SHOWN_IN_FULL = 30;
+
+export const isLarge = ({ shown }: Diagram): boolean => shown.length > MOST_SHOWN_IN_FULL;
+
+/** Marks would say nothing if all workloads are on the same networks. The legend still names those. */
+export const needsMarks = ({ shown }: Diagram): boolean =>
+  new Set(shown.map(({ networks }) => networks.toSorted().join())).size > 1;
+
 export const linksOf = ({ groups }: Diagram): Link[] => groups.flatMap(({ links }) => [...links.values()]);
 
 export const worstPort = ({ ports }: Link): LinkPort => ports[0]!;

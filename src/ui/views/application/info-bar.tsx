@@ -17,11 +17,18 @@ import { byStatus, isProblem } from './link-status.ts';
 import type { Walk } from './use-walk.ts';
 import { takesVotes } from './workloads.ts';
 
-export function InfoBar({ diagram, emphasis }: { diagram: Diagram; emphasis: Emphasis }): JSX.Element {
+/** In a narrow and low view, a general hint would take as much room as the diagram. */
+const HIDDEN_IF_SMALL = '@max-2xl:[@container(max-height:420px)]:hidden';
+
+/** `children`: further controls of the diagram. */
+export function InfoBar(props: { diagram: Diagram; emphasis: Emphasis; children: ReactNode }): JSX.Element {
+  const { diagram, emphasis, children } = props;
   const { walk, active } = emphasis;
   const hasTraffic = useCapability('traffic');
   const isPending = useFollowing(({ following }) => following !== null && following.phase !== 'walking');
   const entrances = hasTraffic ? entrancesOf(diagram.shown) : [];
+  const problems = problemsOf(diagram);
+  const isHint = !walk && !active && !isPending && problems.length === 0;
   return (
     <div className="flex min-h-11 flex-none items-center gap-x-3 gap-y-1 border-t border-line px-4 py-0.5 @max-2xl:flex-wrap @max-2xl:py-2">
       <div className={walk ? 'contents @max-5xl:hidden' : 'contents'}>
@@ -29,7 +36,7 @@ export function InfoBar({ diagram, emphasis }: { diagram: Diagram; emphasis: Emp
       </div>
       <div
         role="status"
-        className="min-w-0 flex-1 text-lens leading-[19px] @max-2xl:order-first @max-2xl:min-h-[57px] @max-2xl:basis-full"
+        className={`min-w-0 flex-1 text-lens leading-[19px] @max-2xl:order-first @max-2xl:min-h-[57px] @max-2xl:basis-full ${isHint ? HIDDEN_IF_SMALL : ''}`}
       >
         {walk ? (
           <Step walk={walk} link={active} />
@@ -44,8 +51,9 @@ export function InfoBar({ diagram, emphasis }: { diagram: Diagram; emphasis: Emp
           <StopButton />
         ) : (
           <>
-            <NextProblem problems={problemsOf(diagram)} emphasis={emphasis} />
+            <NextProblem problems={problems} emphasis={emphasis} />
             {entrances.length > 0 && <ClientRateMenu />}
+            {children}
             <FilterControl />
           </>
         )}
@@ -83,10 +91,10 @@ function Situation(props: { diagram: Diagram; picked: Link | undefined; hasTraff
 function legendOf(diagram: Diagram, hasTraffic: boolean): Explanation {
   const { shown, groups } = diagram;
   const boxes = groups.flatMap((group) => [...group.boxes.values()]);
-  const hasAreas = shown.some(({ networks }) => networks.length > 0) || boxes.some(({ kind }) => kind === 'vacancy');
+  const hasNetworks = shown.some(({ networks }) => networks.length > 0) || boxes.some(({ kind }) => kind === 'vacancy');
   if (!hasTraffic)
     return {
-      headline: t`Boxes are services, and areas are networks.`,
+      headline: t`Boxes are services, shown with their networks.`,
       detail: t`Docker does not report the connections of a real swarm, so there are no arrows between services.`,
     };
   const voting = shown.find(takesVotes);
@@ -97,10 +105,10 @@ function legendOf(diagram: Diagram, hasTraffic: boolean): Explanation {
       detail: t`Arrows appear as services connect. Once all of them run, cast a vote and follow it.`,
     };
   }
-  if (hasAreas)
+  if (hasNetworks)
     return {
       headline: t`Services find each other by name only on a shared network.`,
-      detail: t`The coloured areas are networks. Choose the port on an arrow to see its requests.`,
+      detail: t`Choose a network to see its services, or a port to see its requests.`,
     };
   return {
     headline: t`Clients reach a service through its published port.`,
