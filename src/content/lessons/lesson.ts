@@ -6,6 +6,7 @@ import type { Start } from '../../protocol/start.ts';
 import { type Block, plainText } from './blocks.ts';
 import type { Check } from './check.ts';
 import { type Move, moveOf } from './move.ts';
+import type { PagePart } from './page-parts.ts';
 
 export type LessonView = 'cluster' | 'application' | 'raft' | 'network' | 'orchestration';
 
@@ -65,6 +66,10 @@ export interface Step {
   time?: 'running' | 'paused' | 'steps';
   /** The names of the nodes, services, tasks and networks that stand out in the picture. */
   spotlight?: readonly string[];
+  /** Layers and controls that are shown although nothing else in the step needs them. */
+  show?: readonly PagePart[];
+  /** Layers and controls that are hidden, unless the step needs them. */
+  hide?: readonly PagePart[];
 }
 
 export interface Goal {
@@ -129,6 +134,10 @@ export function blocksOf(step: Step): readonly Block[] {
 
 /** The moves that solve a step. */
 export function solutionOf(step: Step): Move[] {
-  if (step.solution) return step.solution.map(moveOf);
+  return step.solution?.map(moveOf) ?? buttonsOf(step);
+}
+
+/** The moves of a step's buttons, in order. */
+export function buttonsOf(step: Step): Move[] {
   return blocksOf(step).flatMap((block) => (block.kind === 'buttons' ? block.moves : []));
 }

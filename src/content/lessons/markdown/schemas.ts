@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import { maxMachines, scenarioNamed } from '../../scenarios/scenarios.ts';
 import { type LessonView, PANELS } from '../lesson.ts';
 import { checkSchema, list, MAX_LESSON, name, paragraph, text } from '../lesson-schema.ts';
+import { PAGE_PARTS } from '../page-parts.ts';
 
 const MAX_LIST = 40;
 const MAX_REPLICAS = 1000;
@@ -82,6 +83,8 @@ export const frontMatterSchema = v.strictObject({
   moment: v.optional(text(MAX_LESSON)),
 });
 
+const pageParts = v.optional(list(v.picklist(PAGE_PARTS), PAGE_PARTS.length));
+
 export const stepSettingsSchema = v.strictObject({
   kind: v.optional(v.picklist(['challenge', 'recap'])),
   view: v.optional(view),
@@ -90,6 +93,8 @@ export const stepSettingsSchema = v.strictObject({
   url: v.optional(name),
   time: v.optional(v.picklist(['running', 'paused', 'steps'])),
   spotlight: v.optional(list(name, MAX_LIST)),
+  show: pageParts,
+  hide: pageParts,
 });
 
 export const goalsSchema = list(v.strictObject({ say: name, check: checkSchema }), MAX_LIST);

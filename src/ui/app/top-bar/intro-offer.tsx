@@ -1,4 +1,4 @@
-/** Offers the course's first lesson during the first visit only. */
+/** Offers the course's first lesson until the visitor has opened a lesson. */
 
 import { t } from '@lingui/core/macro';
 import { useEffect } from 'react';
@@ -11,25 +11,23 @@ import { readSetting, writeSetting } from '../../state/settings.ts';
 
 /** The key is public, and dates from when the tour was offered here. */
 const setting = 'swarmscope.tour';
-const isFirstVisit = readSetting(setting) === null;
 
 export function IntroOffer() {
   const hasLesson = useGuide((state) => state.lesson !== null || state.editingLesson);
   const isWide = useMedia('(min-width: 1360px)');
   const isMedium = useMedia('(min-width: 1260px)');
   useEffect(() => {
-    if (isFirstVisit) writeSetting(setting, 'offered');
-  }, []);
-  if (!isFirstVisit || hasLesson) return null;
+    if (hasLesson) writeSetting(setting, 'offered');
+  }, [hasLesson]);
+  if (hasLesson || readSetting(setting) !== null) return null;
   return (
     <Button
-      variant="quiet"
       tooltip={t`New to Swarm? Kill a container, kill the leader, follow a request and roll out an update.`}
       onClick={() => {
         useGuide.setState({ lesson: FIRST_LESSON });
-        useDock.getState().set({ sheet: 'lesson' });
+        useDock.getState().set({ sheet: 'lesson', sheetUp: true });
       }}
-      className="font-semibold text-accent! max-2xs:hidden desktop:max-[859px]:hidden"
+      className="border-accent! bg-accent-soft! font-semibold text-accent! max-md:px-2!"
     >
       {isWide ? t`Take the 10-minute intro` : isMedium ? t`10-minute intro` : t`Intro`}
     </Button>

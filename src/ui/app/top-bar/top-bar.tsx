@@ -34,7 +34,9 @@ export function TopBar() {
         <ScenarioButton />
         {hasScenarios && <IntroOffer />}
       </div>
-      <ViewTabs />
+      <div data-control="views" className="h-full">
+        <ViewTabs />
+      </div>
       <Actions iconsOnly={isTight} />
     </header>
   );
@@ -53,7 +55,7 @@ export function PhoneTopBar() {
         {hasScenarios && <IntroOffer />}
         <Actions iconsOnly />
       </div>
-      <div className="h-11">
+      <div data-control="views" className="h-11">
         <ViewTabs />
       </div>
     </header>
@@ -67,7 +69,9 @@ function Actions({ iconsOnly }: { iconsOnly: boolean }) {
   const dialogButton = { variant: 'quiet', 'aria-haspopup': 'dialog', className: 'font-semibold text-t1!' } as const;
   return (
     <div className="ml-auto flex flex-none items-center">
-      <Suspense fallback={null}>{hasPainted && <ToolsMenu iconOnly={iconsOnly} />}</Suspense>
+      <div data-control="tools" className="contents">
+        <Suspense fallback={null}>{hasPainted && <ToolsMenu iconOnly={iconsOnly} />}</Suspense>
+      </div>
       <Suspense fallback={null}>{hasPainted && isCopy && <CopyNotes />}</Suspense>
       {hasScenarios ? (
         <>
@@ -79,6 +83,7 @@ function Actions({ iconsOnly }: { iconsOnly: boolean }) {
           />
           <Button
             {...dialogButton}
+            data-control="share"
             aria-label={t`Share this moment`}
             onClick={() => openDialog('share')}
             {...(iconsOnly ? { icon: Share2 } : { children: t`Share` })}
@@ -115,6 +120,7 @@ function ScenarioButton() {
     <Button
       variant="quiet"
       aria-haspopup="dialog"
+      data-control="scenario"
       aria-label={t`Scenario: ${title}, seed ${seed}`}
       tooltip={t`Choose another scenario (this one has seed ${seed})`}
       onClick={() => openDialog('starts')}

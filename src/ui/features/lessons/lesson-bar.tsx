@@ -6,13 +6,17 @@ import type { JSX } from 'react';
 import { plainText } from '../../../content/lessons/blocks.ts';
 import { readInline } from '../../../content/lessons/markdown/read-inline.ts';
 import { useDock } from '../../state/dock.ts';
+import { useGuide } from '../../state/guide.ts';
 import { isIncident } from './incident-state.ts';
 import { nextStep } from './lesson-state.ts';
 import { awaitsAnswer, canContinue, type LessonState, stepOf, useLesson, visitOf } from './lesson-store.ts';
+import { useRequestedLesson } from './requested-lesson.ts';
 
 export default function LessonBar(): JSX.Element {
+  useRequestedLesson();
   const step = useLesson(stepOf);
-  const wasIncident = useLesson(({ lesson }) => lesson !== null && isIncident(lesson));
+  const isEditing = useGuide((state) => state.editingLesson);
+  const title = useLesson(titleOf);
   const goal = useLesson(openGoal);
   const isDone = useLesson(canContinue) && step?.goals !== undefined;
   const open = (): void => useDock.getState().set({ sheet: 'lesson', sheetUp: true, browserOpen: false });
@@ -21,9 +25,7 @@ export default function LessonBar(): JSX.Element {
       <button type="button" onClick={open} className="flex min-w-0 flex-1 items-center gap-2 px-3.5 py-1 text-left">
         <ChevronUp size={16} aria-hidden="true" className="flex-none" />
         <span className="min-w-0">
-          <span className="block font-[650]">
-            {step?.title ?? (wasIncident ? t`Incident resolved` : t`Lesson complete`)}
-          </span>
+          <span className="block font-[650]">{isEditing ? t`Lesson editor` : title}</span>
           {goal && <span className="block text-small text-t2">{plainText(readInline(goal))}</span>}
         </span>
       </button>
@@ -39,6 +41,11 @@ export default function LessonBar(): JSX.Element {
       )}
     </div>
   );
+}
+
+function titleOf(state: LessonState): string {
+  if (!state.lesson) return t`Loading`;
+  return stepOf(state)?.title ?? (isIncident(state.lesson) ? t`Incident resolved` : t`Lesson complete`);
 }
 
 function openGoal(state: LessonState): string | undefined {

@@ -2,32 +2,23 @@
 
 import { t } from '@lingui/core/macro';
 import { Pencil, X } from 'lucide-react';
-import { type JSX, useEffect } from 'react';
+import type { JSX } from 'react';
 import { Button } from '../../components/button.tsx';
-import { openDialog } from '../../state/dialog.ts';
-import { useDock } from '../../state/dock.ts';
 import { useGuide } from '../../state/guide.ts';
 import { LessonEditor } from './lesson-editor.tsx';
 import { LessonEnd } from './lesson-end.tsx';
-import { chapterOf, lessonWithId } from './lesson-lookup.ts';
-import { editUserLesson } from './lesson-recorder.ts';
-import { beginLesson, leaveLesson } from './lesson-state.ts';
+import { chapterOf } from './lesson-lookup.ts';
+import { editUserLesson, useRecorder } from './lesson-recorder.ts';
+import { leaveLesson } from './lesson-state.ts';
 import { LessonStep } from './lesson-step.tsx';
 import { useLesson } from './lesson-store.ts';
-import { isUserLesson } from './user-lessons.ts';
+import { useRequestedLesson } from './requested-lesson.ts';
 
 export default function LessonPanel(): JSX.Element | null {
   const lesson = useLesson((state) => state.lesson);
   const stepIndex = useLesson((state) => state.stepIndex);
-  const requested = useGuide((state) => state.lesson);
-  useEffect(() => {
-    const found = requested === null ? undefined : lessonWithId(requested);
-    if (found && useLesson.getState().lesson?.id !== found.id) void beginLesson(found);
-    // The URL names a lesson that does not exist, so the list of lessons opens instead.
-    else if (!found && requested !== null && useLesson.getState().lesson === null) useGuide.setState({ lesson: null });
-    useDock.getState().set({ sheet: 'inspector' });
-    openDialog('lessons');
-  }, [requested]);
+  const previewed = useRecorder((state) => state.previewed);
+  useRequestedLesson();
   const isEditing = useGuide((state) => state.editingLesson);
   if (isEditing) return <LessonEditor />;
   if (!lesson) return null;
@@ -44,7 +35,7 @@ export default function LessonPanel(): JSX.Element | null {
             <span>{step ? t`Step ${number} of ${total}` : t`All steps completed`}</span>
           </p>
         </div>
-        {isUserLesson(lesson) && (
+        {previewed === lesson.id && (
           <Button
             variant="quiet"
             icon={Pencil}

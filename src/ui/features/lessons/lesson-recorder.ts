@@ -39,9 +39,18 @@ interface RecorderState {
   proposed: readonly Goal[];
   /** Explains an action that could not be recorded. */
   notice: string;
+  /** The id of the lesson that its author is trying out. Only that lesson offers a way back to the editor. */
+  previewed: string | null;
 }
 
-const nothing: RecorderState = { lesson: null, stepIndex: 0, isRecording: false, proposed: [], notice: '' };
+const nothing: RecorderState = {
+  lesson: null,
+  stepIndex: 0,
+  isRecording: false,
+  proposed: [],
+  notice: '',
+  previewed: null,
+};
 
 export const useRecorder = create<RecorderState>()(() => nothing);
 
@@ -128,6 +137,7 @@ export async function tryLesson(): Promise<void> {
   const { lesson } = get();
   if (!lesson) return;
   closeRecorder();
+  set({ previewed: lesson.id });
   await beginLesson(tidied(lesson));
 }
 

@@ -10,12 +10,12 @@ import { closeDialog } from '../../state/dialog.ts';
 import { useDock } from '../../state/dock.ts';
 import { storeUntil } from '../../state/first-paint.ts';
 import { useGuide } from '../../state/guide.ts';
-import { dismissRecaps } from '../../state/stories.ts';
 import { loadScenario, revealWithheld } from '../../state/worker-client.ts';
 import { stopWatchingGoals, watchGoals } from './goal-watch.ts';
 import { hideFault, isDiagnosing, isIncident } from './incident-state.ts';
 import { latestSnapshot, performAll, runSetup } from './lesson-moves.ts';
 import { notStarted, saveProgress, stepOf, updateVisit, useLesson, visitOf } from './lesson-store.ts';
+import { startStepFocus } from './step-focus.ts';
 import { replayStep } from './step-replay.ts';
 import { clearScene, holdTime, runTime, showScene } from './step-scene.ts';
 import { settingsOf } from './step-settings.ts';
@@ -53,8 +53,6 @@ export async function beginLesson(lesson: Lesson, firstStep = 0): Promise<void> 
   // The page's snapshot lags behind, and the setup must not count towards the first step's goals.
   await storeUntil(() => !isWanted() || shownEventCount() >= eventCount);
   if (!isWanted()) return;
-  // The lesson's own setup needs no recap.
-  dismissRecaps(eventCount);
   set({ busy: null });
   enterStep(firstStep);
 }
@@ -199,6 +197,8 @@ export async function showSolution(): Promise<void> {
   setPlaying(true);
   await playMoves(solutionOf(step), 'showing');
 }
+
+startStepFocus();
 
 // A lesson ends when another cluster is loaded.
 useCluster.subscribe(({ sessionNumber }, before) => {

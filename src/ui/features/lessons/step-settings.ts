@@ -32,13 +32,18 @@ export function settingsOf(lesson: Lesson, index: number, start: Snapshot): Step
   const needsTerminal = host !== undefined || step.goals !== undefined || step.run?.some(isCommand);
   const panels = step.panels ?? (needsTerminal ? ['terminal'] : []);
   return {
-    view: lesson.steps.slice(0, index + 1).findLast(({ lens }) => lens)?.lens ?? lesson.lens ?? 'cluster',
+    view: viewOf(lesson, index),
     panels: step.url && !panels.includes('browser') ? [...panels, 'browser'] : panels,
     host: host === undefined ? null : resolve(host),
     keepsOutput: panels.includes('terminal') && !step.goals && solutionOf(step).length === 0,
     url: step.url === undefined ? null : resolve(step.url),
     spotlight: (step.spotlight ?? []).map(resolve),
   };
+}
+
+/** A step's view lasts until another step chooses one. */
+export function viewOf(lesson: Lesson, index: number): LessonView {
+  return lesson.steps.slice(0, index + 1).findLast(({ lens }) => lens)?.lens ?? lesson.lens ?? 'cluster';
 }
 
 const isCommand = (text: string): boolean => moveOf(text).kind === 'command';

@@ -24,5 +24,5 @@ export function useRunningLesson(): string | null {
 
 export function returnToLesson(): void {
   closeDialog();
-  useDock.getState().set({ sheet: 'lesson' });
+  useDock.getState().set({ sheet: 'lesson', sheetUp: true });
 }

@@ -8,6 +8,7 @@ import { openSession } from '../../../actions/share-link.ts';
 import { Button } from '../../../components/button.tsx';
 import { timeText } from '../../../narration/time-text.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
+import { useGuide } from '../../../state/guide.ts';
 import { type AutosaveNotice, useOpening } from '../../../state/opening.ts';
 import { loadScenario } from '../../../state/worker-client.ts';
 import { takeNewVersion } from '../offline/offline.ts';
@@ -27,6 +28,7 @@ export default function RestoreNotice() {
   const notice = useOpening((state) => state.autosaveNotice);
   const sessionNumber = useCluster((state) => state.sessionNumber);
   const differences = useOpening((state) => state.differences);
+  const hasLesson = useGuide((state) => state.lesson !== null);
   const isRestored = notice?.is === 'here' && differences.length === 0;
   useEffect(() => {
     if (!isRestored || sessionNumber === 0) return;
@@ -50,7 +52,8 @@ export default function RestoreNotice() {
       </aside>
     );
   const text = notice && noticeText(notice);
-  if (!notice || !text) return null;
+  // A lesson that continues at its step speaks for itself, and the notice's buttons would end it.
+  if (!notice || !text || (isRestored && hasLesson)) return null;
   return (
     <aside aria-label={t`Autosave`} className={`${card} flex-wrap items-center`}>
       <p role="status" className="max-w-[64ch]">
