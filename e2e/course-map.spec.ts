@@ -5,10 +5,11 @@ import { test } from './support/swarm-page.ts';
 
 const asFile = (text: string) => ({ name: 'progress.json', mimeType: 'application/json', buffer: Buffer.from(text) });
 
-test('the intro is offered on the first visit only', async ({ swarm }) => {
+test('the intro is offered until a lesson has been opened', async ({ swarm }) => {
   const { page } = swarm;
   const offer = page.getByRole('button', { name: /intro$/i });
   const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
+  await swarm.open();
   await swarm.open();
   await offer.click();
   await expect(lesson).toContainText('Swarm in ten minutes');

@@ -1,14 +1,62 @@
 /** The intro, as a first-time visitor meets it. */
-import { expect } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 import { phoneSize } from './support/layout-checks.ts';
 import { LessonColumn } from './support/lesson-column.ts';
-import { test } from './support/swarm-page.ts';
+import { type SwarmPage, test } from './support/swarm-page.ts';
 
-test('on a phone, the intro opens at its first step', async ({ swarm }) => {
+const offerOf = ({ page }: SwarmPage): Locator => page.getByRole('button', { name: /intro$/i });
+
+test('is offered at every size', async ({ swarm }) => {
+  await swarm.open();
+  for (const [width, height] of [[1366, 650], [1024, 700], [911, 433], [721, 600], [390, 844], [320, 568]] as const) {
+    await swarm.page.setViewportSize({ width, height });
+    await expect(offerOf(swarm)).toBeInViewport({ ratio: 1 });
+    await offerOf(swarm).click({ trial: true });
+  }
+});
+
+test('reveals the picture layer by layer, and moves no node', async ({ swarm }) => {
+  const lesson = new LessonColumn(swarm);
+  const layer = (name: string): Locator => swarm.stage.locator(`[data-layer=${name}]:visible`).first();
+  const controls = swarm.page.locator('[data-control]:not([data-control=views]):visible');
+  const node = swarm.stage.locator('[data-ref="machine:node5"]').first();
+  await lesson.open('ten-minutes');
+  await expect(swarm.stage.locator('[data-layer]:visible')).toHaveCount(0);
+  await expect(controls).toHaveCount(0);
+  const box = await node.boundingBox();
+
+  await lesson.next.click();
+  await expect(layer('tasks')).toBeVisible();
+  expect(await node.boundingBox()).toEqual(box);
+  await lesson.next.click();
+  await lesson.button('Start a new container').click();
+  await lesson.region.locator('[data-move]').click();
+  await lesson.advanceUntilDone();
+  await expect(layer('managers')).toBeHidden();
+
+  await lesson.next.click();
+  await expect(layer('managers')).toBeVisible();
+  await expect(layer('network')).toBeHidden();
+  await swarm.advance(10);
+  await expect(swarm.caption, 'the recap of the crash is stale').toContainText('A swarm of 5 nodes');
+
+  await test.step('a command of the learner’s own shows every layer', async () => {
+    await swarm.page.keyboard.type('docker network ls');
+    await swarm.terminal('node1').expectText('docker network ls');
+    await swarm.page.keyboard.press('Enter');
+    await expect(layer('network')).toBeVisible();
+  });
+
+  await lesson.button('Leave the lesson').click();
+  await expect(swarm.scenarioButton).toBeVisible();
+  await expect(swarm.view('Raft')).toBeVisible();
+});
+
+test('on a phone, opens at its first step', async ({ swarm }) => {
   const lesson = new LessonColumn(swarm);
   await swarm.page.setViewportSize(phoneSize);
   await swarm.open();
-  await swarm.page.getByRole('button', { name: /intro$/i }).click();
+  await offerOf(swarm).click();
   await expect(lesson.step).toHaveText('Five machines, one swarm');
   await expect(swarm.page.getByText('Lesson complete')).toBeHidden();
   await expect(swarm.page.getByRole('dialog')).toBeHidden();

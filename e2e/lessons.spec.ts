@@ -86,9 +86,12 @@ test('a step can be restarted, and the terminal follows its output @long', async
   await lesson.button('Restart the step').click();
   await expect(lesson.next).toBeDisabled();
   expect(await swarm.desiredTasks('web')).toHaveLength(2);
+  await expect(swarm.page.getByRole('button', { name: 'Back to now' })).toBeHidden();
   await lesson.button(SCALE).click();
   await lesson.advanceUntilDone();
   await swarm.terminal('node1').expectLastLine(/docker@node1:~\$/);
+  expect(await swarm.terminal('node1').text()).not.toContain('branch');
+  await expect(lesson.button('Edit this lesson')).toBeHidden();
 });
 
 test('on a phone, the picture stays in sight above the text @long', async ({ swarm }) => {

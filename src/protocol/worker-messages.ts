@@ -97,8 +97,8 @@ export type PageCall =
   | { call: 'moment' }
   | { call: 'advance'; seconds: number }
   | { call: 'step' }
-  /** Seeks to a target and pauses there. */
-  | { call: 'look'; target: LookTarget }
+  /** Seeks to a target and pauses there. `startsOver` also begins a branch there, without announcing it. */
+  | { call: 'look'; target: LookTarget; startsOver?: boolean }
   | { call: 'branch'; id: number }
   /** Starts a comparison with a shared clock. The other side is shown through a port of its own (`beside`). */
   | { call: 'compare'; with: CompareWith }

@@ -9,7 +9,7 @@ const NAMES: Readonly<Record<PagePart, readonly RegExp[]>> = {
   managers: [/manager|worker|leader|follower|raft|quorum|crown|krone|\belect|\bwahl/i],
   network: [
     /network|netz|ingress|overlay|\bports?\b|request|anfrage|client|\bmesh|packet|paket/i,
-    /\b(web)?sites?\b|visitor|besuch/i,
+    /visitor|besuch/i,
   ],
   faults: [
     /(power|kill|start)\W+button|(power|ein|aus)\W*(schalt)?(knopf|taste|schalter)/i,

@@ -303,7 +303,7 @@ export class Playback {
   // --- moments --------------------------------------------------------------------------------------------------------------
 
   /** Seeks to a target and pauses there. Returns the time that is shown. */
-  look(target: LookTarget): Micros {
+  look(target: LookTarget, startsOver = false): Micros {
     const { travel } = this.loaded;
     const { pacer } = this.#host;
     this.#collectEvents();
@@ -317,6 +317,7 @@ export class Playback {
       else travel.look(target);
     }
     this.#movedInTime();
+    if (startsOver) this.branchFromHere({ isAnnounced: false });
     this.publish();
     return travel.shown.now;
   }
@@ -331,7 +332,7 @@ export class Playback {
   }
 
   /** Called before an input. In the past it starts a branch: programs move to it, and their pending requests fail. */
-  branchFromHere(): void {
+  branchFromHere({ isAnnounced = true } = {}): void {
     const { travel, driver, terminals } = this.loaded;
     if (!travel.isPast) return;
     const { lastEventId } = travel.shown;
@@ -339,7 +340,7 @@ export class Playback {
     const { id, world } = travel.fork();
     driver.rebind(world);
     terminals?.powerMayHaveChanged();
-    terminals?.noteAll(t`rewound to ${(world.now / 1e6).toFixed(1)} s; this is now branch ${id}`);
+    if (isAnnounced) terminals?.noteAll(t`rewound to ${(world.now / 1e6).toFixed(1)} s; this is now branch ${id}`);
     this.#movedInTime();
     this.#host.post(branches(travel, lastEventId));
   }

@@ -595,6 +595,15 @@ describe('rewinding', () => {
     expect(power(page)).toBe(false);
   });
 
+  test('starts over at an earlier time, without repeating what followed', async () => {
+    const { page, from } = await atThirty();
+    await page.call({ call: 'look', target: { at: from + 5e6 }, startsOver: true });
+    await page.call({ call: 'advance', seconds: 10 });
+    await page.wall(50);
+    expect(time(page)).toMatchObject({ now: from + 15e6, newest: null });
+    expect(power(page)).toBe(true);
+  });
+
   test('replays the past up to the live end, and continues', async () => {
     const { page, from } = await atThirty();
     await page.call({ call: 'look', target: { at: from + 28e6 } });

@@ -4,13 +4,13 @@ import { INCIDENTS, incident } from '../../../content/lessons/incidents/incident
 import { type Lesson, solutionOf } from '../../../content/lessons/lesson.ts';
 import { type Move, moveOf, withRoles } from '../../../content/lessons/move.ts';
 import { openSession } from '../../actions/share-link.ts';
-import { lookAt, setPlaying } from '../../actions/time-control.ts';
+import { setPlaying } from '../../actions/time-control.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { useDock } from '../../state/dock.ts';
 import { storeUntil } from '../../state/first-paint.ts';
 import { useGuide } from '../../state/guide.ts';
-import { loadScenario, revealWithheld } from '../../state/worker-client.ts';
+import { call, loadScenario, revealWithheld } from '../../state/worker-client.ts';
 import { stopWatchingGoals, watchGoals } from './goal-watch.ts';
 import { hideFault, isDiagnosing, isIncident } from './incident-state.ts';
 import { latestSnapshot, performAll, runSetup } from './lesson-moves.ts';
@@ -162,7 +162,7 @@ export function nextStep(): void {
   set({ stepIndex: lesson.steps.length, reached: lesson.steps.length });
 }
 
-/** Returns the cluster to the start of the step. The next action starts a new branch. */
+/** Returns the cluster to the start of the step. The failed attempt stays behind on its own branch. */
 export async function beginStepAgain(): Promise<void> {
   const isWanted = startJob();
   const { stepIndex } = get();
@@ -171,7 +171,7 @@ export async function beginStepAgain(): Promise<void> {
   set({ busy: null });
   // Several events can share one virtual time, so the target is an event and not a time.
   if (shownEventCount() > beganAfter) {
-    await lookAt({ before: beganAfter + 1 });
+    await call<'look'>({ call: 'look', target: { before: beganAfter + 1 }, startsOver: true });
     const { eventCount } = await latestSnapshot();
     await storeUntil(() => !isWanted() || shownEventCount() <= eventCount);
   }
