@@ -8,7 +8,14 @@ const offerOf = ({ page }: SwarmPage): Locator => page.getByRole('button', { nam
 
 test('is offered at every size', async ({ swarm }) => {
   await swarm.open();
-  for (const [width, height] of [[1366, 650], [1024, 700], [911, 433], [721, 600], [390, 844], [320, 568]] as const) {
+  for (const [width, height] of [
+    [1366, 650],
+    [1024, 700],
+    [911, 433],
+    [721, 600],
+    [390, 844],
+    [320, 568],
+  ] as const) {
     await swarm.page.setViewportSize({ width, height });
     await expect(offerOf(swarm)).toBeInViewport({ ratio: 1 });
     await offerOf(swarm).click({ trial: true });
@@ -52,7 +59,7 @@ test('reveals the picture layer by layer, and moves no node', async ({ swarm }) 
   await expect(swarm.view('Raft')).toBeVisible();
 });
 
-test('on a phone, opens at its first step', async ({ swarm }) => {
+test('on a phone, opens at its first step, and keeps in sight what its text points at', async ({ swarm }) => {
   const lesson = new LessonColumn(swarm);
   await swarm.page.setViewportSize(phoneSize);
   await swarm.open();
@@ -60,4 +67,62 @@ test('on a phone, opens at its first step', async ({ swarm }) => {
   await expect(lesson.step).toHaveText('Five machines, one swarm');
   await expect(swarm.page.getByText('Lesson complete')).toBeHidden();
   await expect(swarm.page.getByRole('dialog')).toBeHidden();
+  await expect(lesson.next).toBeEnabled();
+  const expectInSight = async (selector: string, count: number): Promise<void> => {
+    const all = swarm.stage.locator(selector);
+    await expect(all).toHaveCount(count);
+    for (const one of await all.all()) await expect(one).toBeInViewport({ ratio: 0.99 });
+  };
+  await expectInSight('[data-node]', 5);
+  await lesson.next.click();
+  await expectInSight('.overview-tile', 6);
+  await expectInSight('[data-ref^="service:"]', 1);
+  await lesson.next.click();
+  await lesson.button('Start a new container').click();
+  await lesson.region.locator('[data-move]').click();
+  await lesson.advanceUntilDone();
+  await lesson.next.click();
+  await lesson.next.click();
+  await expectInSight('[data-node]', 5);
+  await expectInSight('[aria-label=Clients]', 1);
+});
+
+test('can be finished with Tab and Enter @long', async ({ swarm }) => {
+  test.slow();
+  const { page } = swarm;
+  const lesson = new LessonColumn(swarm);
+  const press = async (target: Locator, key = 'Tab'): Promise<void> => {
+    await expect(target).toBeEnabled();
+    for (let count = 0; count < 60 && !(await target.evaluate((one) => one.matches(':focus'))); count++)
+      await page.keyboard.press(key);
+    await expect(target).toBeFocused();
+    await page.keyboard.press('Enter');
+  };
+  const next = async (): Promise<void> => {
+    await lesson.advanceUntilDone();
+    await press(lesson.next);
+    await expect(lesson.step).toBeFocused();
+  };
+  const move = lesson.region.locator('[data-move]');
+  const answer = lesson.region.locator('fieldset [aria-pressed]').first();
+  await swarm.open();
+  await press(offerOf(swarm));
+  const send = swarm.stage.getByRole('button', { name: 'Send a request' });
+  const scaleUp = swarm.stage.getByRole('button', { name: 'Scale up web' });
+  for (const targets of [[], [], [answer, move], [], [answer, move], [move], [answer], [send], [move]]) {
+    for (const target of targets) await press(target);
+    if (targets[0] !== send) await next();
+    else {
+      await lesson.advanceUntilDone();
+      await press(lesson.next, 'Shift+Tab');
+    }
+  }
+  await press(scaleUp);
+  await swarm.advance(2);
+  await press(scaleUp);
+  await press(swarm.stage.getByRole('button', { name: 'Kill node5', exact: true }));
+  await lesson.advanceUntilDone();
+  await press(lesson.next, 'Shift+Tab');
+  await next();
+  await expect(lesson.step).toHaveText('Lesson complete');
 });

@@ -7,10 +7,7 @@ import { PAGE_PARTS, type PagePart } from './page-parts.ts';
 const NAMES: Readonly<Record<PagePart, readonly RegExp[]>> = {
   tasks: [/task|container|service|repli[ck]|stack|dienst/i],
   managers: [/manager|worker|leader|follower|raft|quorum|crown|krone|\belect|\bwahl/i],
-  network: [
-    /network|netz|ingress|overlay|\bports?\b|request|anfrage|client|\bmesh|packet|paket/i,
-    /visitor|besuch/i,
-  ],
+  network: [/network|netz|ingress|overlay|\bports?\b|request|anfrage|client|\bmesh|packet|paket/i, /visitor|besuch/i],
   faults: [
     /(power|kill|start)\W+button|(power|ein|aus)\W*(schalt)?(knopf|taste|schalter)/i,
     /\*\*(Kill|Start|Abschalten|Starten)\b/,

@@ -301,7 +301,10 @@ export class Session {
       case 'step':
         return { call: 'step', event: await this.#exclusive(() => this.#current.step()) };
       case 'look':
-        return { call: 'look', at: await this.#exclusive(async () => this.#current.look(call.target, call.startsOver)) };
+        return {
+          call: 'look',
+          at: await this.#exclusive(async () => this.#current.look(call.target, call.startsOver)),
+        };
       case 'branch':
         await this.#exclusive(async () => this.#switchTo(call.id));
         return { call: 'branch' };

@@ -65,7 +65,7 @@ export function NodeCard({ card, density, canKill }: { card: Card; density: Dens
             icon={Power}
             aria-label={power ? t`Kill ${name}` : t`Start ${name}`}
             tooltip={power ? t`Kill ${name}: cut its power without warning` : t`Start ${name} again`}
-            style={shapes[card.buttonLabel]}
+            style={{ ...shapes[card.buttonLabel], minHeight: height, minWidth: height }}
             onClick={() => toggleNodePower(name)}
           >
             {card.buttonLabel === 'none' ? undefined : powerWord(power, card.buttonLabel)}

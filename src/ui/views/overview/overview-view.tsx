@@ -3,6 +3,7 @@
 import { type JSX, type RefObject, Suspense, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { useIsPhone } from '../../state/breakpoints.ts';
+import { useGuide } from '../../state/guide.ts';
 import { ClusterDiagram } from './cluster-diagram.tsx';
 import { LOW_BELOW } from './density.ts';
 import { layoutOverview } from './layout.ts';
@@ -20,32 +21,40 @@ const STACKED_BELOW = 720;
 const SCROLLBAR = 10;
 /** Kept free under a stacked picture, so that the Clients box is in sight if possible. */
 const CLIENTS_HEIGHT = 50;
+/** A lesson on a phone also keeps the first service in sight. */
+const SERVICE_HEIGHT = 58;
 
 export function Overview(): JSX.Element {
   const root = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(root);
   const model = useOverviewModel();
   const measure = useMeasure();
-  const touch = useIsPhone();
+  const isPhone = useIsPhone();
+  const hasLesson = useGuide((state) => state.lesson !== null);
   const hasLongNames = useHasLongNames();
   const isLow = height < LOW_BELOW;
   const isStacked = width < STACKED_BELOW;
   const sidebar = isStacked ? 0 : sidebarWidth(width, isLow, hasLongNames);
   const layout = useMemo(() => {
     if (model === null || model === 'too large' || width === 0) return null;
-    const within = (room: number) =>
+    const isReading = isPhone && hasLesson;
+    const free = isStacked ? height - CLIENTS_HEIGHT - (isReading ? SERVICE_HEIGHT : 0) : height;
+    const within = (room: number, touch = isPhone) =>
       layoutOverview(model, {
         width: room,
-        height: isStacked ? height - CLIENTS_HEIGHT : height,
+        height: free,
         touch,
         measure,
         clients: isStacked ? 'below' : 'left',
       });
     const whole = within(width - sidebar);
+    // A lesson's text points at the picture, so seeing all of it matters more than large buttons.
+    if (isReading && (whole === null || whole.height > free || whole.density.task === 'cell'))
+      return within(width, false) ?? whole;
     // Pinned cards hold still: the scrollbar takes their margin.
     const scrolls = whole !== null && !whole.density.isPinned && (isStacked || whole.height > height);
-    return scrolls && !touch ? within(width - sidebar - SCROLLBAR) : whole;
-  }, [model, width, height, sidebar, isStacked, touch, measure]);
+    return scrolls && !isPhone ? within(width - sidebar - SCROLLBAR) : whole;
+  }, [model, width, height, sidebar, isStacked, isPhone, hasLesson, measure]);
 
   const picture = layout ? (
     <ClusterDiagram layout={layout} measure={measure} />
@@ -81,7 +90,7 @@ export function Overview(): JSX.Element {
       </div>
       {isStacked && (
         <>
-          <div className="sticky bottom-0 z-1 flex gap-1 bg-stage px-1 pb-0.5 in-data-reading:static">
+          <div className="sticky bottom-0 z-1 flex gap-1 bg-stage px-1 pb-0.5">
             <ClientsBox form="bar" />
             <AddButtons
               placement="top"
@@ -89,7 +98,7 @@ export function Overview(): JSX.Element {
               className="h-auto! min-h-8 shrink! px-1.5! leading-tight whitespace-normal!"
             />
           </div>
-          <div className="flex flex-col px-1 py-3">
+          <div className="flex flex-col px-1 py-3 in-data-reading:py-0.5">
             <ServicesPanel hasAddButtons={false} />
           </div>
         </>

@@ -37,7 +37,7 @@ export const ServicesPanel = memo(function ServicesPanel({ hasAddButtons, isLow 
       aria-label={t`Services`}
       className={`flex min-h-0 flex-1 flex-col ${isLow ? 'gap-0.5' : isCompact ? 'gap-1' : 'gap-1.5'}`}
     >
-      <div className="flex flex-none items-center justify-between gap-2">
+      <div className="flex flex-none items-center justify-between gap-2 in-data-reading:hidden">
         <h2 className="text-small font-semibold text-t2">{t`Services`}</h2>
         <FilterControl />
       </div>
