@@ -107,7 +107,7 @@ test('can be finished with Tab and Enter @long', async ({ swarm }) => {
   const answer = lesson.region.locator('fieldset [aria-pressed]').first();
   await swarm.open();
   await press(offerOf(swarm));
-  const send = swarm.stage.getByRole('button', { name: 'Send a request' });
+  const send = swarm.stage.getByRole('button', { name: 'Send a request', exact: true });
   const scaleUp = swarm.stage.getByRole('button', { name: 'Scale up web' });
   for (const targets of [[], [], [answer, move], [], [answer, move], [move], [answer], [send], [move]]) {
     for (const target of targets) await press(target);

@@ -28,8 +28,8 @@ const NAMES: Readonly<Record<PagePart, readonly RegExp[]>> = {
   share: [/\*\*(Share|Teilen)\*\*/],
 };
 
-/** The text asks for a fault, which needs a control unless the step has a button for it. */
-const FAULT_VERBS = /\bkill|\b(turn|switch|power)\b[^.]*\b(on|off)\b|\bschalte\b|\bbeende\b/i;
+/** The text tells the learner to cause a fault, which needs a control unless the step has a button for it. */
+const FAULT_VERBS = /(^|[.,:] |\b(then|now|and) )(kill|(turn|switch|power)\b[^.]*\b(on|off))\b|\b(schalte|beende)\b/im;
 
 /** Returns false if the lesson seems to be in another language, in which no name would be found. */
 export function hasKnownLanguage({ steps }: Lesson): boolean {

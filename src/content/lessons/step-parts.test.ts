@@ -30,6 +30,7 @@ describe('a step shows', () => {
     ['Open the **Tools** menu.', 'tools'],
     ['Öffne die Zeitleiste und warte.', 'history'],
     ['Use the power button.', 'faults'],
+    ['See the picture. Then turn node1 off.', 'faults'],
     ['Press the + of web.', 'scale'],
     ['Find the line of **backend**.', 'network'],
     ['Find the boxes of **web**.', 'tasks'],
