@@ -69,6 +69,7 @@ export function RingNode({ manager, position, radius, isDimmed }: Props): JSX.El
           icon={Power}
           aria-label={isOff ? t`Start ${name}` : t`Kill ${name}`}
           onClick={() => toggleNodePower(name)}
+          data-control="faults"
         >
           {isOff ? t({ message: 'Start', context: 'node button' }) : t({ message: 'Kill', context: 'node button' })}
         </Button>
