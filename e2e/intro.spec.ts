@@ -59,33 +59,34 @@ test('reveals the picture layer by layer, and moves no node', async ({ swarm }) 
   await expect(swarm.view('Raft')).toBeVisible();
 });
 
-test('on a phone, opens at its first step, and keeps in sight what its text points at', async ({ swarm }) => {
-  const lesson = new LessonColumn(swarm);
-  await swarm.page.setViewportSize(phoneSize);
-  await swarm.open();
-  await offerOf(swarm).click();
-  await expect(lesson.step).toHaveText('Five machines, one swarm');
-  await expect(swarm.page.getByText('Lesson complete')).toBeHidden();
-  await expect(swarm.page.getByRole('dialog')).toBeHidden();
-  await expect(lesson.next).toBeEnabled();
-  const expectInSight = async (selector: string, count: number): Promise<void> => {
-    const all = swarm.stage.locator(selector);
-    await expect(all).toHaveCount(count);
-    for (const one of await all.all()) await expect(one).toBeInViewport({ ratio: 0.99 });
-  };
-  await expectInSight('[data-node]', 5);
-  await lesson.next.click();
-  await expectInSight('.overview-tile', 6);
-  await expectInSight('[data-ref^="service:"]', 1);
-  await lesson.next.click();
-  await lesson.button('Start a new container').click();
-  await lesson.region.locator('[data-move]').click();
-  await lesson.advanceUntilDone();
-  await lesson.next.click();
-  await lesson.next.click();
-  await expectInSight('[data-node]', 5);
-  await expectInSight('[aria-label=Clients]', 1);
-});
+for (const size of [phoneSize, { width: 911, height: 433 }])
+  test(`at ${size.width} px, opens at its first step and keeps in sight what its text points at`, async ({ swarm }) => {
+    const lesson = new LessonColumn(swarm);
+    await swarm.page.setViewportSize(size);
+    await swarm.open();
+    await offerOf(swarm).click();
+    await expect(lesson.step).toHaveText('Five machines, one swarm');
+    await expect(swarm.page.getByText('Lesson complete')).toBeHidden();
+    await expect(swarm.page.getByRole('dialog')).toBeHidden();
+    await expect(lesson.next).toBeEnabled();
+    const expectInSight = async (selector: string, count: number): Promise<void> => {
+      const all = swarm.stage.locator(selector);
+      await expect(all).toHaveCount(count);
+      for (const one of await all.all()) await expect(one).toBeInViewport({ ratio: 0.99 });
+    };
+    await expectInSight('[data-node]', 5);
+    await lesson.next.click();
+    await expectInSight('.overview-tile', 6);
+    await expectInSight('[data-ref^="service:"]', 1);
+    await lesson.next.click();
+    await lesson.button('Start a new container').click();
+    await lesson.region.locator('[data-move]').click();
+    await lesson.advanceUntilDone();
+    await lesson.next.click();
+    await lesson.next.click();
+    await expectInSight('[data-node]', 5);
+    await expectInSight('[aria-label=Clients]', 1);
+  });
 
 test('can be finished with Tab and Enter @long', async ({ swarm }) => {
   test.slow();

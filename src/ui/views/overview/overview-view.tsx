@@ -4,6 +4,7 @@ import { type JSX, type RefObject, Suspense, useLayoutEffect, useMemo, useRef, u
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { useGuide } from '../../state/guide.ts';
+import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { ClusterDiagram } from './cluster-diagram.tsx';
 import { LOW_BELOW } from './density.ts';
 import { layoutOverview } from './layout.ts';
@@ -21,8 +22,8 @@ const STACKED_BELOW = 720;
 const SCROLLBAR = 10;
 /** Kept free under a stacked picture, so that the Clients box is in sight if possible. */
 const CLIENTS_HEIGHT = 50;
-/** A lesson on a phone also keeps the first service in sight. */
-const SERVICE_HEIGHT = 58;
+/** A lesson also keeps the first service in sight under a stacked picture. */
+const SERVICE_HEIGHT = { phone: 58, desktop: 38 } as const;
 
 export function Overview(): JSX.Element {
   const root = useRef<HTMLDivElement>(null);
@@ -31,14 +32,15 @@ export function Overview(): JSX.Element {
   const measure = useMeasure();
   const isPhone = useIsPhone();
   const hasLesson = useGuide((state) => state.lesson !== null);
+  const hidesFilter = useHiddenParts(({ hidden }) => hidden.includes('filter'));
   const hasLongNames = useHasLongNames();
   const isLow = height < LOW_BELOW;
   const isStacked = width < STACKED_BELOW;
   const sidebar = isStacked ? 0 : sidebarWidth(width, isLow, hasLongNames);
   const layout = useMemo(() => {
     if (model === null || model === 'too large' || width === 0) return null;
-    const isReading = isPhone && hasLesson;
-    const free = isStacked ? height - CLIENTS_HEIGHT - (isReading ? SERVICE_HEIGHT : 0) : height;
+    const serviceHeight = hasLesson ? SERVICE_HEIGHT[isPhone ? 'phone' : 'desktop'] : 0;
+    const free = isStacked ? height - CLIENTS_HEIGHT - serviceHeight : height;
     const within = (room: number, touch = isPhone) =>
       layoutOverview(model, {
         width: room,
@@ -49,7 +51,7 @@ export function Overview(): JSX.Element {
       });
     const whole = within(width - sidebar);
     // A lesson's text points at the picture, so seeing all of it matters more than large buttons.
-    if (isReading && (whole === null || whole.height > free || whole.density.task === 'cell'))
+    if (isPhone && hasLesson && (whole === null || whole.height > free || whole.density.task === 'cell'))
       return within(width, false) ?? whole;
     // Pinned cards hold still: the scrollbar takes their margin.
     const scrolls = whole !== null && !whole.density.isPinned && (isStacked || whole.height > height);
@@ -98,8 +100,8 @@ export function Overview(): JSX.Element {
               className="h-auto! min-h-8 shrink! px-1.5! leading-tight whitespace-normal!"
             />
           </div>
-          <div className="flex flex-col px-1 py-3 in-data-reading:py-0.5">
-            <ServicesPanel hasAddButtons={false} />
+          <div className={`flex flex-col px-1 ${hasLesson ? 'py-0.5' : 'py-3'}`}>
+            <ServicesPanel hasAddButtons={false} isLow={hasLesson && !isPhone} hasHeader={!hidesFilter} />
           </div>
         </>
       )}

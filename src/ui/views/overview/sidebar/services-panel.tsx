@@ -23,9 +23,15 @@ interface Props {
   hasAddButtons: boolean;
   /** The picture shares the window with the terminal. */
   isLow?: boolean;
+  /** The title and the filter are shown. */
+  hasHeader?: boolean;
 }
 
-export const ServicesPanel = memo(function ServicesPanel({ hasAddButtons, isLow = false }: Props): JSX.Element {
+export const ServicesPanel = memo(function ServicesPanel({
+  hasAddButtons,
+  isLow = false,
+  hasHeader = true,
+}: Props): JSX.Element {
   const services = useFiltered((snapshot) => snapshot?.services ?? noServices);
   const hasFaults = useCapability('faults');
   // An operator of a real swarm looks for image tags and ports first.
@@ -37,7 +43,7 @@ export const ServicesPanel = memo(function ServicesPanel({ hasAddButtons, isLow 
       aria-label={t`Services`}
       className={`flex min-h-0 flex-1 flex-col ${isLow ? 'gap-0.5' : isCompact ? 'gap-1' : 'gap-1.5'}`}
     >
-      <div className="flex flex-none items-center justify-between gap-2 in-data-reading:hidden">
+      <div hidden={!hasHeader} className="flex flex-none items-center justify-between gap-2">
         <h2 className="text-small font-semibold text-t2">{t`Services`}</h2>
         <FilterControl />
       </div>
