@@ -4,18 +4,18 @@ import { INCIDENTS, incident } from '../../../content/lessons/incidents/incident
 import { type Lesson, solutionOf } from '../../../content/lessons/lesson.ts';
 import { type Move, moveOf, withRoles } from '../../../content/lessons/move.ts';
 import { openSession } from '../../actions/share-link.ts';
-import { lookAt, setPlaying } from '../../actions/time-control.ts';
+import { setPlaying } from '../../actions/time-control.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { useDock } from '../../state/dock.ts';
 import { storeUntil } from '../../state/first-paint.ts';
 import { useGuide } from '../../state/guide.ts';
-import { dismissRecaps } from '../../state/stories.ts';
-import { loadScenario, revealWithheld } from '../../state/worker-client.ts';
+import { call, loadScenario, revealWithheld } from '../../state/worker-client.ts';
 import { stopWatchingGoals, watchGoals } from './goal-watch.ts';
 import { hideFault, isDiagnosing, isIncident } from './incident-state.ts';
 import { latestSnapshot, performAll, runSetup } from './lesson-moves.ts';
 import { notStarted, saveProgress, stepOf, updateVisit, useLesson, visitOf } from './lesson-store.ts';
+import { startStepFocus } from './step-focus.ts';
 import { replayStep } from './step-replay.ts';
 import { clearScene, holdTime, runTime, showScene } from './step-scene.ts';
 import { settingsOf } from './step-settings.ts';
@@ -53,8 +53,6 @@ export async function beginLesson(lesson: Lesson, firstStep = 0): Promise<void> 
   // The page's snapshot lags behind, and the setup must not count towards the first step's goals.
   await storeUntil(() => !isWanted() || shownEventCount() >= eventCount);
   if (!isWanted()) return;
-  // The lesson's own setup needs no recap.
-  dismissRecaps(eventCount);
   set({ busy: null });
   enterStep(firstStep);
 }
@@ -164,7 +162,7 @@ export function nextStep(): void {
   set({ stepIndex: lesson.steps.length, reached: lesson.steps.length });
 }
 
-/** Returns the cluster to the start of the step. The next action starts a new branch. */
+/** Returns the cluster to the start of the step. The failed attempt stays behind on its own branch. */
 export async function beginStepAgain(): Promise<void> {
   const isWanted = startJob();
   const { stepIndex } = get();
@@ -173,7 +171,7 @@ export async function beginStepAgain(): Promise<void> {
   set({ busy: null });
   // Several events can share one virtual time, so the target is an event and not a time.
   if (shownEventCount() > beganAfter) {
-    await lookAt({ before: beganAfter + 1 });
+    await call<'look'>({ call: 'look', target: { before: beganAfter + 1 }, startsOver: true });
     const { eventCount } = await latestSnapshot();
     await storeUntil(() => !isWanted() || shownEventCount() <= eventCount);
   }
@@ -199,6 +197,8 @@ export async function showSolution(): Promise<void> {
   setPlaying(true);
   await playMoves(solutionOf(step), 'showing');
 }
+
+startStepFocus();
 
 // A lesson ends when another cluster is loaded.
 useCluster.subscribe(({ sessionNumber }, before) => {

@@ -73,6 +73,7 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
           icon={Power}
           aria-label={isOff ? t`Start ${name}` : t`Kill ${name}`}
           onClick={() => toggleNodePower(name)}
+          data-control="faults"
         >
           {hasButtonLabel ? action : undefined}
         </Button>
