@@ -26,8 +26,9 @@ export function settingsOf(lesson: Lesson, index: number, start: Snapshot): Step
     return move.kind === 'command' ? move.host : text;
   };
   const host = step.host ?? firstCommandHost(step);
-  const needsTerminal = host !== undefined || step.goals !== undefined || step.run?.some(isCommand);
-  const panels = step.panels ?? (needsTerminal ? ['terminal'] : []);
+  // The layout does not change for a single step of text between two that use the terminal.
+  const keepsTerminal = [index - 1, index + 1].every((other) => usesTerminal(lesson.steps[other]));
+  const panels = step.panels ?? (usesTerminal(step) || keepsTerminal ? ['terminal'] : []);
   return {
     view: viewOf(lesson, index),
     panels: step.url && !panels.includes('browser') ? [...panels, 'browser'] : panels,
@@ -40,6 +41,13 @@ export function settingsOf(lesson: Lesson, index: number, start: Snapshot): Step
 /** A step's view lasts until another step chooses one. */
 export function viewOf(lesson: Lesson, index: number): LessonView {
   return lesson.steps.slice(0, index + 1).findLast(({ lens }) => lens)?.lens ?? lesson.lens ?? 'cluster';
+}
+
+function usesTerminal(step: Step | undefined): boolean {
+  if (!step || step.panels) return step?.panels?.includes('terminal') ?? false;
+  return (
+    (step.host ?? firstCommandHost(step)) !== undefined || step.goals !== undefined || (step.run ?? []).some(isCommand)
+  );
 }
 
 const isCommand = (text: string): boolean => moveOf(text).kind === 'command';
