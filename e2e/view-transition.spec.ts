@@ -13,7 +13,7 @@ test('objects move from view to view, and the transition ends', async ({ swarm }
   const cluster = await swarm.tasksShown();
   for (const key of ['3', '4', '5', '1']) {
     const moved = await page.evaluate(async (pressed) => {
-      document.body.dispatchEvent(new KeyboardEvent('keydown', { key: pressed, bubbles: true }));
+      document.body.dispatchEvent(new KeyboardEvent('keydown', { key: pressed, altKey: true, bubbles: true }));
       const canvas = document.querySelector<HTMLCanvasElement>('#stage > canvas')!;
       const content = document.querySelector<HTMLElement>('#stage > div')!;
       const hidden = content.style.opacity === '0' && canvas.width > 0;

@@ -7,7 +7,9 @@ import { AnchoredMenu, type MenuItem } from '../components/menu.tsx';
 import { useIsPhone } from '../state/breakpoints.ts';
 import { type OpenMenu, useCluster } from '../state/cluster-store.ts';
 import { type Action, actionsFor, type Subject, subjectName, subjectOf } from './actions.ts';
+import { keysUnderAlt } from './keyboard.ts';
 import { performAction, performKey } from './perform.ts';
+import { hasTerminal } from './typing.ts';
 
 export default function ActionMenu(): JSX.Element | null {
   const menu = useCluster((state) => state.menu);
@@ -28,7 +30,8 @@ function ContextMenu({ menu, subject }: { menu: OpenMenu; subject: Subject }): J
   useEffect(() => {
     // The keys that the menu lists take precedence over its type-ahead.
     const onKeyDown = (event: KeyboardEvent): void => {
-      if (event.ctrlKey || event.metaKey || event.altKey || !performKey(event.key, menu.ref)) return;
+      const keys = event.altKey ? keysUnderAlt(event) : hasTerminal() ? [] : [event.key];
+      if (event.ctrlKey || event.metaKey || !keys.some((key) => performKey(key, menu.ref))) return;
       event.preventDefault();
       event.stopPropagation();
       closeMenu();

@@ -20,7 +20,7 @@ import { toggleTool, useTools } from '../state/tools.ts';
 import { viewIds, viewName } from '../state/views.ts';
 import { addBookmark } from './bookmarks.ts';
 import { changeSpeed, lookAt, lookNow, stepToNextEvent, togglePlaying } from './time-control.ts';
-import { hasTerminal, typeIntoTerminal } from './typing.ts';
+import { hasTerminal, isUnmodified, listenToTyping, TEXT_FIELDS } from './typing.ts';
 
 /** A shortcut with its description for the help. `press` returns true if it handled the key. */
 export interface KeyBinding {
@@ -150,10 +150,9 @@ export function listenToKeys(): () => void {
       return;
     }
     if (event.defaultPrevented || event.isComposing || takesKeys(event.target, event.key)) return;
-    // Windows reports AltGr, which types characters such as | and @, as Ctrl+Alt.
-    const isPlain = event.getModifierState('AltGraph') || !(event.ctrlKey || event.metaKey || event.altKey);
-    if (isPlain && hasTerminal() && typeIntoTerminal(event)) return;
-    const isAllowed = isPlain ? useSettings.getState().singleKeys : !event.ctrlKey && !event.metaKey;
+    const isPlain = isUnmodified(event);
+    const isText = event.key.length === 1 && event.key !== ' ' && hasTerminal();
+    const isAllowed = isPlain ? useSettings.getState().singleKeys && !isText : !event.ctrlKey && !event.metaKey;
     if (!isAllowed) return;
     for (const key of isPlain ? [keyOf(event)] : keysUnderAlt(event)) {
       const binding = keyBindings.find((row) => row.keys.includes(key));
@@ -163,8 +162,10 @@ export function listenToKeys(): () => void {
     }
   };
   void firstPaint.then(fetchActions);
-  document.addEventListener('keydown', onKeyDown);
-  return () => document.removeEventListener('keydown', onKeyDown);
+  const listening = new AbortController();
+  listenToTyping(listening.signal);
+  document.addEventListener('keydown', onKeyDown, { signal: listening.signal });
+  return () => listening.abort();
 }
 
 function keyOf({ key, shiftKey }: KeyboardEvent): string {
@@ -183,7 +184,7 @@ const PUNCTUATION: Readonly<Record<string, string>> = {
 };
 
 /** On a Mac, Option changes the character, so the key's position is tried too. Alt with an arrow or Space is the system's. */
-function keysUnderAlt(event: KeyboardEvent): string[] {
+export function keysUnderAlt(event: KeyboardEvent): string[] {
   const { code, shiftKey } = event;
   const atPosition = /^(?:Key|Digit)(.)$/.exec(code)?.[1]?.toLowerCase() ?? PUNCTUATION[code]?.[shiftKey ? 1 : 0];
   return [keyOf(event), atPosition ?? ''].filter((key) => key.length === 1 && key !== ' ');
@@ -193,12 +194,12 @@ function keysUnderAlt(event: KeyboardEvent): string[] {
 function takesKeys(target: EventTarget | null, key: string): boolean {
   if (document.querySelector('dialog[open], [role="menu"], [data-overlay]')) return true;
   if (!(target instanceof HTMLElement)) return false;
-  if (
-    target.closest('input:not([type=range], [type=checkbox], [type=radio]), textarea, select, [contenteditable="true"]')
-  )
-    return true;
+  if (target.closest(TEXT_FIELDS)) return true;
   if (key === ' ' || key === 'Enter')
-    return target.closest('button, a, summary, input, [role="treeitem"], [role="option"]') !== null;
+    return (
+      target === document.activeElement &&
+      target.closest('button, a, summary, input, [role="treeitem"], [role="option"]') !== null
+    );
   if (key.startsWith('Arrow')) {
     return (
       target.closest(

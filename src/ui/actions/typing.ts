@@ -1,50 +1,110 @@
-/** Sends text that is typed outside any text field to the terminal, so that a command never acts as a row of shortcuts. */
+/** Sends keys that are pressed outside any text field to the terminal, so that a command never acts as a row of shortcuts. */
+
+import { awaitsOverlay } from '../components/early-keys.ts';
+import { useDialog } from '../state/dialog.ts';
 import { showTerminal } from '../state/dock.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
 import { requestTerminalFocus, sendTyped } from '../state/terminal-sessions.ts';
 import { shownTerminal } from './effects.ts';
 
+export const TEXT_FIELDS =
+  'input:not([type=range], [type=checkbox], [type=radio]), textarea, select, [contenteditable="true"]';
+/** Buttons that change the cluster. A click leaves the focus on them, and a key must not press them again. */
+const CHANGING_BUTTONS = '[data-control="faults"], [data-control="scale"]';
 /** These continue a command, but do not begin one. */
 const CONTINUING_KEYS: Readonly<Record<string, string>> = { ' ': ' ', Enter: '\r', Backspace: '\x7f' };
+const INTERRUPT = '\x03';
 
 /** A command has begun, and the terminal, which may still be loading, has not taken the focus yet. */
 let isHandingOver = false;
+/** The focus is where a click on such a button has left it. */
+let hasClickedChange = false;
+
+/** Windows reports AltGr, which types characters such as | and @, as Ctrl+Alt. */
+export const isUnmodified = (event: KeyboardEvent): boolean =>
+  event.getModifierState('AltGraph') || !(event.ctrlKey || event.metaKey || event.altKey);
+
+/** Listens on the whole page, ahead of menus and shortcuts, until `signal` aborts. */
+export function listenToTyping(signal: AbortSignal): void {
+  const options = { capture: true, signal };
+  const isIn = ({ target }: Event, selector: string): boolean =>
+    target instanceof Element && !!target.closest(selector);
+  addEventListener(
+    'pointerdown',
+    (event) => {
+      isHandingOver = false;
+      hasClickedChange = isIn(event, CHANGING_BUTTONS);
+    },
+    options,
+  );
+  addEventListener(
+    'focusin',
+    (event) => {
+      isHandingOver &&= !isIn(event, TEXT_FIELDS);
+      hasClickedChange &&= isIn(event, CHANGING_BUTTONS);
+    },
+    options,
+  );
+  addEventListener(
+    'keydown',
+    (event) => {
+      if (event.key === 'Tab') isHandingOver = hasClickedChange = false;
+      if (!event.isComposing && !isIn(event, TEXT_FIELDS) && takesTyping() && redirect(event)) event.stopPropagation();
+    },
+    options,
+  );
+}
 
 /** Presentation mode and most embedded pages have no terminal. A comparison's frame uses that of the outer page. */
 export const hasTerminal = (): boolean => isComparisonFrame() || document.getElementById('terminal') !== null;
 
-/** Returns true if the key was text. */
-export function typeIntoTerminal(event: KeyboardEvent): boolean {
-  const { key } = event;
-  const text = key.length === 1 && key !== ' ' ? key : isHandingOver ? CONTINUING_KEYS[key] : undefined;
-  if (text === undefined) return false;
+const takesTyping = (): boolean =>
+  hasTerminal() && !awaitsOverlay() && useDialog.getState().dialog === null && !document.querySelector('dialog[open]');
+
+/** Returns true if the key was meant for the terminal. */
+function redirect(event: KeyboardEvent): boolean {
+  const { key, ctrlKey, metaKey, shiftKey, altKey } = event;
+  // The space bar pauses time, as it does when nothing has the focus.
+  if (hasClickedChange && key === ' ') blur();
+  const isPaste = (ctrlKey || metaKey) && !altKey && key.toLowerCase() === 'v';
+  const isInterrupt = ctrlKey && !shiftKey && !altKey && key === 'c' && !getSelection()?.toString();
+  const text = isInterrupt ? INTERRUPT : isUnmodified(event) ? textOf(key) : undefined;
+  if (text === undefined && !isPaste) return false;
+  // The browser delivers a character or a paste to the element that has the focus after this handler.
   const editor = document.querySelector<HTMLElement>('#terminal .cm-content');
   if (editor?.checkVisibility()) {
-    // The browser delivers the character to the element that has the focus by then.
     editor.focus();
     return true;
   }
-  event.preventDefault();
+  closeOverlay();
   if (isComparisonFrame()) {
+    event.preventDefault();
     window.parent.focus();
-    window.parent.document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+    window.parent.document.body.dispatchEvent(new KeyboardEvent('keydown', event));
     return true;
   }
-  if (!isHandingOver) handOver();
+  isHandingOver = true;
+  blur();
+  showTerminal();
+  requestTerminalFocus();
+  // A menu holds the focus until it has closed.
+  setTimeout(() => isHandingOver && requestTerminalFocus());
+  if (text === undefined) return true;
+  event.preventDefault();
   sendTyped(shownTerminal(), text);
   return true;
 }
 
-function handOver(): void {
-  isHandingOver = true;
-  const listening = new AbortController();
-  const end = (): void => {
-    isHandingOver = false;
-    listening.abort();
-  };
+function textOf(key: string): string | undefined {
+  if (key.length === 1 && key !== ' ') return key;
+  return isHandingOver || (hasClickedChange && key === 'Enter') ? CONTINUING_KEYS[key] : undefined;
+}
+
+function closeOverlay(): void {
+  const overlay = document.querySelector('[role="menu"]') ?? document.querySelector('[data-overlay]');
+  overlay?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', bubbles: true, cancelable: true }));
+}
+
+function blur(): void {
   if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
-  for (const type of ['focusin', 'pointerdown'])
-    addEventListener(type, end, { capture: true, signal: listening.signal });
-  showTerminal();
-  requestTerminalFocus();
 }

@@ -2,6 +2,10 @@
 import { useEffect } from 'react';
 
 const pending: string[] = [];
+let isCollecting = false;
+
+/** Returns true while keys belong to an overlay that is not ready for them. */
+export const awaitsOverlay = (): boolean => isCollecting || pending.length > 0;
 
 /** Takes a key away from the page and keeps it for the overlay. Escape drops the keys that are waiting. */
 function queue(event: KeyboardEvent): void {
@@ -22,7 +26,11 @@ export function CollectKeys({ onClose }: { onClose: () => void }): null {
       onClose();
     };
     addEventListener('keydown', collect, true);
-    return () => removeEventListener('keydown', collect, true);
+    isCollecting = true;
+    return () => {
+      isCollecting = false;
+      removeEventListener('keydown', collect, true);
+    };
   }, [onClose]);
   return null;
 }

@@ -1,6 +1,6 @@
 /**
  * Sizes a terminal to its element, except that a table is never wrapped: the terminal becomes as wide as the table and
- * scrolls sideways. The next command narrows it again, so that messages wrap at the visible edge.
+ * scrolls sideways. The next command, or a long line, narrows it again, so that other text wraps at the visible edge.
  */
 import { FitAddon } from '@xterm/addon-fit';
 import type { Terminal } from '@xterm/xterm';
@@ -36,17 +36,16 @@ export function fitTables(terminal: Terminal, element: HTMLElement, host: string
     terminal.resize(isWider ? table.columns : visible.cols, rows);
     element.scrollLeft = scrollLeft;
   };
-  const stopCommands = onCommandRun((on) => {
-    if (on !== host || table.columns === 0) return;
+  const narrow = (): void => {
+    if (table.columns === 0) return;
     table.reset();
-    element.scrollLeft = 0;
     refit();
-  });
-  const cursor = terminal.onCursorMove(() => {
-    if (table.columns < terminal.cols) return;
-    const x = (terminal.buffer.active.cursorX / terminal.cols) * element.scrollWidth;
-    const least = x + 40 - element.clientWidth;
-    if (x < element.scrollLeft || least > element.scrollLeft) element.scrollLeft = Math.max(0, least);
+  };
+  const stopCommands = onCommandRun((on) => on === host && narrow());
+  const typing = terminal.onData((data) => {
+    element.scrollLeft = 0;
+    const visibleColumns = (terminal.cols * element.clientWidth) / element.scrollWidth;
+    if (terminal.buffer.active.cursorX + data.length >= visibleColumns - 2) narrow();
   });
   return {
     fit: refit,
@@ -57,7 +56,7 @@ export function fitTables(terminal: Terminal, element: HTMLElement, host: string
     },
     stop: () => {
       stopCommands();
-      cursor.dispose();
+      typing.dispose();
     },
   };
 }

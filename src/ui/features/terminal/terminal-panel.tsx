@@ -8,7 +8,7 @@ import { Button } from '../../components/button.tsx';
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { WIDE } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { useDock } from '../../state/dock.ts';
+import { showTab, useDock } from '../../state/dock.ts';
 import { useAfterFirstPaint } from '../../state/first-paint.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { ensureSession } from '../../state/terminal-sessions.ts';
@@ -98,6 +98,7 @@ export function TerminalPanel({ folded = false, onFold, layoutButton, children }
         >
           <Suspense fallback={null}>{host && afterPicture && <TerminalBody host={host} />}</Suspense>
           <Suspense fallback={null}>{afterPicture && <PreviewOfLine host={host} />}</Suspense>
+          {editor?.host === host && tab !== 'editor' && <EditorNotice program={editor.program} />}
         </div>
         {tab !== 'terminal' && (
           <section
@@ -117,6 +118,15 @@ export function TerminalPanel({ folded = false, onFold, layoutButton, children }
         )}
       </section>
     </section>
+  );
+}
+
+/** The shell shows no prompt while it waits for its editor, and would look dead. */
+function EditorNotice({ program }: { program: string }) {
+  return (
+    <Button variant="inverse" className="absolute bottom-1 left-4" onClick={() => showTab('editor')}>
+      {t`${program} has a file open in the Editor tab.`}
+    </Button>
   );
 }
 

@@ -120,7 +120,7 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
     <section
       data-editor
       aria-label={t`${program} ${title} on ${host}`}
-      className="fixed inset-0 z-40 flex flex-col bg-stage desktop:absolute desktop:z-10"
+      className="fixed inset-0 z-40 flex flex-col bg-stage desktop:not-low:absolute desktop:not-low:z-10"
     >
       <header className="flex h-11 flex-none items-center gap-3 border-b border-line bg-chrome px-3 desktop:h-8">
         <h2 className="min-w-0 truncate font-mono text-small font-[650]">
@@ -152,7 +152,10 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
 /** A newly opened editor takes the focus if its terminal had it. */
 function wantsFocus(): boolean {
   const { activeElement } = document;
-  return activeElement === document.body || activeElement?.closest('.xterm, #terminal, [data-editor]') != null;
+  return (
+    activeElement === document.body ||
+    activeElement?.closest('.xterm, #terminal, #terminal-tabs, [data-editor]') != null
+  );
 }
 
 function writtenText(isVi: boolean, name: string, text: string): string {
