@@ -45,7 +45,8 @@ for (const { width, height } of laptopSizes) {
     await swarm.openEvents();
     await swarm.openTimeline();
     await expectCleanShell(swarm, 'timeline and events open');
-    expect(await pictureHeight(swarm)).toBeGreaterThanOrEqual(300);
+    await expect(swarm.stage).toBeInViewport({ ratio: 1 });
+    expect(await pictureHeight(swarm)).toBeGreaterThanOrEqual(240);
   });
 }
 

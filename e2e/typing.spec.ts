@@ -48,6 +48,7 @@ test('a shell that waits for its editor says so', async ({ swarm }) => {
 });
 
 test('a long command after a wide table wraps at the visible edge', async ({ swarm }) => {
+  await swarm.page.setViewportSize({ width: 800, height: 650 });
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');
   const overflow = () => terminal.box.locator('../..').evaluate((box) => box.scrollWidth - box.clientWidth);

@@ -3,6 +3,7 @@
 import { awaitsOverlay } from '../components/early-keys.ts';
 import { useDialog } from '../state/dialog.ts';
 import { showTerminal } from '../state/dock.ts';
+import { useGuide } from '../state/guide.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
 import { requestTerminalFocus, sendTyped } from '../state/terminal-sessions.ts';
 import { shownTerminal } from './effects.ts';
@@ -49,14 +50,16 @@ export function listenToTyping(signal: AbortSignal): void {
     'keydown',
     (event) => {
       if (event.key === 'Tab') isHandingOver = hasClickedChange = false;
-      if (!event.isComposing && !isIn(event, TEXT_FIELDS) && takesTyping() && redirect(event)) event.stopPropagation();
+      if (!event.isComposing && !isIn(event, `${TEXT_FIELDS}, [data-editor]`) && takesTyping() && redirect(event))
+        event.stopPropagation();
     },
     options,
   );
 }
 
-/** Presentation mode and most embedded pages have no terminal. A comparison's frame uses that of the outer page. */
-export const hasTerminal = (): boolean => isComparisonFrame() || document.getElementById('terminal') !== null;
+/** Scenes, presentation mode and most embedded pages have no terminal. A comparison's frame uses that of the outer page. */
+export const hasTerminal = (): boolean =>
+  !useGuide.getState().presenting && (isComparisonFrame() || document.getElementById('terminal') !== null);
 
 const takesTyping = (): boolean =>
   hasTerminal() && !awaitsOverlay() && useDialog.getState().dialog === null && !document.querySelector('dialog[open]');
