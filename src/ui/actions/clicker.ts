@@ -1,5 +1,6 @@
 /** Routes a presentation clicker's keys: Page Down and Page Up, and in presentation mode also the right and left arrows. */
 import { useSettings } from '../state/settings.ts';
+import { TEXT_FIELDS } from './typing.ts';
 
 export type Direction = 'next' | 'back';
 
@@ -37,7 +38,6 @@ export function onClickerKey(event: KeyboardEvent): void {
   event.stopPropagation();
 }
 
-const TEXT_FIELDS = 'textarea, select, [contenteditable], input:not([type=radio], [type=checkbox], [type=range])';
 const ARROW_CONTROLS = 'input, [role=tablist], [role=slider]';
 
 function directionOf({ key, target, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEvent): Direction | null {

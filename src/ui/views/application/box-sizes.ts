@@ -1,8 +1,10 @@
 /** The type sizes of a box at each density, and the widths that its name needs. The layout and the boxes both measure with these. */
+
+import { withoutStack } from '../canvas/short-names.ts';
 import { type Font, textWidth } from './fit-text.ts';
 import { MARK_PITCH, metricsOf } from './layout/metrics.ts';
 import type { Density, GraphBox } from './layout/types.ts';
-import { nameWithin, type WorkloadInfo } from './workloads.ts';
+import type { WorkloadInfo } from './workloads.ts';
 
 export const looks: Record<
   Density,
@@ -35,7 +37,7 @@ export const spaceBesideName = (countWidth: number, hasVolumeIcon: boolean, dens
 
 /** Leaves room for the widest count with as many digits, so that a task that fails or starts moves nothing. */
 export function workloadWidths({ name, stack, replicas, mounts, networks }: WorkloadInfo, hasMarks: boolean): Widths {
-  const shown = nameWithin(name, stack);
+  const shown = withoutStack({ name, stack });
   const count = replicas ? `${replicas.desired}/${replicas.desired}`.replace(/\d/g, '0') : '';
   const beside = (density: Density): number =>
     spaceBesideName(countWidthOf(count, replicas !== null, density), mounts.length > 0, density);

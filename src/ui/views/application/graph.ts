@@ -1,12 +1,12 @@
 /** Reduces the diagram to what decides its layout, so that counts and statuses can change without moving anything. */
 import { t } from '@lingui/core/macro';
+import { withoutStack } from '../canvas/short-names.ts';
 import { plainWidths, workloadWidths } from './box-sizes.ts';
 import { type Box, type Diagram, type Group, type Link, needsMarks } from './diagram.ts';
 import { type Font, textWidth } from './fit-text.ts';
 import type { GraphBox, GraphGroup } from './layout/types.ts';
 import { textsOf } from './plain-box.tsx';
 import { toggleWidth } from './stack-toggle.tsx';
-import { nameWithin } from './workloads.ts';
 
 export const NAME_FONT: Font = { size: 14, style: 'bold' };
 export const DETAIL_FONT: Font = { size: 12, style: 'mono' };
@@ -22,7 +22,7 @@ export function graphOf(diagram: Diagram, collapsed: ReadonlySet<string> | null)
     const boxes = [...group.boxes.values()].map((box) => graphBox(box, group, hasMarks));
     const names = [...diagram.networks.values()]
       .filter(({ id }) => boxes.some(({ networks }) => networks.includes(id)))
-      .map(({ id, name }) => [id, textWidth(nameWithin(name, group.stack), NAME_FONT)] as const);
+      .map(({ id, name }) => [id, textWidth(withoutStack({ name, stack: group.stack }), NAME_FONT)] as const);
     const arrows = [...group.links.values()].map((link) => ({
       id: link.id,
       from: link.fromBox,

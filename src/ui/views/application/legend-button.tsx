@@ -4,6 +4,7 @@ import type { JSX } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { networkColour } from '../../look/network-colour.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { withoutStack } from '../canvas/short-names.ts';
 import { fitText } from './fit-text.ts';
 import { NAME_FONT } from './graph.ts';
 import { MARK_PITCH } from './layout/metrics.ts';
@@ -11,7 +12,7 @@ import type { Rect } from './layout/types.ts';
 import { NetworkMark } from './network-marks.tsx';
 import { objectProps } from './object-props.ts';
 import { rectStyle } from './rect-style.ts';
-import { type NetworkInfo, nameWithin } from './workloads.ts';
+import type { NetworkInfo } from './workloads.ts';
 
 export function LegendButton(props: { network: NetworkInfo; stack: string | null; rect: Rect }): JSX.Element {
   const { network, stack, rect } = props;
@@ -30,7 +31,7 @@ export function LegendButton(props: { network: NetworkInfo; stack: string | null
         style={{ ...rectStyle(rect), color: colour }}
       >
         <NetworkMark network={network} />
-        {fitText(nameWithin(name, stack), rect.width - MARK_PITCH, NAME_FONT)}
+        {fitText(withoutStack({ name, stack }), rect.width - MARK_PITCH, NAME_FONT)}
       </button>
     </Tooltip>
   );

@@ -3,13 +3,14 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { networkColour } from '../../look/network-colour.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { withoutStack } from '../canvas/short-names.ts';
 import { fitText, textWidth } from './fit-text.ts';
 import { DETAIL_FONT, NAME_FONT } from './graph.ts';
 import { LABEL_HEIGHT } from './layout/metrics.ts';
 import type { Density, PlacedArea } from './layout/types.ts';
 import { objectProps } from './object-props.ts';
 import { rectStyle } from './rect-style.ts';
-import { type NetworkInfo, nameWithin } from './workloads.ts';
+import type { NetworkInfo } from './workloads.ts';
 
 interface Props {
   area: PlacedArea;
@@ -22,7 +23,7 @@ export function NetworkArea({ area: { rect, label }, network, stack, density }: 
   const { id, name, subnet, position } = network;
   const colour = useCluster(({ theme }) => networkColour(position, theme));
   const isMarked = useCluster(({ selection, hover }) => [selection, hover].includes(`network:${id}`));
-  const shown = fitText(nameWithin(name, stack), label.width, NAME_FONT);
+  const shown = fitText(withoutStack({ name, stack }), label.width, NAME_FONT);
   const hasSubnet = textWidth(shown, NAME_FONT) + textWidth(subnet, DETAIL_FONT) + 8 <= label.width;
   const isSmall = density === 'tiny' || density === 'compact';
   return (

@@ -5,6 +5,7 @@ import type { JSX } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { withoutStack } from '../canvas/short-names.ts';
 import { countFont, countWidthOf, looks, marksWidth, spaceBesideName } from './box-sizes.ts';
 import { fitName } from './fit-name.ts';
 import { type Font, firstThatFits, fitText, onTwoLines, textWidth } from './fit-text.ts';
@@ -13,7 +14,7 @@ import type { Density, Rect } from './layout/types.ts';
 import { NetworkMarks, useHighlight } from './network-marks.tsx';
 import { objectProps } from './object-props.ts';
 import { rectStyle } from './rect-style.ts';
-import { type NetworkInfo, nameWithin, type WorkloadInfo } from './workloads.ts';
+import type { NetworkInfo, WorkloadInfo } from './workloads.ts';
 
 interface Props {
   workload: WorkloadInfo;
@@ -45,7 +46,7 @@ export function WorkloadBox({ workload, rect, density, isActive, networks, hasMa
   const nameWidth = rect.width - spaceBesideName(countWidth, hasInlineVolume, density) - (hasDetails ? 0 : forMarks);
   // A name that is alone in the header may reach into the padding on its right.
   const alone = hasDetails ? inner + look.padding - 1 : null;
-  const title = fitName(nameWithin(name, stack), look.name, { besideCount: nameWidth, alone });
+  const title = fitName(withoutStack({ name, stack }), look.name, { besideCount: nameWidth, alone });
   const counter = (
     <span
       className={`font-bold ${isShort ? 'rounded-sm bg-danger px-1 text-on-inverse' : ''}`}
@@ -160,7 +161,7 @@ const nodeCount = (count: number): string => plural(count, { one: 'on # node', o
 function Volumes({ mounts, stack, width }: Pick<WorkloadInfo, 'mounts' | 'stack'> & { width: number }): JSX.Element {
   const { type, source } = mounts[0]!;
   const more = mounts.length > 1 ? ` +${mounts.length - 1}` : '';
-  const name = nameWithin(source, stack);
+  const name = withoutStack({ name: source, stack });
   const Icon = type === 'bind' ? FolderOpen : Database;
   const choices = type === 'bind' ? [name] : name ? [t`Volume ${name}`, name] : [t`Anonymous volume`, t`Volume`];
   return (

@@ -114,8 +114,3 @@ const isStandalone = ({ service }: EndpointView): boolean => service === null;
 
 /** Returns true for the front end of the example voting app, by the same rule as the engine's catalogue of images. */
 export const takesVotes = ({ image }: WorkloadInfo): boolean => /(^|[/_-])vote([:@]|$)/.test(image);
-
-/** Inside its stack's part of the diagram, a name needs no `stack_` prefix. */
-export function nameWithin(name: string, stack: string | null): string {
-  return stack !== null && name.startsWith(`${stack}_`) ? name.slice(stack.length + 1) : name;
-}

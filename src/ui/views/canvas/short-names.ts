@@ -9,7 +9,7 @@ interface Named {
 /** Splits a name after each separator. A slot number stays with its service. */
 export const wordsOf = (name: string): string[] => name.split(/(?<=[-_/]|\.(?!\d+$))/);
 
-export const withoutStack = ({ name, stack }: Named): string =>
+export const withoutStack = ({ name, stack }: Omit<Named, 'id'>): string =>
   (stack && name.startsWith(`${stack}_`) && name.slice(stack.length + 1)) || name;
 
 /** Drops the leading words that all names share, and leaves each at least one. */

@@ -56,7 +56,7 @@ export interface Tile {
 
 type State = Pick<Tile, 'look' | 'states'>;
 
-/** What a service's tiles have in common. */
+/** The colour and label that all tiles of a service share. */
 export type ServiceLook = Pick<Tile, 'hueIndex' | 'label'>;
 
 export interface TaskContext {
