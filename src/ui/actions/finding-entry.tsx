@@ -2,12 +2,12 @@
 
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
+import { subjectOf, wordsOf } from '../../content/words/findings/finding-words.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Finding, Severity } from '../../protocol/finding.ts';
 import { Button } from '../components/button.tsx';
 import { copyText } from '../components/copy-text.ts';
 import { SEVERITY_ICONS } from '../components/severity-icons.ts';
-import { subjectOf, wordsOf } from '../narration/findings/finding-words.ts';
 import { spanText } from '../narration/time-text.ts';
 import { onlyShell, useCapability } from '../state/capabilities.ts';
 import { useCluster } from '../state/cluster-store.ts';

@@ -1,8 +1,9 @@
 /** Resolves the ids in an event to the names that people use. */
+
+import { shortId } from '../../content/words/docker-terms.ts';
 import type { EventKind, EventOf, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { nodeWithId, serviceWithId, splitRef, taskName, taskWithId } from '../state/rows.ts';
-import { shortId } from './docker-terms.ts';
 import type { Sentence } from './sentence.ts';
 
 /** Looks names up by id. Each returns undefined for an object that no longer exists. */

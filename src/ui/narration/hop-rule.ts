@@ -1,8 +1,8 @@
 /** Describes what happened to a packet at one hop. iptables rules appear as a real host prints them. */
 import { plural, t } from '@lingui/core/macro';
+import { shortContainerName } from '../../content/words/docker-terms.ts';
+import { dropDetailText } from '../../content/words/reasons.ts';
 import type { HopRule } from '../../protocol/hop-rules.ts';
-import { shortContainerName } from './docker-terms.ts';
-import { dropDetailText } from './reasons.ts';
 
 export function hopRuleText(rule: HopRule): string {
   const container = 'container' in rule ? shortContainerName(rule.container) : '';

@@ -1,7 +1,7 @@
 /** Names the changes of a service that fit on the scrubber. `change-summary.ts`, which is loaded later, has the others. */
 import { t } from '@lingui/core/macro';
+import { shortImageName } from '../../content/words/docker-terms.ts';
 import type { SpecChanges } from '../../protocol/event-payloads.ts';
-import { shortImageName } from './docker-terms.ts';
 import { imageChange } from './image-change.ts';
 
 /** Returns phrases such as `image v1 to v2` and `replicas 4 to 8`. */

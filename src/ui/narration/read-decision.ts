@@ -1,9 +1,9 @@
 /** Prepares one decision of the scheduler for display: the task's requirements, the rejected nodes, and the ranking of the rest. */
 import { t } from '@lingui/core/macro';
+import { rejectionText, requirementText } from '../../content/words/reasons.ts';
 import type { RankedNode, RejectedNode } from '../../protocol/event-payloads.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { SchedulerFilter } from '../../protocol/reasons.ts';
-import { rejectionText, requirementText } from './reasons.ts';
 
 /** A rejected node: the first filter that rejected it, the reason as a sentence, and the filters that it would also fail. */
 export interface RejectedRow {

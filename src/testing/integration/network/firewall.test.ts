@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { wordsOf } from '../../../content/words/findings/finding-words.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import { faultCommand } from '../../../ui/actions/fault-command.ts';
-import { wordsOf } from '../../../ui/narration/findings/finding-words.ts';
 import { decodeLink } from '../../../worker/sharing/decode-link.ts';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';

@@ -1,7 +1,7 @@
 /** Tests the captions of combined faults and mistakes. Each case lists captions that must appear, in order; the last one stays. */
 import { expect, test } from 'vitest';
 import { scenarioNamed, scenarioOfSize } from '../../../content/scenarios/scenarios.ts';
-import { wordsOf } from '../../../ui/narration/findings/finding-words.ts';
+import { wordsOf } from '../../../content/words/findings/finding-words.ts';
 import { cutsOf } from '../../../ui/views/canvas/tools/cuts.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 

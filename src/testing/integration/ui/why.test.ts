@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { wordsOf } from '../../../content/words/findings/finding-words.ts';
 import type { Cluster } from '../../../engine/cluster.ts';
 import { createCluster } from '../../../images/clusters.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
@@ -16,7 +17,6 @@ import {
   withoutSmallSteps,
 } from '../../../ui/features/inspector/why-chain.ts';
 import { namesOf } from '../../../ui/narration/event-subjects.ts';
-import { wordsOf } from '../../../ui/narration/findings/finding-words.ts';
 import { isKeyEvent } from '../../../ui/narration/key-events.ts';
 import { sentenceText } from '../../../ui/narration/sentences.ts';
 import { Replayer } from '../../../worker/history/recording.ts';

@@ -1,13 +1,13 @@
 /** The text of a caption that is about a story or a finding. */
 
+import { describeFinding } from '../../../content/words/findings/finding-words.ts';
+import type { CaptionText } from '../../../content/words/wording.ts';
 import type { CaptionChoice } from '../../../diagnosis/caption-choice.ts';
 import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import type { StoryView } from '../../../protocol/story.ts';
-import { describeFinding } from '../../narration/findings/finding-words.ts';
 import { atLevel } from '../../narration/levels.ts';
 import { ruleOf } from '../../narration/rules.ts';
-import type { CaptionText } from '../../narration/wording.ts';
 import type { NarratorLevel } from '../../state/settings.ts';
 import { describePhase } from './phase-text.ts';
 import { describeRecap } from './recap-text.ts';

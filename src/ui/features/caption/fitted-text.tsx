@@ -1,6 +1,6 @@
 /** The caption's text in a box of fixed size. It takes the largest type that fits, and scrolls as a last resort, so nothing is cut off. */
 import { useLayoutEffect, useRef } from 'react';
-import type { CaptionText } from '../../narration/wording.ts';
+import type { CaptionText } from '../../../content/words/wording.ts';
 
 const SIZES = [19, 18, 17, 16, 15, 14, 13];
 

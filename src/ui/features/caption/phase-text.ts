@@ -1,13 +1,13 @@
 /** The caption for each phase of a story: what matters now, then what comes next. */
 import { plural, t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
+import { errorText } from '../../../content/words/docker-terms.ts';
+import { outageText } from '../../../content/words/findings/outage-text.ts';
+import { exitText } from '../../../content/words/findings/task-words.ts';
+import { type CaptionText, duration, listOf, say } from '../../../content/words/wording.ts';
 import type { SpecChanges } from '../../../protocol/event-payloads.ts';
 import type { ReturnedNode, ServiceChange, StoryPhase } from '../../../protocol/story.ts';
 import { changePhrases } from '../../narration/change-summary.ts';
-import { errorText } from '../../narration/docker-terms.ts';
-import { outageText } from '../../narration/findings/outage-text.ts';
-import { exitText } from '../../narration/findings/task-words.ts';
-import { type CaptionText, duration, listOf, say } from '../../narration/wording.ts';
 import { describePlacements } from './placement-text.ts';
 
 type Phase<Name extends StoryPhase['is']> = Extract<StoryPhase, { is: Name }>;

@@ -1,9 +1,9 @@
 /** The recap at the end of a story: two or three sentences with its real figures. A story that is stuck has its finding's words. */
 import { plural, t } from '@lingui/core/macro';
+import { stillRunningText } from '../../../content/words/findings/node-words.ts';
+import { type CaptionText, duration, listOf, say } from '../../../content/words/wording.ts';
 import type { Election, StoryOutcome, StoryRecap } from '../../../protocol/story.ts';
 import { changePhrases } from '../../narration/change-summary.ts';
-import { stillRunningText } from '../../narration/findings/node-words.ts';
-import { type CaptionText, duration, listOf, say } from '../../narration/wording.ts';
 import { describeRejoined, failureText, settingsText } from './phase-text.ts';
 import { describePlacements } from './placement-text.ts';
 

@@ -3,11 +3,11 @@
 import { t } from '@lingui/core/macro';
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { type CaptionText, say } from '../../../content/words/wording.ts';
 import { chooseCaption } from '../../../diagnosis/caption-choice.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import type { StoryView } from '../../../protocol/story.ts';
 import type { TimeState } from '../../../protocol/worker-messages.ts';
-import { type CaptionText, say } from '../../narration/wording.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { eventWithId } from '../../state/event-log.ts';
 import { useGuide } from '../../state/guide.ts';

@@ -1,9 +1,9 @@
 /** One decision of the scheduler: the nodes that its filters rejected, and the ranking of the rest. */
 import { t } from '@lingui/core/macro';
+import { filterName } from '../../../content/words/reasons.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import { objectId } from '../../narration/event-subjects.ts';
 import { type DecisionText, readDecision } from '../../narration/read-decision.ts';
-import { filterName } from '../../narration/reasons.ts';
 import { listed } from '../../narration/sentence.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { serviceWithId } from '../../state/rows.ts';

@@ -1,5 +1,14 @@
 /** The rows of the Details tab. `main` is what a newcomer needs; `more` opens on demand. Rows without a value are not shown. */
 import { plural, t } from '@lingui/core/macro';
+import {
+  errorText,
+  nodeStateText,
+  shortContainerName,
+  shortId,
+  shortImageName,
+  taskStateText,
+  withoutPrefixLength,
+} from '../../../content/words/docker-terms.ts';
 import type { Micros, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type {
   ClusterView,
@@ -13,15 +22,6 @@ import type {
   TaskView,
 } from '../../../protocol/snapshot.ts';
 import { settingRows } from '../../narration/cluster-settings.ts';
-import {
-  errorText,
-  nodeStateText,
-  shortContainerName,
-  shortId,
-  shortImageName,
-  taskStateText,
-  withoutPrefixLength,
-} from '../../narration/docker-terms.ts';
 import { spanText, timeText } from '../../narration/time-text.ts';
 import { containerOfTask, refName, taskName, taskWithId } from '../../state/rows.ts';
 import type { Inspected } from './subject.ts';

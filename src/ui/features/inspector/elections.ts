@@ -1,8 +1,8 @@
 /** Reconstructs one election from its events: how each manager voted, and why. */
 import { t } from '@lingui/core/macro';
+import { linkFailureText, voteRefusalText } from '../../../content/words/reasons.ts';
 import { type EventOf, isKind, type TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { linkFailureText, voteRefusalText } from '../../narration/reasons.ts';
 import { majorityOf } from '../../narration/sentences/raft.ts';
 
 export interface Ballot {

@@ -1,8 +1,8 @@
 /** The votes of an election and the slots of a rolling update, as tables. */
 import { plural, t } from '@lingui/core/macro';
+import { taskStateText } from '../../../content/words/docker-terms.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
-import { taskStateText } from '../../narration/docker-terms.ts';
 import { spanText } from '../../narration/time-text.ts';
 import { eventsShown, useCluster } from '../../state/cluster-store.ts';
 import { type Ballot, type ElectionEvent, electionOf } from './elections.ts';

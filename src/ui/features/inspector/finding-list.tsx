@@ -1,9 +1,9 @@
 /** The findings about the selected object, with which its Why tab begins. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
+import { causeOf, subjectOf, wordsOf } from '../../../content/words/findings/finding-words.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import { FindingEntry } from '../../actions/finding-entry.tsx';
-import { causeOf, subjectOf, wordsOf } from '../../narration/findings/finding-words.ts';
 import { ObjectLink } from './object-link.tsx';
 
 /** `own` are those about the object, among all current `findings`. */

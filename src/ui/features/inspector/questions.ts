@@ -1,11 +1,11 @@
 /** Lists the questions that can be answered about the selected object, the most pressing first. */
 
 import { t } from '@lingui/core/macro';
+import { shortContainerName } from '../../../content/words/docker-terms.ts';
+import { dropRemedy } from '../../../content/words/network-remedies.ts';
 import { isKind, type TraceEvent } from '../../../protocol/events.ts';
 import type { FlowView } from '../../../protocol/network-view.ts';
 import type { SwarmNetworkView } from '../../../protocol/snapshot.ts';
-import { shortContainerName } from '../../narration/docker-terms.ts';
-import { dropRemedy } from '../../narration/network-remedies.ts';
 import { allocationQuestion } from './questions/allocation.ts';
 import { underlayQuestions } from './questions/host-network.ts';
 import { nodeQuestions } from './questions/nodes.ts';

@@ -1,5 +1,6 @@
 /** Resolves the selection to rows of the snapshot, and to the events and the API request that belong to it. */
 import { t } from '@lingui/core/macro';
+import { subjectOf } from '../../../content/words/findings/finding-words.ts';
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import type {
@@ -14,7 +15,6 @@ import type {
   TaskView,
 } from '../../../protocol/snapshot.ts';
 import { commandHost } from '../../actions/effects.ts';
-import { subjectOf } from '../../narration/findings/finding-words.ts';
 import { eventWithId } from '../../state/event-log.ts';
 import {
   containerWithId,

@@ -1,5 +1,6 @@
 /** The inspector's heading: what kind of object is selected, its name, and its state in one line. */
 import { t } from '@lingui/core/macro';
+import { nodeStateText, shortContainerName, shortId, taskStateText } from '../../../content/words/docker-terms.ts';
 import type {
   MachineView,
   NodeView,
@@ -9,7 +10,6 @@ import type {
   StaleView,
   TaskView,
 } from '../../../protocol/snapshot.ts';
-import { nodeStateText, shortContainerName, shortId, taskStateText } from '../../narration/docker-terms.ts';
 import { namesOf } from '../../narration/event-subjects.ts';
 import { sentenceOf } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';

@@ -1,11 +1,11 @@
 /** Answers "Why not on that node?" with the scheduler's reason, and with the smallest change that worked on a copy of the cluster. */
 import { t } from '@lingui/core/macro';
 import { useState } from 'react';
+import { dockerErrorText, rejectionText } from '../../../content/words/reasons.ts';
 import type { Fit, TriedChange } from '../../../protocol/fit.ts';
 import { perform } from '../../actions/effects.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
-import { dockerErrorText, rejectionText } from '../../narration/reasons.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useRemedies } from '../../state/findings.ts';
 import { taskWithId } from '../../state/rows.ts';

@@ -3,8 +3,8 @@
  * consecutive losses with one reason become one labelled stretch.
  */
 import { t } from '@lingui/core/macro';
+import { linkFailureText } from '../../../content/words/reasons.ts';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
-import { linkFailureText } from '../../narration/reasons.ts';
 
 export interface Losses {
   reason: string;

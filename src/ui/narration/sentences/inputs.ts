@@ -1,10 +1,10 @@
 /** Sentences for commands, faults and client connections, and for the connection to a watched swarm. */
 
 import { plural, t } from '@lingui/core/macro';
+import { dockerErrorText } from '../../../content/words/reasons.ts';
 import type { InputPayloads } from '../../../protocol/event-payloads.ts';
 import type { StaleCause } from '../../../protocol/stale-cause.ts';
 import type { SentenceTable } from '../event-subjects.ts';
-import { dockerErrorText } from '../reasons.ts';
 import { say } from '../sentence.ts';
 import { faultSentence } from './faults.ts';
 import { requestText } from './requests.ts';

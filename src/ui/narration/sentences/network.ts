@@ -1,10 +1,10 @@
 /** Sentences for networks, gossip and lost messages. */
 import { plural, t } from '@lingui/core/macro';
+import { shortContainerName, withoutPrefixLength } from '../../../content/words/docker-terms.ts';
+import { linkFailureText } from '../../../content/words/reasons.ts';
 import type { NetworkPayloads } from '../../../protocol/event-payloads.ts';
-import { shortContainerName, withoutPrefixLength } from '../docker-terms.ts';
 import type { SentenceTable } from '../event-subjects.ts';
 import { messageName } from '../message-names.ts';
-import { linkFailureText } from '../reasons.ts';
 import { listed, say } from '../sentence.ts';
 
 /** Says that `count` nodes learned the same news about an endpoint. */

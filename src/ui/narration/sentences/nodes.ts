@@ -1,10 +1,10 @@
 /** Sentences for hosts, daemons, node objects and agents. */
 import { t } from '@lingui/core/macro';
+import { nodeStateText } from '../../../content/words/docker-terms.ts';
+import { sessionEndText } from '../../../content/words/reasons.ts';
 import type { NodePayloads } from '../../../protocol/event-payloads.ts';
 import { settingPhrase } from '../change-summary.ts';
-import { nodeStateText } from '../docker-terms.ts';
 import type { SentenceTable } from '../event-subjects.ts';
-import { sessionEndText } from '../reasons.ts';
 import { say } from '../sentence.ts';
 import { spanText } from '../time-text.ts';
 

@@ -1,9 +1,9 @@
 /** Sentences for Raft and the manager process. */
 import { plural, t } from '@lingui/core/macro';
+import { shortId } from '../../../content/words/docker-terms.ts';
+import { dockerErrorText, voteRefusalText } from '../../../content/words/reasons.ts';
 import type { RaftPayloads } from '../../../protocol/event-payloads.ts';
-import { shortId } from '../docker-terms.ts';
 import type { Names, SentenceTable } from '../event-subjects.ts';
-import { dockerErrorText, voteRefusalText } from '../reasons.ts';
 import { listed, say } from '../sentence.ts';
 import { spanText } from '../time-text.ts';
 

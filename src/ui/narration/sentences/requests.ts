@@ -1,7 +1,7 @@
 /** Sentences for Engine API requests. A route without one is shown as it was sent. */
 import { t } from '@lingui/core/macro';
+import { shortId } from '../../../content/words/docker-terms.ts';
 import type { InputPayloads } from '../../../protocol/event-payloads.ts';
-import { shortId } from '../docker-terms.ts';
 import type { Names, Subjects } from '../event-subjects.ts';
 
 /** `id` is the first group of the route's pattern. */

@@ -1,8 +1,8 @@
 /** Sentences for services and their rolling updates. */
 import { t } from '@lingui/core/macro';
+import { shortImageName, withoutPrefixLength } from '../../../content/words/docker-terms.ts';
 import type { ServicePayloads, SpecChanges } from '../../../protocol/event-payloads.ts';
 import { settingPhrase } from '../change-summary.ts';
-import { shortImageName, withoutPrefixLength } from '../docker-terms.ts';
 import type { SentenceTable } from '../event-subjects.ts';
 import { imageChange } from '../image-change.ts';
 import { listed, say } from '../sentence.ts';

@@ -1,9 +1,9 @@
 /** Sentences for tasks, the allocator and the scheduler. */
 import { plural, t } from '@lingui/core/macro';
+import { taskStateText, withoutPrefixLength } from '../../../content/words/docker-terms.ts';
+import { allocationFailureText, dockerErrorText, taskReasonText } from '../../../content/words/reasons.ts';
 import type { TaskPayloads } from '../../../protocol/event-payloads.ts';
-import { taskStateText, withoutPrefixLength } from '../docker-terms.ts';
 import type { SentenceTable } from '../event-subjects.ts';
-import { allocationFailureText, dockerErrorText, taskReasonText } from '../reasons.ts';
 import { listed, say } from '../sentence.ts';
 
 export const taskSentences: SentenceTable<TaskPayloads> = {

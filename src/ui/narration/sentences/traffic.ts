@@ -1,9 +1,9 @@
 /** Sentences for traced requests and load generators. */
 import { plural, t } from '@lingui/core/macro';
+import { dropDetailText, dropReasonText } from '../../../content/words/reasons.ts';
 import type { TrafficPayloads } from '../../../protocol/event-payloads.ts';
 import type { SentenceTable } from '../event-subjects.ts';
 import { hopRuleText } from '../hop-rule.ts';
-import { dropDetailText, dropReasonText } from '../reasons.ts';
 import { listed, say } from '../sentence.ts';
 
 /** More targets than this are not listed. */

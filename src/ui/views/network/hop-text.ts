@@ -1,9 +1,9 @@
 /** Describes one hop: its title, its rule, what it changed, and the commands that show the same on a real host. */
 import { t } from '@lingui/core/macro';
+import { dropDetailText, dropReasonText } from '../../../content/words/reasons.ts';
 import type { FlowView, Hop, NetworkView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { hopRuleText } from '../../narration/hop-rule.ts';
-import { dropDetailText, dropReasonText } from '../../narration/reasons.ts';
 import { addressOf, nodeName, portOf, stageName, withoutIds } from './names.ts';
 import { routeOf } from './route.ts';
 import { outcomeText, requestTitle } from './route-text.ts';

@@ -2,12 +2,12 @@
 import { plural, t } from '@lingui/core/macro';
 import { Split } from 'lucide-react';
 import { type JSX, type RefObject, useLayoutEffect, useState } from 'react';
+import { dropReasonText } from '../../../content/words/reasons.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { BalancerView, EndpointView, LoadFailure, LoadView, OverlayView } from '../../../protocol/network-view.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { Popover } from '../../components/popover.tsx';
 import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
-import { dropReasonText } from '../../narration/reasons.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { serviceWithId } from '../../state/rows.ts';

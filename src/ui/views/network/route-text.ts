@@ -1,8 +1,8 @@
 /** Says in a sentence where a request went, or why it failed. */
 import { t } from '@lingui/core/macro';
+import { dropDetailText, dropReasonText } from '../../../content/words/reasons.ts';
 import type { FlowView, Hop } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { dropDetailText, dropReasonText } from '../../narration/reasons.ts';
 import { addressOf, containerName, nodeName, portOf, targetName } from './names.ts';
 import { connectionError, type Route, serviceNamed } from './route.ts';
 

@@ -1,9 +1,9 @@
 /** Describes a node under its name: one role, then notes on whatever is unusual, most important first. */
 import { plural, t } from '@lingui/core/macro';
+import { nodeStateText } from '../../../content/words/docker-terms.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { MachineView, NodeView, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
-import { nodeStateText } from '../../narration/docker-terms.ts';
 import { spanText } from '../../narration/time-text.ts';
 import { hasLeft, isStranger, isUnreachable } from '../../state/actual-state.ts';
 

@@ -2,9 +2,10 @@
  * Builds the rows of the message sequence chart. Role changes, commits and votes come from the trace, so they are complete for
  * any moment. The other messages come from the message log.
  */
+
+import { voteRefusalText } from '../../../content/words/reasons.ts';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { MessageView } from '../../../protocol/snapshot.ts';
-import { voteRefusalText } from '../../narration/reasons.ts';
 import { isReply, type MessageType, messageType } from './message-log.ts';
 
 export type Delivery = 'delivered' | 'lost' | 'in-flight';

@@ -1,8 +1,8 @@
 /** Reads a scheduling decision as its four stages: pending, filter, rank and assign. */
 import { t } from '@lingui/core/macro';
+import { filterName, rejectionText, requirementText } from '../../../content/words/reasons.ts';
 import type { EventOf, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { filterName, rejectionText, requirementText } from '../../narration/reasons.ts';
 import { splitRef, taskName, taskWithId } from '../../state/rows.ts';
 
 export type Decision = EventOf<'scheduler.decision' | 'scheduler.unfit'>;

@@ -4,11 +4,11 @@
  */
 
 import { t } from '@lingui/core/macro';
+import { shortImageName } from '../../../content/words/docker-terms.ts';
+import { taskReasonText } from '../../../content/words/reasons.ts';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { ServiceView, Snapshot, TaskStateName, TaskView } from '../../../protocol/snapshot.ts';
-import { shortImageName } from '../../narration/docker-terms.ts';
 import { imageChange } from '../../narration/image-change.ts';
-import { taskReasonText } from '../../narration/reasons.ts';
 
 /** How a state is drawn: not on a node yet, being started by an agent, running, or running with desired state Shutdown. */
 export type Phase = 'planned' | 'working' | 'running' | 'stopping';

@@ -2,9 +2,9 @@
 import { t } from '@lingui/core/macro';
 import { Check, type LucideIcon, Square, X } from 'lucide-react';
 import type { CSSProperties, JSX } from 'react';
+import { taskStateText } from '../../../content/words/docker-terms.ts';
 import type { TaskStateName } from '../../../protocol/snapshot.ts';
 import type { Identity } from '../../look/identity.ts';
-import { taskStateText } from '../../narration/docker-terms.ts';
 import { objectProps, useEmphasis } from '../canvas/objects/object-props.ts';
 import type { Bar, Lane, Phase, Stretch } from './slot-lanes.ts';
 import { textWidth } from './time-chart.tsx';

@@ -1,9 +1,9 @@
 /** Questions about a node, with anything abnormal first. */
 
 import { t } from '@lingui/core/macro';
+import { nodeStateText, withoutPrefixLength } from '../../../../content/words/docker-terms.ts';
 import { type EventKind, type EventLane, isKind } from '../../../../protocol/events.ts';
 import type { MachineView, NodeView } from '../../../../protocol/snapshot.ts';
-import { nodeStateText, withoutPrefixLength } from '../../../narration/docker-terms.ts';
 import { laneOf } from '../../../narration/lanes.ts';
 import { addressQuestions } from './host-network.ts';
 import { backupPuzzle, immutablePuzzle } from './puzzles.ts';

@@ -1,9 +1,9 @@
 /** Questions about a service, with those about its findings first. */
 
 import { t } from '@lingui/core/macro';
+import { withoutPrefixLength } from '../../../../content/words/docker-terms.ts';
 import { isKind } from '../../../../protocol/events.ts';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
-import { withoutPrefixLength } from '../../../narration/docker-terms.ts';
 import { lastLossOfBackend } from '../conditions.ts';
 import { findingQuestions } from './findings.ts';
 import { asked, type Known, newestOwn, problem, type Question } from './question.ts';

@@ -2,10 +2,10 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { ArrowLeft, ArrowRight, RotateCw, X } from 'lucide-react';
+import { dropReasonText } from '../../../../content/words/reasons.ts';
 import type { CallFailure, CallResult } from '../../../../protocol/network-call.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { Button } from '../../../components/button.tsx';
-import { dropReasonText } from '../../../narration/reasons.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { taskName } from '../../../state/rows.ts';
 import { routeOf } from '../../../views/network/route.ts';

@@ -2,12 +2,12 @@
 import { t } from '@lingui/core/macro';
 import { Play, Square } from 'lucide-react';
 import { type FormEvent, useMemo, useState } from 'react';
+import { dropDetailText, dropReasonText } from '../../../../content/words/reasons.ts';
 import type { LoadView } from '../../../../protocol/network-view.ts';
 import type { Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { Button } from '../../../components/button.tsx';
 import { type Identity, serviceIdentity } from '../../../look/identity.ts';
 import type { Theme } from '../../../look/palette.ts';
-import { dropDetailText, dropReasonText } from '../../../narration/reasons.ts';
 import { startLoad, stopLoad } from '../../../state/client-requests.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useThrottled } from '../../../state/hooks.ts';

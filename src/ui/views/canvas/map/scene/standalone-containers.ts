@@ -3,10 +3,10 @@
  * know them, so their state comes from their host alone.
  */
 import { t } from '@lingui/core/macro';
+import { shortContainerName } from '../../../../../content/words/docker-terms.ts';
 import type { ObjectRef } from '../../../../../protocol/events.ts';
 import type { ContainerView, MachineView, NodeView, TaskView } from '../../../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../../../look/identity.ts';
-import { shortContainerName } from '../../../../narration/docker-terms.ts';
 import type { VisibleTask } from './node-layout.ts';
 import type { ServiceMark } from './scene.ts';
 import type { EndGlyph, TaskLook } from './task-look.ts';
