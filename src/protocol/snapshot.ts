@@ -9,6 +9,7 @@ import type { EventId, Micros } from './events.ts';
 import type { ExtraAddress } from './faults.ts';
 import type { Finding } from './finding.ts';
 import type { ClosedPort } from './firewall.ts';
+import type { InferredCall } from './inferred-call.ts';
 import type { NetworkView } from './network-view.ts';
 import type { LinkFailure, VoteRefusal } from './reasons.ts';
 import type { StaleCause } from './stale-cause.ts';
@@ -384,6 +385,8 @@ export interface Snapshot {
   networks?: readonly SwarmNetworkView[];
   /** Links with a fault, one row per direction; the same object while none has changed. Absent: none. */
   links?: readonly LinkView[];
+  /** The calls that stand-ins make by inference; the same object while none has changed. Absent: none. */
+  inferredCalls?: readonly InferredCall[];
   /** The invariants, checked on this snapshot; the same object while no result has changed. Added by the worker. */
   checks?: readonly CheckView[];
   /** The story at this time, if there is one. Added by the worker, or by the watcher of a real swarm. */
@@ -460,6 +463,7 @@ export interface SnapshotDelta {
   cluster?: ClusterView | null;
   networks?: readonly SwarmNetworkView[];
   links?: readonly LinkView[];
+  inferredCalls?: readonly InferredCall[];
   checks?: readonly CheckView[];
   network?: NetworkDelta;
   story?: StoryView | null;

@@ -1,5 +1,6 @@
 /** A scenario: the initial state of a simulation. It is plain data, so that a link or a test can carry it. */
 
+import type { ImportedStack } from './import.ts';
 import type { Decisions } from './replay.ts';
 
 /** Constants of Raft and of the dispatcher: SwarmKit's own, or those of the Raft paper (elections of 150-300 ms). */
@@ -85,6 +86,8 @@ export interface Start {
   decisions?: Decisions;
   /** Files in the home of each host's shell, by name. */
   files?: Readonly<Record<string, string>>;
+  /** Present if it was made for an imported stack. */
+  imported?: ImportedStack;
 }
 
 /** The size of the largest simulated cluster. */

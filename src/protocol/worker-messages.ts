@@ -4,8 +4,10 @@ import type { AutosaveSummary, SavedBookmark, SavedFile, SavedView } from './aut
 import type { ButtonRequest, ButtonResult } from './buttons.ts';
 import type { EditorAnswer, EditorDocument, EditorQuestion } from './editor.ts';
 import type { EventId, Micros, TraceEvent } from './events.ts';
+import type { FailureReport, FailureTestProgress } from './failure-test.ts';
 import type { Fault, FaultResult } from './faults.ts';
 import type { Fit } from './fit.ts';
+import type { ImportRequest } from './import.ts';
 import type { CallResult, ConnectCall, LoadOrder } from './network-call.ts';
 import type { Preview } from './preview.ts';
 import type { ReplayReport } from './replay.ts';
@@ -110,8 +112,12 @@ export type PageCall =
   | { call: 'events'; from?: EventId; limit?: number; object?: string }
   /** Finds why a task is not on a node and what would bring it there, using copies of the shown simulation. */
   | { call: 'make-fit'; task: string; machine: string }
-  /** Reads a pasted Compose file or docker output. The running cluster does not change. */
-  | { call: 'read-import'; text: string }
+  /** Runs the failure test on copies of the shown simulation. Time stands still meanwhile. */
+  | { call: 'failure-test' }
+  /** Repeats an experiment of the latest failure test in a branch of the cluster, and plays it. */
+  | { call: 'watch-experiment'; id: string }
+  /** Reads stack files or docker output. The running cluster does not change. */
+  | ({ call: 'read-import' } & ImportRequest)
   /** Encodes the shown time as a link and a file, with the view (`lens`) and the bookmarks up to then. */
   | { call: 'share'; lens: string; marks?: readonly SavedBookmark[] }
   /** Opens saved work. `otherwise` is loaded if that fails and no cluster is loaded yet. */
@@ -163,6 +169,9 @@ export type PageCallResult =
   | { call: 'stop-at' }
   | { call: 'events'; events: TraceEvent[] }
   | { call: 'make-fit'; fit: Fit | null }
+  /** The report is null if the test was cancelled. */
+  | { call: 'failure-test'; report: FailureReport | null }
+  | { call: 'watch-experiment' }
   | { call: 'read-import'; plan: ImportPlan }
   /** `link` is the part of the URL that follows `#s=`, and `file` is the same session as JSON. */
   | { call: 'share'; link: string; file: string; at: Micros; inputs: number; hash: string }
@@ -222,6 +231,7 @@ export type PageMessage =
     }
   /** The page's view state, for autosave. */
   | { type: 'view'; view: SavedView }
+  | { type: 'failure-test-stop' }
   /** Cancels the replay of an autosave. */
   | { type: 'open-stop' }
   /** The page has drawn everything up to this sequence number, so the worker may send the next delta. */
@@ -285,6 +295,7 @@ export type WorkerMessage =
   | { type: 'channel-closed'; channel: number }
   /** The progress of a cluster that is slow to open. Null when it has finished. */
   | { type: 'opening'; world: OpeningWorld | null }
+  | { type: 'failure-test-progress'; progress: FailureTestProgress }
   /** The id of this tab's autosave entry. */
   | { type: 'kept'; id: string }
   /** Autosave has failed. `isFull`: the browser's storage has no room. A later `kept` means that it works again. */

@@ -183,7 +183,9 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   'stop-at': { conditions: v.array(text) },
   events: { from: v.optional(finite), limit: v.optional(finite), object: v.optional(text) },
   'make-fit': { task: text, machine: text },
-  'read-import': { text: v.string() },
+  'failure-test': {},
+  'watch-experiment': { id: text },
+  'read-import': { text: v.optional(v.string()) },
   share: { lens: text, marks: v.optional(marks) },
   open: {
     moment: v.union([only({ link: text }), only({ file: text }), only({ kept: v.array(text) }), only({ copy: text })]),

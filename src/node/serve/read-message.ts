@@ -31,6 +31,7 @@ const MESSAGES: Readonly<Record<PageMessage['type'], v.ObjectEntries>> = {
   },
   view: { view },
   'open-stop': {},
+  'failure-test-stop': {},
   drawn: { sequence: whole() },
 };
 

@@ -8,6 +8,7 @@ import { problemsInCopy } from '../../content/import/problems-in-copy.ts';
 import { readDockerOutput } from '../../content/import/read-docker-output.ts';
 import { scenarioFromDocker } from '../../content/import/scenario-from-docker.ts';
 import { hostsNamed } from '../../content/scenarios/scenarios.ts';
+import type { ImportRequest } from '../../protocol/import.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { ImportPlan } from '../../protocol/worker-messages.ts';
 import { CallError, type SessionPlatform } from '../platform.ts';
@@ -23,7 +24,7 @@ const SETTLING_TIME = 15_000_000;
 const COLUMNS = 2000;
 
 /** Throws a `CallError` with the cause if the text cannot be imported. */
-export async function readImport(text: string, platform: SessionPlatform): Promise<ImportPlan> {
+export async function readImport({ text = '' }: ImportRequest, platform: SessionPlatform): Promise<ImportPlan> {
   const notes: string[] = [];
   const compose = composeText(text);
   if (!compose) {

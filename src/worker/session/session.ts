@@ -204,6 +204,7 @@ export class Session {
       page.timeRequest = message.timeRequest ?? page.timeRequest;
       this.#setTime(message);
     } else if (message.type === 'view') this.#autosave.setView(message.view);
+    else if (message.type === 'failure-test-stop') return;
     else if (message.type === 'drawn') page.drawn = message.sequence;
     else if (message.type === 'channel-close') page.network?.closeChannel(message.channel);
     else if (message.type === 'editor-close') this.#playback?.loaded.editors.close(message.editor, message.exit);
@@ -324,9 +325,12 @@ export class Session {
         return { call: 'events', events: this.#events(call) };
       case 'make-fit':
         return { call: 'make-fit', fit: await this.#makeFit(call.task, call.machine) };
+      case 'failure-test':
+      case 'watch-experiment':
+        throw new CallError('not built yet');
       case 'read-import': {
         const { readImport } = await retrying(() => import('../import/read-import.ts'));
-        return { call: 'read-import', plan: await readImport(call.text, this.#platform) };
+        return { call: 'read-import', plan: await readImport(call, this.#platform) };
       }
       case 'share':
         return share(this.#loaded, call);

@@ -1,0 +1,14 @@
+/** A call that a stand-in makes because its service's definition names another service. */
+
+export interface InferredCall {
+  /** The ids of the two services. */
+  readonly from: string;
+  readonly to: string;
+  /** The name that is dialled, as the definition spells it. */
+  readonly host: string;
+  readonly port: number;
+  /** Where the name stands. `name` is the variable's name or the argument, never a value that may hold a password. */
+  readonly source: { readonly is: 'environment' | 'argument'; readonly name: string } | { readonly is: 'depends_on' };
+  /** The user has switched it off, so it is not made. */
+  readonly isOff: boolean;
+}
