@@ -7,14 +7,14 @@ import type { FlowGoal } from '../protocol/network-view.ts';
 import { TaskState } from './store/objects.ts';
 import type { Store } from './store/store.ts';
 
-/** `current` holds the targets in use; their ports stay in use when the service loses its tasks. */
-export function clientTargets(store: Store, current: readonly FlowGoal[]): FlowGoal[] {
+/** `current` holds the targets in use; their ports stay in use when the service loses its tasks. `only` selects one port. */
+export function clientTargets(store: Store, current: readonly FlowGoal[], only?: number): FlowGoal[] {
   const inUse = new Set(current.map(({ port }) => port));
   const nodes = [...store.all('node')].filter(({ status }) => status.state !== 'down');
   const targets = new Map<string, FlowGoal>();
   for (const service of store.all('service')) {
     for (const { publishedPort: port, protocol, publishMode } of service.endpoint?.ports ?? []) {
-      if (protocol !== 'tcp' || port === 0) continue;
+      if (protocol !== 'tcp' || port === 0 || port !== (only ?? port)) continue;
       const isMesh = publishMode === 'ingress';
       const needsTasks = !isMesh || !inUse.has(port);
       const tasks = needsTasks ? store.tasksOfService(service.id) : [];

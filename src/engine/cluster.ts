@@ -390,15 +390,17 @@ export class Cluster {
   /**
    * Starts a load generator outside the cluster. Its requests are routed like any other, and counted. Returns its id.
    */
-  startLoad({ targets, path, perSecond, timeoutMs, ambient }: LoadOrder): number {
+  startLoad({ targets, path, perSecond, timeoutMs, ambient, follows, host, tls }: LoadOrder): number {
+    const request = httpGet(host ?? targets[0]?.host ?? 'localhost', path);
     return this.kernel.because(0, () =>
       this.fabric.startLoad({
         origin: { kind: 'outside' },
         targets: targets.map(({ host, port }) => ({ host, port, protocol: 'tcp' })),
-        payload: httpGet(targets[0]?.host ?? 'localhost', path),
+        payload: tls ? { ...request, tls: { serverName: request.host, trusted: null, nowMs: 0 } } : request,
         perSecond,
         timeout: milliseconds(timeoutMs),
         ...(ambient && { ambient }),
+        ...(follows !== undefined && { follows }),
       }),
     );
   }
@@ -525,9 +527,13 @@ export class Cluster {
       notify: (name, container, message) => this.acting(name).runtime.deliver(container, message),
       container: (name, id) => at(name).runtime.state.containers.get(id),
       hostProcess: (name, port, protocol) => hostProcess(at(name), port, protocol),
-      clientTargets: (current) => {
+      clientTargets: (current, port) => {
         const store = referenceManager(this.machines)?.store;
-        return store ? clientTargets(store, current) : current;
+        const all = store ? clientTargets(store, current, port) : current;
+        if (port === undefined) return all;
+        const live = all.filter(({ host }) => this.hardware.state.machines[host]?.power);
+        // With no node left to ask, the requests fail where they went last.
+        return live.length > 0 ? live : current;
       },
     });
     registerContainerReplies(this.kernel, fabric, (name, container, message) =>

@@ -75,6 +75,12 @@ export interface LoadOrder {
    * such load: a new one replaces it.
    */
   ambient?: true;
+  /** The targets follow the nodes that are on and serve this published port, as behind a load balancer with health checks. */
+  follows?: number;
+  /** The `Host` header. Absent: the first target's name. */
+  host?: string;
+  /** Speaks TLS, and accepts any certificate. */
+  tls?: true;
 }
 
 /** Requests per second that a scenario opens with. */

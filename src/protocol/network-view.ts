@@ -183,6 +183,8 @@ export interface LoadView {
   readonly byFailure: Readonly<Record<string, number>>;
   /** The same failures, by where the packet was dropped. */
   readonly failures: readonly LoadFailure[];
+  /** When the first and the last of the failed requests were sent. Absent: none has failed. */
+  readonly failedBetween?: { readonly from: Micros; readonly to: Micros };
   readonly lastSecond: { readonly sent: number; readonly answered: number; readonly failed: number };
   /** Of the last answers, in microseconds. */
   readonly latency: { readonly median: Micros; readonly p95: Micros; readonly most: Micros };
@@ -194,7 +196,8 @@ export interface LoadView {
 export interface LoadFailure {
   readonly machine: string;
   readonly room: PacketStage | '';
-  readonly reason: DropReason | FlowFailureReason;
+  /** `server error`: the response had a status of 500 or more. */
+  readonly reason: DropReason | FlowFailureReason | 'server error';
   readonly detail: string;
   readonly detailCode?: DropDetail;
   readonly count: number;

@@ -39,6 +39,15 @@ export class SourcePositions {
     return this.#line(position.offset);
   }
 
+  has(path: readonly string[]): boolean {
+    let node = this.#root;
+    return path.every((part) => {
+      const next = child(node, part);
+      node = next?.node ?? null;
+      return Boolean(next);
+    });
+  }
+
   /** Lines on which services have this key. */
   ofServiceKey(key: string): number[] {
     const services = child(this.#root, 'services')?.node;

@@ -3,7 +3,7 @@
  */
 import { plural, t } from '@lingui/core/macro';
 import type { DropDetail } from '../../protocol/hop-rules.ts';
-import type { DropReason, FlowFailureReason } from '../../protocol/network-view.ts';
+import type { LoadFailure } from '../../protocol/network-view.ts';
 import type {
   AllocationFailure,
   LinkFailure,
@@ -233,7 +233,7 @@ export function dropDetailText(detail: DropDetail): string {
   }
 }
 
-const dropReasons: Record<DropReason | FlowFailureReason, string> = {
+const dropReasons: Record<LoadFailure['reason'], string> = {
   'name not found': t`Name not found`,
   'port not published': t`Port not published`,
   'no backend': t`No running task`,
@@ -253,10 +253,11 @@ const dropReasons: Record<DropReason | FlowFailureReason, string> = {
   'connection reset': t`Connection reset`,
   'host unreachable': t`Host unreachable`,
   'network unreachable': t`Network unreachable`,
+  'server error': t`Server error`,
 };
 
 /** A label for why a packet was dropped or a request failed. */
-export const dropReasonText = (reason: DropReason | FlowFailureReason): string => dropReasons[reason];
+export const dropReasonText = (reason: LoadFailure['reason']): string => dropReasons[reason];
 
 const mebibytes = (bytes: number): number => Number((bytes / 2 ** 20).toFixed(1));
 const cpus = (nanoCpus: number): number => Number((nanoCpus / 1e9).toFixed(2));

@@ -52,6 +52,8 @@ export interface LoadRequest {
   readonly timeout: Micros;
   /** The targets follow the cluster (`FabricHost.clientTargets`). */
   readonly ambient?: true;
+  /** The targets follow the nodes that are on and serve this port. */
+  readonly follows?: number;
 }
 
 /** The simulation's packet engine. */

@@ -126,6 +126,8 @@ const loadOrder = v.pipe(
     timeoutMs: upTo(3_600_000),
     targets: v.array(v.unknown()),
     ambient: v.optional(v.unknown()),
+    follows: v.optional(upTo(65_535)),
+    host: v.optional(text(1000)),
   }),
   v.check(({ targets, ambient }) => targets.length > 0 || ambient === true),
 );

@@ -2,11 +2,13 @@
  * Drives time in one simulation: plays at the pacer's rate, advances by a duration or one event, rewinds, and stops at
  * breakpoints. It sends each page snapshots no faster than the page draws them.
  */
+
 import { t } from '@lingui/core/macro';
 import type { Verdict } from '../../diagnosis/diagnosis.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { CheckView, Snapshot } from '../../protocol/snapshot.ts';
 import type { AdvanceResult, LookTarget, TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
+import { type Position, type RecordedInput, Replayer } from '../history/recording.ts';
 import type { TimeTravel } from '../history/time-travel.ts';
 import { CallError, type SessionPlatform } from '../platform.ts';
 import type { AdvanceOptions, World } from '../simulation/world.ts';
@@ -358,6 +360,22 @@ export class Playback {
     this.#host.pacer.playing = false;
     this.#movedInTime();
     this.#host.post(branches(travel, travel.lastCommonEvent(before, branch)));
+  }
+
+  /** Begins a branch at a position of another, applies recorded inputs up to `until`, and plays on from there. */
+  repeat(parent: number, position: Position, inputs: readonly RecordedInput[], until: Micros): void {
+    const { travel, driver, terminals } = this.loaded;
+    this.#collectEvents();
+    const before = travel.branch;
+    const branch = travel.restoreBranch(parent, position, inputs);
+    new Replayer(branch.world, inputs).playTo(until);
+    branch.world.takeEvents();
+    driver.rebind(branch.world);
+    terminals?.powerMayHaveChanged();
+    this.#host.pacer.playing = true;
+    this.#movedInTime();
+    this.#host.post(branches(travel, travel.lastCommonEvent(before, branch)));
+    this.publish();
   }
 
   #movedInTime(): void {

@@ -36,6 +36,7 @@ import type { TypedCommand } from '../terminals/command-runner.ts';
 import { ClusterFormer } from './cluster-former.ts';
 import { alignSides, syncFollower } from './comparison.ts';
 import type { SessionContext } from './session-context.ts';
+import { SessionFailureTest } from './session-failure-test.ts';
 import { DEFAULT_COLUMNS, SessionInputs } from './session-inputs.ts';
 import { SessionOpener } from './session-opener.ts';
 
@@ -64,6 +65,7 @@ export class Session {
   #playback: Playback | null = null;
   readonly #context: SessionContext;
   readonly #inputs: SessionInputs;
+  readonly #failureTest: SessionFailureTest;
   readonly #breakpoints = new Breakpoints();
   /** Shared by every playback that this session creates. */
   readonly #host: PlaybackHost;
@@ -95,6 +97,7 @@ export class Session {
       crash: (error) => this.crash(error),
     };
     this.#inputs = new SessionInputs(this.#context, () => (this.#other ? this.#other.#inputs : null));
+    this.#failureTest = new SessionFailureTest(this.#context);
     this.#host = {
       platform,
       pacer: this.#pacer,
@@ -153,6 +156,7 @@ export class Session {
   /** Loads a scenario and starts time, unless `paused` is set. Resolves to null if no scenario has this name. */
   load(startOrName: Start | string, paused = false, clients = false): Promise<Snapshot | null> {
     const start = typeof startOrName === 'string' ? this.#platform.startNamed(startOrName) : startOrName;
+    this.#failureTest.stop();
     return this.#exclusive(async () => {
       if (!start) return null;
       const snapshot = (await this.#loadNew(start, clients)).loaded.travel.shown.snapshot();
@@ -204,7 +208,7 @@ export class Session {
       page.timeRequest = message.timeRequest ?? page.timeRequest;
       this.#setTime(message);
     } else if (message.type === 'view') this.#autosave.setView(message.view);
-    else if (message.type === 'failure-test-stop') return;
+    else if (message.type === 'failure-test-stop') this.#failureTest.stop();
     else if (message.type === 'drawn') page.drawn = message.sequence;
     else if (message.type === 'channel-close') page.network?.closeChannel(message.channel);
     else if (message.type === 'editor-close') this.#playback?.loaded.editors.close(message.editor, message.exit);
@@ -326,8 +330,10 @@ export class Session {
       case 'make-fit':
         return { call: 'make-fit', fit: await this.#makeFit(call.task, call.machine) };
       case 'failure-test':
+        return { call: 'failure-test', report: await this.#failureTest.run() };
       case 'watch-experiment':
-        throw new CallError('not built yet');
+        await this.#failureTest.watch(call.id);
+        return { call: 'watch-experiment' };
       case 'read-import': {
         const { readImport } = await retrying(() => import('../import/read-import.ts'));
         return { call: 'read-import', plan: await readImport(call, this.#platform) };
@@ -335,6 +341,7 @@ export class Session {
       case 'share':
         return share(this.#loaded, call);
       case 'open':
+        this.#failureTest.stop();
         return this.#exclusive(() => this.#opener.open(call));
       case 'keep':
         return this.#autosave.enable(call.view);

@@ -176,6 +176,7 @@ export interface Load {
   inFlight: number;
   byContainer: Record<string, number>;
   byFailure: Record<string, number>;
+  failedBetween?: { from: Micros; to: Micros };
   /** By drop location and reason. */
   failures: Map<string, LoadFailure>;
   second: { at: number; sent: number; answered: number; failed: number };

@@ -1,5 +1,5 @@
 /**
- * Load generators send requests at a fixed rate and count them by responder and by failure. Their flows emit no events
+ * Load generators send requests at a fixed rate and count them by responder and by failure. A status of 500 or more is a failure. Their flows emit no events
  * but are routed like any other. Every few seconds the hops of one request are recorded as a sample. The loop is open:
  * a slow response does not delay the next request.
  */
@@ -19,7 +19,9 @@ const SHORTEST_TICK: Micros = 1_000;
 /** Time between sampled requests: long enough to read the explanation of one. */
 const SAMPLE_INTERVAL: Micros = 4 * SECOND;
 
-export type ClientTargets = (current: LoadRequest['targets']) => LoadRequest['targets'];
+export type ClientTargets = (current: LoadRequest['targets'], port?: number) => LoadRequest['targets'];
+
+type Failed = Extract<FlowResult, { ok: false }> | { reason: 'server error'; dropped: null };
 
 export class LoadGenerators {
   private readonly kernel: Kernel;
@@ -76,9 +78,9 @@ export class LoadGenerators {
     return { ...request, targets: this.clientTargets(previous?.request.targets ?? []) };
   }
 
-  /** Updates an ambient load's targets. An unchanged list stays the same object. */
+  /** Updates the targets of a load that follows the cluster. An unchanged list stays the same object. */
   private followCluster(load: Load): void {
-    const targets = this.clientTargets(load.request.targets);
+    const targets = this.clientTargets(load.request.targets, load.request.follows);
     if (JSON.stringify(targets) !== JSON.stringify(load.request.targets)) load.request = { ...load.request, targets };
   }
 
@@ -93,7 +95,8 @@ export class LoadGenerators {
     const load = this.state.loads.get(id);
     if (!load?.running) return;
     // Ten times a second is often enough, whatever the rate.
-    if (load.request.ambient && load.next % Math.ceil(load.request.perSecond / 10) === 0) this.followCluster(load);
+    const isFollowing = load.request.ambient || load.request.follows !== undefined;
+    if (isFollowing && load.next % Math.ceil(load.request.perSecond / 10) === 0) this.followCluster(load);
     const { perSecond, targets, origin, payload, timeout } = load.request;
     const pause = Math.max(SHORTEST_TICK, SECOND / perSecond);
     const batch = Math.max(1, Math.round((perSecond * pause) / SECOND));
@@ -126,8 +129,9 @@ export class LoadGenerators {
     if (!load) return;
     this.rollSecond(load);
     load.inFlight--;
-    countRequest(this.state.tally, this.kernel.state.trace.lastId, result.ok);
-    if (result.ok) {
+    const isSuccess = result.ok && result.response.status < 500;
+    countRequest(this.state.tally, this.kernel.state.trace.lastId, isSuccess);
+    if (isSuccess) {
       load.answered++;
       load.second.answered++;
       const by = result.servedBy?.container ?? '';
@@ -137,13 +141,17 @@ export class LoadGenerators {
     }
     load.failed++;
     load.second.failed++;
-    const why = result.dropped ? `${result.reason} (${result.dropped.reason})` : result.reason;
+    const sentAt = this.kernel.now - result.took;
+    const { from = sentAt, to = sentAt } = load.failedBetween ?? {};
+    load.failedBetween = { from: Math.min(from, sentAt), to: Math.max(to, sentAt) };
+    const failure: Failed = result.ok ? { reason: 'server error', dropped: null } : result;
+    const why = failure.dropped ? `${failure.reason} (${failure.dropped.reason})` : failure.reason;
     load.byFailure[why] = (load.byFailure[why] ?? 0) + 1;
-    this.countFailure(load, result);
+    this.countFailure(load, failure);
   }
 
   /** Counts a failure by its location. */
-  private countFailure({ failures }: Load, { reason, dropped }: Extract<FlowResult, { ok: false }>): void {
+  private countFailure({ failures }: Load, { reason, dropped }: Failed): void {
     const { machine, room, detail } = dropped ?? { machine: '', room: '' as const, detail: '' };
     const why = dropped?.reason ?? reason;
     const key = [machine, room, why, detail].join(' ');
@@ -188,6 +196,7 @@ export class LoadGenerators {
         inFlight,
         byContainer: { ...load.byContainer },
         byFailure: { ...load.byFailure },
+        ...(load.failedBetween && { failedBetween: load.failedBetween }),
         failures: [...load.failures.values()],
         lastSecond: last,
         latency: { median: at(0.5), p95: at(0.95), most: sorted.at(-1) ?? 0 },

@@ -1,0 +1,76 @@
+/** The remedies that keep a finding from arising: changes to the stack file or the swarm, made before anything fails. */
+import { t } from '@lingui/core/macro';
+import type { Finding } from '../../../protocol/finding.ts';
+import type { SchedulerFilter } from '../../../protocol/reasons.ts';
+
+export interface Prevention {
+  remedy: string;
+  /** The keys, below the service, of the setting that it is about. */
+  setting: readonly string[];
+}
+
+const CONSTRAINTS = ['deploy', 'placement', 'constraints'];
+
+export const shareStorage = (): string =>
+  t`Keep the data on storage that all nodes share, such as a volume with the driver_opts of an NFS server (type: nfs, o: addr=SERVER, device: :/PATH).`;
+
+const secondNode = (): Prevention => ({
+  remedy: t`Remove the constraint, or let a second node meet it.`,
+  setting: CONSTRAINTS,
+});
+
+/** Returns null where the finding's own remedy is the only one. */
+export function preventionOf(finding: Finding, isUpdate: boolean): Prevention | null {
+  switch (finding.code) {
+    case 'quorum-lost':
+    case 'no-manager':
+      return { remedy: t`Run three managers, so that a majority is left when one fails.`, setting: [] };
+    case 'unschedulable':
+      return roomFor(finding.figures.filters, isUpdate);
+    case 'no-eligible-node':
+      return secondNode();
+    case 'not-restarted':
+      return {
+        remedy: t`Set the restart_policy's condition to any, and remove max_attempts.`,
+        setting: ['deploy', 'restart_policy'],
+      };
+    case 'volume-left-behind':
+      return { remedy: shareStorage(), setting: ['volumes'] };
+    case 'update-drops-requests':
+      return {
+        remedy: t`Add a healthcheck. A new task then gets requests, and the update goes on, only once it is healthy.`,
+        setting: ['image'],
+      };
+    default:
+      return null;
+  }
+}
+
+/** Constraints come last, because the other filters only see the nodes that meet them. */
+function roomFor(filters: readonly SchedulerFilter[], isUpdate: boolean): Prevention | null {
+  const isFull = filters.some((filter) => ['host-ports', 'max-replicas', 'resources'].includes(filter));
+  if (isUpdate && isFull)
+    return {
+      remedy: t`Use order: stop-first, so that the old task makes room for the new one.`,
+      setting: ['deploy', 'update_config', 'order'],
+    };
+  if (filters.includes('max-replicas'))
+    return {
+      remedy: t`Raise max_replicas_per_node, run fewer replicas, or add a node that suits the service.`,
+      setting: ['deploy', 'placement', 'max_replicas_per_node'],
+    };
+  if (filters.includes('host-ports'))
+    return {
+      remedy: t`A host-mode port allows one task per node. Use mode: global, run fewer replicas, or publish the port through the routing mesh.`,
+      setting: ['ports'],
+    };
+  if (filters.includes('resources'))
+    return {
+      remedy: t`Reserve less, or add a node, so that the others have room for the tasks of any one.`,
+      setting: ['deploy', 'resources', 'reservations'],
+    };
+  if (filters.includes('constraints')) return secondNode();
+  return filters.every((filter) => filter === 'ready')
+    ? { remedy: t`Add a node that can take over.`, setting: [] }
+    : null;
+}

@@ -1,0 +1,88 @@
+/** Writes a file wherever a task keeps data, and later looks for it in the task that has taken its place. */
+import type { ContainerInspect, MountPoint } from '../../protocol/engine-api.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import { type LiveTask, standingsOf } from './standing.ts';
+import type { Trial } from './trial.ts';
+
+export interface Marker {
+  serviceId: string;
+  /** The slot, or the node of a global task. */
+  place: string;
+  taskId: string;
+  node: string;
+  kind: 'named' | 'anonymous' | 'bind';
+  /** The volume's name, or the path on the host. */
+  source: string;
+  /** The folder in the container. */
+  target: string;
+}
+
+export interface LostMarker extends Marker {
+  /** The node of the task that lacks it. */
+  to: string;
+}
+
+/** These belong to the host, not to the application. */
+const SYSTEM_PATH = /^\/($|(dev|etc|proc|sys|run|tmp|boot|lib|bin|sbin|usr|var\/(run|log|lib\/docker))(\/|$))/;
+
+const placeOf = ({ task, machine }: LiveTask): string => (task.slot > 0 ? String(task.slot) : machine);
+const fileOf = ({ serviceId, place }: Marker): string => `.swarmscope-${serviceId}-${place}`;
+
+/** `isGiven` tells a host folder that came with the stack's files, which holds configuration or code. */
+export function writeMarkers(trial: Trial, isGiven: (path: string) => boolean): Marker[] {
+  const snapshot = trial.world.snapshot();
+  const markers: Marker[] = [];
+  for (const { service, live } of standingsOf(snapshot).values())
+    for (const one of live) {
+      const { task, machine, container } = one;
+      const mounts = trial.get<ContainerInspect>(machine, `/containers/${container.id}/json`)?.Mounts ?? [];
+      const candidates = mounts.flatMap((mount) => {
+        const kind = kindOf(mount, machine, snapshot);
+        return kind && !(kind === 'bind' && isGiven(mount.Source)) ? { mount, kind } : [];
+      });
+      // Beside a volume that the file names, the image's own volumes hold nothing that its author wants to keep.
+      const declared = candidates.filter(({ kind }) => kind !== 'anonymous');
+      for (const { mount, kind } of declared.length > 0 ? declared : candidates) {
+        const [source, target] = [mount.Name ?? mount.Source, mount.Destination];
+        const marker = {
+          serviceId: service.id,
+          place: placeOf(one),
+          taskId: task.id,
+          node: machine,
+          kind,
+          source,
+          target,
+        };
+        const body = { entries: [{ path: fileOf(marker), text: '', mode: 0o644 }] };
+        trial.write(machine, 'PUT', `/containers/${container.id}/archive`, { path: target }, body);
+        markers.push(marker);
+      }
+    }
+  return markers;
+}
+
+function kindOf({ Type, Name, Source, RW }: MountPoint, node: string, { machines }: Snapshot): Marker['kind'] | null {
+  if (!RW) return null;
+  if (Type === 'bind') return SYSTEM_PATH.test(Source) ? null : 'bind';
+  const volume = machines.find(({ name }) => name === node)?.volumes?.find(({ name }) => name === Name);
+  if (!volume || volume.mounts === 'tmpfs') return null;
+  if (!volume.anonymous) return 'named';
+  return volume.empty ? null : 'anonymous';
+}
+
+/** Returns the markers that the task in their place cannot see. A place without a task has none. */
+export function missingMarkers(trial: Trial, markers: readonly Marker[]): LostMarker[] {
+  const standings = standingsOf(trial.world.snapshot());
+  return markers.flatMap((marker) => {
+    const now = standings.get(marker.serviceId)?.live.find((one) => placeOf(one) === marker.place);
+    if (!now) return [];
+    const path = `${marker.target}/${fileOf(marker)}`;
+    const response = trial.read(now.machine, 'HEAD', `/containers/${now.container.id}/archive`, { path });
+    return response?.status === 200 ? [] : { ...marker, to: now.machine };
+  });
+}
+
+/** Leaves out the markers that could not be written, as into a mounted file. */
+export function writtenMarkers(trial: Trial, markers: readonly Marker[]): Marker[] {
+  return markers.filter((marker) => missingMarkers(trial, [marker]).length === 0);
+}

@@ -1,0 +1,170 @@
+/** The failure test: each experiment runs on its own copy of a cluster, with traffic. See `docs/your-stack.md`. */
+
+import { t } from '@lingui/core/macro';
+import type { Micros } from '../../protocol/events.ts';
+import type { Experiment, FailureReport, FailureTestProgress } from '../../protocol/failure-test.ts';
+import type { Start } from '../../protocol/start.ts';
+import { fieldsOf, text } from '../../protocol/untrusted.ts';
+import type { FileSystem } from '../../shell/process.ts';
+import type { RecordedInput } from '../history/recording.ts';
+import { CallError } from '../platform.ts';
+import { diagnose } from '../playback/world-diagnosis.ts';
+import type { World } from '../simulation/world.ts';
+import { type Marker, missingMarkers, writeMarkers, writtenMarkers } from './data-markers.ts';
+import { type Plan, plansFor, startPlan } from './experiments.ts';
+import { failuresOf } from './failures.ts';
+import { type Observation, observe } from './observe.ts';
+import { basisOf, summaryOf, verdictOf } from './report.ts';
+import { findRoutes, loadOn, type Route, works } from './routes.ts';
+import { homePath, StackPlaces } from './stack-places.ts';
+import { standingsOf } from './standing.ts';
+import { Cancelled, Laboratory, SECOND, type Trial, type TrialPlatform } from './trial.ts';
+
+export interface TestOrder {
+  world: World;
+  start: Start;
+  /** The first host's disk, which has the imported files. */
+  disk: FileSystem | undefined;
+  platform: TrialPlatform;
+  onProgress(progress: FailureTestProgress): void;
+  isCancelled(): boolean;
+}
+
+/** The inputs that repeat an experiment from the moment of the test. `until` is when its fault was caused. */
+export interface Script {
+  inputs: readonly RecordedInput[];
+  until: Micros;
+}
+
+export interface TestResult {
+  report: FailureReport;
+  /** By the experiment's id. */
+  scripts: ReadonlyMap<string, Script>;
+}
+
+/** The cluster as every experiment finds it. */
+interface Ground {
+  copy(): Trial;
+  routes: readonly Route[];
+  markers: readonly Marker[];
+  /** The ids of the services that are judged. Null: all. */
+  services: ReadonlySet<string> | null;
+  places: StackPlaces;
+}
+
+/** Requests per second on each route. An update loses requests only for a moment, so it gets more. */
+const RATE = 2;
+const UPDATE_RATE = 5;
+
+/** Returns null if it was cancelled. Throws `CallError` if the cluster cannot be tested. */
+export async function runFailureTest(order: TestOrder): Promise<TestResult | null> {
+  try {
+    return await runAll(order);
+  } catch (error) {
+    if (error instanceof Cancelled) return null;
+    throw error;
+  }
+}
+
+async function runAll({ world, start, disk, platform, onProgress, isCancelled }: TestOrder): Promise<TestResult> {
+  if (world.isLarge) throw new CallError(t`This cluster is too large to be copied for every experiment.`);
+  const { services, quorum, nodes, seed, now } = world.snapshot();
+  if (services.length === 0) throw new CallError(t`There is no service to test. Deploy a stack first.`);
+  const first = startPlan();
+  onProgress({ done: 0, total: 1 + 2 * (nodes.length + services.length), title: first.title });
+  const trial = new Laboratory(platform, isCancelled).copyOf(world);
+  const settled = await observe(trial, { plan: first, services: null, loads: [] });
+  if (!trial.world.snapshot().quorum?.leader)
+    throw new CallError(quorum ? t`The swarm has no leader. Restore its quorum first.` : t`There is no swarm to test.`);
+  const paths = Object.keys(start.files ?? {}).map(homePath);
+  const written = writeMarkers(trial, (folder) => paths.some((path) => path.startsWith(`${folder}/`)));
+  await trial.advance(SECOND);
+  const snapshot = trial.world.snapshot();
+  const copy = trial.freeze();
+  const routes = await findRoutes(copy(), Object.values(start.files ?? {}));
+  const places = new StackPlaces(start, disk, snapshot);
+  const broken = new Set(settled.short.map(({ service }) => service.id));
+  const sound = [...standingsOf(snapshot).values()].filter(({ service }) => !broken.has(service.id));
+  const ground: Ground = {
+    copy,
+    routes: routes.filter(works),
+    markers: writtenMarkers(trial, written).filter(({ serviceId }) => !broken.has(serviceId)),
+    services: new Set(sound.map(({ service }) => service.id)),
+    places,
+  };
+  const atStart: Ground = { ...ground, services: null, routes: routes.filter(({ status }) => (status ?? 0) >= 500) };
+  const plans = [first, ...(sound.length > 0 ? plansFor(snapshot, sound, places.nameOf) : [])];
+  const experiments: Experiment[] = [];
+  const scripts = new Map<string, Script>();
+  for (const plan of plans) {
+    onProgress({ done: experiments.length, total: plans.length, title: plan.title });
+    const { experiment, script } = await runExperiment(plan, plan === first ? atStart : ground);
+    experiments.push(experiment);
+    scripts.set(experiment.id, script);
+  }
+  const name = places.onlyStack ?? start.title;
+  const report: FailureReport = {
+    name,
+    at: now,
+    seed,
+    passed: experiments.every(({ passed }) => passed),
+    ...verdictOf(name, experiments),
+    experiments,
+    ...basisOf({ snapshot, supplied: start.imported?.assumptions ?? [], routes, nameOf: places.nameOf }),
+  };
+  return { report, scripts };
+}
+
+async function runExperiment(plan: Plan, ground: Ground): Promise<{ experiment: Experiment; script: Script }> {
+  const { kind, subject, title, serviceId } = plan;
+  const { services, markers, places } = ground;
+  const trial = ground.copy();
+  const { world } = trial;
+  const routes = ground.routes.filter(({ reaches }) => serviceId === undefined || reaches.has(serviceId));
+  const loads = routes.map((route) => trial.startLoad(loadOn(route, kind === 'update' ? UPDATE_RATE : RATE)));
+  await trial.advance(SECOND);
+  const began = world.now;
+  const request = plan.act(trial);
+  const observation = await observe(trial, { plan, services, loads });
+  throwIfRefused(world, request, title);
+  const figures = figuresOf(observation, began);
+  const failures = failuresOf({
+    ...observation,
+    plan,
+    brokenRoutes: routes.filter((_, index) => observation.failing.some(({ id }) => id === loads[index])),
+    lostRequests: figures.requests.lost,
+    markers,
+    lostMarkers: missingMarkers(trial, markers),
+    findings: () => diagnose(world, observation.snapshot).findings,
+    places,
+  });
+  const passed = failures.length === 0;
+  const summary = kind === 'start' ? '' : summaryOf(figures, Boolean(observation.snapshot.quorum?.leader));
+  return {
+    experiment: { id: `${kind}:${subject}`, kind, subject, title, passed, failures, ...figures, summary },
+    script: { inputs: trial.inputs, until: began },
+  };
+}
+
+/** An experiment that did not take place must not pass. */
+function throwIfRefused(world: World, request: number | null, title: string): void {
+  for (const reply of world.takeReplies()) {
+    if (reply.type !== 'response' || reply.id !== request || reply.response.status < 400) continue;
+    const message = text(fieldsOf(reply.response.body), 'message');
+    throw new CallError(t`The experiment "${title}" could not be carried out: ${message}`);
+  }
+}
+
+function figuresOf({ loads, short, recoveredAt }: Observation, began: Micros) {
+  const seconds = (span: Micros): number => Math.ceil(span / SECOND);
+  const spans = loads.flatMap(({ failedBetween }) => failedBetween ?? []);
+  const interruption = Math.max(...spans.map(({ to }) => to)) - Math.min(...spans.map(({ from }) => from));
+  return {
+    recoverySeconds: short.length > 0 ? null : seconds(recoveredAt - began),
+    interruptionSeconds: spans.length > 0 ? Math.max(1, seconds(interruption)) : 0,
+    requests: {
+      sent: loads.reduce((sum, { sent }) => sum + sent, 0),
+      lost: loads.reduce((sum, { failed }) => sum + failed, 0),
+    },
+  } satisfies Partial<Experiment>;
+}

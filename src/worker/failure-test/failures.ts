@@ -1,0 +1,205 @@
+/** Says why an experiment has failed. The run gives the symptoms, and the diagnosis their causes and remedies. */
+import { plural, t } from '@lingui/core/macro';
+import { wordsOf } from '../../content/words/findings/finding-words.ts';
+import { type Prevention, preventionOf, shareStorage } from '../../content/words/findings/prevention.ts';
+import { sentences } from '../../content/words/findings/words.ts';
+import { listOf } from '../../content/words/wording.ts';
+import type { Failure } from '../../protocol/failure-test.ts';
+import type { Finding, FindingCode } from '../../protocol/finding.ts';
+import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
+import type { LostMarker, Marker } from './data-markers.ts';
+import type { Plan } from './experiments.ts';
+import { type Observation, REQUEST_PATIENCE, TASK_PATIENCE } from './observe.ts';
+import { type Route, routeText } from './routes.ts';
+import type { StackPlaces } from './stack-places.ts';
+import type { Standing } from './standing.ts';
+import { SECOND } from './trial.ts';
+
+export interface Evidence extends Observation {
+  plan: Plan;
+  /** The routes whose requests still fail. */
+  brokenRoutes: readonly Route[];
+  lostRequests: number;
+  markers: readonly Marker[];
+  lostMarkers: readonly LostMarker[];
+  /** Computed on demand, because it reads the whole trace. */
+  findings(): readonly Finding[];
+  places: StackPlaces;
+}
+
+type Explanation = Pick<Failure, 'cause' | 'finding'> & Prevention;
+
+/** The findings that explain a shortage, the most telling first. */
+const SHORTAGES: readonly FindingCode[] = [
+  'unschedulable',
+  'unallocated',
+  'task-rejected',
+  'not-restarted',
+  'unhealthy',
+  'crash-loop',
+  'no-eligible-node',
+  'update-paused',
+  'quorum-lost',
+  'no-manager',
+  'task-failed',
+  'update-running',
+];
+
+export function failuresOf(evidence: Evidence): Failure[] {
+  const { short, brokenRoutes, lostMarkers, plan, lostRequests, snapshot } = evidence;
+  const failures = short.map((standing) => shortage(standing, evidence));
+  // While a service is missing, the requests that fail are its effect.
+  if (short.length === 0) failures.push(...brokenRoutes.map((route) => brokenRoute(route, evidence)));
+  const updated = plan.kind === 'update' ? serviceWithId(snapshot, plan.serviceId) : undefined;
+  if (failures.length === 0 && lostRequests > 0 && updated?.mode === 'replicated' && updated.desired > 1)
+    failures.push(lossyUpdate(updated, evidence));
+  failures.push(...lostMarkers.map((marker) => lostData(marker, evidence)));
+  const keyOf = ({ is, service }: Failure): string => `${is} ${service}`;
+  return failures.filter((one, index) => failures.findIndex((other) => keyOf(other) === keyOf(one)) === index);
+}
+
+function shortage({ service, live, wanted }: Standing, evidence: Evidence): Failure {
+  const { plan, places, snapshot, markers } = evidence;
+  const [name, running, desired] = [places.nameOf(service.name), live.length, Math.max(1, wanted)];
+  const isUpdate = plan.kind === 'update' && plan.serviceId === service.id;
+  const callers = running === 0 ? callersOf(service, snapshot) : [];
+  const names = listOf(callers.map(places.nameOf));
+  const minutes = TASK_PATIENCE / SECOND / 60;
+  const explanation = explain(findingAbout(service, SHORTAGES, evidence), evidence, isUpdate) ?? {
+    cause: t`It has gained no task for ${minutes} minutes.`,
+    remedy: t`Check its restart delay and its health check.`,
+    finding: null,
+    setting: ['deploy'],
+  };
+  const isPinnedToData =
+    explanation.setting.includes('constraints') && markers.some((one) => one.serviceId === service.id);
+  const symptom = isUpdate
+    ? t`The update of ${name} does not finish.`
+    : plan.kind === 'start'
+      ? t`${name} has ${running} of ${desired} tasks running.`
+      : t`${name} does not recover: ${running} of ${desired} tasks run.`;
+  return failure('tasks-missing', service, evidence, {
+    ...explanation,
+    symptom: sentences(symptom, names && t`Calls from ${names} fail as a result.`),
+    remedy: sentences(explanation.remedy, isPinnedToData && plan.kind !== 'start' && shareStorage()),
+    callers,
+  });
+}
+
+function brokenRoute(route: Route, evidence: Evidence): Failure {
+  const { snapshot, plan } = evidence;
+  const failing = evidence.findings().filter((one) => one.code === 'requests-failing');
+  // The innermost failure is the cause of the others.
+  const finding =
+    failing.find(({ figures: { from } }) =>
+      snapshot.services.some(({ id, name }) => name === from && route.reaches.has(id)),
+    ) ?? failing.find(({ figures: { from, port } }) => from === null && port === route.port);
+  const caller = snapshot.services.find(({ name }) => name === finding?.figures.from);
+  const service = caller ?? serviceWithId(snapshot, route.serviceId)!;
+  const [address, seconds] = [routeText(route), REQUEST_PATIENCE / SECOND];
+  const explanation = explain(finding, evidence);
+  const name = service.name;
+  const isStale = plan.kind !== 'start' && caller !== undefined;
+  return failure('requests-failing', service, evidence, {
+    finding: explanation?.finding ?? null,
+    symptom:
+      plan.kind === 'start'
+        ? t`Requests to ${address} fail.`
+        : t`Requests to ${address} still fail ${seconds} s after every service is back.`,
+    cause: explanation?.cause ?? t`The diagnosis finds no cause.`,
+    remedy: isStale
+      ? t`Let ${name} look the name up again, or call a service with a virtual IP (endpoint_mode: vip), which outlives its tasks.`
+      : explanation?.remedy || t`Read docker service logs ${name}.`,
+    setting: caller ? [] : ['ports'],
+  });
+}
+
+function lossyUpdate(service: ServiceView, evidence: Evidence): Failure {
+  const { lostRequests, places } = evidence;
+  const name = places.nameOf(service.name);
+  const finding = findingAbout(service, ['update-drops-requests'], evidence);
+  const prevention = finding && preventionOf(finding, true);
+  return failure('requests-lost', service, evidence, {
+    symptom: plural(lostRequests, { one: '# request fails.', other: '# requests fail.' }),
+    ...(prevention
+      ? {
+          ...prevention,
+          finding: finding.code,
+          cause: t`${name} has no health check, so it gets requests before it listens.`,
+        }
+      : {
+          finding: null,
+          cause: t`Requests found no task of ${name} that was listening.`,
+          remedy: t`Update one task at a time, with order: start-first and a healthcheck that passes only once the program listens.`,
+          setting: ['deploy', 'update_config'],
+        }),
+  });
+}
+
+function lostData({ serviceId, kind, source, target, node: from, to }: LostMarker, evidence: Evidence): Failure {
+  const service = serviceWithId(evidence.snapshot, serviceId)!;
+  const name = evidence.places.nameOf(service.name);
+  const finding = kind === 'named' ? findingAbout(service, ['volume-left-behind'], evidence) : undefined;
+  const cause = {
+    named: t`A volume belongs to one node, so ${to} has a separate one named ${source}.`,
+    bind: t`${source} is a folder of one node, so ${to} has a separate one.`,
+    anonymous: t`No volume is named for ${target}, so every new task gets an empty one.`,
+  }[kind];
+  return failure('data-lost', service, evidence, {
+    symptom:
+      from === to ? t`${name} comes back without its data.` : t`${name} moves from ${from} to ${to} without its data.`,
+    cause: finding ? wordsOf(finding, evidence.findings()).cause : cause,
+    remedy: sentences(shareStorage(), kind === 'bind' && t`If the folder holds no data, mount it read-only.`),
+    finding: finding?.code ?? null,
+    setting: kind === 'anonymous' ? ['image'] : ['volumes'],
+  });
+}
+
+function failure(
+  is: Failure['is'],
+  { name }: ServiceView,
+  { places }: Evidence,
+  {
+    setting,
+    callers = [],
+    symptom,
+    cause,
+    remedy,
+    finding,
+  }: Explanation & Pick<Failure, 'symptom'> & { callers?: string[] },
+): Failure {
+  return { is, service: name, callers, symptom, cause, remedy, finding, place: places.placeOf(name, setting) };
+}
+
+function findingAbout({ id }: ServiceView, codes: readonly FindingCode[], { findings }: Evidence): Finding | undefined {
+  const relevant = findings().filter(({ subject }) => subject.id === id || subject.kind === 'cluster');
+  return codes.flatMap((wanted) => relevant.filter(({ code }) => code === wanted))[0];
+}
+
+function explain(finding: Finding | undefined, { findings, plan }: Evidence, isUpdate = false): Explanation | null {
+  if (!finding) return null;
+  const { symptom, cause, remedy } = wordsOf(finding, findings());
+  // Before anything has failed, there is nothing to prevent.
+  const prevention = preventionOf(finding, isUpdate);
+  return {
+    finding: finding.code,
+    cause: sentences(symptom, cause),
+    remedy: plan.kind === 'start' || !prevention ? remedy : prevention.remedy,
+    setting: prevention?.setting ?? [],
+  };
+}
+
+const serviceWithId = ({ services }: Snapshot, wanted?: string): ServiceView | undefined =>
+  services.find(({ id }) => id === wanted);
+
+/** Returns the names of the services whose calls lead to one that has no task. */
+function callersOf(service: ServiceView, { services, network, inferredCalls = [] }: Snapshot): string[] {
+  const seen = (network?.connections ?? []).flatMap(({ from, to, lastFailure, lastSuccessAt, lastStatus }) => {
+    const isFailing = lastStatus >= 500 || (lastFailure?.at ?? -1) > (lastSuccessAt ?? -1);
+    return from && to && isFailing ? { from: from.id, to: to.id } : [];
+  });
+  const calls = [...seen, ...inferredCalls.filter(({ isOff }) => !isOff)];
+  const hit = new Set([service.id]);
+  for (const id of hit) for (const { from, to } of calls) if (to === id) hit.add(from);
+  return services.filter(({ id }) => id !== service.id && hit.has(id)).map(({ name }) => name);
+}

@@ -1,0 +1,119 @@
+/** Runs a copy until it has recovered, or until it is clear that it will not. */
+import type { Micros } from '../../protocol/events.ts';
+import type { Finding, FindingCode } from '../../protocol/finding.ts';
+import type { LoadView } from '../../protocol/network-view.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import { diagnose } from '../playback/world-diagnosis.ts';
+import type { Plan } from './experiments.ts';
+import { REQUEST_TIMEOUT_MS } from './routes.ts';
+import { type Standing, standingsOf } from './standing.ts';
+import { SECOND, type Trial } from './trial.ts';
+
+export interface Observation {
+  snapshot: Snapshot;
+  /** The services that did not return to their desired count, or whose update did not finish. */
+  short: Standing[];
+  /** The load generators whose requests still fail. */
+  failing: LoadView[];
+  loads: LoadView[];
+  /** When the last service was back. */
+  recoveredAt: Micros;
+}
+
+export interface Watch {
+  plan: Pick<Plan, 'kind' | 'subject' | 'serviceId'>;
+  /** The ids of the services that are judged. Null: all. */
+  services: ReadonlySet<string> | null;
+  loads: readonly number[];
+}
+
+const STEP = SECOND / 2;
+/** All is well once it has been so for this long. That covers the requests that are still waiting for their timeout. */
+const QUIET = REQUEST_TIMEOUT_MS * 1000 + SECOND;
+/** At first, tasks have to stay up for longer, because many programs end a few seconds after their start. */
+const QUIET_AT_START = 15 * SECOND;
+/** Requests keep failing if they still fail this long after every service is back. */
+export const REQUEST_PATIENCE = 60 * SECOND;
+/** A shortage is final once the diagnosis has explained it for this long. */
+const STUCK_FOR = 20 * SECOND;
+const DIAGNOSE_EVERY = 5 * SECOND;
+/** A shortage without an explanation is final once no service has gained a task for this long. */
+export const TASK_PATIENCE = 900 * SECOND;
+
+/** Swarm does not get out of these by itself. */
+const DEAD_ENDS: ReadonlySet<FindingCode> = new Set([
+  'unschedulable',
+  'unallocated',
+  'task-rejected',
+  'crash-loop',
+  'not-restarted',
+  'no-eligible-node',
+  'update-paused',
+]);
+
+export async function observe(trial: Trial, watch: Watch): Promise<Observation> {
+  const { world } = trial;
+  const began = world.now;
+  const before = new Set(world.snapshot().tasks.map(({ id }) => id));
+  const quiet = watch.plan.kind === 'start' ? QUIET_AT_START : QUIET;
+  /** A task in a slot that has had none so far is progress. A crash loop is not. */
+  const filled = new Set<string>();
+  let [recoveredAt, unsettledAt, progressAt, diagnosedAt] = [began, began, began, began];
+  for (;;) {
+    await trial.advance(STEP);
+    const snapshot = world.snapshot();
+    const { now } = snapshot;
+    const standings = [...standingsOf(snapshot).values()].filter(
+      ({ service }) => watch.services?.has(service.id) ?? true,
+    );
+    const short = standings.filter((standing) => isShort(standing, watch, before, snapshot));
+    const loads = (snapshot.network?.loads ?? []).filter(({ id }) => watch.loads.includes(id));
+    // A proxy that has lost one of many backends fails only now and then.
+    const failing = loads.filter(({ failedBetween }) => failedBetween && now - failedBetween.to < quiet + QUIET / 2);
+    for (const { service, live } of standings)
+      for (const { task, machine } of live) {
+        const slot = `${service.id} ${task.slot || machine}`;
+        if (!before.has(task.id) && !filled.has(slot)) progressAt = now;
+        if (!before.has(task.id)) filled.add(slot);
+      }
+    if (short.length > 0) recoveredAt = now + STEP;
+    if (short.length > 0 || !hasTakenEffect(watch, snapshot)) unsettledAt = now;
+    const observation = { snapshot, short, failing, loads, recoveredAt };
+    if (now - unsettledAt >= (failing.length > 0 ? REQUEST_PATIENCE : quiet)) return observation;
+    if (now - progressAt >= TASK_PATIENCE) return observation;
+    if (short.length === 0 || now - began < STUCK_FOR || now - diagnosedAt < DIAGNOSE_EVERY) continue;
+    diagnosedAt = now;
+    const { findings } = diagnose(world, snapshot);
+    if (short.every(({ service }) => isStuck(service.id, findings, now))) return observation;
+  }
+}
+
+function isShort(standing: Standing, { plan }: Watch, before: ReadonlySet<string>, snapshot: Snapshot): boolean {
+  const { service, live, wanted } = standing;
+  if (plan.kind === 'update' && plan.serviceId === service.id)
+    return live.filter(({ task }) => !before.has(task.id)).length < wanted;
+  if (service.mode !== 'global') return live.length < wanted;
+  // A global service wants no task on a node that is gone, but it has to run somewhere.
+  const isGone = (name: string | null): boolean => snapshot.machines.some((one) => one.name === name && !one.power);
+  const lost = snapshot.tasks.filter(
+    ({ serviceId, desiredState, machine }) => serviceId === service.id && desiredState === 'running' && isGone(machine),
+  );
+  const least = plan.kind === 'start' || service.left ? 0 : 1;
+  return live.length < Math.max(least, wanted - lost.length);
+}
+
+/** Returns false while the swarm has yet to notice what was done to it. */
+function hasTakenEffect({ plan: { kind, subject } }: Watch, { nodes, quorum }: Snapshot): boolean {
+  if (kind !== 'node' && kind !== 'leader') return true;
+  const isDown = nodes.some(({ machine, state }) => machine === subject && state === 'down');
+  const members = quorum?.members.filter(({ machine, reachable }) => reachable && machine !== subject) ?? [];
+  return isDown || members.length < (quorum?.needed ?? 1);
+}
+
+function isStuck(serviceId: string, findings: readonly Finding[], now: Micros): boolean {
+  return findings.some(
+    ({ code, subject, since }) =>
+      now - since >= STUCK_FOR &&
+      (code === 'quorum-lost' || code === 'no-manager' || (subject.id === serviceId && DEAD_ENDS.has(code))),
+  );
+}

@@ -1,0 +1,132 @@
+/** Finds the requests with which clients reach a cluster's services, by trying them on a copy. */
+import { decodeBase64Text } from '../../lib/base64.ts';
+import type { CallResult, LoadOrder } from '../../protocol/network-call.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import { managerOf, standingsOf } from './standing.ts';
+import { SECOND, type Trial } from './trial.ts';
+
+export interface Route {
+  /** The service that publishes the port. */
+  serviceId: string;
+  port: number;
+  /** A node that serves the port. */
+  node: string;
+  host: string;
+  path: string;
+  tls: boolean;
+  /** The status of the answer, or null if there was none. */
+  status: number | null;
+  /** The ids of the services that the request passed through. */
+  reaches: ReadonlySet<string>;
+}
+
+type Address = Pick<Route, 'host' | 'path'>;
+
+const ROOT: Address = { host: 'localhost', path: '/' };
+const MOST_ADDRESSES = 60;
+/** Each route is a load generator, of which saved work holds a limited number. */
+const MOST_ROUTES = 24;
+export const REQUEST_TIMEOUT_MS = 3000;
+const STEP = SECOND / 10;
+
+export const works = ({ status }: Route): boolean => status !== null && status < 500;
+
+/** `files` are the texts that a proxy's configuration may be among. The trial is used up. */
+export async function findRoutes(trial: Trial, files: readonly string[]): Promise<Route[]> {
+  const snapshot = trial.world.snapshot();
+  const configs = trial.get<{ Spec: { Data?: string } }[]>(managerOf(snapshot), '/configs') ?? [];
+  const labels = snapshot.services.flatMap(({ labels = {} }) => Object.entries(labels));
+  const addresses = addressesIn(labels, [
+    ...configs.map(({ Spec }) => decodeBase64Text(Spec.Data ?? '') ?? ''),
+    ...files,
+  ]);
+  const routes: Route[] = [];
+  for (const { service, live } of standingsOf(snapshot).values()) {
+    const [first] = live;
+    if (!first) continue;
+    for (const { published: port, protocol } of service.ports) {
+      if (protocol !== 'tcp' || port === 0) continue;
+      const entry = { serviceId: service.id, port, node: first.machine };
+      const plain = await probe(trial, { ...entry, ...ROOT, tls: false });
+      const secure = works(plain) && plain.status !== 400 ? null : await probe(trial, { ...entry, ...ROOT, tls: true });
+      const found = [secure && works(secure) ? secure : plain];
+      // A stand-in answers every path alike.
+      if (!first.container.standIn && found[0]!.status !== null)
+        for (const address of addresses)
+          for (const tls of [false, true]) {
+            const route = await probe(trial, { ...entry, ...address, tls });
+            if (route.status !== null && addsTo(found, route)) found.push(route);
+          }
+      routes.push(...found);
+    }
+  }
+  const isDeep = (route: Route): number => Number(route.reaches.size > 1);
+  return routes.sort((a, b) => isDeep(b) - isDeep(a)).slice(0, MOST_ROUTES);
+}
+
+function addsTo(found: readonly Route[], route: Route): boolean {
+  if (!works(route)) return found.every(({ host, path }) => host !== route.host || path !== route.path);
+  return [...route.reaches].some((id) => !found.some((other) => works(other) && other.reaches.has(id)));
+}
+
+async function probe(trial: Trial, route: Omit<Route, 'status' | 'reaches'>): Promise<Route> {
+  const { world } = trial;
+  const { node, port, host, path, tls } = route;
+  const hello = tls && { tls: { serverName: host, trusted: null, nowMs: 0 } };
+  const id = world.openConnection('outside', {
+    kind: 'connect',
+    target: { host: node, port, protocol: 'tcp' },
+    request: { protocol: 'http', method: 'GET', path, host, headers: {}, body: '', ...hello },
+    timeoutMs: REQUEST_TIMEOUT_MS,
+  });
+  let result: CallResult | undefined;
+  while (!result) {
+    await trial.advance(STEP);
+    for (const reply of world.takeReplies()) if (reply.type === 'answered' && reply.id === id) ({ result } = reply);
+  }
+  const reaches = reachedBy(result.flow, world.snapshot()).add(route.serviceId);
+  return { ...route, status: result.ok ? result.response.status : null, reaches };
+}
+
+function reachedBy(flow: number, { network, inferredCalls = [] }: Snapshot): Set<string> {
+  const hops = network?.traces.find((trace) => trace.flow === flow)?.hops ?? [];
+  const reached = new Set(hops.flatMap(({ to }) => to?.workload.id ?? []));
+  // A trace keeps only its first hops.
+  for (const id of reached) for (const { from, to, isOff } of inferredCalls) if (from === id && !isOff) reached.add(to);
+  return reached;
+}
+
+const RULE_HOST = /\bHost(?:\(\s*[`"']|:\s*)([\w.-]+)/;
+const RULE_PATH = /\bPath(?:Prefix)?(?:Strip)?(?:\(\s*[`"']|:\s*)(\/[\w./-]*)/;
+const CONFIG_HOST = /\b(?:server_name|hdr(?:_\w+)?\(host\)(?:\s+-i)?)\s+([a-z\d][\w.-]*)/gi;
+const CONFIG_PATH = /\b(?:location(?:\s+(?:\^~|=))?|path(?:_beg)?(?:\s+-i)?)\s+(\/[\w./-]*)/g;
+
+/** Returns the host names and paths that Traefik's rules and the files of nginx and HAProxy mention. */
+function addressesIn(labels: readonly [string, string][], texts: readonly string[]): Address[] {
+  const rules = [
+    ...labels.flatMap(([key, value]) => (/^traefik\..*rule$/.test(key) ? value : [])),
+    ...texts.flatMap((text) => text.match(/^\s*rule\s*[:=].*/gm) ?? []),
+  ];
+  const all = rules.map((rule) => ({
+    host: RULE_HOST.exec(rule)?.[1] ?? ROOT.host,
+    path: RULE_PATH.exec(rule)?.[1] ?? ROOT.path,
+  }));
+  for (const text of texts) {
+    const named = (pattern: RegExp): string[] => Array.from(text.matchAll(pattern), ([, name]) => name!);
+    const [hosts, paths] = [named(CONFIG_HOST), [ROOT.path, ...named(CONFIG_PATH)]];
+    for (const host of hosts.length > 0 ? hosts : [ROOT.host]) all.push(...paths.map((path) => ({ host, path })));
+  }
+  const distinct = new Map(all.map((address) => [address.host + address.path, address]));
+  distinct.delete(ROOT.host + ROOT.path);
+  return [...distinct.values()].slice(0, MOST_ADDRESSES);
+}
+
+export function loadOn({ node, port, host, path, tls }: Route, perSecond: number): LoadOrder {
+  const targets = [{ host: node, port }];
+  return { targets, follows: port, host, path, perSecond, timeoutMs: REQUEST_TIMEOUT_MS, ...(tls && { tls }) };
+}
+
+/** `:8080`, `shop.example.com:443/orders` */
+export function routeText({ host, port, path }: Route): string {
+  return `${host === ROOT.host ? '' : host}:${port}${path === ROOT.path ? '' : path}`;
+}

@@ -1,0 +1,61 @@
+/** Relates the services of a cluster to the stack files that it was imported from. */
+
+import { SourcePositions } from '../../cli/compose/source-positions.ts';
+import type { FilePlace } from '../../protocol/failure-test.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import type { Start } from '../../protocol/start.ts';
+import type { FileSystem } from '../../shell/process.ts';
+import { HOME } from '../../shell/shell.ts';
+
+interface StackFiles {
+  /** The stack's name. */
+  name: string;
+  /** In the order of `docker stack deploy -c`. */
+  files: readonly { path: string; text: string }[];
+}
+
+/** Reads the imported files from a host's disk, where the user may have edited them. */
+function stackFilesOf({ imported }: Start, disk: FileSystem | undefined): StackFiles | null {
+  if (!imported) return null;
+  const files = imported.stackFiles.flatMap((path) => {
+    const text = disk?.read(homePath(path));
+    return typeof text === 'string' ? { path, text } : [];
+  });
+  return { name: imported.name, files };
+}
+
+export const homePath = (path: string): string => (path.startsWith('/') ? path : `${HOME}/${path}`);
+
+export class StackPlaces {
+  readonly #stack: string | null;
+  readonly #files: readonly { path: string; positions: SourcePositions }[];
+  /** Services are named without it. Null if the cluster has no stack, or several. */
+  readonly onlyStack: string | null;
+
+  constructor(start: Start, disk: FileSystem | undefined, { services }: Snapshot) {
+    const stack = stackFilesOf(start, disk);
+    this.#stack = stack?.name ?? null;
+    this.#files = (stack?.files ?? []).map(({ path, text }) => ({ path, positions: new SourcePositions(text) }));
+    const stacks = new Set(services.map((service) => service.stack ?? null));
+    this.onlyStack = stacks.size === 1 ? [...stacks][0]! : null;
+  }
+
+  readonly nameOf = (service: string): string => withoutStack(service, this.onlyStack);
+
+  /** Returns the line of a service's setting in the last file that has it, or else that of its nearest ancestor. */
+  placeOf(service: string, setting: readonly string[]): FilePlace | null {
+    const name = withoutStack(service, this.#stack);
+    if (name === service) return null;
+    for (let depth = setting.length; depth >= 0; depth--) {
+      const path = ['services', name, ...setting.slice(0, depth)];
+      const has = ({ positions }: { positions: SourcePositions }): boolean => positions.has(path);
+      const found = depth > 0 ? this.#files.findLast(has) : this.#files.find(has);
+      if (found) return { file: found.path, line: found.positions.ofPath(path) };
+    }
+    return null;
+  }
+}
+
+function withoutStack(service: string, stack: string | null): string {
+  return stack !== null && service.startsWith(`${stack}_`) ? service.slice(stack.length + 1) : service;
+}

@@ -1,0 +1,43 @@
+/** Counts the tasks that really serve, which after a failure are fewer than the managers believe. */
+import type { ContainerView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
+
+export interface LiveTask {
+  task: TaskView;
+  machine: string;
+  container: ContainerView;
+}
+
+export interface Standing {
+  service: ServiceView;
+  live: LiveTask[];
+  /** The desired count, without the tasks that have finished for good. */
+  wanted: number;
+}
+
+/** By service id. Jobs are left out, because they are not meant to keep running. */
+export function standingsOf({ services, tasks, machines }: Snapshot): Map<string, Standing> {
+  const standings = new Map<string, Standing>();
+  for (const service of services)
+    if (service.mode === 'replicated' || service.mode === 'global')
+      standings.set(service.id, { service, live: [], wanted: service.desired });
+  const containers = new Map(
+    machines.flatMap(({ power, containers }) => (power ? containers.map((one) => [one.id, one] as const) : [])),
+  );
+  const finished = new Map<Standing, number>();
+  for (const task of tasks) {
+    const standing = standings.get(task.serviceId ?? '');
+    if (!standing) continue;
+    if (task.state === 'complete' && task.successor === null) finished.set(standing, (finished.get(standing) ?? 0) + 1);
+    const container = containers.get(task.containerId ?? '');
+    const isLive = task.state === 'running' && task.desiredState === 'running' && container?.state === 'running';
+    if (isLive && task.machine && container.health !== 'unhealthy')
+      standing.live.push({ task, machine: task.machine, container });
+  }
+  for (const [standing, count] of finished) standing.wanted -= Math.min(count, standing.service.left ?? 0);
+  return standings;
+}
+
+/** Returns the leader's host, or else any manager that runs. */
+export function managerOf({ quorum, machines }: Snapshot): string {
+  return quorum?.leader ?? machines.find(({ power, role }) => power && role === 'manager')?.name ?? '';
+}

@@ -1,0 +1,69 @@
+/** Runs the failure test on a session's cluster, and repeats one of its experiments there. */
+import { t } from '@lingui/core/macro';
+import { retrying } from '../../lib/retry.ts';
+import type { FailureReport } from '../../protocol/failure-test.ts';
+import type { Script } from '../failure-test/failure-test.ts';
+import type { Position } from '../history/recording.ts';
+import { CallError } from '../platform.ts';
+import type { LoadedWorld } from '../playback/loaded-world.ts';
+import type { SessionContext } from './session-context.ts';
+
+interface LatestTest {
+  loaded: LoadedWorld;
+  branch: number;
+  position: Position;
+  scripts: ReadonlyMap<string, Script>;
+}
+
+export class SessionFailureTest {
+  readonly #context: SessionContext;
+  #latest: LatestTest | null = null;
+  /** Counts the cancellations, each of which ends the tests that were asked for before it. */
+  #stops = 0;
+
+  constructor(context: SessionContext) {
+    this.#context = context;
+  }
+
+  stop(): void {
+    this.#stops++;
+  }
+
+  /** Returns null if it was cancelled. */
+  async run(): Promise<FailureReport | null> {
+    const { platform, pacer } = this.#context;
+    const stops = this.#stops;
+    const { runFailureTest } = await retrying(() => import('../failure-test/failure-test.ts'));
+    const { loaded } = this.#context.current();
+    const runner = await loaded.whileHere(loaded.commands());
+    return this.#context.exclusive(async () => {
+      if (loaded.isGone) return null;
+      const { travel, start } = loaded;
+      const moment = { loaded, branch: travel.branch.id, position: travel.position };
+      const result = await runFailureTest({
+        world: travel.shown,
+        start,
+        disk: runner.host(start.hosts[0]!.name)?.files,
+        platform,
+        onProgress: (progress) => this.#context.post({ type: 'failure-test-progress', progress }),
+        isCancelled: () => this.#stops !== stops,
+        // The wall time spent on the test is not caught up.
+      }).finally(() => pacer.tick(platform.wallNow()));
+      if (result) this.#latest = { ...moment, scripts: result.scripts };
+      return result?.report ?? null;
+    });
+  }
+
+  watch(id: string): Promise<void> {
+    return this.#context.exclusive(async () => {
+      const playback = this.#context.current();
+      const latest = this.#latest?.loaded === playback.loaded ? this.#latest : null;
+      const script = latest?.scripts.get(id);
+      if (!latest || !script) throw new CallError(t`The latest failure test has no experiment "${id}".`);
+      if (this.#context.follower()) throw new CallError(t`End the comparison first.`);
+      if (!playback.loaded.travel.branches.every(({ recording }) => recording.complete))
+        throw new CallError(t`This session is too long to go back to the moment of the test.`);
+      playback.repeat(latest.branch, latest.position, script.inputs, script.until);
+    });
+  }
+}
