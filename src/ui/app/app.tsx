@@ -20,6 +20,7 @@ import { useTour } from '../state/tour-state.ts';
 import { Desktop } from './desktop.tsx';
 import {
   ActionMenu,
+  AssumptionsDialog,
   CastPlayer,
   CompareDialog,
   CrashDialog,
@@ -105,6 +106,7 @@ function Overlays() {
       {dialog === 'lessons' && <LessonsDialog />}
       {dialog === 'glossary' && <GlossaryDialog />}
       {dialog === 'compare' && <CompareDialog />}
+      {dialog === 'assumptions' && <AssumptionsDialog />}
       <OpeningProgress />
       <div className="pointer-events-none fixed right-3 bottom-3 z-20 flex max-w-[min(420px,calc(100vw-24px))] flex-col items-end gap-2">
         {hasRescuedText && <RescuedTexts />}

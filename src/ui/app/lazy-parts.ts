@@ -51,6 +51,7 @@ export const LessonsDialog = lazyWithRetry(() => import('../features/lessons/cho
 export const LessonPanel = lazyWithRetry(() => import('./lesson-column.tsx'));
 export const GlossaryDialog = lazyWithRetry(() => import('../features/lessons/glossary/glossary-dialog.tsx'));
 export const CastPlayer = lazyWithRetry(() => import('../features/sharing/asciicast/cast-player.tsx'));
+export const AssumptionsDialog = lazyWithRetry(() => import('../features/import/assumptions-dialog.tsx'));
 
 /** From now on the page reports a worker that does not answer. */
 export const watchWorker = (): Promise<void> =>

@@ -1,7 +1,16 @@
 /** The dialog that is open. There is at most one. */
 import { create } from 'zustand';
 
-export type DialogId = 'help' | 'starts' | 'palette' | 'share' | 'cast' | 'lessons' | 'glossary' | 'compare';
+export type DialogId =
+  | 'help'
+  | 'starts'
+  | 'palette'
+  | 'share'
+  | 'cast'
+  | 'lessons'
+  | 'glossary'
+  | 'compare'
+  | 'assumptions';
 
 export const useDialog = create<{ dialog: DialogId | null }>()(() => ({ dialog: null }));
 
