@@ -6,6 +6,7 @@ import { Splitter } from '../components/splitter.tsx';
 import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
 import { shownLayout, useDock } from '../state/dock.ts';
+import { useFailureTest } from '../state/failure-test.ts';
 import { useGuide } from '../state/guide.ts';
 import { useWindowHeight } from '../state/hooks.ts';
 import { useSidePanel } from '../state/side-panel.ts';
@@ -62,11 +63,12 @@ function GuideColumn() {
 function InspectorColumn() {
   const isInspecting = useCluster((state) => state.isInspecting);
   const eventsOpen = useSidePanel((state) => state.eventsOpen);
+  const isTesting = useFailureTest((state) => state.isOpen);
   const hasLesson = useGuide((state) => state.lesson !== null);
   // Between a lesson and the inspector, the picture keeps at least 640 px on a laptop.
   const defaultWidth = innerWidth >= 1800 ? 440 : hasLesson && innerWidth < 1400 ? 300 : 360;
   const width = useSidePanel((state) => state.inspectorWidth) ?? defaultWidth;
-  if (!isInspecting && !eventsOpen) return null;
+  if (!isInspecting && !eventsOpen && !isTesting) return null;
   return (
     <aside
       aria-label={t`Inspector`}

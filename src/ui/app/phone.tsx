@@ -8,6 +8,7 @@ import { TimeBar } from '../features/timeline/scrubber.tsx';
 import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
 import { type DockState, useDock } from '../state/dock.ts';
+import { useFailureTest } from '../state/failure-test.ts';
 import { useGuide } from '../state/guide.ts';
 import { useSidePanel } from '../state/side-panel.ts';
 import { useStories } from '../state/stories.ts';
@@ -59,9 +60,10 @@ type SheetContent = Exclude<DockState['sheet'], 'terminal'>;
 function useSheet(isCovered: boolean): SheetContent | undefined {
   const wanted = useDock((state) => state.sheet);
   const eventsOpen = useSidePanel((state) => state.eventsOpen);
+  const isTesting = useFailureTest((state) => state.isOpen);
   const isUp = useDock((state) => state.sheetUp);
   const available = {
-    inspector: useCluster((state) => state.isInspecting) || eventsOpen,
+    inspector: useCluster((state) => state.isInspecting) || eventsOpen || isTesting,
     lesson: useGuide((state) => (state.lesson !== null && isUp) || state.editingLesson),
     compare: useComparison((state) => state.active !== null),
   };

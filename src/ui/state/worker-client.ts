@@ -18,6 +18,7 @@ import type {
 import { type TimeRequest, useCluster } from './cluster-store.ts';
 import { takeCommandEnds } from './command-ends.ts';
 import { EVENT_CAP } from './event-log.ts';
+import { useFailureTest } from './failure-test.ts';
 import { useOpening } from './opening.ts';
 
 /** The part of a worker that the client uses. The server connection and test fakes implement it too. */
@@ -253,6 +254,10 @@ function receive(message: WorkerMessage): void {
       return;
     case 'opening':
       useOpening.setState({ opening: message.world });
+      return;
+    case 'failure-test-progress':
+      // A served cluster may be tested by another page.
+      if (useFailureTest.getState().progress) useFailureTest.setState({ progress: message.progress });
       return;
     case 'kept':
     case 'kept-failed':

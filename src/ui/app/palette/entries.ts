@@ -6,7 +6,9 @@ import type { TraceEvent } from '../../../protocol/events.ts';
 import type { MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { actionsFor, subjectOf } from '../../actions/actions.ts';
 import { addBookmark, bookmarksOf, goToBookmark, useBookmarks } from '../../actions/bookmarks.ts';
+import { canTestFailures } from '../../actions/can-test.ts';
 import { carryOut, commandHost } from '../../actions/effects.ts';
+import { openFailureTest } from '../../actions/failure-test.ts';
 import { linkEffects, partitionEffects, restoreEffects } from '../../actions/link-effects.ts';
 import { performAction } from '../../actions/perform.ts';
 import { lookAt, lookNow, setSpeed, stopAt, togglePlaying } from '../../actions/time-control.ts';
@@ -115,6 +117,7 @@ function showing(): Entry[] {
     time(t`Back to now`, () => void lookNow()),
     ...[0.001, 0.1, 1, 10, 100, 1000].map((speed) => time(t`Speed ×${speed}`, () => setSpeed(speed))),
     show(t`Events`, eventSearch('').run),
+    ...(canTestFailures() ? [show(t`Failure test`, openFailureTest)] : []),
     show(t`Timeline`, () => useDock.getState().set({ timelineOpen: true })),
     show(t`Dark theme`, () => chooseTheme('dark')),
     show(t`Light theme`, () => chooseTheme('light')),

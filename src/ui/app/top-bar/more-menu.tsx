@@ -5,6 +5,7 @@ import {
   CircleQuestionMark,
   Columns2,
   Ellipsis,
+  FlaskConical,
   Info,
   Languages,
   Moon,
@@ -13,6 +14,8 @@ import {
   Signpost,
   Sun,
 } from 'lucide-react';
+import { retrying } from '../../../lib/retry.ts';
+import { canTestFailures } from '../../actions/can-test.ts';
 import { Menu, type MenuItem, type MenuSection } from '../../components/menu.tsx';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { hasCapability } from '../../state/capabilities.ts';
@@ -49,6 +52,7 @@ function sections(): MenuSection[] {
           disabled: !snapshot?.quorum,
           onAction: () => select('swarm:quorum'),
         },
+        ...(canTestFailures() ? [{ label: t`Failure test`, icon: FlaskConical, onAction: openFailureTest }] : []),
         ...ifSimulated({ label: t`Compare side by side`, icon: Columns2, onAction: () => openDialog('compare') }),
       ],
     },
@@ -82,6 +86,10 @@ function sections(): MenuSection[] {
       ],
     },
   ];
+}
+
+function openFailureTest(): void {
+  void retrying(() => import('../../actions/failure-test.ts')).then((actions) => actions.openFailureTest());
 }
 
 /** Each language is a build in its own folder. The development server, a served cluster and the single file have only one. */

@@ -10,6 +10,7 @@ import type { StoryView } from '../../../protocol/story.ts';
 import type { TimeState } from '../../../protocol/worker-messages.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { eventWithId } from '../../state/event-log.ts';
+import { useFailureTest } from '../../state/failure-test.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useSettings } from '../../state/settings.ts';
@@ -38,7 +39,11 @@ export function useCaption(parts: StoryParts | null): { text: CaptionText; story
   const level = useSettings((state) => state.narratorLevel);
   const skips = useCluster(({ time }) => isSkipping(time));
   const hidesClients = useHiddenParts(({ hidden }) => hidden.includes('network'));
-  if (choice.is === 'healthy') return { text: healthy, story: null };
+  const branch = useCluster((state) => state.branch);
+  const report = useFailureTest(({ isOpen, progress, result }) =>
+    isOpen && !progress && result?.branch === branch && !result.isOutdated ? result.report : null,
+  );
+  if (choice.is === 'healthy') return { text: report ? say(report.headline, report.lead) : healthy, story: null };
   if (!parts) return { text: say(t`Loading the explanation…`), story: null };
   const reader = {
     level,

@@ -12,6 +12,7 @@ import { TabList } from '../../components/tabs.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
 import { networkColour } from '../../look/network-colour.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { useFailureTest } from '../../state/failure-test.ts';
 import { type InspectorTab, useSidePanel } from '../../state/side-panel.ts';
 import { Details } from './details.tsx';
 import { EventList, LiveEvents } from './event-list.tsx';
@@ -54,6 +55,8 @@ function ObjectInspector({ selection }: { selection: ObjectRef }) {
 function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspected }) {
   const { type, title, status, isFailing } = summaryOf(snapshot, inspected);
   const isOverLog = useSidePanel((state) => state.eventsOpen);
+  const isOverTest = useFailureTest((state) => state.isOpen);
+  const back = isOverLog ? t`Back to the event log` : isOverTest ? t`Back to the failure test` : null;
   return (
     <div className="flex items-start gap-2 px-4 pt-3 phone:pt-0">
       <div className="min-w-0 flex-1">
@@ -70,8 +73,8 @@ function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspe
       </div>
       <Button
         variant="quiet"
-        icon={isOverLog ? ArrowLeft : X}
-        aria-label={isOverLog ? t`Back to the event log` : t`Close the inspector`}
+        icon={back ? ArrowLeft : X}
+        aria-label={back ?? t`Close the inspector`}
         shortcut="Escape"
         onClick={() => useCluster.getState().select(null)}
         className="-mr-1 desktop:order-first desktop:-ml-2"

@@ -11,6 +11,7 @@ import { graphOf, NAME_FONT, titleOf } from './graph.ts';
 import { layOut } from './layout/layout.ts';
 import type { GraphGroup, Layout, PlacedBox, PlacedGroup, Point, Size } from './layout/types.ts';
 import { LegendButton } from './legend-button.tsx';
+import { LineLegend } from './line-legend.tsx';
 import { type Emphasis, LinkArrows } from './link-arrows.tsx';
 import { NetworkArea } from './network-area.tsx';
 import { PlainBox } from './plain-box.tsx';
@@ -132,6 +133,7 @@ function GroupDiagram(props: Omit<Props, 'zoom'> & { group: Group; placed: Place
       {placed.legend?.map(({ network, rect }) => (
         <LegendButton key={network} network={diagram.networks.get(network)!} stack={group.stack} rect={rect} />
       ))}
+      {placed.lineLegend && <LineLegend rect={placed.lineLegend} />}
       {placed.areas.map((area) => (
         <NetworkArea
           key={`${area.network} ${area.rect.x} ${area.rect.y}`}
@@ -151,6 +153,7 @@ function GroupDiagram(props: Omit<Props, 'zoom'> & { group: Group; placed: Place
             networks={networksOf(box.workload)}
             hasMarks={hasMarks}
             isFailing={failing.includes(box.workload.ref)}
+            testMark={emphasis.testMarks.get(box.workload.name)}
             {...common}
           />
         ) : (

@@ -1,4 +1,4 @@
-/** The Application view: services as boxes, networks as areas or marks, and arrows for the connections that containers really opened. */
+/** The Application view: services as boxes, networks as areas or marks, and arrows for connections that were seen or inferred. */
 import { type JSX, useEffect, useMemo, useState } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -10,6 +10,7 @@ import { stopFollowing, useFollowing } from './follow-request.ts';
 import { InfoBar } from './info-bar.tsx';
 import type { Emphasis } from './link-arrows.tsx';
 import { NoServices } from './no-services.tsx';
+import { useTestMarks } from './test-marks.ts';
 import { useCollapsing } from './use-collapsing.ts';
 import { useWalk } from './use-walk.ts';
 import { ZoomButtons } from './zoom-buttons.tsx';
@@ -28,13 +29,15 @@ export default function ApplicationView(): JSX.Element | null {
   const walk = useWalk();
   const [picked, setPicked] = useState<string | null>(null);
   useEffect(() => useFollowing.subscribe(({ following }) => following && setPicked(null)), []);
-  const collapsing = useCollapsing(diagram, walk, picked);
+  const testMarks = useTestMarks();
+  const collapsing = useCollapsing(diagram, walk, picked, testMarks);
   const [zoom, setZoom] = useState(1);
   if (!diagram) return null;
   const canZoom = isLarge(diagram);
   const hop = walk?.hops[walk.step];
   const emphasis: Emphasis = {
     walk,
+    testMarks,
     active: linksOf(diagram).find((link) => (hop ? carries(link, hop.connection) : link.id === picked)),
     onPick({ id }: Link) {
       stopFollowing();

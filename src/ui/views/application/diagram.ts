@@ -3,6 +3,7 @@
  * No link leaves its group. It is drawn where its target is, and a caller from elsewhere appears there as a reference.
  */
 import type { ConnectionView, Workload } from '../../../protocol/connection-view.ts';
+import type { InferredCall } from '../../../protocol/inferred-call.ts';
 import type { FlowGoal } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { matchingServices } from '../../state/filter.ts';
@@ -20,11 +21,13 @@ export type Box = { readonly id: string } & (
   | { readonly kind: 'vacancy'; readonly network: string }
 );
 
-/** One port of a link. `connection` is null for a published port that no client has called. */
+/** One port of a link. `connection` is null for a published port or an inferred call without any request so far. */
 export interface LinkPort {
   readonly target: Pick<FlowGoal, 'port' | 'protocol'>;
   readonly connection: ConnectionView | null;
   readonly status: LinkStatus;
+  /** Present if the requests are sent only because of this guess. */
+  readonly inferred?: InferredCall;
 }
 
 /** Everything that one box sends to another. */
@@ -81,12 +84,25 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
       const status = connection ? statusOf(connection, snapshot.now) : 'unused';
       builder.link(null, workload, { target: { port, protocol }, connection: connection ?? null, status });
     }
-  for (const connection of connections) {
+  const statusBetween = (from: WorkloadInfo, to: WorkloadInfo | null, connection: ConnectionView): LinkStatus => {
+    const judged = statusOf(connection, snapshot.now);
+    return judged === 'ok' && (from.running === 0 || to?.running === 0) ? 'idle' : judged;
+  };
+  // Inferred calls are linked first and keep their connections, so that traffic neither adds an arrow nor moves one.
+  const seen = new Set(connections);
+  for (const inferred of snapshot.inferredCalls ?? []) {
+    const [from, to] = [inferred.from, inferred.to].map((id) => find(all, { kind: 'service', id }));
+    if (!from || !to || from === to) continue;
+    const connection = connections.find((one) => isMadeFor(inferred, one)) ?? null;
+    if (connection) seen.delete(connection);
+    const status = inferred.isOff ? 'off' : connection ? statusBetween(from, to, connection) : 'expected';
+    builder.link(from, to, { target: { port: inferred.port, protocol: 'tcp' }, connection, status, inferred });
+  }
+  for (const connection of seen) {
     const from = connection.from && find(all, connection.from);
     if (!from) continue;
     const to = targetOf(connection, from, all);
-    const judged = statusOf(connection, snapshot.now);
-    const status = judged === 'ok' && (from.running === 0 || to?.running === 0) ? 'idle' : judged;
+    const status = statusBetween(from, to, connection);
     if (to !== from && (to || status !== 'idle'))
       builder.link(from, to, { target: connection.target, connection, status });
   }
@@ -97,7 +113,10 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
   return { groups: [...builder.groups.values()], networks, shown, isFiltered };
 }
 
-function find(all: readonly WorkloadInfo[], { kind, id }: Workload): WorkloadInfo | undefined {
+const isMadeFor = ({ from, host, port }: InferredCall, { from: caller, target }: ConnectionView): boolean =>
+  caller?.id === from && target.port === port && target.host.toLowerCase() === host.toLowerCase();
+
+function find(all: readonly WorkloadInfo[], { kind, id }: Pick<Workload, 'kind' | 'id'>): WorkloadInfo | undefined {
   return all.find(({ ref }) => ref === `${kind}:${id}`);
 }
 
@@ -186,6 +205,10 @@ export const needsMarks = ({ shown }: Diagram): boolean =>
 export const linksOf = ({ groups }: Diagram): Link[] => groups.flatMap(({ links }) => [...links.values()]);
 
 export const worstPort = ({ ports }: Link): LinkPort => ports[0]!;
+
+export const inferredCallsOf = ({ ports }: Link): InferredCall[] => ports.flatMap(({ inferred }) => inferred ?? []);
+
+export const isInferred = (link: Link): boolean => inferredCallsOf(link).length > 0;
 
 export const carries = ({ ports }: Link, key: string): boolean =>
   ports.some(({ connection }) => connection?.key === key);

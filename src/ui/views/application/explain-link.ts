@@ -1,8 +1,9 @@
 /** Says in words what a link carries and, if it fails, why. */
 import { plural, t } from '@lingui/core/macro';
+import { describeSource } from '../../../content/words/inferred-calls.ts';
 import type { ConnectionFailure, ConnectionView } from '../../../protocol/connection-view.ts';
 import type { FlowGoal } from '../../../protocol/network-view.ts';
-import { type Link, shareNetwork, worstPort } from './diagram.ts';
+import { inferredCallsOf, type Link, shareNetwork, worstPort } from './diagram.ts';
 import { isProblem } from './link-status.ts';
 
 export interface Explanation {
@@ -11,6 +12,23 @@ export interface Explanation {
 }
 
 export function explainLink(link: Link): Explanation {
+  const calls = inferredCallsOf(link);
+  if (calls.length === 0) return explainTraffic(link);
+  const { connection, status } = worstPort(link);
+  const [from, to] = [link.from!.name, link.to!.name];
+  const sources = calls.map(describeSource).join('; ');
+  const source = t`Inferred: ${sources}.`;
+  if (status === 'off') return { headline: t`The call from ${from} to ${to} is switched off.`, detail: source };
+  if (!isProblem(status))
+    return {
+      headline: t`${from} is assumed to call ${to}.`,
+      detail: connection ? `${source} ${countSentences(connection)}` : source,
+    };
+  const { headline, detail } = explainTraffic(link);
+  return { headline, detail: `${detail} ${source}` };
+}
+
+function explainTraffic(link: Link): Explanation {
   const { connection, status, target } = worstPort(link);
   const { port } = target;
   const to = link.to?.name ?? connection?.target.host ?? '';

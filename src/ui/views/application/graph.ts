@@ -2,9 +2,10 @@
 import { t } from '@lingui/core/macro';
 import { withoutStack } from '../canvas/short-names.ts';
 import { plainWidths, workloadWidths } from './box-sizes.ts';
-import { type Box, type Diagram, type Group, type Link, needsMarks } from './diagram.ts';
+import { type Box, type Diagram, type Group, isInferred, type Link, needsMarks } from './diagram.ts';
 import { type Font, textWidth } from './fit-text.ts';
 import type { GraphBox, GraphGroup } from './layout/types.ts';
+import { lineLegendWidth } from './line-legend.tsx';
 import { textsOf } from './plain-box.tsx';
 import { toggleWidth } from './stack-toggle.tsx';
 
@@ -35,6 +36,7 @@ export function graphOf(diagram: Diagram, collapsed: ReadonlySet<string> | null)
       boxes,
       arrows,
       networkWidths: Object.fromEntries(names),
+      ...([...group.links.values()].some(isInferred) && { lineLegendWidth: lineLegendWidth() }),
     };
   });
 }

@@ -7,12 +7,14 @@ import { Button } from '../../components/button.tsx';
 import { useCapability } from '../../state/capabilities.ts';
 import { ClientRateMenu } from '../canvas/controls/client-rate-menu.tsx';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
-import { type Diagram, type Link, linksOf, worstPort } from './diagram.ts';
+import { type Diagram, isInferred, type Link, linksOf, worstPort } from './diagram.ts';
 import { explainHop } from './explain-hop.ts';
 import { type Explanation, explainLink } from './explain-link.ts';
 import { FailingMenu } from './failing-menu.tsx';
+import { FailureTestButton } from './failure-test-button.tsx';
 import { FollowButtons } from './follow-buttons.tsx';
 import { entrancesOf, showStep, stopFollowing, useFollowing } from './follow-request.ts';
+import { InferredSwitch } from './inferred-switch.tsx';
 import type { Emphasis } from './link-arrows.tsx';
 import { byStatus, isProblem } from './link-status.ts';
 import type { Collapsing } from './use-collapsing.ts';
@@ -41,6 +43,7 @@ export function InfoBar({ diagram, emphasis, collapsing, children }: Props): JSX
     <div className="flex min-h-11 flex-none items-center gap-x-3 gap-y-1 border-t border-line px-4 py-0.5 @max-2xl:flex-wrap @max-2xl:py-2">
       <div className={walk ? 'contents @max-5xl:hidden' : 'contents'}>
         <FollowButtons entrances={entrances} />
+        <FailureTestButton />
       </div>
       <div
         role="status"
@@ -59,6 +62,7 @@ export function InfoBar({ diagram, emphasis, collapsing, children }: Props): JSX
           <StopButton />
         ) : (
           <>
+            {active && <InferredSwitch link={active} />}
             <FailingMenu diagram={diagram} collapsing={collapsing} />
             <NextProblem problems={problems} emphasis={emphasis} />
             {entrances.length > 0 && <ClientRateMenu />}
@@ -114,6 +118,11 @@ function legendOf(diagram: Diagram, hasTraffic: boolean): Explanation {
       detail: t`Arrows appear as services connect. Once all of them run, cast a vote and follow it.`,
     };
   }
+  if (linksOf(diagram).some(isInferred))
+    return {
+      headline: t`Dashed arrows are inferred.`,
+      detail: t`Choose one to see its source, or to switch it off.`,
+    };
   if (hasNetworks)
     return {
       headline: t`Services find each other by name only on a shared network.`,

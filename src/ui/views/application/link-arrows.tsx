@@ -5,38 +5,45 @@ import type { JSX } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { networkColour } from '../../look/network-colour.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { carries, type Group, type Link, worstPort } from './diagram.ts';
+import { carries, type Group, isInferred, type Link, worstPort } from './diagram.ts';
 import { explainLink } from './explain-link.ts';
 import { showStep } from './follow-request.ts';
 import { portsText } from './graph.ts';
 import { LABEL_HEIGHT } from './layout/metrics.ts';
 import type { PlacedArrow, PlacedGroup, Point, Rect } from './layout/types.ts';
 import { headPath, linePath, middleOf } from './line-geometry.ts';
+import { INFERRED_DASH } from './line-legend.tsx';
 import { byStatus, isProblem, type LinkStatus } from './link-status.ts';
 import { rectStyle } from './rect-style.ts';
+import type { TestMark } from './test-marks.ts';
 import type { Walk } from './use-walk.ts';
 
 export interface Emphasis {
   readonly walk: Walk | null;
   /** The link that is being explained: the present step of the walk, or the one that the user picked. */
   readonly active: Link | undefined;
+  readonly testMarks: ReadonlyMap<string, TestMark>;
   onPick(link: Link): void;
 }
 
 const strokes: Record<LinkStatus, { colour: string; width: number; dash?: string }> = {
-  failing: { colour: 'var(--danger)', width: 2, dash: '6 4' },
+  failing: { colour: 'var(--danger)', width: 3 },
   flaky: { colour: 'var(--danger)', width: 2 },
   ok: { colour: 'var(--t1)', width: 2 },
+  expected: { colour: 'var(--t2)', width: 1.5 },
   idle: { colour: 'var(--line2)', width: 1.5 },
   unused: { colour: 'var(--line2)', width: 1.5, dash: '2 4' },
+  off: { colour: 'var(--line2)', width: 1.5 },
 };
 
+/** The width of the strip along a line that takes its clicks. */
+const HIT_WIDTH = 12;
 /** A straight arrow of this length can say which network it takes. */
 const ROUTE_NOTE_WIDTH = 140;
 
 export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis: Emphasis }): JSX.Element {
   const { group, placed, emphasis } = props;
-  const { walk, active } = emphasis;
+  const { walk, active, testMarks } = emphasis;
   const arrows = placed.arrows.map((arrow) => {
     const link = group.links.get(arrow.id)!;
     const steps = walk?.hops.flatMap(({ connection }, step) => (carries(link, connection) ? step : [])) ?? [];
@@ -55,16 +62,28 @@ export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis:
           .map(({ arrow: { id, points }, link, steps, status }) => {
             const stroke = strokes[status];
             const isFollowed = link === active || (walk !== null && steps.some((step) => step <= walk.step));
-            const colour = isFollowed && !isProblem(status) ? 'var(--accent)' : stroke.colour;
+            const isMarked = status !== 'off' && [link.from, link.to].every((end) => end && testMarks.has(end.name));
+            const resting = isMarked ? 'var(--danger)' : stroke.colour;
+            const colour = isFollowed && !isProblem(status) ? 'var(--accent)' : resting;
+            const isFaint = status === 'off' || (walk !== null && steps.length === 0);
             const hasHead = status !== 'unused';
             return (
-              <g key={id} opacity={walk && steps.length === 0 ? 0.35 : 1}>
+              <g key={id} data-arrow={status} opacity={isFaint ? 0.35 : 1}>
                 <path
                   d={linePath(points, hasHead)}
                   fill="none"
                   stroke={colour}
                   strokeWidth={link === active ? 3.5 : stroke.width}
-                  strokeDasharray={stroke.dash}
+                  strokeDasharray={isInferred(link) ? INFERRED_DASH : stroke.dash}
+                />
+                {/* biome-ignore lint/a11y/noStaticElementInteractions: the arrow's label does the same for the keyboard. */}
+                <path
+                  d={linePath(points, false)}
+                  fill="none"
+                  strokeWidth={HIT_WIDTH}
+                  pointerEvents="stroke"
+                  className="cursor-pointer"
+                  onClick={() => emphasis.onPick(link)}
                 />
                 {hasHead && <path d={headPath(points)} fill={colour} />}
               </g>
@@ -98,6 +117,11 @@ function PortLabel(props: { arrow: PlacedArrow; link: Link; status: LinkStatus; 
   const isIngress = link.from === null && link.to?.ports.every(({ mode }) => mode === 'ingress');
   const isLabelAbove = arrow.label !== null && arrow.label.y + arrow.label.height <= middle.y + 1;
   const hasRoomForRoute = isIngress && arrow.points.length === 2 && end.x - start.x >= ROUTE_NOTE_WIDTH && isLabelAbove;
+  const isActive = link === emphasis.active;
+  // A label without a place of its own appears over its line while it is chosen or has the focus.
+  const width = ports.length * 8 + 8;
+  const rect = arrow.label ?? { x: middle.x - width / 2, y: middle.y - LABEL_HEIGHT / 2, width, height: LABEL_HEIGHT };
+  const unplaced = isActive ? 'z-2' : 'pointer-events-none z-2 not-focus-visible:opacity-0';
   return (
     <>
       {status === 'failing' && <Cross at={middle} label={arrow.label} />}
@@ -109,25 +133,23 @@ function PortLabel(props: { arrow: PlacedArrow; link: Link; status: LinkStatus; 
           {t`via ingress`}
         </span>
       )}
-      {arrow.label && (
         <Tooltip content={`${headline} ${detail}`}>
           <button
             type="button"
             data-status={status}
             aria-label={`${ports} ${headline}`}
-            aria-pressed={link === emphasis.active}
+            aria-pressed={isActive}
             onClick={() => emphasis.onPick(link)}
-            className={`group absolute z-1 flex ${status === 'failing' && isLabelAbove ? 'items-start' : 'items-center'}`}
-            style={rectStyle(arrow.label)}
+            className={`group absolute flex ${arrow.label ? 'z-1' : unplaced} ${status === 'failing' && isLabelAbove ? 'items-start' : 'items-center'}`}
+            style={rectStyle(rect)}
           >
             <span
-              className={`w-full rounded-full text-center font-mono text-caption leading-[18px] ${isProblem(status) ? 'bg-danger font-bold text-on-inverse' : 'bg-stage text-t2 group-hover:bg-raise group-aria-pressed:bg-accent group-aria-pressed:text-on-inverse'}`}
+              className={`w-full rounded-full text-center font-mono text-caption leading-[18px] ${status === 'off' ? 'line-through' : ''} ${isProblem(status) ? 'bg-danger font-bold text-on-inverse' : 'bg-stage text-t2 group-hover:bg-raise group-aria-pressed:bg-accent group-aria-pressed:text-on-inverse'}`}
             >
               {ports}
             </span>
           </button>
         </Tooltip>
-      )}
     </>
   );
 }

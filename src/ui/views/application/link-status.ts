@@ -2,8 +2,11 @@
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 
-/** From worst to best. `unused`: a published port that no client has called. */
-const linkStatuses = ['failing', 'flaky', 'ok', 'idle', 'unused'] as const;
+/**
+ * From worst to best. `expected`: an inferred call that has not been made yet. `unused`: a published port that no client has
+ * called. `off`: an inferred call that the user has switched off.
+ */
+const linkStatuses = ['failing', 'flaky', 'ok', 'expected', 'idle', 'unused', 'off'] as const;
 export type LinkStatus = (typeof linkStatuses)[number];
 
 /** A connection is flaky rather than failing while its last success is younger than this. */

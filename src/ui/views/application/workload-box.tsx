@@ -1,6 +1,6 @@
 /** The box of a service or a standalone container: name, replicas, image and nodes, with its volumes below it. */
 import { plural, t } from '@lingui/core/macro';
-import { Database, FolderOpen } from 'lucide-react';
+import { ArrowRight, Database, FolderOpen, X } from 'lucide-react';
 import { type JSX, useEffect, useRef } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
@@ -14,6 +14,7 @@ import type { Density, Rect } from './layout/types.ts';
 import { NetworkMarks, useHighlight } from './network-marks.tsx';
 import { objectProps } from './object-props.ts';
 import { rectStyle } from './rect-style.ts';
+import type { TestMark } from './test-marks.ts';
 import type { NetworkInfo, WorkloadInfo } from './workloads.ts';
 
 interface Props {
@@ -26,9 +27,11 @@ interface Props {
   networks: readonly NetworkInfo[] | null;
   hasMarks: boolean;
   isFailing: boolean;
+  testMark: TestMark | undefined;
 }
 
-export function WorkloadBox({ workload, rect, density, isActive, networks, hasMarks, isFailing }: Props): JSX.Element {
+export function WorkloadBox(props: Props): JSX.Element {
+  const { workload, rect, density, isActive, networks, hasMarks, isFailing, testMark } = props;
   const { ref, name, stack, replicas, mounts, isShort } = workload;
   const theme = useCluster((state) => state.theme);
   const isSelected = useCluster((state) => state.selection === ref);
@@ -36,8 +39,8 @@ export function WorkloadBox({ workload, rect, density, isActive, networks, hasMa
   const button = useRef<HTMLButtonElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the box moves when the inspector takes room from the view.
   useEffect(() => {
-    if (isSelected) button.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
-  }, [isSelected, rect.x, rect.y]);
+    if (isSelected || testMark === 'cause') button.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  }, [isSelected, testMark, rect.x, rect.y]);
   const { fill, ink } = serviceIdentity(workload.hueIndex, theme);
   const look = looks[density];
   const { boxHeight, volumeHeight } = metricsOf[density];
@@ -61,7 +64,7 @@ export function WorkloadBox({ workload, rect, density, isActive, networks, hasMa
       {count}
     </span>
   );
-  const restingRing = isFailing ? 'ring-2 ring-danger' : '';
+  const restingRing = isFailing || testMark ? 'ring-2 ring-danger' : '';
   const ring = isActive
     ? 'ring-3 ring-accent'
     : isSelected
@@ -69,7 +72,8 @@ export function WorkloadBox({ workload, rect, density, isActive, networks, hasMa
       : isHovered
         ? 'ring-1 ring-t1'
         : restingRing;
-  const facts = factsOf(workload, networks ?? []);
+  const facts = [...factsOf(workload, networks ?? []), ...(testMark ? [markText(testMark)] : [])];
+  const MarkIcon = testMark === 'cause' ? X : ArrowRight;
   const markRow = marks.length > 0 && <NetworkMarks networks={marks} owner={ref} />;
   return (
     <Tooltip content={<Facts name={name} facts={facts} />}>
@@ -120,10 +124,21 @@ export function WorkloadBox({ workload, rect, density, isActive, networks, hasMa
           )}
         </span>
         {mounts.length > 0 && !hasInlineVolume && <Volumes mounts={mounts} stack={stack} width={rect.width} />}
+        {testMark && (
+          <span
+            data-test-mark={testMark}
+            className={`absolute -top-1.5 -left-1.5 grid size-4 place-content-center rounded-full border-2 border-danger ${testMark === 'cause' ? 'bg-danger text-on-inverse' : 'bg-stage text-danger'}`}
+          >
+            <MarkIcon size={10} strokeWidth={4} aria-hidden="true" />
+          </span>
+        )}
       </button>
     </Tooltip>
   );
 }
+
+const markText = (mark: TestMark): string =>
+  mark === 'cause' ? t`Fails in the selected experiment` : t`Calls a service that fails in the selected experiment`;
 
 function Details(props: { workload: WorkloadInfo; density: Density; width: number }): JSX.Element {
   const { workload, density, width } = props;

@@ -9,8 +9,9 @@ import { yaml } from '@codemirror/lang-yaml';
 import { bracketMatching, indentUnit, syntaxHighlighting } from '@codemirror/language';
 import { type Diagnostic, linter, lintGutter, lintKeymap } from '@codemirror/lint';
 import { highlightSelectionMatches, openSearchPanel, search, searchKeymap } from '@codemirror/search';
-import { EditorState, type Extension, Prec } from '@codemirror/state';
+import { EditorState, type Extension, Prec, StateEffect, StateField } from '@codemirror/state';
 import {
+  Decoration,
   drawSelection,
   EditorView,
   highlightActiveLine,
@@ -43,6 +44,8 @@ export interface CodeEditor {
   text(): string;
   focus(): void;
   toLine(line: number): void;
+  /** Goes to the line, and marks it until another is marked. */
+  markLine(line: number): void;
   search(): void;
   undo(): void;
   destroy(): void;
@@ -67,6 +70,10 @@ export async function createCodeEditor(
     text: () => view.state.doc.toString(),
     focus: () => view.focus(),
     toLine: (line) => toLine(view, line),
+    markLine: (line) => {
+      toLine(view, line);
+      view.dispatch({ effects: markLineAt.of(view.state.doc.lineAt(view.state.selection.main.head).from) });
+    },
     search: () => openSearchPanel(view),
     undo: () => {
       undo(view);
@@ -121,6 +128,7 @@ function firstState(document: EditorDocument, actions: EditorActions, keys: Exte
       lineNumbers(),
       highlightActiveLine(),
       highlightActiveLineGutter(),
+      markedLine,
       history(),
       drawSelection(),
       bracketMatching(),
@@ -165,6 +173,17 @@ function toLine(view: EditorView, number: number): void {
   view.dispatch({ selection: { anchor: line.to }, effects: EditorView.scrollIntoView(line.from, { y: 'center' }) });
   view.focus();
 }
+
+const markLineAt = StateEffect.define<number>();
+
+const markedLine = StateField.define({
+  create: () => Decoration.none,
+  update(marks, { changes, effects }) {
+    const at = effects.find((effect) => effect.is(markLineAt))?.value;
+    return at === undefined ? marks.map(changes) : Decoration.set(Decoration.line({ class: 'cm-marked' }).range(at));
+  },
+  provide: (field) => EditorView.decorations.from(field),
+});
 
 // --- keys -------------------------------------------------------------------------------------------------------------------------
 

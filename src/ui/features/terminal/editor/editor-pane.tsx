@@ -11,6 +11,7 @@ import { showTab } from '../../../state/dock.ts';
 import { requestTerminalFocus } from '../../../state/terminal-sessions.ts';
 import { type CodeEditor, createCodeEditor, type EditorActions } from './code-editor.ts';
 import { askEditor, closeEditor, renameDocument, setUnsaved, useEditors } from './open-editors.ts';
+import { showsFile, useLineRequest } from './show-line.ts';
 
 /** The prompt at the bottom of the pane. */
 type Question = { kind: 'unsaved' } | { kind: 'name'; thenClose: boolean } | null;
@@ -25,6 +26,8 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
   const [question, setQuestion] = useState<Question>(null);
   const isModified = useEditors(({ modified }) => modified.has(opened.id));
   const isVi = opened.program.startsWith('vi');
+  const [isReady, setReady] = useState(false);
+  const { wanted, notice } = useLineRequest();
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: one editor per document, whatever else changes.
   useEffect(() => {
@@ -34,6 +37,7 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
     void createCodeEditor(parent.current, opened, actions.current).then((made) => {
       if (!current) return made.destroy();
       editor.current = made;
+      setReady(true);
       if (hadFocus) made.focus();
     });
     return () => {
@@ -42,6 +46,13 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
       editor.current = null;
     };
   }, [opened.id]);
+
+  useEffect(() => {
+    if (!isReady) return;
+    if (wanted && showsFile(opened, wanted.file)) editor.current?.markLine(wanted.line);
+    if (notice) setMessage(notice);
+    useLineRequest.setState({ wanted: null, notice: '' });
+  }, [isReady, wanted, notice, opened]);
 
   const write = async (to: string): Promise<boolean> => {
     const text = editor.current?.text() ?? '';

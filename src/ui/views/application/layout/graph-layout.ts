@@ -76,7 +76,7 @@ function boxArea(groups: readonly GraphGroup[], density: Density): number {
 function placeGroup(group: GraphGroup, variant: Variant, available: number): PlacedGroup {
   const { density, packing } = variant;
   const { paths, lone } = rankedParts(group, variant);
-  const { title, legend, ...headerSize } = placeHeader(group, available);
+  const { title, legend, lineLegend, ...headerSize } = placeHeader(group, available);
   const cell = packing === 'table' ? Math.max(0, ...lone.map((one) => loneWidth(one, density))) : 0;
   const blocks = [
     ...paths.map((ranked) => placePaths(ranked, density, available)),
@@ -104,6 +104,7 @@ function placeGroup(group: GraphGroup, variant: Variant, available: number): Pla
     height,
     title: title && moved(title, { x: 0, y: inset }),
     legend: legend!.map(({ network, rect }) => ({ network, rect: moved(rect, { x: 0, y: inset }) })),
+    lineLegend: lineLegend && moved(lineLegend, { x: 0, y: inset }),
     areas: [],
     boxes: blocks.flatMap(({ boxes }, index) =>
       boxes.map(({ id, rect }) => ({ id, rect: moved(rect, offsets[index]!) })),
@@ -140,11 +141,12 @@ function rankedParts(group: GraphGroup, { density, usesStubs, separatesLabels }:
 }
 
 function placeHeader(
-  { titleWidth, networkWidths }: GraphGroup,
+  { titleWidth, networkWidths, lineLegendWidth }: GraphGroup,
   available: number,
-): Size & Pick<PlacedGroup, 'title' | 'legend'> {
+): Size & Pick<PlacedGroup, 'title' | 'legend' | 'lineLegend'> {
   const networks = Object.keys(networkWidths);
   const widths = [...(titleWidth > 0 ? [titleWidth] : []), ...networks.map((id) => MARK_PITCH + networkWidths[id]!)];
+  if (lineLegendWidth) widths.push(lineLegendWidth);
   const sizes = widths.map((width) => ({
     width: Math.min(available, Math.max(LABEL_HEIGHT, width)),
     height: LABEL_HEIGHT,
@@ -152,7 +154,8 @@ function placeHeader(
   const { width, height, positions } = packSkyline(sizes, available, { x: BOX_GAP, y: 0 });
   const rects = sizes.map((size, index) => ({ ...size, ...positions[index]! }));
   const title = titleWidth > 0 ? rects.shift()! : null;
-  return { width, height, title, legend: networks.map((network, index) => ({ network, rect: rects[index]! })) };
+  const legend = networks.map((network, index) => ({ network, rect: rects[index]! }));
+  return { width, height, title, legend, lineLegend: rects[networks.length] };
 }
 
 const stubWidth = ({ stub }: LoneBox): number => (stub ? ORIGIN_SIZE + stub.labelWidth + STUB_LENGTH : 0);

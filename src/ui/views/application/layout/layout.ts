@@ -21,6 +21,8 @@ import {
  */
 export function layOut(groups: readonly GraphGroup[], size: Size, isLarge: boolean): Layout {
   if (isLarge) return layOutGraph(groups, size, true);
+  // Only a graph has a legend.
+  if (groups.some(({ lineLegendWidth }) => lineLegendWidth)) return layOutGraph(groups, size);
   const areas = layOutAreas(groups, size);
   const every = (check: (group: GraphGroup, placed: PlacedGroup) => boolean): boolean =>
     areas.groups.every((placed, index) => check(groups[index]!, placed));

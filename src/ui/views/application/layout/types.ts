@@ -32,6 +32,8 @@ export interface GraphGroup {
   readonly arrows: readonly GraphArrow[];
   /** Width of each network's name, by id. */
   readonly networkWidths: Readonly<Record<string, number>>;
+  /** Present if it has two kinds of arrow, which its legend has to tell apart. */
+  readonly lineLegendWidth?: number;
 }
 
 export interface Point {
@@ -87,6 +89,7 @@ export interface PlacedGroup extends Size {
   readonly areas: readonly PlacedArea[];
   /** Null if networks are drawn as areas, and not as marks on the boxes. */
   readonly legend: readonly LegendEntry[] | null;
+  readonly lineLegend?: Rect | undefined;
   /** In the order of the graph's arrows. */
   readonly arrows: readonly PlacedArrow[];
 }

@@ -1,0 +1,22 @@
+/** Says where the failure test is offered: in a simulated cluster with services, on a page that allows faults and has a side panel. */
+import { hasCapability } from '../state/capabilities.ts';
+import { useCluster } from '../state/cluster-store.ts';
+import { useComparison } from '../state/comparison.ts';
+import { useHiddenParts } from '../state/hidden-parts.ts';
+import { isComparisonFrame } from '../state/is-comparison-frame.ts';
+import { useSettings } from '../state/settings.ts';
+import { embeddedIn } from './requested-view.ts';
+
+export function canTestFailures(): boolean {
+  const { snapshot, withheld } = useCluster.getState();
+  return (
+    hasCapability('faults') &&
+    (snapshot?.services.length ?? 0) > 0 &&
+    !withheld &&
+    !useHiddenParts.getState().hidden.includes('faults') &&
+    !useSettings.getState().presentationMode &&
+    !useComparison.getState().active &&
+    !isComparisonFrame() &&
+    embeddedIn(location.search) === null
+  );
+}

@@ -1,0 +1,128 @@
+/** Runs the failure test, repeats its experiments, and keeps track of whether its report still describes the cluster. */
+import { type EventKind, isKind } from '../../protocol/events.ts';
+import type { Experiment } from '../../protocol/failure-test.ts';
+import { eventsShown, subscribeToEvents, useCluster, type ViewId } from '../state/cluster-store.ts';
+import { useDock } from '../state/dock.ts';
+import { type TestResult, useFailureTest } from '../state/failure-test.ts';
+import { useSidePanel } from '../state/side-panel.ts';
+import { dismissRecaps } from '../state/stories.ts';
+import { call, send } from '../state/worker-client.ts';
+import { showBranch } from './time-control.ts';
+
+export const TEST_BUTTON_ID = 'failure-test-button';
+export const TEST_PANEL_ID = 'failure-test';
+
+const isChange = isKind<EventKind>(
+  'service.created',
+  'service.updated',
+  'service.rolled-back',
+  'service.removed',
+  'node.joined',
+  'node.updated',
+  'node.removed',
+  'node.availability',
+  'node.role',
+  'machine.power-on',
+  'machine.power-off',
+);
+
+/** Counts the runs, so that the answer to an abandoned one is dropped. */
+let lastRun = 0;
+
+/** Shows the panel, and runs the test unless there is a report already. */
+export function openFailureTest(): void {
+  const { select, setView } = useCluster.getState();
+  select(null);
+  setView('application');
+  useSidePanel.setState({ eventsOpen: false });
+  useDock.getState().set({ sheet: 'inspector', sheetUp: true });
+  useFailureTest.setState({ isOpen: true });
+  document.getElementById(TEST_PANEL_ID)?.focus();
+  if (!useFailureTest.getState().result) void runFailureTest();
+}
+
+export function closeFailureTest(): void {
+  cancelFailureTest();
+  useFailureTest.setState({ isOpen: false, error: '' });
+  document.getElementById(TEST_BUTTON_ID)?.focus();
+}
+
+/** Tests the cluster that is shown. A cancelled test leaves the previous report. */
+export async function runFailureTest(): Promise<void> {
+  if (useFailureTest.getState().progress) return;
+  const run = ++lastRun;
+  const { branch } = useCluster.getState();
+  useFailureTest.setState({ progress: { done: 0, total: 0, title: '' }, error: '' });
+  await reportingErrors(async () => {
+    const { report } = await call<'failure-test'>({ call: 'failure-test' });
+    if (run !== lastRun) return;
+    if (!report) return useFailureTest.setState(({ isOpen, result }) => ({ isOpen: isOpen && result !== null }));
+    // The recap of the deployment would keep the headline out of the caption.
+    dismissRecaps(useCluster.getState().snapshot?.eventCount ?? 0);
+    useFailureTest.setState({
+      result: { report, branch, isOutdated: false, watched: {} },
+      selected: report.experiments.find(({ passed }) => !passed)?.id ?? null,
+    });
+  });
+  if (run === lastRun) useFailureTest.setState({ progress: null });
+}
+
+export function cancelFailureTest(): void {
+  if (useFailureTest.getState().progress) send({ type: 'failure-test-stop' });
+}
+
+export function watchExperiment(experiment: Experiment): Promise<void> {
+  const { id } = experiment;
+  useFailureTest.setState({ selected: id, error: '' });
+  return reportingErrors(async () => {
+    await call<'watch-experiment'>({ call: 'watch-experiment', id });
+    const { branch, setView } = useCluster.getState();
+    updateResult(({ watched }) => ({ watched: { ...watched, [branch]: id } }));
+    setView(viewFor(experiment));
+    useDock.getState().set({ sheetUp: false });
+  });
+}
+
+/** Failing calls are seen on the arrows. Elections, and tasks that move or are replaced, are seen on the nodes. */
+function viewFor({ failures }: Experiment): ViewId {
+  return failures.some(({ is, callers }) => is === 'requests-failing' || callers.length > 0)
+    ? 'application'
+    : 'cluster';
+}
+
+/** Leaves the branch of a repeated experiment. Any other branch stays. */
+export function leaveExperiment(): Promise<void> {
+  const { result } = useFailureTest.getState();
+  return reportingErrors(async () => {
+    if (result?.watched[useCluster.getState().branch]) await showBranch(result.branch);
+  });
+}
+
+async function reportingErrors(act: () => Promise<void>): Promise<void> {
+  const { sessionNumber } = useCluster.getState();
+  try {
+    await act();
+  } catch (error) {
+    // Loading another cluster ends whatever was still running in the old one.
+    if (useCluster.getState().sessionNumber === sessionNumber)
+      useFailureTest.setState({ error: (error as Error).message });
+  }
+}
+
+function updateResult(change: (result: TestResult) => Partial<TestResult>): void {
+  useFailureTest.setState(({ result }) => ({ result: result && { ...result, ...change(result) } }));
+}
+
+useCluster.subscribe((state, before) => {
+  if (state.sessionNumber === before.sessionNumber) return;
+  lastRun++;
+  useFailureTest.setState(useFailureTest.getInitialState());
+});
+
+subscribeToEvents(() => {
+  const { result } = useFailureTest.getState();
+  const state = useCluster.getState();
+  if (!result || result.isOutdated || state.branch !== result.branch) return;
+  const latest = eventsShown(state).findLast((event) => event.at <= result.report.at || isChange(event));
+  if (latest && latest.at > result.report.at) updateResult(() => ({ isOutdated: true }));
+});

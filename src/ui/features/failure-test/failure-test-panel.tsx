@@ -1,0 +1,167 @@
+/** The side panel of the failure test: its progress while it runs, and then its report. */
+import { t } from '@lingui/core/macro';
+import { X } from 'lucide-react';
+import { type JSX, type KeyboardEvent, useEffect, useRef } from 'react';
+import type { FailureReport, FailureTestProgress } from '../../../protocol/failure-test.ts';
+import {
+  cancelFailureTest,
+  closeFailureTest,
+  leaveExperiment,
+  runFailureTest,
+  TEST_PANEL_ID,
+} from '../../actions/failure-test.ts';
+import { Button } from '../../components/button.tsx';
+import { Menu } from '../../components/menu.tsx';
+import { timeText } from '../../narration/time-text.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { openDialog } from '../../state/dialog.ts';
+import { type TestResult, useFailureTest } from '../../state/failure-test.ts';
+import { Disclosure, ExperimentList, type ShowsPlaces } from './experiment-list.tsx';
+import { ExportMenu } from './export-menu.tsx';
+
+export function FailureTestPanel({ onShowPlace }: ShowsPlaces): JSX.Element {
+  const { progress, result, error } = useFailureTest();
+  const panel = useRef<HTMLElement>(null);
+  const isRunning = progress !== null;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: Run again and Cancel disappear with the focus.
+  useEffect(() => {
+    // A test can end while the user is typing.
+    if (!document.activeElement?.closest('#terminal, input, textarea, dialog')) panel.current?.focus();
+  }, [isRunning]);
+  const shown = isRunning ? null : result;
+  return (
+    <section
+      ref={panel}
+      id={TEST_PANEL_ID}
+      aria-label={t`Failure test`}
+      tabIndex={-1}
+      onKeyDown={closeOnEscape}
+      className="flex min-h-0 flex-1 flex-col text-small outline-none wrap-anywhere"
+    >
+      <div className="flex flex-none flex-wrap items-center gap-1.5 px-3 desktop:py-1.5">
+        <Button
+          variant="quiet"
+          icon={X}
+          aria-label={t`Close the failure test`}
+          shortcut="Escape"
+          onClick={closeFailureTest}
+          className="phone:order-last desktop:-ml-1"
+        />
+        <h2 className="mr-auto text-large font-[650]">{t`Failure test`}</h2>
+        {!isRunning && <RunAgain result={result} />}
+        {shown && <ExportMenu report={shown.report} />}
+      </div>
+      {error && (
+        <p role="alert" className="mx-3 mb-2 flex-none rounded-card bg-danger-soft px-2.5 py-1.5">
+          {error}
+        </p>
+      )}
+      {shown && <Standing result={shown} />}
+      <div className="min-h-0 flex-1 space-y-2 overflow-y-auto overscroll-contain px-3 pb-3">
+        <p role="status" className="px-1 text-body font-[650]">
+          {isRunning ? t`Running experiments on copies of the cluster…` : shown?.report.headline}
+        </p>
+        {progress && <Progress progress={progress} />}
+        {shown && <ExperimentList experiments={shown.report.experiments} onShowPlace={onShowPlace} />}
+        {shown && <Assumptions report={shown.report} />}
+      </div>
+    </section>
+  );
+}
+
+function closeOnEscape(event: KeyboardEvent): void {
+  // The keys of an open menu arrive here too, although it lies elsewhere in the document.
+  if (event.key !== 'Escape' || !event.currentTarget.contains(event.target as Node)) return;
+  event.preventDefault();
+  closeFailureTest();
+}
+
+function Progress({ progress: { done, total, title } }: { progress: FailureTestProgress }): JSX.Element {
+  const number = Math.min(done + 1, total);
+  const text = total > 0 ? t`${number} of ${total}: ${title}` : t`Copying the cluster`;
+  return (
+    <div className="space-y-2 px-1">
+      <div
+        role="progressbar"
+        aria-label={t`Experiments`}
+        aria-valuenow={done}
+        aria-valuemax={Math.max(1, total)}
+        aria-valuetext={text}
+        className="h-1.5 rounded-full bg-line"
+      >
+        <div className="h-full rounded-full bg-accent" style={{ width: `${(100 * done) / Math.max(1, total)}%` }} />
+      </div>
+      <div className="flex items-start justify-between gap-2">
+        <p className="text-t2">{text}</p>
+        <Button size="small" onClick={cancelFailureTest}>{t`Cancel`}</Button>
+      </div>
+    </div>
+  );
+}
+
+/** In the branch of an experiment a node may be dead, but the user may also have tried a remedy there. Only they know. */
+function RunAgain({ result }: { result: TestResult | null }): JSX.Element {
+  const isWatching = useCluster(({ branch }) => result?.watched[branch] !== undefined);
+  if (!isWatching) return <Button size="small" onClick={() => void runFailureTest()}>{t`Run again`}</Button>;
+  const items = [
+    { label: t`On the tested cluster`, onAction: () => void leaveExperiment().then(runFailureTest) },
+    { label: t`On this branch, after the experiment`, onAction: () => void runFailureTest() },
+  ];
+  return <Menu size="small" placement="bottom end" sections={[{ items }]}>{t`Run again`}</Menu>;
+}
+
+/** Says so if the picture does not show the cluster that the report describes. */
+function Standing({ result: { report, branch, isOutdated, watched } }: { result: TestResult }): JSX.Element {
+  const shownBranch = useCluster((state) => state.branch);
+  const title = report.experiments.find(({ id }) => id === watched[shownBranch])?.title;
+  const time = timeText(report.at, 0);
+  const text = title
+    ? t`This branch repeats "${title}".`
+    : shownBranch !== branch
+      ? t`This report is of another branch, at ${time}.`
+      : isOutdated && t`This report is of an earlier moment, ${time}. Services or nodes have changed since.`;
+  return (
+    <div role="status" className="flex-none">
+      {text && (
+        <p className="mx-3 mb-2 flex items-center justify-between gap-2 rounded-card bg-accent-soft px-2.5 py-1.5">
+          {text}
+          {title && (
+            <Button size="small" tooltip={t`Show the cluster that was tested`} onClick={() => void leaveExperiment()}>
+              {t`Go back`}
+            </Button>
+          )}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function Assumptions({ report: { assumed, assumptions, caveat } }: { report: FailureReport }): JSX.Element {
+  const canChange = useCluster(({ start }) => start?.imported !== undefined);
+  return (
+    <div className="border-t border-line px-1 pt-1 text-t2">
+      {assumptions.length > 0 && (
+        <Disclosure
+          summary={
+            <span>
+              {assumed ? t`Assumed: ${assumed}.` : t`The results rest on assumptions.`}{' '}
+              <b className="text-accent">{t`Review`}</b>
+            </span>
+          }
+        >
+          {canChange && (
+            <li className="pb-1">
+              <Button size="small" onClick={() => openDialog('assumptions')}>{t`Change the assumptions`}</Button>
+            </li>
+          )}
+          {[...new Set(assumptions)].map((sentence) => (
+            <li key={sentence} className="ml-4 list-disc pb-1">
+              {sentence}
+            </li>
+          ))}
+        </Disclosure>
+      )}
+      <p>{caveat}</p>
+    </div>
+  );
+}

@@ -1,0 +1,33 @@
+/** The failure test's panel and its report. The first screen reads this; `actions/failure-test.ts`, which loads later, writes it. */
+import { create } from 'zustand';
+import type { FailureReport, FailureTestProgress } from '../../protocol/failure-test.ts';
+
+export interface TestResult {
+  report: FailureReport;
+  /** The branch that was tested. */
+  branch: number;
+  /** A service or a node of that branch has been changed since. */
+  isOutdated: boolean;
+  /** The ids of the experiments that were repeated, by the branch that shows each. */
+  watched: Readonly<Record<number, string>>;
+}
+
+interface FailureTestState {
+  /** The inspector and the event log lie over the panel. */
+  isOpen: boolean;
+  /** Null unless a test is running. */
+  progress: FailureTestProgress | null;
+  result: TestResult | null;
+  /** The id of the experiment whose services the Application view marks. */
+  selected: string | null;
+  /** Why the last request failed. May be empty. */
+  error: string;
+}
+
+export const useFailureTest = create<FailureTestState>()(() => ({
+  isOpen: false,
+  progress: null,
+  result: null,
+  selected: null,
+  error: '',
+}));
