@@ -1,0 +1,73 @@
+import { expect, test } from 'vitest';
+import type { Experiment, Failure, FailureReport } from '../../protocol/failure-test.ts';
+import { formatReport } from './report-formats.ts';
+
+const pinned: Failure = {
+  is: 'tasks-missing',
+  service: 'db',
+  callers: [],
+  symptom: 'db does not recover.',
+  cause: 'Only node4 has <ssd> & "fast"\u001b.',
+  remedy: 'Label a second node.',
+  finding: null,
+  place: { file: 'deploy/shop.yml', line: 12 },
+};
+
+const experiment = (title: string, ...failures: Failure[]): Experiment => ({
+  id: title,
+  kind: 'node',
+  subject: '',
+  title,
+  passed: failures.length === 0,
+  failures,
+  recoverySeconds: 19,
+  interruptionSeconds: 0,
+  requests: { sent: 9, lost: 0 },
+  summary: 'back in 19\u00a0s',
+});
+
+const report: FailureReport = {
+  name: 'a&b',
+  at: 0,
+  seed: 41,
+  passed: false,
+  headline: 'shop survives 1 of 3 failures.',
+  lead: 'Losing node4 stops db.',
+  experiments: [experiment('node4 fails', pinned), experiment('node5 fails'), experiment('node4 is drained', pinned)],
+  assumptions: ['node4 has a label.'],
+  assumed: '1 node label',
+  caveat: 'No real image ran.',
+};
+
+test('the text gives each reason once, under the experiments that it fails', () => {
+  expect(formatReport(report, 'text')).toBe(`shop survives 1 of 3 failures.
+Losing node4 stops db.
+
+✗ node4 fails
+✗ node4 is drained
+    db does not recover.
+    Cause: Only node4 has <ssd> & "fast"\ufffd.
+    Remedy: Label a second node.
+    deploy/shop.yml:12
+
+✓ node5 fails  back in 19 s
+
+Assumptions:
+  - node4 has a label.
+
+No real image ran.
+`);
+});
+
+test('the JSON is the report with a format number', () => {
+  expect(JSON.parse(formatReport(report, 'json'))).toEqual({ format: 1, ...report });
+});
+
+test('the JUnit XML has a test case for each experiment, and escapes what XML forbids', () => {
+  const xml = formatReport(report, 'junit');
+  expect(xml).toContain('<testsuite name="a&amp;b" tests="3" failures="2" errors="0" skipped="0">');
+  expect(xml).toContain('<testcase name="node4 fails" classname="a&amp;b" file="deploy/shop.yml" line="12">');
+  expect(xml).toContain('Only node4 has &lt;ssd&gt; &amp; &quot;fast&quot;\ufffd.');
+  expect(xml.match(/<failure /g)).toHaveLength(2);
+  expect(xml).toContain('No real image ran.</system-out>');
+});

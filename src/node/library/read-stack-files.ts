@@ -1,0 +1,200 @@
+/** Reads stack files or a folder from the local disk, with `.env` and the files that the stack names. */
+import { accessSync, constants, readdirSync, readFileSync, statSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { basename, posix, resolve, sep } from 'node:path';
+import { parseDotEnv } from '../../cli/compose/project/dot-env.ts';
+import type { ImportRequest } from '../../protocol/import.ts';
+import { namedPaths, namedVariables } from './stack-references.ts';
+
+/** The user's input cannot be read. The message is for the user. */
+export class InputError extends Error {}
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+/** For a file that the user names, which may be docker's output for a large swarm. */
+const MAX_GIVEN_BYTES = 20_000_000;
+/** For the files that a stack names. Docker takes no larger secret. */
+const MAX_FILE_BYTES = 500_000;
+const MAX_FILES = 200;
+const MAX_TOTAL_BYTES = 2_000_000;
+/** For the search of one folder. */
+const MAX_DEPTH = 3;
+const MAX_ENTRIES = 2000;
+
+const STACK = /^["']?services["']?\s*:|^\s*\{[\s\S]*"services"\s*:\s*\{/m;
+/** A bind-mounted folder may hold a database or a source tree. Only its configuration is of use. */
+const CONFIGURATION = /(\.(conf|cfg|cnf|ini|toml|ya?ml|template|html)|\/Caddyfile)$/i;
+
+const PROBLEMS: Readonly<Record<string, string>> = {
+  ENOENT: 'no such file or folder',
+  ENOTDIR: 'no such file or folder',
+  EACCES: 'permission denied',
+};
+
+/**
+ * The keys of `files` are the paths as given, so they lead to the files from the working directory. A given file
+ * without `services` that is not named `*.yml` becomes `text`, since it may be docker's output. The variables of
+ * `environment` that the files name are written into `.env`, where they replace its own.
+ *
+ * Throws an `InputError` if a given file or `.env` cannot be read. A file that only the stack names is left out if it
+ * is missing, unreadable, binary or too large, and the import then lists its placeholder as an assumption.
+ */
+export function readStackFiles(paths: string | readonly string[], environment: Environment = {}): ImportRequest {
+  const given = [paths].flat().map((path) => posix.normalize(path.replaceAll(sep, '/')));
+  if (given.length === 0) throw new InputError('No stack file was given.');
+  const folder = given.find(isFolder);
+  const files = new Map<string, string>();
+  const output: string[] = [];
+  for (const path of given.filter((one) => one !== folder)) {
+    if (isFolder(path)) throw new InputError(`${path}: only one folder can be read`);
+    const text = readGiven(path);
+    if (isYaml(path) || STACK.test(text)) files.set(path, text);
+    else output.push(text);
+  }
+  if (folder !== undefined) {
+    if (files.size > 0) throw new InputError(`${folder}: give either a folder or stack files`);
+    for (const [path, text] of stacksIn(folder)) files.set(path, text);
+  }
+  const stackFiles = [...files.keys()];
+  const text = output.length > 0 ? { text: output.join('\n') } : {};
+  if (stackFiles.length === 0) return text;
+  // Docker resolves the paths of all files from the folder of the first. A folder's files may be separate stacks.
+  const homeOf = (path: string): string => posix.dirname(folder === undefined ? stackFiles[0]! : path);
+  for (const home of new Set(stackFiles.map(homeOf))) {
+    const stacks = stackFiles.filter((path) => homeOf(path) === home).map((path) => files.get(path)!);
+    addNamedFiles(files, home, stacks, environment);
+  }
+  const origin = folder === undefined ? { stackFiles } : { name: basename(resolve(folder)) };
+  return { ...text, files: Object.fromEntries(files), ...origin };
+}
+
+const isYaml = (path: string): boolean => /\.ya?ml$/i.test(path);
+
+/** The stack files that are nearest to the top of the folder. */
+function stacksIn(folder: string): [string, string][] {
+  attempt(folder, () => accessSync(folder, constants.R_OK));
+  for (const level of levelsOf(folder)) {
+    const stacks = level
+      .filter(isYaml)
+      .slice(0, MAX_FILES)
+      .map((path): [string, string] => [path, readNamed(path) ?? ''])
+      .filter(([, text]) => STACK.test(text));
+    if (stacks.length > 0) return stacks;
+  }
+  throw new InputError(`${folder}: no stack file was found in this folder`);
+}
+
+function addNamedFiles(files: Map<string, string>, home: string, stacks: string[], environment: Environment): void {
+  const variables = addDotEnv(files, posix.join(home, '.env'), stacks, environment);
+  const named = stacks
+    .flatMap((stack) => namedPaths(stack, (name) => variables.get(name)))
+    // Other paths are on the swarm's hosts, or outside the project.
+    .filter(({ path }) => path !== '' && !/^([/~]|[a-z]:)/i.test(path))
+    .map(({ is, path }) => ({ is, path: posix.join(home, path) }));
+  const mounted = new Set(named.filter(({ is, path }) => is === 'bind' && isFolder(path)).map(({ path }) => path));
+  const configuration = [...mounted].flatMap((path) =>
+    [...levelsOf(path)].flat().filter((one) => CONFIGURATION.test(one)),
+  );
+  let room = MAX_TOTAL_BYTES;
+  for (const path of [...named.map((one) => one.path), ...configuration]) {
+    if (files.size >= MAX_FILES) return;
+    const text = files.has(path) ? null : readNamed(path);
+    if (text === null || text.length > room) continue;
+    room -= text.length;
+    files.set(path, text);
+  }
+}
+
+/** Returns the variables. As in Compose, the environment wins over `.env`. */
+function addDotEnv(
+  files: Map<string, string>,
+  path: string,
+  stacks: string[],
+  environment: Environment,
+): Map<string, string> {
+  const exists = attempt(path, () => statSync(path, { throwIfNoEntry: false })?.isFile());
+  const text = exists ? readGiven(path) : '';
+  const lookup = (name: string): string | undefined =>
+    Object.hasOwn(environment, name) ? environment[name] : undefined;
+  const read = parseDotEnv(text, lookup, () => {});
+  if (!read.ok) {
+    // The parser's message quotes the line, which may hold a password.
+    const line = /^line (\d+)/.exec(read.message)?.[1];
+    throw new InputError(`${path}${line ? `:${line}` : ''}: expected NAME=VALUE, with closed quotes and set variables`);
+  }
+  const variables = read.value;
+  for (const name of stacks.flatMap(namedVariables)) {
+    const value = lookup(name);
+    if (value !== undefined) variables.set(name, value);
+  }
+  const escaped = (value: string): string => value.replace(/["\\$]/g, '\\$&').replaceAll('\n', '\\n');
+  const lines = [...variables].map(([name, value]) => `${name}="${escaped(value)}"\n`);
+  if (exists || lines.length > 0) files.set(path, lines.join(''));
+  return variables;
+}
+
+/** Yields the files of a folder level by level. It follows no link to a folder, and enters no hidden one. */
+function* levelsOf(top: string): Generator<string[]> {
+  const holdsHome = `${homedir()}${sep}`.startsWith(resolve(top).replace(/[\\/]?$/, sep));
+  let folders = [top];
+  let room = MAX_ENTRIES;
+  for (let depth = 0; depth < (holdsHome ? 1 : MAX_DEPTH); depth++) {
+    const files: string[] = [];
+    const below: string[] = [];
+    for (const folder of folders) {
+      if (room <= 0) break;
+      const entries = ifReadable(() => readdirSync(folder, { withFileTypes: true })) ?? [];
+      for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1)).slice(0, room))
+        if (!entry.isDirectory()) files.push(posix.join(folder, entry.name));
+        else if (!/^(\.|node_modules$)/.test(entry.name)) below.push(posix.join(folder, entry.name));
+      room -= entries.length;
+    }
+    yield files;
+    folders = below;
+  }
+}
+
+const isFolder = (path: string): boolean => ifReadable(() => statSync(path).isDirectory()) ?? false;
+
+function readGiven(path: string): string {
+  const stats = attempt(path, () => statSync(path));
+  // A pipe is welcome, as in `check <(docker service inspect web)`. A device may never end.
+  if (stats.isCharacterDevice() || stats.isBlockDevice()) throw new InputError(`${path}: not a file`);
+  if (stats.size > MAX_GIVEN_BYTES) throw new InputError(`${path}: larger than ${MAX_GIVEN_BYTES / 1e6} MB`);
+  const text = decode(attempt(path, () => readFileSync(path)));
+  if (text === null) throw new InputError(`${path}: not a text file`);
+  return text;
+}
+
+function readNamed(path: string): string | null {
+  return ifReadable(() => {
+    const stats = statSync(path);
+    return stats.isFile() && stats.size <= MAX_FILE_BYTES ? decode(readFileSync(path)) : null;
+  });
+}
+
+/** Returns null for binary content. Windows PowerShell redirects output as UTF-16. */
+function decode(bytes: Uint8Array): string | null {
+  const text = new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8').decode(bytes);
+  return text.includes('\0') ? null : text;
+}
+
+const isSystemError = (error: unknown): error is NodeJS.ErrnoException => error instanceof Error && 'code' in error;
+
+function attempt<T>(path: string, read: () => T): T {
+  try {
+    return read();
+  } catch (error) {
+    if (!isSystemError(error)) throw error;
+    throw new InputError(`${path}: ${PROBLEMS[error.code ?? ''] ?? error.message}`);
+  }
+}
+
+function ifReadable<T>(read: () => T): T | null {
+  try {
+    return read();
+  } catch (error) {
+    if (!isSystemError(error)) throw error;
+    return null;
+  }
+}
