@@ -32,6 +32,7 @@ import { applyFault } from './faults.ts';
 import { formCluster } from './form-cluster.ts';
 import { Hardware, type HardwareState, initialHardware } from './hardware/hardware.ts';
 import { changeHostFiles, hostFilesOf } from './host-files.ts';
+import { Inference, type InferenceState, initialInference } from './inference.ts';
 import { hex32 } from './kernel/ids.ts';
 import { initialKernel, Kernel, type KernelState } from './kernel/kernel.ts';
 import { milliseconds, SIMULATION_EPOCH_MS } from './kernel/time.ts';
@@ -65,6 +66,7 @@ export interface ClusterState {
   /** Ids of the newest requests that were answered with an error. */
   rejected: number[];
   commands: CommandsView;
+  inference: InferenceState;
   start: Start;
   /** The last event of forming the scenario. */
   formedAt: EventId;
@@ -99,6 +101,7 @@ export class Cluster {
   /** The data plane: flows between clients, containers and machines. */
   readonly fabric: Fabric;
   readonly probePause: ProbePause;
+  readonly inference: Inference;
   private readonly connections: Connections;
   private readonly state: ClusterState;
   private readonly byName = new Map<string, Machine>();
@@ -117,6 +120,7 @@ export class Cluster {
       machine: (name) => this.byName.get(name),
       reply: (reply) => this.replies.push(reply),
     });
+    this.inference = new Inference(this, state.inference);
     this.machines = state.machines.map((machine) => this.assemble(machine));
     this.probePause = new ProbePause(this.kernel, this.hardware, () => this.machines.map(({ network }) => network.db));
     this.builder = new SnapshotBuilder(this);
@@ -126,6 +130,7 @@ export class Cluster {
       this.fresh.push(event);
       if (this.fresh.length > FRESH_EVENTS) this.fresh.splice(0, FRESH_EVENTS / 2);
       this.builder.noteEvent(event);
+      if (event.kind === 'manager.leader.started') this.inference.refresh();
     });
   }
 
@@ -159,6 +164,7 @@ export class Cluster {
       nextRequest: 1,
       rejected: [],
       commands: NO_COMMANDS,
+      inference: initialInference(),
       formedAt: 0,
       start,
     };
@@ -338,6 +344,7 @@ export class Cluster {
   report(host: string, report: CommandReport): boolean {
     const before = this.state.commands;
     this.state.commands = withReport(before, report, { host, at: this.now, after: this.lastEventId }, this.machines);
+    if (this.state.commands.deployed !== before.deployed) this.inference.refresh();
     return this.state.commands !== before;
   }
 
@@ -435,6 +442,7 @@ export class Cluster {
   changeHostFiles(host: string, change: HostFileChange): void {
     const machine = this.machine(host);
     if (machine) changeHostFiles(this, machine, change);
+    if (change.kind === 'bind-source') this.inference.refresh();
   }
 
   /** Adds a machine with an empty disk, in no swarm, and powers it on. */
@@ -547,6 +555,7 @@ export class Cluster {
     const world = this.state;
     const machine = new Machine(this.kernel, this.hardware, this.fabric, state, {
       library: this.library,
+      inference: this.inference,
       get epochMs() {
         return world.epochMs;
       },

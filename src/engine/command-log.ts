@@ -1,4 +1,4 @@
-/** Keeps the clients' reports for the diagnosis. Nothing in the simulation reads them, so they cannot change its course. */
+/** Keeps the clients' reports for the diagnosis. The simulation reads only `dependsOn`, to wire stand-ins. */
 import type { CommandReport, CommandsView, Reported } from '../protocol/command-report.ts';
 import type { Machine } from './machine.ts';
 import { familiarName, parseReference } from './runtime/registry.ts';

@@ -15,6 +15,7 @@ import type { DockerdHost, LogBroker, Outcome, SwarmStatus } from './dockerd/hos
 import { type DockerdState, newDockerdDisk, startedDockerd } from './dockerd/state.ts';
 import { diskFlush } from './hardware/disk.ts';
 import { type Envelope, type Hardware, type MachineHardware, PROGRAM_EVENTS } from './hardware/hardware.ts';
+import type { Inference } from './inference.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import type { Random } from './kernel/random.ts';
 import { milliseconds } from './kernel/time.ts';
@@ -63,6 +64,7 @@ export interface MachineState {
 /** Receives the daemon's responses. */
 export interface MachineOutlet {
   readonly library: ImageLibrary;
+  readonly inference: Inference;
   readonly epochMs: number;
   readonly preVote: boolean;
   /** The value of `Start.prebuilt`. */
@@ -175,6 +177,7 @@ export class Machine {
       runsRegistry: (domain) => outlet.runsRegistry(domain),
       storePush: (name, image) => outlet.storePush(name, image),
       isDiskFull: () => hardware.machine(name).disk.full,
+      inference: outlet.inference,
       swarmStore: () => this.swarm.manager?.store ?? null,
       operationDone: (token, result) => this.operationDone(token, result),
       containerExited: (container) => this.executor.containerExited(container),
@@ -213,7 +216,10 @@ export class Machine {
       },
       sessionChanged: () => this.sessionChanged(),
       resourceDone: (token, result) => this.attachments.answered(token, result),
-      storeChanged: (events) => this.dockerd.storeChanged(events),
+      storeChanged: (events) => {
+        this.dockerd.storeChanged(events);
+        if (this.swarm.manager?.isLeading) outlet.inference.storeChanged(events);
+      },
       removeTaskContainers: () => this.removeTaskContainers(),
       executor: this.executor,
       profile: state.profile,

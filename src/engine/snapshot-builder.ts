@@ -11,6 +11,7 @@ import type { CommandsView } from '../protocol/command-report.ts';
 import type { EventId, TraceEvent } from '../protocol/events.ts';
 import type { LinkView, NodeView, QuorumView, Snapshot } from '../protocol/snapshot.ts';
 import type { Hardware } from './hardware/hardware.ts';
+import type { InferenceState } from './inference.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import type { Machine } from './machine.ts';
 import type { Manager } from './manager/manager.ts';
@@ -36,6 +37,7 @@ interface SnapshotSource {
   readonly machines: readonly Machine[];
   readonly fabric: Fabric;
   readonly commands: CommandsView;
+  readonly inference: { readonly state: Pick<InferenceState, 'calls'> };
 }
 
 /** The rows that follow from a manager's store alone. */
@@ -101,6 +103,7 @@ export class SnapshotBuilder {
       networks,
       links: this.links,
       commands: this.source.commands,
+      inferredCalls: this.source.inference.state.calls,
       network: this.network.build(nodeNetworks, fabric),
       error: null,
     };

@@ -204,6 +204,7 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
     closed: (context, state, token) => route(context, state, token, (own) => (p, c, s) => p.closed?.(c, s, own)),
     request: (context, state, incoming) =>
       (state.launcher.server ? inServer : inShell)(context, state, (p, c, s) => p.request?.(c, s, incoming)),
+    addressed: (context, state) => inServer(context, state, (p, c, s) => p.addressed?.(c, s)),
     hungUp: (context, state, connection) =>
       (state.launcher.server ? inServer : inShell)(context, state, (p, c, s) => p.hungUp?.(c, s, connection)),
     input(context, state, text) {

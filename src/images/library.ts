@@ -12,6 +12,7 @@ import { contentOf, isPublished } from './catalogue/published.ts';
 import { withDefinedBehaviour } from './defined-program.ts';
 import { exampleRequests } from './examples/example-requests.ts';
 import { excusesCheck } from './excused-checks.ts';
+import { inferWiring } from './inference/infer-wiring.ts';
 import { runsServer, runsStandIn } from './launch.ts';
 import { programFor, programNamed, shell } from './programs.ts';
 import { definedFailures, definesFailures } from './servers/defined-failures.ts';
@@ -40,5 +41,6 @@ export const imageLibrary: ImageLibrary = {
   memoryNeed: (config, image, main) => memoryNeedOf(config, image, !main || runsServer(main)),
   runsStandIn,
   excusesCheck,
+  inferWiring,
   exampleRequests,
 };

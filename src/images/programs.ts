@@ -97,7 +97,7 @@ export function programFor(
   image: Image,
   entrypoint: readonly string[],
   command: readonly string[],
-  mounts: readonly ContainerMount[] = [],
+  mounts: readonly Pick<ContainerMount, 'target'>[] = [],
 ): { program: Program; argv: string[]; missing: string | null } {
   const own = entrypoint.length === 0;
   const argv = [...(own ? image.entrypoint : entrypoint), ...(command.length > 0 || !own ? command : image.command)];

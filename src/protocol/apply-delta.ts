@@ -31,6 +31,7 @@ export function applyDelta(before: Snapshot, delta: SnapshotDelta): Snapshot {
     ...(delta.findings && { findings: delta.findings }),
     ...(delta.commands && { commands: delta.commands }),
     ...(delta.links && { links: delta.links }),
+    ...(delta.inferredCalls && { inferredCalls: delta.inferredCalls }),
     network: delta.network ? mergeNetwork(before.network ?? noNetwork, delta.network) : before.network,
     ...(delta.stale !== undefined && { stale: delta.stale }),
     error: delta.error === undefined ? before.error : delta.error,

@@ -1,7 +1,7 @@
 /**
  * What only the `docker` client knows about a command: that it failed, that it still waits, or what it left out of a stack file.
  * A report is a recorded input, so a replay has it too. It emits no event and draws no random number, and only the diagnosis
- * reads it.
+ * reads it, except that stand-ins call the services in `dependsOn`.
  */
 import type { EventId, Micros } from './events.ts';
 

@@ -2,7 +2,9 @@
 import type { Micros } from './events.ts';
 
 /** Raise this with every change that alters the event hash of existing inputs. Format 1 was written by version 1. */
-export const ENGINE_VERSION = 3;
+export const ENGINE_VERSION = 4;
+/** The first version whose stand-ins infer their ports and calls. */
+export const INFERENCE_VERSION = 4;
 
 /**
  * The random decisions of a run, by topic and subject, each in the order in which they fell. A number is a position in the random

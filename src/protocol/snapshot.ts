@@ -141,6 +141,8 @@ export interface ContainerView {
   stopping?: { readonly signal: string; readonly since: Micros; readonly killAt: Micros };
   /** True while a generic stand-in runs in place of the image's software. */
   standIn?: true;
+  /** The ports on which that stand-in listens. */
+  standInPorts?: readonly number[];
   /** The settings that define its behaviour, as `name: value`. Absent if it has none. */
   behaviour?: readonly string[];
   /** The Compose service that it belongs to, and its number there. Absent if Compose did not create it. */

@@ -86,6 +86,8 @@ export interface Start {
   decisions?: Decisions;
   /** Files in the home of each host's shell, by name. */
   files?: Readonly<Record<string, string>>;
+  /** Stand-ins infer no ports and no calls. Work that was saved before they did gets this when it is opened. */
+  noInference?: boolean;
   /** Present if it was made for an imported stack. */
   imported?: ImportedStack;
 }

@@ -3,9 +3,15 @@ import { behaviourLabels, LABEL_PREFIX } from '../../lib/behaviour/labels.ts';
 import type { ContainerView } from '../../protocol/snapshot.ts';
 import type { Container } from './container.ts';
 
-export function behaviourView(container: Container, isStandIn: boolean): Pick<ContainerView, 'standIn' | 'behaviour'> {
+export function behaviourView(
+  container: Container,
+  isStandIn: boolean,
+): Pick<ContainerView, 'standIn' | 'standInPorts' | 'behaviour'> {
   const behaviour = Object.entries(behaviourLabels(container.config.labels)).map(
     ([key, value]) => `${key.slice(LABEL_PREFIX.length)}: ${value}`,
   );
-  return { ...(isStandIn && { standIn: true }), ...(behaviour.length > 0 && { behaviour }) };
+  return {
+    ...(isStandIn && { standIn: true, standInPorts: container.listening.map(({ port }) => port) }),
+    ...(behaviour.length > 0 && { behaviour }),
+  };
 }

@@ -6,6 +6,7 @@ import type { ExampleName, StartRequest } from '../../protocol/start.ts';
 import type { Container, ContainerConfig, Image, ProcessState } from './container.ts';
 import type { Program } from './program.ts';
 import type { ImageReference } from './registry.ts';
+import type { ServiceFacts, Wiring } from './wiring.ts';
 
 /** The part of an image that its publisher decides. The registry derives its ID, digest and age from its name. */
 export type ImageContent = Omit<Image, 'id' | 'tags' | 'isTagged' | 'digest' | 'createdAt' | 'origin'>;
@@ -52,6 +53,8 @@ export interface ImageLibrary {
   runsStandIn(container: Container): boolean;
   /** Returns true if the health check that has just failed could only pass with the image's real software. */
   excusesCheck(container: Container): boolean;
+  /** Infers the ports and calls of stand-ins. `before` is the last result. */
+  inferWiring(services: readonly ServiceFacts[], before: Wiring): Wiring;
 
   /** Returns the Engine API requests that deploy an example project. */
   exampleRequests(name: ExampleName): StartRequest[];

@@ -13,6 +13,7 @@ import type { ProcessMessage, ProcessNetwork, Program, ProgramContext } from './
 import type { ExecOptions } from './runtime.ts';
 import { fatalSignalNumber } from './signals.ts';
 import { type IncomingRequest, type Sockets, textResponse } from './sockets.ts';
+import type { Wiring, WiringSource } from './wiring.ts';
 
 /** Delay from a program's `exit` until its process is gone. */
 const EXIT_TIME = { least: milliseconds(50), most: milliseconds(150) };
@@ -30,6 +31,7 @@ export interface ProcessesHost {
   /** Returns the images pushed to the registry, as `name:tag`. */
   pushed(): readonly string[];
   swarmStore(): ProgramContext['swarmStore'];
+  readonly inference: WiringSource | undefined;
   allocate(container: Container, bytes: number): boolean;
   architecture(): string;
   written(container: Container, process: ProcessState, stream: 'stdout' | 'stderr', text: string): void;
@@ -93,6 +95,10 @@ export class Processes {
     const container = this.host.find(id);
     if (!container) return;
     if (message.kind === 'request') return this.request(container, message.incoming);
+    if (message.kind === 'addressed')
+      return this.run(container, container.processes[0], (program, context, state) =>
+        program.addressed?.(context, state),
+      );
     if (message.kind === 'hung-up') {
       for (const process of [...container.processes])
         this.run(container, process, (program, context, state) => program.hungUp?.(context, state, message.connection));
@@ -246,6 +252,7 @@ export class Processes {
           this.host.written(container, process, 'stderr', note);
         }
         container.listening = [...container.listening, { port, protocol, process: process.number }];
+        if (process.token === null && protocol === 'tcp') this.host.inference?.serves(container, port);
       },
       unlisten: (port, protocol = 'tcp') => {
         container.listening = container.listening.filter((one) => one.port !== port || one.protocol !== protocol);
@@ -257,7 +264,8 @@ export class Processes {
         network.sockets(container).hangUp(connection);
       },
       connect: (token, target, request, options) => {
-        const connection = network.sockets(container).connect(own(token), target, request, options);
+        const sent = process.token?.startsWith('probe/') ? { ...request, isCheck: true as const } : request;
+        const connection = network.sockets(container).connect(own(token), target, sent, options);
         if (options?.hold || process.token !== null) process.connections.push(connection);
         return connection;
       },
@@ -309,6 +317,14 @@ class LazyContext {
 
   get swarmStore(): ProgramContext['swarmStore'] {
     return this.host.swarmStore();
+  }
+
+  get wiring(): Wiring {
+    return this.host.inference?.state.wiring ?? {};
+  }
+
+  standsIn(): void {
+    if (this.process.token === null) this.host.inference?.serves(this.container, null);
   }
 
   get files(): ContainerFiles {

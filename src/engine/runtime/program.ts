@@ -11,6 +11,7 @@ import type { StoreReader } from '../store/store.ts';
 import type { Container, ContainerConfig, Image } from './container.ts';
 import type { ContainerFiles } from './container-files.ts';
 import type { FlowResult, IncomingRequest, ResolveResult, Sockets } from './sockets.ts';
+import type { Wiring } from './wiring.ts';
 
 /** One interface of a container, as `ip addr` shows it. */
 export interface NetworkInterface {
@@ -71,6 +72,10 @@ export interface ProgramContext {
   readonly pushed: readonly string[];
   /** The swarm's store, as a mounted `docker.sock` exposes it. Null unless this machine is a manager. */
   readonly swarmStore: StoreReader | null;
+  /** The ports and calls that have been inferred for stand-ins. Absent where there is no swarm. */
+  readonly wiring?: Wiring;
+  /** Reports that a stand-in plays the container's server, which its spec does not tell if a script starts it. */
+  standsIn?(): void;
   /**
    * The container's files, including mounts. Relative paths start at `config.workingDir`. Access to an NFS mount whose
    * server is lost throws `MountStalled`.
@@ -128,6 +133,8 @@ export interface Program<State = unknown> {
   chunk?(context: ProgramContext, state: State, token: string, body: string): void;
   /** Called when the server closes a connection that this program holds. */
   closed?(context: ProgramContext, state: State, token: string): void;
+  /** Called when `wiring` has a new port for the container's service. */
+  addressed?(context: ProgramContext, state: State): void;
   /** Receives stdin. Null means end of input. */
   input?(context: ProgramContext, state: State, text: string | null): void;
   /** Called when the client of a held connection disconnects. */
@@ -146,6 +153,7 @@ export type ProcessMessage =
   | { readonly kind: 'resolved'; readonly token: string; readonly answer: ResolveResult }
   | { readonly kind: 'chunk'; readonly token: string; readonly body: string }
   | { readonly kind: 'closed'; readonly token: string }
+  | { readonly kind: 'addressed' }
   | { readonly kind: 'hung-up'; readonly connection: number };
 
 /**

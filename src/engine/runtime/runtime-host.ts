@@ -8,6 +8,7 @@ import type { ContainerNetwork } from './container-network.ts';
 import type { ImageLibrary } from './image-library.ts';
 import type { ProcessNetwork } from './program.ts';
 import type { RegistryUsers } from './registry-access.ts';
+import type { WiringSource } from './wiring.ts';
 
 export type RuntimeError = { kind: 'not-found' | 'conflict' | 'invalid' | 'no-space'; message: string };
 export type RuntimeResult<T = null> = { ok: true; value: T } | { ok: false; error: RuntimeError };
@@ -37,6 +38,8 @@ export interface RuntimeHost {
   readonly interfaces?: ContainerNetwork;
   /** Absent where there are no other hosts. */
   readonly nfs?: NfsMounts;
+  /** Absent where there is no swarm. */
+  readonly inference?: WiringSource;
   /** Returns the store of this machine's manager, if it has one. */
   swarmStore?(): StoreReader | null;
   /** Returns the machine's CPU count. */

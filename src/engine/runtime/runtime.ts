@@ -142,6 +142,7 @@ export class Runtime {
       allocate: (container, bytes) => this.allocate(container, bytes),
       architecture: () => host.architecture(),
       pushed: () => Object.keys(state.registry.pushed),
+      inference: host.inference,
       swarmStore: () => host.swarmStore?.() ?? null,
       written: (container, process, stream, text) => this.written(container, process, stream, text),
       ended: (container, process, code) => this.processEnded(container, process, code),

@@ -27,6 +27,8 @@ export interface AppRequest {
   readonly tls?: TlsHello;
   /** The client only tests whether the port is open, so the listening program sees no request. */
   readonly connectOnly?: true;
+  /** A container may be stopped if it fails, so no stand-in on its way makes a guessed call. Proxies pass this on. */
+  readonly isCheck?: true;
 }
 
 /** A server's response. Text protocols use status 0. */

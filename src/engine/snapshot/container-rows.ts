@@ -61,6 +61,7 @@ function describes(view: ContainerView, container: Container, isStandIn: boolean
     view.finishedAt === container.finishedAt &&
     view.exitCode === container.exitCode &&
     Boolean(view.standIn) === isStandIn &&
+    (!isStandIn || view.standInPorts?.length === container.listening.length) &&
     view.health === healthOf(container).health &&
     view.failedCheck?.output === failedCheckOf(container)?.output &&
     view.stopping?.killAt === stoppingOf(container)?.killAt &&

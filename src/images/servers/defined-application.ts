@@ -10,7 +10,15 @@ import { httpResponse, type IncomingRequest, textResponse } from '../../engine/r
 import { behaviourOf } from '../../lib/behaviour/labels.ts';
 import type { Behaviour } from '../../lib/behaviour/settings.ts';
 import { escapeHtml } from '../../lib/escape-html.ts';
-import { addressOf, callDependency, failureOf } from './dependency-calls.ts';
+import {
+  addressOf,
+  callDependency,
+  callersOf,
+  failureOf,
+  HEALTH_PATH,
+  identityOf,
+  reportFailure,
+} from './dependency-calls.ts';
 import {
   exposedPorts,
   imageName,
@@ -38,7 +46,6 @@ interface ApplicationState {
 }
 
 const WORKER_INTERVAL = seconds(5);
-const HEALTH_PATH = /^\/(health|healthz|healthcheck|ready|readyz|livez|ping)$/;
 const DEFAULT_RESPONSE = '{image} on {hostname}\n{calls}';
 /** The most of another service's response that is quoted. */
 const LONGEST_RESULT = 2000;
@@ -77,8 +84,7 @@ export const definedApplication: Program<ApplicationState> = {
       return continueRound(context, state, token);
     }
     delete state.rounds[token];
-    const message = `call to ${addressOf(dependency)} failed: ${failure}`;
-    context.log('stderr', message);
+    const message = reportFailure(context, dependency, failure);
     if (round.incoming) respond(context, round.incoming, 502, message);
   },
   signal: endsBySignal,
@@ -110,7 +116,8 @@ function continueRound(context: ProgramContext, state: ApplicationState, token: 
   const { calls = [], status = 200, response = DEFAULT_RESPONSE } = state.behaviour;
   const next = calls[results.length];
   const callers = [...(incoming ? callersOf(incoming) : []), identityOf(context)];
-  if (next) return void callDependency(context, token, next, { Via: callers.join(', ') });
+  const options = { headers: { Via: callers.join(', ') }, isCheck: incoming?.request.isCheck };
+  if (next) return void callDependency(context, token, next, options);
   delete state.rounds[token];
   if (!incoming) return context.log('stdout', `called ${calls.map(addressOf).join(', ')}`);
   const values = new Map([
@@ -126,15 +133,6 @@ function continueRound(context: ProgramContext, state: ApplicationState, token: 
     return isHtml(response) ? escapeHtml(value) : value;
   });
   respond(context, incoming, status, text);
-}
-
-/** The services that a request has passed through. */
-function callersOf({ request }: IncomingRequest): string[] {
-  return request.headers.Via?.split(', ') ?? [];
-}
-
-function identityOf({ config: { labels, name } }: ProgramContext): string {
-  return labels['com.docker.swarm.service.name'] ?? labels['com.docker.compose.service'] ?? name;
 }
 
 const isHtml = (text: string): boolean => text.trimStart().startsWith('<');

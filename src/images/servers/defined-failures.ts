@@ -48,7 +48,7 @@ export const definedFailures: Program<FailuresState> = {
 
 function check(context: ProgramContext, state: FailuresState, index: number): void {
   const dependency = state.behaviour.needs?.[index];
-  if (dependency) state.connection = callDependency(context, String(index), dependency);
+  if (dependency) state.connection = callDependency(context, String(index), dependency, { isCheck: true });
   else context.schedule(CHECK_INTERVAL, 'check');
 }
 

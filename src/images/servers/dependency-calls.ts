@@ -1,21 +1,49 @@
-/** Connections to the services named by the `calls` and `needs` settings. */
+/** Connections to the services that a program depends on: by the `calls` and `needs` settings, or by inference. */
 
 import { seconds } from '../../engine/kernel/time.ts';
 import type { ProgramContext } from '../../engine/runtime/program.ts';
-import { type FlowResult, httpGet, textRequest } from '../../engine/runtime/sockets.ts';
+import { type FlowResult, httpGet, type IncomingRequest, textRequest } from '../../engine/runtime/sockets.ts';
 import type { Dependency } from '../../lib/behaviour/settings.ts';
+import type { Micros } from '../../protocol/events.ts';
 
 const TIMEOUT = seconds(5);
+/** Requests for these paths are answered without making calls. */
+export const HEALTH_PATH = /^\/(health|healthz|healthcheck|ready|readyz|livez|ping)$/;
+
+interface CallOptions {
+  headers?: Readonly<Record<string, string>>;
+  timeout?: Micros;
+  /** See `AppRequest`. */
+  connectOnly?: boolean;
+  isCheck?: boolean | undefined;
+}
 
 /** Returns the connection. The result goes to the program's `answer`. */
 export function callDependency(
   { sockets }: ProgramContext,
   token: string,
   { host, port, path }: Dependency,
-  headers: Readonly<Record<string, string>> = {},
+  { headers = {}, timeout = TIMEOUT, connectOnly, isCheck }: CallOptions,
 ): number {
   const request = path === null ? textRequest('') : httpGet(port === 80 ? host : `${host}:${port}`, path, headers);
-  return sockets.connect(token, { host, port, protocol: 'tcp' }, request, { timeout: TIMEOUT });
+  const sent = { ...request, ...(connectOnly && { connectOnly }), ...(isCheck && { isCheck }) };
+  return sockets.connect(token, { host, port, protocol: 'tcp' }, sent, { timeout });
+}
+
+/** The services that a request has passed through. */
+export function callersOf({ request }: IncomingRequest): string[] {
+  return request.headers.Via?.split(', ') ?? [];
+}
+
+export function identityOf({ config: { labels, name } }: ProgramContext): string {
+  return labels['com.docker.swarm.service.name'] ?? labels['com.docker.compose.service'] ?? name;
+}
+
+/** Logs a failed call, and returns the text of the 502 that follows from it. */
+export function reportFailure(context: ProgramContext, dependency: Dependency, failure: string): string {
+  const message = `call to ${addressOf(dependency)} failed: ${failure}`;
+  context.log('stderr', message);
+  return message;
 }
 
 export function addressOf({ host, port, path }: Dependency): string {

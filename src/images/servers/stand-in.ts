@@ -1,34 +1,83 @@
 /**
  * The program of every server that is not modelled. It takes any arguments, listens wherever the container's
- * configuration expects a server, and says in its log and its responses that it is not the real thing.
+ * configuration or another service expects a server, calls the services that it names, and says in its log and its responses that it is not the real thing.
  */
 import type { ContainerConfig } from '../../engine/runtime/container.ts';
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppResponse, httpResponse, type IncomingRequest, textResponse } from '../../engine/runtime/sockets.ts';
+import { behaviourOf } from '../../lib/behaviour/labels.ts';
+import type { Dependency } from '../../lib/behaviour/settings.ts';
 import { metadataOfImage } from '../catalogue/metadata.ts';
+import { configuredPorts, isPort } from '../inference/own-ports.ts';
+import { HEALTH_PATH, reportFailure } from './dependency-calls.ts';
 import { RELAY_PORT, relayResponse, socketMounts } from './docker-socket.ts';
-import { endsOnSignal, exposedPorts, imageName, imageParts, served, withoutBody } from './http-server.ts';
+import { endsOnSignal, exposedPorts, imageName, imageParts, pathOf, served, withoutBody } from './http-server.ts';
+import { guessedFailureOf, serviceIdOf, startCalls } from './stand-in-calls.ts';
 
 const HINT = 'An x-swarmscope block in a stack file can define its behaviour (see docs/images.md).';
 const MONGO_WORDS = 'It looks like you are trying to access MongoDB over HTTP on the native driver port.\n';
 
-export const standIn: Program<{ ports: number[] }> = {
+interface StandInState {
+  /** Those that it has opened, or opens once it is ready. */
+  ports: number[];
+  isReady: boolean;
+  /** The requests that wait for calls, by their connection. */
+  waiting: Record<string, { incoming: IncomingRequest; calls: Dependency[]; left: number }>;
+}
+
+export const standIn: Program<StandInState> = {
   name: 'web-server',
   start(context, argv) {
     context.log('stdout', `swarmscope: this is a stand-in for ${imageName(context)}, which is not simulated. ${HINT}`);
-    const state = { ports: portsOf(context, argv) };
+    const defined = behaviourOf(context.config.labels).ports;
+    const state: StandInState = { ports: [...(defined ?? portsOf(context, argv))], isReady: false, waiting: {} };
     const startup = metadataFor(context)?.startup ?? 0;
+    context.standsIn?.();
     if (context.config.isJob || /^--(version|help)$/.test(argv.at(-1) ?? '')) context.exit(0);
     else if (startup > 0) context.schedule(startup, 'ready');
-    else listen(context, state.ports);
+    else becomeReady(context, state);
     return state;
   },
-  timer: (context, { ports }) => listen(context, ports),
-  request(context, _state, incoming) {
-    context.sockets.respond(incoming.connection, withoutBody(incoming, responseTo(context, incoming)));
+  timer: becomeReady,
+  addressed: openAddressedPorts,
+  request(context, state, incoming) {
+    const { request, connection } = incoming;
+    const isServed = request.protocol === 'http' && !request.isCheck && !HEALTH_PATH.test(pathOf(incoming));
+    const calls = isServed ? startCalls(context, incoming, `${connection}/`) : [];
+    if (calls.length > 0) state.waiting[connection] = { incoming, calls, left: calls.length };
+    else respond(context, incoming, responseTo(context, incoming));
+  },
+  answer(context, state, token, result) {
+    const [connection = '', index] = token.split('/');
+    const round = state.waiting[connection];
+    const failure = guessedFailureOf(result);
+    if (!round || (failure === null && --round.left > 0)) return;
+    delete state.waiting[connection];
+    if (failure === null) return respond(context, round.incoming, responseTo(context, round.incoming));
+    const message = reportFailure(context, round.calls[Number(index)]!, failure);
+    const { repository } = imageParts(context);
+    const text = `${message}\nThis is a stand-in: Swarmscope does not simulate ${repository}, which may not need this call.\n`;
+    respond(context, round.incoming, served(context, repository, httpResponse(502, text)));
   },
   signal: endsOnSignal,
 };
+
+function respond(context: ProgramContext, incoming: IncomingRequest, response: AppResponse): void {
+  context.sockets.respond(incoming.connection, withoutBody(incoming, response));
+}
+
+function becomeReady(context: ProgramContext, state: StandInState): void {
+  state.isReady = true;
+  listen(context, state.ports);
+  openAddressedPorts(context, state);
+}
+
+function openAddressedPorts(context: ProgramContext, { ports, isReady }: StandInState): void {
+  const addressed = (isReady && context.wiring?.[serviceIdOf(context)]?.ports) || [];
+  const added = addressed.filter((port) => !ports.includes(port));
+  ports.push(...added);
+  listen(context, added);
+}
 
 function metadataFor({ image }: ProgramContext): ReturnType<typeof metadataOfImage> {
   return image ? metadataOfImage(image) : undefined;
@@ -74,17 +123,12 @@ function portsOf(context: ProgramContext, argv: readonly string[]): number[] {
   const ports = [
     ...exposedPorts(context),
     ...(isKnown ? [] : targetPorts(config)),
-    ...portsInArguments(argv),
-    ...config.env.flatMap((entry) => Number(PORT_VARIABLE.exec(entry)?.[1] ?? 0) || []),
-    ...portsInHealthCheck(config),
-  ].filter((port) => port > 0 && port < 65_536);
+    ...configuredPorts(config, argv),
+  ].filter(isPort);
   // An unknown server with the daemon's socket may be there to relay it.
   const relay = !isKnown && socketMounts(context).length > 0 ? [RELAY_PORT] : [];
   return [...new Set([...(ports.length > 0 ? ports : [80]), ...relay])];
 }
-
-/** `DB_PORT` and the like name another server's port. */
-const PORT_VARIABLE = /^(?:PORT|(?:\w+_)?(?:HTTP|APP|LISTEN|WEB)_PORT|SERVER_PORT)=(\d+)$/;
 
 function targetPorts({ meshPorts = [], ports, exposed = [], labels }: ContainerConfig): number[] {
   return [
@@ -92,39 +136,5 @@ function targetPorts({ meshPorts = [], ports, exposed = [], labels }: ContainerC
     ...ports.flatMap(({ protocol, target }) => (protocol === 'tcp' ? target : [])),
     ...exposed.flatMap((port) => (port.endsWith('/udp') ? [] : Number.parseInt(port, 10))),
     ...Object.entries(labels).flatMap(([key, value]) => (/^traefik\..*port$/.test(key) ? Number(value) : [])),
-  ];
-}
-
-/** `python -m http.server 8000`, `php -S 0.0.0.0:8000`, `--entrypoints.web.address=:80`, `--port=3000` */
-function portsInArguments(argv: readonly string[]): number[] {
-  if (argv.at(-1) === 'http.server') return [8000];
-  // Traefik's dashboard.
-  const isInsecure = argv.includes('--api.insecure') || argv.includes('--api.insecure=true');
-  const named = argv.slice(1).flatMap((word) => Number(/^(?:.*:|-.*port=)?(\d{2,5})$/.exec(word)?.[1] ?? 0) || []);
-  return isInsecure ? [...named, 8080] : named;
-}
-
-const CLIENT_PORTS: readonly (readonly [RegExp, number])[] = [
-  [/\b(pg_isready|psql)\b/, 5432],
-  [/\b(mysql|mariadb)/, 3306],
-  [/\b(redis|valkey)-cli\b/, 6379],
-  [/\bmongo(sh)?\b/, 27017],
-  [/\brabbitmq/, 5672],
-  [/\bcqlsh\b|\bnodetool\b/, 9042],
-  [/\bkafka-/, 9092],
-  [/https:\/\/[^/:\s]+(?![^/\s]*:)/, 443],
-  [/(localhost|127\.0\.0\.1)(\/|\s*$|\s+\D)/, 80],
-];
-
-function portsInHealthCheck({ health, env }: ContainerConfig): number[] {
-  const test = (health?.test ?? [])
-    .join(' ')
-    .replace(/\$\{?(\w+)(?::-(\w+))?\}?/g, (_, name: string, fallback = '') => {
-      return env.findLast((entry) => entry.startsWith(`${name}=`))?.slice(name.length + 1) ?? fallback;
-    });
-  const named = test.matchAll(/(?:[\w\])]:|(?:localhost|\.0\.[01])[ /]|\s-[pP] ?|--port[= ])(\d{2,5})\b/g);
-  return [
-    ...Array.from(named, ([, port]) => Number(port)),
-    ...CLIENT_PORTS.flatMap(([pattern, port]) => (pattern.test(test) ? port : [])),
   ];
 }

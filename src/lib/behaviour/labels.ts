@@ -47,6 +47,6 @@ export function behaviourOf(labels: Labels): Behaviour {
 }
 
 /** Returns true if the settings describe an application, which runs in place of the image's own program. */
-export function definesApplication({ ports, response, status, calls }: Behaviour): boolean {
-  return (ports ?? response ?? status ?? calls) !== undefined;
+export function definesApplication({ ports, response, status, calls, stand_in }: Behaviour): boolean {
+  return (response ?? status ?? (stand_in ? undefined : (ports ?? calls))) !== undefined;
 }

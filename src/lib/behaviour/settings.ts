@@ -29,6 +29,7 @@ export interface Behaviour {
   readonly exit_code?: number;
   readonly unhealthy?: boolean;
   readonly unhealthy_after?: Micros;
+  readonly stand_in?: boolean;
 }
 
 export interface Setting<T = unknown> {
@@ -42,7 +43,7 @@ export interface Setting<T = unknown> {
 const MOST_ITEMS = 20;
 const LONGEST_RESPONSE = 65_536;
 /** The ports of databases and message brokers, which do not speak HTTP. */
-const NOT_HTTP = new Set([1433, 1883, 2181, 3306, 4222, 5432, 5672, 6379, 9042, 9092, 11_211, 27_017]);
+export const NOT_HTTP = new Set([1433, 1883, 2181, 3306, 4222, 5432, 5672, 6379, 9042, 9092, 11_211, 27_017]);
 
 function integer(text: string, least: number, most: number): number | null {
   const value = /^\d+$/.test(text) ? Number(text) : Number.NaN;
@@ -78,6 +79,11 @@ function listOf<T>(parse: (text: string) => T | null): (text: string) => T[] | n
 }
 
 const delay: Setting<Micros> = { kind: 'duration', expected: 'a duration such as 30s or 2m', parse: duration };
+const flag: Setting<boolean> = {
+  kind: 'boolean',
+  expected: 'true or false',
+  parse: (text) => (text === 'true' || text === 'false' ? text === 'true' : null),
+};
 const dependencies: Setting<readonly Dependency[]> = {
   kind: 'list',
   expected: `up to ${MOST_ITEMS} addresses such as db:5432 or api:8080/orders`,
@@ -99,10 +105,7 @@ export const SETTINGS: { readonly [Name in keyof Behaviour]-?: Setting<NonNullab
   needs: dependencies,
   crash_after: delay,
   exit_code: { kind: 'number', expected: 'an exit code from 0 to 255', parse: (text) => integer(text, 0, 255) },
-  unhealthy: {
-    kind: 'boolean',
-    expected: 'true or false',
-    parse: (text) => (text === 'true' || text === 'false' ? text === 'true' : null),
-  },
+  unhealthy: flag,
   unhealthy_after: delay,
+  stand_in: flag,
 };

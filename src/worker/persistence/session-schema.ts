@@ -86,6 +86,7 @@ const start = v.pipe(
     workers: upTo(),
     services: list(service, 200),
     requests: v.optional(list(v.object({ method: v.literal('POST'), path: text(200), body: jsonObject }), 1000)),
+    noInference: v.optional(v.boolean()),
     prebuilt: v.optional(v.boolean()),
     subnetSize: v.optional(v.pipe(upTo(29), v.minValue(8))),
     example: v.optional(v.picklist(EXAMPLE_NAMES)),

@@ -64,6 +64,7 @@ export function diffSnapshots(before: Snapshot, after: Snapshot): SnapshotDelta 
     ...(before.findings !== after.findings && { findings: after.findings ?? [] }),
     ...(before.commands !== after.commands && { commands: after.commands ?? NO_COMMANDS }),
     ...(before.links !== after.links && { links: after.links ?? [] }),
+    ...(before.inferredCalls !== after.inferredCalls && { inferredCalls: after.inferredCalls ?? [] }),
     ...(before.stale !== after.stale && { stale: after.stale ?? null }),
     ...(before.error !== after.error && { error: after.error }),
   };

@@ -5,7 +5,7 @@
  */
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../protocol/events.ts';
-import type { ReplayReport } from '../../protocol/replay.ts';
+import { INFERENCE_VERSION, type ReplayReport } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
 import { Replayer } from '../history/recording.ts';
 import { type Branch, TimeTravel } from '../history/time-travel.ts';
@@ -37,11 +37,13 @@ type Platform = Pick<SessionPlatform, 'wallNow' | 'turn' | 'createWorld' | 'rest
  * Throws `InvalidSessionError` if the replay takes too long or the engine fails. A different outcome is only reported.
  */
 export async function replaySavedSession(
-  session: SavedSession,
+  saved: SavedSession,
   platform: Platform,
   onProgress: (share: number) => void,
   maxMs = MAX_MS,
 ): Promise<OpenedSession> {
+  const infers = (saved.outcome?.engine ?? 1) >= INFERENCE_VERSION;
+  const session = infers ? saved : { ...saved, start: { ...saved.start, noInference: true } };
   const slices = (): Slices => new Slices(platform, onProgress, maxMs);
   try {
     const exact = await replayExactly(session, slices());

@@ -3,7 +3,7 @@
  * lock however the tab ends. Each cluster that is loaded in the tab gets an entry of its own.
  */
 import { type AutosaveSummary, hasWork } from '../../../protocol/autosave.ts';
-import type { ReplayReport } from '../../../protocol/replay.ts';
+import { INFERENCE_VERSION, type ReplayReport } from '../../../protocol/replay.ts';
 import { countUserInputs } from '../../history/ambient-clients.ts';
 import type { RecordedInput } from '../../history/recording.ts';
 import { withBookmarks } from '../saved-bookmarks.ts';
@@ -119,7 +119,8 @@ export class AutosaveWriter {
       this.#head = head;
       this.#batches = taken.batches;
       // An adapted replay has another start and other inputs, which replace the stored ones.
-      this.#hasStart = match === 'exact';
+      // So has work from before inference, whose start has been marked.
+      this.#hasStart = match === 'exact' && (session.outcome?.engine ?? 1) >= INFERENCE_VERSION;
       this.#savedInputs = match === 'exact' ? session.inputs : [];
     });
   }

@@ -1,0 +1,126 @@
+/**
+ * Keeps the wiring of stand-ins up to date. It is part of the state, so it outlasts the managers, and it is inferred again only
+ * when one of its inputs has changed.
+ *
+ * Simplified: programs know the specs of all services. With several swarms, only the one that the page shows is wired.
+ */
+import { decodeBase64Text } from '../lib/base64.ts';
+import { keep } from '../lib/keep-rows.ts';
+import type { InferredCall } from '../protocol/inferred-call.ts';
+import type { Cluster } from './cluster.ts';
+import { bestInformedManager } from './reference-manager.ts';
+import type { Container, Image } from './runtime/container.ts';
+import { findInRegistry, parseReference } from './runtime/registry.ts';
+import type { SeenServer, ServiceFacts, Wiring, WiringSource } from './runtime/wiring.ts';
+import type { Config, Service } from './store/objects.ts';
+import type { StoreEvent, StoreReader } from './store/store.ts';
+
+export interface InferenceState {
+  wiring: Wiring;
+  calls: readonly InferredCall[];
+  /** By service id. */
+  seen: Record<string, SeenServer>;
+}
+
+export function initialInference(): InferenceState {
+  return { wiring: {}, calls: [], seen: {} };
+}
+
+const SERVICE_ID = 'com.docker.swarm.service.id';
+const configTexts = new WeakMap<Config, string>();
+
+export class Inference implements WiringSource {
+  readonly state: InferenceState;
+  private readonly cluster: Cluster;
+
+  constructor(cluster: Cluster, state: InferenceState) {
+    this.cluster = cluster;
+    this.state = state;
+    cluster.kernel.on<{ machine: string; id: string }>('runtime.addressed', ({ machine, id }) =>
+      cluster.machine(machine)?.runtime.deliver(id, { kind: 'addressed' }),
+    );
+  }
+
+  /** Takes the changes that the leader has applied. */
+  storeChanged(events: readonly StoreEvent[]): void {
+    const changesSpec = ({ action, object, old }: StoreEvent): boolean =>
+      object.kind === 'service' && (action !== 'update' || object.spec !== (old as Service).spec);
+    if (events.some(changesSpec)) this.refresh();
+  }
+
+  serves({ config, listening }: Container, port: number | null): void {
+    const id = config.labels[SERVICE_ID];
+    if (id === undefined) return;
+    const known = this.state.seen[id];
+    const isStandIn = port === null || (known?.isStandIn === true && known.image === config.image);
+    // A server that begins with another port has been reconfigured.
+    const isOther = port !== null && listening.length === 1 && known?.ports[0] !== port;
+    const ports = [...new Set([...(isOther ? [] : (known?.ports ?? [])), ...(port === null ? [] : [port])])];
+    this.state.seen[id] = keep(known, { image: config.image, isStandIn, ports });
+    if (this.state.seen[id] !== known) this.refresh();
+  }
+
+  refresh(): void {
+    const { cluster, state } = this;
+    const manager = cluster.start.noInference ? null : bestInformedManager(cluster.machines);
+    if (!manager?.isLeading) return;
+    const { store } = manager;
+    for (const id in state.seen) if (!store.get('service', id)) delete state.seen[id];
+    const facts = Array.from(store.all('service'), (service) => this.factsOf(service, store));
+    const before = state.wiring;
+    state.wiring = keep(before, cluster.library.inferWiring(facts, before));
+    if (state.wiring === before && state.calls.every(({ to }) => store.get('service', to))) return;
+    state.calls = keep(state.calls, shownCalls(state.wiring, store));
+    const hasNewPort = (id: string): boolean =>
+      state.wiring[id]!.ports.some((port) => !before[id]?.ports.includes(port));
+    this.announce(new Set(Object.keys(state.wiring).filter(hasNewPort)));
+  }
+
+  /** Tells running tasks of new ports. That is an event of its own, because a program may be in the middle of a step. */
+  private announce(services: ReadonlySet<string>): void {
+    for (const machine of services.size > 0 ? this.cluster.machines : [])
+      for (const { id, config, processes } of machine.containers())
+        if (processes.length > 0 && services.has(config.labels[SERVICE_ID] ?? ''))
+          this.cluster.kernel.schedule(0, 'runtime.addressed', machine.name, { machine: machine.name, id });
+  }
+
+  private factsOf(service: Service, store: StoreReader): ServiceFacts {
+    const { image, configs, mounts } = service.spec.task.container;
+    return {
+      service,
+      dependsOn: this.cluster.commands.deployed.find(({ id }) => id === service.id)?.dependsOn ?? [],
+      seen: this.state.seen[service.id],
+      image: () => this.imageNamed(image),
+      files: () => [
+        ...configs.flatMap(({ id }) => store.get('config', id) ?? []).map(textOf),
+        ...mounts.flatMap(({ type, source }) => (type === 'bind' ? this.boundTexts(source) : [])),
+      ],
+    };
+  }
+
+  private imageNamed(name: string): Image | null {
+    const { machines, library } = this.cluster;
+    const reference = parseReference(name);
+    const published = reference && findInRegistry(library, machines[0]!.runtime.state.registry, reference);
+    return published ?? machines.map(({ runtime }) => runtime.images.find(name)).find(Boolean) ?? null;
+  }
+
+  private boundTexts(source: string): string[] {
+    const files = this.cluster.machines.flatMap(({ runtime }) => Object.values(runtime.state.bound[source] ?? {}));
+    return [...new Set(files.flatMap(({ text }) => text ?? []))];
+  }
+}
+
+function textOf(config: Config): string {
+  if (!configTexts.has(config)) configTexts.set(config, decodeBase64Text(config.spec.data));
+  return configTexts.get(config)!;
+}
+
+/** A call to a service that has been removed is still made, but has no arrow. */
+function shownCalls(wiring: Wiring, store: StoreReader): InferredCall[] {
+  return Object.entries(wiring).flatMap(([from, { calls }]) =>
+    calls.flatMap(({ to, host, port, path, source, isOff, isPrevious }) =>
+      source && !isPrevious && store.get('service', to) ? { from, to, host, port, path, source, isOff } : [],
+    ),
+  );
+}

@@ -1,0 +1,66 @@
+/** The ports on which a definition expects its own server. */
+import type { ContainerConfig } from '../../engine/runtime/container.ts';
+
+/** `DB_PORT` and the like name another server's port. */
+const PORT_VARIABLE = /^(?:PORT|(?:\w+_)?(?:HTTP|APP|LISTEN|WEB)_PORT|SERVER_PORT)=(\d+)$/;
+
+/** Returns the ports that a server's own arguments, variables and health check name. */
+export function configuredPorts(config: Pick<ContainerConfig, 'env' | 'health'>, argv: readonly string[]): number[] {
+  return [
+    ...portsInArguments(argv),
+    ...config.env.flatMap((entry) => Number(PORT_VARIABLE.exec(entry)?.[1] ?? 0) || []),
+    ...portsInHealthCheck(config),
+  ].filter(isPort);
+}
+
+export const isPort = (port: number): boolean => port > 0 && port < 65_536;
+
+/** The labels of Traefik 1 to 3, Docker Flow Proxy, Interlock and Prometheus, and the variables of nginx-proxy and dockercloud/haproxy. */
+const PORT_SETTING =
+  /^(traefik\.(?!udp\.).*port|com\.df\.(port|scrapePort)(\.\d+)?|com\.docker\.lb\.port|prometheus[\w.-]*port|VIRTUAL_PORT|SERVICE_PORTS)$/i;
+
+/** Returns the ports to which a service's labels and variables direct a proxy. */
+export function proxiedPorts(labels: Readonly<Record<string, string>>, env: readonly string[]): number[] {
+  const settings = [...Object.entries(labels), ...env.map((entry) => entry.split('='))];
+  return settings
+    .flatMap(([key = '', value = '']) => {
+      if (PORT_SETTING.test(key)) return value.split(',');
+      return (/^caddy/.test(key) && /\bupstreams\b[^}]*?(\d+)\s*\}\}/.exec(value)?.[1]) || [];
+    })
+    .map(Number)
+    .filter(isPort);
+}
+
+/** `python -m http.server 8000`, `php -S 0.0.0.0:8000`, `--entrypoints.web.address=:80`, `--port=3000` */
+function portsInArguments(argv: readonly string[]): number[] {
+  if (argv.at(-1) === 'http.server') return [8000];
+  // Traefik's dashboard.
+  const isInsecure = argv.includes('--api.insecure') || argv.includes('--api.insecure=true');
+  const named = argv.slice(1).flatMap((word) => Number(/^(?:.*:|-.*port=)?(\d{2,5})$/.exec(word)?.[1] ?? 0) || []);
+  return isInsecure ? [...named, 8080] : named;
+}
+
+const CLIENT_PORTS: readonly (readonly [RegExp, number])[] = [
+  [/\b(pg_isready|psql)\b/, 5432],
+  [/\b(mysql|mariadb)/, 3306],
+  [/\b(redis|valkey)-cli\b/, 6379],
+  [/\bmongo(sh)?\b/, 27017],
+  [/\brabbitmq/, 5672],
+  [/\bcqlsh\b|\bnodetool\b/, 9042],
+  [/\bkafka-/, 9092],
+  [/https:\/\/[^/:\s]+(?![^/\s]*:)/, 443],
+  [/(localhost|127\.0\.0\.1)(\/|\s*$|\s+\D)/, 80],
+];
+
+function portsInHealthCheck({ health, env }: Pick<ContainerConfig, 'env' | 'health'>): number[] {
+  const test = (health?.test ?? [])
+    .join(' ')
+    .replace(/\$\{?(\w+)(?::-(\w+))?\}?/g, (_, name: string, fallback = '') => {
+      return env.findLast((entry) => entry.startsWith(`${name}=`))?.slice(name.length + 1) ?? fallback;
+    });
+  const named = test.matchAll(/(?:[\w\])]:|(?:localhost|\.0\.[01])[ /]|\s-[pP] ?|--port[= ])(\d{2,5})\b/g);
+  return [
+    ...Array.from(named, ([, port]) => Number(port)),
+    ...CLIENT_PORTS.flatMap(([pattern, port]) => (pattern.test(test) ? port : [])),
+  ];
+}
