@@ -140,8 +140,9 @@ class Swarm {
 
   /** Only a server whose answer can tell of a failure behind it gets a request. The others get a connection. */
   private pathFor(target: ServiceFacts, { scheme, path }: Address, port: number): string | null {
-    const { isStandIn, relays } = this.serverOf(target);
-    if (isStandIn) return '/';
+    const { isStandIn, relays, behaviour } = this.serverOf(target);
+    const mayCall = mentionsOf(containerOf(target)).length + target.dependsOn.length > 0 || behaviour.calls?.length;
+    if (isStandIn) return mayCall || !NOT_HTTP.has(port) ? '/' : null;
     const isPlain = scheme === 'http' || (scheme === '' && !NOT_HTTP.has(port) && port % 1000 !== 443);
     return relays && isPlain ? path : null;
   }

@@ -9,6 +9,7 @@ import { behaviourOf } from '../../lib/behaviour/labels.ts';
 import type { Dependency } from '../../lib/behaviour/settings.ts';
 import { metadataOfImage } from '../catalogue/metadata.ts';
 import { configuredPorts, isPort } from '../inference/own-ports.ts';
+import { GATEWAYS } from '../proxies/nginx/directives.ts';
 import { HEALTH_PATH, reportFailure } from './dependency-calls.ts';
 import { RELAY_PORT, relayResponse, socketMounts } from './docker-socket.ts';
 import { endsOnSignal, exposedPorts, imageName, imageParts, pathOf, served, withoutBody } from './http-server.ts';
@@ -42,8 +43,8 @@ export const standIn: Program<StandInState> = {
   addressed: openAddressedPorts,
   request(context, state, incoming) {
     const { request, connection } = incoming;
-    const isServed = request.protocol === 'http' && !request.isCheck && !HEALTH_PATH.test(pathOf(incoming));
-    const calls = isServed ? startCalls(context, incoming, `${connection}/`) : [];
+    const isPage = request.protocol === 'http' ? !HEALTH_PATH.test(pathOf(incoming)) : GATEWAYS.includes(request.body);
+    const calls = isPage && !request.isCheck ? startCalls(context, incoming, `${connection}/`) : [];
     if (calls.length > 0) state.waiting[connection] = { incoming, calls, left: calls.length };
     else respond(context, incoming, responseTo(context, incoming));
   },

@@ -108,7 +108,7 @@ function act(context: ProgramContext, site: Site, visit: Visit, outcome: Outcome
       { ...visit, gateway: outcome.protocol },
       outcome.address,
       80,
-      textRequest(outcome.protocol),
+      gatewayRequest(outcome.protocol, visit.incoming.request),
     );
   if (outcome.kind === 'content') {
     const headers = { 'Content-Type': outcome.type, Connection: 'keep-alive' };
@@ -305,7 +305,7 @@ export function upstreamAnswered(context: ProgramContext, site: Site, proxied: P
   const conditions = given.length > 0 ? given : ['error', 'timeout'];
   const problem = problemOf(proxied, result);
   if (result.ok && problem === null) {
-    const response = proxied.gateway ? gatewayPage(proxied) : result.response;
+    const response = proxied.gateway && result.response.status !== 502 ? gatewayPage(proxied) : result.response;
     if (peer) peer.fails = 0;
     if (conditions.includes(`http_${response.status}`) && tryNext(context, site, proxied)) return;
     if (isStream(proxied))
@@ -325,6 +325,11 @@ export function upstreamAnswered(context: ProgramContext, site: Site, proxied: P
     conditions.includes(isTimeout ? 'timeout' : 'error') && !setting(scope, 'proxy_next_upstream').includes('off');
   if (isSafe && isRetried && tryNext(context, site, proxied)) return;
   act(context, site, proxied, { kind: 'status', status: isTimeout ? 504 : 502 });
+}
+
+/** Keeps what a stand-in needs to know about the way that a request has come. */
+function gatewayRequest(protocol: string, { headers, isCheck }: AppRequest): AppRequest {
+  return { ...textRequest(protocol), ...(headers.Via && { headers }), ...(isCheck && { isCheck }) };
 }
 
 /** Simplified: an application server only has to accept the connection. No script runs. */
