@@ -1,0 +1,22 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { connect } from './page-calls.ts';
+
+// Both samples hold the same commands: a front end, an API, and a cache that is scaled to 0.
+test.each([
+  ['before-inference.json', 0, '200'],
+  ['inference.json', 2, '502'],
+])('%s opens as it was saved, also after it is saved again', async (name, calls, status) => {
+  let file = readFileSync(new URL(`../testdata/saved-v2/${name}`, import.meta.url), 'utf8');
+  for (let round = 0; round < 2; round++) {
+    const call = connect();
+    expect(await call({ call: 'open', moment: { file } })).toMatchObject({
+      failure: null,
+      replay: { differences: [] },
+    });
+    expect((await call({ call: 'snapshot' })).snapshot.inferredCalls).toHaveLength(calls);
+    const command = "curl -s -o /dev/null -w '%{http_code}' localhost:8080";
+    expect((await call({ call: 'run', host: 'node1', command })).result.screen.join('')).toBe(status);
+    ({ file } = await call({ call: 'share', lens: 'overview' }));
+  }
+});
