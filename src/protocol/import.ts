@@ -28,7 +28,18 @@ export interface ImportRequest {
  * | `driver` | the volume driver or NFS server | `shared`, `separate` or `missing` |
  * | `hardware` | the property of the nodes, such as `memory` | its value |
  */
-export type AssumptionKind = 'variable' | 'file' | 'external' | 'bind' | 'label' | 'hostname' | 'driver' | 'hardware';
+export type AssumptionKind = (typeof ASSUMPTION_KINDS)[number];
+
+export const ASSUMPTION_KINDS = [
+  'variable',
+  'file',
+  'external',
+  'bind',
+  'label',
+  'hostname',
+  'driver',
+  'hardware',
+] as const;
 
 /** Something that the stack needs and its files do not contain. */
 export interface Assumption {
@@ -49,4 +60,8 @@ export interface ImportedStack {
   /** Keys of `Start.files`, in the order of `docker stack deploy -c`. */
   stackFiles: readonly string[];
   assumptions: readonly Assumption[];
+  /** The keys of `Start.files` that the user gave. The others were supplied. */
+  ownFiles: readonly string[];
+  /** The rest of the request. Its `text` is only the description of the swarm. */
+  request: Omit<ImportRequest, 'files' | 'stackFiles'>;
 }

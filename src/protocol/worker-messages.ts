@@ -309,4 +309,6 @@ export interface ImportPlan {
   command?: string;
   /** Everything that was left out, changed or made up. */
   notes: string[];
+  /** If the files hold several stacks: each as a value for `ImportRequest.stackFiles`, the likeliest first. */
+  candidates?: string[][];
 }

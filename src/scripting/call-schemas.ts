@@ -185,7 +185,15 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   'make-fit': { task: text, machine: text },
   'failure-test': {},
   'watch-experiment': { id: text },
-  'read-import': { text: v.optional(v.string()) },
+  'read-import': {
+    text: v.optional(text),
+    files: v.optional(texts),
+    stackFiles: v.optional(v.array(text)),
+    name: v.optional(text),
+    nodes: v.optional(only({ managers: whole(), workers: whole() })),
+    seed: v.optional(whole(Number.MIN_SAFE_INTEGER)),
+    choices: v.optional(texts),
+  },
   share: { lens: text, marks: v.optional(marks) },
   open: {
     moment: v.union([only({ link: text }), only({ file: text }), only({ kept: v.array(text) }), only({ copy: text })]),

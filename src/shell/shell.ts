@@ -26,6 +26,21 @@ export interface ShellIo {
 
 export const HOME = '/home/docker';
 
+/** The variables that a new shell exports. */
+export function loginEnvironment(host: string): ReadonlyMap<string, string> {
+  return new Map([
+    ['HOME', HOME],
+    ['HOSTNAME', host],
+    ['LANG', 'C.UTF-8'],
+    ['LOGNAME', 'docker'],
+    ['PATH', '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'],
+    ['PWD', HOME],
+    ['SHELL', '/bin/bash'],
+    ['TERM', 'xterm-256color'],
+    ['USER', 'docker'],
+  ]);
+}
+
 export class Shell {
   readonly host: HostContext;
   readonly state: ShellState;
@@ -46,18 +61,7 @@ export class Shell {
     this.#programs = new Map([...tools, ...programs]);
     this.state = like ? like.state.fork() : new ShellState(HOME);
     host.files.makeDirectory(HOME);
-    const environment: [string, string][] = [
-      ['HOME', HOME],
-      ['HOSTNAME', host.name],
-      ['LANG', 'C.UTF-8'],
-      ['LOGNAME', 'docker'],
-      ['PATH', '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'],
-      ['PWD', HOME],
-      ['SHELL', '/bin/bash'],
-      ['TERM', 'xterm-256color'],
-      ['USER', 'docker'],
-    ];
-    if (!like) for (const [name, value] of environment) this.state.set(name, value, true);
+    if (!like) for (const [name, value] of loginEnvironment(host.name)) this.state.set(name, value, true);
     const devices = new DeviceFiles(host);
     this.#interpreter = new Interpreter(
       {

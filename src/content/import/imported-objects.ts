@@ -47,6 +47,7 @@ export function importedObjects(
 export function placeholders(
   names: Record<'networks' | 'secrets' | 'configs', readonly string[]>,
   notes: string[],
+  contentOf: (kind: 'secret' | 'config', name: string) => string = (_, name) => `contents of ${name}`,
 ): StartRequest[] {
   const [networkNames, secretNames, configNames] = [names.networks, names.secrets, names.configs].map((all) =>
     all.join(', '),
@@ -57,15 +58,15 @@ export function placeholders(
     );
   if (secretNames) notes.push(t`Docker does not reveal secrets, so these get placeholder values: ${secretNames}.`);
   if (configNames) notes.push(t`These configs were not described, so they get placeholder contents: ${configNames}.`);
-  const file = (name: string): Fields => ({
+  const file = (kind: 'secret' | 'config', name: string): Fields => ({
     Name: name,
-    Data: encodeBase64(utf8Bytes(`contents of ${name}`)),
+    Data: encodeBase64(utf8Bytes(contentOf(kind, name))),
     Labels: {},
   });
   return [
     ...names.networks.map((name) => post('/networks/create', { Name: name, Driver: 'overlay', Attachable: true })),
-    ...names.secrets.map((name) => post('/secrets/create', file(name))),
-    ...names.configs.map((name) => post('/configs/create', file(name))),
+    ...names.secrets.map((name) => post('/secrets/create', file('secret', name))),
+    ...names.configs.map((name) => post('/configs/create', file('config', name))),
   ];
 }
 

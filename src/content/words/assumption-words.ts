@@ -6,11 +6,11 @@ import type { Assumption } from '../../protocol/import.ts';
 export function describeAssumption({ kind, name, value }: Assumption): string {
   switch (kind) {
     case 'variable':
-      return t`The variable ${name} is "${value}".`;
+      return value === '' ? t`The variable ${name} is empty.` : t`The variable ${name} is "${value}".`;
     case 'file':
-      return t`The file ${name} has placeholder content.`;
+      return t`The file ${name} was not among your files, so its content is assumed.`;
     case 'external':
-      return t`The external ${name} exists.`;
+      return describeExternal(name);
 
     case 'bind':
       return t`${name} exists on every node.`;
@@ -23,4 +23,13 @@ export function describeAssumption({ kind, name, value }: Assumption): string {
     case 'hardware':
       return t`The nodes' ${name} is ${value}.`;
   }
+}
+
+function describeExternal(kindAndName: string): string {
+  const [kind] = kindAndName.split(' ');
+  const name = kindAndName.slice(kindAndName.indexOf(' ') + 1);
+  if (kind === 'network') return t`The external network ${name} exists, as an overlay network.`;
+  if (kind === 'secret') return t`The external secret ${name} exists, and its content is assumed.`;
+  if (kind === 'config') return t`The external config ${name} exists, and its content is assumed.`;
+  return t`The external volume ${name} is a local volume, so each node has its own.`;
 }

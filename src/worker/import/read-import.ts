@@ -1,65 +1,103 @@
 /**
- * Turns pasted text into a scenario and tries it on a separate cluster, so that the running one is replaced only by
- * something that works, and every difference can be named beforehand.
+ * Turns pasted text or chosen files into a scenario and tries it on a separate cluster, so that the running one is
+ * replaced only by something that works, and every difference can be named beforehand.
  */
 import { t } from '@lingui/core/macro';
-import { composeText } from '../../content/import/compose-text.ts';
 import { problemsInCopy } from '../../content/import/problems-in-copy.ts';
 import { readDockerOutput } from '../../content/import/read-docker-output.ts';
 import { scenarioFromDocker } from '../../content/import/scenario-from-docker.ts';
 import { hostsNamed } from '../../content/scenarios/scenarios.ts';
-import type { ImportRequest } from '../../protocol/import.ts';
-import type { Start } from '../../protocol/start.ts';
+import { ASSUMPTION_KINDS, type ImportRequest } from '../../protocol/import.ts';
+import { MAX_HOSTS, type Start } from '../../protocol/start.ts';
 import type { ImportPlan } from '../../protocol/worker-messages.ts';
 import { CallError, type SessionPlatform } from '../platform.ts';
 import type { World } from '../simulation/world.ts';
 import { WorldDriver } from '../simulation/world-driver.ts';
 import { CommandRunner } from '../terminals/command-runner.ts';
-import { DEPLOY_COMMAND, withComposeFile } from './scenario-from-compose.ts';
+import { type Project, readProject } from './project.ts';
+import { MAX_FILE } from './project-files.ts';
+import { refusalAt } from './refusal.ts';
+import { scenarioForStack } from './scenario-for-stack.ts';
 
-const MAX_COMPOSE_FILE = 500_000;
 const DEPLOY_SECONDS = 60;
 const SETTLING_TIME = 15_000_000;
 /** Wide enough that no message of the deployment is wrapped. */
 const COLUMNS = 2000;
 
-/** Throws a `CallError` with the cause if the text cannot be imported. */
-export async function readImport({ text = '' }: ImportRequest, platform: SessionPlatform): Promise<ImportPlan> {
-  const notes: string[] = [];
-  const compose = composeText(text);
-  if (!compose) {
-    const start = describedSwarm(text, notes);
-    notes.push(...problemsIn(platform.createWorld(start)));
-    return { start, notes };
-  }
-  if (compose.file.length > MAX_COMPOSE_FILE)
-    throw new CallError(t`The Compose file is longer than ${MAX_COMPOSE_FILE} characters.`);
-  const swarm = readDockerOutput(compose.rest).ok ? describedSwarm(compose.rest, notes) : defaultSwarm();
-  const start = withComposeFile(swarm, compose.file, notes);
-  const world = platform.createWorld(start);
-  const driver = new WorldDriver(world, { turn: () => platform.turn() });
-  const runner = new CommandRunner(driver, start.hosts, start.files);
-  const { exit, screen } = await runner.run(start.hosts[0]!.name, DEPLOY_COMMAND, COLUMNS, DEPLOY_SECONDS);
-  const messages = screen.filter((line) => !/^(Creating |Since --detach=false |In a future release|$)/.test(line));
-  if (exit !== 0) {
-    const reason = messages.join('\n').replace(/\bline (\d+)/g, (_, line) => `line ${Number(line) + compose.offset}`);
-    throw new CallError(t`Docker cannot deploy this Compose file: ${reason}`);
-  }
-  await driver.advance(world.now + SETTLING_TIME);
-  return { start, command: DEPLOY_COMMAND, notes: [...notes, ...messages, ...problemsIn(world)] };
+type Platform = Pick<SessionPlatform, 'createWorld' | 'turn'>;
+
+/** A plan, and the cluster on which it was tried. A stack has been deployed there for 15 seconds. */
+export interface ImportTrial {
+  plan: ImportPlan;
+  world: World;
+  /** Its `driver` advances `world`. */
+  runner: CommandRunner;
 }
 
-function defaultSwarm(): Start {
+/** Throws a `CallError` with the cause if the request cannot be imported. */
+export async function readImport(request: ImportRequest, platform: Platform): Promise<ImportPlan> {
+  return (await tryImport(request, platform)).plan;
+}
+
+/** As `readImport`, for callers that go on with the trial's cluster. */
+export async function tryImport(request: ImportRequest, platform: Platform): Promise<ImportTrial> {
+  checkChoices(request);
+  const notes: string[] = [];
+  const project = readProject(request);
+  const description = project ? project.swarm : (request.text ?? '');
+  const isDescribed = !project || (description !== '' && !request.nodes);
+  const base = isDescribed ? describedSwarm(description, notes) : plainSwarm(request);
+  const swarm = { ...base, seed: request.seed ?? base.seed };
+  const stack = project && scenarioForStack(swarm, project, request, isDescribed && describesNodes(description));
+  const start = stack?.start ?? swarm;
+  const world = platform.createWorld(start);
+  const runner = new CommandRunner(new WorldDriver(world, { turn: () => platform.turn() }), start.hosts, start.files);
+  if (!stack) return { plan: { start, notes: [...notes, ...problemsIn(world)] }, world, runner };
+  const { command } = stack;
+  const { exit, screen } = await runner.run(start.hosts[0]!.name, command, COLUMNS, DEPLOY_SECONDS);
+  const messages = screen.filter((line) => !/^(Creating |Since --detach=false |In a future release|$)/.test(line));
+  if (exit !== 0) throw refusedDeployment(project, start.imported!.name, messages.at(-1) ?? '');
+  await runner.driver.advance(world.now + SETTLING_TIME);
+  notes.push(...stack.notes, ...messages, ...problemsIn(world));
+  const { candidates } = project;
+  return { plan: { start, command, notes, ...(candidates.length > 1 && { candidates }) }, world, runner };
+}
+
+/** A choice for an assumption that is no longer made does no harm, because one choice can make another unnecessary. */
+function checkChoices({ choices = {} }: ImportRequest): void {
+  for (const [id, value] of Object.entries(choices)) {
+    if (!ASSUMPTION_KINDS.some((kind) => id.startsWith(`${kind}:`)))
+      throw new CallError(t`"${id}" is not the id of an assumption, such as "variable:TAG".`);
+    if (value.length > MAX_FILE) throw new CallError(t`The value for ${id} is longer than ${MAX_FILE} characters.`);
+  }
+}
+
+function refusedDeployment(project: Project, stack: string, message: string): CallError {
+  const [, kind, name = ''] = /\b(service|network|secret|config) "?([\w.-]+)/.exec(message) ?? [];
+  const key = name.startsWith(`${stack}_`) ? name.slice(stack.length + 1) : name;
+  return refusalAt(project, kind ? [`${kind}s`, key] : [], message);
+}
+
+function plainSwarm({ nodes = { managers: 3, workers: 2 } }: ImportRequest): Start {
+  const { managers, workers } = nodes;
+  if (![managers, workers].every(Number.isInteger) || managers < 1 || workers < 0 || managers + workers > MAX_HOSTS)
+    throw new CallError(t`A swarm needs at least one manager, and can have at most ${MAX_HOSTS} nodes here.`);
+  const hosts = hostsNamed(managers + workers);
   return {
     name: 'pasted',
     title: t`Imported stack`,
     seed: 41,
     profile: 'docker',
-    hosts: hostsNamed(5),
-    managers: 3,
-    workers: 2,
+    hosts,
+    managers,
+    workers,
     services: [],
   };
+}
+
+function describesNodes(text: string): boolean {
+  const read = readDockerOutput(text);
+  return read.ok && read.objects.nodes.length > 0;
 }
 
 function describedSwarm(text: string, notes: string[]): Start {

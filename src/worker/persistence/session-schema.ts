@@ -8,6 +8,7 @@ import type { Micros } from '../../protocol/events.ts';
 import { isFaultKind } from '../../protocol/fault-checks.ts';
 import { FIREWALL_OPTIONS, UFW_ACTIONS } from '../../protocol/firewall.ts';
 import { SWARM_PARTS } from '../../protocol/host-files.ts';
+import { ASSUMPTION_KINDS } from '../../protocol/import.ts';
 import { MAX_DECISIONS, MAX_DRAW_POSITION } from '../../protocol/replay.ts';
 import { EXAMPLE_NAMES, MAX_HOSTS } from '../../protocol/start.ts';
 import { jsonObject } from '../../protocol/untrusted.ts';
@@ -72,6 +73,30 @@ const service = v.object({
   publish: v.optional(v.array(v.object({ published: upTo(65_535), target: upTo(65_535) }))),
 });
 
+const texts = v.array(v.string());
+const textsByKey = valuesOf(v.array(text(1_000_000)));
+
+const imported = v.object({
+  name,
+  stackFiles: texts,
+  ownFiles: texts,
+  assumptions: v.array(
+    v.object({
+      ...v.entriesFromList(['id', 'name', 'value'], v.string()),
+      kind: v.picklist(ASSUMPTION_KINDS),
+      options: v.optional(texts),
+      services: texts,
+    }),
+  ),
+  request: v.object({
+    text: v.optional(v.string()),
+    name: v.optional(v.string()),
+    nodes: v.optional(v.object({ managers: count(), workers: count() })),
+    seed: v.optional(v.pipe(v.number(), v.safeInteger())),
+    choices: v.optional(textsByKey),
+  }),
+});
+
 const start = v.pipe(
   v.object({
     name: text(200),
@@ -89,7 +114,8 @@ const start = v.pipe(
     prebuilt: v.optional(v.boolean()),
     subnetSize: v.optional(v.pipe(upTo(29), v.minValue(8))),
     example: v.optional(v.picklist(EXAMPLE_NAMES)),
-    files: v.optional(valuesOf(v.array(text(1_000_000)))),
+    files: v.optional(textsByKey),
+    imported: v.optional(imported),
     decisions: v.optional(decisions),
     watched: v.optional(v.never()),
   }),
@@ -173,7 +199,6 @@ const fileChange = v.variant('kind', [
   v.object({ kind: v.literal('bridge-delete'), device: text(200) }),
 ]);
 
-const texts = v.array(v.string());
 const command = text(200);
 const commandReport = v.variant('is', [
   v.object({

@@ -14,6 +14,7 @@ import { defaultLink, type Snapshot } from '../../protocol/snapshot.ts';
 import type { StartHost } from '../../protocol/start.ts';
 import { CancelSource } from '../../shell/os/cancel.ts';
 import { createHostFiles, MemoryFiles, type MemoryFilesData } from '../../shell/os/memory-files.ts';
+import { resolvePath } from '../../shell/os/paths.ts';
 import { TextInput } from '../../shell/os/streams.ts';
 import type {
   Completer,
@@ -177,8 +178,8 @@ export class CommandRunner {
   #fillHome(files: FileSystem): void {
     for (const [file, text] of Object.entries(this.#homeFiles)) {
       // A scenario's file may have the name of an example's directory.
-      files.remove(`${HOME}/${file}`);
-      files.write(`${HOME}/${file}`, text);
+      files.remove(resolvePath(HOME, file));
+      files.write(resolvePath(HOME, file), text);
     }
   }
 

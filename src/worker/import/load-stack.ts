@@ -1,0 +1,104 @@
+/** Loads a project's stack as `docker stack deploy` will, with the variables and files that it lacks. */
+import { t } from '@lingui/core/macro';
+import { convertService } from '../../cli/compose/convert-service.ts';
+import { loadStackFiles } from '../../cli/compose/load.ts';
+import type { LoadContext, SourceFile } from '../../cli/compose/load-context.ts';
+import { forbiddenProperties } from '../../cli/compose/property-notes.ts';
+import { readYaml } from '../../cli/compose/read-yaml.ts';
+import type { StackFile } from '../../cli/compose/stack-file.ts';
+import type { Lookup } from '../../cli/compose/substitute.ts';
+import { isMapping } from '../../cli/compose/value.ts';
+import { parsed } from '../../cli/flags/flag.ts';
+import { validateImage } from '../../lib/image-reference.ts';
+import type { ServiceSpec } from '../../protocol/engine-api.ts';
+import type { Assumption } from '../../protocol/import.ts';
+import { CallError } from '../platform.ts';
+import type { Project } from './project.ts';
+import { type Files, folderOf, keyOf } from './project-files.ts';
+import { refusal, refusalAt } from './refusal.ts';
+import { stackName } from './stack-name.ts';
+import { supplyFiles } from './supply-files.ts';
+import { type SuppliedVariables, supplyVariables, type VariableSources } from './supply-variables.ts';
+
+export interface LoadedStack {
+  name: string;
+  stack: StackFile;
+  /** Without their secrets and configs, which have no ids yet. */
+  specs: ServiceSpec[];
+  variables: SuppliedVariables;
+  suppliedFiles: Assumption[];
+}
+
+/** Throws a `CallError` that names the file and line if Docker's client refuses the stack. */
+export function loadStack(project: Project, shell: Lookup, choices: VariableSources['choices']): LoadedStack {
+  const sources = project.stackFiles.map((file) => parseStackFile(project, file));
+  try {
+    return loadWith(project, sources, { shell, choices, usesExample: true });
+  } catch (error) {
+    if (!(error instanceof CallError)) throw error;
+    // An example may hold instructions instead of values, such as `PORT=<your port>`.
+    return loadWith(project, sources, { shell, choices, usesExample: false });
+  }
+}
+
+function parseStackFile(project: Project, name: string): SourceFile {
+  const yaml = readYaml(project.files.get(name)!);
+  if (!yaml.ok) throw refusal(project, name, yaml.message);
+  if (!isMapping(yaml.value)) throw refusal(project, name, 'top-level object must be a mapping');
+  for (const [key, note] of forbiddenProperties([yaml.value])) {
+    const message = `Compose file contains unsupported options: ${key}: ${note}`;
+    throw refusal(
+      project,
+      name,
+      message,
+      (positions) => positions.ofServiceKey(key)[0] ?? positions.ofWords(`"${key}:"`, []),
+    );
+  }
+  return { name, config: yaml.value };
+}
+
+function loadWith(project: Project, sources: readonly SourceFile[], from: VariableSources): LoadedStack {
+  const variables = supplyVariables(
+    project,
+    sources.map(({ config }) => config),
+    from,
+  );
+  const folder = folderOf(project.stackFiles[0]!);
+  const load = (files: Files): StackFile =>
+    loadOrRefuse(project, sources, {
+      workingDirectory: folder,
+      lookup: (name) => from.shell(name) ?? variables.values.get(name),
+      readFile: (path) => parsed(files.get(keyOf(path)) ?? ''),
+      // The trial deployment prints the warnings.
+      warn: () => {},
+    });
+  const suppliedFiles = supplyFiles(load(project.files), project.files, folder, from.choices);
+  const stack = load(new Map([...project.files, ...suppliedFiles.map(({ name, value }) => [name, value] as const)]));
+  if (stack.services.size === 0) throw refusal(project, project.stackFiles[0]!, t`The file defines no service.`);
+  const keys = [stack.services, stack.networks, stack.secrets, stack.configs].flatMap((objects) => [...objects.keys()]);
+  const name = stackName(
+    project.source,
+    keys.reduce((longest, key) => Math.max(longest, key.length), 0),
+  );
+  return { name, stack, specs: specsOf(project, name, stack), variables, suppliedFiles };
+}
+
+/** The file at fault is the first one that the loader cannot add to those before it. */
+function loadOrRefuse(project: Project, sources: readonly SourceFile[], context: LoadContext): StackFile {
+  const stack = loadStackFiles(sources, context);
+  if (stack.ok) return stack.value;
+  const { name } = sources.find((_, at) => !loadStackFiles(sources.slice(0, at + 1), context).ok)!;
+  throw refusal(project, name, stack.message);
+}
+
+function specsOf(project: Project, stackName: string, stack: StackFile): ServiceSpec[] {
+  return [...stack.services].map(([name, service]) => {
+    const image = service.image === '' ? 'no image specified' : validateImage(service.image);
+    if (image !== null)
+      throw refusalAt(project, ['services', name, 'image'], `invalid image reference for service ${name}: ${image}`);
+    const plain = { ...service, credential_spec: { ...service.credential_spec, config: '' } };
+    const spec = convertService(stackName, name, plain, stack, { secrets: [], configs: [] });
+    if (!spec.ok) throw refusalAt(project, ['services', name], `service ${name}: ${spec.message}`);
+    return spec.value;
+  });
+}

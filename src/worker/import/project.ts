@@ -1,0 +1,71 @@
+/** Works out from a request which stack is meant: its files, its name, and the text that describes its swarm. */
+import { t } from '@lingui/core/macro';
+import { isYaml } from '../../cli/compose/check-text.ts';
+import { composeText } from '../../content/import/compose-text.ts';
+import { readDockerOutput } from '../../content/import/read-docker-output.ts';
+import type { ImportRequest } from '../../protocol/import.ts';
+import { CallError } from '../platform.ts';
+import { findStacks } from './find-stacks.ts';
+import { commonFolder, type Files, keyOfGiven, readGivenFiles } from './project-files.ts';
+import { stackName } from './stack-name.ts';
+
+const MAX_STACK_FILE = 500_000;
+
+export interface Project {
+  files: Files;
+  /** Keys of `files`, in the order of `-c`. */
+  stackFiles: readonly string[];
+  /** The path or address after which the stack is named. */
+  source: string;
+  /** Docker's output about the swarm, or empty. */
+  swarm: string;
+  /** Present if the stack file was cut out of pasted text: the number of lines before it. */
+  offset?: number;
+  candidates: string[][];
+}
+
+/** Returns null if the request is only text without a Compose file. */
+export function readProject(request: ImportRequest): Project | null {
+  const { text = '', name } = request;
+  const given = readGivenFiles(request.files ?? {});
+  const pasted = composeText(text);
+  if (!pasted && given.size === 0) return null;
+  if (!pasted) return checked({ ...fromFiles(given, request), swarm: text.trim() === '' ? '' : text });
+  const source = name ?? 'pasted';
+  const file = `${stackName(source, 0)}.yml`;
+  return checked({
+    files: new Map([...given, [file, pasted.file]]),
+    stackFiles: [file, ...(request.stackFiles ?? []).map(keyOfGiven).filter((key) => key !== file)],
+    source,
+    swarm: readDockerOutput(pasted.rest).ok ? pasted.rest : '',
+    offset: pasted.offset,
+    candidates: [],
+  });
+}
+
+function fromFiles(given: Files, { stackFiles: chosen = [], name }: ImportRequest): Omit<Project, 'swarm'> {
+  const top = commonFolder(given);
+  const files = new Map([...given].map(([key, text]) => [key.slice(top.length), text]));
+  const candidates = findStacks(files);
+  // A path may be as the request has it, or as `candidates` has it.
+  const keys = chosen.map(keyOfGiven).map((key) => (given.has(key) ? key.slice(top.length) : key));
+  // A single file is the stack file whatever it holds, so that Docker says what is wrong with it.
+  const yaml = [...files.keys()].filter((key) => isYaml(key) || files.size === 1);
+  const stackFiles = keys.length > 0 ? keys : (candidates[0] ?? (yaml.length === 1 ? yaml : []));
+  if (stackFiles.length === 0)
+    throw new CallError(t`None of the files is a stack file: a YAML file with "services:" at its top level.`);
+  // The folder's name does not tell its stacks apart.
+  const isOneOfMany = name !== undefined && !isYaml(name) && new Set(candidates.map(([base]) => base)).size > 1;
+  const source = isOneOfMany ? `${name}/${stackFiles[0]}` : (name ?? `${top}${stackFiles[0]}`);
+  return { files, stackFiles, source, candidates };
+}
+
+function checked(project: Project): Project {
+  for (const file of project.stackFiles) {
+    const text = project.files.get(file);
+    if (text === undefined) throw new CallError(t`The stack file ${file} is not among the files.`);
+    if (text.length <= MAX_STACK_FILE) continue;
+    throw new CallError(t`The stack file ${file} is longer than ${MAX_STACK_FILE} characters.`);
+  }
+  return project;
+}

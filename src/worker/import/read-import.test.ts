@@ -1,0 +1,64 @@
+import { expect, it } from 'vitest';
+import { requestOf } from '../../content/import/request-of.ts';
+import { createCluster } from '../../images/clusters.ts';
+import type { ImportRequest } from '../../protocol/import.ts';
+import { tryImport } from './read-import.ts';
+
+const imported = (request: ImportRequest) =>
+  tryImport(
+    { nodes: { managers: 1, workers: 0 }, ...request },
+    { createWorld: (start) => createCluster(start), turn: () => new Promise((resolve) => void setImmediate(resolve)) },
+  );
+
+const stack = `services:
+  web:
+    image: nginx:\${TAG}
+    ports: ["\${WEB_PORT}:80"]
+    environment: ["DB_HOST=\${DB_HOST?}"]
+    configs: [{ source: main, target: /etc/nginx/nginx.conf }]
+    networks: [edge]
+    deploy: { replicas: "\${COUNT}" }
+  store:
+    image: postgres:16
+    env_file: ../store.env
+configs:
+  main: { file: nginx.conf }
+networks:
+  edge: { external: true }
+`;
+
+it('runs a folder with what it lacks, and imports it again with a choice', async () => {
+  const files = { 'My Shop/docker-compose.yml': stack, 'My Shop/.env': 'COUNT=2\r\n' };
+  const { plan, world, runner } = await imported({ files });
+  await runner.driver.advance(world.now + 45_000_000);
+  const counts = world.snapshot().services.map(({ name, running }) => `${name} ${running}`);
+  expect(counts.sort()).toEqual(['my-shop_store 1', 'my-shop_web 2']);
+  expect(plan.start.files?.['docker-compose.yml']).toBe(stack);
+  expect(plan.start.imported?.assumptions).toMatchObject([
+    { id: 'variable:TAG', value: 'latest' },
+    { id: 'variable:WEB_PORT', value: '80' },
+    { id: 'variable:DB_HOST', value: 'store' },
+    { id: 'file:/home/store.env' },
+    { id: 'file:nginx.conf' },
+    { id: 'external:network edge' },
+  ]);
+  const again = await imported({ ...requestOf(plan.start), choices: { 'variable:WEB_PORT': '9000' } });
+  expect(again.plan.command).toBe(plan.command);
+  expect(again.world.snapshot().services.flatMap(({ ports }) => ports)).toMatchObject([{ published: 9000 }]);
+});
+
+it('adds an override, and names the stacks that it leaves out', async () => {
+  const base = 'services:\n  web: { image: nginx }\n';
+  const override = 'services:\n  web: { deploy: { replicas: 2 } }\n';
+  const { plan } = await imported({ files: { 'stack.yml': base, 'more.yml': override, 'tools/x.yml': base } });
+  expect(plan.candidates).toEqual([['stack.yml', 'more.yml'], ['tools/x.yml']]);
+  expect(plan.notes.join()).toContain('tools/x.yml');
+});
+
+it.each([
+  ['    image: nginx\n    mem_limit: 1g\n', /^a\.yml:4: .*mem_limit/],
+  ['    image: nginx\n    depends_on: { db: { condition: service_started } }\n', /^a\.yml:4: .*\n.*without conditions/],
+  ['    build: .\n', /^a\.yml:2: .*no image specified\n.*does not build/],
+])('refuses %j with its line', async (service, message) => {
+  await expect(imported({ files: { 'a.yml': `services:\n  web:\n${service}` } })).rejects.toThrow(message);
+});

@@ -1,0 +1,130 @@
+/** Supplies the files and the external objects that a stack refers to and the user did not give. */
+import { t } from '@lingui/core/macro';
+import { convertNetworks } from '../../cli/compose/convert-networks.ts';
+import { isUserDefined } from '../../cli/compose/convert-service.ts';
+import type { StackFile } from '../../cli/compose/stack-file.ts';
+import { placeholders } from '../../content/import/imported-objects.ts';
+import type { Assumption } from '../../protocol/import.ts';
+import type { StartRequest } from '../../protocol/start.ts';
+import { resolvePath } from '../../shell/os/paths.ts';
+import { CallError } from '../platform.ts';
+import { placeholderContent, placeholderEnvironment, type Reader, serverConfiguration } from './placeholder-content.ts';
+import { type Files, hasRoom, keyOf } from './project-files.ts';
+import { EXAMPLE_SUFFIXES } from './supply-variables.ts';
+
+type Choices = Readonly<Record<string, string>>;
+type NamedReader = Reader & { name: string };
+
+const KINDS = ['secret', 'config'] as const;
+
+/** `folder` is the one that the stack's relative paths start from. Each assumption's name is a key for `Start.files`. */
+export function supplyFiles(stack: StackFile, given: Files, folder: string, choices: Choices): Assumption[] {
+  const files = new Map(given);
+  const assumptions = new Map<string, Assumption>();
+  const supply = (path: string, services: readonly string[], content: string): void => {
+    const name = keyOf(resolvePath(folder, path));
+    if (given.has(name) || !hasRoom(files, name)) return;
+    const id = `file:${name}`;
+    const earlier = assumptions.get(id);
+    const example = EXAMPLE_SUFFIXES.map((suffix) => given.get(name + suffix)).find(Boolean);
+    const value = earlier?.value ?? choices[id] ?? example ?? content;
+    files.set(name, value);
+    assumptions.set(id, {
+      id,
+      kind: 'file',
+      name,
+      value,
+      services: [...new Set([...(earlier?.services ?? []), ...services])],
+    });
+  };
+  const envFiles = [...stack.services].flatMap(([name, service]) =>
+    (service.env_file ?? []).map((path) => ({ name, service, path: resolvePath(folder, path) })),
+  );
+  for (const path of new Set(envFiles.map((reader) => reader.path))) {
+    const readers = envFiles.filter((reader) => reader.path === path);
+    supply(path, namesOf(readers), placeholderEnvironment(readers.map(({ service }) => service)));
+  }
+  for (const kind of KINDS)
+    for (const [key, { external, driver, file }] of stack[`${kind}s`]) {
+      const readers = readersOf(stack, kind, key);
+      if (!external.external && driver === '') supply(file, namesOf(readers), placeholderContent(kind, readers));
+    }
+  // Other bind mounts are a matter of the hosts.
+  for (const [name, service] of stack.services)
+    for (const { type, source, target } of service.volumes ?? []) {
+      const content = type === 'bind' ? serverConfiguration({ service, target }) : null;
+      if (content !== null) supply(source, [name], content);
+    }
+  return [...assumptions.values()];
+}
+
+/** `existing` are the requests of a described swarm. `notes` gets a sentence for each kind of object. */
+export function supplyExternals(
+  stack: StackFile,
+  existing: readonly StartRequest[],
+  choices: Choices,
+  notes: string[],
+): { requests: StartRequest[]; assumptions: Assumption[] } {
+  const created = new Set(existing.map(({ path, body }) => `${path} ${(body as { Name?: string }).Name}`));
+  const assumptions = new Map<string, Assumption>();
+  const names = { networks: [] as string[], secrets: [] as string[], configs: [] as string[], volumes: [] as string[] };
+  const supply = (
+    kind: 'network' | 'volume' | 'secret' | 'config',
+    object: string,
+    services: string[],
+    content?: string,
+  ): void => {
+    const name = `${kind} ${object}`;
+    const id = `external:${name}`;
+    if (created.has(`/${kind}s/create ${object}`) || assumptions.has(id)) return;
+    const value = choices[id] ?? content ?? '';
+    if (content === undefined && value !== '') throw new CallError(t`The external ${name} has no value to choose.`);
+    if (content !== undefined && value === '') throw new CallError(t`Docker does not accept an empty ${name}.`);
+    names[`${kind}s`].push(object);
+    assumptions.set(id, { id, kind: 'external', name, value, ...(content === undefined && { options: [] }), services });
+  };
+  const services = [...stack.services];
+  for (const network of convertNetworks('', stack).external.filter(
+    (name) => isUserDefined(name) && name !== 'ingress',
+  )) {
+    const users = services.filter((entry) =>
+      convertNetworks('', { ...stack, services: new Map([entry]) }).external.includes(network),
+    );
+    supply(
+      'network',
+      network,
+      users.map(([name]) => name),
+    );
+  }
+  for (const kind of KINDS)
+    for (const [key, { external, name }] of stack[`${kind}s`]) {
+      const readers = readersOf(stack, kind, key);
+      if (external.external) supply(kind, name, namesOf(readers), placeholderContent(kind, readers));
+    }
+  for (const [key, { external, name }] of stack.volumes) {
+    const users = services.filter(([, { volumes }]) => volumes?.some(({ source }) => source === key));
+    // A node creates a volume that a task needs, so there is no request for it.
+    if (external.external && users.length > 0)
+      supply(
+        'volume',
+        name,
+        users.map(([service]) => service),
+      );
+  }
+  const requests = placeholders(names, notes, (kind, name) => assumptions.get(`external:${kind} ${name}`)!.value);
+  return { requests, assumptions: [...assumptions.values()] };
+}
+
+const namesOf = (readers: readonly { name: string }[]): string[] => [...new Set(readers.map(({ name }) => name))];
+
+function readersOf({ services }: StackFile, kind: 'secret' | 'config', key: string): NamedReader[] {
+  return [...services].flatMap(([name, service]) =>
+    (service[`${kind}s`] ?? [])
+      .filter(({ source }) => source === key)
+      .map(({ target }) => ({
+        name,
+        service,
+        target: resolvePath(kind === 'secret' ? '/run/secrets' : '/', target || key),
+      })),
+  );
+}
