@@ -16,7 +16,7 @@ test.each([
     });
     expect((await call({ call: 'snapshot' })).snapshot.inferredCalls).toHaveLength(calls);
     const command = "curl -s -o /dev/null -w '%{http_code}' localhost:8080";
-    expect((await call({ call: 'run', host: 'node1', command })).result.screen.join('')).toBe(status);
+    expect((await call({ call: 'run', host: 'node1', command })).result.screen).toBe(status);
     ({ file } = await call({ call: 'share', lens: 'overview' }));
   }
 });
