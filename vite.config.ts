@@ -50,7 +50,8 @@ const contentSecurityPolicy: Plugin = {
         "style-src 'self' 'unsafe-inline'",
         "img-src 'self' data: blob:",
         "font-src 'self' data:",
-        "connect-src 'self'",
+        // A stack can be imported from any address.
+        "connect-src 'self' https: http:",
         "worker-src 'self' blob:",
         "frame-src 'self'",
         "manifest-src 'self'",

@@ -118,6 +118,8 @@ export type PageCall =
   | { call: 'watch-experiment'; id: string }
   /** Reads stack files or docker output. The running cluster does not change. */
   | ({ call: 'read-import' } & ImportRequest)
+  /** The scenario's files that the user has changed on a host, each in its latest version. */
+  | { call: 'edited-files' }
   /** Encodes the shown time as a link and a file, with the view (`lens`) and the bookmarks up to then. */
   | { call: 'share'; lens: string; marks?: readonly SavedBookmark[] }
   /** Opens saved work. `otherwise` is loaded if that fails and no cluster is loaded yet. */
@@ -173,6 +175,7 @@ export type PageCallResult =
   | { call: 'failure-test'; report: FailureReport | null }
   | { call: 'watch-experiment' }
   | { call: 'read-import'; plan: ImportPlan }
+  | { call: 'edited-files'; files: Record<string, string> }
   /** `link` is the part of the URL that follows `#s=`, and `file` is the same session as JSON. */
   | { call: 'share'; link: string; file: string; at: Micros; inputs: number; hash: string }
   /** `failure` is why it could not be opened, or null on success. */

@@ -187,6 +187,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   'watch-experiment': { id: text },
   'read-import': { text: v.optional(v.string()) },
   share: { lens: text, marks: v.optional(marks) },
+  'edited-files': {},
   open: {
     moment: v.union([only({ link: text }), only({ file: text }), only({ kept: v.array(text) }), only({ copy: text })]),
     otherwise: v.optional(start),

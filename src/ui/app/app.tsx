@@ -26,6 +26,7 @@ import {
   CrashDialog,
   GlossaryDialog,
   HelpDialog,
+  ImportNotice,
   LessonsDialog,
   loadRemainingParts,
   NewClusterDialog,
@@ -62,7 +63,9 @@ export function App() {
     // A served cluster lives in its server, and an embedded page saves nothing.
     const autosave = servedSession() === null && embedded === null;
     // A part that cannot be loaded now is requested again when it is needed, and reports the failure then.
-    loadRemainingParts({ autosave }).catch((error) => console.debug('Prefetching the page failed:', error));
+    loadRemainingParts({ autosave, drops: embedded === null }).catch((error) =>
+      console.debug('Prefetching the page failed:', error),
+    );
   }, [hasPainted]);
   // The layout shrinks to leave room for the presenter's bar, the only overlay that can be in the flow.
   return (
@@ -94,11 +97,12 @@ function Overlays() {
   const presenting = useGuide((state) => state.presenting);
   const hasRestoreNotice = useOpening((state) => state.autosaveNotice !== null || state.differences.length > 0);
   const hasRescuedText = useEditors((state) => state.rescued.length > 0);
+  const isImported = useCluster((state) => state.start?.imported !== undefined);
   const hasTour = useTour((state) => state.stop !== null);
   return (
     <>
       {hasMenu && <ActionMenu />}
-      {dialog === 'starts' && <NewClusterDialog />}
+      {(dialog === 'starts' || dialog === 'import') && <NewClusterDialog />}
       {dialog === 'help' && <HelpDialog />}
       {dialog === 'palette' && <PaletteDialog />}
       {dialog === 'share' && <ShareDialog />}
@@ -109,6 +113,7 @@ function Overlays() {
       {dialog === 'assumptions' && <AssumptionsDialog />}
       <OpeningProgress />
       <div className="pointer-events-none fixed right-3 bottom-3 z-20 flex max-w-[min(420px,calc(100vw-24px))] flex-col items-end gap-2">
+        {isImported && <ImportNotice />}
         {hasRescuedText && <RescuedTexts />}
         {hasRestoreNotice && <RestoreNotice />}
       </div>

@@ -59,12 +59,15 @@ function currentView(): SavedView {
 /** Resumes the lesson that was in progress, at its step. */
 async function resumeSavedLesson({ lesson, step }: SavedView): Promise<void> {
   if (typeof lesson !== 'string') return;
+  const { sessionNumber } = useCluster.getState();
   const [{ lessonWithId }, { resumeLesson }] = await Promise.all([
     import('../features/lessons/lesson-lookup.ts'),
     import('../features/lessons/lesson-state.ts'),
   ]);
   const found = lessonWithId(lesson);
-  if (found) resumeLesson(found, typeof step === 'number' ? step : 0);
+  // A linked stack may have replaced the lesson's cluster meanwhile.
+  if (found && useCluster.getState().sessionNumber === sessionNumber)
+    resumeLesson(found, typeof step === 'number' ? step : 0);
 }
 
 /** Stores the cluster's id, so that a reloaded tab or a new one finds it. */

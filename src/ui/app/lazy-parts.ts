@@ -14,7 +14,9 @@ const loaders = {
   sidePanel: () => import('./side-panel.tsx'),
   problemList: () => import('../features/problems/problem-list.tsx'),
   menu: () => import('../actions/action-menu.tsx'),
-  newCluster: () => import('./top-bar/new-cluster-dialog.tsx'),
+  newCluster: () => import('./new-cluster/new-cluster-dialog.tsx'),
+  assumptions: () => import('./new-cluster/assumptions-dialog.tsx'),
+  importNotice: () => import('./new-cluster/import-notice.tsx'),
   help: () => import('./top-bar/help-dialog.tsx'),
   palette: () => import('./palette/palette-dialog.tsx'),
   share: () => import('../features/sharing/share-dialog.tsx'),
@@ -35,6 +37,8 @@ export const SidePanel = lazyWithRetry(loaders.sidePanel);
 export const ProblemList = lazyWithRetry(loaders.problemList);
 export const ActionMenu = lazyWithRetry(loaders.menu);
 export const NewClusterDialog = lazyWithRetry(loaders.newCluster);
+export const AssumptionsDialog = lazyWithRetry(loaders.assumptions);
+export const ImportNotice = lazyWithRetry(loaders.importNotice);
 export const HelpDialog = lazyWithRetry(loaders.help);
 export const PaletteDialog = lazyWithRetry(loaders.palette);
 export const ShareDialog = lazyWithRetry(loaders.share);
@@ -51,14 +55,13 @@ export const LessonsDialog = lazyWithRetry(() => import('../features/lessons/cho
 export const LessonPanel = lazyWithRetry(() => import('./lesson-column.tsx'));
 export const GlossaryDialog = lazyWithRetry(() => import('../features/lessons/glossary/glossary-dialog.tsx'));
 export const CastPlayer = lazyWithRetry(() => import('../features/sharing/asciicast/cast-player.tsx'));
-export const AssumptionsDialog = lazyWithRetry(() => import('../features/import/assumptions-dialog.tsx'));
 
 /** From now on the page reports a worker that does not answer. */
 export const watchWorker = (): Promise<void> =>
   retrying(() => import('./silent-worker.tsx')).then(({ reportSilentWorker }) => reportSilentWorker());
 
 /** Loads the remaining code, the most urgent first, and starts the background services. */
-export async function loadRemainingParts({ autosave }: { autosave: boolean }): Promise<void> {
+export async function loadRemainingParts({ autosave, drops }: { autosave: boolean; drops: boolean }): Promise<void> {
   // Menus and the inspector are one click away from the first screen.
   await Promise.all(
     [loadTerminal, loadOverlays, loaders.sidePanel, loaders.menu].map((load) => retrying<unknown>(load)),
@@ -67,6 +70,7 @@ export async function loadRemainingParts({ autosave }: { autosave: boolean }): P
   await retrying(() => import('../state/activity.ts')).then(({ startActivity: startPulse }) => startPulse());
   await retrying(() => import('../features/sharing/asciicast/record-cast.ts')).then(({ startCasts }) => startCasts());
   if (autosave) await retrying(() => import('./autosave.ts')).then(({ startAutosave: startKeeping }) => startKeeping());
+  if (drops) await retrying(() => import('./new-cluster/page-drops.ts')).then(({ listenToDrops }) => listenToDrops());
   const rest = [loadBrowserAndEditor, loadTimeline, ...Object.values(loaders)];
   await Promise.all(rest.map((load) => retrying<unknown>(load)));
   if (servedSession() === null)

@@ -8,6 +8,7 @@ import { startPace } from '../actions/time-control.ts';
 import { hasCapability } from '../state/capabilities.ts';
 import { openDialog } from '../state/dialog.ts';
 import { useDock } from '../state/dock.ts';
+import { firstPaint } from '../state/first-paint.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
 import { useOpening } from '../state/opening.ts';
 import { App } from './app.tsx';
@@ -56,6 +57,8 @@ function begin(): void {
     openDialog('starts');
     useOpening.setState({ scenarioFailure });
   }
+  // The last cluster is restored first, so that it stays if the stack cannot be imported.
+  if (!isComparisonFrame() && /[?&]stack=/.test(location.search)) void firstPaint.then(() => openDialog('import'));
   if (!isComparisonFrame()) startSharing();
   if (!isRestoring) beginLessonFromUrl();
   if (!isComparisonFrame()) applyRequestedView(location.search);

@@ -4,6 +4,7 @@ import { create } from 'zustand';
 export type DialogId =
   | 'help'
   | 'starts'
+  | 'import'
   | 'palette'
   | 'share'
   | 'cast'

@@ -332,6 +332,10 @@ export class Session {
         const { readImport } = await retrying(() => import('../import/read-import.ts'));
         return { call: 'read-import', plan: await readImport(call, this.#platform) };
       }
+      case 'edited-files': {
+        const { editedFiles } = await retrying(() => import('../terminals/edited-files.ts'));
+        return { call: 'edited-files', files: editedFiles(this.#loaded.start.files ?? {}, this.#loaded.files) };
+      }
       case 'share':
         return share(this.#loaded, call);
       case 'open':

@@ -16,6 +16,7 @@ import { namesOf } from '../../narration/event-subjects.ts';
 import { weightOf } from '../../narration/event-weight.ts';
 import { sentenceText } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
+import { hasCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { compare, compareBranch, endComparison, useComparison } from '../../state/comparison.ts';
 import { openDialog } from '../../state/dialog.ts';
@@ -120,6 +121,12 @@ function showing(): Entry[] {
     show(t`Light theme`, () => chooseTheme('light')),
     show(t`Presentation mode`, () => changeSettings({ presentationMode: !useSettings.getState().presentationMode })),
     show(t`Learn: all lessons`, () => openDialog('lessons')),
+    ...(hasCapability('scenarios')
+      ? [
+          show(t`Import your stack`, () => openDialog('import')),
+          show(t`Assumptions and inferred calls`, () => openDialog('assumptions')),
+        ]
+      : []),
     show(t`Glossary`, () => openDialog('glossary')),
     show(t`Share this moment`, () => openDialog('share')),
     show(t`Present: speaker notes, clicker keys, prepared scenes`, () => void present()),

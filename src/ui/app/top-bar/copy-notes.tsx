@@ -8,7 +8,7 @@ import { Dialog } from '../../components/dialog.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { notesOn, storeNotes } from '../../state/swarm-copy.ts';
 import { call } from '../../state/worker-client.ts';
-import { Differences } from './differences.tsx';
+import { Differences } from '../new-cluster/differences.tsx';
 
 async function problemsInSimulation(): Promise<string[]> {
   const [{ events }, { snapshot }] = await Promise.all([

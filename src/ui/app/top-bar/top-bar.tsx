@@ -19,6 +19,7 @@ import { ViewTabs } from './view-tabs.tsx';
 
 const SimulateButton = lazyWithRetry(() => import('./simulate-button.tsx'));
 const CopyNotes = lazyWithRetry(() => import('./copy-notes.tsx'));
+const AssumptionsButton = lazyWithRetry(() => import('./assumptions-button.tsx'));
 const ToolsMenu = lazyWithRetry(() => import('../../views/canvas/tools/tools-menu.tsx'));
 
 export function TopBar() {
@@ -66,6 +67,7 @@ function Actions({ iconsOnly }: { iconsOnly: boolean }) {
   const hasScenarios = useCapability('scenarios');
   const hasPainted = useAfterFirstPaint();
   const isCopy = useCluster((state) => state.start?.name === 'taken-home');
+  const isImported = useCluster((state) => state.start?.imported !== undefined);
   const dialogButton = { variant: 'quiet', 'aria-haspopup': 'dialog', className: 'font-semibold text-t1!' } as const;
   return (
     <div className="ml-auto flex flex-none items-center">
@@ -73,6 +75,7 @@ function Actions({ iconsOnly }: { iconsOnly: boolean }) {
         <Suspense fallback={null}>{hasPainted && <ToolsMenu iconOnly={iconsOnly} />}</Suspense>
       </div>
       <Suspense fallback={null}>{hasPainted && isCopy && <CopyNotes />}</Suspense>
+      <Suspense fallback={null}>{hasPainted && isImported && <AssumptionsButton iconOnly={iconsOnly} />}</Suspense>
       {hasScenarios ? (
         <>
           <Button

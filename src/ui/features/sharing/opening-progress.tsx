@@ -17,9 +17,9 @@ const titles: Readonly<Record<OpeningWorld['from'], string>> = {
 
 export function OpeningProgress(): JSX.Element | null {
   const opening = useOpening((state) => state.opening);
-  const isChoosing = useDialog((state) => state.dialog === 'starts');
+  const isChoosing = useDialog(({ dialog }) => dialog === 'starts' || dialog === 'import' || dialog === 'assumptions');
   const isFirst = useCluster((state) => state.snapshot === null);
-  // The "New cluster" dialog shows the progress of forming itself.
+  // These dialogs show the progress of forming themselves.
   if (!opening || (isChoosing && opening.from === 'start')) return null;
   return (
     <div className="fixed inset-x-0 top-0 z-30 mx-auto mt-16 w-72 rounded-card border border-line2 bg-chrome p-4 shadow-overlay">

@@ -1,18 +1,20 @@
-/** The "New cluster" dialog: a named scenario, a custom size, a copy of a real swarm, or an autosaved cluster. */
+/** The "New cluster" dialog: a named scenario, a custom size, an imported stack or swarm, or an autosaved cluster. */
 
 import { t } from '@lingui/core/macro';
+import { FileUp } from 'lucide-react';
 import { type JSX, useRef, useState } from 'react';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import type { Start } from '../../../protocol/start.ts';
 import { Dialog } from '../../components/dialog.tsx';
 import SavedClusterList from '../../features/sharing/autosave/saved-cluster-list.tsx';
+import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { closeDialog } from '../../state/dialog.ts';
+import { closeDialog, openDialog, useDialog } from '../../state/dialog.ts';
 import { useOpening } from '../../state/opening.ts';
-import { typeCommand } from '../../state/terminal-sessions.ts';
 import { loadScenario, send } from '../../state/worker-client.ts';
 import { FormingDialog } from './forming-dialog.tsx';
-import PasteForm from './paste-form.tsx';
+import { ImportForm } from './import-form.tsx';
+import { cancelImport } from './import-state.ts';
 import { SizeForm } from './size-form.tsx';
 
 const descriptions: Readonly<Record<string, string>> = {
@@ -31,29 +33,38 @@ const descriptions: Readonly<Record<string, string>> = {
 
 export default function NewClusterDialog(): JSX.Element {
   const current = useCluster((state) => state.start?.name);
+  const isImporting = useDialog((state) => state.dialog === 'import');
+  const canReplace = useCapability('scenarios');
   const [failure, setFailure] = useState(() => useOpening.getState().scenarioFailure);
   const [chosenTitle, setChosenTitle] = useState('');
   const isCancelled = useRef(false);
   const close = (): void => {
+    cancelImport();
     closeDialog();
     useOpening.setState({ scenarioFailure: '' });
   };
-  const create = (start: Start, command?: string): void => {
-    const finish = (): void => {
-      close();
-      if (command) typeCommand(start.hosts[0]!.name, command);
-    };
+  const create = (start: Start): void => {
     setChosenTitle(start.title);
     setFailure('');
     isCancelled.current = false;
-    loadScenario(start, { clients: true }).then(finish, (error: Error) => {
+    loadScenario(start, { clients: true }).then(close, (error: Error) => {
       if (!isCancelled.current) setFailure(error.message);
     });
   };
   const cancel = (): void => {
     isCancelled.current = true;
+    cancelImport();
     send({ type: 'open-stop' });
   };
+  if (isImporting)
+    return (
+      <>
+        <Dialog title={t`New cluster: import your stack`} onClose={close} width="w-[860px]">
+          {canReplace ? <ImportForm /> : <p role="alert">{t`This page shows a real swarm, so it imports no stack.`}</p>}
+        </Dialog>
+        <FormingDialog title={t`New cluster`} onCancel={cancel} />
+      </>
+    );
   return (
     <>
       <Dialog title={t`New cluster`} onClose={close} width="w-[760px] xl:w-[1160px]">
@@ -62,7 +73,16 @@ export default function NewClusterDialog(): JSX.Element {
             {failure}
           </p>
         )}
-        <p className="mb-3 text-t2">{t`Choose a scenario. It replaces the cluster that is running now.`}</p>
+        <button
+          type="button"
+          onClick={() => openDialog('import')}
+          className="mb-3 flex w-full flex-wrap items-center gap-x-3 rounded-card border border-line2 bg-stage px-3 py-2 text-left hover:bg-raise"
+        >
+          <FileUp size={18} aria-hidden="true" className="text-accent" />
+          <span className="text-large font-bold">{t`Import your stack`}</span>
+          <span className="text-small text-t2">{t`Import a Compose file or a real swarm: from text, files, a folder or an address.`}</span>
+        </button>
+        <p className="mb-2 text-t2">{t`Choose a scenario. It replaces the cluster that is running now.`}</p>
         <ul aria-label={t`Scenarios`} className="grid gap-2 xs:grid-cols-2 desktop:grid-cols-3 xl:grid-cols-6">
           {scenarios.map((start) => (
             <li key={start.name} className="flex">
@@ -80,7 +100,6 @@ export default function NewClusterDialog(): JSX.Element {
           ))}
         </ul>
         <SizeForm onCreate={create} />
-        <PasteForm onCreate={create} />
         <SavedClusterList onOpened={close} />
       </Dialog>
       <FormingDialog title={chosenTitle || t`New cluster`} onCancel={cancel} />

@@ -1,0 +1,35 @@
+/** Tells of an import that opened without the user's review of everything: where it came from, and how much it assumes. */
+import { plural, t } from '@lingui/core/macro';
+import { X } from 'lucide-react';
+import type { JSX } from 'react';
+import { Button } from '../../components/button.tsx';
+import { noticeCard } from '../../components/notice-card.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { openDialog } from '../../state/dialog.ts';
+import { useLastImport } from './open-plan.ts';
+
+export default function ImportNotice(): JSX.Element | null {
+  const { sessionNumber, isUnseen, host, notes } = useLastImport();
+  const imported = useCluster((state) => (state.sessionNumber === sessionNumber ? state.start?.imported : undefined));
+  if (!imported || !isUnseen) return null;
+  const { name, assumptions } = imported;
+  const differences = new Set(notes).size;
+  return (
+    <aside aria-label={t`Imported stack`} className={`${noticeCard} items-center`}>
+      <p role="status" className="min-w-0 wrap-anywhere">
+        {host ? t`Imported ${name} from ${host}.` : t`Imported ${name}.`}{' '}
+        {assumptions.length > 0 &&
+          plural(assumptions.length, { one: '# thing is assumed.', other: '# things are assumed.' })}{' '}
+        {differences > 0 &&
+          plural(differences, { one: '# thing differs in the simulator.', other: '# things differ in the simulator.' })}
+      </p>
+      <Button aria-haspopup="dialog" onClick={() => openDialog('assumptions')}>{t`Review`}</Button>
+      <Button
+        variant="quiet"
+        icon={X}
+        aria-label={t`Dismiss`}
+        onClick={() => useLastImport.setState({ isUnseen: false })}
+      />
+    </aside>
+  );
+}

@@ -1,0 +1,41 @@
+/** Replaces the running cluster with an imported one. */
+import { create } from 'zustand';
+import type { ImportRequest } from '../../../protocol/import.ts';
+import type { ImportPlan } from '../../../protocol/worker-messages.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { typeCommand } from '../../state/terminal-sessions.ts';
+import { call, loadScenario } from '../../state/worker-client.ts';
+
+interface LastImport {
+  /** The cluster that the rest is about. */
+  sessionNumber: number;
+  notes: readonly string[];
+  /** Where its files were fetched. */
+  host: string | undefined;
+  /** The user has not reviewed all of this, so a notice offers it. */
+  isUnseen: boolean;
+}
+
+export const useLastImport = create<LastImport>()(() => ({
+  sessionNumber: -1,
+  notes: [],
+  host: undefined,
+  isUnseen: false,
+}));
+
+export const readPlan = async (request: ImportRequest): Promise<ImportPlan> =>
+  (await call<'read-import'>({ call: 'read-import', ...request })).plan;
+
+/** `seenNotes` is null if the user has reviewed nothing. */
+export async function openPlan(
+  { start, command, notes }: ImportPlan,
+  seenNotes: readonly string[] | null,
+  host?: string,
+): Promise<void> {
+  await loadScenario(start, { clients: true });
+  if (command) typeCommand(start.hosts[0]!.name, command);
+  const { sessionNumber, setView } = useCluster.getState();
+  if (start.imported) setView('application');
+  const isUnseen = !seenNotes || notes.some((note) => !seenNotes.includes(note));
+  useLastImport.setState({ sessionNumber, notes, host, isUnseen });
+}

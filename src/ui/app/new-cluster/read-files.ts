@@ -1,0 +1,121 @@
+/** Reads the files or the folder that the user has chosen or dropped, without those that a stack cannot need. */
+import { t } from '@lingui/core/macro';
+import { decodeTextOrNull } from '../../actions/decode-text.ts';
+
+export const MAX_FILE_BYTES = 500_000;
+const MAX_TOTAL_BYTES = 5_000_000;
+const MAX_FILES = 1000;
+/** Ends the walk through a folder that was dropped by mistake, such as a whole disk. */
+const MAX_ENTRIES = 20_000;
+const SKIPPED_FOLDERS: readonly string[] = ['.git', 'node_modules', '.venv', '__pycache__'];
+
+export interface ChosenFile {
+  /** With `/` between folders. */
+  path: string;
+  /** Null for a folder that was not entered. */
+  file: Blob | null;
+}
+
+export interface ReadFiles {
+  files: Record<string, string>;
+  /** The folder that holds them all. The paths do not include it. */
+  name?: string;
+  /** One phrase for each reason. */
+  skipped: string[];
+}
+
+type Reason = 'folder' | 'binary' | 'large' | 'unreadable' | 'limit';
+
+export const chosenIn = (files: Iterable<File>): ChosenFile[] =>
+  [...files].map((file) => ({ path: file.webkitRelativePath || file.name, file }));
+
+/** Must be called during the drop event, after which the browser withdraws the items. */
+export async function droppedIn({ items, files }: DataTransfer): Promise<ChosenFile[]> {
+  const queue = [...items].flatMap((item) => item.webkitGetAsEntry() ?? []);
+  if (!queue.some((entry) => entry.isDirectory)) return chosenIn(files);
+  const found: ChosenFile[] = [];
+  for (const entry of queue) {
+    const path = entry.fullPath.slice(1);
+    if (entry.isFile) found.push({ path, file: await fileOf(entry as FileSystemFileEntry) });
+    else if (SKIPPED_FOLDERS.includes(entry.name)) found.push({ path: `${path}/`, file: null });
+    else if (queue.length > MAX_ENTRIES)
+      throw new Error(t`This folder holds more than ${MAX_ENTRIES} files. Choose the one that the stack file is in.`);
+    else {
+      const reader = (entry as FileSystemDirectoryEntry).createReader();
+      const nextBatch = () => new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
+      for (let batch = await nextBatch(); batch.length > 0; batch = await nextBatch()) queue.push(...batch);
+    }
+  }
+  return found;
+}
+
+/** Resolves to null for a broken link, which is then listed as unreadable. */
+const fileOf = (entry: FileSystemFileEntry): Promise<File | null> =>
+  new Promise((resolve) => entry.file(resolve, () => resolve(null)));
+
+export async function readFiles(chosen: readonly ChosenFile[]): Promise<ReadFiles> {
+  const top = chosen[0]?.path.split('/')[0];
+  const name = chosen.every(({ path }) => path.startsWith(`${top}/`)) ? top : undefined;
+  const ordered = chosen
+    .map(({ path, file }) => ({ path: name ? path.slice(name.length + 1) : path, file }))
+    .sort((a, b) => rankOf(a.path) - rankOf(b.path) || (a.path < b.path ? -1 : 1));
+  const texts: [string, string][] = [];
+  const skipped = new Map<Reason, Set<string>>();
+  const skip = (reason: Reason, path: string) => skipped.set(reason, (skipped.get(reason) ?? new Set()).add(path));
+  let total = 0;
+  for (const { path, file } of ordered) {
+    const folders = path.split('/').slice(0, -1);
+    const folder = folders.find((part) => SKIPPED_FOLDERS.includes(part));
+    if (folder) skip('folder', folder);
+    else if (isDotEnv(path)) texts.push([path, await readDotEnv(path, file)]);
+    else if (file && file.size > MAX_FILE_BYTES) skip('large', path);
+    else if (texts.length >= MAX_FILES || total + (file?.size ?? 0) > MAX_TOTAL_BYTES) skip('limit', path);
+    else {
+      const bytes = await bytesOf(file);
+      const text = bytes && decodeTextOrNull(bytes);
+      if (!bytes) skip('unreadable', path);
+      else if (text === null || text.includes('\0')) skip('binary', path);
+      else {
+        texts.push([path, text]);
+        total += bytes.length;
+      }
+    }
+  }
+  return {
+    files: Object.fromEntries(texts),
+    ...(name && { name }),
+    skipped: [...skipped].map(([reason, paths]) => describeSkipped(reason, [...paths])),
+  };
+}
+
+const isDotEnv = (path: string): boolean => /(^|\/)\.env$/.test(path);
+
+/** Stack files and variables come first, and then the files nearest to the top, so that a limit cuts off the least needed. */
+const rankOf = (path: string): number => (/\.(ya?ml|env)$/i.test(path) ? 0 : 1000) + path.split('/').length;
+
+const bytesOf = async (file: Blob | null): Promise<Uint8Array | null> =>
+  file?.arrayBuffer().then(
+    (buffer) => new Uint8Array(buffer),
+    () => null,
+  ) ?? null;
+
+/** Without its `.env` a stack would silently run with other values, so that file is read or the import fails. */
+async function readDotEnv(path: string, file: Blob | null): Promise<string> {
+  if (file && file.size > MAX_FILE_BYTES) throw new Error(t`${path} is larger than 500 kB.`);
+  const bytes = await bytesOf(file);
+  if (!bytes) throw new Error(t`${path} cannot be read.`);
+  return decodeTextOrNull(bytes) ?? new TextDecoder('windows-1252').decode(bytes);
+}
+
+function describeSkipped(reason: Reason, paths: readonly string[]): string {
+  const first = paths.slice(0, reason === 'folder' ? undefined : 3).join(', ');
+  const more = paths.length - 3;
+  const names = more > 0 ? t`${first} and ${more} more` : first;
+  return {
+    folder: first,
+    binary: t`${names} (not text)`,
+    large: t`${names} (over 500 kB)`,
+    unreadable: t`${names} (not readable)`,
+    limit: t`${names} (beyond 1,000 files or 5 MB)`,
+  }[reason];
+}
