@@ -185,7 +185,7 @@ function SourceSummary({ source: { files, name, host, stacks, skipped = [] } }: 
       {stacks.length > 1 && (
         <fieldset className="mt-2 min-w-0">
           <legend className="font-[650]">{t`Choose a stack`}</legend>
-          <div className={`overflow-y-auto px-1 ${stack === null ? '' : 'max-h-28'}`}>
+          <div className="max-h-28 overflow-y-auto px-1">
             {stacks.map((paths, index) => (
               <label key={paths.join()} className="flex items-center gap-2 py-1 font-mono text-small phone:min-h-11">
                 <input type="radio" name={group} checked={index === stack} onChange={() => void chooseStack(index)} />

@@ -4,7 +4,6 @@
  */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
-import { stacksIn } from '../../../content/import/stack-files.ts';
 import type { ImportRequest } from '../../../protocol/import.ts';
 import type { ImportPlan } from '../../../protocol/worker-messages.ts';
 import { applyRequestedView } from '../../actions/requested-view.ts';
@@ -19,7 +18,7 @@ import { type ChosenFile, readFiles } from './read-files.ts';
 export interface Source {
   files: Readonly<Record<string, string>>;
   name?: string;
-  /** Each stack's files, in the order of `docker stack deploy -c`. Empty: the files accompany the pasted text. */
+  /** Each stack's files, in the order of `docker stack deploy -c`. Empty: the importer finds them. */
   stacks: readonly (readonly string[])[];
   skipped?: readonly string[];
   host?: string;
@@ -30,7 +29,7 @@ interface ImportState {
   /** Null while its field is hidden. */
   address: string | null;
   source: Source | null;
-  /** The index in `source.stacks`. Null until the user has chosen among several. */
+  /** The index in `source.stacks`. Null if that is empty. */
   stack: number | null;
   plan: ImportPlan | null;
   choices: Choices;
@@ -118,11 +117,10 @@ export const importFiles = (chosen: Promise<readonly ChosenFile[]>): Promise<voi
   run(t`Reading the files…`, async (signal) => {
     const read = await readFiles(await chosen);
     signal.throwIfAborted();
-    const stacks = stacksIn(read.files);
-    set({ ...unplanned, source: { ...read, stacks }, stack: stacks.length === 1 ? 0 : null });
-    if (stacks.length > 1) return;
-    // Without a stack file they may be docker's output, and otherwise the importer says what is missing.
-    set({ plan: await review(signal) });
+    set({ source: { ...read, stacks: [] }, stack: null });
+    const plan = await review(signal);
+    const stacks = plan.candidates ?? [];
+    set({ plan, source: { ...read, stacks }, stack: stacks.length > 0 ? 0 : null });
   });
 
 export const chooseStack = (stack: number): Promise<void> =>

@@ -1,0 +1,95 @@
+/** Importing a stack from files, a folder and an address, and changing what the import assumes. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect } from '@playwright/test';
+import { type SwarmPage, test } from './support/swarm-page.ts';
+
+const STACK = `services:\n  web:\n    image: nginx:1.26\n    deploy:\n      replicas: \${COUNT}\n`;
+
+async function openImport(swarm: SwarmPage): Promise<void> {
+  await swarm.open();
+  await swarm.scenarioButton.click();
+  await swarm.page.getByRole('button', { name: 'Import your stack' }).click();
+}
+
+const deployed = (swarm: SwarmPage, service: string, replicas: number): Promise<number> =>
+  swarm.advanceUntil(service, ({ services }) =>
+    services.some(({ name, desired }) => name === service && desired === replicas),
+  );
+
+test('a folder is read with its .env and without clutter, and one of its stacks is chosen', async ({ swarm }, info) => {
+  const { page } = swarm;
+  const files = {
+    'stack.yml': STACK,
+    'other.yml': STACK.replace('web', 'api'),
+    '.env': 'COUNT=4\n',
+    'node_modules/a/index.js': '',
+    'logo.png': '\0',
+  };
+  const folder = info.outputPath('shop');
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+  await openImport(swarm);
+  await page.locator('input[webkitdirectory]').setInputFiles(folder);
+  await expect(page.getByRole('dialog')).toContainText(
+    'Read 3 files from shop. Skipped: logo.png (not text); node_modules.',
+  );
+  await page.getByRole('radio', { name: 'other.yml' }).check();
+  await expect(page.getByRole('heading', { name: /from .*other.yml/ })).toBeVisible();
+  await page.getByRole('button', { name: /^Import/ }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await swarm.advanceUntil('api', ({ services }) =>
+    services.some(({ name, desired }) => name.endsWith('_api') && desired === 4),
+  );
+});
+
+test('an assumption is changed before and after opening, and a refused value stays in its field', async ({ swarm }) => {
+  const { page } = swarm;
+  const field = page.getByRole('textbox', { name: 'COUNT' });
+  await openImport(swarm);
+  const file = { name: 'shop.yml', mimeType: 'text/yaml', buffer: Buffer.from(STACK) };
+  await page.locator('input[type=file]:not([webkitdirectory])').setInputFiles(file);
+  await field.fill('3');
+  await page.getByRole('button', { name: /^Import/ }).click();
+  await expect(swarm.scenarioButton).toContainText('shop');
+  await deployed(swarm, 'shop_web', 3);
+  await swarm.run('node1', 'sed -i s/web:/front:/ $(find . -name shop.yml)');
+  await page.getByRole('button', { name: 'Assumptions' }).click();
+  await field.fill('many');
+  await page.getByRole('button', { name: 'Apply' }).click();
+  await expect(page.getByRole('dialog').getByRole('alert')).toBeVisible();
+  await expect(field).toHaveValue('many');
+  await field.fill('5');
+  await page.getByRole('button', { name: 'Apply' }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await deployed(swarm, 'shop_front', 5);
+});
+
+test('?stack= opens the stack, names its host and leaves the URL', async ({ swarm }) => {
+  const { page } = swarm;
+  await page.route('**/files/a.yml', (route) => route.fulfill({ body: STACK.replace(/\$.*/, '2') }));
+  await swarm.openRunning('./?stack=./files/a.yml&stack_name=shop');
+  await expect(page.getByLabel('Imported stack')).toContainText('Imported shop from localhost');
+  await deployed(swarm, 'shop_web', 2);
+  expect(page.url()).not.toContain('stack=');
+});
+
+test('an address that fails names its cause', async ({ swarm }) => {
+  const { page } = swarm;
+  await page.route('**/files/missing.yml', (route) => route.fulfill({ status: 404 }));
+  await page.route('**/files/large.yml', (route) => route.fulfill({ body: '#'.repeat(600_000) }));
+  await page.route('**/files/page.yml', (route) => route.fulfill({ body: '<!DOCTYPE html>' }));
+  await page.route('**/files/down.yml', (route) => route.abort());
+  await openImport(swarm);
+  await page.getByRole('button', { name: 'From an address' }).click();
+  const causes = { missing: 'status 404', large: 'larger than 500 kB', page: 'an HTML page', down: 'not reachable' };
+  for (const [name, cause] of Object.entries(causes)) {
+    await page.getByRole('textbox', { name: 'Address' }).fill(`./files/${name}.yml`);
+    await page.getByRole('button', { name: 'Fetch' }).click();
+    await expect(page.getByRole('dialog').getByRole('alert')).toContainText(cause);
+  }
+  // The browser logs each failed request.
+  expect(swarm.errors.splice(0).filter((text) => !/Failed to load resource|down\.yml/.test(text))).toEqual([]);
+});
