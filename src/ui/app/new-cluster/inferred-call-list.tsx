@@ -25,7 +25,7 @@ export function InferredCallList({ isOpen }: { isOpen: boolean }): JSX.Element |
   return (
     <Group name={t`Inferred calls`} count={calls.length} hint={t`A switch takes effect at once.`} isOpen={isOpen}>
       {calls.map((call) => {
-        const [from, to] = [call.from, call.to].map((id) => serviceOf(id)?.name ?? id);
+        const [from = call.from, to = call.to] = [call.from, call.to].map((id) => serviceOf(id)?.name);
         return (
           <li key={`${call.from} ${call.to} ${call.port}`}>
             <label className="flex items-center gap-2 py-1 text-small wrap-anywhere phone:min-h-11">
