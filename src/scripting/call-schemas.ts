@@ -195,6 +195,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
     choices: v.optional(texts),
   },
   share: { lens: text, marks: v.optional(marks) },
+  'edited-files': {},
   open: {
     moment: v.union([only({ link: text }), only({ file: text }), only({ kept: v.array(text) }), only({ copy: text })]),
     otherwise: v.optional(start),
