@@ -178,7 +178,11 @@ export function Disclosure(props: { summary: ReactNode; className?: string; chil
         className={`flex min-h-7 cursor-pointer items-center justify-between gap-1 py-0.5 phone:min-h-11 ${props.className ?? ''}`}
       >
         {props.summary}
-        <ChevronRight size={14} aria-hidden="true" className="mx-[5px] flex-none text-t2 group-open:rotate-90 phone:mx-[15px]" />
+        <ChevronRight
+          size={14}
+          aria-hidden="true"
+          className="mx-[5px] flex-none text-t2 group-open:rotate-90 phone:mx-[15px]"
+        />
       </summary>
       <ul>{props.children}</ul>
     </details>

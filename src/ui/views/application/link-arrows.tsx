@@ -133,23 +133,23 @@ function PortLabel(props: { arrow: PlacedArrow; link: Link; status: LinkStatus; 
           {t`via ingress`}
         </span>
       )}
-        <Tooltip content={`${headline} ${detail}`}>
-          <button
-            type="button"
-            data-status={status}
-            aria-label={`${ports} ${headline}`}
-            aria-pressed={isActive}
-            onClick={() => emphasis.onPick(link)}
-            className={`group absolute flex ${arrow.label ? 'z-1' : unplaced} ${status === 'failing' && isLabelAbove ? 'items-start' : 'items-center'}`}
-            style={rectStyle(rect)}
+      <Tooltip content={`${headline} ${detail}`}>
+        <button
+          type="button"
+          data-status={status}
+          aria-label={`${ports} ${headline}`}
+          aria-pressed={isActive}
+          onClick={() => emphasis.onPick(link)}
+          className={`group absolute flex ${arrow.label ? 'z-1' : unplaced} ${status === 'failing' && isLabelAbove ? 'items-start' : 'items-center'}`}
+          style={rectStyle(rect)}
+        >
+          <span
+            className={`w-full rounded-full text-center font-mono text-caption leading-[18px] ${status === 'off' ? 'line-through' : ''} ${isProblem(status) ? 'bg-danger font-bold text-on-inverse' : 'bg-stage text-t2 group-hover:bg-raise group-aria-pressed:bg-accent group-aria-pressed:text-on-inverse'}`}
           >
-            <span
-              className={`w-full rounded-full text-center font-mono text-caption leading-[18px] ${status === 'off' ? 'line-through' : ''} ${isProblem(status) ? 'bg-danger font-bold text-on-inverse' : 'bg-stage text-t2 group-hover:bg-raise group-aria-pressed:bg-accent group-aria-pressed:text-on-inverse'}`}
-            >
-              {ports}
-            </span>
-          </button>
-        </Tooltip>
+            {ports}
+          </span>
+        </button>
+      </Tooltip>
     </>
   );
 }

@@ -14,12 +14,19 @@ export interface Collapsing {
  * Stacks begin collapsed. One is open after the user has expanded it, and while one of its links or failures is being explained.
  * Returns null for a diagram that is small or has only one group. `picked` is the id of a link.
  */
-export function useCollapsing(diagram: Diagram | null, walk: Walk | null, picked: string | null, testMarks: ReadonlyMap<string, TestMark>): Collapsing | null {
+export function useCollapsing(
+  diagram: Diagram | null,
+  walk: Walk | null,
+  picked: string | null,
+  testMarks: ReadonlyMap<string, TestMark>,
+): Collapsing | null {
   const [expanded, setExpanded] = useState<readonly string[]>([]);
   if (!diagram || !isLarge(diagram) || diagram.groups.length < 2) return null;
   const isExplained = (group: Group): boolean =>
     membersOf(group).some(({ name }) => testMarks.has(name)) ||
-    [...group.links.values()].some((link) => link.id === picked || walk?.hops.some((hop) => carries(link, hop.connection)));
+    [...group.links.values()].some(
+      (link) => link.id === picked || walk?.hops.some((hop) => carries(link, hop.connection)),
+    );
   const collapsed = diagram.groups.filter((group) => !expanded.includes(group.id) && !isExplained(group));
   return {
     collapsed: new Set(collapsed.map(({ id }) => id)),

@@ -29,7 +29,10 @@ export const editorTheme = EditorView.theme({
   '.cm-searchMatch.cm-searchMatch-selected': { backgroundColor: 'var(--inverse)', color: 'var(--on-inverse)' },
   '.cm-searchMatch.cm-searchMatch-selected *': { color: 'var(--on-inverse)' },
   '.cm-activeLine': { backgroundColor: 'color-mix(in srgb, var(--raise) 55%, transparent)' },
-  '.cm-line.cm-marked': { backgroundColor: 'color-mix(in srgb, var(--danger) 14%, transparent)', boxShadow: 'inset 3px 0 var(--danger)' },
+  '.cm-line.cm-marked': {
+    backgroundColor: 'color-mix(in srgb, var(--danger) 14%, transparent)',
+    boxShadow: 'inset 3px 0 var(--danger)',
+  },
   '.cm-gutters': { backgroundColor: 'var(--stage)', color: 'var(--t3)', border: 'none' },
   '.cm-activeLineGutter': { backgroundColor: 'var(--raise)', color: 'var(--t1)' },
   '.cm-lineNumbers .cm-gutterElement': { padding: '0 6px 0 10px', minWidth: '32px' },

@@ -28,7 +28,9 @@ export function showLine(place: FilePlace): void {
   const { file, line } = place;
   const isOpen = open !== undefined && showsFile(open, file);
   if (open && (isOpen || modified.has(open.id))) {
-    useLineRequest.setState(isOpen ? { wanted: { ...place } } : { notice: t`Save or close this file to open ${file}.` });
+    useLineRequest.setState(
+      isOpen ? { wanted: { ...place } } : { notice: t`Save or close this file to open ${file}.` },
+    );
     useDock.setState({ terminalHost: host });
     return showTab('editor');
   }

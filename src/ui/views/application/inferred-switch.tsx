@@ -1,0 +1,22 @@
+/** Switches the inferred calls of an arrow off and on. */
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import { switchCommand } from '../../../content/words/inferred-calls.ts';
+import { perform } from '../../actions/effects.ts';
+import { useCanChange } from '../../actions/quick-actions.ts';
+import { Button } from '../../components/button.tsx';
+import { useCluster } from '../../state/cluster-store.ts';
+import { inferredCallsOf, type Link } from './diagram.ts';
+
+export function InferredSwitch({ link }: { link: Link }): JSX.Element | null {
+  // One label switches all calls between two services.
+  const [call] = inferredCallsOf(link);
+  const command = useCluster(({ snapshot }) => call && snapshot && switchCommand(call, !call.isOff, snapshot));
+  const canChange = useCanChange();
+  if (!call || !command || !canChange) return null;
+  return (
+    <Button size="small" tooltip={command} onClick={() => void perform({ type: 'command', host: null, command })}>
+      {call.isOff ? t`Switch on` : t`Switch off`}
+    </Button>
+  );
+}
