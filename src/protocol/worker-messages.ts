@@ -78,6 +78,13 @@ export interface AdvanceResult {
 export interface RunResult {
   exit: number;
   screen: string;
+  /** The text of each stream, without colours and cursor movements. */
+  stdout: string;
+  stderr: string;
+  /** The command was still running at its timeout, and got Ctrl-C. */
+  timedOut: boolean;
+  /** Only the first 2^20 characters of the output were kept. */
+  truncated: boolean;
 }
 
 /** Requests that get an answer with the same `id`. */
@@ -85,7 +92,8 @@ export type PageCall =
   /** `paused` starts the simulation with time paused. `clients` sends client traffic to published ports. */
   | { call: 'load'; start: Start | string; paused?: boolean; clients?: boolean }
   | { call: 'button'; request: ButtonRequest }
-  | { call: 'run'; host: string; command: string; columns?: number }
+  /** `timeout` is in virtual seconds. */
+  | { call: 'run'; host: string; command: string; columns?: number; timeout?: number }
   | { call: 'request'; host: string; request: ApiRequest }
   | { call: 'fault'; fault: Fault }
   /** A request of the page's browser window. `channel` identifies the connection in later messages. */
@@ -98,6 +106,8 @@ export type PageCall =
   /** The time and event count of the snapshot, without its rows. */
   | { call: 'moment' }
   | { call: 'advance'; seconds: number }
+  /** Advances until a stop condition holds or is met, for at most `seconds`. */
+  | { call: 'wait-for'; condition: string; seconds: number }
   | { call: 'step' }
   /** Seeks to a target and pauses there. `startsOver` also begins a branch there, without announcing it. */
   | { call: 'look'; target: LookTarget; startsOver?: boolean }
@@ -160,6 +170,7 @@ export type PageCallResult =
   | { call: 'snapshot'; snapshot: Snapshot }
   | ({ call: 'moment' } & Pick<Snapshot, 'now' | 'eventCount'>)
   | { call: 'advance'; result: AdvanceResult }
+  | { call: 'wait-for'; isMet: boolean }
   | { call: 'step'; event: TraceEvent | null }
   | { call: 'look'; at: Micros }
   | { call: 'branch' }

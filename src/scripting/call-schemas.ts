@@ -110,7 +110,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
       'add-node': { terminal: text, role: v.picklist(['manager', 'worker']), machine: v.optional(text) },
     }),
   },
-  run: { host: text, command: text, columns: v.optional(terminalSize) },
+  run: { host: text, command: text, columns: v.optional(terminalSize), timeout: v.optional(moment) },
   request: {
     host: text,
     request: v.looseObject({
@@ -161,6 +161,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   snapshot: {},
   moment: {},
   advance: { seconds: v.pipe(v.number(), v.minValue(0)) },
+  'wait-for': { condition: text, seconds: moment },
   step: {},
   look: {
     target: v.union([

@@ -9,7 +9,7 @@ import type { AdvanceResult, LookTarget, PageCall, PageCallResult, RunResult } f
 
 export interface Scripting {
   /** Runs a command line on a host and waits, in virtual time, until it is done. */
-  run(host: string, command: string): Promise<RunResult>;
+  run(host: string, command: string, options?: { timeout?: number }): Promise<RunResult>;
   /** One Engine API request to a host's daemon; `path` may carry a query. */
   request(host: string, method: ApiMethod, path: string, body?: unknown): Promise<ApiResponse>;
   /** `fault('power-off', 'node1')`, `fault('link-cut', 'node1', 'node2')`, `fault('port-close', 'node1', 80, 'tcp')`, ... */
@@ -60,8 +60,8 @@ export interface ScriptingPort {
 export function createScripting(port: ScriptingPort): Scripting {
   const { call, causeFault, load, virtualNow, setTime, lookAt, stopAt } = port;
   return {
-    async run(host, command) {
-      return (await call<'run'>({ call: 'run', host, command })).result;
+    async run(host, command, options) {
+      return (await call<'run'>({ call: 'run', host, command, ...options })).result;
     },
     async request(host, method, path, body) {
       const { response } = await call<'request'>({

@@ -12,6 +12,7 @@ import { runExitTrap, signalShell } from './interpreter/traps.ts';
 import { DeviceFiles } from './os/device-files.ts';
 import { signalNumbers } from './os/signals.ts';
 import { nowhere, TextInput } from './os/streams.ts';
+import { rest, Throttle } from './os/throttle.ts';
 import type { HostContext, InputStream, OutputStream, Program } from './process.ts';
 import { tools } from './tools/lazy-tools.ts';
 
@@ -32,6 +33,7 @@ export class Shell {
   readonly jobs = new JobTable();
   /** The last command line ended with `exit`. */
   hasExited = false;
+  readonly #throttle = new Throttle();
   readonly #interpreter: Interpreter;
   readonly #programs: ReadonlyMap<string, Program>;
   /** The redirections of stdin, stdout and stderr that `exec` made. */
@@ -59,15 +61,16 @@ export class Shell {
     ];
     if (!like) for (const [name, value] of environment) this.state.set(name, value, true);
     const devices = new DeviceFiles(host);
+    const own: HostContext = { ...host, files: devices, throttle: this.#throttle };
     this.#interpreter = new Interpreter(
       {
-        host: { ...host, files: devices },
+        host: own,
         devices,
         programs: this.#programs,
         builtins,
         jobs: this.jobs,
         shells: new Map(),
-        pace: { steps: 0, resting: null, rest: () => host.clock.sleep(1), forks: 0, isFull: false },
+        pace: { steps: 0, resting: null, rest: (signal) => rest(own, signal), forks: 0, isFull: false },
       },
       this.state,
     );
@@ -81,6 +84,7 @@ export class Shell {
       this.state.set('LINES', String(terminal.rows));
     }
     const shell = this.#interpreter;
+    this.#throttle.reset((note) => io.stderr.write(note));
     shell.unwinding = null;
     shell.isMain = this.jobs.isInteractive;
     const own: Io = { ...io, others: this.state.descriptors, changed: new Map() };

@@ -10,6 +10,7 @@ import { resolvePath } from '../os/paths.ts';
 import { GuardedOutput } from '../os/streams.ts';
 import type { Process, Program } from '../process.ts';
 import { helpPage } from '../tools/help-pages.ts';
+import { tools } from '../tools/lazy-tools.ts';
 import type { Interpreter } from './interpreter.ts';
 import type { Io } from './io.ts';
 import { inForeground } from './job-control.ts';
@@ -21,6 +22,10 @@ const MAX_FUNCTION_DEPTH = 1000;
 
 /** The number of turns that a program gets to finish writing after an interrupt. Later output is discarded. */
 const LAST_WORDS_TURNS = 500;
+
+/** The work of running a program, in the slices of `Throttle`. The shell's own tools need no daemon or network. */
+const TOOL_SLICES = 0.01;
+const PROGRAM_SLICES = 0.25;
 
 /** Builtins that are separate processes on a real host, and so can be suspended. */
 const ownProcess = new Set(['bash', 'env', 'sh', 'sudo', 'timeout', 'watch', 'xargs']);
@@ -64,7 +69,8 @@ export async function runArguments(
   }
   const program = shell.services.programs.get(name);
   if (program) {
-    const run = (own: Interpreter, inner: Io): Promise<number> => runProgram(own, program, args, inner);
+    const slices = tools.has(name) ? TOOL_SLICES : PROGRAM_SLICES;
+    const run = (own: Interpreter, inner: Io): Promise<number> => runProgram(own, program, slices, args, inner);
     return inForeground(shell, shell.at.command, io, run, catchesInterrupt(shell, argv));
   }
   return runFile(shell, name, args, io);
@@ -109,10 +115,21 @@ async function callFunction(
   return status;
 }
 
-async function runProgram(shell: Interpreter, program: Program, args: string[], io: Io): Promise<number> {
+async function runProgram(
+  shell: Interpreter,
+  program: Program,
+  slices: number,
+  args: string[],
+  io: Io,
+): Promise<number> {
   const stdout = new GuardedOutput(io.stdout);
   const stderr = new GuardedOutput(io.stderr);
   const { host } = shell.services;
+  const delay = host.throttle?.charge(slices, host.clock.now());
+  if (delay) {
+    await host.clock.sleep(delay, io.signal);
+    if (io.signal.aborted) return INTERRUPTED;
+  }
   const env = shell.state.environment();
   const run: Process['run'] = (line, streams) => runFork(shell, line, [], { ...io, ...streams });
   let isWaitedFor = false;

@@ -1,6 +1,7 @@
 /** Limits how much work shells do, so that neither a busy loop nor a fork bomb can block the simulation. */
 
 import { effort } from '../../lib/regex/pike-vm.ts';
+import type { CancelSignal } from '../../protocol/api.ts';
 import type { Interpreter } from './interpreter.ts';
 import type { Io } from './io.ts';
 
@@ -9,7 +10,7 @@ export interface Pace {
   steps: number;
   resting: Promise<void> | null;
   /** Sleeps on the host's clock, even if a job is stopped. */
-  rest(): Promise<void>;
+  rest(signal: CancelSignal): Promise<void>;
   /** Subshells alive. */
   forks: number;
   /** Set when the subshell limit is hit. No more can start until nearly all have ended. */
@@ -31,7 +32,7 @@ export async function keepPace(shell: Interpreter, io: Io): Promise<void> {
   const { pace } = shell.services;
   if (io.stdout.whenReady) await io.stdout.whenReady(io.signal);
   if (!pace.resting && ++pace.steps < STEPS_PER_MILLISECOND && effort.spent < EFFORT_PER_MILLISECOND) return;
-  pace.resting ??= pace.rest().then(() => {
+  pace.resting ??= pace.rest(io.signal).then(() => {
     pace.steps = 0;
     effort.spent = 0;
     pace.resting = null;

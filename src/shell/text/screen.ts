@@ -15,10 +15,17 @@ interface Row {
 const controlSequence = /\x1b\[([?>!]?)([\d;]*)([@-~])/y;
 const otherSequence = /\x1b(?:\][^\x07\x1b]*(?:\x07|\x1b\\)|[()][0-9A-Za-z]|[=>78cDEHMNOZ])/y;
 
+const anySequence = new RegExp(`${controlSequence.source}|${otherSequence.source}`, 'g');
+
+/** Removes colours and cursor movements. */
+export const withoutEscapes = (text: string): string => text.replace(anySequence, '');
+
 /** Lines with everything that scrolled away; the cursor moves within the last `rowCount` of them. */
 export class Screen {
   readonly columns: number;
   readonly rowCount: number;
+  /** The characters and line ends that have scrolled away. */
+  scrolledOut = 0;
   #rows: Row[] = [emptyRow()];
   #row = 0;
   #column = 0;
@@ -112,7 +119,12 @@ export class Screen {
   #lineFeed(): void {
     this.#row++;
     if (this.#row === this.#rows.length) this.#rows.push(emptyRow());
-    this.#top = Math.max(this.#top, this.#row - this.rowCount + 1);
+    for (; this.#top <= this.#row - this.rowCount; this.#top++) {
+      const row = this.#rows[this.#top]!;
+      this.scrolledOut += row.cells.length + 1;
+      // The cursor cannot reach this row again, and one string takes less memory than its cells.
+      row.cells = [textOf(row)];
+    }
   }
 
   /** Handles the sequence at `start`; returns its length, or 0 if it is not complete. */

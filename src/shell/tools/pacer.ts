@@ -1,6 +1,7 @@
 /** Makes long-running tools yield periodically: `yes`, `seq 1e9`, or matching over long texts. */
 
 import { effort } from '../../lib/regex/pike-vm.ts';
+import { rest } from '../os/throttle.ts';
 import type { Process } from '../process.ts';
 
 const ROUNDS_PER_MILLISECOND = 4000;
@@ -20,7 +21,7 @@ export function createPacer({
     rounds = 0;
     effort.spent = 0;
     await stdout.whenReady?.(signal);
-    if (!signal.aborted) await host.clock.sleep(1, signal);
+    if (!signal.aborted) await rest(host, signal);
   };
   return () => (++rounds < ROUNDS_PER_MILLISECOND && effort.spent < EFFORT_PER_MILLISECOND ? null : wait());
 }

@@ -5,6 +5,7 @@ import { formatDate } from '../../lib/text/date-format.ts';
 import { parseOptions } from '../../lib/text/getopt.ts';
 import { formatArguments } from '../../lib/text-tools/printf.ts';
 import { resolvePath } from '../os/paths.ts';
+import { rest } from '../os/throttle.ts';
 import type { Process, Program } from '../process.ts';
 import { parseDateExpression } from '../text/date-parser.ts';
 import { localMachine } from './local-machine.ts';
@@ -184,7 +185,7 @@ export const yes: Program = async (process) => {
   while (!stdout.closed && !signal.aborted) {
     stdout.write(lines);
     await stdout.whenReady?.(signal);
-    await process.host.clock.sleep(1, signal);
+    await rest(process.host, signal, Math.max(1 / 20, lines.length / 20_000));
   }
   return signal.aborted ? INTERRUPTED : 0;
 };

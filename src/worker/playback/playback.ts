@@ -10,7 +10,7 @@ import type { AdvanceResult, LookTarget, TimeState, WorkerMessage } from '../../
 import type { TimeTravel } from '../history/time-travel.ts';
 import { CallError, type SessionPlatform } from '../platform.ts';
 import type { AdvanceOptions, World } from '../simulation/world.ts';
-import type { Breakpoints } from './breakpoints.ts';
+import { Breakpoints } from './breakpoints.ts';
 import { FrameSnapshot } from './frame-snapshot.ts';
 import { isNotable, waitedFor } from './idle-wait.ts';
 import { LiveInvariants } from './live-invariants.ts';
@@ -18,6 +18,7 @@ import type { LoadedWorld } from './loaded-world.ts';
 import { limitIn, type Pacer } from './pacer.ts';
 import type { PageView } from './page-view.ts';
 import { PublishThrottle } from './publish-throttle.ts';
+import { holdsNow } from './stop-conditions.ts';
 import { concernsStories, diagnose, noteEvents } from './world-diagnosis.ts';
 
 /** The parts of the session that a playback uses. They outlive it when another cluster is loaded. */
@@ -167,8 +168,8 @@ export class Playback {
   }
 
   /** Advances virtual time as fast as possible. A breakpoint ends it early. */
-  async advance(seconds: number): Promise<AdvanceResult> {
-    const { platform, pacer, breakpoints: stops } = this.#host;
+  async advance(seconds: number, stops = this.#host.breakpoints): Promise<AdvanceResult> {
+    const { platform, pacer } = this.#host;
     const { travel, driver } = this.loaded;
     // Typed input comes first, even if the command code is still loading.
     await this.loaded.typed();
@@ -187,7 +188,7 @@ export class Playback {
         });
       else events += await driver.advance(until, isOver, ADVANCE_SLICE);
       driver.stopOn = undefined;
-      const isStopped = this.#stopIfMet();
+      const isStopped = this.#stopIfMet() || stops.isMet;
       this.#collectEvents();
       if (!isStopped && !travel.isPast && travel.shown.now < until && platform.wallNow() < pauseAt) continue;
       this.#notice(false);
@@ -204,6 +205,15 @@ export class Playback {
       wallSeconds: (platform.wallNow() - startedAt) / 1000,
       events,
     };
+  }
+
+  /** Advances until a stop condition holds or is met, and returns false if `seconds` pass first. Breakpoints are ignored. */
+  async waitFor(condition: string, seconds: number): Promise<boolean> {
+    const awaited = new Breakpoints();
+    awaited.set([condition]);
+    if (holdsNow(condition, this.loaded.travel.shown.snapshot())) return true;
+    await this.advance(seconds, awaited);
+    return awaited.isMet;
   }
 
   /** Advances to the next event and returns it, or null if there is none within `STEP_LIMIT`. */

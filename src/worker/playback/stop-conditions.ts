@@ -3,6 +3,7 @@
  * backend`. A name may contain the wildcard `*`.
  */
 import type { TraceEvent } from '../../protocol/events.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
 
 /** Returns true for an event to stop at. */
 export type StopCondition = (event: TraceEvent) => boolean;
@@ -12,6 +13,8 @@ interface Form {
   words: string;
   pattern: RegExp;
   make(...names: string[]): StopCondition;
+  /** Only for conditions that name a state: lists the objects that are in it. */
+  inState?(snapshot: Snapshot, state: string): string[];
 }
 
 const ofKind =
@@ -42,17 +45,22 @@ const forms: readonly Form[] = [
     words: 'node NAME down|ready|unknown',
     pattern: /^node (\S+) (down|ready|unknown|disconnected)$/,
     make: (name, state) => changeOf('node.state', state!, ({ hostname }) => hostname, name!),
+    inState: ({ nodes }, state) => nodes.filter((node) => node.state === state).map(({ machine }) => machine),
   },
   {
     words: 'task NAME STATE',
     pattern: new RegExp(`^task (\\S+) (${taskStates})$`),
     make: (name, state) =>
       changeOf('task.state', state!, ({ service, slot, hostname }) => `${service}.${slot || hostname}`, name!),
+    inState: ({ tasks }, state) =>
+      tasks.filter((task) => task.state === state).map((task) => `${task.serviceName}.${task.slot || task.machine}`),
   },
   {
     words: 'update NAME completed|paused|rollback_started|...',
     pattern: /^update (\S+) (updating|paused|completed|rollback_started|rollback_paused|rollback_completed)$/,
     make: (name, state) => changeOf('service.update-status', state!, ({ service }) => service, name!),
+    inState: ({ services }, state) =>
+      services.filter(({ updateStatus }) => updateStatus?.state === state).map(({ name }) => name),
   },
   { words: 'request fails', pattern: /^request (?:fails|failed)$/, make: () => ofKind('packet.failed') },
   {
@@ -78,14 +86,23 @@ const forms: readonly Form[] = [
 /** The syntax of every supported condition. */
 export const stopConditionForms: readonly string[] = forms.map(({ words }) => words);
 
+function read(text: string): { form: Form; names: string[] } | null {
+  const words = text.trim().replace(/\s+/g, ' ');
+  const form = forms.find(({ pattern }) => pattern.test(words));
+  return form ? { form, names: form.pattern.exec(words)!.slice(1) } : null;
+}
+
 /** Returns null if the text is not a condition. */
 export function parseStopCondition(text: string): StopCondition | null {
-  const words = text.trim().replace(/\s+/g, ' ');
-  for (const { pattern, make } of forms) {
-    const found = pattern.exec(words);
-    if (found) return make(...found.slice(1));
-  }
-  return null;
+  const found = read(text);
+  return found && found.form.make(...found.names);
+}
+
+/** True if the condition names a state, and an object with a matching name is in it. */
+export function holdsNow(text: string, snapshot: Snapshot): boolean {
+  const found = read(text);
+  const [name = '', state = ''] = found?.names ?? [];
+  return found?.form.inState?.(snapshot, state).some(like(name)) ?? false;
 }
 
 /** Returns a predicate for names that match a pattern with `*` wildcards. */

@@ -17,7 +17,7 @@ import type { World } from '../simulation/world.ts';
 import { WorldDriver } from '../simulation/world-driver.ts';
 import type { SessionContext } from './session-context.ts';
 
-/** A script's command gets Ctrl-C after this much virtual time. */
+/** A script's command gets Ctrl-C after this much virtual time, unless it has a timeout of its own. */
 const RUN_SECONDS = 600;
 
 /**
@@ -47,7 +47,7 @@ export class SessionInputs {
     return this.#context.current().loaded;
   }
 
-  async run(host: string, command: string, columns: number): Promise<RunResult> {
+  async run(host: string, command: string, columns: number, timeout = RUN_SECONDS): Promise<RunResult> {
     const loaded = this.#loaded;
     if (!loaded.hasHost(host)) throw new CallError(t`no host is named "${host}"`);
     const runner = await loaded.whileHere(loaded.commands());
@@ -55,32 +55,33 @@ export class SessionInputs {
     this.#context.pacer.noteCommand();
     this.#context.post({ type: 'ran', host, command });
     if (!this.#context.pacer.playing) {
-      const mirrored = this.mirrorCommand(host, command, true);
-      const { exit, screen } = await this.#context.exclusive(() => runner.run(host, command, columns, RUN_SECONDS));
+      const mirrored = this.mirrorCommand(host, command, timeout);
+      const result = await this.#context.exclusive(() => runner.run(host, command, columns, timeout));
       await mirrored;
-      return { exit, screen: screen.join('\n') };
+      return { ...result, screen: result.screen.join('\n') };
     }
-    this.mirrorCommand(host, command);
-    const running = runner.start(host, command, columns)!;
+    this.mirrorCommand(host, command, timeout);
+    const running = runner.start(host, command, columns, timeout)!;
     this.#context.wake();
-    const { exit, screen } = await loaded.whileHere(running.ended);
-    return { exit, screen: screen.join('\n') };
+    const result = await loaded.whileHere(running.ended);
+    return { ...result, screen: result.screen.join('\n') };
   }
 
   /**
-   * Runs a command line on the other side at the same virtual time. With `isScript`, time advances there until it has
-   * ended.
+   * Runs a command line on the other side at the same virtual time. A script's command has a `timeout`, and paused time
+   * advances there until it has ended.
    */
-  async mirrorCommand(host: string, command: string, isScript = false): Promise<void> {
+  async mirrorCommand(host: string, command: string, timeout?: number): Promise<void> {
     const other = this.#mirror();
     if (!other) return;
     const loaded = other.#loaded;
     if (!loaded.hasHost(host)) return;
     const runner = await loaded.commands();
     loaded.inputs.before();
-    const ended = isScript
-      ? other.#context.exclusive(() => runner.run(host, command, DEFAULT_COLUMNS, RUN_SECONDS))
-      : runner.start(host, command, DEFAULT_COLUMNS)!.ended;
+    const ended =
+      timeout !== undefined && !this.#context.pacer.playing
+        ? other.#context.exclusive(() => runner.run(host, command, DEFAULT_COLUMNS, timeout))
+        : runner.start(host, command, DEFAULT_COLUMNS, timeout)!.ended;
     other.#context.wake();
     const { exit, screen } = await ended;
     this.#context.post({ type: 'ran-beside', host, command, exit, screen: screen.join('\n') });

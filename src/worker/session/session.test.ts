@@ -373,8 +373,8 @@ describe('commands', () => {
     const page = await Page.open();
     const run = async (command: string) => (await page.call({ call: 'run', host: 'node1', command })).result;
     expect((await run('docker service ls')).screen).toMatch(/web +replicated +3\/3/);
-    expect(await run('docker node ls -q | wc -l')).toEqual({ exit: 0, screen: '3' });
-    expect(await run('nosuch')).toEqual({ exit: 127, screen: 'bash: nosuch: command not found' });
+    expect(await run('docker node ls -q | wc -l')).toMatchObject({ exit: 0, screen: '3' });
+    expect(await run('nosuch')).toMatchObject({ exit: 127, screen: 'bash: nosuch: command not found' });
   });
 
   test('of a script take the time they need while paused', async () => {

@@ -274,7 +274,7 @@ export class Session {
       case 'run':
         return {
           call: 'run',
-          result: await this.#inputs.run(call.host, call.command, call.columns ?? DEFAULT_COLUMNS),
+          result: await this.#inputs.run(call.host, call.command, call.columns ?? DEFAULT_COLUMNS, call.timeout),
         };
       case 'button':
         return this.#inputs.pressButton(call.request);
@@ -299,6 +299,11 @@ export class Session {
       }
       case 'advance':
         return { call: 'advance', result: await this.#exclusive(() => this.#current.advance(call.seconds)) };
+      case 'wait-for':
+        return {
+          call: 'wait-for',
+          isMet: await this.#exclusive(() => this.#current.waitFor(call.condition, call.seconds)),
+        };
       case 'step':
         return { call: 'step', event: await this.#exclusive(() => this.#current.step()) };
       case 'look':
@@ -538,5 +543,5 @@ function fail(page: PageView, id: number, message: string): void {
 
 /** Returns true if the call controls time, which the sides of a comparison share. */
 function isTimeCall({ call }: PageCall): boolean {
-  return call === 'advance' || call === 'step' || call === 'look' || call === 'stop-at';
+  return call === 'advance' || call === 'wait-for' || call === 'step' || call === 'look' || call === 'stop-at';
 }

@@ -12,8 +12,11 @@ import type { ApiClient, ApiRequest } from '../../protocol/api.ts';
 import type { Fault, NewMachine } from '../../protocol/faults.ts';
 import { defaultLink, type Snapshot } from '../../protocol/snapshot.ts';
 import type { StartHost } from '../../protocol/start.ts';
+import type { RunResult } from '../../protocol/worker-messages.ts';
 import { CancelSource } from '../../shell/os/cancel.ts';
+import { INTERRUPTED } from '../../shell/os/exit-status.ts';
 import { createHostFiles, MemoryFiles, type MemoryFilesData } from '../../shell/os/memory-files.ts';
+import { resolvePath } from '../../shell/os/paths.ts';
 import { TextInput } from '../../shell/os/streams.ts';
 import type {
   Completer,
@@ -22,15 +25,14 @@ import type {
   Machine,
   MachineNetwork,
   MachineRequest,
-  OutputStream,
   Program,
 } from '../../shell/process.ts';
 import { HOME, Shell } from '../../shell/shell.ts';
 import { TerminalSession } from '../../shell/terminal-session.ts';
-import { Screen } from '../../shell/text/screen.ts';
 import { DAEMON_JSON } from '../../shell/tools/daemon-json.ts';
 import type { WorldDriver } from '../simulation/world-driver.ts';
 import { type BindSources, shareSources } from './bind-sources.ts';
+import { CommandOutput } from './command-output.ts';
 import { CommandReporters } from './command-reporters.ts';
 import { withExamples, withoutExamples } from './example-disk.ts';
 import { git } from './git-command.ts';
@@ -65,10 +67,12 @@ export interface TypedCommand {
 }
 
 /** A command's exit status and the screen that it left. */
-export interface CommandResult {
-  exit: number;
+export interface CommandResult extends Omit<RunResult, 'screen'> {
   screen: string[];
 }
+
+/** The time that a command gets to clean up after its timeout. Compose waits 10 s for a container to stop. */
+const GRACE_SECONDS = 15;
 
 /** Makes hosts and shells; remembers each host's files. */
 export class CommandRunner {
@@ -175,11 +179,7 @@ export class CommandRunner {
   }
 
   #fillHome(files: FileSystem): void {
-    for (const [file, text] of Object.entries(this.#homeFiles)) {
-      // A scenario's file may have the name of an example's directory.
-      files.remove(`${HOME}/${file}`);
-      files.write(`${HOME}/${file}`, text);
-    }
+    writeFiles(files, this.#homeFiles);
   }
 
   /**
@@ -330,41 +330,73 @@ export class CommandRunner {
     return shell;
   }
 
-  /** Starts a command in the host's shell for scripts, which keeps its variables and directory from one command to the next. */
-  start(host: string, command: string, columns: number): { ended: Promise<CommandResult>; interrupt(): void } | null {
+  /**
+   * Starts a command in the host's shell for scripts, which keeps its variables and directory from one command to the
+   * next. After `limitSeconds` of virtual time it gets Ctrl-C, and it is left behind if that does not end it.
+   */
+  start(
+    host: string,
+    command: string,
+    columns: number,
+    limitSeconds?: number,
+  ): { ended: Promise<CommandResult>; interrupt(): void } | null {
     this.#adoptMachines();
     const shell = this.#shells.get(host) ?? this.createShell(host);
     if (!shell) return null;
     this.#shells.set(host, shell);
-    const screen = new Screen(columns);
-    const output: OutputStream = {
-      closed: false,
-      terminal: { columns, rows: screen.rowCount },
-      write: (text) => screen.write(text),
-    };
+    const { driver } = this;
+    const output = new CommandOutput(columns);
     const source = new CancelSource();
-    this.driver.touch();
-    const io = { stdin: new TextInput(''), stdout: output, stderr: output, signal: source.signal };
-    const ended = shell.execute(command, io).then((exit) => ({ exit, screen: screen.lines() }));
-    return {
-      ended,
-      interrupt: () => {
-        source.abort();
-        this.driver.touch();
-      },
+    const interrupt = (): void => {
+      source.abort();
+      driver.touch();
     };
+    driver.touch();
+    const executed = shell.execute(command, {
+      stdin: new TextInput(''),
+      stdout: output.stream('stdout'),
+      stderr: output.stream('stderr'),
+      signal: source.signal,
+    });
+
+    const timers = new CancelSource();
+    const lastsFor = async (seconds: number): Promise<boolean> => {
+      await driver.clock.sleep(seconds * 1000, timers.signal);
+      // A command that ends at this very moment is in time.
+      await driver.clock.sleep(0, timers.signal);
+      return !timers.signal.aborted;
+    };
+    let timedOut = false;
+    const enforce = async (seconds: number): Promise<number> => {
+      timedOut = await lastsFor(seconds);
+      if (timedOut) interrupt();
+      if ((await lastsFor(GRACE_SECONDS)) && this.#shells.get(host) === shell)
+        this.#shells.set(host, new Shell(shell.host, programs, shell));
+      return INTERRUPTED;
+    };
+    const ended = (limitSeconds === undefined ? executed : Promise.race([executed, enforce(limitSeconds)]))
+      .finally(() => timers.abort())
+      .then((exit) => ({ exit, ...output.read(), timedOut }));
+    return { ended, interrupt };
   }
 
-  /** Runs a command to its end, advancing time as needed. After `limitSeconds` of virtual time it gets Ctrl-C. */
+  /** Runs a command to its end or its limit, advancing time as needed. */
   async run(host: string, command: string, columns: number, limitSeconds: number): Promise<CommandResult> {
-    const running = this.start(host, command, columns);
+    const running = this.start(host, command, columns, limitSeconds);
     if (!running) throw new Error(`no host named ${host}`);
-    const limit = this.driver.world.now + limitSeconds * 1_000_000;
-    if (!(await this.driver.settle(running.ended, limit))) {
-      running.interrupt();
-      await this.driver.settle(running.ended, limit + 1_000_000);
-    }
+    const limit = this.driver.world.now + (limitSeconds + GRACE_SECONDS + 1) * 1_000_000;
+    if (!(await this.driver.settle(running.ended, limit))) running.interrupt();
     return running.ended;
+  }
+}
+
+/** Writes files by their paths, which are absolute or start at the home directory. */
+export function writeFiles(disk: FileSystem, files: Readonly<Record<string, string>>): void {
+  for (const [name, text] of Object.entries(files)) {
+    const path = resolvePath(HOME, name.replace(/^~\//, './'));
+    // A scenario's file may have the name of an example's directory.
+    disk.remove(path);
+    disk.write(path, text);
   }
 }
 

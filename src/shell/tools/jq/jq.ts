@@ -1,6 +1,7 @@
 /** `jq` filters and transforms JSON. Source of flags, errors and exit statuses: jq(1), version 1.6. */
 
 import { resolvePath } from '../../os/paths.ts';
+import { rest } from '../../os/throttle.ts';
 import type { Process, Program } from '../../process.ts';
 import { createPacer } from '../pacer.ts';
 import { INTERRUPTED } from '../tool-input.ts';
@@ -180,7 +181,7 @@ class Run {
         }
         if (stop === 'value') this.#write(machine.output);
         else if (stop === 'input') await this.#provide(machine);
-        const turn = stop === 'pause' ? this.#process.host.clock.sleep(1, signal) : this.#pace();
+        const turn = stop === 'pause' ? rest(this.#process.host, signal) : this.#pace();
         if (turn) await turn;
       }
       return { status: 0, halted: null };
