@@ -179,7 +179,11 @@ export class CommandRunner {
   }
 
   #fillHome(files: FileSystem): void {
-    writeFiles(files, this.#homeFiles);
+    for (const [file, text] of Object.entries(this.#homeFiles)) {
+      // A scenario's file may have the name of an example's directory.
+      files.remove(resolvePath(HOME, file));
+      files.write(resolvePath(HOME, file), text);
+    }
   }
 
   /**
@@ -387,16 +391,6 @@ export class CommandRunner {
     const limit = this.driver.world.now + (limitSeconds + GRACE_SECONDS + 1) * 1_000_000;
     if (!(await this.driver.settle(running.ended, limit))) running.interrupt();
     return running.ended;
-  }
-}
-
-/** Writes files by their paths, which are absolute or start at the home directory. */
-export function writeFiles(disk: FileSystem, files: Readonly<Record<string, string>>): void {
-  for (const [name, text] of Object.entries(files)) {
-    const path = resolvePath(HOME, name.replace(/^~\//, './'));
-    // A scenario's file may have the name of an example's directory.
-    disk.remove(path);
-    disk.write(path, text);
   }
 }
 
