@@ -11,7 +11,7 @@ const mayImport = {
   cli: ['shell', 'lib', 'protocol'],
   content: ['lib', 'protocol'],
   diagnosis: ['images', 'lib', 'protocol'],
-  scripting: ['lib', 'protocol'],
+  scripting: ['content', 'lib', 'protocol'],
   worker: ['diagnosis', 'content', 'cli', 'shell', 'images', 'engine', 'lib', 'protocol'],
   node: ['scripting', 'worker', 'diagnosis', 'content', 'cli', 'shell', 'images', 'engine', 'lib', 'protocol'],
   ui: ['scripting', 'worker', 'diagnosis', 'content', 'lib', 'protocol'],

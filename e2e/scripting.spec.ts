@@ -7,12 +7,12 @@ test('run, request, fault, snapshot, time, load and painted work as documented',
   await swarm.open();
 
   await test.step('run: a command, its exit code and its terminal output', async () => {
-    expect(await swarm.run('node1', 'docker service ls -q | wc -l')).toEqual({ exit: 0, screen: '1' });
+    expect(await swarm.run('node1', 'docker service ls -q | wc -l')).toMatchObject({ exit: 0, screen: '1' });
     const failed = await swarm.run('node4', 'docker node ls');
     expect(failed.exit).toBe(1);
     expect(failed.screen).toContain('This node is not a swarm manager.');
     const from = (await swarm.snapshot()).now;
-    expect(await swarm.run('node1', 'sleep 90 && echo done')).toEqual({ exit: 0, screen: 'done' });
+    expect(await swarm.run('node1', 'sleep 90 && echo done')).toMatchObject({ exit: 0, screen: 'done' });
     expect((await swarm.snapshot()).now - from, 'virtual time passes for it').toBeGreaterThanOrEqual(90e6);
     // One host's commands share a shell, as lines of a script.
     await swarm.run('node2', 'kept=here; cd /tmp');

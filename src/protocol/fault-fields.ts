@@ -95,6 +95,8 @@ type Values<Fields extends readonly Field[], Use extends FieldUse> = {
 export type ObjectOf<Fields extends readonly Field[]> = Values<Fields, 'required' | 'defaulted' | 'rest'> &
   Partial<Values<Fields, 'optional' | 'setting' | 'internal'>>;
 
+type AtLeastOne<All> = { [Name in keyof All]: Partial<All> & Pick<All, Name> }[keyof All];
+
 type Given<Value> = Value extends string ? Value | Uppercase<Value> | Capitalize<Value> : Value;
 
 /** The arguments with which a script gives these fields. */
@@ -107,7 +109,7 @@ export type ArgumentsOf<Fields extends readonly Field[]> = Fields extends readon
       defaulted: [Given<ValueOf<First>>?, ...ArgumentsOf<Others>];
       optional: [Given<ValueOf<First>>?, ...ArgumentsOf<Others>];
       rest: [string | readonly string[], ...(string | readonly string[])[]];
-      setting: [Partial<Values<Fields, 'setting'>>];
+      setting: [AtLeastOne<Values<Fields, 'setting'>>];
       internal: ArgumentsOf<Others>;
     }[First['use']]
   : [];

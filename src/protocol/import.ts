@@ -65,3 +65,26 @@ export interface ImportedStack {
   /** The rest of the request. Its `text` is only the description of the swarm. */
   request: Omit<ImportRequest, 'files' | 'stackFiles'>;
 }
+
+export interface DeployOptions {
+  /** The stack's name. Absent: that of its file or folder. */
+  name?: string;
+  /** Variables that win over those of `.env`. */
+  env?: Readonly<Record<string, string>>;
+  /** Values for assumptions, by id. */
+  choices?: Readonly<Record<string, string>>;
+}
+
+export interface DeployRequest extends DeployOptions {
+  paths: readonly string[];
+  /** The files as they were read from the local disk. Absent: they are on the hosts. */
+  local?: ImportRequest;
+}
+
+export interface Deployment {
+  /** The stack's name, with which the names of its services begin. */
+  name: string;
+  assumptions: readonly Assumption[];
+  /** Docker's warnings, and what could not be supplied. */
+  notes: string[];
+}

@@ -7,7 +7,7 @@ import type { EventId, Micros, TraceEvent } from './events.ts';
 import type { FailureReport, FailureTestProgress } from './failure-test.ts';
 import type { Fault, FaultResult } from './faults.ts';
 import type { Fit } from './fit.ts';
-import type { ImportRequest } from './import.ts';
+import type { Deployment, DeployRequest, ImportRequest } from './import.ts';
 import type { CallResult, ConnectCall, LoadOrder } from './network-call.ts';
 import type { Preview } from './preview.ts';
 import type { ReplayReport } from './replay.ts';
@@ -128,6 +128,8 @@ export type PageCall =
   | { call: 'watch-experiment'; id: string }
   /** Reads stack files or docker output. The running cluster does not change. */
   | ({ call: 'read-import' } & ImportRequest)
+  /** Deploys a stack onto the running cluster, and supplies what it lacks. */
+  | ({ call: 'deploy' } & DeployRequest)
   /** Encodes the shown time as a link and a file, with the view (`lens`) and the bookmarks up to then. */
   | { call: 'share'; lens: string; marks?: readonly SavedBookmark[] }
   /** Opens saved work. `otherwise` is loaded if that fails and no cluster is loaded yet. */
@@ -184,6 +186,7 @@ export type PageCallResult =
   | { call: 'failure-test'; report: FailureReport | null }
   | { call: 'watch-experiment' }
   | { call: 'read-import'; plan: ImportPlan }
+  | { call: 'deploy'; deployment: Deployment }
   /** `link` is the part of the URL that follows `#s=`, and `file` is the same session as JSON. */
   | { call: 'share'; link: string; file: string; at: Micros; inputs: number; hash: string }
   /** `failure` is why it could not be opened, or null on success. */

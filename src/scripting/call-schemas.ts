@@ -7,6 +7,7 @@ import { malformedFault, withoutUnknownFields } from '../protocol/fault-checks.t
 import type { Fault } from '../protocol/faults.ts';
 import type { Start } from '../protocol/start.ts';
 import type { PageCall } from '../protocol/worker-messages.ts';
+import { isTexts } from './options.ts';
 
 export const text = v.string();
 export const flag = v.boolean();
@@ -17,7 +18,8 @@ export const whole = (least = 0, most = Number.MAX_SAFE_INTEGER) =>
 export const terminalSize = whole(1, 65_535);
 
 const port = whole(0, 65_535);
-const texts = v.record(text, text);
+/** `v.record` drops the keys `__proto__` and `constructor`, which are valid names of files. */
+const texts = v.custom<Record<string, string>>(isTexts, 'Invalid type: Expected an object whose values are strings');
 const moment = v.pipe(finite, v.minValue(0));
 const marks = v.array(v.looseObject({ at: moment, name: text }));
 export const view = v.looseObject({ lens: v.optional(text), marks: v.optional(marks) });
@@ -101,6 +103,24 @@ function either(isFirst: (value: unknown) => boolean, first: v.GenericSchema, se
 const isText = (value: unknown): boolean => typeof value === 'string';
 const only = (fields: v.ObjectEntries) => v.strictObject(fields);
 const timeout = v.pipe(finite, v.minValue(0), v.maxValue(86_400_000));
+
+const variables = v.pipe(
+  texts,
+  v.check(
+    (all) => Object.keys(all).every((name) => /^[a-z_]\w*$/i.test(name)),
+    'A variable is named with letters, digits and _',
+  ),
+);
+
+const importRequest = {
+  text: v.optional(text),
+  files: v.optional(texts),
+  stackFiles: v.optional(v.array(text)),
+  name: v.optional(text),
+  nodes: v.optional(only({ managers: whole(), workers: whole() })),
+  seed: v.optional(whole(Number.MIN_SAFE_INTEGER)),
+  choices: v.optional(texts),
+};
 
 const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   load: { start: either(isText, text, start), paused: v.optional(flag), clients: v.optional(flag) },
@@ -186,13 +206,12 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   'make-fit': { task: text, machine: text },
   'failure-test': {},
   'watch-experiment': { id: text },
-  'read-import': {
-    text: v.optional(text),
-    files: v.optional(texts),
-    stackFiles: v.optional(v.array(text)),
+  'read-import': importRequest,
+  deploy: {
+    paths: v.pipe(v.array(text), v.nonEmpty()),
+    local: v.optional(only(importRequest)),
     name: v.optional(text),
-    nodes: v.optional(only({ managers: whole(), workers: whole() })),
-    seed: v.optional(whole(Number.MIN_SAFE_INTEGER)),
+    env: v.optional(variables),
     choices: v.optional(texts),
   },
   share: { lens: text, marks: v.optional(marks) },

@@ -1,15 +1,35 @@
 /** The scripting interface that `window.swarmscope` and the library for Node.js share. Times are virtual seconds. */
+import { retrying } from '../lib/retry.ts';
 import type { ApiMethod, ApiResponse } from '../protocol/api.ts';
 import type { Micros } from '../protocol/events.ts';
+import type { FailureReport } from '../protocol/failure-test.ts';
 import { faultFromArguments } from '../protocol/fault-syntax.ts';
 import type { Fault, FaultArguments, FaultKind, FaultResult } from '../protocol/faults.ts';
+import type { Deployment, DeployOptions, ImportRequest } from '../protocol/import.ts';
 import type { Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
 import type { AdvanceResult, LookTarget, PageCall, PageCallResult, RunResult } from '../protocol/worker-messages.ts';
+import { checkOptions, checkSeconds } from './options.ts';
+
+export interface RunOptions {
+  /** Virtual seconds after which the command gets Ctrl-C. The default is 600. */
+  timeout?: number;
+}
+
+export interface WaitOptions {
+  /** Virtual seconds. The default is 120. */
+  within?: number;
+}
+
+/** A predicate whose truthy result ends the wait, `'converged'`, or a condition of `time.stopAt`. */
+export type Condition = ((snapshot: Snapshot) => unknown) | 'converged' | (string & {});
+
+/** `name` and `assumptions` are present if a stack file was imported. */
+export type ImportResult = Pick<Deployment, 'notes'> & Partial<Deployment>;
 
 export interface Scripting {
-  /** Runs a command line on a host and waits, in virtual time, until it is done. */
-  run(host: string, command: string, options?: { timeout?: number }): Promise<RunResult>;
+  /** Runs a command line on a host and waits, in virtual time, until it is done or its timeout has passed. */
+  run(host: string, command: string, options?: RunOptions): Promise<RunResult>;
   /** One Engine API request to a host's daemon; `path` may carry a query. */
   request(host: string, method: ApiMethod, path: string, body?: unknown): Promise<ApiResponse>;
   /** `fault('power-off', 'node1')`, `fault('link-cut', 'node1', 'node2')`, `fault('port-close', 'node1', 80, 'tcp')`, ... */
@@ -31,7 +51,7 @@ export interface Scripting {
     stopAt(...conditions: string[]): Promise<void>;
   };
   /**
-   * Begins to send requests from outside the cluster, in turn to each target (`'node1:80'`); returns the generator's number. Counts are
+   * Begins to send requests from outside the cluster, in turn to each target (`'node1:80'`, `'http://node1:8080/orders'`); returns the generator's number. Counts are
    * in `snapshot().network.loads`.
    */
   traffic(perSecond: number, ...targets: string[]): Promise<number>;
@@ -40,7 +60,16 @@ export interface Scripting {
    * Replaces the cluster with the one that a Compose file or docker's output describes. `notes` names what was left out or
    * changed. If the text cannot be imported, it rejects with the cause and the cluster stays.
    */
-  importSwarm(text: string): Promise<{ notes: string[] }>;
+  importSwarm(source: string | ImportRequest): Promise<ImportResult>;
+  /**
+   * Deploys a stack onto this swarm, or updates it, and supplies what its files lack. Several paths are merged as with
+   * `docker stack deploy -c`. It does not wait for the tasks: see `waitFor`.
+   */
+  deploy(paths: string | readonly string[], options?: DeployOptions): Promise<Deployment>;
+  /** Advances until the condition holds, and returns that snapshot. Otherwise it rejects with what the diagnosis finds. */
+  waitFor(condition: Condition, options?: WaitOptions): Promise<Snapshot>;
+  /** Fails nodes, crashes tasks and updates services on copies of this swarm, which itself does not change. */
+  failureTest(): Promise<FailureReport>;
 }
 
 /** How scripts reach a session. The page also updates its own state in some of these. */
@@ -50,6 +79,8 @@ export interface ScriptingPort {
   ): Promise<Extract<PageCallResult, { call: Kind }>>;
   causeFault(fault: Fault): Promise<FaultResult>;
   load(start: Start): Promise<void>;
+  /** Reads stack files from the local disk. Returns null if they are on the hosts. */
+  readLocal?(paths: readonly string[], env: Readonly<Record<string, string>>): ImportRequest | null;
   virtualNow(): Micros;
   /** Resolves when the change is in force. */
   setTime(change: { playing?: boolean; speed?: number }): Promise<void>;
@@ -57,10 +88,15 @@ export interface ScriptingPort {
   stopAt(conditions: string[]): Promise<void>;
 }
 
+/** The page's first screen does not need this code. */
+const loadStacks = () => retrying(() => import('./stacks.ts'));
+
 export function createScripting(port: ScriptingPort): Scripting {
-  const { call, causeFault, load, virtualNow, setTime, lookAt, stopAt } = port;
+  const { call, causeFault, virtualNow, setTime, lookAt, stopAt } = port;
   return {
     async run(host, command, options) {
+      checkOptions('run', options, ['timeout']);
+      checkSeconds('run: timeout', options?.timeout);
       return (await call<'run'>({ call: 'run', host, command, ...options })).result;
     },
     async request(host, method, path, body) {
@@ -88,26 +124,24 @@ export function createScripting(port: ScriptingPort): Scripting {
         (await lookAt(typeof moment === 'number' ? { at: Math.round(moment * 1e6) } : moment)) / 1e6,
     },
     async traffic(perSecond, ...targets) {
-      const order = { targets: targets.map(parseTarget), path: '/', perSecond, timeoutMs: 10_000 };
+      const { loadOrder } = await retrying(() => import('./traffic.ts'));
+      const order = loadOrder(perSecond, targets, (await call<'snapshot'>({ call: 'snapshot' })).snapshot.machines);
       return (await call<'load-start'>({ call: 'load-start', order })).id;
     },
     async stopTraffic(id) {
       await call<'load-stop'>({ call: 'load-stop', id });
     },
-    async importSwarm(text) {
-      if (typeof text !== 'string') throw new TypeError('importSwarm takes the pasted text as a string.');
-      const { start, command, notes } = (await call<'read-import'>({ call: 'read-import', text })).plan;
-      await load(start);
-      if (command) await call<'run'>({ call: 'run', host: start.hosts[0]!.name, command });
-      return { notes };
+    importSwarm: async (source) => (await loadStacks()).importSwarm(port, source),
+    deploy: async (paths, options) => (await loadStacks()).deploy(port, paths, options),
+    waitFor: async (condition, options) =>
+      (await retrying(() => import('./wait-for.ts'))).waitFor(call, condition, options),
+    async failureTest(options?: unknown) {
+      checkOptions('failureTest', options, []);
+      const { report } = await call<'failure-test'>({ call: 'failure-test' });
+      if (!report) throw new Error('The failure test was cancelled.');
+      return report;
     },
   };
-}
-
-/** `node1:8080`, or `node1` for port 80. */
-function parseTarget(text: string): { host: string; port: number } {
-  const [host = '', port = '80'] = text.split(':');
-  return { host, port: Number(port) };
 }
 
 /** Splits the query from a path such as `/tasks?filters=...`. */

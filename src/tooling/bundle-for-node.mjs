@@ -1,7 +1,7 @@
 // Bundles the commands and the library with their dependencies, so that the package has no runtime dependencies.
 import { execFileSync } from 'node:child_process';
 import { chmodSync, copyFileSync, readdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative, resolve, sep } from 'node:path';
 import { rolldown } from 'rolldown';
 import { englishMacros } from './english-macros.mjs';
 import { root } from './ensure.mjs';
@@ -28,7 +28,20 @@ export async function bundleForNode(folder) {
       external: [/^node:/, 'bufferutil', 'utf-8-validate'],
       logLevel: 'warn',
     });
-    await bundle.write({ file: join(folder, `${name}.mjs`), format: 'esm', codeSplitting: false, minify: true });
+    await bundle.write({
+      file: join(folder, `${name}.mjs`),
+      format: 'esm',
+      codeSplitting: false,
+      minify: true,
+      sourcemap: true,
+      // A stack trace needs only the names and lines. The sources would triple the package's size.
+      sourcemapExcludeSources: true,
+      // The same paths wherever the package and its dependencies were built.
+      sourcemapPathTransform: (source) =>
+        `../${relative(root, resolve(folder, source))
+          .replaceAll(sep, '/')
+          .replace(/^.*?node_modules\//, 'node_modules/')}`,
+    });
     await bundle.close();
   }
   copyFileSync(join(root, 'src/tooling/swarmscope.mjs'), join(folder, 'swarmscope.mjs'));

@@ -1,7 +1,16 @@
 /** The package as another project sees it, with one line of HTML in place of the built page. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -71,19 +80,55 @@ test.each([
   });
 });
 
-test('the example of the documentation runs and ends by itself', () => {
+test('the example is shipped, is shown in the manual, and passes as a test', () => {
+  expect(manifest.files).toContain('examples');
+  cpSync(join(root, 'examples'), join(installed, 'examples'), { recursive: true });
   const page = readFileSync(join(root, 'docs', 'scripting.md'), 'utf8');
-  writeFileSync(join(project, 'example.mjs'), /```js\s+(import assert.*?)```/s.exec(page)![1]!);
-  expect(node(['example.mjs'])).toMatchObject({ status: 0, stdout: expect.stringContaining('requests failed') });
+  for (const name of ['shop.yml', 'shop.test.mjs'])
+    expect(page).toContain(readFileSync(join(root, 'examples', name), 'utf8'));
+  expect(node(['--test-reporter=tap', join(installed, 'examples', 'shop.test.mjs')])).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining('# pass 1'),
+  });
+});
+
+test('a stack trace names the source files, and the maps hold no path of the build', () => {
+  writeFileSync(join(project, 'fails.mjs'), "await (await import('swarmscope')).createSwarm({ sead: 1 });");
+  expect(node(['--enable-source-maps', 'fails.mjs']).stderr).toMatch(/swarmscope.src.scripting.options\.ts:\d+/);
+  const folder = join(installed, 'dist-command');
+  for (const name of readdirSync(folder).filter((file) => file.endsWith('.map'))) {
+    const { sources } = JSON.parse(readFileSync(join(folder, name), 'utf8')) as { sources: string[] };
+    expect(sources.filter((source) => !/^\.\.\/(src|node_modules)\//.test(source))).toEqual([]);
+  }
 });
 
 test('the library has types', () => {
+  const refused = [
+    "fault('meteor', 'node1')",
+    "fault('power-off')",
+    "fault('power-off', 'node1', 'node2')",
+    "fault('link-cut', 'node1')",
+    "fault('clock-rate', 'node1', 'fast')",
+    "fault('port-close', 'node1', 80, 'sctp')",
+    "fault('link-quality', 'node1', 'node2', {})",
+    "fault('link-quality', 'node1', 'node2', { loss: 0.1, delay: 5 })",
+    "fault('partition')",
+    "run('node1', 'true', { timeOut: 1 })",
+    "waitFor('converged', { timeout: 1 })",
+    'waitFor(({ servces }) => servces)',
+    "deploy('stack.yml', { nodes: 3 })",
+  ];
   const lines = [
-    "import { createSwarm } from 'swarmscope';",
+    "import { createSwarm, type Deployment, type FailureReport, type RunResult } from 'swarmscope';",
     "const swarm = await createSwarm({ start: '3+2', seed: 1 });",
     'export const running: number | undefined = (await swarm.snapshot()).services[0]?.running;',
-    '// @ts-expect-error',
-    "await swarm.fault('meteor', 'node1');",
+    "export const stack: Deployment = await swarm.deploy(['a.yml', 'b.yml'], { env: { TAG: '2' } });",
+    'export const report: FailureReport = await swarm.failureTest();',
+    "export const ran: RunResult = await swarm.run('node1', 'true', { timeout: 1 });",
+    'await swarm.waitFor(async ({ services }) => services.length > 0, { within: 5 });',
+    "await swarm.fault('port-close', 'node1', 80, 'UDP');",
+    "await swarm.fault('link-quality', 'node1', 'node2', { delayMs: 5, loss: 0.1 });",
+    ...refused.map((call) => `// @ts-expect-error\nawait swarm.${call};`),
   ];
   writeFileSync(join(project, 'typed.mts'), lines.join('\n'));
   const tsc = join(root, 'node_modules/@typescript/native/bin/tsc');

@@ -66,7 +66,7 @@ test('invalid calls are rejected with a reason, and the swarm keeps running', as
   await expect(swarm.run('node9', 'true')).rejects.toThrow('no host is named "node9"');
   await expect(swarm.run('node1', undefined as never)).rejects.toThrow(/^command: /);
   await expect(swarm.fault('clock-rate', 'node1', 'fast' as never)).rejects.toThrow(/^clock-rate: rate must be/);
-  await expect(swarm.traffic(5, 'node1:http')).rejects.toThrow(/^order\.targets\.0\.port: /);
+  await expect(swarm.traffic(5, 'node1:http')).rejects.toThrow('"node1:http" is not an HTTP target');
   await expect(swarm.time.advance(Number.NaN)).rejects.toThrow(/^seconds: /);
   await expect(swarm.time.speed(Number.NaN)).rejects.toThrow('must be a number');
   expect((await swarm.run('node1', 'docker service ls')).screen).toContain('web');

@@ -23,6 +23,8 @@ const DEPLOY_SECONDS = 60;
 const SETTLING_TIME = 15_000_000;
 /** Wide enough that no message of the deployment is wrapped. */
 const COLUMNS = 2000;
+/** The lines that every deployment prints. */
+export const WORDS_OF_PROGRESS = /^(Creating |Since --detach=false |In a future release|$)/;
 
 type Platform = Pick<SessionPlatform, 'createWorld' | 'turn'>;
 
@@ -55,7 +57,7 @@ export async function tryImport(request: ImportRequest, platform: Platform): Pro
   if (!stack) return { plan: { start, notes: [...notes, ...problemsIn(world)] }, world, runner };
   const { command } = stack;
   const { exit, screen } = await runner.run(start.hosts[0]!.name, command, COLUMNS, DEPLOY_SECONDS);
-  const messages = screen.filter((line) => !/^(Creating |Since --detach=false |In a future release|$)/.test(line));
+  const messages = screen.filter((line) => !WORDS_OF_PROGRESS.test(line));
   if (exit !== 0) throw refusedDeployment(project, start.imported!.name, messages.at(-1) ?? '');
   await runner.driver.advance(world.now + SETTLING_TIME);
   notes.push(...stack.notes, ...messages, ...problemsIn(world));
@@ -72,7 +74,7 @@ function checkChoices({ choices = {} }: ImportRequest): void {
   }
 }
 
-function refusedDeployment(project: Project, stack: string, message: string): CallError {
+export function refusedDeployment(project: Project, stack: string, message: string): CallError {
   const [, kind, name = ''] = /\b(service|network|secret|config) "?([\w.-]+)/.exec(message) ?? [];
   const key = name.startsWith(`${stack}_`) ? name.slice(stack.length + 1) : name;
   return refusalAt(project, kind ? [`${kind}s`, key] : [], message);

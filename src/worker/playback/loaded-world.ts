@@ -40,7 +40,8 @@ export interface WorldListener {
 }
 
 export class LoadedWorld {
-  readonly start: Start;
+  /** A script's `deploy` adds its stack's files. */
+  start: Start;
   /** The simulation's history and branches. */
   readonly travel: TimeTravel;
   /** Runs programs against the live end of the current branch. */

@@ -95,7 +95,7 @@ function read(text: string): { form: Form; names: string[] } | null {
 /** Returns null if the text is not a condition. */
 export function parseStopCondition(text: string): StopCondition | null {
   const found = read(text);
-  return found && found.form.make(...found.names);
+  return found?.form.make(...found.names) ?? null;
 }
 
 /** True if the condition names a state, and an object with a matching name is in it. */

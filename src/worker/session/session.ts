@@ -11,6 +11,7 @@ import { retrying } from '../../lib/retry.ts';
 import type { ApiChunk, ApiClient, ApiRequest } from '../../protocol/api.ts';
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { Fit } from '../../protocol/fit.ts';
+import type { Deployment, DeployRequest } from '../../protocol/import.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import type {
@@ -337,6 +338,8 @@ export class Session {
         const { readImport } = await retrying(() => import('../import/read-import.ts'));
         return { call: 'read-import', plan: await readImport(call, this.#platform) };
       }
+      case 'deploy':
+        return { call: 'deploy', deployment: await this.#deploy(call) };
       case 'share':
         return share(this.#loaded, call);
       case 'open':
@@ -424,6 +427,17 @@ export class Session {
   /** Saves new inputs, which must happen before they are acknowledged. Returns null if there are none. */
   #saveInputs(): Promise<void> | null {
     return this.#autosave.saveInputs(this.#playback?.loaded ?? null, this.#pace, this.#platform.wallNow());
+  }
+
+  async #deploy(request: DeployRequest): Promise<Deployment> {
+    const { deployStack } = await retrying(() => import('../import/deploy-stack.ts'));
+    return this.#exclusive(() =>
+      deployStack(this.#context, request, async (start) => {
+        const { playing } = this.#pacer;
+        await this.#loadNew(start, false);
+        this.#setTime({ type: 'time', playing });
+      }),
+    );
   }
 
   async #makeFit(task: string, machine: string): Promise<Fit | null> {

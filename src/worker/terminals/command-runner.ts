@@ -116,6 +116,11 @@ export class CommandRunner {
     return this.#hosts.get(name);
   }
 
+  /** True if a script has run a command, or a disk has changed. */
+  get hasRun(): boolean {
+    return this.#shells.size > 0 || Object.keys(this.changedFiles()).length > 0;
+  }
+
   /** A fault, a rewind or another branch can bring machines that no command here has created. */
   #adoptMachines(): void {
     const { machines } = this.driver.world.snapshot();

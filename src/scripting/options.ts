@@ -1,0 +1,21 @@
+import { quoted } from '../protocol/fault-checks.ts';
+
+/** Throws a `TypeError` unless `options` is absent or an object with only the known keys. */
+export function checkOptions(call: string, options: unknown, known: readonly string[]): void {
+  if (options === undefined) return;
+  const choice = known.length > 0 ? `the options are ${known.join(', ')}` : 'there are no options';
+  if (!isRecord(options)) throw new TypeError(`${call}: expected options, not ${quoted(options)}; ${choice}`);
+  const unknown = Object.keys(options).find((key) => !known.includes(key));
+  if (unknown !== undefined) throw new TypeError(`${call}: unknown option ${quoted(unknown)}; ${choice}`);
+}
+
+export function checkSeconds(name: string, seconds: unknown): void {
+  if (seconds !== undefined && !(Number.isFinite(seconds) && Number(seconds) >= 0))
+    throw new TypeError(`${name} must be a number of virtual seconds, not ${quoted(seconds)}`);
+}
+
+export const isRecord = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !(Symbol.iterator in value);
+
+export const isTexts = (value: unknown): value is Record<string, string> =>
+  isRecord(value) && Object.values(value).every((text) => typeof text === 'string');

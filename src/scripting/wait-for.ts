@@ -1,0 +1,77 @@
+/** A script's `waitFor(...)`: advances virtual time until a condition holds, or says what is wrong. */
+import { wordsOf } from '../content/words/findings/finding-words.ts';
+import { quoted } from '../protocol/fault-checks.ts';
+import type { Snapshot } from '../protocol/snapshot.ts';
+import { checkOptions, checkSeconds } from './options.ts';
+import type { Condition, ScriptingPort, WaitOptions } from './scripting.ts';
+
+const DEFAULT_SECONDS = 120;
+/** The virtual time between two calls of a predicate. */
+const STEP_MICROS = 250_000;
+const MAX_FINDINGS = 5;
+
+export async function waitFor(call: ScriptingPort['call'], given: Condition, options?: WaitOptions): Promise<Snapshot> {
+  checkOptions('waitFor', options, ['within']);
+  checkSeconds('waitFor: within', options?.within);
+  const within = options?.within ?? DEFAULT_SECONDS;
+  const look = async (): Promise<Snapshot> => (await call<'snapshot'>({ call: 'snapshot' })).snapshot;
+  const condition = given === 'converged' ? isConverged : given;
+  if (typeof condition === 'string') {
+    const { isMet } = await call<'wait-for'>({ call: 'wait-for', condition, seconds: within });
+    if (!isMet) throw timeout(given, within, await look());
+    return look();
+  }
+  if (typeof condition !== 'function')
+    throw new TypeError(`waitFor: the condition must be a function of the snapshot or a string, not ${quoted(given)}`);
+  let snapshot = await look();
+  const deadline = snapshot.now + Math.round(within * 1e6);
+  while (!(await condition(snapshot))) {
+    // A predicate that runs commands takes time of its own.
+    const left = deadline - (await call<'moment'>({ call: 'moment' })).now;
+    if (left <= 0) throw timeout(given, within, await look());
+    await call<'advance'>({ call: 'advance', seconds: Math.min(STEP_MICROS, left) / 1e6 });
+    snapshot = await look();
+  }
+  return snapshot;
+}
+
+function isConverged(snapshot: Snapshot): boolean {
+  const running = runningTasks(snapshot);
+  return snapshot.services.every(
+    ({ id, mode, desired, completed, updateStatus }) =>
+      (mode.endsWith('-job') ? (completed ?? 0) >= desired : (running.get(id) ?? 0) === desired) &&
+      (updateStatus === null || updateStatus.state.endsWith('completed')),
+  );
+}
+
+/** By service id. The managers count the tasks of a dead node as running until they miss it, so the hosts are asked too. */
+function runningTasks({ machines, tasks }: Snapshot): Map<string | null, number> {
+  const containers = machines.flatMap((machine) => (machine.power ? machine.containers : []));
+  const alive = new Set(containers.filter(({ state }) => state === 'running').map(({ taskId }) => taskId));
+  const counts = new Map<string | null, number>();
+  for (const { id, serviceId, state, desiredState } of tasks)
+    if (state === 'running' && desiredState === 'running' && alive.has(id))
+      counts.set(serviceId, (counts.get(serviceId) ?? 0) + 1);
+  return counts;
+}
+
+function timeout(condition: Condition, within: number, snapshot: Snapshot): Error {
+  const { findings = [], services } = snapshot;
+  const awaited = typeof condition === 'string' ? quoted(condition) : String(condition).replace(/\s+/g, ' ');
+  const running = runningTasks(snapshot);
+  const counts = services.map(({ id, name, desired }) => `${name} ${running.get(id) ?? 0}/${desired}`);
+  const troubles = findings
+    .filter(({ severity, code }) => severity !== 'note' || code === 'scaled-to-zero')
+    .map((finding) => {
+      const { symptom, cause, remedy } = wordsOf(finding, findings);
+      return `- ${[symptom, cause, remedy].filter(Boolean).join(' ')}`;
+    });
+  return new Error(
+    [
+      `Waited ${within} virtual seconds for ${awaited.slice(0, 300)}`,
+      `Services: ${counts.join(', ') || 'none'}`,
+      ...(troubles.length > 0 ? troubles.slice(0, MAX_FINDINGS) : ['The diagnosis finds no problem.']),
+      ...(troubles.length > MAX_FINDINGS ? [`- ${troubles.length - MAX_FINDINGS} more in snapshot().findings`] : []),
+    ].join('\n'),
+  );
+}
