@@ -31,7 +31,7 @@ import { directoryOf, idLocator } from './directory.ts';
 import { applyFault } from './faults.ts';
 import { formCluster } from './form-cluster.ts';
 import { Hardware, type HardwareState, initialHardware } from './hardware/hardware.ts';
-import { changeHostFiles, hostFilesOf } from './host-files.ts';
+import { changeHostFiles, exportFolders, hostFilesOf } from './host-files.ts';
 import { hex32 } from './kernel/ids.ts';
 import { initialKernel, Kernel, type KernelState } from './kernel/kernel.ts';
 import { milliseconds, SIMULATION_EPOCH_MS } from './kernel/time.ts';
@@ -48,6 +48,7 @@ import { peek } from './peek.ts';
 import { complete, type Progress } from './progress.ts';
 import { referenceManager } from './reference-manager.ts';
 import type { ImageLibrary } from './runtime/image-library.ts';
+import { initialOutsideTrees, OutsideStorage, type OutsideTrees } from './runtime/outside-storage.ts';
 import { initialRegistry } from './runtime/registry.ts';
 import { httpGet } from './runtime/sockets.ts';
 import { messageView } from './snapshot/message-rows.ts';
@@ -60,6 +61,7 @@ export interface ClusterState {
   machines: MachineState[];
   fabric: FabricState;
   connections: ConnectionsState;
+  outside: OutsideTrees;
   epochMs: number;
   nextRequest: number;
   /** Ids of the newest requests that were answered with an error. */
@@ -155,6 +157,7 @@ export class Cluster {
       machines: [],
       fabric: initialFabric(),
       connections: initialConnections(),
+      outside: initialOutsideTrees(start.provisions),
       epochMs: SIMULATION_EPOCH_MS,
       nextRequest: 1,
       rejected: [],
@@ -170,11 +173,14 @@ export class Cluster {
     const hardware = new Hardware(new Kernel(kernelState), state.hardware);
     for (const { name, address, cpus, memoryBytes } of start.hosts)
       hardware.addMachine(name, address, cpus, memoryBytes);
-    for (const { name, architecture, engineLabels } of start.hosts) {
+    for (const { name, architecture, engineLabels, resources, nodeId } of start.hosts) {
       if (architecture) hardware.machine(name).architecture = architecture;
-      if (engineLabels) hardware.machine(name).engine = { labels: engineLabels, resources: [] };
+      if (engineLabels || resources)
+        hardware.machine(name).engine = { labels: engineLabels ?? {}, resources: resources ?? [] };
+      if (nodeId) (kernelState.chosenIds ??= new Map()).set(`node ${name}`, nodeId);
     }
     const cluster = new Cluster(state, library);
+    for (const { name, exports } of start.hosts) if (exports) exportFolders(cluster, name, exports);
     for (const machine of cluster.machines) cluster.kernel.because(0, () => machine.powerOn());
     cluster.advance(1_000_000);
     return cluster;
@@ -552,6 +558,7 @@ export class Cluster {
       },
       preVote: world.start.preVote ?? false,
       prebuilt: world.start.prebuilt,
+      outside: new OutsideStorage(world.start.provisions, world.outside),
       registryUsers: (port) => registryUsers(this.machines, port),
       gossipPeer: (name) => this.byName.get(name)!.network.db,
       diskOf: (name) => this.byName.get(name)!.runtime.state,

@@ -4,34 +4,52 @@ import type { Cluster } from './cluster.ts';
 import { deleteBridgeDevice } from './dockerd/bridge-devices.ts';
 import { changeFirewall } from './host-firewall.ts';
 import type { Machine } from './machine.ts';
-import { type FileTree, fileNode } from './runtime/container-files.ts';
+import { type FileTree, fileNode, type TreePath } from './runtime/container-files.ts';
 
 export function hostFilesOf({ runtime: { state, mounts } }: Machine): HostFilesView {
   return {
-    sources: state.bindSources,
-    trees: state.bound,
+    sources: mounts.sources(),
+    filesAt(source) {
+      const shared = mounts.outside.atHostPath(source);
+      if (!shared) return state.bound[source] ?? {};
+      const itself = shared.tree[shared.path];
+      return itself && itself.text !== null ? { '/': itself } : filesBelow(shared);
+    },
+    isOnAllHosts: (source) => mounts.outside.atHostPath(source) !== null,
     nfs: state.nfs,
     volumes: () => [...state.volumes.keys()],
     volumeFiles(name) {
       const volume = state.volumes.get(name);
-      if (!volume) return null;
-      const { tree, path: root } = mounts.atMountPoint(volume);
-      const files: FileTree = {};
-      for (const path in tree) if (path.startsWith(`${root}/`)) files[path.slice(root.length)] = tree[path]!;
-      return files;
+      return volume ? filesBelow(mounts.atMountPoint(volume)) : null;
     },
   };
+}
+
+function filesBelow({ tree, path: root }: TreePath): FileTree {
+  const files: FileTree = {};
+  for (const path in tree) if (path.startsWith(`${root}/`)) files[path.slice(root.length)] = tree[path]!;
+  return files;
+}
+
+export function exportFolders(cluster: Cluster, host: string, paths: readonly string[]): void {
+  for (const source of paths)
+    cluster.changeHostFiles(host, { kind: 'bind-source', source, exists: true, written: [], removed: [] });
+  const exports = paths.map((path) => ({ path, client: '*', options: ['rw'] }));
+  cluster.changeHostFiles(host, { kind: 'nfs-server', server: { running: true, exports } });
 }
 
 export function changeHostFiles(cluster: Cluster, machine: Machine, change: HostFileChange): void {
   switch (change.kind) {
     case 'bind-source': {
       const { source, exists, written, removed } = change;
-      const { state } = machine.runtime;
+      const { state, mounts } = machine.runtime;
       state.bindSources[source] = exists ? 'present' : 'missing';
-      const tree = (state.bound[source] ??= {});
-      for (const path of removed) delete tree[path];
-      for (const { path, text } of written) tree[path] = fileNode(text, cluster.now);
+      const { tree, path: root } = mounts.atHostPath(source);
+      const at = (path: string): string => (root && path === '/' ? root : root + path);
+      for (const path of removed) delete tree[at(path)];
+      for (const { path, text } of written) tree[at(path)] = fileNode(text, cluster.now);
+      if (root && exists) tree[root] ??= fileNode(null, cluster.now);
+      else if (root) delete tree[root];
       return;
     }
     case 'volume-write':

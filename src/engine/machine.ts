@@ -37,6 +37,7 @@ import type { Image } from './runtime/container.ts';
 import { type Container, isUp, type LogLine } from './runtime/container.ts';
 import type { ImageLibrary } from './runtime/image-library.ts';
 import { initialLogPublisher, LogPublisher, type LogPublisherState } from './runtime/log-publisher.ts';
+import type { OutsideStorage } from './runtime/outside-storage.ts';
 import type { RegistryUsers } from './runtime/registry-access.ts';
 import { initialRuntime, Runtime, type RuntimeState } from './runtime/runtime.ts';
 import type { RuntimeResult } from './runtime/runtime-host.ts';
@@ -67,6 +68,7 @@ export interface MachineOutlet {
   readonly preVote: boolean;
   /** The value of `Start.prebuilt`. */
   readonly prebuilt?: boolean | undefined;
+  readonly outside: OutsideStorage;
   registryUsers: RegistryUsers;
   runsRegistry(domain: string): boolean;
   gossipPeer(machine: string): NetworkDb;
@@ -149,6 +151,7 @@ export class Machine {
       library: outlet.library,
       network: processNetwork(kernel, fabric, this.network, () => hostNetworkInfo(this)),
       nfs: new NfsClient(hardware, name, outlet.diskOf),
+      outside: outlet.outside,
       interfaces: {
         attach: (container) => {
           const error = this.network.attach(container);
@@ -476,13 +479,18 @@ export class Machine {
 
   private describe(): NodeDescription {
     const { cpus, memoryBytes, engine } = this.hardwareState;
+    const { volumePlugins = [], logPlugins = [] } = this.outlet.outside.provisions;
+    const added = [
+      ...logPlugins.map((name) => ({ type: 'Log', name })),
+      ...volumePlugins.map(({ name }) => ({ type: 'Volume', name })),
+    ];
     return {
       hostname: this.name,
       platform: { architecture: this.architecture, os: 'linux' },
       resources: { nanoCpus: cpus * 1_000_000_000, memoryBytes, generic: engine?.resources ?? [] },
       engineVersion: DOCKER_VERSION,
       engineLabels: engine?.labels ?? {},
-      plugins: PLUGINS,
+      plugins: added.length > 0 ? [...PLUGINS, ...added] : PLUGINS,
     };
   }
 
@@ -496,6 +504,7 @@ export class Machine {
         return hardware.machine(state.name).address;
       },
       architecture: () => this.architecture,
+      provisions: outlet.outside.provisions,
       settings: () => this.hardwareState.engine,
       get extraAddresses() {
         return hardware.machine(state.name).extraAddresses ?? [];

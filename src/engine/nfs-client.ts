@@ -14,13 +14,15 @@ import type { HostFolder, Volume } from './runtime/container.ts';
 import { holds } from './runtime/container-files.ts';
 import type { RuntimeState } from './runtime/runtime.ts';
 import type { NfsMounts } from './runtime/runtime-host.ts';
-import { mountFailure, mountOptions, whileMounting } from './runtime/volume-options.ts';
+import { mountFailure, mountOptions, remoteFolder, whileMounting } from './runtime/volume-options.ts';
 
 export const NFS_PORT = 2049;
 const NO_SUCH_FOLDER = 'no such file or directory';
 /** The mount options that are simulated, or that only tune what is left out: caches, locks, sizes and retries. */
 const OPTION =
   /^(|r[ow]|defaults|a?sync|hard|soft(err)?|[bf]g|tcp|proto=tcp|port=(0|2049)|sec=sys|(nfs)?vers=(3|4(\.[012])?)|(no)?(lock|intr|ac|acl|cto|fsc|resvport|sharecache|rdirplus|suid|dev|exec|(dir|rel|strict)?atime)|([rw]size|timeo|retrans|retry|actimeo|ac(reg|dir)(min|max)|nconnect|namlen|minorversion)=\d+|((client|mount)?addr|local_lock|lookupcache|mountproto|mountvers)=.*)$/;
+/** The options that depend on how a server is set up. One outside the swarm is taken to match them. */
+const SERVER_OPTION = /^(udp|(proto|(mount)?port|sec|xprtsec)=\w+)$/;
 
 export class NfsClient implements NfsMounts {
   private readonly hardware: Hardware;
@@ -33,19 +35,21 @@ export class NfsClient implements NfsMounts {
     this.diskOf = diskOf;
   }
 
-  mount(volume: Volume): ParseResult<HostFolder> {
-    const { type, device = '' } = volume.options;
+  mount(volume: Volume, outside: HostFolder | null): ParseResult<HostFolder> {
+    const { type } = volume.options;
     const options = mountOptions(volume.options);
-    const given = options.get('addr') ?? '';
-    const path = /^[^/]*:(.*)$/.exec(device)?.[1];
+    const { server: given = '', path } = remoteFolder(volume.options) ?? {};
     // The kernel takes only an address, and Docker resolves a name only for the type `nfs`.
-    if (path === undefined || given === '' || (type === 'nfs4' && !isIpv4(given)))
+    if (path === undefined || (type === 'nfs4' && !isIpv4(given)))
       return unparsable(mountFailure(volume, 'invalid argument'));
-    const unknown = volume.options.o?.split(',').find((word) => !OPTION.test(word));
+    const unknown = volume.options.o
+      ?.split(',')
+      .find((word) => !OPTION.test(word) && !(outside && SERVER_OPTION.test(word)));
     if (unknown !== undefined)
       return unparsable(
         `swarmscope: failed to mount local volume ${volume.name}: the NFS option ${unknown} is wrong or not simulated`,
       );
+    if (outside) return parsed(outside);
     const address = isIpv4(given) ? given : this.lookUp(given);
     if (address === null) {
       const error = `error resolving passed in network volume address: lookup ${given}: no such host`;

@@ -44,8 +44,10 @@ export interface SharedFile {
 
 export interface HostFilesView {
   sources: Readonly<Record<string, BindSourceState>>;
-  /** The files below each source, as containers see them. */
-  trees: Readonly<Record<string, Readonly<Record<string, SharedFile>>>>;
+  /** Returns the files below a source, as containers see them. A file that is itself the source is `/`. */
+  filesAt(source: string): Readonly<Record<string, SharedFile>>;
+  /** Returns true if all hosts see the same files at a source. */
+  isOnAllHosts(source: string): boolean;
   nfs: NfsServer | null;
   volumes(): string[];
   /** Returns the files at a volume's mount point, by relative path, or null if there is no such volume. */

@@ -157,6 +157,8 @@ export interface VolumeView {
   empty: boolean;
   /** Set if its options mount something. The files of `bind` and `nfs` outlive the volume, and all nodes share those of `nfs`. */
   mounts?: 'bind' | 'nfs' | 'tmpfs' | 'other';
+  /** Set if all nodes see the same files: by NFS or another file server, a plugin, or a shared folder. */
+  shared?: true;
   /** Containers that mount it. */
   containers: readonly string[];
 }

@@ -1,5 +1,6 @@
 /** A scenario: the initial state of a simulation. It is plain data, so that a link or a test can carry it. */
 
+import type { EngineSettings } from './faults.ts';
 import type { ImportedStack } from './import.ts';
 import type { Decisions } from './replay.ts';
 
@@ -28,8 +29,27 @@ export interface StartHost {
   architecture?: string;
   /** The daemon's labels, which constraints match as `engine.labels.KEY`. */
   engineLabels?: Readonly<Record<string, string>>;
+  /** The daemon's generic resources, such as GPUs. */
+  resources?: EngineSettings['resources'];
+  /** The id that its node gets when it first joins. Absent: a random one. */
+  nodeId?: string;
+  /** The folders that it exports to all hosts by NFS. They are among `Provisions.paths`. */
+  exports?: readonly string[];
   /** It joins the swarm and then loses power, so its node is Down. The first host and a majority of the managers must stay on. */
   poweredOff?: boolean;
+}
+
+/** Files, storage and plugins that every host of a scenario has, beyond those of a fresh host. */
+export interface Provisions {
+  /** Texts by absolute path. Null is a directory. */
+  paths?: Readonly<Record<string, string | null>>;
+  /** Those of `paths` that are on a network file system, so that all hosts see the same files. */
+  sharedPaths?: readonly string[];
+  /** The names or addresses of NFS, CIFS and other file servers outside the swarm. */
+  fileServers?: readonly string[];
+  /** With `shared`, a volume has the same files on every host. */
+  volumePlugins?: readonly { name: string; shared: boolean }[];
+  logPlugins?: readonly string[];
 }
 
 /** An Engine API request that creates an object of the scenario. */
@@ -86,6 +106,7 @@ export interface Start {
   decisions?: Decisions;
   /** Files in the home of each host's shell, by name. */
   files?: Readonly<Record<string, string>>;
+  provisions?: Provisions;
   /** Present if it was made for an imported stack. */
   imported?: ImportedStack;
 }

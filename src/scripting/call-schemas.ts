@@ -38,6 +38,8 @@ const fault = v.pipe(
   v.transform((value) => withoutUnknownFields(value as Fault)),
 );
 
+const absolutePath = v.pipe(text, v.startsWith('/'));
+
 const host = v.looseObject({
   name: v.pipe(text, v.nonEmpty()),
   address: v.pipe(text, v.regex(/^\d+(\.\d+){3}$/)),
@@ -47,7 +49,18 @@ const host = v.looseObject({
   labels: v.optional(texts),
   architecture: v.optional(text),
   engineLabels: v.optional(texts),
+  resources: v.optional(v.array(v.looseObject({ kind: text, value: v.union([whole(), text]) }))),
+  nodeId: v.optional(text),
+  exports: v.optional(v.array(absolutePath)),
   poweredOff: v.optional(flag),
+});
+
+const provisions = v.looseObject({
+  paths: v.optional(v.record(absolutePath, v.nullable(text))),
+  sharedPaths: v.optional(v.array(absolutePath)),
+  fileServers: v.optional(v.array(text)),
+  volumePlugins: v.optional(v.array(v.looseObject({ name: text, shared: flag }))),
+  logPlugins: v.optional(v.array(text)),
 });
 
 const service = v.looseObject({
@@ -74,6 +87,7 @@ const start: v.GenericSchema<unknown, Start> = v.pipe(
     subnetSize: v.optional(whole(8)),
     watched: v.optional(v.never()),
     files: v.optional(texts),
+    provisions: v.optional(provisions),
   }),
   v.check(({ hosts, managers, workers }) => managers + workers <= hosts.length, 'There are more nodes than hosts'),
   v.check(

@@ -8,6 +8,7 @@ import type { ApiChunk, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type { LocalNodeState } from '../../protocol/engine-api.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { EngineSettings, ExtraAddress } from '../../protocol/faults.ts';
+import type { Provisions } from '../../protocol/start.ts';
 import type { Random } from '../kernel/random.ts';
 import type { ControlRequest } from '../manager/controlapi/control-request.ts';
 import type { LogOptions, LogSelector } from '../manager/messages.ts';
@@ -25,6 +26,7 @@ export interface DockerdHost {
   architecture(): string;
   /** The settings that the daemon was started with. Undefined for the defaults. */
   settings(): EngineSettings | undefined;
+  readonly provisions: Provisions;
   readonly extraAddresses: readonly ExtraAddress[];
   /** Resolves a host name as the machine does. Returns null if it is unknown. */
   lookUp(name: string): string | null;

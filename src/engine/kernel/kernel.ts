@@ -44,6 +44,8 @@ export interface KernelState {
   rates: Map<string, GroupRate>;
   /** Groups that are paused. */
   frozen: Map<string, FrozenGroup>;
+  /** The ids that a scenario has chosen and that are not yet in use, by subject. */
+  chosenIds?: Map<string, string>;
 }
 
 interface GroupRate {
@@ -231,6 +233,13 @@ export class Kernel {
     const stream = typeof position === 'number' ? streamAt(this.state.seed, purpose, position) : this.stream(purpose);
     this.decisions.note(purpose, subject, drawn(stream.state));
     return stream;
+  }
+
+  /** Returns the id that the scenario has chosen for a subject, once, and else `drawn`. */
+  chosenId(subject: string, drawn: string): string {
+    const id = this.state.chosenIds?.get(subject) ?? drawn;
+    this.state.chosenIds?.delete(subject);
+    return id;
   }
 
   /** Repeats these decisions from now on; null ends that. Other draws come from beyond them, so that no id is made twice. */

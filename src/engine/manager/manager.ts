@@ -381,7 +381,7 @@ export class Manager implements ManagerView {
         kernel.schedule(delay, 'manager.timer', leaderOwner, { machine, name, kind, data }),
       cancel: (handle) => kernel.cancel(handle),
       random: (purpose: string, subject?: string): Random => kernel.random(purpose, subject),
-      newId: (subject?: string) => swarmId(kernel.random('ids', subject)),
+      newId: (subject?: string) => kernel.chosenId(subject ?? '', swarmId(kernel.random('ids', subject))),
       decisions: kernel.decisions,
       emit: (kind, objects, payload, cause) => kernel.emit(kind, machine, objects, payload, cause),
       begin: (kind, objects, payload, cause) =>

@@ -6,6 +6,7 @@ import type { Container, HostFolder, Image, LogLine, Volume } from './container.
 import type { FileTree } from './container-files.ts';
 import type { ContainerNetwork } from './container-network.ts';
 import type { ImageLibrary } from './image-library.ts';
+import type { OutsideStorage } from './outside-storage.ts';
 import type { ProcessNetwork } from './program.ts';
 import type { RegistryUsers } from './registry-access.ts';
 
@@ -21,7 +22,8 @@ export interface RuntimeEvent {
 }
 
 export interface NfsMounts {
-  mount(volume: Volume): ParseResult<HostFolder>;
+  /** `outside` is the folder if its server is outside the swarm. */
+  mount(volume: Volume, outside: HostFolder | null): ParseResult<HostFolder>;
   /** Returns true if the server of a mounted folder can be reached and still exports it. */
   answers(folder: HostFolder): boolean;
   /** Returns true if the server now exports a mounted folder without `rw`. */
@@ -37,6 +39,7 @@ export interface RuntimeHost {
   readonly interfaces?: ContainerNetwork;
   /** Absent where there are no other hosts. */
   readonly nfs?: NfsMounts;
+  readonly outside: OutsideStorage;
   /** Returns the store of this machine's manager, if it has one. */
   swarmStore?(): StoreReader | null;
   /** Returns the machine's CPU count. */

@@ -187,7 +187,7 @@ export class Runtime {
   create(config: ContainerConfig, taskId: string | null): RuntimeResult<Container> {
     const image = this.images.find(config.image);
     if (!image) return failed('not-found', `No such image: ${config.image}`);
-    const problem = validateCreate(config, this.host.cpus(), this.state.bindSources);
+    const problem = validateCreate(config, this.host.cpus(), this.mounts.sources(), this.host.outside.provisions);
     if (problem !== null) return failed('invalid', problem);
     if (this.host.isDiskFull?.()) {
       const layer = hexId(this.kernel.random('container-ids'));
@@ -638,12 +638,18 @@ export class Runtime {
 
   private makeVolumes(container: Container): void {
     for (const mount of container.config.mounts) {
-      const { type, source, labels, options = {} } = mount;
+      const {
+        type,
+        source,
+        labels,
+        options = {},
+        driver = String(container.config.carried?.VolumeDriver || 'local'),
+      } = mount;
       if (type !== 'volume') continue;
       const mark: Record<string, string> = ANONYMOUS_NAME.test(source) ? { [ANONYMOUS_VOLUME]: '' } : {};
-      const wanted = { labels: { ...labels, ...mark }, options };
+      const wanted = { labels: { ...labels, ...mark }, options, driver };
       const volume = this.volumes.ensure(source, wanted, this.objectsOf(container));
-      if (volumeKind(volume.options) === 'plain') this.mounts.populate(mount, () => this.imageTree(container));
+      if (volumeKind(volume) === 'plain') this.mounts.populate(mount, () => this.imageTree(container));
     }
   }
 

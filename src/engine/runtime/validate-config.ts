@@ -5,8 +5,10 @@
  */
 
 import { validateBehaviourLabels } from '../../lib/behaviour/labels.ts';
+import type { Provisions } from '../../protocol/start.ts';
 import { type ContainerConfig, carriedList, type Image } from './container.ts';
 import type { ImageLibrary } from './image-library.ts';
+import { volumeDrivers } from './outside-storage.ts';
 import { validateStopSignal } from './signals.ts';
 import { validateUser } from './users.ts';
 import { validateLogger, validateLogOptions } from './validate-logging.ts';
@@ -30,7 +32,12 @@ const CAPABILITIES = new Set(
 const NAMESPACED_SYSCTL = /^(net\.|fs\.mqueue\.|kernel\.(msg|sem$|shm|domainname$))/;
 
 /** Returns an error if the container cannot be created on a machine with this many CPUs, or null. */
-export function validateCreate(config: ContainerConfig, cpus: number, sources: BindSources): string | null {
+export function validateCreate(
+  config: ContainerConfig,
+  cpus: number,
+  sources: BindSources,
+  provisions: Provisions,
+): string | null {
   const { workingDir, stopSignal, mounts, carried } = config;
   if (workingDir !== '' && !workingDir.startsWith('/'))
     return `the working directory '${workingDir}' is invalid, it needs to be an absolute path`;
@@ -41,8 +48,8 @@ export function validateCreate(config: ContainerConfig, cpus: number, sources: B
     validateCapabilities(config, 'CapAdd') ??
     validateCapabilities(config, 'CapDrop') ??
     validateLimits(config, cpus) ??
-    validateLogOptions(config) ??
-    validateMounts(mounts, sources, carried?.VolumeDriver)
+    validateLogOptions(config, provisions.logPlugins) ??
+    validateMounts(mounts, sources, carried?.VolumeDriver, volumeDrivers(provisions))
   );
 }
 

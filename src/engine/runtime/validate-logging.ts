@@ -23,11 +23,12 @@ const FILE_OPTION = /^(max-(file|size|buffer-size)|compress|(labels|env)(-regex)
 const SIZE = /^\d+(\.\d+)? ?([kmgtp]i?)?b?$/i;
 
 /** Returns an error if the log driver or its options are invalid, or null. */
-export function validateLogOptions(config: ContainerConfig): string | null {
+export function validateLogOptions(config: ContainerConfig, plugins: readonly string[] = []): string | null {
   const { driver, options } = logConfigOf(config);
   const { mode } = options;
   if (driver === 'none') return null;
   if (mode && mode !== 'blocking' && mode !== 'non-blocking') return `logger: logging mode not supported: ${mode}`;
+  if (plugins.includes(driver)) return null;
   if (!LOG_DRIVERS.includes(driver)) return `error looking up logging plugin ${driver}: plugin "${driver}" not found`;
   if (driver === 'gelf' && !options['gelf-address']) return 'gelf-address is a required parameter';
   if (driver === 'awslogs' && !options['awslogs-group']) return "must specify a value for log opt 'awslogs-group'";

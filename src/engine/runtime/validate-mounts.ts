@@ -53,6 +53,7 @@ export function validateMounts(
   mounts: readonly ContainerMount[],
   sources: BindSources,
   defaultDriver: unknown,
+  drivers: readonly string[],
 ): string | null {
   const targets = new Set<string>();
   for (const { type, source, target, readOnly, options, makesSource, subpath, driver = defaultDriver } of mounts) {
@@ -70,8 +71,8 @@ export function validateMounts(
     const place = target.replace(/\/+$/, '');
     if (targets.has(place)) return `Duplicate mount point: ${target}`;
     targets.add(place);
-    if (type === 'volume' && driver && driver !== 'local') return missingPlugin(source, String(driver));
-    const problem = type === 'volume' ? validateVolume(source, options) : null;
+    if (type === 'volume' && driver && !drivers.includes(String(driver))) return missingPlugin(source, String(driver));
+    const problem = type === 'volume' && (driver || 'local') === 'local' ? validateVolume(source, options) : null;
     if (problem !== null) return problem;
   }
   return null;

@@ -25,12 +25,25 @@ export function mountOptions({ o = '' }: Volume['options']): Map<string, string>
   return new Map(o.split(',').map((word) => [word.split('=')[0]!, word.replace(/^[^=]*=?/, '')]));
 }
 
-export function volumeKind(options: Volume['options']): 'plain' | 'bind' | 'nfs' | 'tmpfs' | 'other' {
+/** Returns what the options of a volume mount. Those of a plugin's volume mean nothing to Docker. */
+export function volumeKind({
+  driver,
+  options,
+}: Pick<Volume, 'driver' | 'options'>): 'plain' | 'bind' | 'nfs' | 'tmpfs' | 'other' {
   const { type, o = '' } = options;
-  if (type === undefined) return 'plain';
+  if (type === undefined || driver !== 'local') return 'plain';
   if (/(^|,)r?bind(,|$)/.test(o)) return 'bind';
   if (type === 'nfs' || type === 'nfs4') return 'nfs';
   return type === 'tmpfs' ? 'tmpfs' : 'other';
+}
+
+/** Returns the server and the path on it that the options name, for NFS, CIFS, Ceph and GlusterFS. Null for other types. */
+export function remoteFolder(options: Volume['options']): { server: string; path: string } | null {
+  const { type = '', device = '' } = options;
+  const pattern = /^(cifs|smb3)$/.test(type) ? /^\/\/([^/]+)(\/.+)$/ : /^([^/]*):(.*)$/;
+  const [, host, path] = /^(nfs4?|cifs|smb3|ceph|glusterfs)$/.test(type) ? (pattern.exec(device) ?? []) : [];
+  const server = mountOptions(options).get('addr') || (type.startsWith('nfs') ? '' : host);
+  return server && path !== undefined ? { server, path } : null;
 }
 
 export function whileMounting({ name }: Volume, error: string): string {

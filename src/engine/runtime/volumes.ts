@@ -3,7 +3,7 @@ import type { ObjectRef } from '../../protocol/events.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Volume } from './container.ts';
 import type { RuntimeHost } from './runtime-host.ts';
-import { volumeKind } from './volume-options.ts';
+import { remoteFolder, volumeKind } from './volume-options.ts';
 
 /** The label that marks an anonymous volume. */
 export const ANONYMOUS_VOLUME = 'com.docker.volume.anonymous';
@@ -27,7 +27,7 @@ export class VolumeStore {
    */
   ensure(
     name: string,
-    wanted: Partial<Pick<Volume, 'labels' | 'options'>> = {},
+    wanted: Partial<Pick<Volume, 'labels' | 'options' | 'driver'>> = {},
     objects: readonly ObjectRef[] = [`machine:${this.machine}`],
   ): Volume {
     const known = this.volumes.get(name);
@@ -35,24 +35,35 @@ export class VolumeStore {
       this.host.event({ type: 'volume', action: 'create', id: name, attributes: { driver: known.driver } });
       return known;
     }
-    const { labels = {}, options = {} } = wanted;
+    const { labels = {}, options = {}, driver = 'local' } = wanted;
+    const folder = this.host.outside.ofPlugin(driver, name);
     const volume: Volume = {
       name,
       createdAt: this.kernel.now,
       labels,
       options,
-      driver: 'local',
+      driver,
       files: {},
+      ...(folder && { folder }),
     };
     this.volumes.set(name, volume);
     this.kernel.emit('volume.created', this.machine, [this.ref(name), ...objects], {
       volume: name,
       empty: true,
       anonymous: ANONYMOUS_VOLUME in labels,
-      ...(volumeKind(options) === 'nfs' && { shared: true }),
+      ...(this.isShared(volume) && { shared: true }),
     });
     this.host.event({ type: 'volume', action: 'create', id: name, attributes: { driver: volume.driver } });
     return volume;
+  }
+
+  /** Returns true if a volume of this name and these options has the same files on every machine. */
+  isShared(volume: Volume): boolean {
+    const { outside } = this.host;
+    const { driver, name, options } = volume;
+    if (driver !== 'local') return outside.ofPlugin(driver, name) !== null;
+    if (volumeKind(volume) === 'bind') return outside.atHostPath(options.device ?? '') !== null;
+    return volumeKind(volume) === 'nfs' || remoteFolder(options) !== null;
   }
 
   /** Returns a mount's volume, recreating it if it was removed. */

@@ -80,13 +80,13 @@ function healthOf(container: Container): Pick<ContainerView, 'health' | 'failedC
   return { health: status, ...(failedCheck && { failedCheck }) };
 }
 
-export function volumeViews({ state: { volumes, containers }, mounts }: Runtime): VolumeView[] {
+export function volumeViews({ state: { volumes, containers }, mounts, volumes: store }: Runtime): VolumeView[] {
   const users = new Map<string, string[]>();
   for (const { id, config } of containers.values())
     for (const { type, source } of config.mounts)
       if (type === 'volume') users.set(source, [...(users.get(source) ?? []), id]);
   return [...volumes.values()].map((volume) => {
-    const kind = volumeKind(volume.options);
+    const kind = volumeKind(volume);
     return {
       name: volume.name,
       anonymous: ANONYMOUS_VOLUME in volume.labels,
@@ -94,6 +94,7 @@ export function volumeViews({ state: { volumes, containers }, mounts }: Runtime)
       empty: isEmpty(mounts.filesOf(volume)),
       containers: users.get(volume.name) ?? [],
       ...(kind !== 'plain' && { mounts: kind }),
+      ...(store.isShared(volume) && { shared: true }),
     };
   });
 }

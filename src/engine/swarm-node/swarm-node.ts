@@ -130,7 +130,7 @@ export class SwarmNode {
     if (this.state.identity) return this.forceNewCluster(token, request.advertiseAddress);
     if (this.io.isDiskFull)
       return this.host.swarmDone(token, { ok: false, status: 500, message: this.io.noSpaceText() });
-    const nodeId = swarmId(this.kernel.random('ids', this.machine));
+    const nodeId = this.kernel.chosenId(`node ${this.machine}`, swarmId(this.kernel.random('ids', this.machine)));
     const raftId = swarmId(this.kernel.random('raft-ids'));
     const address = request.advertiseAddress;
     const managers = [{ nodeId, address }];

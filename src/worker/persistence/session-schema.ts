@@ -72,16 +72,38 @@ const service = v.object({
   publish: v.optional(v.array(v.object({ published: upTo(65_535), target: upTo(65_535) }))),
 });
 
+const paths = list(v.pipe(text(4096), v.startsWith('/')), 10_000);
+const names = list(text(1000), 1000);
+
+const host = v.object({
+  name,
+  address: v.pipe(v.string(), v.regex(/^\d+(\.\d+){3}$/)),
+  resources: v.optional(list(v.object({ kind: text(200), value: v.union([count(), text(200)]) }), 1000)),
+  nodeId: v.optional(text(200)),
+  exports: v.optional(paths),
+});
+
+const provisions = v.object({
+  paths: v.optional(
+    v.pipe(
+      jsonObject,
+      v.check((texts) => v.is(paths, Object.keys(texts))),
+      valuesOf(v.array(v.nullable(text(1_000_000)))),
+    ),
+  ),
+  sharedPaths: v.optional(paths),
+  fileServers: v.optional(names),
+  volumePlugins: v.optional(list(v.object({ name: text(1000), shared: v.boolean() }), 1000)),
+  logPlugins: v.optional(names),
+});
+
 const start = v.pipe(
   v.object({
     name: text(200),
     title: text(200),
     seed: v.pipe(v.number(), v.safeInteger()),
     profile: v.picklist(['docker', 'paper']),
-    hosts: v.pipe(
-      list(v.object({ name, address: v.pipe(v.string(), v.regex(/^\d+(\.\d+){3}$/)) }), MAX_HOSTS),
-      v.nonEmpty(),
-    ),
+    hosts: v.pipe(list(host, MAX_HOSTS), v.nonEmpty()),
     managers: upTo(),
     workers: upTo(),
     services: list(service, 200),
@@ -90,6 +112,7 @@ const start = v.pipe(
     subnetSize: v.optional(v.pipe(upTo(29), v.minValue(8))),
     example: v.optional(v.picklist(EXAMPLE_NAMES)),
     files: v.optional(valuesOf(v.array(text(1_000_000)))),
+    provisions: v.optional(provisions),
     decisions: v.optional(decisions),
     watched: v.optional(v.never()),
   }),

@@ -59,6 +59,8 @@ export interface World {
   readonly executed: number;
   /** The newest event of the trace. */
   readonly lastEventId: EventId;
+  /** Only a simulated cluster has a scenario. */
+  readonly start?: Start;
   /** The last event of forming the scenario. */
   readonly formedAt?: EventId;
   /** Counts the load generators' requests that ended between two events. Null if the first is too long ago. */

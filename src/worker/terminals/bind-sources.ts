@@ -16,7 +16,7 @@ const MAX_CHARACTERS = 1_000_000;
 const MAX_SLOTS = 20;
 
 /** Paths that every Linux host with Docker has, although the shell does not show them. */
-const SYSTEM_PATH = new RegExp(
+export const SYSTEM_PATH = new RegExp(
   `^/(${[
     '(proc|sys|dev|lib|lib64|bin|sbin|boot|usr/(bin|sbin|lib|share/(zoneinfo|ca-certificates)))(/.*)?',
     'home|media|mnt|opt|srv',
@@ -29,6 +29,8 @@ const SYSTEM_PATH = new RegExp(
 );
 
 const normal = (source: string): string => resolvePath('/', source);
+const fits = (texts: readonly (string | null)[]): boolean =>
+  texts.reduce((sum, text) => sum + (text?.length ?? 0), 0) <= MAX_CHARACTERS;
 
 export class BindSources {
   readonly #driver: WorldDriver;
@@ -67,6 +69,7 @@ export class BindSources {
   share(source: string, creates = false): void {
     const root = normal(source);
     if (root === '/' || (SYSTEM_PATH.test(root) && !this.#exists(root))) return;
+    for (const above of this.shared(root)) if (this.#view?.isOnAllHosts(above)) this.pull(above);
     this.pull(source);
     if (creates && !this.#exists(root)) this.#files.makeDirectory(root);
     this.push(source);
@@ -76,10 +79,11 @@ export class BindSources {
   pull(source: string): void {
     const { world } = this.#driver;
     const view = this.#view;
+    if (view?.sources[source] && view.isOnAllHosts(source)) return this.#mirror(source, view);
     const last = this.#agreed.get(source);
     const agreed = last?.world === world ? last : undefined;
     if (view?.sources[source] !== 'present' || agreed?.executed === world.executed) return;
-    const tree = view.trees[source] ?? {};
+    const tree = view.filesAt(source);
     const at = (path: string): string => normal(`${source}${path}`);
     for (const path of agreed?.paths ?? []) if (!(path in tree)) this.#files.remove(at(path));
     for (const [path, { text, writtenAt }] of Object.entries(tree)) {
@@ -92,6 +96,24 @@ export class BindSources {
     this.#agree(source);
   }
 
+  /** Any host may change a folder that all share, so only the engine knows its files. */
+  #mirror(source: string, view: HostFilesView): void {
+    const root = normal(source);
+    if (view.sources[source] === 'missing') return void this.#files.remove(root);
+    const tree = view.filesAt(source);
+    const own = this.#below(root);
+    const paths = Object.keys(tree);
+    for (const [path, text] of own) {
+      const isKept = text === null ? paths.some((other) => isWithin(other, path)) : path in tree || !fits([text]);
+      if (!isKept || (path in tree && (text === null) !== (tree[path]!.text === null)))
+        this.#files.remove(normal(root + path));
+    }
+    if (!this.#exists(root) && !('/' in tree)) this.#files.makeDirectory(root);
+    for (const [path, { text }] of Object.entries(tree))
+      if (text === null) this.#files.makeDirectory(normal(root + path));
+      else if (own.get(path) !== text) this.#files.write(normal(root + path), text);
+  }
+
   /** Sends the differences between the shell's files and the engine's. */
   push(source: string): void {
     const view = this.#view;
@@ -99,9 +121,10 @@ export class BindSources {
     const root = normal(source);
     const exists = this.#exists(root);
     const own = this.#below(root);
-    const tree = view.trees[source] ?? {};
-    const fits = [...own.values()].reduce((sum, text) => sum + (text?.length ?? 0), 0) <= MAX_CHARACTERS;
-    const changed = [...own].filter(([path, text]) => fits && tree[path]?.text !== text);
+    const tree = view.filesAt(source);
+    const allFit = fits([...own.values()]);
+    const isSent = (text: string | null): boolean => allFit || (view.isOnAllHosts(source) && fits([text]));
+    const changed = [...own].filter(([path, text]) => isSent(text) && tree[path]?.text !== text);
     const removed = Object.keys(tree).filter((path) => !own.has(path));
     if (changed.length + removed.length > 0 || view.sources[source] !== (exists ? 'present' : 'missing')) {
       const written = changed.map(([path, text]) => ({ path, text }));
@@ -112,7 +135,7 @@ export class BindSources {
 
   #agree(source: string): void {
     const { world } = this.#driver;
-    const paths = new Set(Object.keys(this.#view?.trees[source] ?? {}));
+    const paths = new Set(Object.keys(this.#view?.filesAt(source) ?? {}));
     this.#agreed.set(source, { world, executed: world.executed, paths });
   }
 
@@ -158,7 +181,7 @@ function sourcesOf(mounts: readonly Mount[] | null | undefined): string[] {
 }
 
 /** The sources that a service's tasks would mount on this host, with the templates that the shell can expand. */
-function serviceSources({ Name = '', Mode, TaskTemplate }: Mounting, host: string): string[] {
+export function serviceSources({ Name = '', Mode, TaskTemplate }: Mounting, host: string): string[] {
   const slots = Array.from({ length: Math.min(Mode?.Replicated?.Replicas ?? 1, MAX_SLOTS) }, (_, i) => i + 1);
   const expanded = sourcesOf(TaskTemplate?.ContainerSpec?.Mounts).flatMap((source) =>
     (source.includes('{{') ? slots : [0]).map((slot) =>

@@ -17,7 +17,6 @@ import { createHostFiles, MemoryFiles, type MemoryFilesData } from '../../shell/
 import { TextInput } from '../../shell/os/streams.ts';
 import type {
   Completer,
-  FileSystem,
   HostContext,
   Machine,
   MachineNetwork,
@@ -92,17 +91,20 @@ export class CommandRunner {
   /** `homeFiles` are put in every host's home directory. `kept` holds the saved disks of hosts. */
   constructor(
     driver: WorldDriver,
-    hosts: readonly Pick<StartHost, 'name' | 'address' | 'engineLabels'>[],
+    hosts: readonly Omit<StartHost, 'architecture'>[],
     homeFiles: Readonly<Record<string, string>> = {},
     kept: Readonly<Record<string, MemoryFilesData>> = {},
   ) {
     this.driver = driver;
     this.#reporters = new CommandReporters(driver);
     this.#homeFiles = homeFiles;
-    for (const { name, address, engineLabels } of hosts) {
+    for (const { name, address, engineLabels, resources, exports } of hosts) {
       const disk = Object.hasOwn(kept, name) ? kept[name] : undefined;
       this.#addHost(name, address, disk);
-      if (engineLabels && !disk) this.#hosts.get(name)?.files.write(DAEMON_JSON, daemonJsonWith(engineLabels));
+      if (disk) continue;
+      const { files } = this.#hosts.get(name)!;
+      if (engineLabels || resources) files.write(DAEMON_JSON, daemonJsonWith(engineLabels, resources));
+      if (exports) files.write('/etc/exports', exports.map((path) => `${path} *(rw)\n`).join(''));
     }
     this.#spareDisks = Object.fromEntries(Object.entries(kept).filter(([name]) => !this.#hosts.has(name)));
   }
@@ -139,7 +141,7 @@ export class CommandRunner {
     const disk = withExamples(kept ?? createHostFiles(name, address, clock.now()), clock.now());
     const files = new FilesWithNamespaces(disk, () => clock.now(), driver, name);
     this.#bindSources.set(name, files.bindSources);
-    if (!kept) this.#fillHome(files);
+    if (!kept) this.#fillDisk(disk, clock.now());
     const former = this.#hosts.has(name) ? this.#machines.findIndex((machine) => machine.name === name) : -1;
     this.#machines[former < 0 ? this.#machines.length : former] = this.#machine(name, address);
     this.#shells.delete(name);
@@ -174,12 +176,18 @@ export class CommandRunner {
     };
   }
 
-  #fillHome(files: FileSystem): void {
+  /** Adds the scenario's files, without telling the engine. */
+  #fillDisk(disk: MemoryFilesData, nowMs: number): void {
+    const files = new MemoryFiles(disk, () => nowMs);
     for (const [file, text] of Object.entries(this.#homeFiles)) {
       // A scenario's file may have the name of an example's directory.
       files.remove(`${HOME}/${file}`);
       files.write(`${HOME}/${file}`, text);
     }
+    for (const [path, text] of Object.entries(this.driver.world.start?.provisions?.paths ?? {}))
+      if (files.modifiedAt(path) !== null) continue;
+      else if (text === null) files.makeDirectory(path);
+      else files.write(path, text);
   }
 
   /**
@@ -213,8 +221,9 @@ export class CommandRunner {
   #renew(name: string, address: string): void {
     const files = this.#hosts.get(name)!.files as MemoryFiles;
     const now = this.driver.clockOf(name).now();
-    files.changeDisk(withExamples(createHostFiles(name, address, now), now));
-    this.#fillHome(files);
+    const disk = withExamples(createHostFiles(name, address, now), now);
+    this.#fillDisk(disk, now);
+    files.changeDisk(disk);
     // Its shell's variables are gone too.
     this.#shells.delete(name);
   }
@@ -249,9 +258,8 @@ export class CommandRunner {
 
   #isFresh(host: string, { files, directories, removed }: MemoryFilesData): boolean {
     if (removed) return false;
-    const fresh = new MemoryFiles(createHostFiles(host, this.#hosts.get(host)!.address, 0), () => 0);
-    this.#fillHome(fresh);
-    const { data } = fresh;
+    const data = createHostFiles(host, this.#hosts.get(host)!.address, 0);
+    this.#fillDisk(data, 0);
     return (
       Object.keys(files).length === Object.keys(data.files).length &&
       Object.keys(directories).length === Object.keys(data.directories).length &&
@@ -396,8 +404,9 @@ function nextAddress(addresses: readonly string[]): string {
     for (; last < 255; last++) if (!taken.has(`${a}.${b}.${subnet}.${last}`)) return `${a}.${b}.${subnet}.${last}`;
 }
 
-/** The daemon reads its labels from this file whenever it restarts. */
-function daemonJsonWith(engineLabels: Readonly<Record<string, string>>): string {
+/** The daemon reads its labels and resources from this file whenever it restarts. */
+function daemonJsonWith(engineLabels: StartHost['engineLabels'] = {}, resources?: StartHost['resources']): string {
   const labels = Object.entries(engineLabels).map(([key, value]) => `${key}=${value}`);
-  return `${JSON.stringify({ labels }, null, 2)}\n`;
+  const generic = resources?.map(({ kind, value }) => `${kind}=${value}`);
+  return `${JSON.stringify({ labels, 'node-generic-resources': generic }, null, 2)}\n`;
 }

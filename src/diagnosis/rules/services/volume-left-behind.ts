@@ -18,7 +18,7 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (
     const startedAt = before.running.at;
     const volume = names.find((name) => {
       const old = volumeOn(before.node, name);
-      const staysOnNode = old?.empty === false && (old.mounts === undefined || old.mounts === 'bind');
+      const staysOnNode = old?.empty === false && !old.shared && (old.mounts === undefined || old.mounts === 'bind');
       return staysOnNode && (volumeOn(record.node, name)?.createdAt ?? 0) > startedAt;
     });
     if (!volume) continue;

@@ -173,13 +173,13 @@ function defaultBridge(container: Container, daemon: Daemon): object {
 function mounts({ config }: Container): api.MountPoint[] {
   // `--tmpfs` shows only in `HostConfig`.
   const listed = config.mounts.filter(({ target }) => !Object.hasOwn(config.carried?.Tmpfs ?? {}, target));
-  return listed.map(({ type, source, target, readOnly }) =>
+  return listed.map(({ type, source, target, readOnly, driver = 'local' }) =>
     struct({
       Type: type as api.MountType,
       Name: type === 'volume' ? source : undefined,
       Source: type === 'volume' ? `/var/lib/docker/volumes/${source}/_data` : source,
       Destination: target,
-      Driver: type === 'volume' ? 'local' : undefined,
+      Driver: type === 'volume' ? driver : undefined,
       Mode: type === 'volume' ? 'z' : '',
       RW: !readOnly,
       Propagation: type === 'bind' ? 'rprivate' : '',

@@ -3,6 +3,7 @@
 import { DOCKER_VERSION, KERNEL_VERSION, OPERATING_SYSTEM } from '../../../lib/docker-version.ts';
 import type * as api from '../../../protocol/engine-api.ts';
 import type { ControlInfo } from '../../manager/controlapi/control-request.ts';
+import { volumeDrivers } from '../../runtime/outside-storage.ts';
 import { LOG_DRIVERS } from '../../runtime/validate-logging.ts';
 import type { Daemon } from '../daemon.ts';
 import { filled, struct } from '../go-json.ts';
@@ -58,10 +59,10 @@ export function infoJson({ host, state }: Daemon, swarm: api.SwarmInfo): api.Inf
       ['userxattr', 'false'],
     ],
     Plugins: {
-      Volume: ['local'],
+      Volume: volumeDrivers(host.provisions),
       Network: ['bridge', 'host', 'ipvlan', 'macvlan', 'null', 'overlay'],
       Authorization: null,
-      Log: [...LOG_DRIVERS],
+      Log: [...LOG_DRIVERS, ...(host.provisions.logPlugins ?? [])],
     },
     MemoryLimit: true,
     SwapLimit: true,

@@ -4,6 +4,7 @@ import { volumeCreateRequest } from '../../../lib/go-types/requests.ts';
 import { hexId } from '../../kernel/ids.ts';
 import { hasLabels } from '../../manager/controlapi/list-filters.ts';
 import type { Container } from '../../runtime/container.ts';
+import { volumeDrivers } from '../../runtime/outside-storage.ts';
 import { missingPlugin, validateVolume } from '../../runtime/validate-mounts.ts';
 import { ANONYMOUS_VOLUME } from '../../runtime/volumes.ts';
 import { volumeJson } from '../convert/volume.ts';
@@ -53,13 +54,15 @@ export const createVolume: Route = {
       Labels: Record<string, string>;
     }>(call);
     const name = body.Name || hexId(daemon.host.random('ids'));
-    if (body.Driver && body.Driver !== 'local')
-      return seekPlugin(daemon, call, { status: 404, message: missingPlugin(name, body.Driver) });
-    const problem = validateVolume(name, body.DriverOpts ?? {});
+    const driver = body.Driver || 'local';
+    if (!volumeDrivers(daemon.host.provisions).includes(driver))
+      return seekPlugin(daemon, call, { status: 404, message: missingPlugin(name, driver) });
+    const problem = driver === 'local' ? validateVolume(name, body.DriverOpts ?? {}) : null;
     if (problem !== null) return daemon.refuse(call, { status: 400, message: problem });
     const volume = daemon.host.runtime.volumes.ensure(name, {
       labels: sortedMap({ ...body.Labels, ...(!body.Name && { [ANONYMOUS_VOLUME]: '' }) }),
       options: sortedMap({ ...body.DriverOpts }),
+      driver,
     });
     daemon.reply(call, volumeJson(volume, daemon.host.epochMs), 201);
   },

@@ -59,7 +59,7 @@ export const runtimeSentences: SentenceTable<RuntimePayloads> = {
       ? say(t`${host} created an anonymous volume.`)
       : say(
           t`${host} created the volume ${volume}.`,
-          shared ? t`Its files are on an NFS server.` : t`It starts empty and exists only on this node.`,
+          shared ? t`Its files are on storage that all nodes share.` : t`It starts empty and exists only on this node.`,
         ),
   'volume.removed': ({ volume }, { host }) => say(t`${host} removed the volume ${volume}.`),
 };
