@@ -14,6 +14,7 @@ import { defaultLink, type Snapshot } from '../../protocol/snapshot.ts';
 import type { StartHost } from '../../protocol/start.ts';
 import { CancelSource } from '../../shell/os/cancel.ts';
 import { createHostFiles, MemoryFiles, type MemoryFilesData } from '../../shell/os/memory-files.ts';
+import { resolvePath } from '../../shell/os/paths.ts';
 import { TextInput } from '../../shell/os/streams.ts';
 import type {
   Completer,
@@ -181,8 +182,8 @@ export class CommandRunner {
     const files = new MemoryFiles(disk, () => nowMs);
     for (const [file, text] of Object.entries(this.#homeFiles)) {
       // A scenario's file may have the name of an example's directory.
-      files.remove(`${HOME}/${file}`);
-      files.write(`${HOME}/${file}`, text);
+      files.remove(resolvePath(HOME, file));
+      files.write(resolvePath(HOME, file), text);
     }
     for (const [path, text] of Object.entries(this.driver.world.start?.provisions?.paths ?? {}))
       if (files.modifiedAt(path) !== null) continue;
