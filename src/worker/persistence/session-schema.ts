@@ -73,6 +73,31 @@ const service = v.object({
   publish: v.optional(v.array(v.object({ published: upTo(65_535), target: upTo(65_535) }))),
 });
 
+const paths = list(v.pipe(text(4096), v.startsWith('/')), 10_000);
+const names = list(text(1000), 1000);
+
+const host = v.object({
+  name,
+  address: v.pipe(v.string(), v.regex(/^\d+(\.\d+){3}$/)),
+  resources: v.optional(list(v.object({ kind: text(200), value: v.union([count(), text(200)]) }), 1000)),
+  nodeId: v.optional(text(200)),
+  exports: v.optional(paths),
+});
+
+const provisions = v.object({
+  paths: v.optional(
+    v.pipe(
+      jsonObject,
+      v.check((texts) => v.is(paths, Object.keys(texts))),
+      valuesOf(v.array(v.nullable(text(1_000_000)))),
+    ),
+  ),
+  sharedPaths: v.optional(paths),
+  fileServers: v.optional(names),
+  volumePlugins: v.optional(list(v.object({ name: text(1000), shared: v.boolean() }), 1000)),
+  logPlugins: v.optional(names),
+});
+
 const texts = v.array(v.string());
 const textsByKey = valuesOf(v.array(text(1_000_000)));
 
@@ -103,10 +128,7 @@ const start = v.pipe(
     title: text(200),
     seed: v.pipe(v.number(), v.safeInteger()),
     profile: v.picklist(['docker', 'paper']),
-    hosts: v.pipe(
-      list(v.object({ name, address: v.pipe(v.string(), v.regex(/^\d+(\.\d+){3}$/)) }), MAX_HOSTS),
-      v.nonEmpty(),
-    ),
+    hosts: v.pipe(list(host, MAX_HOSTS), v.nonEmpty()),
     managers: upTo(),
     workers: upTo(),
     services: list(service, 200),
@@ -114,6 +136,7 @@ const start = v.pipe(
     prebuilt: v.optional(v.boolean()),
     subnetSize: v.optional(v.pipe(upTo(29), v.minValue(8))),
     example: v.optional(v.picklist(EXAMPLE_NAMES)),
+    provisions: v.optional(provisions),
     files: v.optional(textsByKey),
     imported: v.optional(imported),
     decisions: v.optional(decisions),
