@@ -23,10 +23,10 @@ export interface ImportRequest {
  * | `file` | its path | its content |
  * | `external` | `network NAME`, `secret NAME`, `config NAME` or `volume NAME` | the content of a secret or config |
  * | `bind` | the path on the hosts | `separate` on each node, `shared` by all, or `missing` |
- * | `label` | `node.labels.KEY=VALUE` or `engine.labels.KEY=VALUE` | the nodes that have it, with commas |
+ * | `label` | `node.labels.KEY=VALUE` or another key of a constraint, such as `node.id=ID` | the nodes that have it, by their default names, with commas |
  * | `hostname` | the host name | the node that is given it, by its default name |
- * | `driver` | the volume driver or NFS server | `shared`, `separate` or `missing` |
- * | `hardware` | the property of the nodes, such as `memory` | its value |
+ * | `driver` | the volume driver, file server or log driver | `shared`, `separate` or `missing`; `installed` for a log driver |
+ * | `hardware` | `nodes`, `cpus`, `memory` or the kind of a generic resource | `3+4`, or the amount on each node |
  */
 export type AssumptionKind = (typeof ASSUMPTION_KINDS)[number];
 

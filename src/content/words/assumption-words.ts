@@ -13,16 +13,33 @@ export function describeAssumption({ kind, name, value }: Assumption): string {
       return describeExternal(name);
 
     case 'bind':
-      return t`${name} exists on every node.`;
-    case 'label':
-      return t`${name} holds for ${value}.`;
+      if (value === 'missing') return t`${name} exists on no node.`;
+      return value === 'shared'
+        ? t`${name} is on shared storage, so all nodes see the same files.`
+        : t`${name} exists on every node, and each node has its own copy.`;
+    case 'label': {
+      const nodes = value.replaceAll(',', ', ');
+      return nodes === '' ? t`No node has ${name}.` : t`${name} is set on ${nodes}.`;
+    }
     case 'hostname':
-      return t`${value} is named ${name}.`;
+      if (value === name) return t`${name} is the simulated node of that name.`;
+      return value === '' ? t`No node is named ${name}.` : t`${value} is named ${name}.`;
     case 'driver':
-      return t`The storage of ${name} is there.`;
+      if (value === 'missing') return t`${name} is not available to the nodes.`;
+      if (value === 'installed') return t`The log driver ${name} is installed on every node.`;
+      return value === 'shared'
+        ? t`All nodes see the same files in the volumes of ${name}.`
+        : t`The driver ${name} keeps separate volumes on each node.`;
     case 'hardware':
-      return t`The nodes' ${name} is ${value}.`;
+      return describeHardware(name, value);
   }
+}
+
+function describeHardware(name: string, value: string): string {
+  if (name === 'cpus') return t`The number of CPUs on each node is ${value}.`;
+  if (name === 'memory') return t`Each node has ${value} of memory.`;
+  if (name !== 'nodes') return t`Each node offers ${value} of the resource ${name}.`;
+  return t`The swarm has ${value} nodes (managers + workers).`;
 }
 
 function describeExternal(kindAndName: string): string {

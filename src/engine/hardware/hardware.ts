@@ -30,6 +30,9 @@ import { linkFailureText } from './link-failure.ts';
 import { endConnections, isStalled, restoreLink, type Stalls, stall } from './tcp-stalls.ts';
 
 /** A machine's hardware and its current state. */
+export const DEFAULT_CPUS = 2;
+export const DEFAULT_MEMORY_BYTES = 25_275_801_600;
+
 export interface MachineHardware {
   name: string;
   address: string;
@@ -219,7 +222,7 @@ export class Hardware {
   }
 
   /** Adds a machine, without power. Throws if the name is taken. */
-  addMachine(name: string, address: string, cpus = 2, memoryBytes = 25_275_801_600): MachineHardware {
+  addMachine(name: string, address: string, cpus = DEFAULT_CPUS, memoryBytes = DEFAULT_MEMORY_BYTES): MachineHardware {
     if (this.state.machines[name]) throw new Error(`hardware: two machines named ${name}`);
     const machine: MachineHardware = {
       name,

@@ -4,7 +4,7 @@ import { PASSWORD } from './guess-by-name.ts';
 
 /** A service, and the path at which it sees the file. */
 export interface Reader {
-  service: ServiceConfig;
+  service: Pick<ServiceConfig, 'image' | 'entrypoint' | 'command' | 'environment'>;
   target: string;
 }
 
@@ -23,7 +23,7 @@ frontend placeholder
   http-request return status 200
 `;
 
-const argumentsOf = ({ entrypoint, command }: ServiceConfig): string =>
+const argumentsOf = ({ entrypoint, command }: Reader['service']): string =>
   [...(entrypoint ?? []), ...(command ?? [])].join(' ');
 
 /** Returns null if no modelled server takes its configuration from the file. */

@@ -40,7 +40,7 @@ export function scenarioForStack(
   const title = project.source === 'pasted' ? swarm.title : name;
   const hosts = supplyHosts(
     { ...swarm, title, ...(requests.length > 0 && { requests }), files: Object.fromEntries(files) },
-    { specs: loaded.specs, choices, keepsNodes },
+    { specs: loaded.specs, choices, keepsNodes, keepsCount: nodes !== undefined },
   );
   const imported = {
     name,

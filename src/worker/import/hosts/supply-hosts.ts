@@ -1,16 +1,20 @@
 /** Changes a scenario's hosts so that the tasks of a stack can run on them. */
-import type { ServiceSpec } from '../../../protocol/engine-api.ts';
 import type { Assumption } from '../../../protocol/import.ts';
 import type { Start } from '../../../protocol/start.ts';
+import type { HostNeeds } from './needs.ts';
+import { supplyBinds } from './supply-binds.ts';
+import { supplyDrivers } from './supply-drivers.ts';
+import { supplyNodes } from './supply-nodes.ts';
 
-export interface HostNeeds {
-  /** As `docker stack deploy` sends them. */
-  specs: readonly ServiceSpec[];
-  choices: Readonly<Record<string, string>>;
-  /** The user has described the nodes, so their names, labels and sizes stay as they are. */
-  keepsNodes: boolean;
-}
-
-export function supplyHosts(start: Start, _needs: HostNeeds): { start: Start; assumptions: Assumption[] } {
-  return { start, assumptions: [] };
+/** Throws a `CallError` for a choice that is not possible. */
+export function supplyHosts(given: Start, needs: HostNeeds): { start: Start; assumptions: Assumption[] } {
+  let start = given;
+  const assumptions: Assumption[] = [];
+  // The nodes come first, because paths and servers can contain their names.
+  for (const supply of [...(needs.keepsNodes ? [] : [supplyNodes]), supplyBinds, supplyDrivers]) {
+    const supplied = supply(start, needs);
+    start = supplied.start;
+    assumptions.push(...supplied.assumptions);
+  }
+  return { start, assumptions };
 }

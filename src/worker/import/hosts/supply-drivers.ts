@@ -1,0 +1,70 @@
+/** Supplies the volume plugins, log plugins and file servers that a stack uses. */
+import { LOG_DRIVERS } from '../../../engine/runtime/validate-logging.ts';
+import { remoteFolder } from '../../../engine/runtime/volume-options.ts';
+import type { ServiceSpec } from '../../../protocol/engine-api.ts';
+import type { Assumption } from '../../../protocol/import.ts';
+import type { Start } from '../../../protocol/start.ts';
+import { resolvePath } from '../../../shell/os/paths.ts';
+import { addTo, assumed, chosen, type HostNeeds } from './needs.ts';
+
+/** The plugins that keep a volume on the node's own disk. */
+const LOCAL_PLUGIN = /local|lvm|zfs|btrfs|loopback/i;
+
+const OPTIONS = {
+  plugin: ['shared', 'separate', 'missing'],
+  server: ['shared', 'missing'],
+  log: ['installed', 'missing'],
+} as const;
+
+export function supplyDrivers(
+  start: Start,
+  { specs, choices }: HostNeeds,
+): { start: Start; assumptions: Assumption[] } {
+  const users = {
+    plugin: new Map<string, ServiceSpec[]>(),
+    server: new Map<string, ServiceSpec[]>(),
+    log: new Map<string, ServiceSpec[]>(),
+  };
+  const exported = new Map<string, string[]>();
+  for (const spec of specs) {
+    const { ContainerSpec, LogDriver } = spec.TaskTemplate;
+    const log = LogDriver?.Name;
+    if (log && log !== 'none' && !LOG_DRIVERS.includes(log)) addTo(users.log, log, spec);
+    for (const { VolumeOptions } of ContainerSpec?.Mounts ?? []) {
+      const { Name: driver, Options: options } = VolumeOptions?.DriverConfig ?? {};
+      const remote = remoteFolder(options ?? {});
+      if (driver && driver !== 'local') addTo(users.plugin, driver, spec);
+      else if (remote) {
+        addTo(users.server, remote.server, spec);
+        if (options?.type?.startsWith('nfs')) addTo(exported, remote.server, resolvePath('/', remote.path));
+      }
+    }
+  }
+  const assumptions: Assumption[] = [];
+  const present = (kind: keyof typeof OPTIONS): Assumption[] =>
+    [...users[kind]].flatMap(([name, services]) => {
+      const usual = kind === 'plugin' && LOCAL_PLUGIN.test(name) ? 'separate' : OPTIONS[kind][0];
+      const value = chosen(choices, `driver:${name}`, OPTIONS[kind]) ?? usual;
+      const assumption = assumed('driver', name, value, services, OPTIONS[kind]);
+      assumptions.push(assumption);
+      return value === 'missing' ? [] : [assumption];
+    });
+  const volumePlugins = present('plugin').map(({ name, value }) => ({ name, shared: value === 'shared' }));
+  const logPlugins = present('log').map(({ name }) => name);
+  const servers = present('server');
+  if (assumptions.length === 0) return { start, assumptions };
+
+  // A server that is one of the nodes fails with that node.
+  const paths = { ...start.provisions?.paths };
+  const inside = new Set<string>();
+  const hosts = start.hosts.map((host) => {
+    const own = servers.filter(({ name }) => exported.has(name) && [host.name, host.address].includes(name));
+    const exports = [...new Set(own.flatMap(({ name }) => exported.get(name)!))];
+    for (const { name } of own) inside.add(name);
+    for (const path of exports) paths[path] ??= null;
+    return exports.length > 0 ? { ...host, exports } : host;
+  });
+  const fileServers = servers.map(({ name }) => name).filter((name) => !inside.has(name));
+  const provisions = { ...start.provisions, paths, fileServers, volumePlugins, logPlugins };
+  return { start: { ...start, hosts, provisions }, assumptions };
+}

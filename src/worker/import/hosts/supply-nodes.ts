@@ -1,0 +1,186 @@
+/** Gives a scenario the nodes that a stack's placement asks for: their number, names and labels. */
+import { t } from '@lingui/core/macro';
+import { hostsNamed } from '../../../content/scenarios/scenarios.ts';
+import type { Constraint } from '../../../engine/manager/constraint/constraint.ts';
+import type { ServiceSpec } from '../../../protocol/engine-api.ts';
+import type { Assumption } from '../../../protocol/import.ts';
+import type { Start, StartHost } from '../../../protocol/start.ts';
+import { CallError } from '../../platform.ts';
+import { assumed, type Choices, chosen, type HostNeeds } from './needs.ts';
+import {
+  type Demand,
+  demandsOf,
+  HOSTNAME,
+  holds,
+  isGivable,
+  LABEL,
+  nodesFor,
+  normalKey,
+  type PlannedNode,
+  planNodes,
+  shortfall,
+  UNIQUE_KEYS,
+} from './node-plan.ts';
+import { supplyHardware } from './supply-hardware.ts';
+
+/** An import adds nodes up to this number. */
+const MAX_NODES = 50;
+const SPREAD_VALUES = ['a', 'b', 'c'];
+
+type Size = Pick<Start, 'managers' | 'workers'>;
+
+/** A value that some nodes are given. */
+interface Fact extends Constraint {
+  readonly specs: ServiceSpec[];
+  readonly isSpread?: true;
+}
+
+const idOf = ({ key, value }: Constraint): string => (key === HOSTNAME ? `hostname:${value}` : `label:${key}=${value}`);
+
+export function supplyNodes(start: Start, needs: HostNeeds): { start: Start; assumptions: Assumption[] } {
+  const { specs, choices, keepsCount } = needs;
+  const demands = demandsOf(specs);
+  const size = keepsCount ? start : (chosenSize(choices) ?? sizeFor(start, demands));
+  const nodes = blankNodes(size);
+  const facts = factsOf(demands);
+  const place = (fact: Fact): void => placeChosen(nodes, fact, choices[idOf(fact)]!);
+  const chosenFacts = facts.filter((fact) => choices[idOf(fact)] !== undefined);
+  chosenFacts.forEach(place);
+  planNodes(nodes, demands, (wanted) => chosenFacts.some((fact) => isSameFact(fact, wanted)));
+  for (const fact of facts.filter((one) => one.isSpread && !chosenFacts.includes(one)))
+    for (const [index, node] of nodes.entries())
+      if (SPREAD_VALUES[index % SPREAD_VALUES.length] === fact.value && !node.facts.has(fact.key)) give(node, fact);
+
+  const assumptions: Assumption[] = [];
+  if (
+    size.managers !== start.managers ||
+    size.workers !== start.workers ||
+    (!keepsCount && choices['hardware:nodes'])
+  ) {
+    const short = demands.filter((demand) => shortfall(planned(start, demands), [demand]) > 0);
+    assumptions.push(
+      assumed(
+        'hardware',
+        'nodes',
+        `${size.managers}+${size.workers}`,
+        short.map(({ spec }) => spec),
+      ),
+    );
+  }
+  for (const fact of facts) {
+    const { key, value } = fact;
+    const owners = nodes.filter((node) => node.facts.has(key) && holds(node, fact)).map(({ host }) => host.name);
+    if (key !== HOSTNAME) assumptions.push(assumed('label', `${key}=${value}`, owners.join(','), fact.specs));
+    else assumptions.push(assumed('hostname', value, owners[0] ?? '', fact.specs, defaultNames(nodes)));
+  }
+  const hardware = supplyHardware(
+    demands.map((demand) => ({ spec: demand.spec, nodes: nodesFor(nodes, demand).map((node) => nodes.indexOf(node)) })),
+    choices,
+  );
+  const hosts = hostsOf(nodes).map((host) => ({ ...host, ...hardware.host }));
+  const { managers, workers } = size;
+  return { start: { ...start, hosts, managers, workers }, assumptions: [...assumptions, ...hardware.assumptions] };
+}
+
+const defaultNames = (nodes: readonly PlannedNode[]): string[] => nodes.map(({ host }) => host.name);
+
+const isSameFact = (a: Constraint, b: Constraint): boolean =>
+  a.key === b.key && a.value.toLowerCase() === b.value.toLowerCase();
+
+function give(node: PlannedNode, { key, value }: Constraint): void {
+  node.facts = new Map([...node.facts, [key, value]]);
+}
+
+function blankNodes({ managers, workers }: Size): PlannedNode[] {
+  return hostsNamed(managers + workers).map((host, index) => ({ host, isManager: index < managers, facts: new Map() }));
+}
+
+function planned(size: Size, demands: readonly Demand[]): PlannedNode[] {
+  const nodes = blankNodes(size);
+  planNodes(nodes, demands, () => false);
+  return nodes;
+}
+
+/** Adds workers, or else pairs of managers, as long as that lets more tasks run. */
+function sizeFor({ managers, workers }: Size, demands: readonly Demand[]): Size {
+  const lackOf = (size: Size): number => shortfall(planned(size, demands), demands);
+  const lack = lackOf({ managers, workers });
+  const larger = [
+    { managers, workers: workers + 1 },
+    { managers: managers + 2, workers },
+  ].find((size) => lack > 0 && size.managers + size.workers <= MAX_NODES && lackOf(size) < lack);
+  return larger ? sizeFor(larger, demands) : { managers, workers };
+}
+
+function chosenSize({ 'hardware:nodes': value }: Choices): Size | undefined {
+  if (value === undefined) return undefined;
+  const [managers = 0, workers = 0] = /^\d+\+\d+$/.test(value) ? value.split('+').map(Number) : [];
+  if (managers > 0 && managers + workers <= MAX_NODES) return { managers, workers };
+  throw new CallError(
+    t`hardware:nodes cannot be "${value}". Give managers and workers as in 3+2, at most ${MAX_NODES} in all.`,
+  );
+}
+
+/** Lists the values that the constraints ask for, and three for each label that only a spread preference mentions. */
+function factsOf(demands: readonly Demand[]): Fact[] {
+  const facts: Fact[] = [];
+  const add = (wanted: Omit<Fact, 'specs'>, spec: ServiceSpec): void => {
+    const known = facts.find((fact) => isSameFact(fact, wanted));
+    if (known) known.specs.push(spec);
+    else facts.push({ ...wanted, specs: [spec] });
+  };
+  for (const { spec, constraints } of demands)
+    for (const one of constraints) if (isGivable(one) && one.value !== 'x86_64') add(one, spec);
+  const constrained = new Set(demands.flatMap(({ constraints }) => constraints.map(({ key }) => key)));
+  for (const { spec } of demands)
+    for (const { Spread } of spec.TaskTemplate.Placement?.Preferences ?? []) {
+      const key = normalKey(Spread?.SpreadDescriptor ?? '');
+      if (LABEL.test(key) && !constrained.has(key))
+        for (const value of SPREAD_VALUES) add({ key, operator: '==', value, isSpread: true }, spec);
+    }
+  return facts;
+}
+
+function placeChosen(nodes: readonly PlannedNode[], fact: Fact, choice: string): void {
+  const id = idOf(fact);
+  const { key } = fact;
+  const names = new Set(choice.split(/[\s,]+/).filter(Boolean));
+  if (names.size > 1 && UNIQUE_KEYS.includes(key)) throw new CallError(t`${id} can be given to only one node.`);
+  for (const name of names) {
+    chosen({ [id]: name }, id, defaultNames(nodes));
+    const node = nodes.find(({ host }) => host.name === name)!;
+    const other = node.facts.get(key);
+    if (other !== undefined)
+      throw new CallError(t`${id} cannot be given to ${name}, whose ${key} is already ${other}.`);
+    give(node, fact);
+  }
+}
+
+/** A node whose default name or address has gone to another node takes one that is left over. */
+function hostsOf(nodes: readonly PlannedNode[]): StartHost[] {
+  const unique = (key: string, field: 'name' | 'address'): string[] => {
+    const isTaken = (value: string): boolean => nodes.some(({ facts }) => facts.get(key)?.toLowerCase() === value);
+    const spare = nodes
+      .filter(({ host, facts }) => facts.has(key) && !isTaken(host[field]))
+      .map(({ host }) => host[field]);
+    return nodes.map(({ host, facts }) => facts.get(key) ?? (isTaken(host[field]) ? spare.shift()! : host[field]));
+  };
+  const names = unique(HOSTNAME, 'name');
+  const addresses = unique('node.ip', 'address');
+  return nodes.map(({ facts }, index): StartHost => {
+    const labelsOf = (owner: string): Record<string, string> | undefined => {
+      const own = [...facts].filter(([key]) => LABEL.exec(key)?.[1] === owner);
+      return own.length > 0 ? Object.fromEntries(own.map(([key, value]) => [LABEL.exec(key)![2]!, value])) : undefined;
+    };
+    const [labels, engineLabels] = [labelsOf('node'), labelsOf('engine')];
+    const [nodeId, architecture] = [facts.get('node.id'), facts.get('node.platform.arch')];
+    return {
+      name: names[index]!,
+      address: addresses[index]!,
+      ...(labels && { labels }),
+      ...(engineLabels && { engineLabels }),
+      ...(nodeId && { nodeId }),
+      ...(architecture && { architecture }),
+    };
+  });
+}
