@@ -80,6 +80,31 @@ describe('deploy', () => {
     await expect((await createSwarm({ start: 'blank', files })).deploy('a.yml')).rejects.toThrow('No manager');
   });
 
+  test.each([false, true])(
+    'supplies labels and bind sources, and host names only to a new swarm (in use: %s)',
+    async (isInUse) => {
+      const stack = `services:
+  site:
+    image: nginx:1.26
+    volumes: ["./data:/data", "./app.ini:/etc/app.ini"]
+    deploy: { placement: { constraints: [node.labels.edge == true] } }
+`;
+      const pinned =
+        'services:\n  db:\n    image: redis:7\n    deploy: { placement: { constraints: [node.hostname == vault] } }\n';
+      const swarm = await createSwarm({ start: '1+2', files: { 'site.yml': stack, 'pinned.yml': pinned } });
+      if (isInUse) await swarm.run('node1', 'true');
+      const { assumptions, notes } = await swarm.deploy(['site.yml', 'pinned.yml']);
+      expect(assumptions.map(({ kind }) => kind).sort()).toEqual([
+        'bind',
+        'bind',
+        ...(isInUse ? [] : ['hostname']),
+        'label',
+      ]);
+      expect(notes).toEqual(isInUse ? [expect.stringMatching(/^hostname:vault was not supplied/)] : []);
+      expect((await swarm.waitFor(isInUse ? 'task site_site.1 running' : 'converged')).nodes).toHaveLength(3);
+    },
+  );
+
   test('importSwarm takes a request', async () => {
     const swarm = await createSwarm({ start: '1+0' });
     const result = await swarm.importSwarm({ files: project, nodes: { managers: 1, workers: 1 } });

@@ -5,6 +5,7 @@
 import { t } from '@lingui/core/macro';
 import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type { Node } from '../../protocol/engine-api.ts';
+import { isWithin } from '../../protocol/host-files.ts';
 import type { Assumption, Deployment, DeployRequest } from '../../protocol/import.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start, StartHost } from '../../protocol/start.ts';
@@ -174,18 +175,23 @@ async function supplyWhileRunning(
   const placeholders = new Set(assumptions.filter(({ kind }) => kind === 'file').map(({ name }) => name));
   for (const key of placeholders)
     if (runner.host(host)!.files.read(resolvePath(HOME, key)) !== null) unneeded.add(`file:${key}`);
+  const { paths = {}, sharedPaths = [] } = wanted.provisions ?? {};
+  const isShared = (path: string): boolean => sharedPaths.some((folder) => isWithin(path, folder));
   for (const { name } of snapshot.machines) {
     const disk = runner.host(name)!.files;
     for (const [key, text] of Object.entries(wanted.files ?? {}))
       if (!unneeded.has(`file:${key}`)) write(disk, resolvePath(HOME, key), text);
-    for (const { kind, name: path, value } of assumptions)
-      if (kind === 'bind' && value === 'separate' && disk.read(path) === null) disk.makeDirectory(path);
+    const missing = Object.entries(paths).filter(([path]) => !isShared(path) && disk.modifiedAt?.(path) === null);
+    for (const [path, text] of missing)
+      if (text === null) disk.makeDirectory(path);
+      else write(disk, path, text);
   }
   const isPossible = ({ kind, name, value }: Assumption): boolean =>
     ['variable', 'file', 'external'].includes(kind) ||
     (kind === 'label' && name.startsWith('node.')) ||
     (kind === 'bind' && value !== 'shared');
-  for (const { id } of assumptions.filter((one) => !isPossible(one)))
+  const earlier = new Set(base.imported?.assumptions.map(({ id }) => id));
+  for (const { id } of assumptions.filter((one) => !isPossible(one) && !earlier.has(one.id)))
     notes.push(t`${id} was not supplied, because the swarm is already in use. Deploy this stack first.`);
   return assumptions.filter((one) => isPossible(one) && !unneeded.has(one.id));
 }
