@@ -7,6 +7,7 @@ import { malformedFault, withoutUnknownFields } from '../protocol/fault-checks.t
 import type { Fault } from '../protocol/faults.ts';
 import type { Start } from '../protocol/start.ts';
 import type { PageCall } from '../protocol/worker-messages.ts';
+import { isTexts } from './options.ts';
 
 export const text = v.string();
 export const flag = v.boolean();
@@ -17,7 +18,8 @@ export const whole = (least = 0, most = Number.MAX_SAFE_INTEGER) =>
 export const terminalSize = whole(1, 65_535);
 
 const port = whole(0, 65_535);
-const texts = v.record(text, text);
+/** `v.record` drops the keys `__proto__` and `constructor`, which are valid names of files. */
+const texts = v.custom<Record<string, string>>(isTexts, 'Invalid type: Expected an object whose values are strings');
 const moment = v.pipe(finite, v.minValue(0));
 const marks = v.array(v.looseObject({ at: moment, name: text }));
 export const view = v.looseObject({ lens: v.optional(text), marks: v.optional(marks) });
@@ -38,6 +40,8 @@ const fault = v.pipe(
   v.transform((value) => withoutUnknownFields(value as Fault)),
 );
 
+const absolutePath = v.pipe(text, v.startsWith('/'));
+
 const host = v.looseObject({
   name: v.pipe(text, v.nonEmpty()),
   address: v.pipe(text, v.regex(/^\d+(\.\d+){3}$/)),
@@ -47,7 +51,18 @@ const host = v.looseObject({
   labels: v.optional(texts),
   architecture: v.optional(text),
   engineLabels: v.optional(texts),
+  resources: v.optional(v.array(v.looseObject({ kind: text, value: v.union([whole(), text]) }))),
+  nodeId: v.optional(text),
+  exports: v.optional(v.array(absolutePath)),
   poweredOff: v.optional(flag),
+});
+
+const provisions = v.looseObject({
+  paths: v.optional(v.record(absolutePath, v.nullable(text))),
+  sharedPaths: v.optional(v.array(absolutePath)),
+  fileServers: v.optional(v.array(text)),
+  volumePlugins: v.optional(v.array(v.looseObject({ name: text, shared: flag }))),
+  logPlugins: v.optional(v.array(text)),
 });
 
 const service = v.looseObject({
@@ -74,6 +89,7 @@ const start: v.GenericSchema<unknown, Start> = v.pipe(
     subnetSize: v.optional(whole(8)),
     watched: v.optional(v.never()),
     files: v.optional(texts),
+    provisions: v.optional(provisions),
   }),
   v.check(({ hosts, managers, workers }) => managers + workers <= hosts.length, 'There are more nodes than hosts'),
   v.check(
@@ -102,6 +118,24 @@ const isText = (value: unknown): boolean => typeof value === 'string';
 const only = (fields: v.ObjectEntries) => v.strictObject(fields);
 const timeout = v.pipe(finite, v.minValue(0), v.maxValue(86_400_000));
 
+const variables = v.pipe(
+  texts,
+  v.check(
+    (all) => Object.keys(all).every((name) => /^[a-z_]\w*$/i.test(name)),
+    'A variable is named with letters, digits and _',
+  ),
+);
+
+const importRequest = {
+  text: v.optional(text),
+  files: v.optional(texts),
+  stackFiles: v.optional(v.array(text)),
+  name: v.optional(text),
+  nodes: v.optional(only({ managers: whole(), workers: whole() })),
+  seed: v.optional(whole(Number.MIN_SAFE_INTEGER)),
+  choices: v.optional(texts),
+};
+
 const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   load: { start: either(isText, text, start), paused: v.optional(flag), clients: v.optional(flag) },
   button: {
@@ -110,7 +144,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
       'add-node': { terminal: text, role: v.picklist(['manager', 'worker']), machine: v.optional(text) },
     }),
   },
-  run: { host: text, command: text, columns: v.optional(terminalSize) },
+  run: { host: text, command: text, columns: v.optional(terminalSize), timeout: v.optional(moment) },
   request: {
     host: text,
     request: v.looseObject({
@@ -161,6 +195,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   snapshot: {},
   moment: {},
   advance: { seconds: v.pipe(v.number(), v.minValue(0)) },
+  'wait-for': { condition: text, seconds: moment },
   step: {},
   look: {
     target: v.union([
@@ -185,13 +220,12 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   'make-fit': { task: text, machine: text },
   'failure-test': {},
   'watch-experiment': { id: text },
-  'read-import': {
-    text: v.optional(text),
-    files: v.optional(texts),
-    stackFiles: v.optional(v.array(text)),
+  'read-import': importRequest,
+  deploy: {
+    paths: v.pipe(v.array(text), v.nonEmpty()),
+    local: v.optional(only(importRequest)),
     name: v.optional(text),
-    nodes: v.optional(only({ managers: whole(), workers: whole() })),
-    seed: v.optional(whole(Number.MIN_SAFE_INTEGER)),
+    env: v.optional(variables),
     choices: v.optional(texts),
   },
   share: { lens: text, marks: v.optional(marks) },

@@ -11,6 +11,7 @@ import { retrying } from '../../lib/retry.ts';
 import type { ApiChunk, ApiClient, ApiRequest } from '../../protocol/api.ts';
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { Fit } from '../../protocol/fit.ts';
+import type { Deployment, DeployRequest } from '../../protocol/import.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import type {
@@ -278,7 +279,7 @@ export class Session {
       case 'run':
         return {
           call: 'run',
-          result: await this.#inputs.run(call.host, call.command, call.columns ?? DEFAULT_COLUMNS),
+          result: await this.#inputs.run(call.host, call.command, call.columns ?? DEFAULT_COLUMNS, call.timeout),
         };
       case 'button':
         return this.#inputs.pressButton(call.request);
@@ -303,6 +304,11 @@ export class Session {
       }
       case 'advance':
         return { call: 'advance', result: await this.#exclusive(() => this.#current.advance(call.seconds)) };
+      case 'wait-for':
+        return {
+          call: 'wait-for',
+          isMet: await this.#exclusive(() => this.#current.waitFor(call.condition, call.seconds)),
+        };
       case 'step':
         return { call: 'step', event: await this.#exclusive(() => this.#current.step()) };
       case 'look':
@@ -342,6 +348,8 @@ export class Session {
         const { editedFiles } = await retrying(() => import('../terminals/edited-files.ts'));
         return { call: 'edited-files', files: editedFiles(this.#loaded.start.files ?? {}, this.#loaded.files) };
       }
+      case 'deploy':
+        return { call: 'deploy', deployment: await this.#deploy(call) };
       case 'share':
         return share(this.#loaded, call);
       case 'open':
@@ -430,6 +438,17 @@ export class Session {
   /** Saves new inputs, which must happen before they are acknowledged. Returns null if there are none. */
   #saveInputs(): Promise<void> | null {
     return this.#autosave.saveInputs(this.#playback?.loaded ?? null, this.#pace, this.#platform.wallNow());
+  }
+
+  async #deploy(request: DeployRequest): Promise<Deployment> {
+    const { deployStack } = await retrying(() => import('../import/deploy-stack.ts'));
+    return this.#exclusive(() =>
+      deployStack(this.#context, request, async (start) => {
+        const { playing } = this.#pacer;
+        await this.#loadNew(start, false);
+        this.#setTime({ type: 'time', playing });
+      }),
+    );
   }
 
   async #makeFit(task: string, machine: string): Promise<Fit | null> {
@@ -549,5 +568,5 @@ function fail(page: PageView, id: number, message: string): void {
 
 /** Returns true if the call controls time, which the sides of a comparison share. */
 function isTimeCall({ call }: PageCall): boolean {
-  return call === 'advance' || call === 'step' || call === 'look' || call === 'stop-at';
+  return call === 'advance' || call === 'wait-for' || call === 'step' || call === 'look' || call === 'stop-at';
 }

@@ -12,26 +12,26 @@ import type { ApiClient, ApiRequest } from '../../protocol/api.ts';
 import type { Fault, NewMachine } from '../../protocol/faults.ts';
 import { defaultLink, type Snapshot } from '../../protocol/snapshot.ts';
 import type { StartHost } from '../../protocol/start.ts';
+import type { RunResult } from '../../protocol/worker-messages.ts';
 import { CancelSource } from '../../shell/os/cancel.ts';
+import { INTERRUPTED } from '../../shell/os/exit-status.ts';
 import { createHostFiles, MemoryFiles, type MemoryFilesData } from '../../shell/os/memory-files.ts';
 import { resolvePath } from '../../shell/os/paths.ts';
 import { TextInput } from '../../shell/os/streams.ts';
 import type {
   Completer,
-  FileSystem,
   HostContext,
   Machine,
   MachineNetwork,
   MachineRequest,
-  OutputStream,
   Program,
 } from '../../shell/process.ts';
 import { HOME, Shell } from '../../shell/shell.ts';
 import { TerminalSession } from '../../shell/terminal-session.ts';
-import { Screen } from '../../shell/text/screen.ts';
 import { DAEMON_JSON } from '../../shell/tools/daemon-json.ts';
 import type { WorldDriver } from '../simulation/world-driver.ts';
 import { type BindSources, shareSources } from './bind-sources.ts';
+import { CommandOutput } from './command-output.ts';
 import { CommandReporters } from './command-reporters.ts';
 import { withExamples, withoutExamples } from './example-disk.ts';
 import { git } from './git-command.ts';
@@ -66,10 +66,12 @@ export interface TypedCommand {
 }
 
 /** A command's exit status and the screen that it left. */
-export interface CommandResult {
-  exit: number;
+export interface CommandResult extends Omit<RunResult, 'screen'> {
   screen: string[];
 }
+
+/** The time that a command gets to clean up after its timeout. Compose waits 10 s for a container to stop. */
+const GRACE_SECONDS = 15;
 
 /** Makes hosts and shells; remembers each host's files. */
 export class CommandRunner {
@@ -93,17 +95,20 @@ export class CommandRunner {
   /** `homeFiles` are put in every host's home directory. `kept` holds the saved disks of hosts. */
   constructor(
     driver: WorldDriver,
-    hosts: readonly Pick<StartHost, 'name' | 'address' | 'engineLabels'>[],
+    hosts: readonly Omit<StartHost, 'architecture'>[],
     homeFiles: Readonly<Record<string, string>> = {},
     kept: Readonly<Record<string, MemoryFilesData>> = {},
   ) {
     this.driver = driver;
     this.#reporters = new CommandReporters(driver);
     this.#homeFiles = homeFiles;
-    for (const { name, address, engineLabels } of hosts) {
+    for (const { name, address, engineLabels, resources, exports } of hosts) {
       const disk = Object.hasOwn(kept, name) ? kept[name] : undefined;
       this.#addHost(name, address, disk);
-      if (engineLabels && !disk) this.#hosts.get(name)?.files.write(DAEMON_JSON, daemonJsonWith(engineLabels));
+      if (disk) continue;
+      const { files } = this.#hosts.get(name)!;
+      if (engineLabels || resources) files.write(DAEMON_JSON, daemonJsonWith(engineLabels, resources));
+      if (exports) files.write('/etc/exports', exports.map((path) => `${path} *(rw)\n`).join(''));
     }
     this.#spareDisks = Object.fromEntries(Object.entries(kept).filter(([name]) => !this.#hosts.has(name)));
   }
@@ -111,6 +116,11 @@ export class CommandRunner {
   host(name: string): HostContext | undefined {
     this.#adoptMachines();
     return this.#hosts.get(name);
+  }
+
+  /** True if a script has run a command, or a disk has changed. */
+  get hasRun(): boolean {
+    return this.#shells.size > 0 || Object.keys(this.changedFiles()).length > 0;
   }
 
   /** A fault, a rewind or another branch can bring machines that no command here has created. */
@@ -140,7 +150,7 @@ export class CommandRunner {
     const disk = withExamples(kept ?? createHostFiles(name, address, clock.now()), clock.now());
     const files = new FilesWithNamespaces(disk, () => clock.now(), driver, name);
     this.#bindSources.set(name, files.bindSources);
-    if (!kept) this.#fillHome(files);
+    if (!kept) this.#fillDisk(disk, clock.now());
     const former = this.#hosts.has(name) ? this.#machines.findIndex((machine) => machine.name === name) : -1;
     this.#machines[former < 0 ? this.#machines.length : former] = this.#machine(name, address);
     this.#shells.delete(name);
@@ -175,12 +185,18 @@ export class CommandRunner {
     };
   }
 
-  #fillHome(files: FileSystem): void {
+  /** Adds the scenario's files, without telling the engine. */
+  #fillDisk(disk: MemoryFilesData, nowMs: number): void {
+    const files = new MemoryFiles(disk, () => nowMs);
     for (const [file, text] of Object.entries(this.#homeFiles)) {
       // A scenario's file may have the name of an example's directory.
       files.remove(resolvePath(HOME, file));
       files.write(resolvePath(HOME, file), text);
     }
+    for (const [path, text] of Object.entries(this.driver.world.start?.provisions?.paths ?? {}))
+      if (files.modifiedAt(path) !== null) continue;
+      else if (text === null) files.makeDirectory(path);
+      else files.write(path, text);
   }
 
   /**
@@ -214,8 +230,9 @@ export class CommandRunner {
   #renew(name: string, address: string): void {
     const files = this.#hosts.get(name)!.files as MemoryFiles;
     const now = this.driver.clockOf(name).now();
-    files.changeDisk(withExamples(createHostFiles(name, address, now), now));
-    this.#fillHome(files);
+    const disk = withExamples(createHostFiles(name, address, now), now);
+    this.#fillDisk(disk, now);
+    files.changeDisk(disk);
     // Its shell's variables are gone too.
     this.#shells.delete(name);
   }
@@ -250,9 +267,8 @@ export class CommandRunner {
 
   #isFresh(host: string, { files, directories, removed }: MemoryFilesData): boolean {
     if (removed) return false;
-    const fresh = new MemoryFiles(createHostFiles(host, this.#hosts.get(host)!.address, 0), () => 0);
-    this.#fillHome(fresh);
-    const { data } = fresh;
+    const data = createHostFiles(host, this.#hosts.get(host)!.address, 0);
+    this.#fillDisk(data, 0);
     return (
       Object.keys(files).length === Object.keys(data.files).length &&
       Object.keys(directories).length === Object.keys(data.directories).length &&
@@ -331,40 +347,62 @@ export class CommandRunner {
     return shell;
   }
 
-  /** Starts a command in the host's shell for scripts, which keeps its variables and directory from one command to the next. */
-  start(host: string, command: string, columns: number): { ended: Promise<CommandResult>; interrupt(): void } | null {
+  /**
+   * Starts a command in the host's shell for scripts, which keeps its variables and directory from one command to the
+   * next. After `limitSeconds` of virtual time it gets Ctrl-C, and it is left behind if that does not end it.
+   */
+  start(
+    host: string,
+    command: string,
+    columns: number,
+    limitSeconds?: number,
+  ): { ended: Promise<CommandResult>; interrupt(): void } | null {
     this.#adoptMachines();
     const shell = this.#shells.get(host) ?? this.createShell(host);
     if (!shell) return null;
     this.#shells.set(host, shell);
-    const screen = new Screen(columns);
-    const output: OutputStream = {
-      closed: false,
-      terminal: { columns, rows: screen.rowCount },
-      write: (text) => screen.write(text),
-    };
+    const { driver } = this;
+    const output = new CommandOutput(columns);
     const source = new CancelSource();
-    this.driver.touch();
-    const io = { stdin: new TextInput(''), stdout: output, stderr: output, signal: source.signal };
-    const ended = shell.execute(command, io).then((exit) => ({ exit, screen: screen.lines() }));
-    return {
-      ended,
-      interrupt: () => {
-        source.abort();
-        this.driver.touch();
-      },
+    const interrupt = (): void => {
+      source.abort();
+      driver.touch();
     };
+    driver.touch();
+    const executed = shell.execute(command, {
+      stdin: new TextInput(''),
+      stdout: output.stream('stdout'),
+      stderr: output.stream('stderr'),
+      signal: source.signal,
+    });
+
+    const timers = new CancelSource();
+    const lastsFor = async (seconds: number): Promise<boolean> => {
+      await driver.clock.sleep(seconds * 1000, timers.signal);
+      // A command that ends at this very moment is in time.
+      await driver.clock.sleep(0, timers.signal);
+      return !timers.signal.aborted;
+    };
+    let timedOut = false;
+    const enforce = async (seconds: number): Promise<number> => {
+      timedOut = await lastsFor(seconds);
+      if (timedOut) interrupt();
+      if ((await lastsFor(GRACE_SECONDS)) && this.#shells.get(host) === shell)
+        this.#shells.set(host, new Shell(shell.host, programs, shell));
+      return INTERRUPTED;
+    };
+    const ended = (limitSeconds === undefined ? executed : Promise.race([executed, enforce(limitSeconds)]))
+      .finally(() => timers.abort())
+      .then((exit) => ({ exit, ...output.read(), timedOut }));
+    return { ended, interrupt };
   }
 
-  /** Runs a command to its end, advancing time as needed. After `limitSeconds` of virtual time it gets Ctrl-C. */
+  /** Runs a command to its end or its limit, advancing time as needed. */
   async run(host: string, command: string, columns: number, limitSeconds: number): Promise<CommandResult> {
-    const running = this.start(host, command, columns);
+    const running = this.start(host, command, columns, limitSeconds);
     if (!running) throw new Error(`no host named ${host}`);
-    const limit = this.driver.world.now + limitSeconds * 1_000_000;
-    if (!(await this.driver.settle(running.ended, limit))) {
-      running.interrupt();
-      await this.driver.settle(running.ended, limit + 1_000_000);
-    }
+    const limit = this.driver.world.now + (limitSeconds + GRACE_SECONDS + 1) * 1_000_000;
+    if (!(await this.driver.settle(running.ended, limit))) running.interrupt();
     return running.ended;
   }
 }
@@ -397,8 +435,9 @@ function nextAddress(addresses: readonly string[]): string {
     for (; last < 255; last++) if (!taken.has(`${a}.${b}.${subnet}.${last}`)) return `${a}.${b}.${subnet}.${last}`;
 }
 
-/** The daemon reads its labels from this file whenever it restarts. */
-function daemonJsonWith(engineLabels: Readonly<Record<string, string>>): string {
+/** The daemon reads its labels and resources from this file whenever it restarts. */
+function daemonJsonWith(engineLabels: StartHost['engineLabels'] = {}, resources?: StartHost['resources']): string {
   const labels = Object.entries(engineLabels).map(([key, value]) => `${key}=${value}`);
-  return `${JSON.stringify({ labels }, null, 2)}\n`;
+  const generic = resources?.map(({ kind, value }) => `${kind}=${value}`);
+  return `${JSON.stringify({ labels, 'node-generic-resources': generic }, null, 2)}\n`;
 }
