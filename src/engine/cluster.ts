@@ -49,7 +49,7 @@ import { complete, type Progress } from './progress.ts';
 import { referenceManager } from './reference-manager.ts';
 import type { ImageLibrary } from './runtime/image-library.ts';
 import { initialOutsideTrees, OutsideStorage, type OutsideTrees } from './runtime/outside-storage.ts';
-import { initialRegistry } from './runtime/registry.ts';
+import { familiarName, imageOf, initialRegistry, parseReference } from './runtime/registry.ts';
 import { httpGet } from './runtime/sockets.ts';
 import { messageView } from './snapshot/message-rows.ts';
 import { SnapshotBuilder } from './snapshot-builder.ts';
@@ -170,6 +170,9 @@ export class Cluster {
     for (const { name } of start.hosts) state.machines.push(initialMachine(name, start.profile, kernel));
     const registry = initialRegistry();
     for (const { runtime } of state.machines) runtime.registry = registry;
+    for (const reference of (start.provisions?.images ?? []).flatMap((image) => parseReference(image) ?? []))
+      for (const { runtime } of state.machines)
+        runtime.images.set(familiarName(reference), imageOf(library, reference));
     const hardware = new Hardware(new Kernel(kernelState), state.hardware);
     for (const { name, address, cpus, memoryBytes } of start.hosts)
       hardware.addMachine(name, address, cpus, memoryBytes);

@@ -50,6 +50,8 @@ export interface Provisions {
   /** With `shared`, a volume has the same files on every host. */
   volumePlugins?: readonly { name: string; shared: boolean }[];
   logPlugins?: readonly string[];
+  /** The images that are already pulled. */
+  images?: readonly string[];
 }
 
 /** An Engine API request that creates an object of the scenario. */

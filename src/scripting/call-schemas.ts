@@ -60,6 +60,7 @@ const provisions = v.looseObject({
   sharedPaths: v.optional(v.array(absolutePath)),
   fileServers: v.optional(v.array(text)),
   volumePlugins: v.optional(v.array(v.looseObject({ name: text, shared: flag }))),
+  images: v.optional(v.array(text)),
   logPlugins: v.optional(v.array(text)),
 });
 

@@ -95,6 +95,7 @@ const provisions = v.object({
   sharedPaths: v.optional(paths),
   fileServers: v.optional(names),
   volumePlugins: v.optional(list(v.object({ name: text(1000), shared: v.boolean() }), 1000)),
+  images: v.optional(names),
   logPlugins: v.optional(names),
 });
 

@@ -4,6 +4,7 @@ import type { Start } from '../../../protocol/start.ts';
 import type { HostNeeds } from './needs.ts';
 import { supplyBinds } from './supply-binds.ts';
 import { supplyDrivers } from './supply-drivers.ts';
+import { supplyImages } from './supply-images.ts';
 import { supplyNodes } from './supply-nodes.ts';
 
 /** Throws a `CallError` for a choice that is not possible. */
@@ -11,7 +12,7 @@ export function supplyHosts(given: Start, needs: HostNeeds): { start: Start; ass
   let start = given;
   const assumptions: Assumption[] = [];
   // The nodes come first, because paths and servers can contain their names.
-  for (const supply of [...(needs.keepsNodes ? [] : [supplyNodes]), supplyBinds, supplyDrivers]) {
+  for (const supply of [...(needs.keepsNodes ? [] : [supplyNodes]), supplyBinds, supplyDrivers, supplyImages]) {
     const supplied = supply(start, needs);
     start = supplied.start;
     assumptions.push(...supplied.assumptions);

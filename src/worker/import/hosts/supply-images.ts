@@ -1,0 +1,33 @@
+/** Puts those images of a stack on every host that are in a registry of the user's own, or that need a login. */
+import { CLUSTER_REGISTRY, parseReference } from '../../../engine/runtime/registry.ts';
+import { denialOf } from '../../../engine/runtime/registry-access.ts';
+import { isPublished } from '../../../images/catalogue/published.ts';
+import type { ServiceSpec } from '../../../protocol/engine-api.ts';
+import type { Assumption } from '../../../protocol/import.ts';
+import type { Start } from '../../../protocol/start.ts';
+import { addTo, assumed, chosen, type HostNeeds } from './needs.ts';
+
+const OPTIONS = ['present', 'missing'] as const;
+
+export function supplyImages(start: Start, { specs, choices }: HostNeeds): { start: Start; assumptions: Assumption[] } {
+  const users = new Map<string, ServiceSpec[]>();
+  for (const spec of specs) {
+    const image = spec.TaskTemplate.ContainerSpec?.Image ?? '';
+    const reference = parseReference(image);
+    // A mistyped name must still fail.
+    if (!reference || !isPublished(reference)) continue;
+    const { repository } = reference;
+    if (CLUSTER_REGISTRY.test(repository) || denialOf(repository, null, () => null)) addTo(users, image, spec);
+  }
+  const assumptions = [...users].map(([image, services]) =>
+    assumed(
+      'external',
+      `image ${image}`,
+      chosen(choices, `external:image ${image}`, OPTIONS) ?? 'present',
+      services,
+      OPTIONS,
+    ),
+  );
+  const images = [...users.keys()].filter((_, index) => assumptions[index]!.value === 'present');
+  return { start: images.length > 0 ? { ...start, provisions: { ...start.provisions, images } } : start, assumptions };
+}
