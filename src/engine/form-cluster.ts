@@ -13,8 +13,10 @@ import { milliseconds, seconds } from './kernel/time.ts';
 import type { Manager } from './manager/manager.ts';
 import { withPrebuiltGossip } from './prebuilt-gossip.ts';
 import { scalePrebuilt } from './prebuilt-tasks.ts';
+import { defineFailure, type PendingUpdate, storedSpec, withSpecs, withStatus } from './prebuilt-updates.ts';
 import { between, type Progress } from './progress.ts';
-import { TaskState } from './store/objects.ts';
+import { type StoreObject, TaskState } from './store/objects.ts';
+import type { StoreReader } from './store/store.ts';
 
 /** A scenario that is not running after this much virtual time has failed. */
 const FORMATION_TIMEOUT = seconds(300);
@@ -60,10 +62,11 @@ export function* formCluster(cluster: Cluster, start: Start): Progress {
       .map((request) => withPinnedImage(cluster, first.name, request));
     makeObjects(cluster, first.name, requests);
   }
-  if (start.requests) makeObjects(cluster, first.name, start.requests);
+  const updates = makeObjects(cluster, first.name, start.requests ?? []);
   // Imported services may stay pending forever, as they did in their own swarm.
   if (start.requests) cluster.advance(cluster.now + SETTLING_TIME);
   else yield* between(0.5, 1, waitUntilRunning(cluster));
+  restoreUpdates(cluster, updates);
   if (start.example) cluster.advance(cluster.now + WARM_UP_TIME);
 }
 
@@ -148,29 +151,62 @@ function describeNode(
   );
 }
 
-/** Creates networks, secrets, configs and services. An object that the daemon rejects is reported and skipped. */
-function makeObjects(cluster: Cluster, manager: string, requests: readonly StartRequest[]): void {
+/**
+ * Creates networks, secrets, configs and services. An object that the daemon rejects is reported and skipped. Returns
+ * the updates that are still to be restored.
+ */
+function makeObjects(cluster: Cluster, manager: string, requests: readonly StartRequest[]): PendingUpdate[] {
   const ids = new Map<string, string>();
-  for (const { method, path, body } of requests) {
-    const { status, body: answer } = ask(
-      cluster,
-      manager,
-      method,
-      path,
-      path === '/services/create' ? withIds(body, ids) : body,
-    );
+  const updates: PendingUpdate[] = [];
+  for (const request of requests) {
+    const { method, path, body } = request;
+    const isService = path === '/services/create';
+    const pending = isService ? pendingUpdate(cluster, request, ids) : null;
+    if (pending) defineFailure(cluster, pending);
+    const sent = isService ? withIds(pending?.update.outdated?.spec ?? body, ids) : body;
+    const { status, body: answer } = ask(cluster, manager, method, path, sent);
     const made = answer as { ID?: string; message?: string } | null;
     const name = (body as { Name?: unknown } | null)?.Name;
-    if (status >= 400)
-      cluster.kernel.because(0, () =>
-        cluster.kernel.emit('start.refused', undefined, [], {
-          path,
-          name: typeof name === 'string' ? name : '',
-          message: made?.message ?? '',
-        }),
-      );
+    if (status >= 400) reportRefusal(cluster, path, typeof name === 'string' ? name : '', made?.message ?? '');
+    else if (pending) updates.push(pending);
     else if (typeof name === 'string' && made?.ID) ids.set(`${path} ${name}`, made.ID);
   }
+  return updates;
+}
+
+function reportRefusal(cluster: Cluster, path: string, name: string, message: string): void {
+  cluster.kernel.because(0, () => cluster.kernel.emit('start.refused', undefined, [], { path, name, message }));
+}
+
+/** Returns null for an invalid body too, which the daemon then rejects. */
+function pendingUpdate(
+  cluster: Cluster,
+  { path, body, update }: StartRequest,
+  ids: ReadonlyMap<string, string>,
+): PendingUpdate | null {
+  if (!update) return null;
+  const { store } = leaderOf(cluster)!;
+  const spec = storedSpec(store, withIds(body, ids));
+  if (typeof spec === 'string') return null;
+  const previousSpec = update.previousSpec ? storedSpec(store, withIds(update.previousSpec, ids)) : null;
+  if (typeof previousSpec !== 'string') return { update, spec, previousSpec };
+  reportRefusal(cluster, path, `${spec.annotations.name} (PreviousSpec)`, previousSpec);
+  return { update, spec, previousSpec: null };
+}
+
+/** Updates in progress are released last, so that they are still in progress when the scenario opens. */
+function restoreUpdates(cluster: Cluster, updates: readonly PendingUpdate[]): void {
+  if (updates.length === 0) return;
+  const write = (change: (store: StoreReader, update: PendingUpdate) => StoreObject[]): void => {
+    const leader = leaderOf(cluster)!;
+    // The objects are made from the store as it is, so no other write may come between.
+    waitFor(cluster, () => leader.state.turns.length === 0 && leader.state.inFlight === null);
+    leader.writePrebuilt(updates.flatMap((update) => change(leader.store, update)));
+    cluster.advance(cluster.now + ASSIGNMENT_TIME);
+  };
+  write((store, update) => withSpecs(cluster, store, update));
+  if (updates.some(({ update }) => update.outdated)) cluster.advance(cluster.now + SETTLING_TIME);
+  write(withStatus);
 }
 
 /** Adds an image's digest and platforms as the client does. Otherwise the next `stack deploy` would replace every task. */

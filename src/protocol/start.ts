@@ -37,6 +37,30 @@ export interface StartRequest {
   method: 'POST';
   path: string;
   body: unknown;
+  /** For a service that is copied from another swarm. */
+  update?: StartUpdate;
+}
+
+export const UPDATE_STATES = [
+  'updating',
+  'paused',
+  'completed',
+  'rollback_started',
+  'rollback_paused',
+  'rollback_completed',
+] as const;
+
+/** The state that a service's last update left. Its specs have the form of the request's body. */
+export interface StartUpdate<Spec = unknown> {
+  previousSpec?: Spec;
+  status?: { state: (typeof UPDATE_STATES)[number]; message: string };
+  /**
+   * The spec of the tasks that the update has not replaced, and the slots that it has reached. A slot is a position from
+   * 1, or a host name. With `keepsOld`, its old task runs beside the new one.
+   */
+  outdated?: { spec: Spec; reached: readonly { slot: number | string; keepsOld: boolean }[] };
+  /** How every task with the current spec fails. */
+  failure?: { is: 'missing-image' } | { is: 'unhealthy' } | { is: 'exit'; code: number } | undefined;
 }
 
 /** The example projects that a scenario can deploy by name. */

@@ -4,6 +4,7 @@ import type { ApiResponse } from '../../protocol/api.ts';
 import type { StaleCause } from '../../protocol/stale-cause.ts';
 import type { Start } from '../../protocol/start.ts';
 import { fieldsOf, inner, text } from '../../protocol/untrusted.ts';
+import { hasUnfinishedUpdate } from './imported-update.ts';
 import { scenarioFromDocker } from './scenario-from-docker.ts';
 
 /** The watcher puts this in place of a credential. */
@@ -29,7 +30,9 @@ export async function copyWatchedSwarm(
     throw new Error(text(fieldsOf(body), 'message') || t`The daemon answered ${path} with the status ${status}.`);
   };
   const [nodes, services, networks] = await Promise.all([read('/nodes'), read('/services'), read('/networks')]);
-  const result = scenarioFromDocker({ nodes, services, networks });
+  const isUpdating = services.map(fieldsOf).some(hasUnfinishedUpdate);
+  const progress = isUpdating && { tasks: await read('/tasks'), info: (await get('/info')).body };
+  const result = scenarioFromDocker({ nodes, services, networks, ...progress });
   if (!result.ok) throw new Error(result.message);
   const { start, notes } = result;
   const masked = services

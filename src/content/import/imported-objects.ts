@@ -3,12 +3,14 @@ import { t } from '@lingui/core/macro';
 import { encodeBase64, utf8Bytes } from '../../lib/base64.ts';
 import type { StartRequest } from '../../protocol/start.ts';
 import { type Fields, flag, inner, labels, list, text } from '../../protocol/untrusted.ts';
+import { type ImportedUpdate, withoutDigest } from './imported-update.ts';
 
 /** Every host has these networks. */
 const PREDEFINED = ['host', 'bridge', 'none', 'ingress', 'docker_gwbridge'];
 
 export function importedObjects(
   { services, networks, configs }: Record<'services' | 'networks' | 'configs', readonly Fields[]>,
+  updates: readonly (ImportedUpdate | null)[],
   rewriteConstraint: (constraint: string) => string,
   notes: string[],
 ): StartRequest[] {
@@ -29,7 +31,23 @@ export function importedObjects(
     if (!existing.has(name)) missing.add(name);
     return name;
   };
-  const specs = services.map((service) => specOf(inner(service, 'Spec'), networkName, rewriteConstraint));
+  const specs: Fields[] = [];
+  const creations = services.map((service, index): StartRequest => {
+    const update = updates[index];
+    const { previousSpec, outdated } = update ?? {};
+    const current = inner(service, 'Spec');
+    const keepsDigests = differOnlyInDigest([current, previousSpec ?? current, outdated?.spec ?? current]);
+    const rewritten = (spec: Fields): Fields => {
+      specs.push(specOf(spec, keepsDigests, networkName, rewriteConstraint));
+      return specs.at(-1)!;
+    };
+    const request = post('/services/create', rewritten(current));
+    const earlier = {
+      ...(previousSpec && { previousSpec: rewritten(previousSpec) }),
+      ...(outdated && { outdated: { ...outdated, spec: rewritten(outdated.spec) } }),
+    };
+    return update ? { ...request, update: { ...update, ...earlier } } : request;
+  });
   const used = (kind: 'Secret' | 'Config'): string[] => [
     ...new Set(specs.flatMap((spec) => list(containerOf(spec), `${kind}s`).map((one) => text(one, `${kind}Name`)))),
   ];
@@ -39,7 +57,7 @@ export function importedObjects(
     ...overlays.map((network) => post('/networks/create', overlayOf(network))),
     ...described.map((spec) => post('/configs/create', spec)),
     ...placeholders({ networks: [...missing], secrets: used('Secret'), configs: unknownConfigs }, notes),
-    ...specs.map((spec) => post('/services/create', spec)),
+    ...creations,
   ];
 }
 
@@ -87,14 +105,22 @@ function overlayOf(network: Fields): Fields {
   };
 }
 
+/** Returns true if two of the specs have the same tag with different digests, as after an update to a newer `latest`. */
+function differOnlyInDigest(specs: readonly Fields[]): boolean {
+  const images = specs.map((spec) => text(containerOf(spec), 'Image'));
+  return new Set(images).size > new Set(images.map(withoutDigest)).size;
+}
+
 /** Rewrites a spec for the simulator: networks and nodes by name, and images without digests. */
 function specOf(
   spec: Fields,
+  keepsDigest: boolean,
   networkName: (target: string) => string,
   rewriteConstraint: (constraint: string) => string,
 ): Fields {
   const template = inner(spec, 'TaskTemplate');
   const container = inner(template, 'ContainerSpec');
+  const image = text(container, 'Image');
   const placement = inner(template, 'Placement');
   const constraints = placement.Constraints;
   // Old clients put the networks into the service's spec.
@@ -105,7 +131,7 @@ function specOf(
     ...rest,
     TaskTemplate: {
       ...template,
-      ContainerSpec: { ...container, Image: text(container, 'Image').replace(/@sha256:.*$/, '') },
+      ContainerSpec: { ...container, Image: keepsDigest ? image : withoutDigest(image) },
       ...(attached.length > 0 && { Networks: attached }),
       ...(Array.isArray(constraints) && {
         Placement: {

@@ -105,6 +105,7 @@ function serviceOf(page: Page): Fields {
       ...(page.has('RollbackConfig') && { RollbackConfig: updateConfigOf(page, 'RollbackConfig', 'Rollback order') }),
       EndpointSpec: { Mode: headingValue(page, 'Endpoint Mode') || 'vip', Ports: portsOf(page) },
     },
+    UpdateStatus: { State: first(page, 'UpdateStatus', 'State'), Message: first(page, 'UpdateStatus', 'Message') },
   };
 }
 

@@ -1,5 +1,5 @@
 /**
- * Parses pasted terminal output about nodes, services, networks and configs, in any order and any mix of inspect JSON,
+ * Parses pasted terminal output about nodes, services, tasks, networks and configs, in any order and any mix of inspect JSON,
  * `--pretty` pages, tables and JSON lines. Objects are recognised by their fields. Prompts between them are skipped.
  */
 import { plural, t } from '@lingui/core/macro';
@@ -12,7 +12,7 @@ import { objectsOfPrettyPages } from './pretty-pages.ts';
 /** Longer texts are refused. */
 const MAX_PASTED = 20_000_000;
 
-type Kind = 'nodes' | 'services' | 'networks' | 'configs';
+type Kind = 'nodes' | 'services' | 'networks' | 'configs' | 'tasks';
 
 export type ReadOutput =
   | { ok: true; objects: Record<Kind, Fields[]>; notes: string[] }
@@ -38,6 +38,7 @@ export function readDockerOutput(pasted: string): ReadOutput {
     services: ofKind('services'),
     networks: ofKind('networks'),
     configs: ofKind('configs'),
+    tasks: ofKind('tasks'),
   };
   if (objects.nodes.length + objects.services.length === 0)
     return {
@@ -72,6 +73,7 @@ function notesOn(listed: string, pretty: string, unknown: number): string[] {
 function kindOf(fields: Fields): Kind | null {
   const spec = inner(fields, 'Spec');
   if (Object.hasOwn(spec, 'TaskTemplate')) return 'services';
+  if (Object.hasOwn(fields, 'ServiceID') && Object.hasOwn(fields, 'DesiredState')) return 'tasks';
   if (Object.hasOwn(fields, 'Description') && Object.hasOwn(spec, 'Role')) return 'nodes';
   if (Object.hasOwn(spec, 'Data')) return 'configs';
   return Object.hasOwn(fields, 'Driver') && Object.hasOwn(fields, 'IPAM') ? 'networks' : null;
@@ -86,7 +88,7 @@ function distinct(objects: readonly Fields[]): Fields[] {
   return objects.filter((object) => {
     const kind = kindOf(object);
     const name = `${kind} ${nameOf(object)}`;
-    const key = kind === 'nodes' && text(object, 'ID') ? `id ${text(object, 'ID')}` : name;
+    const key = (kind === 'nodes' || kind === 'tasks') && text(object, 'ID') ? `id ${text(object, 'ID')}` : name;
     const isNew = !seen.has(key);
     seen.add(key).add(name);
     return isNew;

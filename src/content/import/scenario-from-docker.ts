@@ -8,6 +8,7 @@ import type { Start } from '../../protocol/start.ts';
 import { type Fields, fieldsOf, flag, idOf, inner, time, word } from '../../protocol/untrusted.ts';
 import { constraintRewriter, hostnameOf, importedHosts, isLost } from './imported-hosts.ts';
 import { importedObjects } from './imported-objects.ts';
+import { importedUpdate } from './imported-update.ts';
 
 /** Untrusted JSON lists of the swarm's objects. */
 export interface DockerObjects {
@@ -15,6 +16,10 @@ export interface DockerObjects {
   services?: unknown;
   networks?: unknown;
   configs?: unknown;
+  /** Only those of services with an unfinished update are used. */
+  tasks?: unknown;
+  /** The daemon's `/info`, which tells the time. */
+  info?: unknown;
 }
 
 export type FromDocker = { ok: true; start: Start; notes: string[] } | { ok: false; message: string };
@@ -51,7 +56,10 @@ export function scenarioFromDocker(objects: DockerObjects, seed = 1): FromDocker
     networks: rows(objects.networks),
     configs: rows(objects.configs),
   };
-  const requests = importedObjects(described, constraintRewriter(kept, hosts), notes);
+  const hostOf = (nodeId: string): string => hosts[kept.findIndex((node) => idOf(node) === nodeId)]?.name ?? '';
+  const original = { tasks: rows(objects.tasks), readAt: time(fieldsOf(objects.info), 'SystemTime'), hostOf };
+  const updates = described.services.map((service) => importedUpdate(service, original, notes));
+  const requests = importedObjects(described, updates, constraintRewriter(kept, hosts), notes);
   const nodeCount = hosts.length;
   const managersKept = kept.filter((node) => managers.includes(node)).length;
   return {

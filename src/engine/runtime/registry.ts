@@ -6,11 +6,13 @@
  * only what was pushed to it.
  */
 
+import { deepEqual } from '../../lib/deep-equal.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import { familiarRepository, parseImageReference } from '../../lib/image-reference.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { HEX } from '../kernel/ids.ts';
 import { seconds } from '../kernel/time.ts';
+import type { TaskSpec } from '../store/objects.ts';
 import type { Image } from './container.ts';
 import type { ImageLibrary } from './image-library.ts';
 
@@ -61,6 +63,14 @@ export interface Registry {
   manifests: Record<string, Image>;
   /** Names that were tagged locally on some machine. Other machines cannot pull them until they are pushed. */
   own: Record<string, true>;
+  /** Tasks that failed in the swarm that this one is a copy of, with the behaviour labels that make them fail here. */
+  failing?: readonly { task: TaskSpec; labels: Readonly<Record<string, string>> }[];
+}
+
+/** Returns the behaviour labels that make a task fail as its original did. Forcing or moving it cures nothing. */
+export function copiedFailure({ failing }: Registry, spec: TaskSpec): Readonly<Record<string, string>> | undefined {
+  const parts = ({ container, limits, networks }: TaskSpec): unknown => [container, limits, networks];
+  return failing?.find(({ task }) => deepEqual(parts(task), parts(spec)))?.labels;
 }
 
 export function initialRegistry(): Registry {

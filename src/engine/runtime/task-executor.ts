@@ -20,6 +20,7 @@ import { type Container, type ContainerConfig, type ContainerMount, isUp, volume
 import { CONNECT_TO_HOST } from './container-errors.ts';
 import type { MountedFile } from './container-files.ts';
 import type { AttachmentController, TaskNetwork } from './container-network.ts';
+import { copiedFailure } from './registry.ts';
 import { readLogin } from './registry-access.ts';
 import { DEFAULT_STOP_GRACE, type Runtime } from './runtime.ts';
 import type { RuntimeResult } from './runtime-host.ts';
@@ -347,6 +348,7 @@ export class TaskExecutor implements Executor {
       labels: {
         ...behaviourLabels(task.serviceAnnotations.labels),
         ...container.labels,
+        ...copiedFailure(this.runtime.state.registry, task.spec),
         'com.docker.swarm.node.id': task.nodeId,
         'com.docker.swarm.service.id': task.serviceId,
         'com.docker.swarm.service.name': task.serviceAnnotations.name,

@@ -10,7 +10,7 @@ import { FIREWALL_OPTIONS, UFW_ACTIONS } from '../../protocol/firewall.ts';
 import { SWARM_PARTS } from '../../protocol/host-files.ts';
 import { ASSUMPTION_KINDS } from '../../protocol/import.ts';
 import { MAX_DECISIONS, MAX_DRAW_POSITION } from '../../protocol/replay.ts';
-import { EXAMPLE_NAMES, MAX_HOSTS } from '../../protocol/start.ts';
+import { EXAMPLE_NAMES, MAX_HOSTS, UPDATE_STATES } from '../../protocol/start.ts';
 import { jsonObject } from '../../protocol/untrusted.ts';
 import { MAX_BRANCHES } from './saved-session.ts';
 
@@ -97,6 +97,25 @@ const imported = v.object({
   }),
 });
 
+const update = v.object({
+  previousSpec: v.optional(jsonObject),
+  status: v.optional(v.object({ state: v.picklist(UPDATE_STATES), message: text(1000) })),
+  outdated: v.optional(
+    v.object({
+      spec: jsonObject,
+      reached: list(v.object({ slot: v.union([count(), name]), keepsOld: v.boolean() }), MAX_REPLICAS),
+    }),
+  ),
+  failure: v.optional(
+    v.union([
+      v.object({ is: v.picklist(['missing-image', 'unhealthy']) }),
+      v.object({ is: v.literal('exit'), code: count(255) }),
+    ]),
+  ),
+});
+
+const request = v.object({ method: v.literal('POST'), path: text(200), body: jsonObject, update: v.optional(update) });
+
 const start = v.pipe(
   v.object({
     name: text(200),
@@ -110,7 +129,7 @@ const start = v.pipe(
     managers: upTo(),
     workers: upTo(),
     services: list(service, 200),
-    requests: v.optional(list(v.object({ method: v.literal('POST'), path: text(200), body: jsonObject }), 1000)),
+    requests: v.optional(list(request, 1000)),
     prebuilt: v.optional(v.boolean()),
     subnetSize: v.optional(v.pipe(upTo(29), v.minValue(8))),
     example: v.optional(v.picklist(EXAMPLE_NAMES)),

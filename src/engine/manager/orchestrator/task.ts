@@ -22,7 +22,12 @@ export const DEFAULT_ENDPOINT: EndpointSpec = { mode: 'vip', ports: [] };
  * Returns a task for the service's current spec: NEW, with desired state RUNNING, and without a node unless `nodeId` is
  * given (global services).
  */
-export function newTask(context: LeaderContext, service: Service, slot: number, nodeId: string): Task {
+export function newTask(
+  context: Pick<LeaderContext, 'wallClock' | 'newId'>,
+  service: Service,
+  slot: number,
+  nodeId: string,
+): Task {
   const { wallClock: now } = context;
   const { spec } = service;
   return {
