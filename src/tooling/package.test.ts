@@ -48,12 +48,19 @@ test('without a command it serves the page and prints its address', async () => 
   expect(await get('..%2fpackage.json')).toBe('404 Not Found');
 });
 
-test.each(['', 'serve', 'watch'])('swarmscope %s answers --help and --version', (name) => {
+test.each(['', 'check', 'serve', 'watch'])('swarmscope %s answers --help and --version', (name) => {
   // Even if these options broke, `watch` must not reach the machine's own daemon.
-  const args = { serve: ['serve'], watch: ['watch', '--docker', `tcp://127.0.0.1:${busyPort()}`] }[name] ?? [];
+  const args =
+    { check: ['check'], serve: ['serve'], watch: ['watch', '--docker', `tcp://127.0.0.1:${busyPort()}`] }[name] ?? [];
   const usage = expect.stringContaining(`usage: swarmscope ${name}`);
   expect(node([command, ...args, '--help'])).toMatchObject({ status: 0, stdout: usage });
   expect(node([command, ...args, '--version'])).toMatchObject({ status: 0, stdout: `${manifest.version}\n` });
+});
+
+test('check exits with 2 for a file that Docker refuses, and names the line', () => {
+  writeFileSync(join(project, 'typo.yml'), 'services:\n  web:\n    image: nginx\n    replica: 2\n');
+  const stderr = expect.stringMatching(/^typo\.yml:4: /);
+  expect(node([command, 'check', 'typo.yml'])).toMatchObject({ status: 2, stdout: '', stderr });
 });
 
 test('an unknown command is refused', () => {

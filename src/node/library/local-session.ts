@@ -3,6 +3,7 @@
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { createCluster, restoreCluster } from '../../images/clusters.ts';
+import type { FailureTestProgress } from '../../protocol/failure-test.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { checkCall } from '../../scripting/call-schemas.ts';
@@ -27,7 +28,10 @@ const platform: SessionPlatform = {
 };
 
 /** Loads `start` with time paused. Calls and results are copied, as they are for a worker, so scripts share no state with the engine. */
-export async function openLocalSession(start: Start): Promise<ScriptingPort> {
+export async function openLocalSession(
+  start: Start,
+  onProgress?: (progress: FailureTestProgress) => void,
+): Promise<ScriptingPort> {
   const session = new Session(platform);
   const pending = new Map<number, Pending>();
   let lastId = 0;
@@ -36,6 +40,7 @@ export async function openLocalSession(start: Start): Promise<ScriptingPort> {
   const link = session.attach((message: WorkerMessage) => {
     if (message.type === 'result') pending.get(message.id)?.resolve(structuredClone(message.result));
     else if (message.type === 'failed') pending.get(message.id)?.reject(new Error(message.message));
+    else if (message.type === 'failure-test-progress') onProgress?.(message.progress);
     else if (message.type === 'crashed') for (const { reject } of pending.values()) reject(new Error(message.message));
   });
 

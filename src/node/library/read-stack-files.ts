@@ -4,12 +4,21 @@ import { homedir } from 'node:os';
 import { basename, posix, resolve, sep } from 'node:path';
 import { parseDotEnv } from '../../cli/compose/project/dot-env.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
-import { namedPaths, namedVariables } from './stack-references.ts';
+import { EXAMPLE_SUFFIXES } from '../../worker/import/supply-variables.ts';
+import { type NamedPath, namedPaths, namedVariables } from './stack-references.ts';
 
 /** The user's input cannot be read. The message is for the user. */
 export class InputError extends Error {}
 
-type Environment = Readonly<Record<string, string | undefined>>;
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+export interface LocalStack {
+  request: ImportRequest;
+  /** The stack files' text. */
+  stackText: string;
+  /** The values of variables and the lines of secret files, each with the name to show in its place. */
+  privateValues: Map<string, string>;
+}
 
 /** For a file that the user names, which may be docker's output for a large swarm. */
 const MAX_GIVEN_BYTES = 20_000_000;
@@ -40,6 +49,11 @@ const PROBLEMS: Readonly<Record<string, string>> = {
  * is missing, unreadable, binary or too large, and the import then lists its placeholder as an assumption.
  */
 export function readStackFiles(paths: string | readonly string[], environment: Environment = {}): ImportRequest {
+  return readLocalStack(paths, environment).request;
+}
+
+/** As `readStackFiles`, for callers that must keep private values out of their output. */
+export function readLocalStack(paths: string | readonly string[], environment: Environment): LocalStack {
   const given = [paths].flat().map((path) => posix.normalize(path.replaceAll(sep, '/')));
   if (given.length === 0) throw new InputError('No stack file was given.');
   const folder = given.find(isFolder);
@@ -57,15 +71,29 @@ export function readStackFiles(paths: string | readonly string[], environment: E
   }
   const stackFiles = [...files.keys()];
   const text = output.length > 0 ? { text: output.join('\n') } : {};
-  if (stackFiles.length === 0) return text;
+  const privateValues = new Map<string, string>();
+  const stackText = [...files.values()].join('\n');
+  if (stackFiles.length === 0) return { request: text, stackText, privateValues };
   // Docker resolves the paths of all files from the folder of the first. A folder's files may be separate stacks.
   const homeOf = (path: string): string => posix.dirname(folder === undefined ? stackFiles[0]! : path);
   for (const home of new Set(stackFiles.map(homeOf))) {
     const stacks = stackFiles.filter((path) => homeOf(path) === home).map((path) => files.get(path)!);
-    addNamedFiles(files, home, stacks, environment);
+    const dotEnvs = [home, folder ?? home].map((one) => posix.join(one, '.env'));
+    const variables = addDotEnv(files, dotEnvs.find(isFile) ?? dotEnvs[0]!, stacks, environment);
+    const named = addNamedFiles(files, home, stacks, variables);
+    for (const [name, value] of variables) privateValues.set(value, `\${${name}}`);
+    for (const { is, path } of named)
+      for (const [value, name] of privateValuesIn(is, files.get(path) ?? '')) privateValues.set(value, name);
   }
   const origin = folder === undefined ? { stackFiles } : { name: basename(resolve(folder)) };
-  return { ...text, files: Object.fromEntries(files), ...origin };
+  return { request: { ...text, files: Object.fromEntries(files), ...origin }, stackText, privateValues };
+}
+
+function privateValuesIn(is: NamedPath['is'], text: string): [string, string][] {
+  const lines = text.split('\n').map((line) => line.trim());
+  if (is === 'secret') return lines.map((line) => [line, '***']);
+  const variables = is === 'env_file' ? lines.flatMap((line) => [...line.matchAll(/^([^#=]+)=(.*)/g)]) : [];
+  return variables.map(([, name, value]) => [value!, `\${${name}}`]);
 }
 
 const isYaml = (path: string): boolean => /\.ya?ml$/i.test(path);
@@ -84,10 +112,15 @@ function stacksIn(folder: string): [string, string][] {
   throw new InputError(`${folder}: no stack file was found in this folder`);
 }
 
-function addNamedFiles(files: Map<string, string>, home: string, stacks: string[], environment: Environment): void {
-  const variables = addDotEnv(files, posix.join(home, '.env'), stacks, environment);
+/** Returns the paths that the stacks name. */
+function addNamedFiles(
+  files: Map<string, string>,
+  home: string,
+  stacks: string[],
+  variables: ReadonlyMap<string, string>,
+): NamedPath[] {
   const named = stacks
-    .flatMap((stack) => namedPaths(stack, (name) => variables.get(name)))
+    .flatMap((stack) => namedPaths(stack, (name) => (name === 'PWD' ? '.' : variables.get(name))))
     // Other paths are on the swarm's hosts, or outside the project.
     .filter(({ path }) => path !== '' && !/^([/~]|[a-z]:)/i.test(path))
     .map(({ is, path }) => ({ is, path: posix.join(home, path) }));
@@ -95,14 +128,16 @@ function addNamedFiles(files: Map<string, string>, home: string, stacks: string[
   const configuration = [...mounted].flatMap((path) =>
     [...levelsOf(path)].flat().filter((one) => CONFIGURATION.test(one)),
   );
+  const examples = EXAMPLE_SUFFIXES.map((suffix) => posix.join(home, `.env${suffix}`));
   let room = MAX_TOTAL_BYTES;
-  for (const path of [...named.map((one) => one.path), ...configuration]) {
-    if (files.size >= MAX_FILES) return;
+  for (const path of [...named.map((one) => one.path), ...examples, ...configuration]) {
+    if (files.size >= MAX_FILES) break;
     const text = files.has(path) ? null : readNamed(path);
     if (text === null || text.length > room) continue;
     room -= text.length;
     files.set(path, text);
   }
+  return named;
 }
 
 /** Returns the variables. As in Compose, the environment wins over `.env`. */
@@ -112,7 +147,7 @@ function addDotEnv(
   stacks: string[],
   environment: Environment,
 ): Map<string, string> {
-  const exists = attempt(path, () => statSync(path, { throwIfNoEntry: false })?.isFile());
+  const exists = isFile(path);
   const text = exists ? readGiven(path) : '';
   const lookup = (name: string): string | undefined =>
     Object.hasOwn(environment, name) ? environment[name] : undefined;
@@ -154,6 +189,7 @@ function* levelsOf(top: string): Generator<string[]> {
   }
 }
 
+const isFile = (path: string): boolean => ifReadable(() => statSync(path).isFile()) ?? false;
 const isFolder = (path: string): boolean => ifReadable(() => statSync(path).isDirectory()) ?? false;
 
 function readGiven(path: string): string {

@@ -4,8 +4,8 @@ import manifest from '../../../package.json' with { type: 'json' };
 export interface Command {
   name: string;
   usage: string;
-  /** The option that chooses another port. */
-  portOption: string;
+  /** The option that chooses another port. Absent if the command opens none. */
+  portOption?: string;
 }
 
 interface ListenError extends NodeJS.ErrnoException {
@@ -21,7 +21,7 @@ export async function runCommand(command: Command, main: () => Promise<void>): P
   try {
     await main();
   } catch (error) {
-    if (!isListenError(error)) throw error;
+    if (!isListenError(error) || !command.portOption) throw error;
     console.error(`${command.name}: ${explain(error, command.portOption)}`);
     // The clock and the ports that did open would keep the process alive.
     process.exit(1);

@@ -13,13 +13,14 @@ const DEFAULT_PORT = 23700;
 const HOST = '127.0.0.1';
 
 const USAGE = `usage: swarmscope [--port ${DEFAULT_PORT}]   serves the page; the swarm is simulated in the browser
+       swarmscope check FILE ...   tests whether a stack survives failures
        swarmscope serve ...        a simulated swarm for real docker clients
        swarmscope watch ...        the page on a real swarm
 
   --port P   the page's port on ${HOST}; 0 picks a free one
   --help, --version
 
-swarmscope serve --help and swarmscope watch --help list their options.`;
+Each command lists its options, as in swarmscope check --help.`;
 
 /** Returns the port, or what is wrong with the arguments. */
 function readPort(args: readonly string[]): number | string {

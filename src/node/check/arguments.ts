@@ -1,0 +1,81 @@
+/** Parses the arguments of `swarmscope check`. */
+import { parseArgs } from 'node:util';
+import { REPORT_FORMATS, type ReportFormat } from '../../content/words/report-formats.ts';
+import type { ImportRequest } from '../../protocol/import.ts';
+import { InputError } from '../library/read-stack-files.ts';
+
+export interface CheckOptions extends Pick<ImportRequest, 'nodes' | 'seed'> {
+  paths: readonly string[];
+  format: ReportFormat;
+  choices: Readonly<Record<string, string>>;
+}
+
+export const USAGE = `usage: swarmscope check FILE... [--nodes 3+2] [--seed N] [--format text|json|junit] [--assume ID=VALUE]...
+
+Deploys a stack on a simulated swarm, and tests whether it survives failures. No real image runs.
+
+  FILE               stack files, merged as by docker stack deploy -c; or a folder that holds them;
+                     or a file with the output of docker node inspect and docker service inspect
+  --nodes M+W        M managers and W workers (default 3+2)
+  --seed N           the random seed; the same input and seed give the same report
+  --format F         text (default), json or junit
+  --assume ID=VALUE  replaces an assumption, as in variable:TAG=1.4, bind:/srv/data=shared
+                     or label:node.labels.disk=ssd=node4,node5
+  --help, --version
+
+Variables come from the environment, then from .env beside the first file. The report does not show their values.
+The exit status is 0 if all experiments pass, 1 if one fails, 2 for input that cannot be read, and 3 for an
+error of Swarmscope itself.
+
+In a checkout: npm run -s check -- FILE... [OPTION...]`;
+
+const OPTIONS = {
+  nodes: { type: 'string' },
+  seed: { type: 'string' },
+  format: { type: 'string' },
+  assume: { type: 'string', multiple: true },
+} as const;
+
+/** Throws an `InputError` if they are invalid. */
+export function readArguments(args: string[]): CheckOptions {
+  const { values, positionals } = parse(args);
+  if (positionals.length === 0) throw invalid('name a stack file');
+  const format = REPORT_FORMATS.find((one) => one === (values.format ?? 'text'));
+  if (!format) throw invalid('--format must be text, json or junit');
+  return {
+    paths: positionals,
+    format,
+    choices: Object.fromEntries((values.assume ?? []).map(choiceOf)),
+    ...(values.nodes !== undefined && { nodes: nodesOf(values.nodes) }),
+    ...(values.seed !== undefined && { seed: seedOf(values.seed) }),
+  };
+}
+
+const invalid = (message: string): InputError => new InputError(`${message}\n\n${USAGE}`);
+
+function parse(args: string[]): ReturnType<typeof parseArgs<{ options: typeof OPTIONS; allowPositionals: true }>> {
+  try {
+    return parseArgs({ args, options: OPTIONS, allowPositionals: true });
+  } catch (error) {
+    // Node's further sentences explain `--`, which is rarely the cure.
+    throw invalid((error as Error).message.split(/\.\s/)[0]!);
+  }
+}
+
+function nodesOf(text: string): { managers: number; workers: number } {
+  const [, managers, workers] = /^(\d+)\+(\d+)$/.exec(text) ?? [];
+  if (!managers) throw invalid('--nodes must be MANAGERS+WORKERS, such as 3+2 or 1+0');
+  return { managers: Number(managers), workers: Number(workers) };
+}
+
+function seedOf(text: string): number {
+  if (!/^\d+$/.test(text) || Number(text) > 0xffff_ffff) throw invalid('--seed must be a whole number below 2^32');
+  return Number(text);
+}
+
+function choiceOf(text: string): [string, string] {
+  // The id of a label has an equals sign of its own.
+  const at = text.startsWith('label:') ? text.lastIndexOf('=') : text.indexOf('=');
+  if (at < 1) throw invalid('--assume needs ID=VALUE, such as variable:TAG=1.4');
+  return [text.slice(0, at), text.slice(at + 1)];
+}

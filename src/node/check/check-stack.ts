@@ -1,0 +1,68 @@
+/** Imports the user's files into a session of its own, and runs the failure test there. */
+import { scenarioOfSize } from '../../content/scenarios/scenarios.ts';
+import type { FailureReport, FailureTestProgress } from '../../protocol/failure-test.ts';
+import type { ImportRequest } from '../../protocol/import.ts';
+import type { ImportPlan } from '../../protocol/worker-messages.ts';
+import { commonFolder, keyOfGiven } from '../../worker/import/project-files.ts';
+import { openLocalSession } from '../library/local-session.ts';
+import { type Environment, InputError, readLocalStack } from '../library/read-stack-files.ts';
+import type { CheckOptions } from './arguments.ts';
+import { masker } from './mask-values.ts';
+
+/** The fields of a report whose values are fixed words. */
+const UNMASKED = ['kind', 'is', 'finding'];
+
+/** Throws an `InputError` if the files cannot be read or deployed. Its message and the report hold no private value. */
+export async function checkStack(
+  { paths, format: _, ...settings }: CheckOptions,
+  environment: Environment,
+  onProgress?: (progress: FailureTestProgress) => void,
+): Promise<FailureReport> {
+  const { request, privateValues, stackText } = readLocalStack(paths, environment);
+  if (settings.nodes && request.text !== undefined)
+    throw new InputError("--nodes cannot be combined with docker's output, which describes the swarm");
+  const mask = masker(privateValues, [stackText, ...paths].join('\n'));
+  const typed = typedPaths(request);
+  const session = await openLocalSession(scenarioOfSize(1, 0), onProgress);
+  const { plan } = await session
+    .call<'read-import'>({ call: 'read-import', ...request, ...settings })
+    .catch(({ message }: Error) => {
+      const located = message.replace(/^(.+?)(?=:\d+: )/, typed);
+      throw new InputError(mask(request.files ? located : `${paths.join(', ')}: ${message}`));
+    });
+  checkChoices(settings.choices, plan, mask);
+  await session.load(plan.start);
+  if (plan.command) {
+    const { result } = await session.call<'run'>({
+      call: 'run',
+      host: plan.start.hosts[0]!.name,
+      command: plan.command,
+    });
+    if (result.exit !== 0) throw new InputError(mask(result.screen));
+  }
+  const { report } = await session.call<'failure-test'>({ call: 'failure-test' });
+  if (!report) throw new Error('The failure test was cancelled.');
+  // The page shows these notes before the import. Here the report is all that the user sees.
+  const whole = { ...report, assumptions: [...new Set([...report.assumptions, ...plan.notes])] };
+  return JSON.parse(JSON.stringify(whole), (key, value: unknown) => {
+    if (typeof value !== 'string') return value;
+    if (key === 'file') return typed(value);
+    return UNMASKED.includes(key) ? value : mask(value);
+  }) as FailureReport;
+}
+
+/** The import moves the files into the hosts' home directory. The result leads from there back to the user's disk. */
+function typedPaths({ files = {} }: ImportRequest): (key: string) => string {
+  const byKey = new Map(Object.keys(files).map((path) => [keyOfGiven(path), path]));
+  const top = commonFolder(byKey);
+  return (key) => byKey.get(top + key) ?? key;
+}
+
+/** A mistyped id would otherwise give a report about another stack than the user has in mind. */
+function checkChoices(choices: CheckOptions['choices'], { start }: ImportPlan, mask: (text: string) => string): void {
+  const ids = start.imported?.assumptions.map(({ id }) => id) ?? [];
+  const unknown = Object.keys(choices).find((id) => !ids.includes(id));
+  if (unknown === undefined) return;
+  const known = ids.length > 0 ? `; these are made:\n  ${ids.join('\n  ')}` : '';
+  throw new InputError(mask(`--assume: there is no assumption ${unknown}${known}`));
+}
