@@ -1,0 +1,96 @@
+import { describe, expect, test } from 'vitest';
+import { testStack } from '../../testing/fixtures/tested-stack.ts';
+
+const SLOW = { timeout: 120_000 };
+const HEALTH = 'healthcheck: { test: "curl -f localhost", interval: 2s }';
+const stack = (name, ...lines) => `services:\n  ${name}:\n${lines.map((line) => `    ${line}\n`).join('')}`;
+const NFS = 'volumes:\n  data:\n    driver_opts: { type: nfs, o: "addr=nas,rw", device: ":/data" }\n';
+
+const WAYS = [
+  {
+    is: 'tasks-missing',
+    about: 'a constraint that one node meets',
+    fragile: stack('web', 'image: nginx:1.26', 'deploy:', '  placement: { constraints: [node.hostname == node4] }'),
+    remedy: /constraint/,
+    line: 5,
+    cured: stack('web', 'image: nginx:1.26', 'deploy:', '  placement: { constraints: [node.role == worker] }'),
+  },
+  {
+    is: 'tasks-missing',
+    about: 'a restart policy that never restarts',
+    fragile: stack('web', 'image: nginx:1.26', 'deploy:', '  restart_policy: { condition: none }'),
+    remedy: /condition/,
+    line: 5,
+    cured: stack('web', 'image: nginx:1.26', 'deploy:', '  restart_policy: { condition: any }'),
+  },
+  {
+    is: 'data-lost',
+    about: 'a local volume',
+    fragile: `${stack('db', 'image: redis:7', 'volumes: ["data:/data"]')}volumes:\n  data:\n`,
+    remedy: /NFS/,
+    line: 4,
+    cured: stack('db', 'image: redis:7', 'volumes: ["data:/data"]') + NFS,
+  },
+  {
+    is: 'requests-lost',
+    about: 'an update without a health check',
+    fragile: stack('web', 'image: acme/web:1', 'ports: ["8080:80"]', 'deploy: { replicas: 2 }'),
+    remedy: /health/,
+    line: 2,
+    cured: stack('web', 'image: acme/web:1', 'ports: ["8080:80"]', HEALTH, 'deploy: { replicas: 2 }'),
+  },
+];
+
+describe('the failure test', () => {
+  test('passes a replicated web server, and leaves the cluster as it was', SLOW, async () => {
+    const { report, failed, swarm } = await testStack(
+      stack('web', 'image: nginx:1.26', 'ports: ["8080:80"]', 'deploy: { replicas: 3 }'),
+    );
+    expect(failed).toEqual([]);
+    expect(new Set(report.experiments.map(({ kind }) => kind))).toEqual(
+      new Set(['start', 'leader', 'node', 'drain', 'crash', 'update']),
+    );
+    expect(report.experiments.at(-1).requests.sent).toBeGreaterThan(0);
+    expect(report.caveat).toMatch(/images did not run/);
+    expect((await swarm.snapshot()).time).toBe(report.at);
+  });
+
+  test.each(WAYS)('fails $about as $is, and passes after the remedy', SLOW, async (way) => {
+    const failures = (await testStack(way.fragile)).failed.flatMap((one) => one.failures);
+    expect(failures.length).toBeGreaterThan(0);
+    for (const failure of failures)
+      expect(failure).toMatchObject({ is: way.is, remedy: expect.stringMatching(way.remedy), place: { line: way.line } });
+    expect((await testStack(way.cured)).failed).toEqual([]);
+  });
+
+  test('fails a proxy that keeps the address of a task, and passes with a virtual IP', SLOW, async () => {
+    const run = (mode) =>
+      testStack(undefined, {
+        files: {
+          'door.conf': 'server { listen 80; location / { proxy_pass http://back; } }\n',
+          'stack.yml': `services:
+  door:
+    image: nginx:1.26
+    ports: ["8080:80"]
+    configs: [{ source: door, target: /etc/nginx/conf.d/default.conf }]
+  back:
+    image: httpd:2.4
+    deploy: { endpoint_mode: ${mode} }
+configs:
+  door: { file: door.conf }
+`,
+        },
+      });
+    const crash = (await run('dnsrr')).failed.find(({ kind }) => kind === 'crash');
+    expect(crash.failures).toMatchObject([{ is: 'requests-failing', remedy: expect.stringMatching(/vip/) }]);
+    expect((await run('vip')).failed).toEqual([]);
+  });
+
+  test('repeats a failed experiment on the cluster that is shown', SLOW, async () => {
+    const { port, swarm, failed } = await testStack(WAYS[0].fragile);
+    await port.call({ call: 'watch-experiment', id: failed.find(({ kind }) => kind === 'node').id });
+    await swarm.time.advance(120);
+    const { findings } = await swarm.snapshot();
+    expect(findings.map(({ code }) => code)).toContain('unschedulable');
+  });
+});
