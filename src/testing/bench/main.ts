@@ -8,6 +8,7 @@ import { calibration } from './calibration.ts';
 import { checkpoints } from './checkpoints.ts';
 import { commandsSection } from './commands.ts';
 import { drawing } from './drawing/drawing.ts';
+import { failureTest } from './failure-test.ts';
 import { heap } from './heap.ts';
 import { largeClusters } from './large-clusters/large-clusters.ts';
 import { type Measurement, reaches, report, reportRow, type Section } from './measurement.ts';
@@ -32,6 +33,7 @@ const sections: readonly Section[] = [
   seeking,
   requests,
   commandsSection,
+  failureTest,
   firstScreen,
   browser,
   tabMemory,

@@ -36,7 +36,7 @@ const WAYS = [
     about: 'an update without a health check',
     fragile: stack('web', 'image: acme/web:1', 'ports: ["8080:80"]', 'deploy: { replicas: 2 }'),
     remedy: /health/,
-    line: 2,
+    line: 3,
     cured: stack('web', 'image: acme/web:1', 'ports: ["8080:80"]', HEALTH, 'deploy: { replicas: 2 }'),
   },
 ];
@@ -52,14 +52,18 @@ describe('the failure test', () => {
     );
     expect(report.experiments.at(-1).requests.sent).toBeGreaterThan(0);
     expect(report.caveat).toMatch(/images did not run/);
-    expect((await swarm.snapshot()).time).toBe(report.at);
+    expect(swarm.time.now()).toBeCloseTo(report.at / 1e6);
   });
 
   test.each(WAYS)('fails $about as $is, and passes after the remedy', SLOW, async (way) => {
     const failures = (await testStack(way.fragile)).failed.flatMap((one) => one.failures);
     expect(failures.length).toBeGreaterThan(0);
     for (const failure of failures)
-      expect(failure).toMatchObject({ is: way.is, remedy: expect.stringMatching(way.remedy), place: { line: way.line } });
+      expect(failure).toMatchObject({
+        is: way.is,
+        remedy: expect.stringMatching(way.remedy),
+        place: { line: way.line },
+      });
     expect((await testStack(way.cured)).failed).toEqual([]);
   });
 

@@ -18,14 +18,7 @@ import { INTERRUPTED } from '../../shell/os/exit-status.ts';
 import { createHostFiles, MemoryFiles, type MemoryFilesData } from '../../shell/os/memory-files.ts';
 import { resolvePath } from '../../shell/os/paths.ts';
 import { TextInput } from '../../shell/os/streams.ts';
-import type {
-  Completer,
-  HostContext,
-  Machine,
-  MachineNetwork,
-  MachineRequest,
-  Program,
-} from '../../shell/process.ts';
+import type { Completer, HostContext, Machine, MachineNetwork, MachineRequest, Program } from '../../shell/process.ts';
 import { HOME, Shell } from '../../shell/shell.ts';
 import { TerminalSession } from '../../shell/terminal-session.ts';
 import { DAEMON_JSON } from '../../shell/tools/daemon-json.ts';
