@@ -11,7 +11,6 @@ import type { EngineSettings, Fault } from '../protocol/faults.ts';
 import type { ClosedPort, Firewall } from '../protocol/firewall.ts';
 import type { NfsServer } from '../protocol/host-files.ts';
 import type { NetworkClient } from '../protocol/network-call.ts';
-import type { Throttle } from './os/throttle.ts';
 
 /** A program's output. `write` never blocks. A broken pipe sets `closed`, and writers should then stop. */
 export interface OutputStream {
@@ -74,7 +73,7 @@ export interface HostContext {
   files: FileSystem;
   network: NetworkClient;
   /** Set by the shell that runs the program. */
-  throttle?: Throttle;
+  throttle?: { charge(slices: number, now: number): number };
   /** As `uname -m` prints it. Absent means `x86_64`. */
   architecture?(): string | undefined;
   /** All simulated machines, including this one, for `docker-machine`. Absent for a standalone host. */

@@ -105,7 +105,7 @@ test('a stack trace names the source files, and the maps hold no path of the bui
   const folder = join(installed, 'dist-command');
   for (const name of readdirSync(folder).filter((file) => file.endsWith('.map'))) {
     const { sources } = JSON.parse(readFileSync(join(folder, name), 'utf8')) as { sources: string[] };
-    expect(sources.filter((source) => !/^\.\.\/(src|node_modules)\//.test(source))).toEqual([]);
+    expect(sources.filter((source) => !/^\.\.\/(src\/|node_modules\/|package\.json$)/.test(source))).toEqual([]);
   }
 });
 

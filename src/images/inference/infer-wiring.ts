@@ -6,8 +6,8 @@ import type { ServiceFacts, WiredCall, Wiring } from '../../engine/runtime/wirin
 import type { ContainerSpec } from '../../engine/store/objects.ts';
 import { NOT_HTTP } from '../../lib/behaviour/settings.ts';
 import { switchLabel } from '../../protocol/inferred-call.ts';
+import { proxiedPorts } from '../servers/own-ports.ts';
 import { type Address, addressesInFile, type Mention, mentionsOf } from './mentions.ts';
-import { proxiedPorts } from './own-ports.ts';
 import { type Server, serverOf, stackOf, usualPort } from './servers.ts';
 
 /** DNS, syslog, Jaeger's agent, StatsD and GELF. Nobody waits for an answer. */

@@ -5,8 +5,8 @@ import type { Behaviour } from '../../lib/behaviour/settings.ts';
 import { metadataOfImage } from '../catalogue/metadata.ts';
 import { MAIN_SHELL } from '../launch.ts';
 import { programFor } from '../programs.ts';
+import { configuredPorts, proxiedPorts } from '../servers/own-ports.ts';
 import { standIn } from '../servers/stand-in.ts';
-import { configuredPorts, proxiedPorts } from './own-ports.ts';
 
 export interface Server {
   readonly behaviour: Behaviour;

@@ -8,11 +8,11 @@ import { type AppResponse, httpResponse, type IncomingRequest, textResponse } fr
 import { behaviourOf } from '../../lib/behaviour/labels.ts';
 import type { Dependency } from '../../lib/behaviour/settings.ts';
 import { metadataOfImage } from '../catalogue/metadata.ts';
-import { configuredPorts, isPort } from '../inference/own-ports.ts';
 import { GATEWAYS } from '../proxies/nginx/directives.ts';
 import { HEALTH_PATH, reportFailure } from './dependency-calls.ts';
 import { RELAY_PORT, relayResponse, socketMounts } from './docker-socket.ts';
 import { endsOnSignal, exposedPorts, imageName, imageParts, pathOf, served, withoutBody } from './http-server.ts';
+import { configuredPorts, isPort } from './own-ports.ts';
 import { guessedFailureOf, serviceIdOf, startCalls } from './stand-in-calls.ts';
 
 const HINT = 'An x-swarmscope block in a stack file can define its behaviour (see docs/images.md).';

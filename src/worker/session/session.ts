@@ -441,7 +441,7 @@ export class Session {
   }
 
   async #deploy(request: DeployRequest): Promise<Deployment> {
-    const { deployStack } = await retrying(() => import('../import/deploy-stack.ts'));
+    const { deployStack } = await retrying(() => import('./deploy-stack.ts'));
     return this.#exclusive(() =>
       deployStack(this.#context, request, async (start) => {
         const { playing } = this.#pacer;

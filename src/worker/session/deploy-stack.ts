@@ -14,14 +14,14 @@ import { parentOf, resolvePath } from '../../shell/os/paths.ts';
 import { Capture, nowhere, TextInput } from '../../shell/os/streams.ts';
 import type { FileSystem } from '../../shell/process.ts';
 import { HOME } from '../../shell/shell.ts';
+import { type Project, readProject } from '../import/project.ts';
+import { folderOf, keyOf, keyOfGiven } from '../import/project-files.ts';
+import { refusedDeployment, WORDS_OF_PROGRESS } from '../import/read-import.ts';
+import { type StackScenario, scenarioForStack } from '../import/scenario-for-stack.ts';
 import { CallError } from '../platform.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
-import type { SessionContext } from '../session/session-context.ts';
 import type { CommandRunner } from '../terminals/command-runner.ts';
-import { type Project, readProject } from './project.ts';
-import { folderOf, keyOf, keyOfGiven } from './project-files.ts';
-import { refusedDeployment, WORDS_OF_PROGRESS } from './read-import.ts';
-import { type StackScenario, scenarioForStack } from './scenario-for-stack.ts';
+import type { SessionContext } from './session-context.ts';
 
 const LIMIT = 120_000_000;
 /** The managers create the tasks and begin the updates within this time. */
