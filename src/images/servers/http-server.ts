@@ -6,6 +6,9 @@ import { type AppResponse, httpResponse, type IncomingRequest } from '../../engi
 import { formatDate as strftime } from '../../lib/text/date-format.ts';
 import type { Micros } from '../../protocol/events.ts';
 
+/** The protocols with which a web server passes a request to an application server. */
+export const GATEWAYS = ['fastcgi', 'uwsgi', 'scgi'];
+
 /** Signals on which servers shut down gracefully. */
 const STOP_SIGNALS = new Set(['TERM', 'INT', 'QUIT', 'WINCH']);
 

@@ -8,10 +8,18 @@ import { type AppResponse, httpResponse, type IncomingRequest, textResponse } fr
 import { behaviourOf } from '../../lib/behaviour/labels.ts';
 import type { Dependency } from '../../lib/behaviour/settings.ts';
 import { metadataOfImage } from '../catalogue/metadata.ts';
-import { GATEWAYS } from '../proxies/nginx/directives.ts';
 import { HEALTH_PATH, reportFailure } from './dependency-calls.ts';
 import { RELAY_PORT, relayResponse, socketMounts } from './docker-socket.ts';
-import { endsOnSignal, exposedPorts, imageName, imageParts, pathOf, served, withoutBody } from './http-server.ts';
+import {
+  endsOnSignal,
+  exposedPorts,
+  GATEWAYS,
+  imageName,
+  imageParts,
+  pathOf,
+  served,
+  withoutBody,
+} from './http-server.ts';
 import { configuredPorts, isPort } from './own-ports.ts';
 import { guessedFailureOf, serviceIdOf, startCalls } from './stand-in-calls.ts';
 

@@ -3,11 +3,12 @@
 import type { ContainerFiles } from '../../../engine/runtime/container-files.ts';
 import { isIpv4 } from '../../../lib/subnets.ts';
 import { NGINX_MAIN, NGINX_SETTINGS } from '../../catalogue/image-files.ts';
+import { GATEWAYS } from '../../servers/http-server.ts';
 import { notModelled } from '../messages.ts';
 import { type Endpoint, endpointOf } from '../relay.ts';
 import { chainOf, keyPairProblem } from '../tls.ts';
 import { checkSection, descendants } from './checks.ts';
-import { checkDirectives, GATEWAYS } from './directives.ts';
+import { checkDirectives } from './directives.ts';
 import {
   ConfigError,
   configPath,

@@ -54,9 +54,6 @@ const MODELLED = new Map<string, readonly [string, number, number]>(
   } as const),
 );
 
-/** The protocols of application servers, each with a `_pass` directive. */
-export const GATEWAYS = ['fastcgi', 'uwsgi', 'scgi'];
-
 const BLOCKS = ['events', 'http', 'if', 'location', 'map', 'server', 'stream', 'upstream'];
 const SINGLE = ['alias', 'default_type', 'events', 'http', 'proxy_pass', 'root', 'try_files', 'daemon'];
 

@@ -6,11 +6,11 @@
 import type { FileNode } from '../../../engine/runtime/container-files.ts';
 import type { ProgramContext } from '../../../engine/runtime/program.ts';
 import { isWithin } from '../../../lib/subnets.ts';
+import { GATEWAYS } from '../../servers/http-server.ts';
 import { decoded, typeOf } from '../../servers/web.ts';
 import { isLoggedIn, loginOf } from '../basic-auth.ts';
 import { compilePattern, joinTarget, splitTarget } from '../messages.ts';
 import type { VirtualServer } from './config.ts';
-import { GATEWAYS } from './directives.ts';
 import { configPath, type Directive, locationOf, named, setting, unreadable } from './syntax.ts';
 import { expand, matches, type Visit } from './variables.ts';
 

@@ -4,6 +4,7 @@ import type { FaultArguments, FaultKind } from '../../../protocol/faults.ts';
 
 export type CaseStep =
   | { wait: number }
+  | { import: string }
   | { fault: [FaultKind, ...FaultArguments<FaultKind>] }
   | { on: string; run: string; exit?: number; expect?: string; reject?: string };
 
@@ -43,6 +44,11 @@ async function playStep(swarm: Swarm, step: CaseStep, print?: (text: string) => 
     await swarm.time.advance(step.wait);
     return null;
   }
+  if ('import' in step)
+    return swarm.importSwarm(step.import).then(
+      () => null,
+      ({ message }: Error) => `import refused: ${message}`,
+    );
   if ('fault' in step) {
     const [kind, ...args] = step.fault;
     const result = await swarm.fault(kind, ...args);
