@@ -51,6 +51,7 @@ describe('the failure test', () => {
       new Set(['start', 'leader', 'node', 'drain', 'crash', 'update']),
     );
     expect(report.experiments.at(-1).requests.sent).toBeGreaterThan(0);
+    expect(report.assumptions).toContainEqual(expect.stringMatching(/^No data was checked/));
     expect(report.caveat).toMatch(/images did not run/);
     expect(swarm.time.now()).toBeCloseTo(report.at / 1e6);
   });

@@ -103,6 +103,7 @@ async function runAll({ world, start, disk, platform, onProgress, isCancelled }:
     scripts.set(experiment.id, script);
   }
   const name = places.onlyStack ?? start.title;
+  const supplied = start.imported?.assumptions ?? [];
   const report: FailureReport = {
     name,
     at: now,
@@ -110,7 +111,7 @@ async function runAll({ world, start, disk, platform, onProgress, isCancelled }:
     passed: experiments.every(({ passed }) => passed),
     ...verdictOf(name, experiments),
     experiments,
-    ...basisOf({ snapshot, supplied: start.imported?.assumptions ?? [], routes, nameOf: places.nameOf }),
+    ...basisOf({ snapshot, supplied, routes, markers: ground.markers, nameOf: places.nameOf }),
   };
   return { report, scripts };
 }

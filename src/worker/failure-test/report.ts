@@ -6,6 +6,7 @@ import { duration, listOf } from '../../content/words/wording.ts';
 import type { Experiment, FailureReport } from '../../protocol/failure-test.ts';
 import type { Assumption, AssumptionKind } from '../../protocol/import.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
+import type { Marker } from './data-markers.ts';
 import { ASSUMED_STARTUP_SECONDS, startsAtOnce } from './experiments.ts';
 import { type Route, routeText } from './routes.ts';
 import { standingsOf } from './standing.ts';
@@ -15,6 +16,7 @@ export interface Basis {
   snapshot: Snapshot;
   supplied: readonly Assumption[];
   routes: readonly Route[];
+  markers: readonly Marker[];
   nameOf(service: string): string;
 }
 
@@ -49,6 +51,7 @@ export function basisOf({
   snapshot,
   supplied,
   routes,
+  markers,
   nameOf,
 }: Basis): Pick<FailureReport, 'assumptions' | 'assumed' | 'caveat'> {
   const { nodes, services, inferredCalls = [] } = snapshot;
@@ -69,6 +72,7 @@ export function basisOf({
       .filter(({ service }) => !answering.some(({ reaches }) => reaches.has(service.id)))
       .map(({ service }) => nameOf(service.name)),
   );
+  const withData = listOf([...new Set(markers.map(({ serviceId }) => named(serviceId)))]);
   const slow = listOf(standings.filter(startsAtOnce).map(({ service }) => nameOf(service.name)));
   const startup = duration(ASSUMED_STARTUP_SECONDS);
   const assumptions = [
@@ -77,7 +81,10 @@ export function basisOf({
       ? t`Clients send requests to ${addresses}, through a load balancer that avoids a failed node at once.`
       : t`No published port answers, so no requests were sent.`,
     silent && t`${silent} did not answer before the test, and got no requests.`,
-    addresses && unreached && t`No client request reaches ${unreached}, so only tasks and data were checked there.`,
+    addresses && unreached && t`No client request reaches ${unreached}, so no requests were checked there.`,
+    withData
+      ? t`Data was checked in ${withData}. The other services have no writable volume, so any data of theirs ends with their task.`
+      : t`No data was checked. No service has a writable volume, so any data ends with its task.`,
     slow &&
       t`After an update, the programs of ${slow} need ${startup} to listen, and their images bring no health check.`,
     ...calls.map((call) => {
