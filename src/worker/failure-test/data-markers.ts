@@ -23,7 +23,8 @@ export interface LostMarker extends Marker {
 }
 
 /** These belong to the host, not to the application. */
-const SYSTEM_PATH = /^\/($|(dev|etc|proc|sys|run|tmp|boot|lib|bin|sbin|usr|var\/(run|log|lib\/docker))(\/|$))/;
+const SYSTEM_PATH =
+  /^\/($|(dev|etc|proc|sys|run|boot|lib|bin|sbin|usr(?!\/(local|share|src))|var\/(run|log|lib\/docker))(\/|$))/;
 
 const placeOf = ({ task, machine }: LiveTask): string => (task.slot > 0 ? String(task.slot) : machine);
 const fileOf = ({ serviceId, place }: Marker): string => `.swarmscope-${serviceId}-${place}`;
@@ -40,9 +41,11 @@ export function writeMarkers(trial: Trial, isGiven: (path: string) => boolean): 
         const kind = kindOf(mount, machine, snapshot);
         return kind && !(kind === 'bind' && isGiven(mount.Source)) ? { mount, kind } : [];
       });
-      // Beside a volume that the file names, the image's own volumes hold nothing that its author wants to keep.
-      const declared = candidates.filter(({ kind }) => kind !== 'anonymous');
-      for (const { mount, kind } of declared.length > 0 ? declared : candidates) {
+      const declared = candidates.filter(({ kind }) => kind !== 'anonymous').map(({ mount }) => mount.Destination);
+      for (const { mount, kind } of candidates) {
+        // The image's own volumes hold nothing that the author wants to keep, if they lie outside those that the file names.
+        const isMeant = declared.some((folder) => `${mount.Destination}/`.startsWith(folder.replace(/\/?$/, '/')));
+        if (declared.length > 0 && !isMeant) continue;
         const [source, target] = [mount.Name ?? mount.Source, mount.Destination];
         const marker = {
           serviceId: service.id,

@@ -6,6 +6,9 @@ const HEALTH = 'healthcheck: { test: "curl -f localhost", interval: 2s }';
 const stack = (name, ...lines) => `services:\n  ${name}:\n${lines.map((line) => `    ${line}\n`).join('')}`;
 const NFS = 'volumes:\n  data:\n    driver_opts: { type: nfs, o: "addr=nas,rw", device: ":/data" }\n';
 
+const postgres = (path) =>
+  stack('db', 'image: postgres:16', 'environment: { POSTGRES_PASSWORD: x }', `volumes: ["data:${path}"]`) + NFS;
+
 const WAYS = [
   {
     is: 'tasks-missing',
@@ -30,6 +33,22 @@ const WAYS = [
     remedy: /NFS/,
     line: 4,
     cured: stack('db', 'image: redis:7', 'volumes: ["data:/data"]') + NFS,
+  },
+  {
+    is: 'data-lost',
+    about: "a volume above the image's own",
+    fragile: postgres('/var/lib/postgresql'),
+    remedy: /at \/var\/lib\/postgresql\/data/,
+    line: 3,
+    cured: postgres('/var/lib/postgresql/data'),
+  },
+  {
+    is: 'requests-failing',
+    about: 'a published port on which nothing listens',
+    fragile: stack('web', 'image: nginx:1.26', 'ports: ["80:8080"]'),
+    remedy: /target port/,
+    line: 4,
+    cured: stack('web', 'image: nginx:1.26', 'ports: ["80:80", "443:443"]'),
   },
   {
     is: 'requests-lost',
@@ -88,7 +107,36 @@ configs:
       });
     const crash = (await run('dnsrr')).failed.find(({ kind }) => kind === 'crash');
     expect(crash.failures).toMatchObject([{ is: 'requests-failing', remedy: expect.stringMatching(/vip/) }]);
+    expect(crash.failures[0].cause).toMatch(/^door still calls [\d.]+, which no task has/);
     expect((await run('vip')).failed).toEqual([]);
+  });
+
+  test.each([0, 2])('fails the tasks that die with the only manager, beside %i workers', SLOW, async (workers) => {
+    const { failed } = await testStack(stack('web', 'image: nginx:1.26', 'deploy: { replicas: 3 }'), {
+      nodes: { managers: 1, workers },
+    });
+    expect(failed.find(({ kind }) => kind === 'leader').failures).toMatchObject([
+      { is: 'tasks-missing', remedy: expect.stringMatching(/three managers/), place: null },
+    ]);
+  });
+
+  test('blames an error on the service that answered with it', SLOW, async () => {
+    const { failed } = await testStack(undefined, {
+      files: {
+        'door.conf': 'server { listen 80; location / { proxy_pass http://back; } }\n',
+        'back.conf': 'server { listen 80; return 500; }\n',
+        'stack.yml': `services:
+  door: { image: "nginx:1.26", ports: ["8080:80"], configs: [{ source: door, target: /etc/nginx/conf.d/default.conf }] }
+  back: { image: "nginx:1.26", configs: [{ source: back, target: /etc/nginx/conf.d/default.conf }] }
+configs: { door: { file: door.conf }, back: { file: back.conf } }
+`,
+      },
+    });
+    expect(failed[0].failures).toMatchObject([{ cause: 'back answers with status 500.', place: { line: 3 } }]);
+  });
+
+  test('refuses a stack in which nothing runs', SLOW, async () => {
+    await expect(testStack(stack('web', 'image: nginx:1.26', 'deploy: { replicas: 0 }'))).rejects.toThrow(/No task/);
   });
 
   test('repeats a failed experiment on the cluster that is shown', SLOW, async () => {

@@ -15,7 +15,7 @@ import { type Plan, plansFor, startPlan } from './experiments.ts';
 import { failuresOf } from './failures.ts';
 import { type Observation, observe } from './observe.ts';
 import { basisOf, summaryOf, verdictOf } from './report.ts';
-import { findRoutes, loadOn, type Route, works } from './routes.ts';
+import { findRoutes, isBroken, loadOn, type Route, works } from './routes.ts';
 import { homePath, StackPlaces } from './stack-places.ts';
 import { standingsOf } from './standing.ts';
 import { Cancelled, Laboratory, SECOND, type Trial, type TrialPlatform } from './trial.ts';
@@ -73,7 +73,7 @@ async function runAll({ world, start, disk, platform, onProgress, isCancelled }:
   const first = startPlan();
   onProgress({ done: 0, total: 1 + 2 * (nodes.length + services.length), title: first.title });
   const trial = new Laboratory(platform, isCancelled).copyOf(world);
-  const settled = await observe(trial, { plan: first, services: null, loads: [] });
+  const settled = await observe(trial, { plan: first, services: null, loads: [], earlier: trial.world.snapshot() });
   if (!trial.world.snapshot().quorum?.leader)
     throw new CallError(quorum ? t`The swarm has no leader. Restore its quorum first.` : t`There is no swarm to test.`);
   const paths = Object.keys(start.files ?? {}).map(homePath);
@@ -85,6 +85,8 @@ async function runAll({ world, start, disk, platform, onProgress, isCancelled }:
   const places = new StackPlaces(start, disk, snapshot);
   const broken = new Set(settled.short.map(({ service }) => service.id));
   const sound = [...standingsOf(snapshot).values()].filter(({ service }) => !broken.has(service.id));
+  if (broken.size === 0 && sound.every(({ live }) => live.length === 0))
+    throw new CallError(t`No task keeps running, so there is nothing to test.`);
   const ground: Ground = {
     copy,
     routes: routes.filter(works),
@@ -92,7 +94,7 @@ async function runAll({ world, start, disk, platform, onProgress, isCancelled }:
     services: new Set(sound.map(({ service }) => service.id)),
     places,
   };
-  const atStart: Ground = { ...ground, services: null, routes: routes.filter(({ status }) => (status ?? 0) >= 500) };
+  const atStart: Ground = { ...ground, services: null, routes: routes.filter(isBroken) };
   const plans = [first, ...(sound.length > 0 ? plansFor(snapshot, sound, places.nameOf) : [])];
   const experiments: Experiment[] = [];
   const scripts = new Map<string, Script>();
@@ -124,9 +126,9 @@ async function runExperiment(plan: Plan, ground: Ground): Promise<{ experiment: 
   const routes = ground.routes.filter(({ reaches }) => serviceId === undefined || reaches.has(serviceId));
   const loads = routes.map((route) => trial.startLoad(loadOn(route, kind === 'update' ? UPDATE_RATE : RATE)));
   await trial.advance(SECOND);
-  const began = world.now;
+  const [began, earlier] = [world.now, world.snapshot()];
   const request = plan.act(trial);
-  const observation = await observe(trial, { plan, services, loads });
+  const observation = await observe(trial, { plan, services, loads, earlier });
   throwIfRefused(world, request, title);
   const figures = figuresOf(observation, began);
   const failures = failuresOf({
@@ -136,7 +138,7 @@ async function runExperiment(plan: Plan, ground: Ground): Promise<{ experiment: 
     lostRequests: figures.requests.lost,
     markers,
     lostMarkers: missingMarkers(trial, markers),
-    findings: () => diagnose(world, observation.snapshot).findings,
+    findings: () => diagnose(world, world.snapshot()).findings,
     places,
   });
   const passed = failures.length === 0;

@@ -4,6 +4,7 @@ import { wordsOf } from '../../content/words/findings/finding-words.ts';
 import { type Prevention, preventionOf, shareStorage } from '../../content/words/findings/prevention.ts';
 import { sentences } from '../../content/words/findings/words.ts';
 import { listOf } from '../../content/words/wording.ts';
+import type { ConnectionView } from '../../protocol/connection-view.ts';
 import type { Failure } from '../../protocol/failure-test.ts';
 import type { Finding, FindingCode } from '../../protocol/finding.ts';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
@@ -72,7 +73,7 @@ function shortage({ service, live, wanted }: Standing, evidence: Evidence): Fail
     setting: ['deploy'],
   };
   const isPinnedToData =
-    explanation.setting.includes('constraints') && markers.some((one) => one.serviceId === service.id);
+    explanation.setting?.includes('constraints') && markers.some((one) => one.serviceId === service.id);
   const symptom = isUpdate
     ? t`The update of ${name} does not finish.`
     : plan.kind === 'start'
@@ -95,23 +96,35 @@ function brokenRoute(route: Route, evidence: Evidence): Failure {
       snapshot.services.some(({ id, name }) => name === from && route.reaches.has(id)),
     ) ?? failing.find(({ figures: { from, port } }) => from === null && port === route.port);
   const caller = snapshot.services.find(({ name }) => name === finding?.figures.from);
-  const service = caller ?? serviceWithId(snapshot, route.serviceId)!;
+  const erring = finding ? undefined : errorSource(route, snapshot);
+  const service = caller ?? serviceWithId(snapshot, erring?.to?.id) ?? serviceWithId(snapshot, route.serviceId)!;
   const [address, seconds] = [routeText(route), REQUEST_PATIENCE / SECOND];
   const explanation = explain(finding, evidence);
-  const name = service.name;
-  const isStale = plan.kind !== 'start' && caller !== undefined;
+  const [fullName, name] = [service.name, evidence.places.nameOf(service.name)];
+  const [target, status] = [finding?.figures.target ?? '', erring?.lastStatus];
+  const isStale = plan.kind !== 'start' && caller !== undefined && /^[\d.]+$/.test(target);
   return failure('requests-failing', service, evidence, {
     finding: explanation?.finding ?? null,
     symptom:
       plan.kind === 'start'
         ? t`Requests to ${address} fail.`
         : t`Requests to ${address} still fail ${seconds} s after every service is back.`,
-    cause: explanation?.cause ?? t`The diagnosis finds no cause.`,
+    cause: isStale
+      ? t`${name} still calls ${target}, which no task has any more.`
+      : (explanation?.cause ?? (status ? t`${name} answers with status ${status}.` : t`The diagnosis finds no cause.`)),
     remedy: isStale
       ? t`Let ${name} look the name up again, or call a service with a virtual IP (endpoint_mode: vip), which outlives its tasks.`
-      : explanation?.remedy || t`Read docker service logs ${name}.`,
-    setting: caller ? [] : ['ports'],
+      : explanation?.remedy || t`Check the settings of ${name}, and read docker service logs ${fullName}.`,
+    setting: caller || erring ? [] : ['ports'],
   });
+}
+
+/** Returns the connection to the innermost service that answers 5xx. Its callers only pass the error on. */
+function errorSource({ reaches }: Route, { network }: Snapshot): ConnectionView | undefined {
+  const errors = (network?.connections ?? []).filter(
+    ({ to, lastStatus }) => lastStatus >= 500 && to && reaches.has(to.id),
+  );
+  return errors.find(({ to }) => !errors.some(({ from }) => from?.id === to?.id));
 }
 
 function lossyUpdate(service: ServiceView, evidence: Evidence): Failure {
@@ -149,7 +162,11 @@ function lostData({ serviceId, kind, source, target, node: from, to }: LostMarke
     symptom:
       from === to ? t`${name} comes back without its data.` : t`${name} moves from ${from} to ${to} without its data.`,
     cause: finding ? wordsOf(finding, evidence.findings()).cause : cause,
-    remedy: sentences(shareStorage(), kind === 'bind' && t`If the folder holds no data, mount it read-only.`),
+    remedy: sentences(
+      kind === 'anonymous' && t`Mount a named volume at ${target}.`,
+      shareStorage(),
+      kind === 'bind' && t`If the folder holds no data, mount it read-only.`,
+    ),
     finding: finding?.code ?? null,
     setting: kind === 'anonymous' ? ['image'] : ['volumes'],
   });
@@ -168,7 +185,8 @@ function failure(
     finding,
   }: Explanation & Pick<Failure, 'symptom'> & { callers?: string[] },
 ): Failure {
-  return { is, service: name, callers, symptom, cause, remedy, finding, place: places.placeOf(name, setting) };
+  const place = setting && places.placeOf(name, setting);
+  return { is, service: name, callers, symptom, cause, remedy, finding, place };
 }
 
 function findingAbout({ id }: ServiceView, codes: readonly FindingCode[], { findings }: Evidence): Finding | undefined {
@@ -185,7 +203,7 @@ function explain(finding: Finding | undefined, { findings, plan }: Evidence, isU
     finding: finding.code,
     cause: sentences(symptom, cause),
     remedy: plan.kind === 'start' || !prevention ? remedy : prevention.remedy,
-    setting: prevention?.setting ?? [],
+    setting: prevention ? prevention.setting : [],
   };
 }
 

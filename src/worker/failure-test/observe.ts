@@ -25,6 +25,8 @@ export interface Watch {
   /** The ids of the services that are judged. Null: all. */
   services: ReadonlySet<string> | null;
   loads: readonly number[];
+  /** The cluster before the fault. */
+  earlier: Snapshot;
 }
 
 const STEP = SECOND / 2;
@@ -54,14 +56,15 @@ const DEAD_ENDS: ReadonlySet<FindingCode> = new Set([
 export async function observe(trial: Trial, watch: Watch): Promise<Observation> {
   const { world } = trial;
   const began = world.now;
-  const before = new Set(world.snapshot().tasks.map(({ id }) => id));
+  let snapshot = watch.earlier;
+  const before = new Set(snapshot.tasks.map(({ id }) => id));
   const quiet = watch.plan.kind === 'start' ? QUIET_AT_START : QUIET;
   /** A task in a slot that has had none so far is progress. A crash loop is not. */
   const filled = new Set<string>();
   let [recoveredAt, unsettledAt, progressAt, diagnosedAt] = [began, began, began, began];
   for (;;) {
     await trial.advance(STEP);
-    const snapshot = world.snapshot();
+    snapshot = withLastKnown(world.snapshot(), snapshot);
     const { now } = snapshot;
     const standings = [...standingsOf(snapshot).values()].filter(
       ({ service }) => watch.services?.has(service.id) ?? true,
@@ -83,9 +86,14 @@ export async function observe(trial: Trial, watch: Watch): Promise<Observation> 
     if (now - progressAt >= TASK_PATIENCE) return observation;
     if (short.length === 0 || now - began < STUCK_FOR || now - diagnosedAt < DIAGNOSE_EVERY) continue;
     diagnosedAt = now;
-    const { findings } = diagnose(world, snapshot);
+    const { findings } = diagnose(world, world.snapshot());
     if (short.every(({ service }) => isStuck(service.id, findings, now))) return observation;
   }
+}
+
+/** While no manager runs, a snapshot has no services and tasks, although the containers on the workers go on. */
+function withLastKnown(snapshot: Snapshot, { services, tasks }: Snapshot): Snapshot {
+  return snapshot.services.length > 0 ? snapshot : { ...snapshot, services, tasks };
 }
 
 function isShort(standing: Standing, { plan }: Watch, before: ReadonlySet<string>, snapshot: Snapshot): boolean {

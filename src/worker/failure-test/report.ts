@@ -83,8 +83,8 @@ export function basisOf({
     silent && t`${silent} did not answer before the test, and got no requests.`,
     addresses && unreached && t`No client request reaches ${unreached}, so no requests were checked there.`,
     withData
-      ? t`Data was checked in ${withData}. The other services have no writable volume, so any data of theirs ends with their task.`
-      : t`No data was checked. No service has a writable volume, so any data ends with its task.`,
+      ? t`Data was checked only in the writable mounts of ${withData}. Data outside a mount ends with its task.`
+      : t`No data was checked, because no service has a writable mount for it. Data outside a mount ends with its task.`,
     slow &&
       t`After an update, the programs of ${slow} need ${startup} to listen, and their images bring no health check.`,
     ...calls.map((call) => {

@@ -16,6 +16,8 @@ export interface Route {
   tls: boolean;
   /** The status of the answer, or null if there was none. */
   status: number | null;
+  /** The service's program is modelled, and listens on none of the service's published ports. */
+  isDeaf?: boolean;
   /** The ids of the services that the request passed through. */
   reaches: ReadonlySet<string>;
 }
@@ -31,6 +33,9 @@ const STEP = SECOND / 10;
 
 export const works = ({ status }: Route): boolean => status !== null && status < 500;
 
+/** A port without an answer is not enough, because it may speak another protocol than HTTP. */
+export const isBroken = ({ status, isDeaf = false }: Route): boolean => isDeaf || (status ?? 0) >= 500;
+
 /** `files` are the texts that a proxy's configuration may be among. The trial is used up. */
 export async function findRoutes(trial: Trial, files: readonly string[]): Promise<Route[]> {
   const snapshot = trial.world.snapshot();
@@ -44,6 +49,7 @@ export async function findRoutes(trial: Trial, files: readonly string[]): Promis
   for (const { service, live } of standingsOf(snapshot).values()) {
     const [first] = live;
     if (!first) continue;
+    const own: Route[] = [];
     for (const { published: port, protocol } of service.ports) {
       if (protocol !== 'tcp' || port === 0) continue;
       const entry = { serviceId: service.id, port, node: first.machine };
@@ -57,8 +63,10 @@ export async function findRoutes(trial: Trial, files: readonly string[]): Promis
             const route = await probe(trial, { ...entry, ...address, tls });
             if (route.status !== null && addsTo(found, route)) found.push(route);
           }
-      routes.push(...found);
+      own.push(...found);
     }
+    const isDeaf = !first.container.standIn && own.every((route) => route.isDeaf);
+    routes.push(...own.map((route) => ({ ...route, isDeaf })));
   }
   const isDeep = (route: Route): number => Number(route.reaches.size > 1);
   return routes.sort((a, b) => isDeep(b) - isDeep(a)).slice(0, MOST_ROUTES);
@@ -85,7 +93,10 @@ async function probe(trial: Trial, route: Omit<Route, 'status' | 'reaches'>): Pr
     for (const reply of world.takeReplies()) if (reply.type === 'answered' && reply.id === id) ({ result } = reply);
   }
   const reaches = reachedBy(result.flow, world.snapshot()).add(route.serviceId);
-  return { ...route, status: result.ok ? result.response.status : null, reaches };
+  const isDeaf = !result.ok && result.reason === 'connection refused';
+  // A port without TLS answers the handshake with 400.
+  const status = result.ok && !(tls && result.response.status === 400) ? result.response.status : null;
+  return { ...route, status, reaches, isDeaf };
 }
 
 function reachedBy(flow: number, { network, inferredCalls = [] }: Snapshot): Set<string> {

@@ -5,14 +5,14 @@ import type { SchedulerFilter } from '../../../protocol/reasons.ts';
 
 export interface Prevention {
   remedy: string;
-  /** The keys, below the service, of the setting that it is about. */
-  setting: readonly string[];
+  /** The keys, below the service, of the setting that it is about. Null if it is about the swarm and not the file. */
+  setting: readonly string[] | null;
 }
 
 const CONSTRAINTS = ['deploy', 'placement', 'constraints'];
 
 export const shareStorage = (): string =>
-  t`Keep the data on storage that all nodes share, such as a volume with the driver_opts of an NFS server (type: nfs, o: addr=SERVER, device: :/PATH).`;
+  t`Keep the data on storage that all nodes share, such as a volume with the driver_opts of an NFS server (type: nfs, o: addr=SERVER, device: :/PATH). Two tasks of a database must never run on it at once.`;
 
 const secondNode = (): Prevention => ({
   remedy: t`Remove the constraint, or let a second node meet it.`,
@@ -24,14 +24,17 @@ export function preventionOf(finding: Finding, isUpdate: boolean): Prevention | 
   switch (finding.code) {
     case 'quorum-lost':
     case 'no-manager':
-      return { remedy: t`Run three managers, so that a majority is left when one fails.`, setting: [] };
+      return { remedy: t`Run three managers, so that a majority is left when one fails.`, setting: null };
     case 'unschedulable':
       return roomFor(finding.figures.filters, isUpdate);
     case 'no-eligible-node':
       return secondNode();
     case 'not-restarted':
       return {
-        remedy: t`Set the restart_policy's condition to any, and remove max_attempts.`,
+        remedy:
+          finding.figures.policy?.condition === 'any'
+            ? t`Remove max_attempts from the restart_policy.`
+            : t`Set the restart_policy's condition to any, without max_attempts. If the program is meant to run once, use mode: replicated-job instead.`,
         setting: ['deploy', 'restart_policy'],
       };
     case 'volume-left-behind':
@@ -71,6 +74,6 @@ function roomFor(filters: readonly SchedulerFilter[], isUpdate: boolean): Preven
     };
   if (filters.includes('constraints')) return secondNode();
   return filters.every((filter) => filter === 'ready')
-    ? { remedy: t`Add a node that can take over.`, setting: [] }
+    ? { remedy: t`Add a node that can take over.`, setting: null }
     : null;
 }
