@@ -84,7 +84,7 @@ export async function addService(command: string, publishesPort: boolean): Promi
 }
 
 /** Returns the load generator of the background clients, running or not. */
-export function ambientLoad(snapshot: Snapshot | null): LoadView | undefined {
+function ambientLoad(snapshot: Snapshot | null): LoadView | undefined {
   return snapshot?.network?.loads.find(({ ambient }) => ambient);
 }
 

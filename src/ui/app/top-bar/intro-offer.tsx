@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import { useEffect } from 'react';
 import { FIRST_LESSON } from '../../../content/lessons/first-lesson.ts';
 import { Button } from '../../components/button.tsx';
+import { useCluster } from '../../state/cluster-store.ts';
 import { useDock } from '../../state/dock.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useMedia } from '../../state/hooks.ts';
@@ -14,12 +15,14 @@ const setting = 'swarmscope.tour';
 
 export function IntroOffer() {
   const hasLesson = useGuide((state) => state.lesson !== null || state.editingLesson);
+  // The name of an imported stack and its Assumptions button need the room.
+  const isImported = useCluster((state) => state.start?.imported !== undefined);
   const isWide = useMedia('(min-width: 1360px)');
   const isMedium = useMedia('(min-width: 1260px)');
   useEffect(() => {
     if (hasLesson) writeSetting(setting, 'offered');
   }, [hasLesson]);
-  if (hasLesson || readSetting(setting) !== null) return null;
+  if (hasLesson || isImported || readSetting(setting) !== null) return null;
   return (
     <Button
       tooltip={t`New to Swarm? Kill a container, kill the leader, follow a request and roll out an update.`}

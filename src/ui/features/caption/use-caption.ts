@@ -43,7 +43,10 @@ export function useCaption(parts: StoryParts | null): { text: CaptionText; story
   const report = useFailureTest(({ isOpen, progress, result }) =>
     isOpen && !progress && result?.branch === branch && !result.isOutdated ? result.report : null,
   );
-  if (choice.is === 'healthy') return { text: report ? say(report.headline, report.lead) : healthy, story: null };
+  const isOnlyNote = choice.is === 'finding' && choice.finding.severity === 'note' && !choice.story;
+  if (report && (choice.is === 'healthy' || (isOnlyNote && choice.finding.since <= report.at)))
+    return { text: say(report.headline, report.lead), story: null };
+  if (choice.is === 'healthy') return { text: healthy, story: null };
   if (!parts) return { text: say(t`Loading the explanation…`), story: null };
   const reader = {
     level,

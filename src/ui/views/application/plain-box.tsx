@@ -1,6 +1,6 @@
 /** The boxes that are no member of their group: clients, references to other groups, unknown names and empty networks. */
 
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import { MonitorSmartphone } from 'lucide-react';
 import type { JSX } from 'react';
 import { hasCapability } from '../../state/capabilities.ts';
@@ -67,8 +67,12 @@ export function textsOf(box: Props['box'], { links, stack }: Group): [string, Li
       );
       const answered = rows.reduce((sum, row) => sum + row.succeeded, 0);
       const failed = rows.reduce((sum, row) => sum + row.failed, 0);
-      const good: Line[] = rows.length > 0 ? [{ text: t`${answered} OK` }] : [];
-      return [t`Clients`, failed > 0 ? [...good, { text: t`${failed} failed`, isBad: true }] : good];
+      // A connection counts every answer, so the count includes server errors and cannot be called OK.
+      const lines: Line[] = rows.length > 0 ? [{ text: plural(answered, { one: '# reply', other: '# replies' }) }] : [];
+      if (failed > 0) lines.push({ text: t`${failed} failed`, isBad: true });
+      const latest = rows.toSorted((a, b) => (a.lastSuccessAt ?? 0) - (b.lastSuccessAt ?? 0)).at(-1);
+      if (latest && latest.lastStatus >= 500) lines.push({ text: `HTTP ${latest.lastStatus}`, isBad: true });
+      return [t`Clients`, lines];
     }
     case 'reference': {
       const { name, stack: home } = box.workload;

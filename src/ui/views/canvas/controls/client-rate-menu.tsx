@@ -1,25 +1,34 @@
 /** Chooses how many requests the clients send to the published ports. A watched swarm has no clients. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { ambientLoad, setClientRate, useCanFault } from '../../../actions/quick-actions.ts';
+import type { LoadView } from '../../../../protocol/network-view.ts';
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { setClientRate, useCanFault } from '../../../actions/quick-actions.ts';
 import { Menu } from '../../../components/menu.tsx';
+import { stopLoad } from '../../../state/client-requests.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 
 const RATES = [0, 1, 2, 5, 20, 100];
 
 const rateText = (perSecond: number): string => (perSecond === 0 ? t`Off` : t`${perSecond} req/s`);
 
+/** The picture draws every load generator, including those of the browser and of a repeated experiment. */
+const runningLoads = (snapshot: Snapshot | null): LoadView[] =>
+  snapshot?.network?.loads.filter(({ running }) => running) ?? [];
+
+async function chooseRate(perSecond: number): Promise<void> {
+  for (const { id, ambient } of runningLoads(useCluster.getState().snapshot)) if (!ambient) await stopLoad(id);
+  await setClientRate(perSecond);
+}
+
 export function ClientRateMenu(): JSX.Element | null {
   const isSimulated = useCanFault();
-  const rate = useCluster(({ snapshot }) => {
-    const load = ambientLoad(snapshot);
-    return load?.running ? load.perSecond : 0;
-  });
+  const rate = useCluster(({ snapshot }) => runningLoads(snapshot).reduce((sum, load) => sum + load.perSecond, 0));
   if (!isSimulated) return null;
   const items = RATES.map((perSecond) => ({
     label: rateText(perSecond),
     checked: perSecond === rate,
-    onAction: () => void setClientRate(perSecond),
+    onAction: () => void chooseRate(perSecond),
   }));
   const current = rateText(rate);
   return (
