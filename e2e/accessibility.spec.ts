@@ -1,18 +1,7 @@
 /** Accessibility: axe on every view and panel, the main job by keyboard alone, and what a screen reader gets. */
-import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
-import { type SwarmPage, test, viewNames } from './support/swarm-page.ts';
-
-/** Lists axe's serious and critical findings, for the whole page or for the selector `part`. */
-async function seriousFindings({ page }: SwarmPage, part?: string): Promise<string[]> {
-  const axe = new AxeBuilder({ page });
-  // The dark theme differs from the light one only in its colours.
-  if (await page.evaluate(() => document.documentElement.dataset.theme === 'dark')) axe.withRules('color-contrast');
-  const { violations } = await (part ? axe.include(part) : axe).analyze();
-  return violations
-    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
-    .flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.html} ${node.failureSummary}`));
-}
+import { seriousFindings } from './support/axe.ts';
+import { test, viewNames } from './support/swarm-page.ts';
 
 for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`axe, ${colorScheme}`, () => {

@@ -98,7 +98,7 @@ export function leaveExperiment(): Promise<void> {
   });
 }
 
-async function reportingErrors(act: () => Promise<void>): Promise<void> {
+export async function reportingErrors(act: () => Promise<void>): Promise<void> {
   const { sessionNumber } = useCluster.getState();
   try {
     await act();

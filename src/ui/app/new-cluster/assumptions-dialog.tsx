@@ -2,19 +2,18 @@
 import { t } from '@lingui/core/macro';
 import { type FormEvent, type JSX, useEffect, useRef, useState } from 'react';
 import { create } from 'zustand';
-import { requestOf } from '../../../content/import/request-of.ts';
 import type { Start } from '../../../protocol/start.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
-import { call, send } from '../../state/worker-client.ts';
+import { send } from '../../state/worker-client.ts';
 import { AssumptionList, type Choices, SHORT_LIST } from './assumption-list.tsx';
 import { Differences } from './differences.tsx';
 import { FormFooter } from './form-footer.tsx';
 import { FormingDialog } from './forming-dialog.tsx';
 import { InferredCallList } from './inferred-call-list.tsx';
-import { openPlan, readPlan, useLastImport } from './open-plan.ts';
+import { openPlan, readPlanAgain, useLastImport } from './open-plan.ts';
 
 /** The values that are typed and not applied yet. They outlive the dialog, but not their scenario. */
 const useDraft = create<{ of: Start | null; choices: Choices }>()(() => ({ of: null, choices: {} }));
@@ -41,9 +40,7 @@ export default function AssumptionsDialog(): JSX.Element {
     setFailure('');
     isCancelled.current = false;
     try {
-      const { files } = await call<'edited-files'>({ call: 'edited-files' });
-      const request = requestOf({ ...start, files: { ...start.files, ...files } });
-      const plan = await readPlan({ ...request, choices: { ...request.choices, ...choices } });
+      const plan = await readPlanAgain(start, choices);
       if (isCancelled.current) return;
       await openPlan(plan, notes, host);
       closeDialog();

@@ -1,6 +1,8 @@
 /** Replaces the running cluster with an imported one. */
 import { create } from 'zustand';
+import { requestOf } from '../../../content/import/request-of.ts';
 import type { ImportRequest } from '../../../protocol/import.ts';
+import type { Start } from '../../../protocol/start.ts';
 import type { ImportPlan } from '../../../protocol/worker-messages.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
@@ -25,6 +27,13 @@ export const useLastImport = create<LastImport>()(() => ({
 
 export const readPlan = async (request: ImportRequest): Promise<ImportPlan> =>
   (await call<'read-import'>({ call: 'read-import', ...request })).plan;
+
+/** Plans the import of a running stack again, with the saved edits to its files. */
+export async function readPlanAgain(start: Start, choices: ImportRequest['choices'] = {}): Promise<ImportPlan> {
+  const { files } = await call<'edited-files'>({ call: 'edited-files' });
+  const request = requestOf({ ...start, files: { ...start.files, ...files } });
+  return readPlan({ ...request, choices: { ...request.choices, ...choices } });
+}
 
 /** `seenNotes` is null if the user has reviewed nothing. */
 export async function openPlan(

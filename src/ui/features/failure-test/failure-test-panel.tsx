@@ -1,7 +1,7 @@
 /** The side panel of the failure test: its progress while it runs, and then its report. */
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
-import { type JSX, type KeyboardEvent, useEffect, useRef } from 'react';
+import { type JSX, type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
 import type { FailureReport, FailureTestProgress } from '../../../protocol/failure-test.ts';
 import {
   cancelFailureTest,
@@ -19,7 +19,8 @@ import { type TestResult, useFailureTest } from '../../state/failure-test.ts';
 import { Disclosure, ExperimentList, type ShowsPlaces } from './experiment-list.tsx';
 import { ExportMenu } from './export-menu.tsx';
 
-export function FailureTestPanel({ onShowPlace }: ShowsPlaces): JSX.Element {
+/** `notice` is mounted anew with each report, above it. */
+export function FailureTestPanel({ onShowPlace, notice }: ShowsPlaces & { notice: ReactNode }): JSX.Element {
   const { progress, result, error } = useFailureTest();
   const panel = useRef<HTMLElement>(null);
   const isRunning = progress !== null;
@@ -56,7 +57,12 @@ export function FailureTestPanel({ onShowPlace }: ShowsPlaces): JSX.Element {
           {error}
         </p>
       )}
-      {shown && <Standing result={shown} />}
+      {shown && (
+        <div role="status" className="flex-none">
+          <Standing result={shown} />
+          {notice}
+        </div>
+      )}
       <div className="min-h-0 flex-1 space-y-2 overflow-y-auto overscroll-contain px-3 pb-3">
         <p role="status" className="px-1 text-body font-[650]">
           {isRunning ? t`Running experiments on copies of the cluster…` : shown?.report.headline}
@@ -76,9 +82,11 @@ function closeOnEscape(event: KeyboardEvent): void {
   closeFailureTest();
 }
 
+const numbered = (number: number, total: number, title: string): string => t`${number} of ${total}: ${title}`;
+
 function Progress({ progress: { done, total, title } }: { progress: FailureTestProgress }): JSX.Element {
-  const number = Math.min(done + 1, total);
-  const text = total > 0 ? t`${number} of ${total}: ${title}` : t`Copying the cluster`;
+  // The first experiment only starts the services, and the report does not count it among the failures.
+  const text = done > 0 ? numbered(done, total - 1, title) : title || t`Copying the cluster`;
   return (
     <div className="space-y-2 px-1">
       <div
@@ -111,7 +119,7 @@ function RunAgain({ result }: { result: TestResult | null }): JSX.Element {
 }
 
 /** Says so if the picture does not show the cluster that the report describes. */
-function Standing({ result: { report, branch, isOutdated, watched } }: { result: TestResult }): JSX.Element {
+function Standing({ result: { report, branch, isOutdated, watched } }: { result: TestResult }): ReactNode {
   const shownBranch = useCluster((state) => state.branch);
   const title = report.experiments.find(({ id }) => id === watched[shownBranch])?.title;
   const time = timeText(report.at, 0);
@@ -121,18 +129,24 @@ function Standing({ result: { report, branch, isOutdated, watched } }: { result:
       ? t`This report is of another branch, at ${time}.`
       : isOutdated && t`This report is of an earlier moment, ${time}. Services or nodes have changed since.`;
   return (
-    <div role="status" className="flex-none">
-      {text && (
-        <p className="mx-3 mb-2 flex items-center justify-between gap-2 rounded-card bg-accent-soft px-2.5 py-1.5">
-          {text}
-          {title && (
-            <Button size="small" tooltip={t`Show the cluster that was tested`} onClick={() => void leaveExperiment()}>
-              {t`Go back`}
-            </Button>
-          )}
-        </p>
-      )}
-    </div>
+    text && (
+      <Notice text={text}>
+        {title && (
+          <Button size="small" tooltip={t`Show the cluster that was tested`} onClick={() => void leaveExperiment()}>
+            {t`Go back`}
+          </Button>
+        )}
+      </Notice>
+    )
+  );
+}
+
+export function Notice({ text, children }: { text: string; children: ReactNode }): JSX.Element {
+  return (
+    <p className="mx-3 mb-2 flex items-center justify-between gap-2 rounded-card bg-accent-soft px-2.5 py-1.5">
+      {text}
+      {children}
+    </p>
   );
 }
 

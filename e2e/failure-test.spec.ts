@@ -1,0 +1,100 @@
+/** The failure test of an imported stack: its report, Cancel, Watch it, and the way from a remedy to a new report. */
+import { expect, type Locator } from '@playwright/test';
+import { seriousFindings } from './support/axe.ts';
+import { SwarmPage, test } from './support/swarm-page.ts';
+
+const PIN = 'constraints: [node.labels.db == true]';
+const STACK = `services:
+  api:
+    image: acme/api:1
+    ports: ["80:8080"]
+    environment: { DATABASE_URL: "postgres://db:5432/shop" }
+  db:
+    image: acme/db:1
+    deploy:
+      placement:
+        ${PIN}
+`;
+
+test.use({ viewport: { width: 1366, height: 650 } });
+
+async function importStack(swarm: SwarmPage): Promise<void> {
+  const { page } = swarm;
+  await page.route('**/files/shop.yml', (route) => route.fulfill({ body: STACK }));
+  await swarm.open('./?stack=./files/shop.yml&stack_name=shop');
+  await page.getByLabel('Imported stack').getByRole('button', { name: 'Dismiss' }).click();
+  await swarm.advanceUntil('the stack', ({ services }) => services.length === 2);
+  await page.evaluate(() => window.swarmscope.time.pause());
+  await swarm.advance(30);
+}
+
+/** Returns the test's panel. */
+async function startTest({ page }: SwarmPage): Promise<Locator> {
+  await page.getByRole('button', { name: 'Failure test' }).click();
+  return page.getByRole('region', { name: 'Failure test' });
+}
+
+test('a failure leads to its line, and the edited file is tested again', async ({ swarm }) => {
+  const { page } = swarm;
+  await importStack(swarm);
+  const panel = await startTest(swarm);
+  await expect(swarm.caption).toContainText('shop survives 12 of 14 failures');
+  await expect(panel.getByRole('list', { name: 'Failed experiments' })).toContainText('db does not recover');
+  await expect(panel.getByRole('list', { name: 'Passed experiments' })).toContainText('The leader, node1, fails');
+  await expect(page.locator('[data-test-mark]')).toHaveCount(2);
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await page.emulateMedia({ colorScheme });
+    await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
+    expect(await seriousFindings(swarm), colorScheme).toEqual([]);
+  }
+  await panel.getByRole('button', { name: 'Show in the file' }).click();
+  await expect(page.locator('.cm-activeLine')).toContainText(PIN);
+  await page.keyboard.press('End');
+  await page.keyboard.press('Shift+Home');
+  await page.keyboard.insertText('constraints: []');
+  await page.keyboard.press('Control+s');
+  await expect(panel).toContainText('An edit counts only once it is deployed.');
+  await panel.getByRole('button', { name: 'Import and test' }).click();
+  await expect(panel).toContainText(/shop survives (all )?14 /);
+  await expect(panel).not.toContainText('An edit counts');
+});
+
+test('Cancel ends the test without a report', async ({ swarm }) => {
+  await importStack(swarm);
+  // The worker cannot finish before its code has arrived.
+  const release = await swarm.holdBack(/failure-test-(?!column)[\w-]+\.js$/);
+  const panel = await startTest(swarm);
+  await panel.getByRole('button', { name: 'Cancel' }).click();
+  release();
+  await expect(panel).toBeHidden();
+});
+
+test('Watch it repeats each experiment from the tested moment, and a link opens it', async ({ swarm, context }) => {
+  const { page } = swarm;
+  await importStack(swarm);
+  const panel = await startTest(swarm);
+  const deadNodes = async (of: SwarmPage): Promise<string[]> =>
+    (await of.snapshot()).machines.filter(({ power }) => !power).map(({ name }) => name);
+  for (const [title, node] of [
+    ['node4 fails', 'node4'],
+    ['The leader, node1, fails', 'node1'],
+    ['node4 fails', 'node4'],
+  ]) {
+    await panel.getByRole('button', { name: `Watch it: ${title}` }).click();
+    await expect(panel).toContainText(`This branch repeats "${title}".`);
+    expect(await deadNodes(swarm)).toEqual([node]);
+  }
+  await page.evaluate(() => window.swarmscope.time.pause());
+  await swarm.advance(40);
+  await expect(swarm.stage).toContainText('HTTP 502');
+  await expect(page.getByRole('button', { name: 'Request rate: 2 req/s' })).toBeVisible();
+  await page.getByRole('button', { name: 'Share this moment' }).click();
+  const other = new SwarmPage(await context.newPage());
+  await other.openRunning(await page.getByLabel('Link to this moment').inputValue());
+  await page.keyboard.press('Escape');
+  for (const each of [swarm, other]) await each.advance(5);
+  expect(await other.snapshot()).toEqual(await swarm.snapshot());
+  expect(other.errors).toEqual([]);
+  await panel.getByRole('button', { name: 'Go back' }).click();
+  await expect.poll(() => deadNodes(swarm)).toEqual([]);
+});
