@@ -4,8 +4,8 @@ import type { Container } from '../engine/runtime/container.ts';
 import { saysAbsent } from './catalogue/published.ts';
 import { runsStandIn } from './launch.ts';
 
-/** A command or query was skipped, so the rest of the check lacks the output that it looks for. */
-const SKIPPED = /^swarmscope: (the (SQL statement|Redis command) |.* is assumed to succeed)/m;
+/** A command, a query or an array was skipped, so the rest of the check lacks the output that it looks for. */
+const SKIPPED = /^swarmscope: (the (SQL statement|Redis command|structure of an array) |.* is assumed to succeed)/m;
 /** A pipe, a command substitution, a process search or TLS. */
 const NEEDS_REAL_SERVER = /[^|]\|[^|]|\$\(|`|https:\/\/(localhost|127\.)|\b(pgrep|pidof)\b|\/dev\/tcp\//;
 const FILE_TEST = /(?<!! )(?:\btest|\[) +-[defrsS] +["']?([^\s"';]+)/;

@@ -244,7 +244,7 @@ function missesUnknownFile({ image, config, stdin }: ProgramContext, error: stri
   const isSupplied = error.includes('/run/secrets') || config.mounts.some(({ target }) => error.includes(target));
   const isScript = [...config.entrypoint, ...config.command].some((word) => /^-[a-z]*c$/.test(word));
   const isKnown = metadataOfImage(image) !== undefined && !isPlainServer(originOf(image).repository);
-  return isScript && !isKnown && !isSupplied && !saysAbsent(error);
+  return isScript && !isKnown && !isSupplied && !saysAbsent(error.replace('nonexistent directory', ''));
 }
 
 /** Returns true for a server that puts itself in the background. */

@@ -148,7 +148,9 @@ class Scanner {
         word.push({ kind: 'command', text: text.replace(/\\([$`\\])/g, '$1'), slot: this.slots.next++, quoted });
       } else if (char === '=' && next === '(' && !quoted) {
         // Simplified: a bash array is stored as one string.
-        add(`=${this.upTo(/\(([^)]*)\)/y, 'unexpected end of file (expecting ")")')}`, false);
+        const start = ++this.at;
+        this.tokens(true);
+        add(`=${this.text.slice(start, this.at - 1)}`, false);
         word.push(unsimulated('the structure of an array'));
       } else {
         const part = char === '$' ? this.expansion(quoted) : null;
