@@ -21,7 +21,7 @@ export interface ImportRequest {
  * | --- | --- | --- |
  * | `variable` | its name | its value |
  * | `file` | its path | its content |
- * | `external` | `network NAME`, `secret NAME`, `config NAME` or `volume NAME` | the content of a secret or config |
+ * | `external` | `network NAME`, `secret NAME`, `config NAME`, `volume NAME` or `image NAME` | the content of a secret or config; `present` or `missing` for an image |
  * | `bind` | the path on the hosts | `separate` on each node, `shared` by all, or `missing` |
  * | `label` | `node.labels.KEY=VALUE` or another key of a constraint, such as `node.id=ID` | the nodes that have it, by their default names, with commas |
  * | `hostname` | the host name | the node that is given it, by its default name |

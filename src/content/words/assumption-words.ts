@@ -10,8 +10,7 @@ export function describeAssumption({ kind, name, value }: Assumption): string {
     case 'file':
       return t`The file ${name} was not among your files, so its content is assumed.`;
     case 'external':
-      return describeExternal(name);
-
+      return describeExternal(name, value);
     case 'bind':
       if (value === 'missing') return t`${name} exists on no node.`;
       return value === 'shared'
@@ -42,11 +41,13 @@ function describeHardware(name: string, value: string): string {
   return t`The swarm has ${value} nodes (managers + workers).`;
 }
 
-function describeExternal(kindAndName: string): string {
+function describeExternal(kindAndName: string, value: string): string {
   const [kind] = kindAndName.split(' ');
   const name = kindAndName.slice(kindAndName.indexOf(' ') + 1);
   if (kind === 'network') return t`The external network ${name} exists, as an overlay network.`;
   if (kind === 'secret') return t`The external secret ${name} exists, and its content is assumed.`;
   if (kind === 'config') return t`The external config ${name} exists, and its content is assumed.`;
+  if (kind === 'image')
+    return value === 'missing' ? t`The image ${name} is on no node.` : t`The image ${name} is on every node.`;
   return t`The external volume ${name} is a local volume, so each node has its own.`;
 }

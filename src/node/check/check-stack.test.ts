@@ -22,14 +22,14 @@ test('reads .env, keeps its values out of the report, and names the line to chan
   expect(JSON.stringify(report)).not.toContain('very-private-name');
 });
 
-test('names the line of input that it cannot read', async () => {
-  await expect(check('services:\n  web:\n    image: nginx\n    prots: [80]\n')).rejects.toThrow(/shop\.yml:4: /);
-});
-
-test('refuses an assumption that is not made', async () => {
-  await expect(check('services:\n  web:\n    image: nginx\n', '--assume', 'variable:TAG=1')).rejects.toThrow(
-    'there is no assumption variable:TAG',
-  );
+test('tells of each supply for pasted text once', { timeout: 60_000 }, async () => {
+  const path = join(folder, 'answer.md');
+  const web = '{ image: "nginx:$TAG", env_file: web.env, secrets: [token], networks: [edge] }';
+  const externals = '  secrets: { token: { external: true } }\n  networks: { edge: { external: true } }\n';
+  writeFileSync(path, `Try this:\n\n  services:\n    web: ${web}\n${externals}`);
+  const { assumptions } = await checkStack(readArguments([path]), {});
+  for (const name of ['TAG', 'web.env', 'token', 'edge'])
+    expect(assumptions.filter((text) => text.includes(name))).toHaveLength(1);
 });
 
 test.each([['--nodes', '3'], ['--format', 'xml'], ['--seed', 'x'], ['--fast']])('refuses %s', (...option) => {

@@ -4,6 +4,7 @@ import type { FailureReport, FailureTestProgress } from '../../protocol/failure-
 import type { ImportRequest } from '../../protocol/import.ts';
 import type { ImportPlan } from '../../protocol/worker-messages.ts';
 import { commonFolder, keyOfGiven } from '../../worker/import/project-files.ts';
+import { notesOnAssumptions } from '../../worker/import/scenario-for-stack.ts';
 import { openLocalSession } from '../library/local-session.ts';
 import { type Environment, InputError, readLocalStack } from '../library/read-stack-files.ts';
 import type { CheckOptions } from './arguments.ts';
@@ -43,7 +44,9 @@ export async function checkStack(
   const { report } = await session.call<'failure-test'>({ call: 'failure-test' });
   if (!report) throw new Error('The failure test was cancelled.');
   // The page shows these notes before the import. Here the report is all that the user sees.
-  const whole = { ...report, assumptions: [...new Set([...report.assumptions, ...plan.notes])] };
+  const repeated = notesOnAssumptions(plan.start.imported?.assumptions ?? []);
+  const notes = plan.notes.filter((note) => !repeated.includes(note));
+  const whole = { ...report, assumptions: [...new Set([...report.assumptions, ...notes])] };
   return JSON.parse(JSON.stringify(whole), (key, value: unknown) => {
     if (typeof value !== 'string') return value;
     if (key === 'file') return typed(value);

@@ -51,6 +51,12 @@ test('reads the files that a stack names, from the folder of the first file, and
   ]);
 });
 
+test('reads the examples that the import takes for missing files', () => {
+  const stack = `${mounting('v')}    env_file: [a.env, b.env]\n`;
+  write({ 's.yml': stack, 'a.env.sample': '', 'b.env': '', 'b.env.example': '', 'example.env': '' });
+  expect(keysOf('s.yml')).toEqual(['a.env.sample', 'b.env', 'example.env', 's.yml']);
+});
+
 test('stays out of .git, node_modules and the folders of the home directory, and stops at 200 files', () => {
   write({ 's.yml': mounting('.'), '.git/a.conf': '', 'node_modules/a.conf': '', 'etc/a.conf': '' });
   expect(keysOf('s.yml')).toEqual(['etc/a.conf', 's.yml']);

@@ -4,7 +4,7 @@ import { homedir } from 'node:os';
 import { basename, posix, resolve, sep } from 'node:path';
 import { parseDotEnv } from '../../cli/compose/project/dot-env.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
-import { EXAMPLE_SUFFIXES } from '../../worker/import/supply-variables.ts';
+import { DOT_ENV_EXAMPLES, EXAMPLE_SUFFIXES } from '../../worker/import/supply-variables.ts';
 import { type NamedPath, namedPaths, namedVariables } from './stack-references.ts';
 
 /** The user's input cannot be read. The message is for the user. */
@@ -128,7 +128,10 @@ function addNamedFiles(
   const configuration = [...mounted].flatMap((path) =>
     [...levelsOf(path)].flat().filter((one) => CONFIGURATION.test(one)),
   );
-  const examples = EXAMPLE_SUFFIXES.map((suffix) => posix.join(home, `.env${suffix}`));
+  const examples = [
+    ...DOT_ENV_EXAMPLES.map((name) => posix.join(home, name)),
+    ...named.flatMap(({ path }) => (isFile(path) ? [] : EXAMPLE_SUFFIXES.map((suffix) => path + suffix))),
+  ];
   let room = MAX_TOTAL_BYTES;
   for (const path of [...named.map((one) => one.path), ...examples, ...configuration]) {
     if (files.size >= MAX_FILES) break;

@@ -58,7 +58,20 @@ it('adds an override, and names the stacks that it leaves out', async () => {
 it.each([
   ['    image: nginx\n    mem_limit: 1g\n', /^a\.yml:4: .*mem_limit/],
   ['    image: nginx\n    depends_on: { db: { condition: service_started } }\n', /^a\.yml:4: .*\n.*without conditions/],
+  ['    image:\u00a0nginx\n', /^a\.yml:\d: .*\nLine 3 has a no-break space/],
   ['    build: .\n', /^a\.yml:2: .*no image specified\n.*does not build/],
 ])('refuses %j with its line', async (service, message) => {
   await expect(imported({ files: { 'a.yml': `services:\n  web:\n${service}` } })).rejects.toThrow(message);
+});
+
+it.each([
+  [{ TAG: '1' }, 'is not the id of an assumption'],
+  [{ 'variable:TAG': 'x'.repeat(1_000_001) }, 'is longer than 1000000 characters'],
+  [{ 'variable:TAG': 'not a tag' }, /^a\.yml:3: invalid image reference/],
+  [{ 'variable:COUNT': 'many' }, /^a\.yml:8: /],
+  [{ 'variable:WEB_PORT': '70000' }, /^a\.yml:4: /],
+  [{ 'external:network edge': 'bridge' }, 'has no value to choose'],
+  [{ 'file:nginx.conf': '' }, /^a\.yml:13: /],
+])('refuses the choice of case %#', async (choices, message) => {
+  await expect(imported({ files: { 'a.yml': stack }, choices })).rejects.toThrow(message);
 });

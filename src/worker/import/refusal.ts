@@ -13,12 +13,15 @@ export function refusal(
 ): CallError {
   const isPasted = offset !== undefined && file === stackFiles[0];
   const before = isPasted ? offset : 0;
-  const positions = new SourcePositions(files.get(file)!);
+  const text = files.get(file)!;
+  const positions = new SourcePositions(text);
   const isSyntax = message.startsWith('yaml:');
   const named = /\bline (\d+)/.exec(message)?.[1];
   const line = before + (isSyntax ? positions.inText(Number(named ?? 1)) : find(positions));
   const words = isSyntax ? message.replace(/\bline (\d+)/g, (_, at) => `line ${Number(at) + before}`) : message;
-  const reason = [words, hintFor(message)].filter((part) => part !== '').join('\n');
+  const spaced = before + 1 + text.split('\n').findIndex((one) => /^[\s-]*([\w.-]+:)?\u00a0/.test(one));
+  const space = spaced > before ? t`Line ${spaced} has a no-break space. YAML needs an ordinary one.` : '';
+  const reason = [words, space, hintFor(message)].filter((part) => part !== '').join('\n');
   if (!isPasted) return new CallError(`${file}:${line}: ${reason}`);
   if (isSyntax) return new CallError(t`Docker cannot deploy this Compose file: ${reason}`);
   return new CallError(t`Docker cannot deploy this Compose file: line ${line}: ${reason}`);

@@ -1,7 +1,8 @@
 /** Adds a stack to a scenario: its files, everything that it lacks, and the command that deploys it. */
 import { t } from '@lingui/core/macro';
+import { placeholders } from '../../content/import/imported-objects.ts';
 import { quoted } from '../../content/scenarios/recreate/swarm-commands.ts';
-import type { ImportRequest } from '../../protocol/import.ts';
+import type { Assumption, ImportRequest } from '../../protocol/import.ts';
 import type { Start } from '../../protocol/start.ts';
 import { loginEnvironment } from '../../shell/shell.ts';
 import { supplyHosts } from './hosts/supply-hosts.ts';
@@ -26,8 +27,7 @@ export function scenarioForStack(
   const shell = loginEnvironment(swarm.hosts[0]!.name);
   const loaded = loadStack(project, (name) => shell.get(name), choices);
   const { name, variables, suppliedFiles } = loaded;
-  const supplyNotes: string[] = [];
-  const externals = supplyExternals(loaded.stack, swarm.requests ?? [], choices, supplyNotes);
+  const externals = supplyExternals(loaded.stack, swarm.requests ?? [], choices);
   const requests = [...(swarm.requests ?? []), ...externals.requests];
   const files = new Map([...project.files, ...suppliedFiles.map((file) => [file.name, file.value] as const)]);
   let command = `docker stack deploy ${project.stackFiles.map((file) => `-c ${quoted(file)} `).join('')}${name}`;
@@ -56,20 +56,23 @@ export function scenarioForStack(
     },
   };
   const notes = [
-    ...(project.offset === undefined ? [] : [...supplyNotes, ...notesForPaste(loaded)]),
+    ...(project.offset === undefined ? [] : notesOnAssumptions(imported.assumptions)),
     ...notesOnFiles(project, loaded),
   ];
   return { start: { ...hosts.start, imported }, command, notes };
 }
 
-/** `importSwarm(text)` tells of the placeholders in its notes. */
-function notesForPaste({ suppliedFiles, variables }: LoadedStack): string[] {
-  const names = suppliedFiles.map(({ name }) => name).join(', ');
-  const variableNames = variables.assumptions.map(({ name }) => name).join(', ');
-  return [
-    ...(names ? [t`These files were not pasted, so they get placeholder contents: ${names}.`] : []),
-    ...(variableNames ? [t`These variables are not set, so their values are assumed: ${variableNames}.`] : []),
-  ];
+/** The notes that repeat assumptions, because `importSwarm(text)` returns only notes. */
+export function notesOnAssumptions(assumptions: readonly Assumption[]): string[] {
+  const named = (prefix: string): string[] =>
+    assumptions.flatMap(({ id }) => (id.startsWith(prefix) ? id.slice(prefix.length) : []));
+  const external = (kind: string): string[] => named(`external:${kind} `);
+  const notes: string[] = [];
+  placeholders({ networks: external('network'), secrets: external('secret'), configs: external('config') }, notes);
+  const [names, variableNames] = [named('file:').join(', '), named('variable:').join(', ')];
+  if (names) notes.push(t`These files were not pasted, so they get placeholder contents: ${names}.`);
+  if (variableNames) notes.push(t`These variables are not set, so their values are assumed: ${variableNames}.`);
+  return notes;
 }
 
 function notesOnFiles({ stackFiles, candidates }: Project, { variables: { dotEnv } }: LoadedStack): string[] {

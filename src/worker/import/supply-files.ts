@@ -58,12 +58,11 @@ export function supplyFiles(stack: StackFile, given: Files, folder: string, choi
   return [...assumptions.values()];
 }
 
-/** `existing` are the requests of a described swarm. `notes` gets a sentence for each kind of object. */
+/** `existing` are the requests of a described swarm. */
 export function supplyExternals(
   stack: StackFile,
   existing: readonly StartRequest[],
   choices: Choices,
-  notes: string[],
 ): { requests: StartRequest[]; assumptions: Assumption[] } {
   const created = new Set(existing.map(({ path, body }) => `${path} ${(body as { Name?: string }).Name}`));
   const assumptions = new Map<string, Assumption>();
@@ -111,7 +110,7 @@ export function supplyExternals(
         users.map(([service]) => service),
       );
   }
-  const requests = placeholders(names, notes, (kind, name) => assumptions.get(`external:${kind} ${name}`)!.value);
+  const requests = placeholders(names, [], (kind, name) => assumptions.get(`external:${kind} ${name}`)!.value);
   return { requests, assumptions: [...assumptions.values()] };
 }
 

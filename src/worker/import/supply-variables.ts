@@ -12,6 +12,12 @@ import { folderOf, keyOf } from './project-files.ts';
 import { type VariableUse, variableUses } from './variable-uses.ts';
 
 export const EXAMPLE_SUFFIXES = ['.example', '.sample', '.dist', '.template'];
+export const DOT_ENV_EXAMPLES = [
+  ...EXAMPLE_SUFFIXES.map((suffix) => `.env${suffix}`),
+  'example.env',
+  'sample.env',
+  'env.example',
+];
 
 /** Exporting these would send the deployment to another daemon, or change how the shell works. */
 const RESERVED = /^(DOCKER_(HOST|CONTEXT|CONFIG|TLS|TLS_VERIFY|CERT_PATH|API_VERSION)|IFS|PS[1-4]|COLUMNS|LINES)$/;
@@ -108,12 +114,7 @@ function readDotEnv({ files }: Project, key: string, shell: Lookup): Map<string,
 
 /** An example that cannot be read is no reason to refuse the stack. Its variables are guessed, and listed either way. */
 function exampleValues(project: Project, shell: Lookup): Map<string, string> {
-  const key = nearest(project, [
-    ...EXAMPLE_SUFFIXES.map((suffix) => `.env${suffix}`),
-    'example.env',
-    'sample.env',
-    'env.example',
-  ]);
+  const key = nearest(project, DOT_ENV_EXAMPLES);
   const variables = key === null ? null : parse(project.files.get(key)!, shell);
   return variables?.ok ? variables.value : new Map();
 }
