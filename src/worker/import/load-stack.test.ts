@@ -100,3 +100,8 @@ it.each([
 ])('refuses with "%s"', (message, files) => {
   expect(() => load({ files: { 's.yml': stack('tty: true'), ...files } })).toThrow(message);
 });
+
+it.each(['\n', '\r\n', '\r'])('reads a .env whose lines end in %j', (end) => {
+  const files = { 'stack.yml': stack('environment: [A=$A, B=$B]'), '.env': ['# Both', 'A=1', 'B=2', ''].join(end) };
+  expect(load({ files })).toEqual({ assumed: {}, exported: { A: '1', B: '2' } });
+});

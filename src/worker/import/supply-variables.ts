@@ -103,7 +103,8 @@ function nearest({ files, stackFiles }: Project, names: readonly string[]): stri
   return [...beside, ...names].find((key) => files.has(key)) ?? null;
 }
 
-const parse = (text: string, shell: Lookup) => parseDotEnv(text.replace(/^\ufeff/, ''), shell, () => {});
+const parse = (text: string, shell: Lookup) =>
+  parseDotEnv(text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n'), shell, () => {});
 
 function readDotEnv({ files }: Project, key: string, shell: Lookup): Map<string, string> {
   const variables = parse(files.get(key)!, shell);
