@@ -207,3 +207,22 @@ describe('placement', () => {
     await expect(imported({ a }, {}, { choices })).rejects.toThrow(message);
   });
 });
+
+describe('an image for ARM only', () => {
+  const ID = 'label:node.platform.arch=aarch64';
+  const app = { image: 'acme/app-armhf', deploy: { mode: 'global' } };
+
+  it('gets ARM nodes', async () => {
+    const { short, values } = await imported({ app, web: { image: 'nginx' } }, {}, two);
+    expect([short, values]).toEqual([[], { [ID]: 'node1,node2' }]);
+  });
+
+  it('fails if the user has none', async () => {
+    expect((await imported({ app }, {}, { ...two, choices: { [ID]: '' } })).short).toEqual(['pasted_app']);
+  });
+
+  it('gets none beside an image that does not run on them', async () => {
+    const { short, values } = await imported({ app, other: { image: 'amd64/nginx' } }, {}, two);
+    expect([short, values]).toEqual([['pasted_app'], {}]);
+  });
+});

@@ -2,6 +2,9 @@
 import { t } from '@lingui/core/macro';
 import { hostsNamed } from '../../../content/scenarios/scenarios.ts';
 import type { Constraint } from '../../../engine/manager/constraint/constraint.ts';
+import { choosePlatform, platformOfHost } from '../../../engine/runtime/platforms.ts';
+import { parseReference } from '../../../engine/runtime/registry.ts';
+import { platformsOf } from '../../../images/catalogue/platforms.ts';
 import type { ServiceSpec } from '../../../protocol/engine-api.ts';
 import type { Assumption } from '../../../protocol/import.ts';
 import type { Start, StartHost } from '../../../protocol/start.ts';
@@ -42,10 +45,12 @@ export function supplyNodes(start: Start, needs: HostNeeds): { start: Start; ass
   const demands = demandsOf(specs);
   const size = keepsCount ? start : (chosenSize(choices) ?? sizeFor(start, demands));
   const nodes = blankNodes(size);
-  const facts = factsOf(demands);
+  const architecture = architectureFor(demands);
+  const facts = [...factsOf(demands), ...(architecture ? [architecture] : [])];
   const place = (fact: Fact): void => placeChosen(nodes, fact, choices[idOf(fact)]!);
   const chosenFacts = facts.filter((fact) => choices[idOf(fact)] !== undefined);
   chosenFacts.forEach(place);
+  if (architecture && !chosenFacts.includes(architecture)) for (const node of nodes) give(node, architecture);
   planNodes(nodes, demands, (wanted) => chosenFacts.some((fact) => isSameFact(fact, wanted)));
   for (const fact of facts.filter((one) => one.isSpread && !chosenFacts.includes(one)))
     for (const [index, node] of nodes.entries())
@@ -139,6 +144,24 @@ function factsOf(demands: readonly Demand[]): Fact[] {
         for (const value of SPREAD_VALUES) add({ key, operator: '==', value, isSpread: true }, spec);
     }
   return facts;
+}
+
+/** Returns the architecture for all nodes if an image does not run on the usual one, and no constraint names any. */
+function architectureFor(demands: readonly Demand[]): Fact | undefined {
+  const key = 'node.platform.arch';
+  if (demands.some(({ constraints }) => constraints.some((one) => one.key === key))) return undefined;
+  const runsOn = (architecture: string, { spec }: Demand): boolean => {
+    const reference = parseReference(spec.TaskTemplate.ContainerSpec?.Image ?? '');
+    // As in a list, a single platform is chosen only if the host runs it.
+    const offered = reference && { ...platformsOf(reference), isList: true };
+    return !offered || choosePlatform(offered, platformOfHost(architecture)) !== null;
+  };
+  const specs = demands.filter((demand) => !runsOn('x86_64', demand)).map(({ spec }) => spec);
+  if (specs.length === 0) return undefined;
+  const value = ['aarch64', 'ppc64le', 's390x', 'riscv64'].find((one) =>
+    demands.every((demand) => runsOn(one, demand)),
+  );
+  return value === undefined ? undefined : { key, operator: '==', value, specs };
 }
 
 function placeChosen(nodes: readonly PlannedNode[], fact: Fact, choice: string): void {
