@@ -33,7 +33,9 @@ export function standingsOf({ services, tasks, machines }: Snapshot): Map<string
     if (isLive && task.machine && container.health !== 'unhealthy')
       standing.live.push({ task, machine: task.machine, container });
   }
-  for (const [standing, count] of finished) standing.wanted -= Math.min(count, standing.service.left ?? 0);
+  // The desired count of a global service already leaves them out.
+  for (const [standing, count] of finished)
+    if (standing.service.mode === 'replicated') standing.wanted -= Math.min(count, standing.service.left ?? 0);
   return standings;
 }
 

@@ -26,7 +26,7 @@ export async function whyNotRunning(request: ImportRequest): Promise<string | nu
     if (!standing) return completed >= desired && (completed > 0 || own.length === 0);
     const finished = own.filter(({ state, successor }) => state === 'complete' && successor === null).length;
     const steady = standing.live.filter(({ task }) => task.since <= settled).length;
-    return left <= finished && steady >= (mode === 'global' ? desired : standing.wanted);
+    return left <= finished && steady >= standing.wanted;
   };
   const failed = snapshot.services.find((service) => !runs(service));
   return failed ? `${failed.name} (${failed.image}): ${causeOf(failed, snapshot)}` : null;
