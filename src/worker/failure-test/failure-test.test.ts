@@ -43,6 +43,14 @@ const WAYS = [
     cured: postgres('/var/lib/postgresql/data'),
   },
   {
+    is: 'data-lost',
+    about: 'a host folder under /usr/local',
+    fragile: stack('db', 'image: redis:7', 'volumes: ["/usr/local/redis:/data"]'),
+    remedy: /NFS/,
+    line: 4,
+    cured: stack('db', 'image: redis:7', 'volumes: ["data:/data"]') + NFS,
+  },
+  {
     is: 'requests-failing',
     about: 'a published port on which nothing listens',
     fragile: stack('web', 'image: nginx:1.26', 'ports: ["80:8080"]'),
@@ -135,12 +143,20 @@ configs: { door: { file: door.conf }, back: { file: back.conf } }
     expect(failed[0].failures).toMatchObject([{ cause: 'back answers with status 500.', place: { line: 3 } }]);
   });
 
+  test('does not deny the volume of a service that cannot start', SLOW, async () => {
+    const { report } = await testStack(postgres('/var/lib/postgresql/data').replace('POSTGRES_PASSWORD', 'TYPO'));
+    expect(report.assumptions).toContainEqual(
+      expect.stringMatching(/^No data was checked, because no running service/),
+    );
+  });
+
   test('refuses a stack in which nothing runs', SLOW, async () => {
     await expect(testStack(stack('web', 'image: nginx:1.26', 'deploy: { replicas: 0 }'))).rejects.toThrow(/No task/);
   });
 
   test('repeats a failed experiment on the cluster that is shown', SLOW, async () => {
-    const { port, swarm, failed } = await testStack(WAYS[0].fragile);
+    const { port, swarm, failed, report } = await testStack(WAYS[0].fragile);
+    expect(report.lead).toMatch(/^Result of the experiment "node4 fails": web does not recover/);
     await port.call({ call: 'watch-experiment', id: failed.find(({ kind }) => kind === 'node').id });
     await swarm.time.advance(120);
     const { findings } = await swarm.snapshot();

@@ -102,7 +102,7 @@ function brokenRoute(route: Route, evidence: Evidence): Failure {
   const explanation = explain(finding, evidence);
   const [fullName, name] = [service.name, evidence.places.nameOf(service.name)];
   const [target, status] = [finding?.figures.target ?? '', erring?.lastStatus];
-  const isStale = plan.kind !== 'start' && caller !== undefined && /^[\d.]+$/.test(target);
+  const isStale = plan.kind !== 'start' && caller !== undefined && finding?.figures.reason === 'no such address';
   return failure('requests-failing', service, evidence, {
     finding: explanation?.finding ?? null,
     symptom:

@@ -44,7 +44,10 @@ export function verdictOf(name: string, experiments: readonly Experiment[]): Pic
   const [title, symptom] = [worst.title, worst.failures[0]?.symptom];
   if (symptom === undefined) return { headline: t`${name} survives all ${total} failures.`, lead: '' };
   if (worst.kind === 'start') return { headline: t`${name} does not work before anything fails.`, lead: symptom };
-  return { headline: t`${name} survives ${passed} of ${total} failures.`, lead: t`${title}: ${symptom}` };
+  return {
+    headline: t`${name} survives ${passed} of ${total} failures.`,
+    lead: t`Result of the experiment "${title}": ${symptom}`,
+  };
 }
 
 export function basisOf({
@@ -84,7 +87,7 @@ export function basisOf({
     addresses && unreached && t`No client request reaches ${unreached}, so no requests were checked there.`,
     withData
       ? t`Data was checked only in the writable mounts of ${withData}. Data outside a mount ends with its task.`
-      : t`No data was checked, because no service has a writable mount for it. Data outside a mount ends with its task.`,
+      : t`No data was checked, because no running service has a writable mount for it. Data outside a mount ends with its task.`,
     slow &&
       t`After an update, the programs of ${slow} need ${startup} to listen, and their images bring no health check.`,
     ...calls.map((call) => {
