@@ -43,7 +43,7 @@ export interface TestResult {
 }
 
 /** The cluster as every experiment finds it. */
-interface Ground {
+interface Baseline {
   copy(): Trial;
   routes: readonly Route[];
   markers: readonly Marker[];
@@ -87,20 +87,20 @@ async function runAll({ world, start, disk, platform, onProgress, isCancelled }:
   const sound = [...standingsOf(snapshot).values()].filter(({ service }) => !broken.has(service.id));
   if (broken.size === 0 && sound.every(({ live }) => live.length === 0))
     throw new CallError(t`No task keeps running, so there is nothing to test.`);
-  const ground: Ground = {
+  const baseline: Baseline = {
     copy,
     routes: routes.filter(works),
     markers: writtenMarkers(trial, written).filter(({ serviceId }) => !broken.has(serviceId)),
     services: new Set(sound.map(({ service }) => service.id)),
     places,
   };
-  const atStart: Ground = { ...ground, services: null, routes: routes.filter(isBroken) };
+  const atStart: Baseline = { ...baseline, services: null, routes: routes.filter(isBroken) };
   const plans = [first, ...(sound.length > 0 ? plansFor(snapshot, sound, places.nameOf) : [])];
   const experiments: Experiment[] = [];
   const scripts = new Map<string, Script>();
   for (const plan of plans) {
     onProgress({ done: experiments.length, total: plans.length, title: plan.title });
-    const { experiment, script } = await runExperiment(plan, plan === first ? atStart : ground);
+    const { experiment, script } = await runExperiment(plan, plan === first ? atStart : baseline);
     experiments.push(experiment);
     scripts.set(experiment.id, script);
   }
@@ -113,17 +113,17 @@ async function runAll({ world, start, disk, platform, onProgress, isCancelled }:
     passed: experiments.every(({ passed }) => passed),
     ...verdictOf(name, experiments),
     experiments,
-    ...basisOf({ snapshot, supplied, routes, markers: ground.markers, nameOf: places.nameOf }),
+    ...basisOf({ snapshot, supplied, routes, markers: baseline.markers, nameOf: places.nameOf }),
   };
   return { report, scripts };
 }
 
-async function runExperiment(plan: Plan, ground: Ground): Promise<{ experiment: Experiment; script: Script }> {
+async function runExperiment(plan: Plan, baseline: Baseline): Promise<{ experiment: Experiment; script: Script }> {
   const { kind, subject, title, serviceId } = plan;
-  const { services, markers, places } = ground;
-  const trial = ground.copy();
+  const { services, markers, places } = baseline;
+  const trial = baseline.copy();
   const { world } = trial;
-  const routes = ground.routes.filter(({ reaches }) => serviceId === undefined || reaches.has(serviceId));
+  const routes = baseline.routes.filter(({ reaches }) => serviceId === undefined || reaches.has(serviceId));
   const loads = routes.map((route) => trial.startLoad(loadOn(route, kind === 'update' ? UPDATE_RATE : RATE)));
   await trial.advance(SECOND);
   const [began, earlier] = [world.now, world.snapshot()];

@@ -17,7 +17,7 @@ export interface Route {
   /** The status of the answer, or null if there was none. */
   status: number | null;
   /** The service's program is modelled, and listens on none of the service's published ports. */
-  isDeaf?: boolean;
+  isRefused?: boolean;
   /** The ids of the services that the request passed through. */
   reaches: ReadonlySet<string>;
 }
@@ -34,7 +34,7 @@ const STEP = SECOND / 10;
 export const works = ({ status }: Route): boolean => status !== null && status < 500;
 
 /** A port without an answer is not enough, because it may speak another protocol than HTTP. */
-export const isBroken = ({ status, isDeaf = false }: Route): boolean => isDeaf || (status ?? 0) >= 500;
+export const isBroken = ({ status, isRefused = false }: Route): boolean => isRefused || (status ?? 0) >= 500;
 
 /** `files` are the texts that a proxy's configuration may be among. The trial is used up. */
 export async function findRoutes(trial: Trial, files: readonly string[]): Promise<Route[]> {
@@ -65,8 +65,8 @@ export async function findRoutes(trial: Trial, files: readonly string[]): Promis
           }
       own.push(...found);
     }
-    const isDeaf = !first.container.standIn && own.every((route) => route.isDeaf);
-    routes.push(...own.map((route) => ({ ...route, isDeaf })));
+    const isRefused = !first.container.standIn && own.every((route) => route.isRefused);
+    routes.push(...own.map((route) => ({ ...route, isRefused })));
   }
   const isDeep = (route: Route): number => Number(route.reaches.size > 1);
   return routes.sort((a, b) => isDeep(b) - isDeep(a)).slice(0, MOST_ROUTES);
@@ -93,10 +93,10 @@ async function probe(trial: Trial, route: Omit<Route, 'status' | 'reaches'>): Pr
     for (const reply of world.takeReplies()) if (reply.type === 'answered' && reply.id === id) ({ result } = reply);
   }
   const reaches = reachedBy(result.flow, world.snapshot()).add(route.serviceId);
-  const isDeaf = !result.ok && result.reason === 'connection refused';
+  const isRefused = !result.ok && result.reason === 'connection refused';
   // A port without TLS answers the handshake with 400.
   const status = result.ok && !(tls && result.response.status === 400) ? result.response.status : null;
-  return { ...route, status, reaches, isDeaf };
+  return { ...route, status, reaches, isRefused };
 }
 
 function reachedBy(flow: number, { network, inferredCalls = [] }: Snapshot): Set<string> {
