@@ -134,6 +134,8 @@ export interface Start {
   files?: Readonly<Record<string, string>>;
   /** Stand-ins infer no ports and no calls. Work that was saved before they did gets this when it is opened. */
   noInference?: boolean;
+  /** The only images outside the catalogue that a registry has before any is pushed. Absent: all, as stand-ins. */
+  standIns?: readonly string[];
   provisions?: Provisions;
   /** Present if it was made for an imported stack. */
   imported?: ImportedStack;

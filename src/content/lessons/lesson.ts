@@ -54,6 +54,8 @@ export interface Step {
   lens?: LessonView;
   /** A different way to meet the goals. Only checked, never shown. */
   alternative?: readonly string[];
+  /** Mistakes and cheats, none of which may meet the goals. Only checked, never shown. */
+  wrong?: readonly (readonly string[])[];
   /** Actions that run by themselves when the step first opens. */
   run?: readonly string[];
   /** The panels that are open. By default, the terminal is open in a step that has commands or goals. */

@@ -29,7 +29,7 @@ export function readMarkdownLesson(file: string, id: string): Lesson {
   if (lineCount(source) > MAX_LINES || source.length - head.length > MAX_BODY)
     throw new BadLesson(t`This lesson file is too large.`);
   const front = readYaml(frontMatterSchema, yaml, lineCount(opening) + 1);
-  const { title, about, minutes, view, moment } = front;
+  const { title, about, minutes, view, moment, images } = front;
   const start = startOf(front);
   const hosts: Hosts =
     moment !== undefined || source.includes('machine create') || source.includes('!machine-create')
@@ -47,7 +47,7 @@ export function readMarkdownLesson(file: string, id: string): Lesson {
     id,
     title,
     about,
-    start: Object.keys(files).length > 0 ? { ...start, files } : start,
+    start: { ...start, ...(Object.keys(files).length > 0 && { files }), ...(images && { standIns: images }) },
     ...(minutes !== undefined && { minutes }),
     ...(moment !== undefined && { moment }),
     ...(view && { lens: view }),

@@ -43,6 +43,10 @@ export function readStep(heading: Located<Tokens.Heading>, tokens: readonly Loca
   const seen = new Set<string>();
   for (const { token, line } of tokens) {
     const name = fenceName(token);
+    if (token.type === 'code' && name === 'wrong') {
+      step.wrong = [...(step.wrong ?? []), readMoves({ token, line }, hosts)];
+      continue;
+    }
     if (token.type !== 'code' || !Object.hasOwn(readers, name)) {
       blocks.push(readBlock({ token, line }, hosts));
       continue;

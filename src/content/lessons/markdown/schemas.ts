@@ -81,6 +81,7 @@ export const frontMatterSchema = v.strictObject({
   ),
   cluster: v.optional(cluster),
   moment: v.optional(text(MAX_LESSON)),
+  images: v.optional(list(name, MAX_LIST)),
 });
 
 const pageParts = v.optional(list(v.picklist(PAGE_PARTS), PAGE_PARTS.length));

@@ -6,7 +6,8 @@ import { wrongGuessCost } from '../../../content/lessons/incidents/points.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { isIncident, nameCause, showCause, useIncident } from './incident-state.ts';
-import { nextStep, showNextClue } from './lesson-state.ts';
+import { showNextClue } from './lesson-record.ts';
+import { nextStep } from './lesson-state.ts';
 import { stepOf, useLesson, visitOf } from './lesson-store.ts';
 import { InlineText } from './lesson-text.tsx';
 

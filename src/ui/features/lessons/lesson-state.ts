@@ -14,6 +14,7 @@ import { call, loadScenario, revealWithheld } from '../../state/worker-client.ts
 import { stopWatchingGoals, watchGoals } from './goal-watch.ts';
 import { hideFault, isDiagnosing, isIncident } from './incident-state.ts';
 import { latestSnapshot, performAll, runSetup } from './lesson-moves.ts';
+import { noteCompletion, noteSolutionShown } from './lesson-record.ts';
 import { notStarted, saveProgress, stepOf, updateVisit, useLesson, visitOf } from './lesson-store.ts';
 import { startStepFocus } from './step-focus.ts';
 import { replayStep } from './step-replay.ts';
@@ -152,13 +153,13 @@ async function playMoves(moves: readonly Move[], busy: 'running' | 'showing'): P
 
 /** Goes to the next step, or completes the lesson. */
 export function nextStep(): void {
-  const { lesson, stepIndex, progress } = get();
+  const { lesson, stepIndex } = get();
   if (!lesson) return;
   useDock.getState().set({ sheet: 'lesson', sheetUp: true });
   if (stepIndex + 1 < lesson.steps.length) return enterStep(stepIndex + 1);
   stopWatchingGoals();
   clearScene();
-  saveProgress({ done: [...new Set([...progress.done, lesson.id])] });
+  noteCompletion(lesson);
   set({ stepIndex: lesson.steps.length, reached: lesson.steps.length });
 }
 
@@ -181,19 +182,11 @@ export async function beginStepAgain(): Promise<void> {
   else holdTime();
 }
 
-export function answerWith(answer: number): void {
-  if (visitOf(get()).answer === null) updateVisit(get().stepIndex, { answer });
-}
-
-export function showNextClue(): void {
-  updateVisit(get().stepIndex, { cluesShown: visitOf(get()).cluesShown + 1 });
-}
-
 /** Plays the step's solution, as the learner would. */
 export async function showSolution(): Promise<void> {
   const step = stepOf(get());
   if (!step || get().busy) return;
-  set({ wasSolutionShown: true });
+  noteSolutionShown();
   setPlaying(true);
   await playMoves(solutionOf(step), 'showing');
 }

@@ -4,7 +4,7 @@ import { CircleCheck, CircleX } from 'lucide-react';
 import { type JSX, useId } from 'react';
 import type { Prediction } from '../../../content/lessons/lesson.ts';
 import { readInline } from '../../../content/lessons/markdown/read-inline.ts';
-import { answerWith } from './lesson-state.ts';
+import { answerWith } from './lesson-record.ts';
 import { awaitsAnswer, stepOf, useLesson, visitOf } from './lesson-store.ts';
 import { InlineText, LessonText } from './lesson-text.tsx';
 
