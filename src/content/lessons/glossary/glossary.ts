@@ -109,13 +109,29 @@ export const glossary: Readonly<Record<TermId, GlossaryEntry>> = {
     name: t`Mutual TLS`,
     definition: t`An encrypted connection in which both sides prove their identity with a certificate. Each node's certificate comes from the swarm and states the node's role.`,
   },
+  'certificate-authority': {
+    name: t`Certificate authority (CA)`,
+    definition: t`The issuer that signs certificates and that all nodes trust. Each swarm has its own root CA, and every manager holds its key.`,
+  },
+  autolock: {
+    name: t`Autolock`,
+    definition: t`A setting that encrypts the keys on each manager's disk with an unlock key, which you keep. A manager whose Docker daemon restarts stays locked until you enter it.`,
+  },
   'global-service': {
     name: t`Global service`,
     definition: t`A service that runs one task on every eligible node, including nodes that join later. It has no number of replicas.`,
   },
+  job: {
+    name: t`Job`,
+    definition: t`A service whose tasks run to completion, such as a database migration. A task that exits with code 0 is not replaced.`,
+  },
   constraint: {
     name: t`Constraint`,
     definition: t`A rule that limits which nodes may run a service's tasks, such as node.role==worker. If no node matches, the tasks stay Pending.`,
+  },
+  'placement-preference': {
+    name: t`Placement preference`,
+    definition: t`A rule that spreads a service's tasks evenly over the values of a node label, such as zones. Unlike a constraint, it excludes no node.`,
   },
   label: {
     name: t`Label`,
@@ -124,6 +140,10 @@ export const glossary: Readonly<Record<TermId, GlossaryEntry>> = {
   reservation: {
     name: t`Reservation`,
     definition: t`The CPU or memory that the scheduler sets aside for a task on its node. Unlike a limit, it does not cap what the container uses.`,
+  },
+  limit: {
+    name: t`Limit`,
+    definition: t`The most CPU or memory that a container may use. It is slowed down at its CPU limit, and killed if it needs more memory. The scheduler ignores limits.`,
   },
   drain: {
     name: t`Drain`,
@@ -161,9 +181,13 @@ export const glossary: Readonly<Record<TermId, GlossaryEntry>> = {
     name: t`Split vote`,
     definition: t`An election in which several candidates share the votes and none gets a majority. After another timeout, a new election begins.`,
   },
+  'pre-vote': {
+    name: t`Pre-vote`,
+    definition: t`An extension of Raft in which a manager asks whether it could win before it starts a new term. It keeps a returning manager from deposing a working leader. Docker does not turn it on.`,
+  },
   quorum: {
     name: t`Quorum`,
-    definition: t`A majority of all managers, including those that are down: 2 of 3, or 3 of 5. Without it, the swarm can neither elect a leader nor commit a change.`,
+    definition: t`The majority of managers that must be up and in contact to elect a leader or commit a change: 2 of 3, or 3 of 5. A manager that is down cannot vote, but still counts towards the total.`,
   },
   log: {
     name: t`Raft log`,
@@ -171,7 +195,11 @@ export const glossary: Readonly<Record<TermId, GlossaryEntry>> = {
   },
   commit: {
     name: t`Commit`,
-    definition: t`The leader commits a new log entry once a majority of the managers has stored it. Only then does the change take effect, and every later leader has it.`,
+    definition: t`The leader commits an entry of its own term once a majority of the managers has stored it, and with it all earlier entries. Only then does the change take effect, and every later leader has it.`,
+  },
+  snapshot: {
+    name: t`Snapshot`,
+    definition: t`A copy of the swarm's whole state up to one log entry, which lets a manager discard older entries. The leader sends it to a follower that needs entries it has discarded.`,
   },
   partition: {
     name: t`Network partition`,
@@ -245,6 +273,10 @@ export const glossary: Readonly<Record<TermId, GlossaryEntry>> = {
     name: t`Rollback`,
     definition: t`A rolling update back to a service's previous settings. The swarm remembers only one previous version.`,
   },
+  'blue-green': {
+    name: t`Blue-green deployment`,
+    definition: t`Running a new version beside the old one, and then switching the traffic over to it. The old version keeps running, so switching back is quick.`,
+  },
   'health-check': {
     name: t`Health check`,
     definition: t`A command that Docker runs regularly inside a container to test it. A task gets requests only once it is healthy, and is replaced if it becomes unhealthy.`,
@@ -259,7 +291,7 @@ export const glossary: Readonly<Record<TermId, GlossaryEntry>> = {
   },
   volume: {
     name: t`Volume`,
-    definition: t`Storage that Docker manages and that outlives a container. By default it exists on one node only and does not follow a task to another.`,
+    definition: t`Storage that Docker manages and that outlives a container. By default it exists on one node only, so a replacement task on another node does not find the data.`,
   },
   'bind-mount': {
     name: t`Bind mount`,
