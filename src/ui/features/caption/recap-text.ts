@@ -138,8 +138,7 @@ function describeLoss(
 }
 
 function describeBalance(tasks: number): string {
-  if (tasks === 0)
-    return t`Nothing is rebalanced: running tasks stay where they are until you scale or update a service.`;
+  if (tasks === 0) return t`Nothing is rebalanced: running tasks stay where they are, and only new tasks can go there.`;
   return plural(tasks, {
     one: '# task runs there; no running task was moved back.',
     other: '# tasks run there; no running task was moved back.',
