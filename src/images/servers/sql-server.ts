@@ -144,6 +144,7 @@ const STATEMENTS: readonly Statement<Session>[] = [
   [/^(CREATE|DROP) SCHEMA (IF (?:NOT )?EXISTS )?([\w-]+)/i, changeDatabase, 'mysql'],
   [/^(CREATE|ALTER) (?:USER|ROLE) (?:IF (?:NOT )?EXISTS )?'?([\w-]+(?:\(\))?).* (?:BY|PASSWORD) '(.*)'/i, setPassword],
   [/^(CREATE) USER '?([\w-]+)(?:'|'@'.*')?$/i, setPassword],
+  [/^DROP (?:USER|ROLE) (IF EXISTS )?'?([\w-]+)'?(?:@'[^']*')?$/i, dropUser],
   [/^(GRANT(?! ALL\b)|REVOKE)\b/i, limitPrivileges],
   [/^(GRANT|FLUSH|BEGIN|COMMIT)\b/i, (_, [, verb = '']) => done(verb.toUpperCase())],
   [/^SHOW (?:GLOBAL )?VARIABLES LIKE '([\w%]+)'$/i, showVariables, 'mysql'],
@@ -200,14 +201,20 @@ function setPassword({ data, user, notes }: Session, match: RegExpExecArray): Sq
   if (/^CREATE USER [^@]*'@'(?!%')/i.test(match.input))
     notes.push(`swarmscope: the host of an account is not simulated. ${who} can log in from any host.`);
   const name = /^(USER\(\)|CURRENT_USER)/i.test(who) ? user : who;
-  if (verb.toUpperCase() === 'ALTER' && !Object.hasOwn(data.passwords, name))
-    throw new SqlError(
-      `role "${name}" does not exist`,
-      `1396 (HY000): Operation ALTER USER failed for '${name}'@'%'`,
-      name,
-    );
+  if (verb.toUpperCase() === 'ALTER' && !Object.hasOwn(data.passwords, name)) throw unknownUser('ALTER', name);
   data.passwords = { ...data.passwords, [name]: password.replaceAll("''", "'") };
   return done(`${verb.toUpperCase()} ROLE`);
+}
+
+function dropUser({ data }: Session, [, lenient, name = '']: RegExpExecArray): SqlResult {
+  if (!lenient && !Object.hasOwn(data.passwords, name)) throw unknownUser('DROP', name);
+  data.passwords = Object.fromEntries(Object.entries(data.passwords).filter(([other]) => other !== name));
+  return done('DROP ROLE');
+}
+
+function unknownUser(verb: string, name: string): SqlError {
+  const mysql = `1396 (HY000): Operation ${verb} USER failed for '${name}'@'%'`;
+  return new SqlError(`role "${name}" does not exist`, mysql, name);
 }
 
 /** Only the settings that a flag has given are known. */
