@@ -11,7 +11,7 @@ async function takeStep(column: LessonColumn, step: Step): Promise<void> {
   await expect(column.step).toHaveText(step.title);
   await expect(column.step).toBeFocused();
   if (step.run) await advanceWhile('[data-busy]');
-  if (step.predict) await column.region.locator('fieldset [aria-pressed]').nth(step.predict.right).press('Enter');
+  if (step.predict) await column.region.locator('fieldset [aria-pressed]').first().press('Enter');
   if (!step.solution) {
     const buttons = column.region.locator('[data-move]');
     await expect(buttons).toHaveCount(solutionOf(step).length);

@@ -3,7 +3,7 @@ import type { Block } from './blocks.ts';
 import { blocksOf, type Lesson, type Step, solutionOf } from './lesson.ts';
 import { readLesson, unreadableButton, writeLesson } from './lesson-file.ts';
 import { BadLesson, LessonMistake } from './markdown/mistake.ts';
-import { readMarkdownLesson } from './markdown/read-markdown.ts';
+import { readAttempts, readMarkdownLesson } from './markdown/read-markdown.ts';
 import { writeMarkdownLesson, writeMove } from './markdown/write-markdown.ts';
 
 /** Reads a file of either format. Throws `BadLesson`. */
@@ -11,9 +11,9 @@ export function readLessonFile(text: string, id: string): Lesson {
   return text.trimStart().startsWith('{') ? readLesson(text.trimStart(), id) : readWithSource(text, id);
 }
 
-/** Throws `BadLesson`. */
+/** Gives the first attempt. Throws `BadLesson`, also for a mistake that only a later attempt has. */
 export function readWithSource(source: string, id: string): Lesson {
-  return { ...readMarkdownLesson(source, id), source };
+  return { ...readAttempts(source, id)[0]!, source };
 }
 
 /** Returns the lesson's Markdown, or null if that would lose something, such as a command of several lines. */
@@ -67,7 +67,7 @@ function formLines(block: Block): string[] {
 /** Returns the line of the first mistake, or null if there is none or it concerns the whole file. */
 export function mistakeLine(source: string): number | null {
   try {
-    readMarkdownLesson(source, '');
+    readAttempts(source, '');
     return null;
   } catch (error) {
     if (error instanceof BadLesson) return error instanceof LessonMistake ? error.line : null;

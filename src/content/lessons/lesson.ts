@@ -27,6 +27,10 @@ export interface Lesson {
   setup?: readonly string[];
   lens?: LessonView;
   steps: readonly Step[];
+  /** Makes the lesson a scored test, which counts as done only with this percentage of its points. */
+  pass?: number;
+  /** The attempt that these steps were chosen for, counted from 0. Only a lesson with `pass`, `ask` or `vary` has it. */
+  attempt?: number;
   /** The Markdown of a user's lesson. The lesson has no steps while this has a mistake. */
   source?: string;
 }
@@ -89,13 +93,16 @@ export interface Hint {
 export interface Prediction {
   question: string;
   answers: readonly string[];
-  /** The index of the correct answer. */
-  right: number;
+  /** The index of the correct answer. With a list, the learner chooses all that apply. */
+  right: number | readonly number[];
   /** The explanation, shown when the step is done. */
   because: string;
   /** An explanation for each answer, shown in place of `because`. */
   feedback?: readonly string[];
 }
+
+/** The indexes of the correct answers, in ascending order. */
+export const rightAnswers = ({ right }: Prediction): readonly number[] => (typeof right === 'number' ? [right] : right);
 
 /** Part of a paragraph. */
 export type Piece = { kind: 'text' | 'code'; text: string } | { kind: 'move'; move: Move };

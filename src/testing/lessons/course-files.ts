@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Lesson } from '../../content/lessons/lesson.ts';
-import { readMarkdownLesson } from '../../content/lessons/markdown/read-markdown.ts';
+import { readAttempts, readMarkdownLesson } from '../../content/lessons/markdown/read-markdown.ts';
 import { outline } from '../../content/lessons/outline.ts';
 
 const COURSE = 'src/content/lessons/course';
@@ -12,6 +12,10 @@ export function courseFiles(language: string): Map<string, string> {
   return new Map(readdirSync(folder).map((name) => [basename(name, '.md'), readFileSync(join(folder, name), 'utf8')]));
 }
 
+/** The attempts that together have every question and every set of values. Most lessons have one. */
+export const lessonVariants: (source: string, id: string) => Lesson[] = readAttempts;
+
+/** The first attempt at each lesson, in the order of the course. */
 export function courseLessons(language = 'en'): Lesson[] {
   const files = courseFiles(language);
   return outline.flatMap(({ lessons }) => lessons.map((id) => readMarkdownLesson(files.get(id)!, id)));

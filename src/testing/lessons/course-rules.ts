@@ -57,12 +57,13 @@ function stepRules(step: Step): [boolean, string][] {
 }
 
 /** Returns everything of a lesson that is not language. It is equal in all translations. */
-export function mechanicsOf({ start, setup, lens, minutes, steps }: Lesson): unknown {
+export function mechanicsOf({ start, setup, lens, minutes, pass, steps }: Lesson): unknown {
   return {
     start: { ...start, title: '' },
     setup,
     lens,
     minutes,
+    pass,
     steps: steps.map(({ title: _, blocks = [], goals, hints, clues, predict, ...settings }) => ({
       ...settings,
       blocks: blocks.map(blockMechanics),

@@ -7,6 +7,7 @@ import { lessonScenario } from '../../scenarios/lesson-scenario.ts';
 import { scenarioNamed, scenarios } from '../../scenarios/scenarios.ts';
 import type { Lesson } from '../lesson.ts';
 import { MAX_LESSON, MAX_STEPS } from '../lesson-schema.ts';
+import { checkNoPlaceholder, isPlainQuestion, stepsAsked, valueSetCount, withValues } from './attempts.ts';
 import { BadLesson, LessonMistake } from './mistake.ts';
 import { fenceName, type Hosts, type Located, lineCount, locateTokens, readMoves } from './read-blocks.ts';
 import { readStep } from './read-step.ts';
@@ -19,8 +20,19 @@ const MAX_BODY = 200_000;
 
 export const FRONT_MATTER = /^(\s*---[ \t]*\n)([\s\S]*?\n)---[ \t]*(?:\n|$)/;
 
-/** Gives the lesson this `id`. Throws `BadLesson`, with the line of the mistake if it has one. */
-export function readMarkdownLesson(file: string, id: string): Lesson {
+/** Gives the lesson this `id`. Attempts count from 0. Throws `BadLesson`, with the line of the mistake if it has one. */
+export function readMarkdownLesson(file: string, id: string, attempt = 0): Lesson {
+  return readAttempt(file, id, attempt).lesson;
+}
+
+/** Reads the first attempts, which together have every question and every set of values. Throws `BadLesson`. */
+export function readAttempts(file: string, id: string): Lesson[] {
+  const { lesson, attempts } = readAttempt(file, id, 0);
+  return Array.from({ length: attempts }, (_, attempt) => (attempt ? readMarkdownLesson(file, id, attempt) : lesson));
+}
+
+/** `attempts` is how many it takes to meet every question and every set of values. */
+function readAttempt(file: string, id: string, attempt: number): { lesson: Lesson; attempts: number } {
   if (file.length > MAX_LESSON) throw new BadLesson(t`This lesson file is too large.`);
   const source = file.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
   const [head, opening = '', yaml = ''] = FRONT_MATTER.exec(source) ?? [];
@@ -29,21 +41,37 @@ export function readMarkdownLesson(file: string, id: string): Lesson {
   if (lineCount(source) > MAX_LINES || source.length - head.length > MAX_BODY)
     throw new BadLesson(t`This lesson file is too large.`);
   const front = readYaml(frontMatterSchema, yaml, lineCount(opening) + 1);
-  const { title, about, minutes, view, moment, images } = front;
+  const { title, about, minutes, view, moment, images, pass, ask, vary } = front;
   const start = startOf(front);
   const hosts: Hosts =
     moment !== undefined || source.includes('machine create') || source.includes('!machine-create')
       ? null
       : new Set(start.hosts.map(({ name }) => name));
 
-  const tokens = locateTokens(source.slice(head.length), lineCount(head) + 1);
+  if (vary) checkNoPlaceholder(head);
+  const written = source.slice(head.length);
+  const body = vary ? withValues(written, lineCount(head) + 1, vary, attempt) : written;
+  if (body.length > MAX_BODY) throw new BadLesson(t`This lesson file is too large.`);
+
+  const tokens = locateTokens(body, lineCount(head) + 1);
   const headings = tokens.flatMap(({ token }, index) => (token.type === 'heading' && token.depth === 2 ? [index] : []));
   if (headings.length === 0)
     throw new LessonMistake(lineCount(head) + 1, t`This lesson has no steps. Begin each step with “## Title”.`);
   if (headings.length > MAX_STEPS)
     throw new LessonMistake(tokens[headings[MAX_STEPS]!]!.line, t`A lesson can have at most ${MAX_STEPS} steps.`);
   const { setup, files } = readPreparation(tokens.slice(0, headings[0]), hosts);
-  return {
+  const steps = headings.map((at, index) =>
+    readStep(tokens[at] as Located<Tokens.Heading>, tokens.slice(at + 1, headings[index + 1]), hosts),
+  );
+  const questions = steps.filter(isPlainQuestion).length;
+  if (ask !== undefined && ask > questions)
+    throw new LessonMistake(
+      lineOfSetting(head, 'ask'),
+      t`“ask” is ${ask}, but the number of steps with a question and no goals is ${questions}.`,
+    );
+  if (pass !== undefined && !steps.some(({ predict, kind }) => predict || kind === 'challenge'))
+    throw new LessonMistake(lineOfSetting(head, 'pass'), t`“pass” needs a question or a challenge to give points for.`);
+  const lesson: Lesson = {
     id,
     title,
     about,
@@ -52,10 +80,15 @@ export function readMarkdownLesson(file: string, id: string): Lesson {
     ...(moment !== undefined && { moment }),
     ...(view && { lens: view }),
     ...(setup.length > 0 && { setup }),
-    steps: headings.map((at, index) =>
-      readStep(tokens[at] as Located<Tokens.Heading>, tokens.slice(at + 1, headings[index + 1]), hosts),
-    ),
+    ...(pass !== undefined && { pass }),
+    ...((pass ?? ask ?? vary) !== undefined && { attempt }),
+    steps: ask === undefined ? steps : stepsAsked(steps, ask, attempt),
   };
+  return { lesson, attempts: Math.max(valueSetCount(vary), ask === undefined ? 1 : Math.ceil(questions / ask)) };
+}
+
+function lineOfSetting(frontMatter: string, key: string): number {
+  return Math.max(1, frontMatter.split('\n').findIndex((line) => line.startsWith(`${key}:`)) + 1);
 }
 
 function startOf({ title, start, cluster, moment }: v.InferOutput<typeof frontMatterSchema>): Start {

@@ -25,11 +25,11 @@ const readers: Readonly<Record<string, Reader>> = {
   },
   predict({ token, line }) {
     const { question, answers } = readYaml(predictionSchema, token.text, line + 1);
-    const right = answers.findIndex((answer) => answer.right);
+    const rights = answers.flatMap((answer, index) => (answer.right ? [index] : []));
+    const right = rights.length === 1 ? rights[0]! : rights;
     const feedback = answers.map((answer) => answer.feedback);
-    return {
-      predict: { question, answers: answers.map(({ say }) => say), right, because: feedback[right]!, feedback },
-    };
+    const because = rights.map((index) => feedback[index]).join(' ');
+    return { predict: { question, answers: answers.map(({ say }) => say), right, because, feedback } };
   },
   run: (block, hosts) => ({ run: readMoves(block, hosts) }),
   solution: (block, hosts) => ({ solution: readMoves(block, hosts) }),

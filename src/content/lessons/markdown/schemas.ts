@@ -3,11 +3,12 @@ import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { maxMachines, scenarioNamed } from '../../scenarios/scenarios.ts';
 import { type LessonView, PANELS } from '../lesson.ts';
-import { checkSchema, list, MAX_LESSON, name, paragraph, text } from '../lesson-schema.ts';
+import { checkSchema, list, MAX_LESSON, MAX_STEPS, name, paragraph, text } from '../lesson-schema.ts';
 import { PAGE_PARTS } from '../page-parts.ts';
 
 const MAX_LIST = 40;
 const MAX_REPLICAS = 1000;
+const MAX_VALUES = 10;
 
 const between = (min: number, max: number) => v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 const port = between(1, 65_535);
@@ -55,6 +56,39 @@ const cluster = v.pipe(
   ),
 );
 
+/** YAML reads a text such as `3` as a number. */
+const textOrNumber = v.pipe(v.union([name, v.number()]), v.transform(String));
+
+const variedValue = v.pipe(
+  textOrNumber,
+  v.check(
+    (value) => !/[\r\n]/.test(value),
+    () => t`A value of “vary” must be on one line.`,
+  ),
+);
+
+const vary = v.pipe(
+  v.unknown(),
+  v.check(
+    (given) => !Array.isArray(given) && Object.keys(given ?? {}).length > 0,
+    () => t`“vary” needs names, each with a list of values.`,
+  ),
+  v.record(
+    v.pipe(
+      v.string(),
+      v.check(
+        (key) => /^[\w-]+$/.test(key),
+        () => t`A name in “vary” can contain only the letters a to z, digits, - and _.`,
+      ),
+    ),
+    list(variedValue, MAX_VALUES),
+  ),
+  v.check(
+    (lists) => Object.values(lists).every(({ length }, _, [first]) => length > 0 && length === first?.length),
+    () => t`All lists of “vary” must have the same number of values, and at least one.`,
+  ),
+);
+
 export const frontMatterSchema = v.strictObject({
   /** The format. It is optional, so that a file written by hand needs no version. */
   swarmscopeLesson: v.optional(
@@ -82,6 +116,9 @@ export const frontMatterSchema = v.strictObject({
   cluster: v.optional(cluster),
   moment: v.optional(text(MAX_LESSON)),
   images: v.optional(list(name, MAX_LIST)),
+  pass: v.optional(between(1, 100)),
+  ask: v.optional(between(1, MAX_STEPS)),
+  vary: v.optional(vary),
 });
 
 const pageParts = v.optional(list(v.picklist(PAGE_PARTS), PAGE_PARTS.length));
@@ -103,16 +140,13 @@ export const goalsSchema = list(v.strictObject({ say: name, check: checkSchema }
 /** A hint with `when` appears by itself. The others wait for the Hint button. */
 export const hintsSchema = list(v.strictObject({ say: paragraph, when: v.optional(checkSchema) }), MAX_LIST);
 
-/** YAML reads an answer such as `3` as a number. */
-const answer = v.pipe(v.union([name, v.number()]), v.transform(String));
-
 export const predictionSchema = v.strictObject({
   question: paragraph,
   answers: v.pipe(
-    list(v.strictObject({ say: answer, feedback: paragraph, right: v.optional(v.boolean(), false) }), 10),
+    list(v.strictObject({ say: textOrNumber, feedback: paragraph, right: v.optional(v.boolean(), false) }), 10),
     v.check(
-      (answers) => answers.length > 1 && answers.filter(({ right }) => right).length === 1,
-      () => t`A question needs at least two answers, and exactly one with “right: true”.`,
+      (answers) => answers.length > 1 && answers.some(({ right }) => right),
+      () => t`A question needs at least two answers, and at least one with “right: true”.`,
     ),
   ),
 });

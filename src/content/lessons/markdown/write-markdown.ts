@@ -2,7 +2,7 @@
 import { Document, isMap, visit } from 'yaml';
 import { writeFault } from '../../../protocol/fault-syntax.ts';
 import type { Text } from '../blocks.ts';
-import { blocksOf, type Lesson, type LessonView, type Prediction, type Step } from '../lesson.ts';
+import { blocksOf, type Lesson, type LessonView, type Prediction, rightAnswers, type Step } from '../lesson.ts';
 import type { Move } from '../move.ts';
 import { VIEWS } from './schemas.ts';
 
@@ -56,10 +56,12 @@ function joinButtons(parts: readonly string[]): string[] {
   return joined;
 }
 
-function question({ question, answers, right, because }: Prediction): object {
+function question(predict: Prediction): object {
+  const { question, answers, because } = predict;
+  const rights = rightAnswers(predict);
   return {
     question,
-    answers: answers.map((say, index) => ({ say, ...(index === right && { right: true }), feedback: because })),
+    answers: answers.map((say, index) => ({ say, ...(rights.includes(index) && { right: true }), feedback: because })),
   };
 }
 

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { CircleCheck, CircleX } from 'lucide-react';
 import { type JSX, useId } from 'react';
-import type { Prediction } from '../../../content/lessons/lesson.ts';
+import { type Prediction, rightAnswers } from '../../../content/lessons/lesson.ts';
 import { readInline } from '../../../content/lessons/markdown/read-inline.ts';
 import { answerWith } from './lesson-record.ts';
 import { awaitsAnswer, stepOf, useLesson, visitOf } from './lesson-store.ts';
@@ -25,7 +25,7 @@ export function Question({ predict }: { predict: Prediction }): JSX.Element {
         <InlineText text={predict.question} />
       </p>
       {[...predict.answers.entries()].map(([index, text]) => {
-        const [isChosen, isRight] = [index === answer, index === predict.right];
+        const [isChosen, isRight] = [index === answer, rightAnswers(predict).includes(index)];
         if (!isOpen && !isChosen && !(isJudged && isRight)) return null;
         const Icon = isRight ? CircleCheck : CircleX;
         const settled = isJudged && !isRight ? 'border-danger bg-danger-soft' : 'border-accent bg-accent-soft';
@@ -65,10 +65,10 @@ function Answer({ text }: { text: string }): JSX.Element {
 }
 
 export function AnswerFeedback({ predict, answer }: { predict: Prediction; answer: number | null }): JSX.Element {
-  const explanation = predict.feedback?.[answer ?? predict.right] ?? predict.because;
+  const explanation = (answer === null ? undefined : predict.feedback?.[answer]) ?? predict.because;
   return (
     <>
-      {answer !== null && <b>{answer === predict.right ? t`Correct.` : t`Not quite.`} </b>}
+      {answer !== null && <b>{rightAnswers(predict).includes(answer) ? t`Correct.` : t`Not quite.`} </b>}
       <InlineText text={explanation} />
     </>
   );

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { create } from 'zustand';
-import type { Lesson, Step } from '../../../content/lessons/lesson.ts';
+import { type Lesson, rightAnswers, type Step } from '../../../content/lessons/lesson.ts';
 import { readLesson, unreadableButton, writeLesson } from '../../../content/lessons/lesson-file.ts';
 import { readWithSource } from '../../../content/lessons/lesson-formats.ts';
 import { BadLesson } from '../../../content/lessons/markdown/mistake.ts';
@@ -122,7 +122,7 @@ export function tidied(lesson: Lesson): Lesson {
 function withoutEmptyExtras({ hints = [], predict, ...step }: Step): Step {
   const said = hints.filter(({ say }) => say.trim() !== '');
   const answers = predict?.answers.filter((answer) => answer.trim() !== '') ?? [];
-  const right = predict ? answers.indexOf(predict.answers[predict.right] ?? '') : -1;
+  const right = predict ? answers.indexOf(predict.answers[rightAnswers(predict)[0]!] ?? '') : -1;
   const isAsked = predict !== undefined && predict.question.trim() !== '' && answers.length > 1 && right >= 0;
   return {
     ...step,
