@@ -174,7 +174,7 @@ export class Cluster {
     const kernel = new Kernel(kernelState);
     if (decisions) kernel.steer(decisions);
     for (const { name } of start.hosts) state.machines.push(initialMachine(name, start.profile, kernel));
-    const registry = initialRegistry();
+    const registry = { ...initialRegistry(), ...(start.standIns && { standIns: start.standIns }) };
     for (const { runtime } of state.machines) runtime.registry = registry;
     for (const reference of (start.provisions?.images ?? []).flatMap((image) => parseReference(image) ?? []))
       for (const { runtime } of state.machines)

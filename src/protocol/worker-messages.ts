@@ -13,6 +13,7 @@ import type { Preview } from './preview.ts';
 import type { ReplayReport } from './replay.ts';
 import type { Snapshot, SnapshotDelta } from './snapshot.ts';
 import type { Start } from './start.ts';
+import type { Verdict } from './verdict.ts';
 
 /**
  * The switches of auto speed. It slows down for elections, scheduling decisions and watched packets, and skips idle
@@ -124,6 +125,8 @@ export type PageCall =
   | { call: 'make-fit'; task: string; machine: string }
   /** Runs the failure test on copies of the shown simulation. Time stands still meanwhile. */
   | { call: 'failure-test' }
+  /** Tries one of a lesson's checks on a copy of the shown simulation. */
+  | { call: 'try'; check: object }
   /** Repeats an experiment of the latest failure test in a branch of the cluster, and plays it. */
   | { call: 'watch-experiment'; id: string }
   /** Reads stack files or docker output. The running cluster does not change. */
@@ -186,6 +189,7 @@ export type PageCallResult =
   | { call: 'make-fit'; fit: Fit | null }
   /** The report is null if the test was cancelled. */
   | { call: 'failure-test'; report: FailureReport | null }
+  | { call: 'try'; verdict: Verdict }
   | { call: 'watch-experiment' }
   | { call: 'read-import'; plan: ImportPlan }
   | { call: 'edited-files'; files: Record<string, string> }

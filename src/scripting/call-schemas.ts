@@ -220,6 +220,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   events: { from: v.optional(finite), limit: v.optional(finite), object: v.optional(text) },
   'make-fit': { task: text, machine: text },
   'failure-test': {},
+  try: { check: v.looseObject({}) },
   'watch-experiment': { id: text },
   'read-import': importRequest,
   deploy: {

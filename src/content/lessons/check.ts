@@ -1,8 +1,8 @@
 /**
  * The conditions that a lesson can check, as data: on the cluster's state (a snapshot), on its history (the events
- * since the step began), and over time. `step-watch.ts` evaluates them.
+ * since the step began), over time, and on a copy of the cluster. `step-watch.ts` evaluates them.
  */
-import type { NodeView, TaskStateName } from '../../protocol/snapshot.ts';
+import type { NodeView, ServiceView, TaskStateName } from '../../protocol/snapshot.ts';
 
 /** An exact number, or a range. */
 export type Count = number | { min?: number; max?: number };
@@ -13,23 +13,29 @@ export type Check =
   | { not: Check }
   | StateCheck
   | HistoryCheck
-  | TimeCheck;
+  | TimeCheck
+  | TrialCheck;
 
 export type StateCheck =
   | {
       service: string;
       running?: Count;
       desired?: Count;
-      /** A prefix of the image name. */
+      /** The completed tasks of a job. */
+      completed?: Count;
+      /** A repository, or a repository and a tag. */
       image?: string;
-      mode?: 'replicated' | 'global';
+      mode?: ServiceView['mode'];
+      stack?: string;
       /** A published port. */
-      port?: number;
+      port?: Count;
       update?: string;
       /** A network that it is attached to. */
       network?: string;
       /** A volume or host path that it mounts. */
       mount?: string;
+      /** The path of a mount in the container. */
+      target?: string;
     }
   /** Tasks of a service: those wanted to run, unless `desired` says otherwise; `err` and `image`: a part of the text. */
   | {
@@ -96,6 +102,40 @@ export type TimeCheck =
   | { held: Check; seconds: number }
   /** It has held at some moment since the step began. */
   | { ever: Check };
+
+/** These are tried on a copy of the cluster, by `worker/lessons/trials.ts`. */
+export type TrialCheck =
+  /** Every running task of the service connects to that name and port. */
+  | { connects: string; to: string; port: number }
+  /** Both services run, and no task of the first reaches the second by name, task address or published port. */
+  | { isolated: string; from: string; port: number }
+  /** A GET request to this URL, from outside or `from` a task of a service. `by` is a service that it must reach. */
+  | { request: string; status?: Count; contains?: string; host?: string; by?: string; from?: string; times?: number }
+  /** A field of the Engine API's answer at this path. */
+  | { inspect: string; field: string; is?: Count | string | boolean; contains?: string; on?: string }
+  /** `then` holds once these actions have been played. Its history begins with them. */
+  | { after: readonly string[]; then: Check }
+  /** A file in this folder of a task is still there after the actions, or else after a crash of that task. */
+  | { keepsData: string; path: string; after?: readonly string[] }
+  | { failureTest: 'passes' };
+
+const TRIAL_FIELDS = ['connects', 'isolated', 'request', 'inspect', 'after', 'keepsData', 'failureTest'];
+
+export const isTrial = (check: Check): check is TrialCheck => TRIAL_FIELDS.some((field) => field in check);
+
+/** Returns the checks that a check combines or follows over time. */
+export function operandsOf(check: Check): readonly Check[] {
+  if ('all' in check) return check.all;
+  if ('any' in check) return check.any;
+  if ('not' in check) return [check.not];
+  if ('ever' in check) return [check.ever];
+  return 'held' in check ? [check.held] : [];
+}
+
+export function leavesOf(check: Check): Check[] {
+  const operands = operandsOf(check);
+  return operands.length > 0 ? operands.flatMap(leavesOf) : [check];
+}
 
 /** Returns true if the check asks that something does not happen, so that it holds from the start and can only break. */
 export function isInvariant(check: Check): boolean {

@@ -4,6 +4,7 @@
  */
 import * as v from 'valibot';
 import type { Check } from './check.ts';
+import { isMove } from './move.ts';
 
 /** The most characters in a file. The saved session that a lesson starts from takes most of them. */
 export const MAX_LESSON = 2_000_000;
@@ -36,13 +37,31 @@ const plainWords = v.pipe(
   v.check((words) => words.split('(').length - 1 <= MAX_CHOICES),
 );
 
+const MAX_REQUESTS = 30;
+const upTo = (max: number) => v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(max));
+const port = upTo(65_535);
+const url = v.pipe(name, v.regex(/^https?:\/\//), v.url());
+const actions = list(v.pipe(v.string(), v.check(isMove)), MAX_OPERANDS);
+
 const form = (required: v.ObjectEntries, optional: v.ObjectEntries = {}) =>
   v.strictObject({ ...required, ...v.partial(v.object(optional)).entries });
 
 const simpleChecks = [
   form(
     { service: name },
-    { running: count, desired: count, image: name, mode: name, port: number, update: name, network: name, mount: name },
+    {
+      running: count,
+      desired: count,
+      completed: count,
+      image: name,
+      mode: name,
+      stack: name,
+      port: count,
+      update: name,
+      network: name,
+      mount: name,
+      target: name,
+    },
   ),
   form({ tasks: name, count }, { on: name, state: name, desired: name, err: name, image: name }),
   form({ spread: name, machines: count }),
@@ -66,6 +85,18 @@ const simpleChecks = [
   form({ printed: name }, { on: name }),
   form({ failedRequests: count }),
   form({ available: name, atLeast: number }),
+  form({ connects: name, to: name, port }),
+  form({ isolated: name, from: name, port }),
+  form(
+    { request: url },
+    { status: count, contains: name, host: name, by: name, from: name, times: upTo(MAX_REQUESTS) },
+  ),
+  form(
+    { inspect: v.pipe(name, v.startsWith('/')), field: name },
+    { is: v.union([count, name, v.boolean()]), contains: name, on: name },
+  ),
+  form({ keepsData: name, path: v.pipe(name, v.startsWith('/')) }, { after: actions }),
+  form({ failureTest: v.literal('passes') }),
 ];
 
 /** Returns the schema of a check in which others may be nested `depth` levels deep. */
@@ -78,6 +109,8 @@ function nestedCheck(depth: number): v.GenericSchema {
     form({ any: list(inner, MAX_OPERANDS) }),
     form({ not: inner }),
     form({ ever: inner }),
+    // biome-ignore lint/suspicious/noThenProperty: it is a field of the file format, and never a function
+    form({ after: actions, then: inner }),
     form({ held: inner, seconds: number }),
   ]);
 }

@@ -2,7 +2,7 @@
 
 import { readFault } from '../../protocol/fault-syntax.ts';
 import type { Fault } from '../../protocol/faults.ts';
-import type { Snapshot } from '../../protocol/snapshot.ts';
+import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import { faultLabel } from './fault-text.ts';
 
 /** Placeholders for the swarm's join tokens, which are filled in when the command runs. */
@@ -27,7 +27,7 @@ export function moveOf(text: string): Move {
     const fault = readFault(text.slice(1));
     return { kind: 'fault', fault, words: faultLabel(fault) };
   }
-  const command = /^([\w-]+|\{\{(?:leader|follower)\}\}): (.+)$/s.exec(text);
+  const command = /^([\w-]+|\{\{(?:leader|follower|host:[\w.-]+)\}\}): (.+)$/s.exec(text);
   if (!command) throw new Error(`not an action: ${text}`);
   return { kind: 'command', host: command[1]!, command: command[2]! };
 }
@@ -47,10 +47,18 @@ export function isMove(text: string): boolean {
 /**
  * Replaces `{{leader}}` and `{{follower}}` with the hosts that have those roles in the snapshot, because a lesson
  * cannot know who wins an election. Without a leader, the manager with the lowest number that is on stands in for it.
+ * `{{host:SERVICE}}` becomes a host that runs a task of the service.
  */
-export function withRoles(move: Move, { quorum, machines }: Snapshot): Move {
+export function withRoles(move: Move, { quorum, machines, tasks }: Snapshot): Move {
   const managers = machines.filter(({ role, power }) => role === 'manager' && power).map(({ name }) => name);
   const leader = quorum?.leader ?? managers[0];
-  const roles: Record<string, string | undefined> = { leader, follower: managers.find((name) => name !== leader) };
-  return JSON.parse(JSON.stringify(move).replace(/\{\{(leader|follower)\}\}/g, (mark, role) => roles[role] ?? mark));
+  const hostOf = (role: string): string | null | undefined => {
+    if (role === 'leader') return leader;
+    if (role === 'follower') return managers.find((name) => name !== leader);
+    const runs = ({ serviceName, state, desiredState }: TaskView): boolean =>
+      `host:${serviceName}` === role && state === 'running' && desiredState === 'running';
+    return tasks.find(runs)?.machine;
+  };
+  const placeholders = /\{\{(leader|follower|host:[\w.-]+)\}\}/g;
+  return JSON.parse(JSON.stringify(move).replace(placeholders, (mark, role) => hostOf(role) ?? mark));
 }

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Check } from './check.ts';
 import type { Goal } from './lesson.ts';
-import { stateHolds } from './step-watch.ts';
+import { stateVerdict } from './state-checks.ts';
 
 /** `commands` are those that were run since the step began. */
 export function proposeGoals(before: Snapshot, now: Snapshot, commands: readonly string[]): Goal[] {
@@ -34,7 +34,7 @@ function ofService(service: ServiceView, before: Snapshot): Goal[] {
   if (was && was.image !== image)
     goals.push({ say: t`${name} uses the image ${image}`, check: { service: name, image } });
   // A count that held before is not a goal: the tasks have only moved or been replaced.
-  return goals.filter(({ check }) => !stateHolds(check as Parameters<typeof stateHolds>[0], before));
+  return goals.filter(({ check }) => !stateVerdict(check as Parameters<typeof stateVerdict>[0], before).holds);
 }
 
 function ofSwarm(before: Snapshot, now: Snapshot): Goal[] {

@@ -3,7 +3,7 @@
  * step that needs it, and stays. A step needs what its text names, what its actions and goals are about, and the controls
  * for whatever the learner must do without a button.
  */
-import type { Check } from './check.ts';
+import { type Check, leavesOf } from './check.ts';
 import { buttonsOf, type Lesson, type Step } from './lesson.ts';
 import { type Move, moveOf } from './move.ts';
 import { hasKnownLanguage, namedParts } from './named-parts.ts';
@@ -110,14 +110,6 @@ function moveControls(move: Move): PagePart[] {
   }
 }
 
-function leavesOf(check: Check): Check[] {
-  if ('all' in check) return check.all.flatMap(leavesOf);
-  if ('any' in check) return check.any.flatMap(leavesOf);
-  if ('not' in check) return leavesOf(check.not);
-  if ('ever' in check) return leavesOf(check.ever);
-  return 'held' in check ? leavesOf(check.held) : [check];
-}
-
 const hasAny = (check: Check, ...fields: string[]): boolean => fields.some((field) => field in check);
 const isEvent = (check: Check, kinds: RegExp): boolean => 'happened' in check && kinds.test(check.happened);
 
@@ -128,7 +120,10 @@ function checkLayers(check: Check): PagePart[] {
       hasAny(check, 'node', 'nodes', 'leader', 'managers', 'swarm') || isEvent(check, /^(raft|node)/),
       'managers',
     ),
-    ...when(hasAny(check, 'overlay', 'network', 'port', 'ports', 'mtu', 'answerers', 'failedRequests'), 'network'),
+    ...when(
+      hasAny(check, 'overlay', 'network', 'port', 'ports', 'mtu', 'answerers', 'failedRequests', 'request'),
+      'network',
+    ),
     ...when(isEvent(check, /^(packet|net|dns|gossip)/), 'network'),
   ];
 }

@@ -2,26 +2,46 @@
  * Evaluates the goals of one step as snapshots and events arrive. The page and the tests share this code. It keeps the
  * state of checks that span time, so going back in time needs a new watch.
  */
+import { plural, t } from '@lingui/core/macro';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { type Check, fits, type HistoryCheck, type StateCheck, type TimeCheck } from './check.ts';
+import type { Verdict } from '../../protocol/verdict.ts';
+import {
+  type Check,
+  fits,
+  type HistoryCheck,
+  isTrial,
+  operandsOf,
+  type StateCheck,
+  type TimeCheck,
+  type TrialCheck,
+} from './check.ts';
 import type { Step } from './lesson.ts';
+import { stateVerdict } from './state-checks.ts';
+import { type RunTrial, TrialSchedule } from './trial-schedule.ts';
 
 export interface StepState {
   /** Whether each goal is met. */
   goals: readonly boolean[];
   /** Whether each goal has become unreachable without going back in time. */
   broken: readonly boolean[];
+  /** The sentence on what each unmet goal has found, which may be empty. */
+  seen?: readonly string[];
   /** The requests of the background clients that have failed in this step, if a check counts them. */
   failedRequests: number;
   done: boolean;
   hint: string | null;
 }
 
+/** Null: it depends on a trial that has yet to run. */
+type Outcome = Verdict | null;
+
+const silent = (holds: boolean): Verdict => ({ holds, saw: '' });
+
 type Memory =
   | { kind: 'events'; count: number; seen: Set<string> }
   | { kind: 'available'; running: Set<string>; broken: boolean }
-  | { kind: 'printed'; tails: Map<string, string>; was: boolean }
+  | { kind: 'printed'; tails: Map<string, string>; spelledOn: Set<string>; was: boolean }
   | { kind: 'failures'; counted: number; count: number; missedChange: boolean }
   | { kind: 'held'; since: Micros | null }
   | { kind: 'ever'; was: boolean };
@@ -35,6 +55,8 @@ export class StepWatch {
   readonly #memories = new Map<Check, Memory>();
   /** The step began after this event. */
   readonly since: EventId;
+  readonly #trials: TrialSchedule;
+  #hasTrials = false;
   #snapshot: Snapshot;
   #state: StepState;
 
@@ -42,8 +64,9 @@ export class StepWatch {
     this.#step = step;
     this.since = snapshot.eventCount;
     this.#snapshot = snapshot;
+    this.#trials = new TrialSchedule(snapshot.now);
     for (const check of this.#checks()) this.#remember(check);
-    for (const [check, memory] of this.#memories) if (memory.kind === 'held') this.#keep(check, memory);
+    for (const [check, memory] of this.#memories) this.#keep(check, memory);
     this.#state = this.#look();
   }
 
@@ -62,7 +85,13 @@ export class StepWatch {
 
   /** Records a command line that was run on a host. */
   noteCommand(host: string, command: string): void {
+    this.#trials.noteAction(this.#snapshot.now);
     for (const [check, memory] of this.#memories) {
+      if (memory.kind === 'printed' && 'printed' in check) {
+        memory.tails.delete(host);
+        if (writesText(command, check.printed)) memory.spelledOn.add(host);
+        else memory.spelledOn.delete(host);
+      }
       if (memory.kind !== 'events' || !('typed' in check)) continue;
       const isIt = new RegExp(check.typed.replaceAll(' ', '\\s+')).test(command);
       if (isIt && (check.on === undefined || check.on === host)) memory.count++;
@@ -74,11 +103,46 @@ export class StepWatch {
   noteOutput(host: string, output: string): void {
     for (const [check, memory] of this.#memories) {
       if (memory.kind !== 'printed' || !('printed' in check) || (check.on ?? host) !== host) continue;
+      if (memory.spelledOn.has(host)) continue;
       const seen = (memory.tails.get(host) ?? '') + output.replace(ESCAPES, '');
       memory.was ||= seen.replace(/\s+/g, ' ').includes(check.printed);
       memory.tails.set(host, seen.slice(-OUTPUT_TAIL));
     }
     this.#state = this.#look();
+  }
+
+  /** Records that a file has changed, or may have, which a trial with commands can depend on. */
+  noteEdit(): void {
+    this.#trials.noteAction(this.#snapshot.now);
+    this.#state = this.#look();
+  }
+
+  get hasDueTrial(): boolean {
+    return this.#dueTrial(new Set()) !== undefined;
+  }
+
+  /** Runs each trial that is due at most once. A trial is needed only if the checks before it in an `all` hold. */
+  async runTrials(runTrial: RunTrial): Promise<StepState> {
+    const tried = new Set<TrialCheck>();
+    for (let check = this.#dueTrial(tried); check; check = this.#dueTrial(tried)) {
+      tried.add(check);
+      await this.#trials.run(check, this.#snapshot.now, runTrial);
+    }
+    return tried.size > 0 ? this.observe(this.#snapshot, []) : this.#state;
+  }
+
+  #dueTrial(tried: ReadonlySet<TrialCheck>): TrialCheck | undefined {
+    const needed = (check: Check): TrialCheck[] => {
+      if (isTrial(check)) return [check];
+      if ('ever' in check && this.#holds(check)) return [];
+      const operands = operandsOf(check);
+      const last = operands.findIndex((part) => 'all' in check && !this.#holds(part));
+      return operands.slice(0, last < 0 ? undefined : last + 1).flatMap(needed);
+    };
+    if (!this.#hasTrials) return undefined;
+    return [...this.#checks()]
+      .flatMap(needed)
+      .find((one) => !tried.has(one) && this.#trials.isDue(one, this.#snapshot.now));
   }
 
   *#checks(): Iterable<Check> {
@@ -88,10 +152,13 @@ export class StepWatch {
 
   #look(): StepState {
     const { goals = [], hints = [] } = this.#step;
-    const held = goals.map(({ check }) => this.#holds(check));
-    const done = held.every((is) => is);
+    const outcomes = goals.map(({ check }) => this.#evaluate(check));
+    // A goal whose trial is pending keeps its look, so that it does not flicker with every command.
+    const before: Partial<StepState> = this.#state ?? {};
+    const done = outcomes.every((outcome) => outcome?.holds);
     return {
-      goals: held,
+      goals: outcomes.map((outcome, index) => outcome?.holds ?? before.goals?.[index] ?? false),
+      seen: outcomes.map((outcome, index) => (outcome?.holds ? '' : (outcome?.saw ?? before.seen?.[index] ?? ''))),
       broken: goals.map(({ check }) => this.#isBroken(check)),
       failedRequests: [...this.#memories.values()].find((memory) => memory.kind === 'failures')?.count ?? 0,
       done,
@@ -100,12 +167,12 @@ export class StepWatch {
   }
 
   #remember(check: Check): void {
-    if ('all' in check || 'any' in check)
-      for (const part of 'all' in check ? check.all : check.any) this.#remember(part);
-    else if ('not' in check) this.#remember(check.not);
+    for (const part of operandsOf(check)) this.#remember(part);
+    if (isTrial(check)) this.#hasTrials = true;
     else if ('happened' in check || 'asked' in check || 'answerers' in check || 'typed' in check)
       this.#memories.set(check, { kind: 'events', count: 0, seen: new Set() });
-    else if ('printed' in check) this.#memories.set(check, { kind: 'printed', tails: new Map(), was: false });
+    else if ('printed' in check)
+      this.#memories.set(check, { kind: 'printed', tails: new Map(), spelledOn: new Set(), was: false });
     else if ('failedRequests' in check)
       this.#memories.set(check, {
         kind: 'failures',
@@ -116,16 +183,12 @@ export class StepWatch {
     else if ('available' in check) {
       const running = this.#snapshot.tasks.filter((task) => task.serviceName === check.available && isUp(task.state));
       this.#memories.set(check, { kind: 'available', running: new Set(running.map(({ id }) => id)), broken: false });
-    } else if ('held' in check) {
-      this.#remember(check.held);
-      this.#memories.set(check, { kind: 'held', since: null });
-    } else if ('ever' in check) {
-      this.#remember(check.ever);
-      this.#memories.set(check, { kind: 'ever', was: false });
-    }
+    } else if ('held' in check) this.#memories.set(check, { kind: 'held', since: null });
+    else if ('ever' in check) this.#memories.set(check, { kind: 'ever', was: false });
   }
 
   #note(event: TraceEvent): void {
+    this.#trials.noteEvent(event);
     for (const [check, memory] of this.#memories) {
       if (memory.kind === 'events') noteEvent(check as HistoryCheck, memory, event, this.#snapshot);
       else if (memory.kind === 'available') noteTask(check as AvailableCheck, memory, event);
@@ -136,9 +199,15 @@ export class StepWatch {
   }
 
   #keep(check: Check, memory: Memory): void {
-    if (memory.kind === 'held' && 'held' in check)
-      memory.since = this.#holds(check.held) ? (memory.since ?? this.#snapshot.now) : null;
-    else if (memory.kind === 'ever' && 'ever' in check) memory.was ||= this.#holds(check.ever);
+    if (memory.kind === 'held' && 'held' in check) {
+      const outcome = this.#evaluate(check.held);
+      if (outcome) memory.since = outcome.holds ? (memory.since ?? this.#snapshot.now) : null;
+    } else if (memory.kind === 'available' && 'available' in check) {
+      // The tasks of a removed service report nothing more. Without a manager, a snapshot lists no services either.
+      const { services, quorum } = this.#snapshot;
+      const isRemoved = Boolean(quorum?.leader) && !services.some(({ name }) => name === check.available);
+      memory.broken ||= isRemoved && memory.running.size > 0 && check.atLeast > 0;
+    } else if (memory.kind === 'ever' && 'ever' in check) memory.was ||= this.#holds(check.ever);
     else if (memory.kind === 'failures') {
       // The clients' counter starts again when their rate changes.
       const counted = clientFailures(this.#snapshot);
@@ -148,28 +217,50 @@ export class StepWatch {
   }
 
   #holds(check: Check): boolean {
-    if ('all' in check) return check.all.every((part) => this.#holds(part));
-    if ('any' in check) return check.any.some((part) => this.#holds(part));
-    if ('not' in check) return !this.#holds(check.not);
+    return this.#evaluate(check)?.holds === true;
+  }
+
+  #evaluate(check: Check): Outcome {
+    if ('all' in check) {
+      let outcome: Outcome = silent(true);
+      for (const part of check.all) if (outcome?.holds) outcome = this.#evaluate(part);
+      return outcome;
+    }
+    if ('any' in check) {
+      const outcomes = check.any.map((part) => this.#evaluate(part));
+      return outcomes.find((one) => one?.holds) ?? (outcomes.includes(null) ? null : (outcomes[0] ?? silent(false)));
+    }
+    if ('not' in check) {
+      const outcome = this.#evaluate(check.not);
+      return outcome && { ...outcome, holds: !outcome.holds };
+    }
+    if (isTrial(check)) return this.#trials.verdictOf(check);
     const memory = this.#memories.get(check);
-    if (!memory) return stateHolds(check as StateCheck, this.#snapshot);
+    return memory ? this.#recall(check, memory) : stateVerdict(check as StateCheck, this.#snapshot);
+  }
+
+  #recall(check: Check, memory: Memory): Outcome {
     switch (memory.kind) {
       case 'events':
         return 'answerers' in check
-          ? fits(check.answerers, memory.seen.size)
-          : fits(('times' in check ? check.times : undefined) ?? { min: 1 }, memory.count);
+          ? answerersVerdict(check, memory.seen.size)
+          : silent(fits(('times' in check ? check.times : undefined) ?? { min: 1 }, memory.count));
       case 'available':
-        return !memory.broken;
-      case 'held':
-        return memory.since !== null && this.#snapshot.now - memory.since >= (check as HeldCheck).seconds * 1e6;
-      case 'failures': {
-        const isMeasured = areClientsRunning(this.#snapshot) && !memory.missedChange;
-        const failures = check as FailuresCheck;
-        return fits(failures.failedRequests, memory.count) && (isMeasured || failureLimit(failures) === undefined);
+        return availableVerdict(check as AvailableCheck, memory.broken);
+      case 'held': {
+        const { held, seconds } = check as HeldCheck;
+        const outcome = this.#evaluate(held);
+        if (!outcome?.holds) return outcome;
+        const holds = memory.since !== null && this.#snapshot.now - memory.since >= seconds * 1e6;
+        return { holds, saw: holds ? outcome.saw : t`This is true now, and has to stay true for ${seconds} s.` };
       }
+      case 'failures':
+        return failuresVerdict(check as FailuresCheck, memory, this.#snapshot);
       case 'printed':
+        if (memory.was || memory.spelledOn.size === 0) return silent(memory.was);
+        return { holds: false, saw: t`Text that you type yourself does not count.` };
       case 'ever':
-        return memory.was;
+        return memory.was ? silent(true) : this.#evaluate(operandsOf(check)[0]!);
     }
   }
 
@@ -190,11 +281,54 @@ type FailuresCheck = Extract<TimeCheck, { failedRequests: unknown }>;
 
 const clientFailures = ({ network }: Snapshot): number => network?.loads.find(({ ambient }) => ambient)?.failed ?? 0;
 
-const areClientsRunning = ({ network }: Snapshot): boolean =>
-  network?.loads.some(({ ambient, running }) => ambient && running) ?? false;
+/** Without a published port, the clients have nowhere to send their requests. */
+const areClientsRunning = ({ network, services }: Snapshot): boolean =>
+  (network?.loads.some(({ ambient, running }) => ambient && running) ?? false) &&
+  (services.length === 0 || services.some(({ ports }) => ports.length > 0));
 
 const failureLimit = ({ failedRequests: allowed }: FailuresCheck): number | undefined =>
   typeof allowed === 'number' ? allowed : allowed.max;
+
+function failuresVerdict(
+  check: FailuresCheck,
+  { count, missedChange }: Extract<Memory, { kind: 'failures' }>,
+  snapshot: Snapshot,
+): Verdict {
+  const saw = plural(count, { one: '# request has failed.', other: '# requests have failed.' });
+  if (!fits(check.failedRequests, count)) return { holds: false, saw };
+  if (failureLimit(check) === undefined) return { holds: true, saw };
+  if (!areClientsRunning(snapshot)) return { holds: false, saw: t`The clients are not sending requests.` };
+  return { holds: !missedChange, saw: missedChange ? t`Tasks changed while the clients sent no requests.` : saw };
+}
+
+function answerersVerdict({ answerers, of }: Extract<HistoryCheck, { answerers: unknown }>, count: number): Verdict {
+  const saw =
+    of === undefined
+      ? plural(count, {
+          one: '# container has answered without an error.',
+          other: '# containers have answered without an error.',
+        })
+      : plural(count, {
+          one: `# task of ${of} has answered without an error.`,
+          other: `# tasks of ${of} have answered without an error.`,
+        });
+  return { holds: fits(answerers, count), saw };
+}
+
+function availableVerdict({ available: name, atLeast }: AvailableCheck, isBroken: boolean): Verdict {
+  if (!isBroken) return silent(true);
+  const saw = plural(atLeast, {
+    one: `For a moment, no task of ${name} was running.`,
+    other: `For a moment, fewer than # tasks of ${name} were running.`,
+  });
+  return { holds: false, saw };
+}
+
+/** Returns true if the command could print the text by itself, as opposed to searching for it. */
+function writesText(command: string, text: string): boolean {
+  const plain = (words: string): string => words.replace(/["'\\]/g, '').replace(/\s+/g, ' ');
+  return plain(command.replace(/\|\s*grep [^|;&]*/g, '')).includes(plain(text));
+}
 
 const isUp = (state: string): boolean => state === 'running';
 
@@ -206,8 +340,8 @@ function noteEvent(
 ): void {
   const { kind, machine, data } = event;
   if ('answerers' in check) {
-    if (kind === 'packet.answered' && (check.of === undefined || serviceOf(data.by, snapshot) === check.of))
-      memory.seen.add(data.by);
+    if (kind !== 'packet.answered' || data.status >= 500) return;
+    if (check.of === undefined || serviceOf(data.by, snapshot) === check.of) memory.seen.add(data.by);
     return;
   }
   if ('typed' in check || 'printed' in check || (check.on !== undefined && check.on !== machine)) return;
@@ -234,104 +368,4 @@ function noteTask(check: AvailableCheck, memory: Extract<Memory, { kind: 'availa
   if (isUp(String(event.data.state))) memory.running.add(id);
   else memory.running.delete(id);
   if (memory.running.size < check.atLeast) memory.broken = true;
-}
-
-/** Returns true if the check holds in this snapshot. */
-export function stateHolds(check: StateCheck, snapshot: Snapshot): boolean {
-  if ('service' in check) return serviceMatches(check, snapshot);
-  if ('tasks' in check) return fits(check.count, tasksOf(check, snapshot).length);
-  if ('spread' in check) {
-    const running = snapshot.tasks.filter(
-      (task) => task.serviceName === check.spread && isUp(task.state) && isWanted(task),
-    );
-    return fits(check.machines, new Set(running.map(({ machine }) => machine)).size);
-  }
-  if ('node' in check) return nodeMatches(check, snapshot);
-  if ('nodes' in check) {
-    const { role, state } = check;
-    const nodes = snapshot.nodes.filter((node) => fitsWord(role, node.role) && fitsWord(state, node.state));
-    return fits(check.nodes, nodes.length);
-  }
-  if ('machine' in check) return machineMatches(check, snapshot);
-  if ('leader' in check) {
-    const leader = snapshot.quorum?.leader ?? null;
-    if (check.leader === 'nobody') return leader === null;
-    return check.leader === 'somebody' ? leader !== null : leader === check.leader;
-  }
-  if ('managers' in check) return fits(check.managers, snapshot.quorum?.members.length ?? 0);
-  if ('volume' in check) {
-    const { on, volume, empty } = check;
-    return snapshot.machines.some(
-      (machine) =>
-        fitsWord(on, machine.name) &&
-        machine.volumes?.some((each) => each.name === volume && (empty === undefined || each.empty === empty)),
-    );
-  }
-  const present =
-    snapshot.network?.overlays.filter(
-      ({ name, encrypted }) => name === check.overlay && encrypted === (check.encrypted ?? encrypted),
-    ) ?? [];
-  return fits(check.machines, present.length);
-}
-
-const fitsWord = (wanted: string | undefined, is: string): boolean => wanted === undefined || wanted === is;
-const isWanted = ({ desiredState }: { desiredState: string }): boolean =>
-  desiredState === 'running' || desiredState === 'ready';
-
-function serviceMatches(
-  check: Extract<StateCheck, { service: string }>,
-  { services, networks = [] }: Snapshot,
-): boolean {
-  const service = services.find(({ name }) => name === check.service);
-  if (!service) return check.desired === 0 && check.running === undefined;
-  return (
-    fits(check.running, service.running) &&
-    fits(check.desired, service.desired) &&
-    (check.image === undefined || service.image.startsWith(check.image)) &&
-    fitsWord(check.mode, service.mode) &&
-    (check.port === undefined || service.ports.some(({ published }) => published === check.port)) &&
-    (check.network === undefined ||
-      networks.some(({ id, name }) => name === check.network && service.networks?.some((one) => one.id === id))) &&
-    (check.mount === undefined || (service.mounts ?? []).some(({ source }) => source === check.mount)) &&
-    (check.update === undefined || service.updateStatus?.state === check.update)
-  );
-}
-
-function tasksOf(check: Extract<StateCheck, { tasks: string }>, { tasks }: Snapshot) {
-  return tasks.filter(
-    (task) =>
-      task.serviceName === check.tasks &&
-      (check.on === undefined || task.machine === check.on) &&
-      fitsWord(check.state, task.state) &&
-      (check.desired === undefined ? isWanted(task) || check.err !== undefined : task.desiredState === check.desired) &&
-      (check.err === undefined || task.err.includes(check.err)) &&
-      (check.image === undefined || task.image.includes(check.image)),
-  );
-}
-
-function nodeMatches(check: Extract<StateCheck, { node: string }>, { nodes }: Snapshot): boolean {
-  return nodes.some(
-    (node) =>
-      node.machine === check.node &&
-      fitsWord(check.role, node.role) &&
-      fitsWord(check.state, node.state) &&
-      fitsWord(check.availability, node.availability) &&
-      (check.label === undefined || node.labels[check.label[0]] === check.label[1]) &&
-      (check.reachability === undefined || node.manager?.reachability === check.reachability),
-  );
-}
-
-function machineMatches(check: Extract<StateCheck, { machine: string }>, { machines }: Snapshot): boolean {
-  const machine = machines.find(({ name }) => name === check.machine);
-  if (!machine) return false;
-  const { container } = check;
-  return (
-    (check.power === undefined || machine.power === check.power) &&
-    (check.cable === undefined || machine.cable === check.cable) &&
-    fitsWord(check.swarm, machine.swarm) &&
-    (check.ports === undefined || machine.closedPorts.length === 0) &&
-    fits(check.mtu, machine.mtu ?? 1500) &&
-    (container === undefined ||
-      machine.containers.some(({ name, state }) => state === 'running' && name.startsWith(container)))
-  );
 }

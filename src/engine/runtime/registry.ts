@@ -63,6 +63,8 @@ export interface Registry {
   manifests: Record<string, Image>;
   /** Names that were tagged locally on some machine. Other machines cannot pull them until they are pushed. */
   own: Record<string, true>;
+  /** The only images outside the catalogue that are published. A name without a tag has all tags. Absent: any. */
+  standIns?: readonly string[];
   /** Tasks that failed in the swarm that this one is a copy of, with the behaviour labels that make them fail here. */
   failing?: readonly { task: TaskSpec; labels: Readonly<Record<string, string>> }[];
 }
@@ -88,16 +90,27 @@ export function findInRegistry(library: ImageLibrary, registry: Registry, refere
   if (pushed) return { ...pushed, tags: [name], isTagged: digest === null };
   // A service that was pinned before the name became someone's own keeps its image.
   const isOwn = Object.hasOwn(registry.own, name) && digest !== digestOf(reference);
-  return library.isPublished(reference) && !isOwn && !CLUSTER_REGISTRY.test(repository)
-    ? imageOf(library, reference)
-    : null;
+  const isPublished = library.isPublished(reference) && isOffered(library, registry, repository, reference.tag);
+  return isPublished && !isOwn && !CLUSTER_REGISTRY.test(repository) ? imageOf(library, reference) : null;
+}
+
+/** Returns false if the scenario rules out a stand-in for this repository, or for this tag of it. */
+function isOffered(library: ImageLibrary, { standIns }: Registry, repository: string, tag?: string): boolean {
+  if (!standIns || library.isWellKnown(repository)) return true;
+  return standIns.some((name) => {
+    const listed = parseImageReference(name);
+    return (
+      listed && familiarRepository(listed) === repository && (listed.tag === null || listed.tag === (tag ?? listed.tag))
+    );
+  });
 }
 
 /** Returns false if a registry says that there is no such repository, rather than no such tag. */
-export function hasRepository(library: ImageLibrary, { own, pushed }: Registry, repository: string): boolean {
+export function hasRepository(library: ImageLibrary, registry: Registry, repository: string): boolean {
+  const { own, pushed } = registry;
   const isIn = (names: object): boolean => Object.keys(names).some((name) => name.startsWith(`${repository}:`));
   if (isIn(pushed) || CLUSTER_REGISTRY.test(repository)) return true;
-  return library.isPublished({ repository, tag: 'latest' }) && !isIn(own);
+  return library.isPublished({ repository, tag: 'latest' }) && isOffered(library, registry, repository) && !isIn(own);
 }
 
 /** Returns the short IDs of an image's layers. */

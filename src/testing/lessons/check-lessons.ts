@@ -1,5 +1,6 @@
 /**
- * `npm run lesson -- [--print] FILE.md ...`: parses lessons and plays them three ways. `--print` shows the commands' output.
+ * `npm run lesson -- [--print] FILE.md ...`: parses lessons and plays them three ways, and with their wrong solutions.
+ * `--print` shows the commands' output and the feedback.
  * A lesson of the course is also checked for its shape, and a translation against the English file.
  */
 import { readFileSync } from 'node:fs';
@@ -9,7 +10,7 @@ import type { Lesson } from '../../content/lessons/lesson.ts';
 import { BadLesson } from '../../content/lessons/markdown/mistake.ts';
 import { readMarkdownLesson } from '../../content/lessons/markdown/read-markdown.ts';
 import { mechanicsOf, shapeProblems, wordCount } from './course-rules.ts';
-import { solve } from './solve.ts';
+import { solve, tryWrongSolutions } from './solve.ts';
 
 const { values, positionals } = parseArgs({ allowPositionals: true, options: { print: { type: 'boolean' } } });
 if (positionals.length === 0) {
@@ -41,9 +42,9 @@ async function problemsOf(path: string): Promise<string[]> {
     return translationProblems(lesson, read(resolve(path, '../../en', basename(path))));
   console.log(`${lesson.id}: ${lesson.steps.length} steps, ${wordCount(lesson)} words`);
   const problems = language ? shapeProblems(lesson) : [];
-  for (const way of ['solution', 'alternative', 'slow'] as const) {
-    const { problem, log } = await solve(lesson, way);
-    if (values.print && way === 'solution') console.log(log.join('\n'));
+  for (const way of ['solution', 'alternative', 'slow', 'wrong'] as const) {
+    const { problem, log } = await (way === 'wrong' ? tryWrongSolutions(lesson) : solve(lesson, way));
+    if (values.print && (way === 'solution' || way === 'wrong')) console.log(log.join('\n'));
     if (problem !== null) return [...problems, `(${way}) ${problem}\n${log.slice(-25).join('\n')}`];
   }
   return problems;

@@ -4,7 +4,7 @@ import { MERGED_LESSONS } from '../../content/lessons/outline.ts';
 import { languages } from '../../content/locales/catalog.ts';
 import { courseFiles, courseLessons } from './course-files.ts';
 import { mechanicsOf, shapeProblems } from './course-rules.ts';
-import { solve } from './solve.ts';
+import { solve, tryWrongSolutions } from './solve.ts';
 
 const table = courseLessons().map((lesson) => [lesson.id, lesson]);
 
@@ -32,6 +32,10 @@ test.each(['en', ...languages])('the files in "%s" are the lessons of the outlin
 describe.each(table)('%s', (_, lesson) => {
   test('has the shape of a lesson', () => expect(shapeProblems(lesson)).toEqual([]));
   test('is solved by its solution, and not before', () => expectSolved(lesson, 'solution'));
+  test('rejects its wrong solutions, with feedback', async () => {
+    const { problem, log } = await tryWrongSolutions(lesson);
+    expect(problem, log.slice(-40).join('\n')).toBeNull();
+  });
   test('accepts a second solution', { tags: ['long'] }, () => expectSolved(lesson, 'alternative'));
   test('waits for a slow reader', { tags: ['long'] }, () => expectSolved(lesson, 'slow'));
 });

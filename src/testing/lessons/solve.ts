@@ -1,4 +1,4 @@
-/** Plays a whole lesson, and reports the first step that is done too early or not at all. */
+/** Plays a whole lesson, and reports the first step that is done too early or not at all, or by a wrong solution. */
 import { type Lesson, type Step, solutionOf } from '../../content/lessons/lesson.ts';
 import { moveOf } from '../../content/lessons/move.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
@@ -28,9 +28,10 @@ export async function solve(lesson: Lesson, way: Way): Promise<Outcome> {
 }
 
 async function solveStep(player: LessonPlayer, step: Step, way: Way): Promise<string | null> {
-  const before = player.watch(step);
+  player.watch(step);
+  await player.runTrials();
   // A goal may hold from the start if it asks that something stays unchanged, but not all goals of a step may.
-  if (step.goals && before.done) return 'done before it began';
+  if (step.goals && player.state.done) return 'done before it began';
   for (const text of step.run ?? []) await player.play(moveOf(text));
   const moves = way === 'alternative' && step.alternative ? step.alternative.map(moveOf) : solutionOf(step);
   if (way === 'slow' && step.time !== 'paused') {
@@ -39,6 +40,37 @@ async function solveStep(player: LessonPlayer, step: Step, way: Way): Promise<st
   }
   for (const move of moves) await player.play(move);
   if (!step.goals || (await player.passUntilDone(STEP_TIMEOUT_SECONDS))) return null;
-  const { goals } = player.state;
-  return `still missing: ${step.goals.flatMap(({ say }, index) => (goals[index] ? [] : [say])).join('; ')}`;
+  const { goals, seen = [] } = player.state;
+  const missing = step.goals.flatMap(({ say }, index) =>
+    goals[index] ? [] : [`${say} ${seen[index] ? `(${seen[index]})` : ''}`.trim()],
+  );
+  return `still missing: ${missing.join('; ')}`;
+}
+
+/** Plays each `wrong` block on a copy of its step's start. None may complete the step, and each must get feedback. */
+export async function tryWrongSolutions(lesson: Lesson): Promise<Outcome> {
+  const player = await LessonPlayer.begin(lesson);
+  const log: string[] = [];
+  for (const step of lesson.steps.slice(0, lesson.steps.findLastIndex(({ wrong }) => wrong) + 1)) {
+    for (const [index, moves] of (step.wrong ?? []).entries()) {
+      const copy = player.fork();
+      const problem = await tryWrongSolution(copy, step, moves);
+      log.push(`## ${step.title}, wrong solution ${index + 1}`, ...copy.log);
+      if (problem !== null) return { problem: `${step.title}: wrong solution ${index + 1} ${problem}`, log };
+    }
+    const problem = await solveStep(player, step, 'solution');
+    if (problem !== null) return { problem: `${step.title}: ${problem}`, log: player.log };
+  }
+  return { problem: null, log };
+}
+
+async function tryWrongSolution(player: LessonPlayer, step: Step, moves: readonly string[]): Promise<string | null> {
+  player.watch(step);
+  for (const text of [...(step.run ?? []), ...moves]) await player.play(moveOf(text));
+  await player.passUntilDone(STEP_TIMEOUT_SECONDS);
+  if (player.wasDone) return 'meets the goals';
+  const { hint, seen = [] } = player.state;
+  const feedback = [hint, ...seen].filter(Boolean);
+  player.log.push(...feedback.map((text) => `Feedback: ${text}`));
+  return feedback.length > 0 ? null : 'gets no feedback; add a hint with "when"';
 }

@@ -99,7 +99,8 @@ async function probe(trial: Trial, route: Omit<Route, 'status' | 'reaches'>): Pr
   return { ...route, status, reaches, isRefused };
 }
 
-function reachedBy(flow: number, { network, inferredCalls = [] }: Snapshot): Set<string> {
+/** Returns the ids of the services that a request has passed through. */
+export function reachedBy(flow: number, { network, inferredCalls = [] }: Snapshot): Set<string> {
   const hops = network?.traces.find((trace) => trace.flow === flow)?.hops ?? [];
   const reached = new Set(hops.flatMap(({ to }) => to?.workload.id ?? []));
   // A trace keeps only its first hops.

@@ -154,6 +154,7 @@ const start = v.pipe(
     services: list(service, 200),
     requests: v.optional(list(request, 1000)),
     noInference: v.optional(v.boolean()),
+    standIns: v.optional(list(v.pipe(v.string(), v.maxLength(200)), 40)),
     prebuilt: v.optional(v.boolean()),
     subnetSize: v.optional(v.pipe(upTo(29), v.minValue(8))),
     example: v.optional(v.picklist(EXAMPLE_NAMES)),

@@ -14,6 +14,7 @@ import type { Fit } from '../../protocol/fit.ts';
 import type { Deployment, DeployRequest } from '../../protocol/import.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
+import type { Verdict } from '../../protocol/verdict.ts';
 import type {
   CompareWith,
   PageCall,
@@ -337,6 +338,8 @@ export class Session {
         return { call: 'make-fit', fit: await this.#makeFit(call.task, call.machine) };
       case 'failure-test':
         return { call: 'failure-test', report: await this.#failureTest.run() };
+      case 'try':
+        return { call: 'try', verdict: await this.#try(call.check) };
       case 'watch-experiment':
         await this.#failureTest.watch(call.id);
         return { call: 'watch-experiment' };
@@ -456,6 +459,14 @@ export class Session {
     const { makeFit } = await this.#platform.loadCommands();
     const runner = await loaded.commands();
     return this.#exclusive(() => makeFit(loaded.travel.shown, runner, task, machine, this.#platform));
+  }
+
+  /** Time goes on meanwhile, because the trial has its own copy. */
+  async #try(check: object): Promise<Verdict> {
+    const loaded = this.#loaded;
+    const { runTrial, readTrial } = await retrying(() => import('../lessons/trials.ts'));
+    const runner = await loaded.whileHere(loaded.commands());
+    return runTrial(readTrial(check), { world: loaded.travel.shown, runner, platform: this.#platform });
   }
 
   /** Previews a command line on a copy of the shown simulation. */

@@ -279,9 +279,11 @@ export class CommandRunner {
     return context ? new Shell(context, programs, like) : null;
   }
 
-  /** Returns the same hosts in another simulation, with copies of their files. */
-  fork(driver: WorldDriver): CommandRunner {
-    return new CommandRunner(driver, [...this.#hosts.values()], {}, structuredClone(this.files()));
+  /** Returns the same hosts in another simulation, with copies of their files, and optionally of the scripts' shells. */
+  fork(driver: WorldDriver, { keepsShells = false } = {}): CommandRunner {
+    const copy = new CommandRunner(driver, [...this.#hosts.values()], {}, structuredClone(this.files()));
+    for (const [host, shell] of keepsShells ? this.#shells : []) copy.#shells.set(host, copy.createShell(host, shell)!);
+    return copy;
   }
 
   /** Describes a node for `docker-machine`. */
