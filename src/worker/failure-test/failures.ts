@@ -160,7 +160,9 @@ function lostData({ serviceId, kind, source, target, node: from, to }: LostMarke
   }[kind];
   return failure('data-lost', service, evidence, {
     symptom:
-      from === to ? t`${name} comes back without its data.` : t`${name} moves from ${from} to ${to} without its data.`,
+      from === to
+        ? t`${name} comes back without its data.`
+        : t`${name} comes back on ${to} without the data that it had on ${from}.`,
     cause: finding ? wordsOf(finding, evidence.findings()).cause : cause,
     remedy: sentences(
       kind === 'anonymous' && t`Mount a named volume at ${target}.`,
