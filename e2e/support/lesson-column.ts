@@ -31,8 +31,12 @@ export class LessonColumn {
   }
 
   /** Opens `sample.lesson.md` as one of the user's own lessons. */
-  async openSample(): Promise<void> {
-    const stored = JSON.stringify({ 'own-sample': { markdown: readFileSync('e2e/support/sample.lesson.md', 'utf8') } });
+  openSample(): Promise<void> {
+    return this.openOwn(readFileSync('e2e/support/sample.lesson.md', 'utf8'));
+  }
+
+  async openOwn(markdown: string): Promise<void> {
+    const stored = JSON.stringify({ 'own-sample': { markdown } });
     await this.#swarm.page.addInitScript((text) => localStorage.setItem('swarmscope.own-lessons', text), stored);
     await this.open('own-sample');
   }

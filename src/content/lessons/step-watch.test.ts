@@ -215,3 +215,44 @@ describe('the text', () => {
     expect(() => piecesOf('[nonsense]')).toThrow('not an action');
   });
 });
+
+describe('checks that a wrong solution must not meet', () => {
+  it.each<[string, boolean]>([
+    ['nginx', true],
+    ['nginx:1.26', true],
+    ['ngin', false],
+    ['nginx:1.2', false],
+  ])('nginx:1.26 is the image %s: %s', (image, holds) => {
+    expect(watchOf({ service: 'web', image }).state.done).toBe(holds);
+  });
+
+  it('says what it saw', () => {
+    expect(watchOf({ service: 'web', image: 'httpd' }).state.seen).toEqual([
+      'The image of web is nginx:1.26, not httpd.',
+    ]);
+    expect(watchOf({ all: [{ leader: 'node1' }, { spread: 'web', machines: 3 }] }).state.seen).toEqual([
+      'web has tasks running on node1 (1) and node2 (1).',
+    ]);
+  });
+
+  it.each([
+    [`echo "vote for 'a'"`, false],
+    [`docker service logs worker | grep "vote for 'a'"`, true],
+  ])('the output of %s counts: %s', (command, counts) => {
+    const watch = watchOf({ printed: "vote for 'a'" });
+    watch.noteCommand('node1', command);
+    watch.noteOutput('node1', "vote for 'a'\n");
+    expect(watch.state.done).toBe(counts);
+  });
+
+  it('a server error is no answer', () => {
+    const watch = watchOf({ answerers: 1 });
+    expect(watch.observe(picture(1), [event('packet.answered', { status: 500, by: 'a' })]).done).toBe(false);
+    expect(watch.observe(picture(2), [event('packet.answered', { status: 200, by: 'a' })]).done).toBe(true);
+  });
+
+  it('a removed service is not available', () => {
+    const watch = watchOf({ available: 'web', atLeast: 1 });
+    expect(watch.observe(picture(1, { services: [] }), []).broken).toEqual([true]);
+  });
+});

@@ -25,10 +25,12 @@ export interface StepState {
   goals: readonly boolean[];
   /** Whether each goal has become unreachable without going back in time. */
   broken: readonly boolean[];
-  /** The sentence on what each unmet goal has found, which may be empty. */
+  /** What each unmet goal has found, as a sentence that may be empty. */
   seen?: readonly string[];
   /** The requests of the background clients that have failed in this step, if a check counts them. */
   failedRequests: number;
+  /** A command has been run, a fault caused or the cluster changed since the step began. */
+  hasActed?: boolean;
   done: boolean;
   hint: string | null;
 }
@@ -111,12 +113,6 @@ export class StepWatch {
     this.#state = this.#look();
   }
 
-  /** Records that a file has changed, or may have, which a trial with commands can depend on. */
-  noteEdit(): void {
-    this.#trials.noteAction(this.#snapshot.now);
-    this.#state = this.#look();
-  }
-
   get hasDueTrial(): boolean {
     return this.#dueTrial(new Set()) !== undefined;
   }
@@ -161,6 +157,7 @@ export class StepWatch {
       seen: outcomes.map((outcome, index) => (outcome?.holds ? '' : (outcome?.saw ?? before.seen?.[index] ?? ''))),
       broken: goals.map(({ check }) => this.#isBroken(check)),
       failedRequests: [...this.#memories.values()].find((memory) => memory.kind === 'failures')?.count ?? 0,
+      hasActed: this.#trials.hasActed,
       done,
       hint: done ? null : (hints.find(({ when }) => this.#holds(when))?.say ?? null),
     };

@@ -25,6 +25,10 @@ export class TrialSchedule {
     this.#changedAt = now;
   }
 
+  get hasActed(): boolean {
+    return this.#actions > 0;
+  }
+
   noteAction(now: Micros): void {
     this.#actions++;
     this.#changedAt = now;

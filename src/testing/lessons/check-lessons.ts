@@ -8,7 +8,7 @@ import { basename, resolve } from 'node:path';
 import { isDeepStrictEqual, parseArgs } from 'node:util';
 import type { Lesson } from '../../content/lessons/lesson.ts';
 import { BadLesson } from '../../content/lessons/markdown/mistake.ts';
-import { readMarkdownLesson } from '../../content/lessons/markdown/read-markdown.ts';
+import { readAttempts } from '../../content/lessons/markdown/read-markdown.ts';
 import { mechanicsOf, shapeProblems, wordCount } from './course-rules.ts';
 import { solve, tryWrongSolutions } from './solve.ts';
 
@@ -18,7 +18,8 @@ if (positionals.length === 0) {
   process.exit(2);
 }
 
-const read = (path: string): Lesson => readMarkdownLesson(readFileSync(path, 'utf8'), basename(path, '.md'));
+/** A test can have several attempts, with other questions and values. */
+const read = (path: string): Lesson[] => readAttempts(readFileSync(path, 'utf8'), basename(path, '.md'));
 
 function translationProblems(lesson: Lesson, english: Lesson): string[] {
   const differs = (steps: (one: Lesson) => Lesson['steps']): boolean =>
@@ -36,12 +37,23 @@ function translationProblems(lesson: Lesson, english: Lesson): string[] {
 }
 
 async function problemsOf(path: string): Promise<string[]> {
-  const lesson = read(path);
+  const attempts = read(path);
   const language = /[/\\]course[/\\](\w\w)[/\\][^/\\]+$/.exec(path)?.[1];
-  if (language && language !== 'en')
-    return translationProblems(lesson, read(resolve(path, '../../en', basename(path))));
+  const english = language && language !== 'en' ? read(resolve(path, '../../en', basename(path))) : null;
+  if (english && english.length !== attempts.length) return ['its number of attempts differs from the English lesson'];
+  for (const [index, lesson] of attempts.entries()) {
+    const problems = english
+      ? translationProblems(lesson, english[index]!)
+      : await playProblems(lesson, language !== undefined);
+    if (problems.length > 0)
+      return problems.map((problem) => (index > 0 ? `attempt ${index + 1}: ${problem}` : problem));
+  }
+  return [];
+}
+
+async function playProblems(lesson: Lesson, isOfCourse: boolean): Promise<string[]> {
   console.log(`${lesson.id}: ${lesson.steps.length} steps, ${wordCount(lesson)} words`);
-  const problems = language ? shapeProblems(lesson) : [];
+  const problems = isOfCourse ? shapeProblems(lesson) : [];
   for (const way of ['solution', 'alternative', 'slow', 'wrong'] as const) {
     const { problem, log } = await (way === 'wrong' ? tryWrongSolutions(lesson) : solve(lesson, way));
     if (values.print && (way === 'solution' || way === 'wrong')) console.log(log.join('\n'));

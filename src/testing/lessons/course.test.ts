@@ -1,12 +1,19 @@
-/** Every lesson of the course can be solved in two ways, is not solved by waiting, and has the course's shape. */
+/** Every lesson of the course can be solved in two ways, is not solved by waiting or by a wrong solution, and has the course's shape. */
 import { describe, expect, test } from 'vitest';
 import { MERGED_LESSONS } from '../../content/lessons/outline.ts';
 import { languages } from '../../content/locales/catalog.ts';
-import { courseFiles, courseLessons } from './course-files.ts';
+import { courseFiles, courseLessons, lessonVariants } from './course-files.ts';
 import { mechanicsOf, shapeProblems } from './course-rules.ts';
 import { solve, tryWrongSolutions } from './solve.ts';
 
 const table = courseLessons().map((lesson) => [lesson.id, lesson]);
+
+/** Each attempt at each lesson, by the lesson's id and the attempt's number. */
+const attemptsIn = (language) =>
+  [...courseFiles(language)].flatMap(([id, source]) =>
+    lessonVariants(source, id).map((lesson, index) => [`${id} (${index + 1})`, lesson]),
+  );
+const attempts = attemptsIn('en');
 
 async function expectSolved(lesson, way) {
   const { problem, log } = await solve(lesson, way);
@@ -29,7 +36,7 @@ test.each(['en', ...languages])('the files in "%s" are the lessons of the outlin
   expect([...courseFiles(language).keys()].sort()).toEqual(table.map(([id]) => id).sort());
 });
 
-describe.each(table)('%s', (_, lesson) => {
+describe.each(attempts)('%s', (_, lesson) => {
   test('has the shape of a lesson', () => expect(shapeProblems(lesson)).toEqual([]));
   test('is solved by its solution, and not before', () => expectSolved(lesson, 'solution'));
   test('rejects its wrong solutions, with feedback', async () => {
@@ -41,9 +48,9 @@ describe.each(table)('%s', (_, lesson) => {
 });
 
 describe.each(languages)('the course in "%s"', (language) => {
-  const translated = new Map(courseLessons(language).map((lesson) => [lesson.id, lesson]));
+  const translated = new Map(attemptsIn(language));
 
-  test.each(table)('%s differs from the English lesson only in its language', (id, lesson) => {
+  test.each(attempts)('%s differs from the English lesson only in its language', (id, lesson) => {
     expect(mechanicsOf(translated.get(id))).toEqual(mechanicsOf(lesson));
     expect(translated.get(id).about).not.toBe(lesson.about);
   });

@@ -117,7 +117,6 @@ export class MovePlayer<Simulation extends World = World> {
     };
     const [result] = await Promise.all([running, watching()]);
     this.stepWatch?.noteOutput(host, `${result.screen.join('\n')}\n`);
-    this.stepWatch?.noteEdit();
     this.log.push(`${host}$ ${written}  (${result.exit})`, ...result.screen);
     return result;
   }

@@ -8,21 +8,17 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { eventsAfter } from '../../state/event-log.ts';
 import { useRemedies } from '../../state/findings.ts';
 import { setGoalFlags } from '../../state/goal-flags.ts';
-import { call, onCommandRun, onTerminalOutput } from '../../state/worker-client.ts';
+import { onCommandRun, onTerminalOutput } from '../../state/worker-client.ts';
 import { isIncident } from './incident-state.ts';
 import { awaitsAnswer, stepOf, updateVisit, useLesson, visitOf } from './lesson-store.ts';
 import { hidesRemedies } from './remedy-rule.ts';
+import { startTrials } from './trial-runner.ts';
 
 let watching: { step: Step; watch: StepWatch; lastEvent: number } | null = null;
 
 export function watchGoals(step: Step, snapshot: Snapshot): void {
   watching = { step, watch: new StepWatch(step, snapshot), lastEvent: snapshot.eventCount };
   useLesson.setState({ watched: watching.watch.state });
-}
-
-/** Runs the checks of the step that need a copy of the cluster, as far as they are due. */
-export async function runTrials(watch: StepWatch): Promise<void> {
-  await watch.runTrials(async (check) => (await call<'try'>({ call: 'try', check })).verdict);
 }
 
 export function stopWatchingGoals(): void {
@@ -41,6 +37,7 @@ function observe(): void {
   const state = useLesson.getState();
   if (JSON.stringify(watched) !== JSON.stringify(state.watched)) useLesson.setState({ watched });
   if (step.goals && watched.done && !visitOf(state, state.reached).isDone) updateVisit(state.reached, { isDone: true });
+  if (!visitOf(useLesson.getState(), state.reached).isDone) startTrials(watch, observe);
 }
 
 /** Tells the picture what the goals still lack, unless that would give away a prediction, a challenge or an incident. */

@@ -7,13 +7,15 @@ import type { Goal } from '../../../content/lessons/lesson.ts';
 import { Button } from '../../components/button.tsx';
 import { skipTime } from './lesson-moves.ts';
 import { beginStepAgain } from './lesson-state.ts';
-import { useLesson, visitOf } from './lesson-store.ts';
+import { stepOf, useLesson, visitOf } from './lesson-store.ts';
 import { InlineText } from './lesson-text.tsx';
+import { Proof } from './step-proof.tsx';
 
 export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
+  const isChallenge = useLesson((state) => stepOf(state)?.kind === 'challenge');
   const watched = useLesson((state) => state.watched);
   const isDone = useLesson((state) => visitOf(state).isDone);
-  const { failedRequests } = watched;
+  const { failedRequests, seen = [], hasActed = false } = watched;
   const title = useId();
   return (
     <>
@@ -27,6 +29,8 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
           const isPending = !isDone && !isFailed && isInvariant(check);
           const isMet = isDone || (!isPending && watched.goals[index] === true);
           const countsFailures = !isDone && 'failedRequests' in check;
+          // Before the learner has acted, every goal would only say that nothing has been done.
+          const saw = !isDone && hasActed && seen.indexOf(seen[index] ?? '') === index && seen[index];
           const Icon = isFailed ? CircleX : isMet ? CircleCheck : isPending ? CircleDashed : Circle;
           const color = isFailed ? 'text-danger' : isMet ? 'text-accent' : 'text-t3';
           return (
@@ -35,7 +39,8 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
               <span className="min-w-0 wrap-anywhere">
                 <InlineText text={say} />
                 <span className="sr-only">: {isFailed ? t`failed` : isMet ? t`done` : t`not done yet`}</span>
-                {(isPending || countsFailures) && (
+                {saw && <span className="block text-small text-t2">{saw}</span>}
+                {!saw && (isPending || countsFailures) && (
                   <span className="block text-small text-t2">
                     {countsFailures
                       ? plural(failedRequests, {
@@ -55,6 +60,7 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
           );
         })}
       </ul>
+      {isDone && isChallenge && <Proof goals={goals} />}
     </>
   );
 }

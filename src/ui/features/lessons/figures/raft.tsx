@@ -35,7 +35,7 @@ export function RaftLog() {
   const left = (entry: number): number => 42 + entry * 42 + (entry === 5 ? 10 : 0);
   return (
     <Drawing
-      description={t`The leader has five log entries, one follower has four and the other three. Entries 1 to 4 are committed, because a majority has stored them. Entry 5 is only on the leader and is not committed yet.`}
+      description={t`The leader has five log entries, one follower has four and the other three. Entries 1 to 4 are committed, because a majority has stored entry 4, which is of the leader's term. Entry 5 is only on the leader and is not committed yet.`}
     >
       <Box at={[76, 0, 178, 154]} look="accentArea" />
       <Label x={165} y={15} look="accent">{t`Committed`}</Label>

@@ -1,0 +1,33 @@
+/** After a challenge, causes the failure that its goals tried on a copy, so that the learner sees the solution survive it. */
+import { t } from '@lingui/core/macro';
+import { Zap } from 'lucide-react';
+import { type JSX, useState } from 'react';
+import type { Goal } from '../../../content/lessons/lesson.ts';
+import { withRoles } from '../../../content/lessons/move.ts';
+import { proofOf } from '../../../content/lessons/proof.ts';
+import { setPlaying } from '../../actions/time-control.ts';
+import { Button } from '../../components/button.tsx';
+import { latestSnapshot, performAll } from './lesson-moves.ts';
+import { useLesson } from './lesson-store.ts';
+
+export function Proof({ goals }: { goals: readonly Goal[] }): JSX.Element | null {
+  const [wasShown, setShown] = useState(false);
+  const moves = proofOf(goals);
+  if (moves.length === 0 || wasShown) return null;
+  const show = async (): Promise<void> => {
+    setShown(true);
+    const { lesson } = useLesson.getState();
+    const snapshot = await latestSnapshot();
+    setPlaying(true);
+    await performAll(
+      moves.map((move) => withRoles(move, snapshot)),
+      () => useLesson.getState().lesson === lesson,
+    );
+  };
+  return (
+    <div className="mt-1 flex items-center gap-2">
+      <p className="flex-1 text-small text-t2">{t`Your solution survived a failure on a copy of the cluster.`}</p>
+      <Button size="small" icon={Zap} onClick={() => void show()}>{t`Watch it`}</Button>
+    </div>
+  );
+}

@@ -1,0 +1,41 @@
+/** Has the worker try a step's checks on a copy of the cluster. */
+import { t } from '@lingui/core/macro';
+import type { TrialCheck } from '../../../content/lessons/check.ts';
+import type { StepWatch } from '../../../content/lessons/step-watch.ts';
+import type { Verdict } from '../../../protocol/verdict.ts';
+import { call } from '../../state/worker-client.ts';
+
+/** After a round of trials, the worker is left to the simulation for this many times as long, within these limits. */
+const REST_FACTOR = 2;
+const REST_MS = { min: 200, max: 2000 };
+
+async function tryOnCopy(check: TrialCheck): Promise<Verdict> {
+  try {
+    return (await call<'try'>({ call: 'try', check })).verdict;
+  } catch (error) {
+    const message = error instanceof Error ? error.message : String(error);
+    return { holds: false, saw: t`This could not be checked: ${message}` };
+  }
+}
+
+/** Runs the trials that are due. */
+export async function runTrials(watch: StepWatch): Promise<void> {
+  await watch.runTrials(tryOnCopy);
+}
+
+let isBusy = false;
+
+/** Starts a round of the due trials, unless one is under way. `onChange` is called after it, and after the rest that follows. */
+export function startTrials(watch: StepWatch, onChange: () => void): void {
+  if (isBusy || !watch.hasDueTrial) return;
+  isBusy = true;
+  const began = performance.now();
+  void runTrials(watch).finally(() => {
+    onChange();
+    const restMs = Math.min(REST_MS.max, Math.max(REST_MS.min, REST_FACTOR * (performance.now() - began)));
+    setTimeout(() => {
+      isBusy = false;
+      onChange();
+    }, restMs);
+  });
+}
