@@ -9,7 +9,7 @@ import { VIEWS } from '../../content/lessons/markdown/schemas.ts';
 import { isChapterTest, outline } from '../../content/lessons/outline.ts';
 import { lectureScenes } from '../../content/scenarios/lecture-scenes.ts';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
-import { solve } from './solve.ts';
+import { solve, tryWrongSolutions } from './solve.ts';
 
 const teaching = readFileSync('docs/teaching.md', 'utf8');
 const writing = readFileSync('docs/writing-lessons.md', 'utf8');
@@ -52,6 +52,7 @@ describe('docs/writing-lessons.md', () => {
     const lesson = readMarkdownLesson(/^````markdown\n([\s\S]*?)^````$/m.exec(writing)![1]!, 'example');
     expect(lesson.steps).toHaveLength(2);
     expect((await solve(lesson, way)).problem).toBeNull();
+    expect((await tryWrongSolutions(lesson)).problem).toBeNull();
   });
 
   test('names every figure and every kind of check', () => {
