@@ -94,7 +94,10 @@ export function findInRegistry(library: ImageLibrary, registry: Registry, refere
   return isPublished && !isOwn && !CLUSTER_REGISTRY.test(repository) ? imageOf(library, reference) : null;
 }
 
-/** Returns false if the scenario rules out a stand-in for this repository, or for this tag of it. */
+/**
+ * Returns false if the scenario rules out a stand-in for this repository, or for this tag of it.
+ * Simplified: a lesson thereby lacks images that Docker Hub has, so that a made-up name cannot meet its goals.
+ */
 function isOffered(library: ImageLibrary, { standIns }: Registry, repository: string, tag?: string): boolean {
   if (!standIns || library.isWellKnown(repository)) return true;
   return standIns.some((name) => {
