@@ -64,6 +64,23 @@ export const outline: readonly { id: string; title: string; lessons: readonly st
     title: t`Three applications`,
     lessons: ['blog', 'voting-by-hand', 'voting-stack', 'shop', 'shop-bad-day', 'test-applications'],
   },
+  {
+    id: 'scheduling',
+    title: t`Scheduling`,
+    lessons: [
+      'reservations-and-limits',
+      'placement-preferences',
+      'replicas-per-node',
+      'jobs',
+      'templates',
+      'test-scheduling',
+    ],
+  },
+  {
+    id: 'releases',
+    title: t`Swarm in practice`,
+    lessons: ['blue-green', 'websockets', 'swarm-classic', 'test-releases'],
+  },
 ];
 
 /** The ids of lessons that are now part of another. They still open, and their saved progress is kept. */
