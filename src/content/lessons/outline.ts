@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { FIRST_LESSON } from './first-lesson.ts';
 
-/** Each chapter after the first ends with its test. */
+/** Each chapter but the first and the last ends with its test. */
 export const outline: readonly { id: string; title: string; lessons: readonly string[] }[] = [
   { id: 'start', title: t`Start here`, lessons: [FIRST_LESSON] },
   {
@@ -81,6 +81,12 @@ export const outline: readonly { id: string; title: string; lessons: readonly st
     title: t`Swarm in practice`,
     lessons: ['blue-green', 'websockets', 'swarm-classic', 'test-releases'],
   },
+  {
+    id: 'operating',
+    title: t`Operating and securing a swarm`,
+    lessons: ['mutual-tls', 'autolock', 'backup-and-restore', 'rotate-a-secret', 'patch-nodes', 'test-operating'],
+  },
+  { id: 'project', title: t`Final project`, lessons: ['final-project'] },
 ];
 
 /** The ids of lessons that are now part of another. They still open, and their saved progress is kept. */
