@@ -1,6 +1,7 @@
 /** Takes every lesson of the course in the page, pressing each control with the keyboard. */
 import { expect } from '@playwright/test';
-import { type Step, solutionOf } from '../src/content/lessons/lesson.ts';
+import { rightAnswers, type Step, solutionOf } from '../src/content/lessons/lesson.ts';
+import { scoreOf } from '../src/content/lessons/score.ts';
 import { courseLessons } from '../src/testing/lessons/course-files.ts';
 import { LessonColumn } from './support/lesson-column.ts';
 import { test } from './support/swarm-page.ts';
@@ -11,7 +12,7 @@ async function takeStep(column: LessonColumn, step: Step): Promise<void> {
   await expect(column.step).toHaveText(step.title);
   await expect(column.step).toBeFocused();
   if (step.run) await advanceWhile('[data-busy]');
-  if (step.predict) await column.region.locator('fieldset [aria-pressed]').first().press('Enter');
+  if (step.predict) await column.answer(rightAnswers(step.predict));
   if (!step.solution) {
     const buttons = column.region.locator('[data-move]');
     await expect(buttons).toHaveCount(solutionOf(step).length);
@@ -35,8 +36,12 @@ for (const [index, lesson] of lessons.entries()) {
     const column = new LessonColumn(swarm);
     await column.open(lesson.id);
     for (const step of lesson.steps) await test.step(step.title, () => takeStep(column, step));
-    await expect(column.step).toHaveText('Lesson complete');
+    // Show me earns no points, so a test is passed only if its questions are enough.
+    const work = lesson.steps.map(({ predict }) => (predict ? { answer: rightAnswers(predict) } : {}));
+    const { isPassed } = scoreOf(lesson, Object.fromEntries(work.entries()));
+    const result = isPassed ? 'Test passed' : 'Test not passed';
+    await expect(column.step).toHaveText(lesson.pass === undefined ? 'Lesson complete' : result);
     const next = lessons[index + 1];
-    if (next) await expect(column.button(`Next: ${next.title}`)).toBeVisible();
+    if (next && isPassed) await expect(column.button(`Next: ${next.title}`)).toBeVisible();
   });
 }

@@ -41,6 +41,12 @@ export class LessonColumn {
     await this.open('own-sample');
   }
 
+  /** Answers the step's question by keyboard. The indexes are those of the lesson's file; several are submitted together. */
+  async answer(indexes: readonly number[]): Promise<void> {
+    for (const index of indexes) await this.region.locator(`[data-answer="${index}"]`).press('Enter');
+    if (indexes.length > 1) await this.button('Submit answer').press('Enter');
+  }
+
   /** Advances virtual time until the condition holds. */
   async advanceUntil(condition: () => Promise<boolean>): Promise<void> {
     const check = async (): Promise<boolean> => {

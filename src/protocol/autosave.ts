@@ -21,6 +21,7 @@ export interface SavedView {
   lens?: string;
   marks?: readonly SavedBookmark[];
   lesson?: string;
+  attempt?: number | undefined;
   step?: number;
   [more: string]: unknown;
 }

@@ -44,6 +44,8 @@ export interface Step {
   text: readonly string[];
   /** The contents of a step that was written in Markdown. Its `text` is then empty. */
   blocks?: readonly Block[];
+  /** The index of the step in its file. Only a lesson with `ask`, which leaves steps out, has it. */
+  position?: number;
   /** A challenge gives no commands. A recap ends the lesson. */
   kind?: 'challenge' | 'recap';
   /** The step is done when all are met at the same time. A step without goals is text only. */

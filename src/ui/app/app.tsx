@@ -34,6 +34,7 @@ import {
   Presenter,
   RescuedTexts,
   RestoreNotice,
+  ReviewDialog,
   ShareDialog,
   Tour,
   watchWorker,
@@ -109,6 +110,7 @@ function Overlays() {
       {dialog === 'cast' && <CastPlayer />}
       {dialog === 'lessons' && <LessonsDialog />}
       {dialog === 'glossary' && <GlossaryDialog />}
+      {dialog === 'review' && <ReviewDialog />}
       {dialog === 'compare' && <CompareDialog />}
       {dialog === 'assumptions' && <AssumptionsDialog />}
       <OpeningProgress />

@@ -44,7 +44,7 @@ export async function startAutosave(): Promise<void> {
   useLesson.subscribe(sendView);
   currentLesson = () => {
     const { lesson, stepIndex } = useLesson.getState();
-    return lesson ? { lesson: lesson.id, step: stepIndex } : {};
+    return lesson ? { lesson: lesson.id, attempt: lesson.attempt, step: stepIndex } : {};
   };
   // A lesson from the URL may have begun already.
   sendView();
@@ -57,14 +57,14 @@ function currentView(): SavedView {
 }
 
 /** Resumes the lesson that was in progress, at its step. */
-async function resumeSavedLesson({ lesson, step }: SavedView): Promise<void> {
+async function resumeSavedLesson({ lesson, attempt, step }: SavedView): Promise<void> {
   if (typeof lesson !== 'string') return;
   const { sessionNumber } = useCluster.getState();
-  const [{ lessonWithId }, { resumeLesson }] = await Promise.all([
+  const [{ lessonToResume }, { resumeLesson }] = await Promise.all([
     import('../features/lessons/lesson-lookup.ts'),
     import('../features/lessons/lesson-state.ts'),
   ]);
-  const found = lessonWithId(lesson);
+  const found = lessonToResume(lesson, attempt, step);
   // A linked stack may have replaced the lesson's cluster meanwhile.
   if (found && useCluster.getState().sessionNumber === sessionNumber)
     resumeLesson(found, typeof step === 'number' ? step : 0);

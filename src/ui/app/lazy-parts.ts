@@ -53,6 +53,7 @@ export const Tour = lazyWithRetry(loaders.tour);
 // These are not prefetched. The course is large, and many visitors never open it.
 export const LessonsDialog = lazyWithRetry(() => import('../features/lessons/chooser-dialog.tsx'));
 export const LessonPanel = lazyWithRetry(() => import('./lesson-column.tsx'));
+export const ReviewDialog = lazyWithRetry(() => import('../features/lessons/review/review-dialog.tsx'));
 export const GlossaryDialog = lazyWithRetry(() => import('../features/lessons/glossary/glossary-dialog.tsx'));
 export const CastPlayer = lazyWithRetry(() => import('../features/sharing/asciicast/cast-player.tsx'));
 

@@ -10,6 +10,7 @@ export type DialogId =
   | 'cast'
   | 'lessons'
   | 'glossary'
+  | 'review'
   | 'compare'
   | 'assumptions';
 

@@ -39,5 +39,7 @@ export function stepsAsked(steps: readonly Step[], ask: number, attempt: number)
   const questions = steps.filter(isPlainQuestion);
   const first = (attempt * ask) % questions.length;
   const asked = [...questions, ...questions].slice(first, first + ask);
-  return steps.filter((step) => !isPlainQuestion(step) || asked.includes(step));
+  return steps.flatMap((step, position) =>
+    !isPlainQuestion(step) || asked.includes(step) ? [{ ...step, position }] : [],
+  );
 }

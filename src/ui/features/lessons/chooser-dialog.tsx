@@ -13,6 +13,7 @@ import { ProgressTransfer } from './course-map/progress-transfer.tsx';
 import { beginIncident } from './lesson-state.ts';
 import { useLesson } from './lesson-store.ts';
 import { startPresenting } from './presenter/presenter-state.ts';
+import { ReviewButton } from './review/review-button.tsx';
 import { UserLessonList } from './user-lesson-list.tsx';
 
 function jumpTo(id: string): void {
@@ -27,6 +28,7 @@ export default function ChooserDialog() {
     <Dialog title={t`Learn`} onClose={() => closeDialog()} width="w-[1180px]">
       <ContinueCard progress={progress} />
       <div className="my-3 flex flex-wrap items-center gap-2">
+        <ReviewButton />
         <Button onClick={() => openDialog('glossary')}>{t`Glossary`}</Button>
         <Button onClick={() => jumpTo('incidents')}>{t`Incidents`}</Button>
         <Button onClick={() => jumpTo('own-lessons')}>{t`Your own lessons`}</Button>

@@ -24,6 +24,7 @@ export const lessonSources: ReadonlyMap<string, string> = new Map(
   Object.entries(sources).map(([path, text]) => [path.slice(path.lastIndexOf('/') + 1, -'.md'.length), text]),
 );
 
+/** The attempt that was read last, by id. */
 const parsed = new Map<string, Lesson>();
 
 export const courseChapters: readonly CourseChapter[] = outline.map(({ id, title, lessons }) => ({
@@ -33,9 +34,12 @@ export const courseChapters: readonly CourseChapter[] = outline.map(({ id, title
 }));
 
 /** The id of a merged lesson gives the lesson that it is now part of. */
-export function courseLesson(requested: string): Lesson | undefined {
+export function courseLesson(requested: string, attempt = 0): Lesson | undefined {
   const id = MERGED_LESSONS.get(requested) ?? requested;
   const file = lessonSources.get(id);
-  if (file !== undefined && !parsed.has(id)) parsed.set(id, readMarkdownLesson(file, id));
-  return parsed.get(id);
+  if (file === undefined) return undefined;
+  const known = parsed.get(id);
+  const lesson = known && (known.attempt ?? attempt) === attempt ? known : readMarkdownLesson(file, id, attempt);
+  parsed.set(id, lesson);
+  return lesson;
 }

@@ -7,7 +7,7 @@ import { plainText } from '../../../content/lessons/blocks.ts';
 import { readInline } from '../../../content/lessons/markdown/read-inline.ts';
 import { useDock } from '../../state/dock.ts';
 import { useGuide } from '../../state/guide.ts';
-import { isIncident } from './incident-state.ts';
+import { endTitle } from './end-title.ts';
 import { nextStep } from './lesson-state.ts';
 import { awaitsAnswer, canContinue, type LessonState, stepOf, useLesson, visitOf } from './lesson-store.ts';
 import { useRequestedLesson } from './requested-lesson.ts';
@@ -45,7 +45,7 @@ export default function LessonBar(): JSX.Element {
 
 function titleOf(state: LessonState): string {
   if (!state.lesson) return t`Loading`;
-  return stepOf(state)?.title ?? (isIncident(state.lesson) ? t`Incident resolved` : t`Lesson complete`);
+  return stepOf(state)?.title ?? endTitle(state.lesson, state.work);
 }
 
 function openGoal(state: LessonState): string | undefined {

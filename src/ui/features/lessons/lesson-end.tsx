@@ -1,35 +1,52 @@
-/** The closing screen of a lesson, which offers the next one. */
+/** The closing screen of a lesson, which offers the next one. That of a test shows the score and offers a retry. */
 
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, useEffect, useRef } from 'react';
 import type { Lesson } from '../../../content/lessons/lesson.ts';
+import { scoreOf } from '../../../content/lessons/score.ts';
 import { Button } from '../../components/button.tsx';
 import { openDialog } from '../../state/dialog.ts';
+import { openLesson } from './course-map/open-lesson.ts';
+import { endTitle } from './end-title.ts';
 import { IncidentResult } from './incident-result.tsx';
 import { isIncident } from './incident-state.ts';
-import { chapterOf, lessonAfter } from './lesson-lookup.ts';
+import { chapterOf, lessonAfter, lessonWithId } from './lesson-lookup.ts';
 import { beginIncident, beginLesson, enterStep } from './lesson-state.ts';
 import { padding } from './lesson-step.tsx';
+import { useLesson } from './lesson-store.ts';
+import { ReviewButton } from './review/review-button.tsx';
+import { HelpUsed, TestScore } from './test-score.tsx';
 
 export function LessonEnd({ lesson }: { lesson: Lesson }): JSX.Element {
   const next = lessonAfter(lesson);
+  const work = useLesson((state) => state.work);
+  const { isPassed } = scoreOf(lesson, work);
+  const isTest = lesson.pass !== undefined;
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
   return (
     <div className={`space-y-3 overflow-y-auto py-3 text-large ${padding}`}>
       <h3 ref={heading} tabIndex={-1} className="text-narrator font-bold outline-none">
-        {isIncident(lesson) ? t`Incident resolved` : t`Lesson complete`}
+        {endTitle(lesson, work)}
       </h3>
       <IncidentResult />
-      <p>{t`The cluster stays as you left it. Keep experimenting, or start another lesson.`}</p>
-      {next && <NextLesson lesson={next} />}
+      {lesson.pass !== undefined && <TestScore lesson={lesson} pass={lesson.pass} />}
+      {!isIncident(lesson) && <HelpUsed />}
+      {!isTest && <p>{t`The cluster stays as you left it. Keep experimenting, or start another lesson.`}</p>}
+      {next && isPassed && <NextLesson lesson={next} />}
       <div className="flex flex-wrap gap-2">
         {isIncident(lesson) && (
           <Button variant="primary" onClick={() => void beginIncident()}>{t`Another incident`}</Button>
         )}
+        {isTest && (
+          <Button variant={isPassed ? 'default' : 'primary'} onClick={() => openLesson(lesson.id)}>{t`Retry`}</Button>
+        )}
+        {!isIncident(lesson) && <ReviewButton />}
         <Button onClick={() => enterStep(lesson.steps.length - 1)}>{t`Back`}</Button>
         <Button onClick={() => openDialog('lessons')}>{t`All lessons`}</Button>
-        <Button onClick={() => void beginLesson(lesson)}>{t`Repeat this lesson`}</Button>
+        {!isTest && (
+          <Button onClick={() => void beginLesson(lessonWithId(lesson.id) ?? lesson)}>{t`Repeat this lesson`}</Button>
+        )}
       </div>
     </div>
   );

@@ -1,27 +1,58 @@
 /** Finds lessons: those of the course, the user's own, and incidents. */
+import { type AskedQuestion, answerOrder } from '../../../content/lessons/answer-order.ts';
 import { incidentWithId } from '../../../content/lessons/incidents/incident.ts';
-import type { Lesson } from '../../../content/lessons/lesson.ts';
+import type { Lesson, Prediction } from '../../../content/lessons/lesson.ts';
+import { readMarkdownLesson } from '../../../content/lessons/markdown/read-markdown.ts';
+import { firstOpenStep } from '../../../content/lessons/score.ts';
 import { type CourseChapter, courseChapters, courseLesson } from './course.ts';
+import { useLesson } from './lesson-store.ts';
+import { attemptToTake, savedWork } from './results.ts';
 import { draftProblem, tidied, useUserLessons } from './user-lessons.ts';
 
 const course = courseChapters.flatMap(({ lessons }) => lessons);
 
-/** The id of a lesson that was merged into another gives its successor. */
-export function lessonWithId(id: string): Lesson | undefined {
+/**
+ * The id of a lesson that was merged into another gives its successor. The default attempt is the one that the learner
+ * has not finished yet.
+ */
+export function lessonWithId(
+  id: string,
+  attempt = attemptToTake(useLesson.getState().progress.results?.[id]),
+): Lesson | undefined {
   const drawn = incidentWithId(id);
   if (drawn) return drawn;
   const own = useUserLessons.getState().lessons.find((lesson) => lesson.id === id);
-  if (own) return draftProblem(own) === null ? tidied(own) : undefined;
-  return courseLesson(id);
+  if (!own) return courseLesson(id, attempt);
+  if (draftProblem(own) !== null) return undefined;
+  const { source } = own;
+  return tidied(source && own.attempt !== undefined ? { ...readMarkdownLesson(source, id, attempt), source } : own);
+}
+
+/**
+ * Returns the attempt that was saved with a cluster. It cannot continue if the answers before its step are gone, as they
+ * are once a later attempt has begun.
+ */
+export function lessonToResume(id: string, attempt = 0, step = 0): Lesson | undefined {
+  const lesson = lessonWithId(id, attempt);
+  if (lesson?.attempt === undefined) return lesson;
+  const result = useLesson.getState().progress.results?.[id];
+  const isLatest = attempt >= (result?.attempt ?? 0);
+  return isLatest && step <= firstOpenStep(lesson, savedWork(result, lesson, attempt)) ? lesson : undefined;
 }
 
 /** The lesson after this one in the course. */
 export function lessonAfter(lesson: Lesson): Lesson | null {
   const index = course.findIndex(({ id }) => id === lesson.id);
   const next = index < 0 ? undefined : course[index + 1];
-  return (next && courseLesson(next.id)) ?? null;
+  return (next && lessonWithId(next.id)) ?? null;
 }
 
 export function chapterOf(lesson: Lesson): CourseChapter | undefined {
   return courseChapters.find(({ lessons }) => lessons.some(({ id }) => id === lesson.id));
+}
+
+/** A user's lesson keeps its order unless it has attempts, because an answer may say "Both of the above". */
+export function shownOrder(lesson: Lesson | null, { answers }: Prediction, question: AskedQuestion): number[] {
+  const isShuffled = lesson !== null && (lesson.attempt !== undefined || chapterOf(lesson) !== undefined);
+  return isShuffled ? answerOrder(answers.length, question) : [...answers.keys()];
 }

@@ -26,6 +26,7 @@ import { useGuide } from '../../state/guide.ts';
 import { throttled } from '../../state/throttle.ts';
 import { call, loadScenario, onCommandRun, onFaultCaused } from '../../state/worker-client.ts';
 import { promptOf, tokensNow } from './lesson-moves.ts';
+import { forgetResult } from './lesson-record.ts';
 import { beginLesson, leaveLesson } from './lesson-state.ts';
 import { prolonged, type Wait, waitedSeconds } from './recorded-wait.ts';
 import { markdownDraft, newId, saveUserLesson, tidied, useUserLessons } from './user-lessons.ts';
@@ -139,6 +140,7 @@ export async function tryLesson(): Promise<void> {
   if (!lesson) return;
   closeRecorder();
   set({ previewed: lesson.id });
+  forgetResult(lesson.id);
   await beginLesson(tidied(lesson));
 }
 

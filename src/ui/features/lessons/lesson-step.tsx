@@ -9,13 +9,14 @@ import { Button } from '../../components/button.tsx';
 import { showTab, useDock } from '../../state/dock.ts';
 import { DiagnosisFooter } from './incident-diagnosis.tsx';
 import { isDiagnosing } from './incident-state.ts';
-import { awaitsAnswer, useLesson, visitOf } from './lesson-store.ts';
+import { awaitsAnswer, useLesson, visitOf, workOf } from './lesson-store.ts';
 import { InlineText } from './lesson-text.tsx';
+import { AnswerFeedback } from './question-card.tsx';
 import { StepBlock } from './step-block.tsx';
 import { StepFooter } from './step-footer.tsx';
 import { Goals } from './step-goals.tsx';
-import { AnswerFeedback } from './step-question.tsx';
 import { Revealed, StepScroller } from './step-scroller.tsx';
+import { StepWorth } from './test-score.tsx';
 
 export const padding = 'px-5 phone:px-3.5';
 
@@ -40,6 +41,7 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
         <h3 ref={heading} tabIndex={-1} className="mb-2 text-narrator font-bold outline-none">
           {step.title}
         </h3>
+        <StepWorth step={step} />
         {isBeginning && <p role="status" className="text-t2">{t`Setting up the cluster for this lesson…`}</p>}
         {render(blocks.slice(0, questionEnd))}
         {wasAsking && rest.length > 0 ? <Revealed className="space-y-2.5">{rest}</Revealed> : rest}
@@ -68,7 +70,8 @@ function OpenBrowser(): JSX.Element | null {
 
 /** The hints while the step is open, and the feedback on the prediction once it is done. */
 function Messages({ step }: { step: Step }): JSX.Element {
-  const { isDone, answer, cluesShown } = useLesson(visitOf);
+  const { isDone, cluesShown } = useLesson(visitOf);
+  const { answer } = useLesson(workOf);
   const isAsking = useLesson(awaitsAnswer);
   const isReview = useLesson((state) => state.stepIndex < state.reached);
   const mistake = useLesson((state) => state.watched.hint);

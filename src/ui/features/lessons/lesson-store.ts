@@ -1,6 +1,7 @@
 /** The state of the current lesson. `lesson-state.ts` moves through it, and `goal-watch.ts` checks its goals. */
 import { create } from 'zustand';
 import type { Lesson, Step } from '../../../content/lessons/lesson.ts';
+import type { StepWork, Work } from '../../../content/lessons/score.ts';
 import type { StepState } from '../../../content/lessons/step-watch.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { onProgressFromOtherTab, type Progress, readProgress, writeProgress } from './progress.ts';
@@ -11,8 +12,6 @@ export interface Visit {
   start: Snapshot | null;
   /** All goals have been met at the same time. */
   isDone: boolean;
-  /** The answer given to the step's question. */
-  answer: number | null;
   cluesShown: number;
 }
 
@@ -23,6 +22,10 @@ export interface LessonState {
   /** The furthest step that was opened. Its goals are watched even while an earlier step is shown. */
   reached: number;
   visits: Readonly<Record<number, Visit>>;
+  /** The attempt at this lesson, counted from 0. */
+  attempt: number;
+  /** The answers and the help of this attempt. `lesson-record.ts` loads and saves them. */
+  work: Work;
   /** The current state of the goals of the furthest step. */
   watched: StepState;
   /** The cluster is being set up, a step's own actions are running, or its solution is. */
@@ -39,6 +42,8 @@ export const notStarted: Omit<LessonState, 'progress'> = {
   stepIndex: 0,
   reached: 0,
   visits: {},
+  attempt: 0,
+  work: {},
   watched: { goals: [], broken: [], failedRequests: 0, done: false, hint: null },
   busy: null,
   wasSolutionShown: false,
@@ -49,7 +54,7 @@ export const useLesson = create<LessonState>()(() => ({ ...notStarted, progress:
 
 onProgressFromOtherTab((progress) => useLesson.setState({ progress }));
 
-const unvisited: Visit = { start: null, isDone: false, answer: null, cluesShown: 0 };
+const unvisited: Visit = { start: null, isDone: false, cluesShown: 0 };
 /** A step before the one at which a saved lesson was resumed. */
 const finishedEarlier: Visit = { ...unvisited, isDone: true };
 
@@ -61,13 +66,23 @@ export function visitOf(state: LessonState, index = state.stepIndex): Visit {
   return state.visits[index] ?? (index < state.reached ? finishedEarlier : unvisited);
 }
 
+const noWork: StepWork = {};
+
+export function workOf(state: LessonState, index = state.stepIndex): StepWork {
+  return state.work[index] ?? noWork;
+}
+
+/** A new visit begins with the hints that this attempt has already used. */
 export function updateVisit(index: number, change: Partial<Visit>): void {
-  useLesson.setState((state) => ({ visits: { ...state.visits, [index]: { ...visitOf(state, index), ...change } } }));
+  useLesson.setState((state) => {
+    const visit = state.visits[index] ?? { ...visitOf(state, index), cluesShown: workOf(state, index).hints ?? 0 };
+    return { visits: { ...state.visits, [index]: { ...visit, ...change } } };
+  });
 }
 
 /** Returns true while the step's question hides what follows it. */
 export function awaitsAnswer(state: LessonState): boolean {
-  return stepOf(state)?.predict !== undefined && visitOf(state).answer === null && state.stepIndex >= state.reached;
+  return stepOf(state)?.predict !== undefined && !workOf(state).answer && state.stepIndex >= state.reached;
 }
 
 export function canContinue(state: LessonState): boolean {

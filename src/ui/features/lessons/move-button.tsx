@@ -1,12 +1,17 @@
-/** A button in a lesson that runs a command, causes a fault or skips time. */
+/** A button in a lesson that runs a command, causes a fault or skips time. A familiar command has to be recalled first. */
 import { plural, t } from '@lingui/core/macro';
 import { Check, Clock3, CornerDownLeft, Users, X, Zap } from 'lucide-react';
-import { type JSX, useId, useState } from 'react';
+import { type JSX, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { fadedCommand, formOf } from '../../../content/lessons/fading.ts';
 import { type Move, withRoles } from '../../../content/lessons/move.ts';
+import { PHONE } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { useMedia } from '../../state/hooks.ts';
+import { GapCommand, TypedCommand } from './faded-move.tsx';
 import { type Outcome, perform } from './lesson-moves.ts';
-import { useLesson, visitOf } from './lesson-store.ts';
+import { type LessonState, stepOf, useLesson, visitOf } from './lesson-store.ts';
 import { Words } from './lesson-text.tsx';
+import { metBefore } from './met-commands.ts';
 import { releaseTime } from './step-scene.ts';
 
 const icons = { command: CornerDownLeft, fault: Zap, wait: Clock3, clients: Users };
@@ -16,6 +21,16 @@ export function MoveButton({ move: written }: { move: Move }): JSX.Element {
   const isBusy = useLesson((state) => state.busy !== null);
   const [phase, setPhase] = useState<'new' | 'running' | Outcome>('new');
   const move = start ? withRoles(written, start) : written;
+  const faded = useMemo(() => (written.kind === 'command' ? fadedCommand(written.command) : null), [written]);
+  const form = useLesson((state) =>
+    faded && state.lesson && !isOver(state) ? formOf(faded, metBefore(state.lesson.id, state.progress)) : 'button',
+  );
+  const isPhone = useMedia(PHONE);
+  const [isRevealed, setRevealed] = useState(false);
+  const button = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    if (isRevealed) button.current?.focus();
+  }, [isRevealed]);
   const isDone = phase === 'done' || phase === 0;
   const failure = failureOf(phase);
   const failureId = useId();
@@ -28,8 +43,18 @@ export function MoveButton({ move: written }: { move: Move }): JSX.Element {
     releaseTime();
     setPhase(await perform(move));
   };
+  if (faded && host !== null && form !== 'button' && !isRevealed) {
+    const props = { host, command: faded, isBusy, onReveal: () => setRevealed(true) };
+    const run = (): void => {
+      setRevealed(true);
+      void press();
+    };
+    // On a phone, the terminal would cover the request while the learner types.
+    return form === 'typed' && !isPhone ? <TypedCommand {...props} /> : <GapCommand {...props} onRun={run} />;
+  }
   return (
     <button
+      ref={button}
       type="button"
       data-move={move.kind}
       disabled={isBusy}
@@ -61,6 +86,11 @@ export function MoveButton({ move: written }: { move: Move }): JSX.Element {
       </span>
     </button>
   );
+}
+
+/** Returns true once the step has nothing left to do. It then shows its commands. */
+function isOver(state: LessonState): boolean {
+  return state.stepIndex < state.reached || (stepOf(state)?.goals !== undefined && visitOf(state).isDone);
 }
 
 function failureOf(status: Outcome | 'new' | 'running'): string | null {

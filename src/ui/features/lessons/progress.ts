@@ -1,7 +1,9 @@
 /** The learner's progress through the course, persisted in local storage. */
 
 import * as v from 'valibot';
+import type { AskedQuestion } from '../../../content/lessons/answer-order.ts';
 import { readSetting, writeSetting } from '../../state/settings.ts';
+import { missedSchema, type Results, resultSchema } from './results.ts';
 
 export interface Progress {
   /** The ids of the lessons that have been completed. */
@@ -12,6 +14,10 @@ export interface Progress {
   points: number;
   /** The id of the lesson that was opened last. */
   last?: string;
+  /** The scores, answers and help, by the id of the lesson. */
+  results?: Results;
+  /** The questions for the review, the oldest first. */
+  missed?: readonly AskedQuestion[];
 }
 
 const setting = 'swarmscope.lessons';
@@ -28,15 +34,21 @@ const storedProgress = v.pipe(
     steps: v.fallback(v.record(v.string(), v.unknown()), {}),
     points: v.fallback(v.pipe(integer, v.minValue(0)), 0),
     last: v.optional(v.unknown()),
+    results: v.fallback(v.optional(v.record(v.string(), v.fallback(v.nullable(resultSchema), null))), undefined),
+    missed: v.fallback(v.optional(v.array(v.fallback(v.nullable(missedSchema), null))), undefined),
   }),
   v.transform(
-    ({ done, steps, points, last }): Progress => ({
+    ({ done, steps, points, last, results, missed }): Progress => ({
       done: done.filter((id) => v.is(v.string(), id)),
       steps: Object.fromEntries(
         Object.entries(steps).filter((entry): entry is [string, number] => v.is(integer, entry[1])),
       ),
       points,
       ...(typeof last === 'string' && { last }),
+      ...(results && {
+        results: Object.fromEntries(Object.entries(results).flatMap(([id, result]) => (result ? [[id, result]] : []))),
+      }),
+      ...(missed && { missed: missed.filter((question) => question !== null) }),
     }),
   ),
 );

@@ -6,9 +6,9 @@ import type { Lesson } from '../../../content/lessons/lesson.ts';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import { Button } from '../../components/button.tsx';
 import { courseChapters, lessonSources } from './course.ts';
+import { openLesson } from './course-map/open-lesson.ts';
 import { type FileFailure, openLessonFile, saveAsFile } from './lesson-files.ts';
 import { editMarkdown, editUserLesson, recordLesson } from './lesson-recorder.ts';
-import { beginLesson } from './lesson-state.ts';
 import { deleteUserLesson, draftProblem, saveUserLesson, tidied, useUserLessons } from './user-lessons.ts';
 
 export function UserLessonList() {
@@ -67,7 +67,7 @@ function UserLesson({ lesson, onRemoved }: { lesson: Lesson; onRemoved: (lesson:
     <li className="flex items-center gap-1 border-b border-line">
       <button
         type="button"
-        onClick={() => (draftProblem(lesson) === null ? void beginLesson(tidied(lesson)) : editUserLesson(lesson.id))}
+        onClick={() => (draftProblem(lesson) === null ? openLesson(lesson.id) : editUserLesson(lesson.id))}
         className="min-w-0 flex-1 px-3 py-[7px] text-left hover:bg-raise phone:min-h-11"
       >
         <span className="block font-semibold">{title}</span>

@@ -37,7 +37,7 @@ export function ChapterList({
       <ProgressBar standing={standing} />
       <ol className="-mx-1.5 mt-1">
         {chapter.lessons.map((lesson) => (
-          <LessonRow key={lesson.id} lesson={lesson} status={statusOf(lesson.id, progress)} />
+          <LessonRow key={lesson.id} lesson={lesson} progress={progress} />
         ))}
       </ol>
     </section>
@@ -50,7 +50,9 @@ const iconColours: Record<LessonStatus, string> = {
   done: 'fill-accent text-chrome',
 };
 
-function LessonRow({ lesson: { id, title, about, minutes }, status }: { lesson: LessonSummary; status: LessonStatus }) {
+function LessonRow({ lesson: { id, title, about, minutes }, progress }: { lesson: LessonSummary; progress: Progress }) {
+  const status = statusOf(id, progress);
+  const best = progress.results?.[id]?.best;
   const isRunning = useRunningLesson() === id;
   // Without a pointer that hovers, the description is part of the row.
   const showsAbout = useMedia(`${PHONE}, (hover: none)`);
@@ -71,7 +73,11 @@ function LessonRow({ lesson: { id, title, about, minutes }, status }: { lesson: 
           {status !== 'new' && <span className="sr-only"> {status === 'done' ? t`(done)` : t`(started)`}</span>}
           {showsAbout && <span className="block text-small text-t2">{about}</span>}
         </span>{' '}
-        {minutes !== undefined && <span className="flex-none text-small text-t3">{durationText(minutes)}</span>}
+        {best !== undefined ? (
+          <span className="flex-none text-small font-semibold text-t2">{t`Best: ${best}%`}</span>
+        ) : (
+          minutes !== undefined && <span className="flex-none text-small text-t3">{durationText(minutes)}</span>
+        )}
       </button>
       {overlay}
     </li>

@@ -1,20 +1,27 @@
-/** Opens a lesson from the course map. */
+/** Opens a lesson from the Learn dialog. */
+import { firstOpenStep } from '../../../../content/lessons/score.ts';
 import { closeDialog } from '../../../state/dialog.ts';
 import { useDock } from '../../../state/dock.ts';
-import { courseLesson } from '../course.ts';
+import { lessonWithId } from '../lesson-lookup.ts';
 import { beginLesson } from '../lesson-state.ts';
 import { useLesson } from '../lesson-store.ts';
+import { savedWork } from '../results.ts';
 import { stepToContinue } from './standing.ts';
 
 export function openLesson(id: string): void {
-  const lesson = courseLesson(id);
+  const lesson = lessonWithId(id);
   if (lesson) void beginLesson(lesson);
 }
 
-/** Opens a lesson at the step where it was left. */
+/** Opens a lesson at the step where it was left. An attempt skips no step whose points are still to be earned. */
 export function continueLesson(id: string): void {
-  const lesson = courseLesson(id);
-  if (lesson) void beginLesson(lesson, stepToContinue(id, lesson.steps.length, useLesson.getState().progress));
+  const lesson = lessonWithId(id);
+  if (!lesson) return;
+  const { progress } = useLesson.getState();
+  const { attempt, steps } = lesson;
+  const limit =
+    attempt === undefined ? steps.length : firstOpenStep(lesson, savedWork(progress.results?.[id], lesson, attempt));
+  void beginLesson(lesson, Math.min(stepToContinue(id, steps.length, progress), limit));
 }
 
 /** Returns the id of the lesson that is open and not yet finished. */

@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { decodeTextOrNull } from '../../../actions/decode-text.ts';
 import type { Progress } from '../progress.ts';
+import { isSameQuestion, mergeResults, missedSchema, resultSchema } from '../results.ts';
 
 export const MAX_PROGRESS_FILE = 1_000_000;
 
@@ -16,6 +17,8 @@ const fields = v.object({
   steps: v.record(v.string(), count),
   points: count,
   last: v.exactOptional(v.string()),
+  results: v.exactOptional(v.record(v.string(), resultSchema)),
+  missed: v.exactOptional(v.array(missedSchema)),
 });
 
 export function writeProgressFile(progress: Progress): string {
@@ -41,12 +44,17 @@ export function readProgressFile(bytes: Uint8Array): Progress {
 export function mergeProgress(own: Progress, other: Progress): Progress {
   const steps = new Map(Object.entries(own.steps));
   for (const [id, step] of Object.entries(other.steps)) steps.set(id, Math.max(step, steps.get(id) ?? 0));
+  const missed = [...(own.missed ?? []), ...(other.missed ?? [])].filter(
+    (question, index, all) => all.findIndex((first) => isSameQuestion(first, question)) === index,
+  );
   return {
     ...other,
     ...own,
     done: [...new Set([...own.done, ...other.done])],
     steps: Object.fromEntries(steps),
     points: fixedDifferentIncidents(own, other) ? own.points + other.points : Math.max(own.points, other.points),
+    ...(other.results && { results: mergeResults(own.results ?? {}, other.results) }),
+    ...(other.missed && { missed }),
   };
 }
 

@@ -8,8 +8,9 @@ export type LessonStatus = 'new' | 'started' | 'done';
 const currentId = (id: string): string => MERGED_LESSONS.get(id) ?? id;
 
 /** Progress in a merged lesson counts for the lesson that it is now part of. */
-export function statusOf(id: string, { done, steps }: Progress): LessonStatus {
+export function statusOf(id: string, { done, steps, results }: Progress): LessonStatus {
   if (done.some((other) => currentId(other) === id)) return 'done';
+  if (results?.[id]?.best !== undefined) return 'started';
   return Object.entries(steps).some(([other, step]) => currentId(other) === id && step > 0) ? 'started' : 'new';
 }
 

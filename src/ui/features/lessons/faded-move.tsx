@@ -1,0 +1,113 @@
+/** Stands in for the button of a command that the learner has met: a line with gaps, or a request to type it. */
+import { t } from '@lingui/core/macro';
+import { CornerDownLeft, SquareTerminal } from 'lucide-react';
+import { type FormEvent, type JSX, type ReactNode, useId, useState } from 'react';
+import { type FadedCommand, wrongGaps } from '../../../content/lessons/fading.ts';
+import { Button } from '../../components/button.tsx';
+import { showTerminal } from '../../state/dock.ts';
+import { requestTerminalFocus } from '../../state/terminal-sessions.ts';
+import { InlineText } from './lesson-text.tsx';
+
+interface FadedProps {
+  host: string;
+  command: FadedCommand;
+  isBusy: boolean;
+  onReveal: () => void;
+}
+
+const card = 'space-y-1.5 rounded-control border border-dashed border-line2 bg-stage px-2.5 py-1.5';
+
+/** A wrong word is not run, because it could be `rm` in place of `ps`. */
+export function GapCommand({
+  host,
+  command,
+  isBusy,
+  onReveal,
+  onRun,
+}: FadedProps & { onRun: () => void }): JSX.Element {
+  const [filled, setFilled] = useState<Readonly<Record<number, string>>>({});
+  const [wrong, setWrong] = useState<readonly number[]>([]);
+  const task = useId();
+  const gaps = command.words.flatMap((word, index) => ('gap' in word ? [index] : []));
+  const submit = (event: FormEvent<HTMLFormElement>): void => {
+    event.preventDefault();
+    const mistakes = wrongGaps(command.words, filled);
+    setWrong(mistakes);
+    if (mistakes.length === 0) onRun();
+    else event.currentTarget.querySelectorAll('input')[gaps.indexOf(mistakes[0]!)]?.focus();
+  };
+  return (
+    <form data-faded="gaps" aria-labelledby={task} onSubmit={submit} className={card}>
+      <Task id={task} label={t`Fill in the gaps:`} command={command} />
+      <p className="flex flex-wrap items-center gap-x-[1ch] gap-y-1 font-mono text-small">
+        <span className="text-t3">{host}$</span>
+        {[...command.words.entries()].map(([index, word]) => {
+          if ('text' in word) return <span key={index}>{word.text}</span>;
+          const number = gaps.indexOf(index) + 1;
+          const isOption = word.gap[0]!.startsWith('--');
+          return (
+            <input
+              key={index}
+              aria-label={t`Gap ${number}`}
+              aria-invalid={wrong.includes(index)}
+              value={filled[index] ?? ''}
+              placeholder={isOption ? '--' : undefined}
+              autoCapitalize="none"
+              autoComplete="off"
+              autoCorrect="off"
+              spellCheck={false}
+              onChange={({ target }) => {
+                setFilled({ ...filled, [index]: target.value });
+                setWrong(wrong.filter((other) => other !== index));
+              }}
+              className={`h-6 rounded-[3px] border border-line2 bg-chrome px-1 aria-invalid:border-danger aria-invalid:bg-danger-soft phone:h-11 phone:text-[16px] ${isOption ? 'w-[16ch]' : 'w-[10ch]'}`}
+            />
+          );
+        })}
+      </p>
+      {wrong.length > 0 && (
+        <p role="alert" className="text-small text-danger">
+          {t`A marked gap needs another word. Nothing was run.`}
+        </p>
+      )}
+      <Actions onReveal={onReveal}>
+        <Button type="submit" size="small" icon={CornerDownLeft} disabled={isBusy}>{t`Run`}</Button>
+      </Actions>
+    </form>
+  );
+}
+
+export function TypedCommand({ host, command, isBusy, onReveal }: FadedProps): JSX.Element {
+  const task = useId();
+  const openTerminal = (): void => {
+    showTerminal(host);
+    requestTerminalFocus();
+  };
+  return (
+    <fieldset data-faded="typed" aria-labelledby={task} className={`min-w-0 ${card}`}>
+      <Task id={task} label={t`Type on ${host}:`} command={command} />
+      <Actions onReveal={onReveal}>
+        <Button size="small" icon={SquareTerminal} disabled={isBusy} onClick={openTerminal}>
+          {t`Go to ${host}`}
+        </Button>
+      </Actions>
+    </fieldset>
+  );
+}
+
+function Task({ id, label, command }: { id: string; label: string; command: FadedCommand }): JSX.Element {
+  return (
+    <p id={id} className="text-body">
+      <b className="text-accent">{label}</b> <InlineText text={command.task} />
+    </p>
+  );
+}
+
+function Actions({ onReveal, children }: { onReveal: () => void; children: ReactNode }): JSX.Element {
+  return (
+    <div className="flex flex-wrap gap-1.5">
+      {children}
+      <Button variant="quiet" size="small" onClick={onReveal}>{t`Show the command`}</Button>
+    </div>
+  );
+}

@@ -1,0 +1,19 @@
+/** Knows which commands the learner has met in the course. */
+import { patternsIn } from '../../../content/lessons/fading.ts';
+import { courseChapters, courseLesson } from './course.ts';
+import { statusOf } from './course-map/standing.ts';
+import type { Progress } from './progress.ts';
+
+const course = courseChapters.flatMap(({ lessons }) => lessons.map(({ id }) => id));
+const patterns = new Map<string, ReadonlySet<string>>();
+
+function patternsOf(id: string): ReadonlySet<string> {
+  if (!patterns.has(id)) patterns.set(id, patternsIn(courseLesson(id)!));
+  return patterns.get(id)!;
+}
+
+/** Returns the patterns of each completed lesson before this one. A lesson outside the course has none before it. */
+export function metBefore(id: string, progress: Progress): ReadonlySet<string>[] {
+  const earlier = course.slice(0, Math.max(0, course.indexOf(id)));
+  return earlier.filter((other) => statusOf(other, progress) === 'done').map(patternsOf);
+}

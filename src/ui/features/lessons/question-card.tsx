@@ -1,0 +1,116 @@
+/** A question with its answers, and the feedback on a choice. Lessons and the review share them. */
+import { t } from '@lingui/core/macro';
+import { CircleCheck, CircleX, Square, SquareCheck } from 'lucide-react';
+import { type JSX, useId, useState } from 'react';
+import { type Prediction, rightAnswers } from '../../../content/lessons/lesson.ts';
+import { readInline } from '../../../content/lessons/markdown/read-inline.ts';
+import { isRight } from '../../../content/lessons/score.ts';
+import { Button } from '../../components/button.tsx';
+import { InlineText, LessonText } from './lesson-text.tsx';
+
+export interface QuestionCardProps {
+  label: string;
+  predict: Prediction;
+  /** The indexes of the answers, in the order in which they are shown. */
+  order: readonly number[];
+  answer: readonly number[] | undefined;
+  /** An answered question shows only the chosen answers. The right ones join them when it is judged. */
+  phase: 'open' | 'answered' | 'judged';
+  onAnswer: (answer: readonly number[]) => void;
+}
+
+export function QuestionCard({ label, predict, order, answer, phase, onAnswer }: QuestionCardProps): JSX.Element {
+  const question = useId();
+  const [ticked, setTicked] = useState<readonly number[]>([]);
+  const rights = rightAnswers(predict);
+  const [isOpen, isJudged, hasSeveral] = [phase === 'open', phase === 'judged', rights.length > 1];
+  const choose = (index: number): void => {
+    if (!hasSeveral) onAnswer([index]);
+    else setTicked(ticked.includes(index) ? ticked.filter((other) => other !== index) : [...ticked, index]);
+  };
+  return (
+    <fieldset
+      aria-labelledby={question}
+      className="min-w-0 space-y-1.5 rounded-card border border-line bg-stage px-3 pt-2 pb-2.5"
+    >
+      <p id={question} className="text-lens font-semibold">
+        <span className="block text-small text-accent">
+          {hasSeveral ? `${label} · ${t`Choose all that apply`}` : label}
+        </span>{' '}
+        <InlineText text={predict.question} />
+      </p>
+      {order.map((index) => {
+        const [isChosen, isCorrect] = [(answer ?? ticked).includes(index), rights.includes(index)];
+        if (!isOpen && !isChosen && !(isJudged && isCorrect)) return null;
+        const [Box, Verdict] = [isChosen ? SquareCheck : Square, isCorrect ? CircleCheck : CircleX];
+        const marked = isJudged && !isCorrect ? 'border-danger bg-danger-soft' : 'border-accent bg-accent-soft';
+        const look = isOpen && !isChosen ? 'border-line2 hover:border-accent hover:bg-accent-soft' : marked;
+        return (
+          <button
+            key={index}
+            type="button"
+            data-answer={index}
+            aria-pressed={isChosen}
+            aria-disabled={!isOpen}
+            onClick={() => isOpen && choose(index)}
+            className={`flex w-full items-center gap-2 rounded-control border px-2.5 py-[5px] text-left text-body phone:min-h-11 ${look} ${isOpen ? '' : 'cursor-default'}`}
+          >
+            {hasSeveral && <Box size={16} aria-hidden="true" className="flex-none text-t2" />}
+            <span className="min-w-0 flex-1">
+              <Answer text={predict.answers[index]!} />
+            </span>
+            {isJudged && (
+              <Verdict
+                size={16}
+                role="img"
+                aria-label={isCorrect ? t`Correct answer` : t`Wrong answer`}
+                className={`flex-none ${isCorrect ? 'text-accent' : 'text-danger'}`}
+              />
+            )}
+          </button>
+        );
+      })}
+      {hasSeveral && isOpen && (
+        <Button variant="primary" disabled={ticked.length === 0} onClick={() => onAnswer(ticked)}>
+          {t`Submit answer`}
+        </Button>
+      )}
+    </fieldset>
+  );
+}
+
+/** A button cannot contain other controls, so names, terms and links are plain text in an answer. */
+function Answer({ text }: { text: string }): JSX.Element {
+  const inert = readInline(text).map((inline) =>
+    inline.kind === 'code' ? inline : ({ kind: 'text', text: inline.text } as const),
+  );
+  return <LessonText text={inert} />;
+}
+
+export function AnswerFeedback({ predict, answer }: Pick<QuestionCardProps, 'predict' | 'answer'>): JSX.Element {
+  const { answers, feedback, because } = predict;
+  const rights = rightAnswers(predict);
+  if (!answer) return <InlineText text={because} />;
+  const verdict = <b>{isRight(predict, answer) ? t`Correct.` : t`Not quite.`} </b>;
+  if (rights.length === 1 || !feedback || isRight(predict, answer))
+    return (
+      <>
+        {verdict}
+        <InlineText text={(rights.length === 1 ? feedback?.[answer[0]!] : undefined) ?? because} />
+      </>
+    );
+  const mistakes = [...answers.keys()].filter((index) => answer.includes(index) !== rights.includes(index));
+  return (
+    <>
+      {verdict}
+      {mistakes.map((index) => (
+        <span key={index} className="mt-1 block">
+          <span className="block text-small font-semibold">
+            {rights.includes(index) ? t`Also correct:` : t`Not correct:`} <Answer text={answers[index]!} />
+          </span>
+          <InlineText text={feedback[index]!} />
+        </span>
+      ))}
+    </>
+  );
+}

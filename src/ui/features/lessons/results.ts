@@ -1,0 +1,88 @@
+/** The learner's results in each lesson, and the questions that they missed. Both are part of the progress. */
+import * as v from 'valibot';
+import type { AskedQuestion } from '../../../content/lessons/answer-order.ts';
+import { type Lesson, rightAnswers } from '../../../content/lessons/lesson.ts';
+import { addWork, type Work } from '../../../content/lessons/score.ts';
+
+export interface LessonResult {
+  /** The latest attempt, counted from 0. */
+  attempt: number;
+  /** What the learner did in that attempt. */
+  work: Work;
+  /** The `layoutOf` the lesson when that work was done. */
+  layout: string;
+  finished?: boolean;
+  /** The best score of a test, in percent. */
+  best?: number;
+  /** The hints that the learner asked for, in all attempts. */
+  hints: number;
+  /** The steps in which the learner pressed Show me, in all attempts. */
+  solutions: number;
+}
+
+export type Results = Readonly<Record<string, LessonResult>>;
+
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const flag = v.exactOptional(v.literal(true));
+
+export const resultSchema = v.object({
+  attempt: v.pipe(count, v.maxValue(1_000_000)),
+  work: v.record(
+    v.string(),
+    v.object({ answer: v.exactOptional(v.array(count)), hints: v.exactOptional(count), shown: flag, solved: flag }),
+  ),
+  layout: v.string(),
+  finished: flag,
+  best: v.exactOptional(v.pipe(count, v.maxValue(100))),
+  hints: count,
+  solutions: count,
+});
+
+export const missedSchema = v.object({ lesson: v.string(), attempt: resultSchema.entries.attempt, step: count });
+
+/** Sums up what the indexes of saved work refer to, in any language, so that an edited lesson does not get old answers. */
+export function layoutOf({ steps }: Lesson): string {
+  return steps
+    .map(({ predict, kind = '' }) => (predict ? `${rightAnswers(predict).join('+')}/${predict.answers.length}` : kind))
+    .join();
+}
+
+/** An attempt lasts until it is finished, so that starting over does not erase a wrong answer. */
+export function attemptToTake(result: LessonResult | undefined): number {
+  return result ? result.attempt + (result.finished ? 1 : 0) : 0;
+}
+
+/** Returns the saved work of this attempt, if there is any. */
+export function savedWork(result: LessonResult | undefined, lesson: Lesson, attempt: number): Work {
+  return result?.attempt === attempt && result.layout === layoutOf(lesson) ? result.work : {};
+}
+
+/** Keeps the best score, the higher counts of help, and the later attempt. */
+export function mergeResults(own: Results, other: Results): Results {
+  const merged = new Map(Object.entries(own));
+  for (const [id, theirs] of Object.entries(other)) {
+    const ours = merged.get(id) ?? theirs;
+    const isSameAttempt = ours.attempt === theirs.attempt && ours.layout === theirs.layout;
+    const [first, second] = theirs.finished && !ours.finished ? [theirs, ours] : [ours, theirs];
+    const later = theirs.attempt > ours.attempt ? theirs : ours;
+    merged.set(id, {
+      ...(isSameAttempt ? { ...first, work: addWork(first.work, second.work) } : later),
+      ...((ours.best ?? theirs.best) !== undefined && { best: Math.max(ours.best ?? 0, theirs.best ?? 0) }),
+      hints: Math.max(ours.hints, theirs.hints),
+      solutions: Math.max(ours.solutions, theirs.solutions),
+    });
+  }
+  return Object.fromEntries(merged);
+}
+
+export const isSameQuestion = (a: AskedQuestion, b: AskedQuestion): boolean =>
+  a.lesson === b.lesson && a.step === b.step;
+
+/** A right answer takes the question off the list, and a wrong one puts it at the end. */
+export function missedAfter(
+  missed: readonly AskedQuestion[],
+  question: AskedQuestion,
+  wasRight: boolean,
+): AskedQuestion[] {
+  return [...missed.filter((other) => !isSameQuestion(other, question)), ...(wasRight ? [] : [question])];
+}

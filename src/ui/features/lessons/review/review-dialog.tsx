@@ -1,0 +1,93 @@
+/** Asks missed questions again, each with the text that led to it. The cluster is not touched. */
+import { t } from '@lingui/core/macro';
+import { type JSX, useEffect, useRef, useState } from 'react';
+import { blocksOf } from '../../../../content/lessons/lesson.ts';
+import { isRight } from '../../../../content/lessons/score.ts';
+import { Button } from '../../../components/button.tsx';
+import { Dialog } from '../../../components/dialog.tsx';
+import { closeDialog } from '../../../state/dialog.ts';
+import { shownOrder } from '../lesson-lookup.ts';
+import { noteAnswer } from '../lesson-record.ts';
+import { useLesson } from '../lesson-store.ts';
+import { AnswerFeedback, QuestionCard } from '../question-card.tsx';
+import { StepBlock } from '../step-block.tsx';
+import { type MissedQuestion, questionsToReview } from './missed-questions.ts';
+
+const nextRound = (): MissedQuestion[] => questionsToReview(useLesson.getState().progress.missed);
+
+export default function ReviewDialog(): JSX.Element {
+  const [round, setRound] = useState(nextRound);
+  /** Whether each question so far was answered correctly. */
+  const [verdicts, setVerdicts] = useState<readonly boolean[]>([]);
+  const question = round[verdicts.length];
+  const [number, total, right] = [verdicts.length + 1, round.length, verdicts.filter(Boolean).length];
+  const reviewMore = (): void => {
+    setRound(nextRound());
+    setVerdicts([]);
+  };
+  return (
+    <Dialog title={t`Missed questions`} onClose={closeDialog} width="w-[520px]">
+      {question ? (
+        <Asked
+          key={number}
+          question={question}
+          label={t`Question ${number} of ${total}`}
+          onNext={(wasRight) => setVerdicts([...verdicts, wasRight])}
+        />
+      ) : (
+        <div className="space-y-3 text-large">
+          <p role="status">
+            {t`Correct: ${right} of ${total}.`}{' '}
+            {right < total && t`The questions that you missed will return in a later review.`}
+          </p>
+          <div className="flex flex-wrap gap-2">
+            <Button variant="primary" autoFocus onClick={closeDialog}>{t`Finish`}</Button>
+            {nextRound().length > 0 && <Button onClick={reviewMore}>{t`Review more`}</Button>}
+          </div>
+        </div>
+      )}
+    </Dialog>
+  );
+}
+
+interface AskedProps {
+  question: MissedQuestion;
+  label: string;
+  onNext: (wasRight: boolean) => void;
+}
+
+function Asked({ question: { asked, lesson, step, predict }, label, onNext }: AskedProps): JSX.Element {
+  const [answer, setAnswer] = useState<readonly number[]>();
+  // A question can return many times, and its order must not be what the learner remembers.
+  const [order] = useState(() => shownOrder(lesson, predict, { ...asked, attempt: Date.now() }));
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => heading.current?.focus(), []);
+  const blocks = blocksOf(step);
+  const questionAt = blocks.findIndex(({ kind }) => kind === 'question');
+  const scenario = blocks.slice(0, questionAt).filter(({ kind }) => kind !== 'buttons');
+  const choose = (chosen: readonly number[]): void => {
+    setAnswer(chosen);
+    noteAnswer(asked, isRight(predict, chosen));
+  };
+  return (
+    <div className="space-y-2.5 text-large wrap-anywhere">
+      <h3 ref={heading} tabIndex={-1} data-begin-here="" className="font-bold outline-none">
+        <span className="block text-small font-normal text-t2">{lesson.title}</span> {step.title}
+      </h3>
+      {[...scenario.entries()].map(([index, block]) => (
+        <StepBlock key={index} block={block} step={step} />
+      ))}
+      <QuestionCard {...{ label, predict, order, answer }} phase={answer ? 'judged' : 'open'} onAnswer={choose} />
+      <div role="status" className="text-lens">
+        {answer && (
+          <p className="rounded-control bg-accent-soft px-2.5 py-1.5">
+            <AnswerFeedback predict={predict} answer={answer} />
+          </p>
+        )}
+      </div>
+      {answer && (
+        <Button variant="primary" autoFocus onClick={() => onNext(isRight(predict, answer))}>{t`Next`}</Button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,75 @@
+/** The points of a test: what a step is worth, and the result on the closing screen. */
+import { i18n } from '@lingui/core';
+import { plural, t } from '@lingui/core/macro';
+import { CircleCheck, CircleMinus, CircleX } from 'lucide-react';
+import type { JSX } from 'react';
+import type { Lesson, Step } from '../../../content/lessons/lesson.ts';
+import { helpIn, POINTS, pointsOf, scoreOf, worthOf } from '../../../content/lessons/score.ts';
+import { useLesson } from './lesson-store.ts';
+
+const numberText = (value: number): string => value.toLocaleString(i18n.locale);
+
+/** Tells the learner the rules before they apply: the pass mark at the start, and the cost of help in a challenge. */
+export function StepWorth({ step }: { step: Step }): JSX.Element | null {
+  const lesson = useLesson((state) => state.lesson);
+  const isFirst = useLesson((state) => state.stepIndex === 0);
+  if (lesson?.pass === undefined || !(isFirst || step.kind === 'challenge')) return null;
+  const { pass } = lesson;
+  const { total } = scoreOf(lesson, {});
+  const [worth, cost] = [POINTS.challenge, numberText(POINTS.hint)];
+  const rules = [
+    isFirst && t`Pass mark: ${pass}%. Points in all: ${total}. Your first answer counts.`,
+    step.kind === 'challenge' && t`Worth ${worth} points. A hint costs ${cost}, and Show me costs all.`,
+  ];
+  return <p className="-mt-1.5 text-small text-t2">{rules.filter(Boolean).join(' ')}</p>;
+}
+
+export function TestScore({ lesson, pass }: { lesson: Lesson; pass: number }): JSX.Element {
+  const work = useLesson((state) => state.work);
+  const best = useLesson((state) => state.progress.results?.[lesson.id]?.best) ?? 0;
+  const isDone = useLesson((state) => state.progress.done.includes(lesson.id));
+  const { total, percent, isPassed, ...score } = scoreOf(lesson, work);
+  const points = numberText(score.points);
+  const notes = [
+    t`The pass mark is ${pass}%.`,
+    best > percent && t`Your best score is ${best}%.`,
+    isDone && !isPassed && t`The test still counts as done.`,
+  ];
+  return (
+    <div className="space-y-1.5 rounded-card border border-line bg-stage px-3 py-2">
+      <p className="text-lens">
+        <b className="block text-large">{t`Points: ${points} of ${total} (${percent}%)`}</b>{' '}
+        {notes.filter(Boolean).join(' ')}
+      </p>
+      <ul className="space-y-0.5 text-body">
+        {[...lesson.steps.entries()].map(([index, step]) => {
+          const [earned, worth] = [pointsOf(step, work[index]), worthOf(step)];
+          if (worth === 0) return null;
+          const Icon = earned === worth ? CircleCheck : earned > 0 ? CircleMinus : CircleX;
+          return (
+            <li key={index} className="flex gap-2">
+              <Icon
+                size={14}
+                aria-hidden="true"
+                className={`mt-0.5 flex-none ${earned > 0 ? 'text-accent' : 'text-danger'}`}
+              />
+              <span className="min-w-0 flex-1 wrap-anywhere">{step.title}</span>{' '}
+              <span className="flex-none text-t2">{`${numberText(earned)}/${worth}`}</span>
+            </li>
+          );
+        })}
+      </ul>
+    </div>
+  );
+}
+
+/** The help that was used in this attempt. */
+export function HelpUsed(): JSX.Element {
+  const { hints, solutions } = helpIn(useLesson((state) => state.work));
+  const used = [
+    hints > 0 && plural(hints, { one: '# hint', other: '# hints' }),
+    solutions > 0 && plural(solutions, { one: 'Show me in # step', other: 'Show me in # steps' }),
+  ].filter(Boolean);
+  const help = used.join(', ');
+  return <p className="text-lens text-t2">{help ? t`Help used: ${help}.` : t`You used neither Hint nor Show me.`}</p>;
+}
