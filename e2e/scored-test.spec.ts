@@ -2,7 +2,7 @@
 import { expect } from '@playwright/test';
 import { type CommandForm, fadedCommand, formOf, patternsIn } from '../src/content/lessons/fading.ts';
 import { buttonsOf } from '../src/content/lessons/lesson.ts';
-import { courseLessons } from '../src/testing/lessons/course-files.ts';
+import { courseFiles, courseLessons } from '../src/testing/lessons/course-files.ts';
 import { phoneSize } from './support/layout-checks.ts';
 import { LessonColumn } from './support/lesson-column.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';
@@ -113,17 +113,19 @@ test('a test is failed, survives being opened again, and is passed on a retry', 
 });
 
 const course = courseLessons();
+const sources = courseFiles('en');
 
 /** Finds the first step of the course whose only action is a command of this form for a learner who skips nothing. */
 function firstStepWith(form: CommandForm) {
   for (const [at, { id, steps }] of course.entries()) {
     const earlier = course.slice(0, at);
+    const met = earlier.map((lesson) => patternsIn(sources.get(lesson.id)!));
     for (const [index, step] of steps.entries()) {
       const [move, ...others] = buttonsOf(step);
       if (move?.kind !== 'command' || others.length > 0 || step.predict || !step.goals) continue;
       const faded = fadedCommand(move.command);
       const progress = { done: earlier.map((lesson) => lesson.id), steps: { [id]: index }, last: id };
-      if (faded && formOf(faded, earlier.map(patternsIn)) === form) return { progress, move, faded };
+      if (faded && formOf(faded, met) === form) return { progress, move, faded };
     }
   }
   throw new Error(`No command of the course has the form ${form}.`);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fadedCommand, formOf, wrongGaps } from './fading.ts';
+import { fadedCommand, formOf, patternsIn, wrongGaps } from './fading.ts';
 
 const lineOf = ({ words }) => words.map((word) => word.text ?? '_').join(' ');
 
@@ -30,7 +30,9 @@ test.each([
 
 test('a command fades with each lesson that had it', () => {
   const command = fadedCommand('docker service ps web');
-  const [had, other] = ['docker service ps db', 'docker node ls'].map((text) => new Set([fadedCommand(text).pattern]));
+  const [had, other] = ['do', 'solution'].map((block) =>
+    patternsIn(`---\ntitle: T\n---\n## A\n\`\`\`${block}\nwait 1\nnode1: docker service ps db\n\`\`\`\n`),
+  );
   const forms = [[other], [other, had], [had, other, had]].map((met) => formOf(command, met));
   expect(forms).toEqual(['button', 'gaps', 'typed']);
 });

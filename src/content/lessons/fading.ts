@@ -3,7 +3,8 @@
  * sentence describes completely can fade, because the lesson's text relies on the button to say what to run.
  */
 import { t } from '@lingui/core/macro';
-import { buttonsOf, type Lesson } from './lesson.ts';
+import { fenceName, locateTokens, readMoves } from './markdown/read-blocks.ts';
+import { moveOf } from './move.ts';
 
 export type CommandForm = 'button' | 'gaps' | 'typed';
 
@@ -76,9 +77,12 @@ export function fadedCommand(command: string): FadedCommand | null {
   return null;
 }
 
-/** Returns the patterns of the commands that a lesson gives. */
-export function patternsIn({ steps }: Lesson): Set<string> {
-  const commands = steps.flatMap(buttonsOf).flatMap((move) => (move.kind === 'command' ? [move.command] : []));
+/** Returns the patterns of the buttons in a lesson's Markdown. Reading every lesson in full would stall the page. */
+export function patternsIn(source: string): Set<string> {
+  const moves = locateTokens(source.replace(/\r\n?/g, '\n'), 1).flatMap(({ token, line }) =>
+    token.type === 'code' && fenceName(token) === 'do' ? readMoves({ token, line }, null).map(moveOf) : [],
+  );
+  const commands = moves.flatMap((move) => (move.kind === 'command' ? [move.command] : []));
   return new Set(commands.flatMap((command) => fadedCommand(command)?.pattern ?? []));
 }
 

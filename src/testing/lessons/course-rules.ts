@@ -1,6 +1,13 @@
 /** The shape that the lessons of the built-in course keep to, and that their translations share. */
 import { type Block, plainText, textsOf } from '../../content/lessons/blocks.ts';
-import { blocksOf, type Lesson, type Step, solutionOf } from '../../content/lessons/lesson.ts';
+import {
+  blocksOf,
+  type Lesson,
+  type Prediction,
+  rightAnswers,
+  type Step,
+  solutionOf,
+} from '../../content/lessons/lesson.ts';
 import { isChapterTest } from '../../content/lessons/outline.ts';
 
 const LESSON_WORDS = { min: 300, max: 600 };
@@ -50,10 +57,21 @@ function stepRules(step: Step): [boolean, string][] {
       'the question must precede the buttons',
     ],
     [!step.predict || kinds[0] !== 'question', 'the question needs its scenario first'],
+    [!step.predict || !standsOutByLength(step.predict), 'the right answer is far shorter or longer than all others'],
     [!isChallenge || !kinds.includes('buttons'), 'a challenge gives no commands'],
     [!isChallenge || (solutionOf(step).length > 0 && hasAlternative), 'needs a solution and a different alternative'],
     [!isChallenge || (step.clues?.length ?? 0) > 0, 'needs a hint without "when"'],
   ];
+}
+
+/** Returns true if half as much again, and over ten characters, lie between the right answers and the wrong ones. */
+function standsOutByLength(predict: Prediction): boolean {
+  const lengths = (isRight: boolean): number[] =>
+    predict.answers.filter((_, index) => rightAnswers(predict).includes(index) === isRight).map(({ length }) => length);
+  const [right, wrong] = [lengths(true), lengths(false)];
+  const isFarAbove = (long: number[], short: number[]): boolean =>
+    Math.min(...long) > Math.max(1.5 * Math.max(...short), Math.max(...short) + 10);
+  return wrong.length > 0 && (isFarAbove(right, wrong) || isFarAbove(wrong, right));
 }
 
 /** Returns everything of a lesson that is not language. It is equal in all translations. */

@@ -1,6 +1,6 @@
 /** Knows which commands the learner has met in the course. */
 import { patternsIn } from '../../../content/lessons/fading.ts';
-import { courseChapters, courseLesson } from './course.ts';
+import { courseChapters, lessonSources } from './course.ts';
 import { statusOf } from './course-map/standing.ts';
 import type { Progress } from './progress.ts';
 
@@ -8,7 +8,7 @@ const course = courseChapters.flatMap(({ lessons }) => lessons.map(({ id }) => i
 const patterns = new Map<string, ReadonlySet<string>>();
 
 function patternsOf(id: string): ReadonlySet<string> {
-  if (!patterns.has(id)) patterns.set(id, patternsIn(courseLesson(id)!));
+  if (!patterns.has(id)) patterns.set(id, patternsIn(lessonSources.get(id)!));
   return patterns.get(id)!;
 }
 
