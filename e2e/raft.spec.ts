@@ -100,3 +100,56 @@ for (const managers of [3, 5]) {
     }
   });
 }
+
+const logScreens = [
+  { name: 'a small projector', address: './?scene=far-behind', width: 1024, height: 768, fontSize: 14 },
+  { name: 'a large projector', address: './?scene=far-behind', width: 1920, height: 950, fontSize: 14 },
+  { name: 'a laptop, beside a lesson', address: './?lesson=log-replication', width: 1366, height: 650, fontSize: 12 },
+];
+
+for (const { name, address, width, height, fontSize } of logScreens) {
+  test(`the log shows ten entries of each manager on ${name}`, async ({ swarm }) => {
+    const { page } = swarm;
+    await page.setViewportSize({ width, height });
+    await swarm.open(address);
+    await expect(page.locator('[data-raft-status]')).toContainText('node1 leads');
+    if (address.includes('lesson')) {
+      await page.getByRole('tab', { name: 'Replicated log' }).click();
+      await swarm.chooseLayout('Work');
+    }
+    const table = page.getByRole('region', { name: 'Replicated log' }).getByRole('table');
+    await expect(table).toBeInViewport({ ratio: 0.99 });
+    for (const manager of ['node1', 'node2', 'node3']) {
+      const entries = table.getByRole('row', { name: new RegExp(`^${manager}`) }).getByTitle(/\(Applied\)$/);
+      await expect(entries.nth(9)).toBeInViewport({ ratio: 0.99 });
+    }
+    const unreadable = await table
+      .locator('[data-slanted], [data-log-index] > div, th > b')
+      .evaluateAll(
+        (parts, least) =>
+          parts
+            .filter(
+              (part) => part.scrollWidth > part.clientWidth || parseFloat(getComputedStyle(part).fontSize) < least,
+            )
+            .map((part) => part.textContent),
+        fontSize,
+      );
+    expect(unreadable).toEqual([]);
+  });
+}
+
+test('the log names an entry that an isolated leader could not commit, also after it is powered off', async ({
+  swarm,
+}) => {
+  const { page } = swarm;
+  await swarm.open('./?lens=raft&start=3+0');
+  await swarm.advance(5);
+  await page.evaluate(() => window.swarmscope.fault('cable-cut', 'node1'));
+  await swarm.run('node1', 'docker service create -d --name red nginx:1.26');
+  await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
+  await swarm.advanceUntil('a new leader', ({ quorum }) => Boolean(quorum?.leader));
+  await page.getByRole('tab', { name: 'Replicated log' }).click();
+  const log = page.getByRole('region', { name: 'Replicated log' });
+  await expect(log).toContainText(/The logs differ at \d+: “red created” from term 2, “new leader” from term \d+\./);
+  await expect(log.getByRole('row', { name: /^node1/ }).getByTitle('red created (Not committed)')).toBeVisible();
+});

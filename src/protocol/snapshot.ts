@@ -36,22 +36,28 @@ export type TaskStateName =
 /** Raft role of a manager's process, as it sees itself. */
 export type RaftRole = 'follower' | 'candidate' | 'leader';
 
+/** One manager's Raft log. */
+export interface RaftLogView {
+  commitIndex: number;
+  lastApplied: number;
+  lastIndex: number;
+  firstIndex: number;
+  /** The newest entries, oldest first, each with a description. */
+  entries: { index: number; term: number; note: string }[];
+}
+
 /** One manager's view of Raft. Times are virtual. */
-export interface RaftView {
+export interface RaftView extends RaftLogView {
   raftId: string;
   role: RaftRole;
+  /** A candidate that only asks for pre-votes, and has not raised its term. */
+  preCandidate?: true;
   term: number;
   votedFor: string | null;
   /** raftId of the leader this member believes in, or null. */
   leader: string | null;
   /** Host name of `leader`, which stays known after that host has stopped. */
   leaderMachine?: string;
-  commitIndex: number;
-  lastApplied: number;
-  lastIndex: number;
-  firstIndex: number;
-  /** The newest entries of its log, oldest first, each with a description. */
-  entries: { index: number; term: number; note: string }[];
   /** Follower or candidate: when the running election timer began, and how long it runs in all (fixed part + random part). */
   electionTimerStarted: Micros;
   electionTimeout: Micros;
@@ -111,6 +117,8 @@ export interface MachineView {
   /** True if this machine is the Raft leader and its subsystems are running. */
   isLeader: boolean;
   raft: RaftView | null;
+  /** The Raft log on the disk of a manager that is not running. */
+  storedLog?: RaftLogView;
   /** The agent's session with a manager (host name), or null. */
   sessionWith: string | null;
   containers: ContainerView[];

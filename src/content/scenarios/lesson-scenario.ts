@@ -9,6 +9,7 @@ export interface LessonCluster {
   blank?: number;
   seed?: number;
   profile?: Start['profile'];
+  preVote?: boolean;
   services?: StartService[];
   files?: Start['files'];
 }
@@ -24,6 +25,7 @@ export function lessonScenario(title: string, world: LessonCluster): Start {
     managers,
     workers,
     services,
+    ...(world.preVote && { preVote: true }),
     ...(files && { files }),
   };
 }

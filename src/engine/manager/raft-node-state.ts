@@ -90,6 +90,15 @@ export function hasRaftLog(durable: Readonly<Record<string, unknown>>): boolean 
   return durable[DISK.hard] !== undefined;
 }
 
+/** Returns what a member would find on this disk when it starts. */
+export function durableRaft(durable: Readonly<Record<string, unknown>>): Durable {
+  return {
+    hardState: (durable[DISK.hard] as HardState | undefined) ?? { term: 0, vote: null, commit: 0 },
+    entries: (durable[DISK.log] as Entry[] | undefined) ?? [],
+    snapshot: (durable[DISK.snapshot] as Snapshot | undefined) ?? null,
+  };
+}
+
 /** A member that the leader has just added: it waits to be contacted. */
 export function joiningMember(
   raftId: RaftId,
@@ -106,10 +115,9 @@ export function returningMember(
   durable: Readonly<Record<string, unknown>>,
   identity: { raftId: RaftId; nodeId: string; address: string; profile: TimingProfile },
 ): { state: RaftNodeState; snapshot: Snapshot | null } {
-  const snapshot = (durable[DISK.snapshot] as Snapshot | undefined) ?? null;
-  const entries = (durable[DISK.log] as Entry[] | undefined) ?? [];
-  const hardState = (durable[DISK.hard] as HardState | undefined) ?? { term: 0, vote: null, commit: 0 };
-  const raft = restoredState({ hardState, entries, snapshot });
+  const stored = durableRaft(durable);
+  const { entries, snapshot } = stored;
+  const raft = restoredState(stored);
   // A power cut between saving a received snapshot and deleting the old log leaves both, and that log is obsolete.
   const isOld = entries.length > 0 && lastIndex(raft.log) !== entries[entries.length - 1]!.index;
   const first = entries[0]?.index ?? (snapshot?.index ?? 0) + 1;
@@ -134,13 +142,8 @@ export function rewriteAsOnlyMember(
 ): void {
   hardware.flush(machine);
   const { disk } = hardware.machine(machine);
-  const before: Durable = {
-    hardState: (disk.durable[DISK.hard] as HardState | undefined) ?? { term: 0, vote: null, commit: 0 },
-    entries: (disk.durable[DISK.log] as Entry[] | undefined) ?? [],
-    snapshot: (disk.durable[DISK.snapshot] as Snapshot | undefined) ?? null,
-  };
   const context: MemberContext = { nodeId, address };
-  const after = forceNewCluster(before, { raftId, context });
+  const after = forceNewCluster(durableRaft(disk.durable), { raftId, context });
   diskSet(disk, DISK.log, [...after.entries]);
   diskSet(disk, DISK.hard, after.hardState);
   hardware.flush(machine);

@@ -55,6 +55,7 @@ export class MachineRows {
     const hardware = machine.hardwareState;
     const { swarm } = machine;
     const { manager } = swarm;
+    const storedLog = manager ? null : this.raft.storedLogOf(hardware.disk.durable);
     return {
       name,
       address: hardware.address,
@@ -73,6 +74,7 @@ export class MachineRows {
       role: swarm.state.identity?.role ?? null,
       isLeader: manager?.isLeading ?? false,
       raft: manager ? this.raft.viewOf(manager.raftNode) : null,
+      ...(storedLog && { storedLog }),
       sessionWith: swarm.agent?.sessionWith ?? null,
       containers,
       ...diskViews(machine),

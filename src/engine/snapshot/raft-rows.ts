@@ -1,7 +1,10 @@
 /** A manager's Raft state and newest log entries, as the page shows them. */
-import type { RaftView } from '../../protocol/snapshot.ts';
+import type { RaftLogView, RaftView } from '../../protocol/snapshot.ts';
 import { entryNote } from '../manager/describe-entry.ts';
 import { RAFT_TIMING, type RaftNode } from '../manager/raft-node.ts';
+import { durableRaft, hasRaftLog } from '../manager/raft-node-state.ts';
+import { lastIndex, type RaftLog } from '../raft/log.ts';
+import { restoredState } from '../raft/state.ts';
 import type { Entry } from '../raft/types.ts';
 
 /** How many of a manager's newest log entries the snapshot includes. */
@@ -40,22 +43,16 @@ export class RaftRows {
         });
       }
     }
-    const last = log.offset + log.entries.length;
     const memberIds = [...raft.state.configuration.members.keys()];
     return {
       raftId: state.raftId,
       role: role === 'pre-candidate' ? 'candidate' : role,
+      ...(role === 'pre-candidate' && { preCandidate: true }),
       term,
       votedFor: vote === null ? null : nameOf(vote),
       leader,
       ...(leader !== null && { leaderMachine: nameOf(leader) }),
-      commitIndex: log.commit,
-      lastApplied: log.applied,
-      lastIndex: last,
-      firstIndex: log.offset + 1,
-      entries: log.entries
-        .slice(-ENTRIES_SHOWN)
-        .map((entry) => ({ index: entry.index, term: entry.term, note: this.noteOf(entry) })),
+      ...this.logView(log),
       electionTimerStarted: ends - timeout,
       electionTimeout: timeout,
       electionTimeoutBase: base * tick,
@@ -66,6 +63,23 @@ export class RaftRows {
       members: memberIds.map(nameOf),
       memberIds,
       peers,
+    };
+  }
+
+  /** Returns the log with which a manager would start from this disk. */
+  storedLogOf(durable: Readonly<Record<string, unknown>>): RaftLogView | null {
+    return hasRaftLog(durable) ? this.logView(restoredState(durableRaft(durable)).log) : null;
+  }
+
+  private logView(log: RaftLog): RaftLogView {
+    return {
+      commitIndex: log.commit,
+      lastApplied: log.applied,
+      lastIndex: lastIndex(log),
+      firstIndex: log.offset + 1,
+      entries: log.entries
+        .slice(-ENTRIES_SHOWN)
+        .map((entry) => ({ index: entry.index, term: entry.term, note: this.noteOf(entry) })),
     };
   }
 

@@ -64,7 +64,8 @@ function roleOf(machine: MachineView, node: NodeView | undefined): Pick<NodeStat
   if (machine.swarm === 'locked') return { role: t`Locked`, tone: 'failed' };
   if (machine.swarm === 'error') return { role: t`Swarm error`, tone: 'failed' };
   if (machine.isLeader || machine.raft?.role === 'leader') return { role: t`Leader`, tone: 'leader' };
-  if (machine.raft?.role === 'candidate') return { role: t`Candidate`, tone: 'candidate' };
+  if (machine.raft?.role === 'candidate')
+    return { role: machine.raft.preCandidate ? t`Pre-candidate` : t`Candidate`, tone: 'candidate' };
   const role = machine.role ?? (machine.nodeId === null ? undefined : node?.role);
   if (!role) return { role: t`Joining`, tone: 'outside' };
   const isDown = node?.state === 'down' && !hasLeft(machine, node.id);

@@ -1,9 +1,12 @@
 /** Names of Raft roles and messages, as in the Raft paper. */
 import { plural, t } from '@lingui/core/macro';
-import type { ManagerStatus } from './managers.ts';
+import type { Manager, ManagerStatus } from './managers.ts';
 import type { MessageType } from './message-log.ts';
 
-export function statusLabel(status: ManagerStatus): string {
+export const roleLabel = ({ status, raft }: Manager): string =>
+  status === 'candidate' && raft?.preCandidate ? t`Pre-candidate` : statusLabel(status);
+
+function statusLabel(status: ManagerStatus): string {
   switch (status) {
     case 'leader':
       return t`Leader`;

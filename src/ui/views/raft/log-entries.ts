@@ -1,10 +1,10 @@
 /** Reads the entries of a manager's Raft log for the log table. */
 import { plural, t } from '@lingui/core/macro';
-import type { RaftView } from '../../../protocol/snapshot.ts';
+import type { RaftLogView } from '../../../protocol/snapshot.ts';
 
 export type EntryState = 'missing' | 'compacted' | 'uncommitted' | 'committed' | 'applied';
 
-export function entryState(raft: RaftView | null | undefined, index: number): EntryState {
+export function entryState(raft: RaftLogView | null, index: number): EntryState {
   if (!raft || index > raft.lastIndex) return 'missing';
   if (index < raft.firstIndex) return 'compacted';
   if (index <= raft.lastApplied) return 'applied';

@@ -2,55 +2,57 @@
 import { t } from '@lingui/core/macro';
 import { Check } from 'lucide-react';
 import type { JSX } from 'react';
+import { type LogEntry, versionsAt } from '../../../lib/raft-logs.ts';
 import type { Micros } from '../../../protocol/events.ts';
-import type { RaftView } from '../../../protocol/snapshot.ts';
+import type { RaftLogView, RaftView } from '../../../protocol/snapshot.ts';
 import { termIdentity } from '../../look/identity.ts';
 import { spanText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { statusLabel } from './labels.ts';
+import { roleLabel } from './labels.ts';
 import { type EntryState, entryState, entryText } from './log-entries.ts';
 import { isRunning, type Manager, newestWithRole, SILENCE } from './managers.ts';
 
 interface Props {
   managers: readonly Manager[];
-  /** The last known Raft state of each manager. One that is off still has that log on its disk. */
-  logs: ReadonlyMap<string, RaftView>;
   now: Micros;
   width: number;
 }
 
-const NAME_WIDTH = 76;
-const PROGRESS_WIDTH = 112;
-const CELL_WIDTH = 84;
-const MAX_COLUMNS = 8;
+const NAME_WIDTH = 60;
+const PROGRESS_WIDTH = 104;
+/** On a phone, the match index gives way to the entries. */
+const NARROW = { below: 440, progressWidth: 64 };
+const COLUMNS = { least: 10, most: 12, width: 44 };
 
-export function LogTable({ managers, logs, now, width }: Props): JSX.Element {
-  const known = managers.flatMap(({ name }) => logs.get(name) ?? []);
-  const last = Math.max(1, ...known.map(({ lastIndex }) => lastIndex));
-  const commit = Math.max(0, ...known.map(({ commitIndex }) => commitIndex));
-  const fitting = Math.floor((width - 24 - NAME_WIDTH - PROGRESS_WIDTH) / CELL_WIDTH);
-  const count = Math.min(last, MAX_COLUMNS, Math.max(2, fitting));
+export function LogTable({ managers, now, width }: Props): JSX.Element {
+  const logs = managers.flatMap(({ log }) => log ?? []);
+  const last = Math.max(1, ...logs.map(({ lastIndex }) => lastIndex));
+  const commit = Math.max(0, ...logs.map(({ commitIndex }) => commitIndex));
+  const progressWidth = width < NARROW.below ? NARROW.progressWidth : PROGRESS_WIDTH;
+  const fitting = Math.floor((width - 24 - NAME_WIDTH - progressWidth) / COLUMNS.width);
+  const count = Math.min(last, COLUMNS.most, Math.max(COLUMNS.least, fitting));
   const indexes = Array.from({ length: count }, (_, column) => last - count + 1 + column);
   const leader = newestWithRole(managers, 'leader');
-  // After a partition, logs can differ at one index. The header describes the entry of the highest term.
-  const noteAt = (index: number): string =>
-    known.flatMap(({ entries }) => entries.filter((entry) => entry.index === index)).sort((a, b) => b.term - a.term)[0]
-      ?.note ?? '';
+  const conflict = indexes.map((index) => versionsAt(logs, index)).find((versions) => versions.length > 1);
   const commitLine = (index: number): string => (index === commit ? 'border-r-2 border-t1' : '');
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the table.
     <section aria-label={t`Replicated log`} tabIndex={0} className="relative min-h-0 flex-1 overflow-auto px-3">
       <table className="w-full table-fixed border-separate border-spacing-0 text-small in-data-projector:text-large">
         <thead>
-          <tr className="h-13 align-top text-caption text-t2 in-data-projector:text-body">
+          <tr className="align-bottom text-caption text-t2 in-data-projector:text-body">
             <th scope="col" className="text-left font-normal" style={{ width: NAME_WIDTH }}>{t`Index`}</th>
             {indexes.map((index) => (
-              <th key={index} scope="col" className={`px-1 font-normal wrap-anywhere ${commitLine(index)}`}>
-                <b className="block text-t1 in-data-projector:text-large">{index}</b>
-                {entryText(noteAt(index))}
+              <th key={index} scope="col" className="p-0 font-normal">
+                <Note text={entryText(versionsAt(logs, index).at(-1)?.note ?? '')} />
+                <b
+                  className={`block text-t1 ${last < 1000 ? '' : 'text-[0.85em] tracking-tight'} ${commitLine(index)}`}
+                >
+                  {index}
+                </b>
               </th>
             ))}
-            <th scope="col" className="pl-2 text-left font-normal" style={{ width: PROGRESS_WIDTH }}>
+            <th scope="col" className="pl-2 text-left font-normal" style={{ width: progressWidth }}>
               {t`Match index`}
             </th>
           </tr>
@@ -61,35 +63,67 @@ export function LogTable({ managers, logs, now, width }: Props): JSX.Element {
               <th scope="row" className={`truncate text-left ${isRunning(manager) ? '' : 'text-danger'}`}>
                 {manager.name}
               </th>
-              {(logs.get(manager.name)?.lastIndex ?? 0) < last - count + 1 ? (
-                <td colSpan={count} className={`px-1 text-t2 ${commitLine(last)}`}>
-                  {behindText(logs.get(manager.name))}
+              {(manager.log?.lastIndex ?? 0) < last - count + 1 ? (
+                <td colSpan={count} className={`h-6 px-1 text-t2 ${commitLine(last)}`}>
+                  {behindText(manager.log)}
                 </td>
               ) : (
                 indexes.map((index) => (
-                  <td key={index} data-log-index={index} className={`p-0.5 ${commitLine(index)}`}>
-                    <Entry raft={logs.get(manager.name)} index={index} />
+                  <td key={index} data-log-index={index} className={`p-px ${commitLine(index)}`}>
+                    <Entry log={manager.log} index={index} />
                   </td>
                 ))
               )}
-              <td className="pl-2 text-caption/3.5 text-t2">
+              <td className="pl-2 text-caption/3 text-t2">
                 <Progress manager={manager} leader={leader?.raft ?? null} now={now} />
               </td>
             </tr>
           ))}
         </tbody>
       </table>
-      <p className="py-1.5 text-caption text-t2">
-        {t`Commit index: ${commit}. A majority has stored every entry left of the bar. Dashed entries are not committed on that manager yet; ticked ones are applied.`}
-      </p>
+      <div className="space-y-1 py-1.5 text-caption text-t2 in-data-projector:text-body">
+        {conflict && <p className="font-semibold text-t1">{conflictText(conflict)}</p>}
+        <p>
+          {t`Each box shows its entry's term. The bar marks the commit index, ${commit}. Dashed entries are not committed on that manager; ticked ones are applied.`}
+        </p>
+      </div>
     </section>
   );
 }
 
-function behindText(raft: RaftView | undefined): string {
-  if (!raft) return t`Its log cannot be read while it is down.`;
-  const { lastIndex } = raft;
-  return t`Its log ends at index ${lastIndex}.`;
+/** An entry's description. It is slanted, so that it can be longer than its column is wide. */
+function Note({ text }: { text: string }): JSX.Element {
+  return (
+    <span className="relative block h-[4.9em]">
+      <span
+        data-slanted=""
+        title={text}
+        className="absolute -bottom-1 left-1/2 max-w-[8.2em] origin-bottom-left -rotate-34 truncate leading-tight"
+      >
+        {text}
+      </span>
+    </span>
+  );
+}
+
+function conflictText(versions: readonly LogEntry[]): string {
+  const { index } = versions[0]!;
+  const list = versions
+    .map(({ term, note }) => {
+      const text = entryText(note);
+      return t`“${text}” from term ${term}`;
+    })
+    .join(', ');
+  return t`The logs differ at ${index}: ${list}.`;
+}
+
+function behindText(log: RaftLogView | null): string {
+  if (!log || log.lastIndex === 0) return t`It has no log.`;
+  const { lastIndex } = log;
+  const term = log.entries.at(-1)?.term;
+  return term === undefined
+    ? t`Its log ends at index ${lastIndex}.`
+    : t`Its log ends at index ${lastIndex}, term ${term}.`;
 }
 
 function stateText(state: Exclude<EntryState, 'missing'>): string {
@@ -98,14 +132,19 @@ function stateText(state: Exclude<EntryState, 'missing'>): string {
   return state === 'committed' ? t`Committed` : t`Applied`;
 }
 
-function Entry({ raft, index }: { raft: RaftView | undefined; index: number }): JSX.Element {
+function Entry({ log, index }: { log: RaftLogView | null; index: number }): JSX.Element {
   const theme = useCluster((state) => state.theme);
-  const state = entryState(raft, index);
-  const cell =
-    'flex h-6 items-center justify-center gap-1 rounded-control border text-caption in-data-projector:h-8 in-data-projector:text-large';
-  if (state === 'missing') return <div className="h-6" />;
-  const entry = raft?.entries.find((one) => one.index === index);
-  if (!entry || state === 'compacted') return <div className={`${cell} border-line text-t2`}>{stateText(state)}</div>;
+  const state = entryState(log, index);
+  const cell = 'relative flex h-5.5 items-center justify-center rounded-sm border font-semibold in-data-projector:h-8';
+  if (state === 'missing') return <div className="h-5.5" />;
+  const entry = log?.entries.find((one) => one.index === index);
+  if (!entry || state === 'compacted')
+    return (
+      <div title={stateText(state)} className={`${cell} border-line text-t2`}>
+        <span aria-hidden="true">…</span>
+        <span className="sr-only">{stateText(state)}</span>
+      </div>
+    );
   const { term } = entry;
   const { fill, edge, ink } = termIdentity(term, theme);
   return (
@@ -114,16 +153,16 @@ function Entry({ raft, index }: { raft: RaftView | undefined; index: number }): 
       className={`${cell} ${state === 'uncommitted' ? 'border-2 border-dashed' : ''}`}
       style={state === 'uncommitted' ? { borderColor: edge } : { borderColor: edge, background: fill, color: ink }}
     >
-      {t`Term ${term}`}
-      {state === 'applied' && <Check size={12} aria-hidden="true" />}
-      <span className="sr-only">{stateText(state)}</span>
+      <span aria-hidden="true">{term}</span>
+      {state === 'applied' && <Check size={9} strokeWidth={3} aria-hidden="true" className="absolute top-0 right-0" />}
+      <span className="sr-only">{`${t`Term ${term}`}, ${stateText(state)}`}</span>
     </div>
   );
 }
 
 function Progress({ manager, leader, now }: { manager: Manager; leader: RaftView | null; now: Micros }): JSX.Element {
   const peer = leader?.peers.find(({ machine }) => machine === manager.name);
-  if (!peer || manager.raft === leader) return <b>{statusLabel(manager.status)}</b>;
+  if (!peer || manager.raft === leader) return <b>{roleLabel(manager)}</b>;
   const next = peer.nextIndex;
   const silence = spanText(now - peer.lastHeard);
   const { restored, firstIndex } = manager.raft ?? {};

@@ -1,6 +1,7 @@
 /** Reads the managers and the state of their election from a snapshot. */
+import { logOf } from '../../../lib/raft-logs.ts';
 import type { Micros } from '../../../protocol/events.ts';
-import type { LinkView, MachineView, RaftRole, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
+import type { LinkView, MachineView, RaftLogView, RaftRole, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
 
 /** A manager's Raft role, or the reason why it runs no Raft. */
 export type ManagerStatus = RaftRole | 'off' | 'stopped' | 'locked' | 'paused' | 'starting';
@@ -10,6 +11,8 @@ export interface Manager {
   status: ManagerStatus;
   connected: boolean;
   raft: RaftView | null;
+  /** Its log, which is read from its disk while it is not running. */
+  log: RaftLogView | null;
 }
 
 /** A candidate's votes, or the managers that a leader still hears. */
@@ -33,6 +36,7 @@ export function managersOf({ machines, quorum }: Pick<Snapshot, 'machines' | 'qu
       status: statusOf(machine),
       connected: machine.cable,
       raft: machine.raft,
+      log: logOf(machine),
     }))
     .filter((manager) => !hasLeft(manager));
 }

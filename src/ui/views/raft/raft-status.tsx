@@ -47,7 +47,8 @@ function statusOf(managers: readonly Manager[], links: readonly LinkView[], now:
     const { quorum } = tally;
     const votes = tally.yes.length;
     const detail = t`${plural(votes, { one: '# vote', other: '# votes' })}, needs ${quorum}`;
-    return { title: t`${name} is a candidate in term ${term}`, detail, tally, isHealthy: true };
+    const title = raft.preCandidate ? t`${name} asks for pre-votes` : t`${name} is a candidate in term ${term}`;
+    return { title, detail, tally, isHealthy: true };
   }
   const members = managers.map(({ name }) => name);
   const yes = managers.filter(isRunning).map(({ name }) => name);

@@ -3,7 +3,6 @@
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useMemo, useRef, useState } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
-import type { RaftView as RaftState } from '../../../protocol/snapshot.ts';
 import { TabList } from '../../components/tabs.tsx';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -32,6 +31,9 @@ const LEAST_DETAILS = 160;
 const SCROLL_CUE = 14;
 /** Three managers need this height. In a lower region the legend gives way, and is reached by scrolling. */
 const LEAST_RING_HEIGHT = 156;
+
+/** Beside the ring, the details take enough room for ten log entries. Their class has the same numbers. */
+const detailsWidth = (width: number): number => Math.max(0.48 * width, Math.min(500, 0.57 * width));
 
 startMessageLog();
 
@@ -65,9 +67,9 @@ export default function RaftView(): JSX.Element {
             <Details
               managers={managers}
               now={now}
-              width={isWide ? width * 0.48 : width}
+              width={isWide ? detailsWidth(width) : width}
               showsBoth={isWide && height >= BOTH_PANELS}
-              className={isWide ? 'w-[48%] border-l' : `border-t ${stackedDetails}`}
+              className={isWide ? 'w-[clamp(48%,500px,57%)] border-l' : `border-t ${stackedDetails}`}
             />
             {!isWide && <ScrollCue />}
           </>
@@ -146,7 +148,6 @@ interface DetailsProps {
 function Details({ managers, now, width, showsBoth, className }: DetailsProps): JSX.Element {
   const tab = useRaftPanel((state) => state.raftPanel);
   const [collapse, setCollapse] = useState(true);
-  const logs = useLastKnownLogs(managers, now);
   const panel = useRef<HTMLDivElement>(null);
   // In a narrow region the log starts out of sight below the ring, also when a scene opens with it.
   useEffect(() => {
@@ -154,7 +155,7 @@ function Details({ managers, now, width, showsBoth, className }: DetailsProps): 
   }, [tab]);
   const showsChart = showsBoth || tab === 'messages';
   const chart = <SequenceChart names={managers.map(({ name }) => name).join(' ')} collapse={collapse} />;
-  const log = <LogTable managers={managers} logs={logs} now={now} width={width} />;
+  const log = <LogTable managers={managers} now={now} width={width} />;
   const heading = 'flex h-8 items-center px-3 font-semibold';
   return (
     <div ref={panel} className={`flex min-w-0 flex-none flex-col border-line ${className}`}>
@@ -200,15 +201,4 @@ function Details({ managers, now, width, showsBoth, className }: DetailsProps): 
       )}
     </div>
   );
-}
-
-/** Keeps each manager's last Raft state while it is down. Another cluster or a jump back in time discards them. */
-function useLastKnownLogs(managers: readonly Manager[], now: Micros): ReadonlyMap<string, RaftState> {
-  const history = useCluster((state) => `${state.sessionNumber} ${state.branch}`);
-  const known = useRef({ history, now, logs: new Map<string, RaftState>() });
-  const { logs } = known.current;
-  if (known.current.history !== history || now < known.current.now) logs.clear();
-  known.current = { history, now, logs };
-  for (const { name, raft } of managers) if (raft) logs.set(name, raft);
-  return logs;
 }

@@ -7,7 +7,7 @@ import { Button } from '../../components/button.tsx';
 import { onTick } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 import { objectProps, useEmphasis } from '../canvas/objects/object-props.ts';
-import { statusLabel } from './labels.ts';
+import { roleLabel } from './labels.ts';
 import { isRunning, type Manager, timeLeft } from './managers.ts';
 import type { RingPosition } from './ring-layout.ts';
 
@@ -27,7 +27,7 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
   const { name, status, raft, connected } = manager;
   const { center, button } = position;
   const emphasis = useEmphasis(`machine:${name}`);
-  const role = statusLabel(status);
+  const role = roleLabel(manager);
   const term = raft?.term;
   const isLarge = radius >= LARGE_RADIUS;
   const hasTimer = timeLeft(manager, 0) !== null;

@@ -59,7 +59,7 @@ function stateQuestions(machine: MachineView, row: NodeView | undefined, known: 
     machine.swarm === 'locked' ? problem(known, t`Why is ${node} locked?`, here('swarm.locked')) : [],
     machine.swarm === 'error' ? problem(known, t`Why can ${node} not rejoin?`, here('swarm.expired')) : [],
     machine.isLeader ? leadership(known) : [],
-    machine.raft?.role === 'candidate'
+    machine.raft?.role === 'candidate' && !machine.raft.preCandidate
       ? problem(known, t`Why is ${node} a candidate?`, here('raft.election.started'))
       : [],
     row && row.availability !== 'active'
