@@ -72,9 +72,25 @@ export type StateCheck =
   /** Who leads: a machine, somebody, nobody. */
   | { leader: string | 'somebody' | 'nobody' }
   | { managers: Count }
+  | LogCheck
   | { volume: string; on?: string; empty?: boolean }
   /** An overlay that is present on so many machines. */
   | { overlay: string; machines: Count; encrypted?: boolean };
+
+/** The Raft log of a host, of `all` managers or of `any`. */
+export type LogCheck = {
+  log: string;
+  /** The description of one of its newest entries, such as `web created`. */
+  entry?: string;
+  /** The state of that entry. It is `conflicting` if the leader has another at its index. */
+  is?: 'uncommitted' | 'conflicting';
+  /** A host whose log is more up to date. */
+  behind?: string;
+  /** By how many entries the leader's log is longer. */
+  lacks?: Count;
+  /** The manager runs, follows the leader or is the leader, and has the leader's log. */
+  synced?: boolean;
+};
 
 export type HistoryCheck =
   /** Events of this kind since the step began. `where` lists payload fields that must match. */

@@ -76,6 +76,10 @@ const simpleChecks = [
   ),
   form({ leader: name }),
   form({ managers: count }),
+  form(
+    { log: name },
+    { entry: name, is: v.picklist(['uncommitted', 'conflicting']), behind: name, lacks: count, synced: v.boolean() },
+  ),
   form({ volume: name }, { on: name, empty: v.boolean() }),
   form({ overlay: name, machines: count }, { encrypted: v.boolean() }),
   form({ happened: name }, { on: name, where: payload, times: count }),

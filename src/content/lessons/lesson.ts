@@ -10,7 +10,8 @@ import type { PagePart } from './page-parts.ts';
 
 export type LessonView = 'cluster' | 'application' | 'raft' | 'network' | 'orchestration';
 
-export const PANELS = ['terminal', 'browser', 'events', 'timeline'] as const;
+/** `log` and `messages` are the tabs of the Raft view. */
+export const PANELS = ['terminal', 'browser', 'events', 'timeline', 'log', 'messages'] as const;
 export type LessonPanel = (typeof PANELS)[number];
 
 export interface Lesson {

@@ -65,6 +65,19 @@ export const outline: readonly { id: string; title: string; lessons: readonly st
     lessons: ['blog', 'voting-by-hand', 'voting-stack', 'shop', 'shop-bad-day', 'test-applications'],
   },
   {
+    id: 'raft',
+    title: t`Raft in depth`,
+    lessons: [
+      'up-to-date-log',
+      'log-repair',
+      'figure-8',
+      'raft-snapshots',
+      'membership-changes',
+      'pre-vote',
+      'test-raft',
+    ],
+  },
+  {
     id: 'scheduling',
     title: t`Scheduling`,
     lessons: [

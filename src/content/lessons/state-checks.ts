@@ -4,7 +4,8 @@ import { withoutDigest } from '../../lib/image-reference.ts';
 import type { ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
 import { listOf } from '../words/wording.ts';
-import { fits, type StateCheck } from './check.ts';
+import { fits, type LogCheck, type StateCheck } from './check.ts';
+import { logVerdict } from './raft-checks.ts';
 
 type With<Field extends string> = Extract<StateCheck, Record<Field, unknown>>;
 
@@ -12,13 +13,14 @@ type With<Field extends string> = Extract<StateCheck, Record<Field, unknown>>;
 type Aspect = false | readonly [holds: boolean, saw: () => string];
 
 export function stateVerdict(check: StateCheck, snapshot: Snapshot): Verdict {
+  if ('log' in check) return logVerdict(check, snapshot);
   const aspects = aspectsOf(check, snapshot).filter((aspect) => aspect !== false);
   // If all hold, the last is the most specific, which is what a `not` around the check objects to.
   const [holds, saw] = aspects.find(([isMet]) => !isMet) ?? aspects.at(-1)!;
   return { holds, saw: saw() };
 }
 
-function aspectsOf(check: StateCheck, snapshot: Snapshot): Aspect[] {
+function aspectsOf(check: Exclude<StateCheck, LogCheck>, snapshot: Snapshot): Aspect[] {
   if ('service' in check) return serviceAspects(check, snapshot);
   if ('tasks' in check) return [[fits(check.count, tasksOf(check, snapshot).length), () => tasksText(check, snapshot)]];
   if ('spread' in check) {

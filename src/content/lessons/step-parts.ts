@@ -117,7 +117,7 @@ function checkLayers(check: Check): PagePart[] {
   return [
     'tasks',
     ...when(
-      hasAny(check, 'node', 'nodes', 'leader', 'managers', 'swarm') || isEvent(check, /^(raft|node)/),
+      hasAny(check, 'node', 'nodes', 'leader', 'managers', 'swarm', 'log') || isEvent(check, /^(raft|node)/),
       'managers',
     ),
     ...when(

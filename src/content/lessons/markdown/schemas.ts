@@ -44,6 +44,7 @@ const cluster = v.pipe(
     blank: hosts,
     seed: v.optional(between(0, 2 ** 31)),
     profile: v.optional(v.picklist(['docker', 'paper'])),
+    preVote: v.optional(v.boolean()),
     services: v.optional(list(service, MAX_LIST)),
   }),
   v.check(

@@ -2,6 +2,7 @@
 
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { setStepLayout, useDock } from '../../state/dock.ts';
+import { useRaftPanel } from '../../state/raft-panel.ts';
 import { useSidePanel } from '../../state/side-panel.ts';
 import type { StepSettings } from './step-settings.ts';
 
@@ -10,6 +11,8 @@ export function openStepPanels({ panels, host }: StepSettings): void {
   const hasBrowser = panels.includes('browser');
   setStepLayout(hasTerminal || hasBrowser ? 'work' : 'watch');
   useSidePanel.setState({ eventsOpen: panels.includes('events') });
+  const raftPanel = panels.find((panel) => panel === 'log' || panel === 'messages');
+  if (raftPanel) useRaftPanel.setState({ raftPanel });
   useDock.setState({
     ...(host !== null && { terminalHost: host }),
     // On a phone the Browser would cover the text, so the step offers a button for it.
