@@ -1,0 +1,56 @@
+/** No lesson has a dead end: after mischief, either a step's solution still works, or the lesson says what is wrong. */
+import { describe, expect, test } from 'vitest';
+import { Rng } from '../../content/lessons/incidents/rng.ts';
+import { type Lesson, solutionOf } from '../../content/lessons/lesson.ts';
+import { moveOf } from '../../content/lessons/move.ts';
+import { courseLessons } from './course-files.ts';
+import { mischiefFor } from './mischief.ts';
+import { WatchedLesson } from './watched-lesson.ts';
+
+const lessons = courseLessons();
+const table = lessons.map((lesson, index) => [lesson.id, lesson, index] as const);
+const LONG_SEEDS = Number(process.env.MISCHIEF_SEEDS ?? 3);
+
+async function playWithMischief(lesson: Lesson, seed: number): Promise<void> {
+  const rng = new Rng(seed);
+  let run = await WatchedLesson.begin(lesson);
+  for (const [index, step] of lesson.steps.entries()) {
+    if (step.goals && rng.below(3) > 0) {
+      const mischief = mischiefFor(run.snapshot, rng);
+      run.log.push(`## Mischief: ${mischief.join('; ')}`);
+      await run.play([...mischief, `wait ${rng.of([1, 10, 40])}`].map(moveOf));
+    }
+    await run.open(index);
+    // The page shows the notice if something differs and the solution, tried on a copy, does not work.
+    const { obstacle } = run;
+    if (await run.solve(solutionOf(step))) continue;
+    expect(obstacle?.symptoms ?? [], `seed ${seed}: a silent dead end\n${run.log.slice(-40).join('\n')}`).not.toEqual(
+      [],
+    );
+    run = await WatchedLesson.restore(lesson, index);
+    expect(run.obstacle).toBeNull();
+    expect(await run.solve(solutionOf(step)), `"${step.title}" after restoring`).toBe(true);
+  }
+}
+
+async function expectNoDifference(lesson: Lesson, way: 'solution' | 'alternative'): Promise<void> {
+  const run = await WatchedLesson.begin(lesson);
+  for (const [index, step] of lesson.steps.entries()) {
+    await run.open(index);
+    // A slow reader sees the late effects of the earlier steps.
+    if (way === 'alternative' && step.time !== 'paused') await run.play([moveOf('wait 20')]);
+    await run.solve(way === 'alternative' && step.alternative ? step.alternative.map(moveOf) : solutionOf(step));
+  }
+  expect([...run.everDiffered]).toEqual([]);
+}
+
+describe.each(table)('%s', (_, lesson, index) => {
+  // Every lesson is played under the tag `long`, and a sample without it.
+  const sampled = { tags: index % 4 === 0 ? [] : ['long'] };
+  test('has no dead end after mischief', sampled, () => playWithMischief(lesson, index));
+  test('raises no notice by its solution', sampled, () => expectNoDifference(lesson, 'solution'));
+  test('raises no notice by its alternative', { tags: ['long'] }, () => expectNoDifference(lesson, 'alternative'));
+  test('has no dead end with more seeds', { tags: ['long'], timeout: 300_000 }, async () => {
+    for (let round = 1; round <= LONG_SEEDS; round++) await playWithMischief(lesson, round * 1000 + index);
+  });
+});
