@@ -127,6 +127,8 @@ export type PageCall =
   | { call: 'failure-test' }
   /** Tries one of a lesson's checks on a copy of the shown simulation. */
   | { call: 'try'; check: object }
+  /** Plays a lesson's actions on a copy of the shown simulation, to see whether all these checks then hold. */
+  | { call: 'rehearse'; actions: string[]; checks: object[] }
   /** Repeats an experiment of the latest failure test in a branch of the cluster, and plays it. */
   | { call: 'watch-experiment'; id: string }
   /** Reads stack files or docker output. The running cluster does not change. */
@@ -190,6 +192,7 @@ export type PageCallResult =
   /** The report is null if the test was cancelled. */
   | { call: 'failure-test'; report: FailureReport | null }
   | { call: 'try'; verdict: Verdict }
+  | { call: 'rehearse'; completes: boolean }
   | { call: 'watch-experiment' }
   | { call: 'read-import'; plan: ImportPlan }
   | { call: 'edited-files'; files: Record<string, string> }
@@ -225,6 +228,8 @@ export type PageMessage =
   | { type: 'terminal-resize'; host: string; columns: number; rows: number }
   /** Types a command into the host's prompt and presses Enter (buttons print what they stand for). */
   | { type: 'terminal-type'; host: string; command: string }
+  /** Presses Ctrl-C if a command is running. */
+  | { type: 'terminal-interrupt'; host: string }
   /** Prints a remark; with `isCommand`, the command that a button stands for, after a prompt and without running it. */
   | { type: 'terminal-note'; host: string; text: string; isCommand?: boolean }
   /** Files that were dropped on a host's terminal; they are written where its shell is. */

@@ -221,6 +221,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   'make-fit': { task: text, machine: text },
   'failure-test': {},
   try: { check: v.looseObject({}) },
+  rehearse: { actions: v.array(text), checks: v.array(v.looseObject({})) },
   'watch-experiment': { id: text },
   'read-import': importRequest,
   deploy: {

@@ -14,6 +14,7 @@ const MESSAGES: Readonly<Record<PageMessage['type'], v.ObjectEntries>> = {
   'terminal-open': sized,
   'terminal-resize': sized,
   'terminal-input': { host: text, data: text },
+  'terminal-interrupt': { host: text },
   'terminal-type': { host: text, command: text },
   'terminal-note': { host: text, text, isCommand: toggle },
   'terminal-drop': { host: text, files: v.array(v.object({ name: text, text })) },

@@ -22,7 +22,7 @@ async function playWithMischief(lesson: Lesson, seed: number): Promise<void> {
     }
     await run.open(index);
     // The page shows the notice if something differs and the solution, tried on a copy, does not work.
-    const { obstacle } = run;
+    const obstacle = run.obstacle && !(await run.rehearse()) ? run.obstacle : null;
     if (await run.solve(solutionOf(step))) continue;
     expect(obstacle?.symptoms ?? [], `seed ${seed}: a silent dead end\n${run.log.slice(-40).join('\n')}`).not.toEqual(
       [],

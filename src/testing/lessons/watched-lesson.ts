@@ -1,9 +1,13 @@
 /** Plays a lesson step by step, and follows its drift as the page does. */
 import { DriftWatch, driftAt } from '../../content/lessons/dead-ends/drift.ts';
 import { type Obstacle, obstacleOf } from '../../content/lessons/dead-ends/obstacle.ts';
+import { openChecks } from '../../content/lessons/dead-ends/open-checks.ts';
 import { type Lesson, type Step, solutionOf } from '../../content/lessons/lesson.ts';
-import { type Move, moveOf } from '../../content/lessons/move.ts';
+import { writeMove } from '../../content/lessons/markdown/write-markdown.ts';
+import { type Move, moveOf, withRoles } from '../../content/lessons/move.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
+import { ImpossibleMove } from '../../worker/lessons/move-player.ts';
+import { rehearse } from '../../worker/lessons/rehearsal.ts';
 import { diagnose } from '../../worker/playback/world-diagnosis.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
 
@@ -14,6 +18,7 @@ export class WatchedLesson {
   readonly #lesson: Lesson;
   readonly #player: LessonPlayer;
   #step: Step;
+  #start: Snapshot;
   #watch: DriftWatch;
   #isDone = true;
   /** Every difference that has been seen so far, with its step. */
@@ -23,6 +28,7 @@ export class WatchedLesson {
     this.#lesson = lesson;
     this.#player = player;
     this.#step = lesson.steps[0]!;
+    this.#start = this.snapshot;
     // Mischief before the first step is watched by a step that asks for nothing.
     const idle = { ...lesson, steps: [{ title: '', text: [] }] };
     this.#watch = new DriftWatch(idle, 0, this.snapshot, driftAt(this.snapshot));
@@ -57,11 +63,18 @@ export class WatchedLesson {
     return obstacleOf(this.#step, this.#player.state.goals, this.#watch.differences, this.snapshot);
   }
 
+  /** Returns true if the page would find that the step's solution works from here. */
+  rehearse(): Promise<boolean> {
+    const actions = solutionOf(this.#step).map((move) => writeMove(withRoles(move, this.#start)));
+    return rehearse(actions, openChecks(this.#step, this.#player.state.goals), this.#player.sandbox);
+  }
+
   async open(index: number): Promise<void> {
     this.#step = this.#lesson.steps[index]!;
     this.log.push(`## ${this.#step.title}`);
     this.#player.watch(this.#step);
-    this.#watch = new DriftWatch(this.#lesson, index, this.snapshot, this.#watch.drift);
+    this.#start = this.snapshot;
+    this.#watch = new DriftWatch(this.#lesson, index, this.#start, this.#watch.drift);
     this.#isDone = !this.#step.goals;
     await this.play((this.#step.run ?? []).map(moveOf));
   }
@@ -70,9 +83,8 @@ export class WatchedLesson {
   async solve(moves: readonly Move[]): Promise<boolean> {
     await this.play(moves);
     for (let passed = 0; passed < STEP_TIMEOUT_SECONDS && !this.#isDone; passed++) {
-      const isDone = await this.#player.passUntilDone(1);
+      await this.#player.pass(1);
       this.#observe();
-      this.#isDone ||= isDone;
     }
     return this.#isDone;
   }
@@ -80,14 +92,17 @@ export class WatchedLesson {
   async play(moves: readonly Move[]): Promise<void> {
     for (const move of moves.flatMap(inSlices)) {
       // The page goes on after an action that is not possible, such as powering off a host that is gone.
-      await this.#player.play(move).catch((error: Error) => this.log.push(`Refused: ${error.message}`));
+      await this.#player.play(move).catch((error: unknown) => {
+        if (!(error instanceof ImpossibleMove)) throw error;
+        this.log.push(`Refused: ${error.message}`);
+      });
       this.#observe();
     }
   }
 
   #observe(): void {
     this.#watch.observe(this.snapshot, this.#isDone);
-    this.#isDone ||= this.#player.state.done;
+    this.#isDone ||= this.#player.wasDone;
     for (const { kind, names, expected, actual } of this.#watch.differences)
       this.everDiffered.add(`${this.#step.title}: ${kind} ${names.join(' ')} is ${actual}, not ${expected}`);
   }

@@ -40,11 +40,16 @@ export async function startAutosave(): Promise<void> {
     if (state.view !== before.view || state.sessionNumber !== before.sessionNumber) sendView();
   });
   useBookmarks.subscribe(sendView);
-  const { useLesson } = await import('../features/lessons/lesson-store.ts');
+  const [{ useLesson }, { useObstacle }] = await Promise.all([
+    import('../features/lessons/lesson-store.ts'),
+    import('../features/lessons/obstacle-store.ts'),
+  ]);
+  useObstacle.subscribe(sendView);
   useLesson.subscribe(sendView);
   currentLesson = () => {
     const { lesson, stepIndex } = useLesson.getState();
-    return lesson ? { lesson: lesson.id, attempt: lesson.attempt, step: stepIndex } : {};
+    const drift = useObstacle.getState().drifts[stepIndex];
+    return lesson ? { lesson: lesson.id, attempt: lesson.attempt, step: stepIndex, drift } : {};
   };
   // A lesson from the URL may have begun already.
   sendView();
@@ -57,7 +62,7 @@ function currentView(): SavedView {
 }
 
 /** Resumes the lesson that was in progress, at its step. */
-async function resumeSavedLesson({ lesson, attempt, step }: SavedView): Promise<void> {
+async function resumeSavedLesson({ lesson, attempt, step, drift }: SavedView): Promise<void> {
   if (typeof lesson !== 'string') return;
   const { sessionNumber } = useCluster.getState();
   const [{ lessonToResume }, { resumeLesson }] = await Promise.all([
@@ -67,7 +72,7 @@ async function resumeSavedLesson({ lesson, attempt, step }: SavedView): Promise<
   const found = lessonToResume(lesson, attempt, step);
   // A linked stack may have replaced the lesson's cluster meanwhile.
   if (found && useCluster.getState().sessionNumber === sessionNumber)
-    resumeLesson(found, typeof step === 'number' ? step : 0);
+    resumeLesson(found, typeof step === 'number' ? step : 0, drift);
 }
 
 /** Stores the cluster's id, so that a reloaded tab or a new one finds it. */

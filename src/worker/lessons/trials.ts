@@ -43,7 +43,7 @@ export async function runTrial(check: TrialCheck, original: Sandbox): Promise<Ve
   }
 }
 
-class TrialPlayer extends MovePlayer {
+export class TrialPlayer extends MovePlayer {
   #turnedAt = this.sandbox.platform.wallNow();
 
   /** Returns the words for what was done. Throws `TrialError` if a command fails. */

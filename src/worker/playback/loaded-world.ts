@@ -212,6 +212,7 @@ export class LoadedWorld {
 function actOn(terminal: HostTerminal | null, message: TerminalMessage): void {
   if (message.type === 'terminal-input') terminal?.input(message.data);
   else if (message.type === 'terminal-type') terminal?.type(message.command);
+  else if (message.type === 'terminal-interrupt') terminal?.interrupt();
   else if (message.type === 'terminal-note' && message.isCommand) terminal?.echo(message.text);
   else if (message.type === 'terminal-note') terminal?.note(message.text);
   else if (message.type === 'terminal-drop') for (const { name, text } of message.files) terminal?.drop(name, text);

@@ -340,6 +340,8 @@ export class Session {
         return { call: 'failure-test', report: await this.#failureTest.run() };
       case 'try':
         return { call: 'try', verdict: await this.#try(call.check) };
+      case 'rehearse':
+        return { call: 'rehearse', completes: await this.#rehearse(call.actions, call.checks) };
       case 'watch-experiment':
         await this.#failureTest.watch(call.id);
         return { call: 'watch-experiment' };
@@ -467,6 +469,13 @@ export class Session {
     const { runTrial, readTrial } = await retrying(() => import('../lessons/trials.ts'));
     const runner = await loaded.whileHere(loaded.commands());
     return runTrial(readTrial(check), { world: loaded.travel.shown, runner, platform: this.#platform });
+  }
+
+  async #rehearse(actions: readonly string[], checks: readonly object[]): Promise<boolean> {
+    const loaded = this.#loaded;
+    const { rehearse } = await retrying(() => import('../lessons/rehearsal.ts'));
+    const runner = await loaded.whileHere(loaded.commands());
+    return rehearse(actions, checks, { world: loaded.travel.shown, runner, platform: this.#platform });
   }
 
   /** Previews a command line on a copy of the shown simulation. */

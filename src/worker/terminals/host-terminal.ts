@@ -124,6 +124,11 @@ export class HostTerminal {
     this.#session.type(command);
   }
 
+  /** Presses Ctrl-C if a command is running. */
+  interrupt(): void {
+    if (this.#session?.isBusy) this.#session.input('\x03');
+  }
+
   /** A line was run in another host's terminal. */
   remember(line: string): void {
     if (this.#session) this.#session.remember(line);

@@ -11,7 +11,7 @@ import { exitStatusOf } from '../../state/command-ends.ts';
 import { showTerminal, useDock } from '../../state/dock.ts';
 import { storeUntil } from '../../state/first-paint.ts';
 import { printNote, typeCommand } from '../../state/terminal-sessions.ts';
-import { call, causeFault, onTerminalOutput } from '../../state/worker-client.ts';
+import { call, causeFault, onTerminalOutput, send } from '../../state/worker-client.ts';
 import { slicesOf } from './time-slices.ts';
 
 /** Asks the worker, because the page's snapshot lags behind its replies. */
@@ -105,6 +105,12 @@ async function runCommand(host: string, command: string): Promise<Outcome> {
   const outcome = isOff ? 'refused' : await ended;
   if (isQuiet && outcome !== 0) showTerminal(host);
   return outcome;
+}
+
+/** Ends what runs in the terminals of these actions, because their commands would wait behind it. */
+export function interruptHosts(moves: readonly Move[]): void {
+  const hosts = new Set(moves.flatMap((move) => (move.kind === 'command' ? [move.host] : [])));
+  for (const host of hosts) send({ type: 'terminal-interrupt', host });
 }
 
 /** Carries out actions in order, each after the previous command has finished. */

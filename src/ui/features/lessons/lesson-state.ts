@@ -1,8 +1,10 @@
 /** Begins and leaves lessons, and moves between their steps. */
 
+import { readDrift } from '../../../content/lessons/dead-ends/drift.ts';
 import { INCIDENTS, incident } from '../../../content/lessons/incidents/incident.ts';
 import { type Lesson, solutionOf } from '../../../content/lessons/lesson.ts';
 import { type Move, moveOf, withRoles } from '../../../content/lessons/move.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { openSession } from '../../actions/share-link.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -13,10 +15,13 @@ import { useGuide } from '../../state/guide.ts';
 import { call, loadScenario, revealWithheld } from '../../state/worker-client.ts';
 import { stopWatchingGoals, watchGoals } from './goal-watch.ts';
 import { hideFault, isDiagnosing, isIncident } from './incident-state.ts';
-import { latestSnapshot, performAll, runSetup } from './lesson-moves.ts';
+import { interruptHosts, latestSnapshot, performAll, runSetup } from './lesson-moves.ts';
 import { noteCompletion, noteSolutionShown } from './lesson-record.ts';
 import { notStarted, saveProgress, stepOf, updateVisit, useLesson, visitOf } from './lesson-store.ts';
+import { type RestoreReason, useObstacle } from './obstacle-store.ts';
+import { hasDrifted, resumeDrift, stopWatchingObstacles, watchObstacles } from './obstacle-watch.ts';
 import { startStepFocus } from './step-focus.ts';
+import { wouldComplete } from './step-rehearsal.ts';
 import { replayStep } from './step-replay.ts';
 import { clearScene, holdTime, runTime, showScene } from './step-scene.ts';
 import { settingsOf } from './step-settings.ts';
@@ -38,24 +43,59 @@ function startJob(): () => boolean {
 /** Loads the lesson's cluster and starts a step, after playing the solutions of those before it. */
 export async function beginLesson(lesson: Lesson, firstStep = 0): Promise<void> {
   const isWanted = startJob();
-  stopWatchingGoals();
+  stopWatching();
   clearScene();
   set({ ...notStarted, lesson, stepIndex: firstStep, busy: 'beginning' });
   useGuide.setState({ lesson: lesson.id, editingLesson: false });
   closeDialog();
   useDock.getState().set({ sheet: 'lesson', sheetUp: true, tab: 'terminal' });
-  await loadLessonCluster(lesson);
-  if (!isWanted()) return;
-  useCluster.getState().setView(lesson.lens ?? 'cluster');
-  hideFault();
-  if (lesson.setup) await runSetup(lesson.setup, isWanted);
-  for (const step of lesson.steps.slice(0, firstStep)) if (isWanted()) await replayStep(step, isWanted);
-  const { eventCount } = await latestSnapshot();
-  // The page's snapshot lags behind, and the setup must not count towards the first step's goals.
-  await storeUntil(() => !isWanted() || shownEventCount() >= eventCount);
+  await buildCluster(lesson, firstStep, isWanted);
   if (!isWanted()) return;
   set({ busy: null });
   enterStep(firstStep);
+}
+
+/**
+ * Builds the cluster anew, as the furthest step expects it, and begins that step again. The learner's answers, hints and
+ * score stay. Returns false if something else has started meanwhile.
+ */
+export async function restoreCluster(reason: RestoreReason): Promise<boolean> {
+  const { lesson, reached } = get();
+  if (!lesson) return false;
+  const isWanted = startJob();
+  stopWatching();
+  clearScene();
+  set({ stepIndex: reached, busy: 'beginning' });
+  useObstacle.setState({ restored: reason });
+  const starts = await buildCluster(lesson, reached, isWanted);
+  if (!isWanted()) return false;
+  // The buttons of the earlier steps must name the hosts that had the roles in this cluster.
+  for (const [index, start] of starts.entries()) if (get().visits[index]) updateVisit(index, { start });
+  startVisit(reached);
+  set({ busy: null });
+  useObstacle.setState({ restored: reason });
+  enterStep(reached);
+  return playOpening();
+}
+
+function stopWatching(): void {
+  stopWatchingGoals();
+  stopWatchingObstacles();
+}
+
+/** Loads the lesson's cluster, and plays its setup and the first `steps` steps. Returns the cluster at each one's start. */
+async function buildCluster(lesson: Lesson, steps: number, isWanted: () => boolean): Promise<Snapshot[]> {
+  const starts: Snapshot[] = [];
+  await loadLessonCluster(lesson);
+  if (!isWanted()) return starts;
+  useCluster.getState().setView(lesson.lens ?? 'cluster');
+  hideFault();
+  if (lesson.setup) await runSetup(lesson.setup, isWanted);
+  for (const step of lesson.steps.slice(0, steps)) if (isWanted()) starts.push(await replayStep(step, isWanted));
+  const { eventCount } = await latestSnapshot();
+  // The page's snapshot lags behind, and the setup must not count towards the first step's goals.
+  await storeUntil(() => !isWanted() || shownEventCount() >= eventCount);
+  return starts;
 }
 
 /** If the lesson's saved session cannot be opened, the page shows the reason, and the lesson can still be read beside the default scenario. */
@@ -67,9 +107,9 @@ async function loadLessonCluster({ start, moment }: Lesson): Promise<void> {
  * Continues a lesson in a restored cluster, which already contains the effect of the step's own actions. Goals that
  * span time are watched from now on. The lesson may have become shorter since it was saved.
  */
-export function resumeLesson(lesson: Lesson, saved: number): void {
+export function resumeLesson(lesson: Lesson, saved: number, savedDrift?: unknown): void {
   startJob();
-  stopWatchingGoals();
+  stopWatching();
   const { length } = lesson.steps;
   const index = saved === length ? length : Math.max(0, Math.min(Math.trunc(saved), length - 1));
   set({ ...notStarted, lesson, stepIndex: index, reached: index });
@@ -78,6 +118,7 @@ export function resumeLesson(lesson: Lesson, saved: number): void {
   useDock.getState().set({ sheet: 'lesson', sheetUp: true });
   const { snapshot, view } = useCluster.getState();
   if (index === length || !snapshot) return;
+  resumeDrift(index, readDrift(savedDrift));
   startVisit(index);
   showScene({ ...settingsOf(lesson, index, snapshot), view, url: null });
 }
@@ -90,7 +131,7 @@ export function beginIncident(level?: number, number = Math.floor(Math.random() 
 /** Leaves the lesson and keeps the cluster. */
 export function leaveLesson(): void {
   startJob();
-  stopWatchingGoals();
+  stopWatching();
   clearScene();
   void revealWithheld();
   set(notStarted);
@@ -114,21 +155,23 @@ export function enterStep(index: number): void {
 }
 
 function startVisit(index: number): void {
-  const step = get().lesson?.steps[index];
+  const { lesson } = get();
+  const step = lesson?.steps[index];
   const { snapshot } = useCluster.getState();
-  if (!step || !snapshot) return;
+  if (!lesson || !step || !snapshot) return;
+  watchObstacles(lesson, index, snapshot);
   set({ stepIndex: index, reached: index });
   updateVisit(index, { start: snapshot, isDone: !step.goals && !isDiagnosing(get()) });
   watchGoals(step, snapshot);
 }
 
-/** Runs the step's own actions, and then lets time pass as the step asks. */
-async function playOpening(): Promise<void> {
+/** Runs the step's own actions, and then lets time pass as the step asks. Returns false if it was interrupted. */
+async function playOpening(): Promise<boolean> {
   const step = stepOf(get());
-  if (!step) return;
+  if (!step) return false;
   runTime(step.time);
   if (step.run) {
-    if (!(await playMoves(step.run.map(moveOf), 'running'))) return;
+    if (!(await playMoves(step.run.map(moveOf), 'running'))) return false;
     // On a phone, a command has put the terminal in front of a text that has not been read yet.
     useDock.getState().set({ sheet: 'lesson' });
     // The page may only exist now.
@@ -136,6 +179,7 @@ async function playOpening(): Promise<void> {
     if (step.url && browserRequest) set({ browserRequest: { ...browserRequest } });
   }
   if (step.time === 'paused') holdTime();
+  return true;
 }
 
 /** Returns false if something else has started meanwhile. */
@@ -143,8 +187,10 @@ async function playMoves(moves: readonly Move[], busy: 'running' | 'showing'): P
   const isWanted = startJob();
   const { start } = visitOf(get());
   set({ busy });
+  const resolved = start ? moves.map((move) => withRoles(move, start)) : moves;
+  if (busy === 'showing') interruptHosts(resolved);
   try {
-    await performAll(start ? moves.map((move) => withRoles(move, start)) : moves, isWanted);
+    await performAll(resolved, isWanted);
   } finally {
     if (isWanted()) set({ busy: null });
   }
@@ -157,19 +203,24 @@ export function nextStep(): void {
   if (!lesson) return;
   useDock.getState().set({ sheet: 'lesson', sheetUp: true });
   if (stepIndex + 1 < lesson.steps.length) return enterStep(stepIndex + 1);
-  stopWatchingGoals();
+  stopWatching();
   clearScene();
   noteCompletion(lesson);
   set({ stepIndex: lesson.steps.length, reached: lesson.steps.length });
 }
 
-/** Returns the cluster to the start of the step. The failed attempt stays behind on its own branch. */
+/**
+ * Returns the cluster to the start of the step. The failed attempt stays behind on its own branch. If the step cannot be
+ * solved from there either, the cluster is restored.
+ */
 export async function beginStepAgain(): Promise<void> {
   const isWanted = startJob();
-  const { stepIndex } = get();
+  const { lesson, stepIndex } = get();
+  const step = stepOf(get());
+  if (!lesson || !step) return;
   const beganAfter = visitOf(get()).start?.eventCount ?? 0;
   stopWatchingGoals();
-  set({ busy: null });
+  set({ busy: 'running' });
   // Several events can share one virtual time, so the target is an event and not a time.
   if (shownEventCount() > beganAfter) {
     await call<'look'>({ call: 'look', target: { before: beganAfter + 1 }, startsOver: true });
@@ -178,15 +229,26 @@ export async function beginStepAgain(): Promise<void> {
   }
   if (!isWanted()) return;
   startVisit(stepIndex);
-  if (stepOf(get())?.run) await playOpening();
+  const moves = [...(step.run ?? []).map(moveOf), ...solutionOf(step)];
+  // A step without actions fails every rehearsal, which then says nothing about the cluster.
+  const isStuck = !isIncident(lesson) && (moves.length > 0 || hasDrifted()) && !(await wouldComplete(moves));
+  if (!isWanted()) return;
+  if (isStuck) return void (await restoreCluster('restart'));
+  set({ busy: null });
+  if (step.run) await playOpening();
   else holdTime();
 }
 
-/** Plays the step's solution, as the learner would. */
+/** Plays the step's solution, as the learner would. If it would not work from here, the cluster is restored first. */
 export async function showSolution(): Promise<void> {
+  const { lesson, busy } = get();
   const step = stepOf(get());
-  if (!step || get().busy) return;
+  if (!lesson || !step || busy) return;
   noteSolutionShown();
+  const isWanted = startJob();
+  set({ busy: 'showing' });
+  const works = isIncident(lesson) || (await wouldComplete(solutionOf(step)));
+  if (!isWanted() || !(works || (await restoreCluster('solution')))) return;
   setPlaying(true);
   await playMoves(solutionOf(step), 'showing');
 }

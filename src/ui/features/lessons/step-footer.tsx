@@ -7,6 +7,7 @@ import { Button } from '../../components/button.tsx';
 import { showNextClue } from './lesson-record.ts';
 import { enterStep, nextStep, showSolution } from './lesson-state.ts';
 import { awaitsAnswer, canContinue, useLesson, visitOf } from './lesson-store.ts';
+import { ObstacleNotice } from './obstacle-notice.tsx';
 import { GoalControls } from './step-goals.tsx';
 import { useNextFocus } from './use-next-focus.ts';
 
@@ -31,7 +32,7 @@ export function StepFooter({ step, className }: { step: Step; className: string 
       }),
     [next],
   );
-  return (
+  const buttons = (
     <div
       data-busy={isBusy || undefined}
       className={`flex flex-none items-center gap-2 py-2.5 phone:gap-1.5 phone:py-1.5 ${className}`}
@@ -73,5 +74,11 @@ export function StepFooter({ step, className }: { step: Step; className: string 
         {isDone && step.goals ? t`Step completed.` : ''}
       </p>
     </div>
+  );
+  return (
+    <>
+      {!isAsking && <ObstacleNotice className={className} />}
+      {buttons}
+    </>
   );
 }

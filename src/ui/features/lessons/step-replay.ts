@@ -2,16 +2,19 @@
 import { type Step, solutionOf } from '../../../content/lessons/lesson.ts';
 import { moveOf, withRoles } from '../../../content/lessons/move.ts';
 import { StepWatch } from '../../../content/lessons/step-watch.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { eventsAfter } from '../../state/event-log.ts';
 import { catchUp, latestSnapshot, performQuietly } from './lesson-moves.ts';
+import { runTrials } from './trial-runner.ts';
 
 /** Virtual seconds that the goals may take after the solution. The lesson then goes on without them. */
 const TIMEOUT_SECONDS = 90;
 const SLICE_SECONDS = 2;
 
-export async function replayStep(step: Step, isWanted: () => boolean): Promise<void> {
+/** Returns the cluster at the step's start. */
+export async function replayStep(step: Step, isWanted: () => boolean): Promise<Snapshot> {
   setPlaying(false);
   const start = await latestSnapshot();
   const watch = new StepWatch(step, start);
@@ -25,7 +28,7 @@ export async function replayStep(step: Step, isWanted: () => boolean): Promise<v
     watch.observe(snapshot, fresh);
   };
   for (const written of [...(step.run ?? []).map(moveOf), ...solutionOf(step)]) {
-    if (!isWanted()) return;
+    if (!isWanted()) return start;
     const move = withRoles(written, start);
     const output = await performQuietly(move);
     if (move.kind === 'command') {
@@ -37,5 +40,7 @@ export async function replayStep(step: Step, isWanted: () => boolean): Promise<v
   for (let passed = 0; passed < TIMEOUT_SECONDS && !watch.state.done && isWanted(); passed += SLICE_SECONDS) {
     await performQuietly({ kind: 'wait', seconds: SLICE_SECONDS });
     await observe();
+    await runTrials(watch);
   }
+  return start;
 }

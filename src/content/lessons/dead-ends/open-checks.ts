@@ -1,0 +1,13 @@
+import { type Check, operandsOf } from '../check.ts';
+import type { Step } from '../lesson.ts';
+
+const HISTORY_FIELDS = ['happened', 'asked', 'typed', 'printed', 'answerers', 'ever'];
+
+/** Returns the checks that a rehearsal must meet. Its history begins now, so it is spared what has happened already. */
+export function openChecks({ goals = [] }: Step, met: readonly boolean[]): Check[] {
+  return goals.flatMap(({ check }, index) => (met[index] && looksBack(check) ? [] : [check]));
+}
+
+function looksBack(check: Check): boolean {
+  return HISTORY_FIELDS.some((field) => field in check) || operandsOf(check).some(looksBack);
+}

@@ -1,0 +1,54 @@
+/** Says what is in the way of the step and offers to restore the cluster. Afterwards it says that this was done, and why. */
+import { t } from '@lingui/core/macro';
+import { History, TriangleAlert } from 'lucide-react';
+import type { JSX } from 'react';
+import type { Obstacle } from '../../../content/lessons/dead-ends/obstacle.ts';
+import { Button } from '../../components/button.tsx';
+import { restoreCluster } from './lesson-state.ts';
+import { useLesson } from './lesson-store.ts';
+import { type RestoreReason, useObstacle } from './obstacle-store.ts';
+import { hidesRemedies } from './remedy-rule.ts';
+
+export function ObstacleNotice({ className }: { className: string }): JSX.Element {
+  const obstacle = useObstacle((state) => state.obstacle);
+  const restored = useObstacle((state) => state.restored);
+  const isCurrent = useLesson((state) => state.stepIndex === state.reached);
+  const isRestoring = useLesson((state) => state.busy === 'beginning');
+  return (
+    <div role="status" className={`flex-none text-small wrap-anywhere ${className}`}>
+      {isCurrent && obstacle && <Warning obstacle={obstacle} />}
+      {isCurrent && !obstacle && restored && (
+        <p className="mt-1.5 rounded-control bg-accent-soft px-2.5 py-1.5">
+          {reasonText(restored)}{' '}
+          {isRestoring ? t`Restoring the cluster…` : t`The cluster was restored to the start of this step.`}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function Warning({ obstacle: { isCertain, symptoms, remedy } }: { obstacle: Obstacle }): JSX.Element {
+  const showsRemedy = !useLesson(hidesRemedies);
+  return (
+    <div className="mt-1.5 space-y-1 rounded-control bg-danger-soft px-2.5 py-1.5">
+      <p className="flex gap-1.5 font-semibold">
+        <TriangleAlert size={14} aria-hidden="true" className="mt-0.5 flex-none text-danger" />
+        {isCertain ? t`This step cannot continue like this` : t`Something may be in this step's way`}
+      </p>
+      <p>{[...symptoms, ...(showsRemedy && remedy ? [remedy] : [])].join(' ')}</p>
+      <Button
+        size="small"
+        icon={History}
+        tooltip={t`Rebuilds the cluster and its files as this step expects them. Your answers are kept.`}
+        onClick={() => void restoreCluster('asked')}
+      >
+        {t`Restore the cluster`}
+      </Button>
+    </div>
+  );
+}
+
+function reasonText(reason: RestoreReason): string {
+  if (reason === 'solution') return t`The solution would not have worked from where you were.`;
+  return reason === 'restart' ? t`Going back in time was not enough.` : '';
+}

@@ -1,0 +1,17 @@
+/** What is in the way of the furthest step, and what was done about it. `obstacle-watch.ts` and `lesson-state.ts` write it. */
+import { create } from 'zustand';
+import type { Drift } from '../../../content/lessons/dead-ends/drift.ts';
+import type { Obstacle } from '../../../content/lessons/dead-ends/obstacle.ts';
+
+/** What has led to restoring the cluster: the notice's button, "Show me" or "Restart the step". */
+export type RestoreReason = 'asked' | 'solution' | 'restart';
+
+export interface ObstacleState {
+  obstacle: Obstacle | null;
+  /** Set from when the cluster is being restored until the learner goes on or restarts the step. */
+  restored: RestoreReason | null;
+  /** The drift at the start of each step that was opened. It is saved with the lesson. */
+  drifts: Readonly<Record<number, Drift>>;
+}
+
+export const useObstacle = create<ObstacleState>()(() => ({ obstacle: null, restored: null, drifts: {} }));
