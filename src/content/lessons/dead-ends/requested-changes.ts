@@ -51,6 +51,15 @@ const FAULT_CHANGES: Record<FaultKind, Changes> = {
 };
 
 const SERVICE_SETTINGS: Changes = { replicas: null, image: null, spec: null };
+const STORE_SETTINGS: Changes = {
+  ...SERVICE_SETTINGS,
+  service: null,
+  network: null,
+  node: null,
+  role: null,
+  availability: null,
+  labels: null,
+};
 
 /** A command changes the objects that it names, the host that it runs on, or anything of a kind. */
 const COMMAND_CHANGES: readonly [RegExp, 'named' | 'own host' | 'any', Changes][] = [
@@ -70,7 +79,8 @@ const COMMAND_CHANGES: readonly [RegExp, 'named' | 'own host' | 'any', Changes][
   [/\bnode (rm|remove)\b/, 'named', { node: NO }],
   [/\bswarm (init|join)(?!-)/, 'own host', { member: YES, node: YES, role: null, availability: null, labels: null }],
   [/\bswarm init\b/, 'any', { network: YES }],
-  [/--force-new-cluster\b/, 'any', { role: 'worker' }],
+  // A backup can take the whole store back to an earlier time.
+  [/--force-new-cluster\b|\/var\/lib\/docker\b/, 'any', STORE_SETTINGS],
   [/\bswarm leave\b/, 'own host', { member: NO }],
   [/\/var\/lib\/docker\b/, 'own host', { member: null }],
   [/\b(systemctl|service docker|dockerd)\b/, 'own host', { daemon: null }],
