@@ -15,7 +15,7 @@ export interface Obstacle {
   isCertain: boolean;
   /** What is wrong, most important first. It is only about changes that the lesson did not ask for. */
   symptoms: readonly string[];
-  /** How to undo the first of them by hand, or empty. */
+  /** How to undo it by hand, if one host's outage is all that is wrong. Otherwise empty. */
   remedy: string;
 }
 
@@ -41,10 +41,10 @@ export function obstacleOf(
   const symptoms = (causes.length > 0 ? causes : shown).map((difference) => symptomOf(difference, findings));
   // The finding's cause is left out, because it would name the faults that a challenge asks the learner to find.
   const effect = paralysis ? [wordsOf(paralysis, findings).symptom] : [];
-  const outage = outageOf(first);
+  const outage = symptoms.length === 1 ? outageOf(first) : null;
   return {
     isCertain: differences.some(isBlocking) || (paralysis !== undefined && needs.some(needsLeader)),
-    symptoms: [...new Set(symptoms)].slice(0, MAX_SYMPTOMS).concat(effect),
+    symptoms: [...effect, ...[...new Set(symptoms)].slice(0, MAX_SYMPTOMS)],
     remedy: outage && !['left', 'machine-removed'].includes(outage) ? outageRemedy(first.names[0]!, outage) : '',
   };
 }

@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import { ChevronDown, Pencil, X } from 'lucide-react';
 import type { JSX } from 'react';
 import { Button } from '../../components/button.tsx';
+import { useCluster } from '../../state/cluster-store.ts';
 import { useDock } from '../../state/dock.ts';
 import { useGuide } from '../../state/guide.ts';
 import { LessonEditor } from './lesson-editor.tsx';
@@ -19,6 +20,8 @@ export default function LessonPanel(): JSX.Element | null {
   const lesson = useLesson((state) => state.lesson);
   const stepIndex = useLesson((state) => state.stepIndex);
   const previewed = useRecorder((state) => state.previewed);
+  // The buttons of a step forget their ticks when the cluster is restored.
+  const sessionNumber = useCluster((state) => state.sessionNumber);
   useRequestedLesson();
   const isEditing = useGuide((state) => state.editingLesson);
   if (isEditing) return <LessonEditor />;
@@ -58,7 +61,11 @@ export default function LessonPanel(): JSX.Element | null {
           <span key={index} className={`h-1 flex-1 rounded-full ${index <= stepIndex ? 'bg-accent' : 'bg-line'}`} />
         ))}
       </div>
-      {step ? <LessonStep key={`${lesson.id} ${stepIndex}`} step={step} /> : <LessonEnd lesson={lesson} />}
+      {step ? (
+        <LessonStep key={`${lesson.id} ${stepIndex} ${sessionNumber}`} step={step} />
+      ) : (
+        <LessonEnd lesson={lesson} />
+      )}
     </section>
   );
 }

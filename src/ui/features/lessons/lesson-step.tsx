@@ -50,7 +50,7 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
       </StepScroller>
       {step.goals && !isAsking && (
         <div
-          className={`relative max-h-2/5 flex-none overflow-y-auto border-t border-line pt-1 phone:max-h-[16dvh] ${padding}`}
+          className={`relative max-h-2/5 flex-none overflow-y-auto border-t border-line pt-1 phone:max-h-[16dvh] phone:has-[~*_[data-obstacle]]:hidden ${padding}`}
         >
           <Goals goals={step.goals} />
         </div>

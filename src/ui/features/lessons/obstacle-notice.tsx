@@ -30,7 +30,7 @@ export function ObstacleNotice({ className }: { className: string }): JSX.Elemen
 function Warning({ obstacle: { isCertain, symptoms, remedy } }: { obstacle: Obstacle }): JSX.Element {
   const showsRemedy = !useLesson(hidesRemedies);
   return (
-    <div className="mt-1.5 space-y-1 rounded-control bg-danger-soft px-2.5 py-1.5">
+    <div data-obstacle="" className="mt-1.5 space-y-1 rounded-control bg-danger-soft px-2.5 py-1.5">
       <p className="flex gap-1.5 font-semibold">
         <TriangleAlert size={14} aria-hidden="true" className="mt-0.5 flex-none text-danger" />
         {isCertain ? t`This step cannot continue like this` : t`Something may be in this step's way`}
