@@ -30,9 +30,13 @@ test('an incident hides its fault until the learner names the cause, and a wrong
     (host) => window.swarmscope.run(host, 'sudo iptables -D INPUT -p udp --dport 4789 -j DROP'),
     node,
   );
+  await page.evaluate(() => window.swarmscope.time.play());
   await buttonOf(page, 'Next').click();
   await expect(lessonOf(page)).toContainText(`sudo iptables -S INPUT on ${node} showed`);
   await buttonOf(page, 'Finish').click();
+  await expect(lessonOf(page)).toContainText('The fix removed the cause');
+  await expect(lessonOf(page)).toContainText(`${node} no longer blocks 4789/udp`);
+  expect(page.url()).not.toContain('data-port-closed');
   await expect(lessonOf(page)).toContainText('Incident resolved');
   await expect(lessonOf(page)).toContainText('240 points');
 });
@@ -46,4 +50,18 @@ test('the hints of an incident end with its cause and solution, for no points @l
   for (const name of ['Hint', 'Show me', 'Next', 'Finish']) await buttonOf(page, name).click();
   await expect(lessonOf(page)).toContainText('with the solution shown');
   await expect(lessonOf(page)).not.toContainText('points');
+});
+
+test('a hard incident has a false lead, a hint that costs points, and a link without its fault', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.openRunning('?lesson=incident-2-hard');
+  await buttonOf(page, 'Hint (−30)').click();
+  await expect(lessonOf(page)).toContainText('An upload differs');
+  await buttonOf(page, 'Name the cause').click();
+  const isFirewall = (await lessonOf(page).textContent())?.includes('added a firewall rule');
+  await guess(page, isFirewall ? 'A firewall blocks overlay traffic' : 'A node advertises the wrong address');
+  await expect(page.getByRole('dialog')).toContainText(isFirewall ? 'Telnet' : 'advertised its first one');
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Share' }).click();
+  await expect(page.getByLabel('Link to this incident')).toHaveValue(/\?lesson=incident-2-hard$/);
 });

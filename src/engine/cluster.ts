@@ -11,6 +11,7 @@ import { type CommandReport, type CommandsView, NO_COMMANDS } from '../protocol/
 import type { EventId, Micros, TraceEvent } from '../protocol/events.ts';
 import type { Fault, FaultResult } from '../protocol/faults.ts';
 import type { HostFileChange, HostFilesView, SwarmFile } from '../protocol/host-files.ts';
+import type { Inventory } from '../protocol/inventory.ts';
 import type { CallOrigin, HostNetworkInfo, LoadOrder, NetworkCall, WorldReply } from '../protocol/network-call.ts';
 import type { Decisions, DirectoryEntry } from '../protocol/replay.ts';
 import type { MessageView, Snapshot } from '../protocol/snapshot.ts';
@@ -33,6 +34,7 @@ import { formCluster } from './form-cluster.ts';
 import { Hardware, type HardwareState, initialHardware } from './hardware/hardware.ts';
 import { changeHostFiles, exportFolders, hostFilesOf } from './host-files.ts';
 import { Inference, type InferenceState, initialInference } from './inference.ts';
+import { inventoryOf } from './inventory.ts';
 import { hex32 } from './kernel/ids.ts';
 import { initialKernel, Kernel, type KernelState } from './kernel/kernel.ts';
 import { milliseconds, SIMULATION_EPOCH_MS } from './kernel/time.ts';
@@ -444,6 +446,11 @@ export class Cluster {
   hostFiles(host: string): HostFilesView | undefined {
     const machine = this.byName.get(host);
     return machine && hostFilesOf(machine);
+  }
+
+  /** Lists the settings of the swarm and its hosts, without changing anything. */
+  inventory(): Inventory {
+    return inventoryOf(this);
   }
 
   swarmFiles(host: string): SwarmFile[] {

@@ -8,6 +8,7 @@ import type { FailureReport, FailureTestProgress } from './failure-test.ts';
 import type { Fault, FaultResult } from './faults.ts';
 import type { Fit } from './fit.ts';
 import type { Deployment, DeployRequest, ImportRequest } from './import.ts';
+import type { Inventory } from './inventory.ts';
 import type { CallResult, ConnectCall, LoadOrder } from './network-call.ts';
 import type { Preview } from './preview.ts';
 import type { ReplayReport } from './replay.ts';
@@ -104,6 +105,8 @@ export type PageCall =
   /** A question about a file that is open in an editor. */
   | { call: 'editor'; editor: number; question: EditorQuestion }
   | { call: 'snapshot' }
+  /** The settings of the shown simulation. */
+  | { call: 'inventory' }
   /** The time and event count of the snapshot, without its rows. */
   | { call: 'moment' }
   | { call: 'advance'; seconds: number }
@@ -177,6 +180,7 @@ export type PageCallResult =
   /** Null: the editor has been closed meanwhile. */
   | { call: 'editor'; answer: EditorAnswer | null }
   | { call: 'snapshot'; snapshot: Snapshot }
+  | { call: 'inventory'; inventory: Inventory }
   | ({ call: 'moment' } & Pick<Snapshot, 'now' | 'eventCount'>)
   | { call: 'advance'; result: AdvanceResult }
   | { call: 'wait-for'; isMet: boolean }

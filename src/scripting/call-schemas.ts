@@ -233,6 +233,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   },
   share: { lens: text, marks: v.optional(marks) },
   'edited-files': {},
+  inventory: {},
   open: {
     moment: v.union([only({ link: text }), only({ file: text }), only({ kept: v.array(text) }), only({ copy: text })]),
     otherwise: v.optional(start),

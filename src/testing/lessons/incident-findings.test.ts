@@ -1,9 +1,10 @@
 /** Each incident is a test of the diagnosis with a known answer: after its setup, the top finding names the injected fault. */
 import { describe, expect, test, vi } from 'vitest';
-import { incidentKinds, incidentOf } from '../../content/lessons/incidents/incident.ts';
+import { type Incident, incidentKinds, plainIncident } from '../../content/lessons/incidents/incident.ts';
 import { moveOf } from '../../content/lessons/move.ts';
 import type { FindingCode } from '../../protocol/finding.ts';
 import { diagnose } from '../../worker/playback/world-diagnosis.ts';
+import { drawnIncidents } from '../fixtures/incidents.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -71,13 +72,13 @@ const ANSWERS: Record<string, (drawn: Drawn) => Answer> = {
   'immutable-config': () => ['command-refused', 'node1', { command: 'docker stack deploy', reason: 'immutable' }],
 };
 
-async function expectAnswer(kind: string, number: number): Promise<void> {
-  const incident = incidentOf(kind, number);
-  const text = [...(incident.setup ?? []), incident.about].join('\n');
+async function expectAnswer(incident: Incident): Promise<void> {
+  const { kind, setup = [], falseLead } = incident;
+  const text = [...setup.filter((move) => !falseLead?.setup.includes(move)), incident.about].join('\n');
   const [code, name, figures] = ANSWERS[kind]((pattern) => [...text.matchAll(pattern)].map(([, match]) => match));
   const player = await LessonPlayer.begin(incident);
   // This fault shows only when the stack is deployed again, as the incident's clue says.
-  if (kind === 'immutable-config') await player.play(moveOf(incident.setup.find((move) => move.includes('deploy'))));
+  if (kind === 'immutable-config') await player.play(moveOf(setup.findLast((move) => move.includes('deploy'))));
   const { world } = player;
   const { findings } = diagnose(world, world.snapshot());
   expect(findings[0], findings.map(({ id }) => id).join('\n')).toMatchObject({ code, subject: { name }, figures });
@@ -88,8 +89,9 @@ test('every kind of incident has an answer', () => {
 });
 
 describe.each(Object.keys(ANSWERS))('the top finding of %s', (kind) => {
-  test.for([3, 8])('names the fault of number %i', (number) => expectAnswer(kind, number));
+  test.for([3, 8])('names the fault of number %i', (number) => expectAnswer(plainIncident(kind, number)));
   test.for([21, 77, 4711, 90_210])('names the fault of number %i', { tags: ['long'] }, (number) =>
-    expectAnswer(kind, number),
+    expectAnswer(plainIncident(kind, number)),
   );
+  test.for(drawnIncidents(kind))('names the fault of $id, and not its false lead', { tags: ['long'] }, expectAnswer);
 });

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { FIGURES } from '../../content/lessons/blocks.ts';
 import { FIRST_LESSON } from '../../content/lessons/first-lesson.ts';
-import { incidentWithId } from '../../content/lessons/incidents/incident.ts';
+import { incidentKinds, incidentWithId } from '../../content/lessons/incidents/incident.ts';
 import { readMarkdownLesson } from '../../content/lessons/markdown/read-markdown.ts';
 import { VIEWS } from '../../content/lessons/markdown/schemas.ts';
 import { isChapterTest, outline } from '../../content/lessons/outline.ts';
@@ -29,6 +29,12 @@ describe('docs/teaching.md', () => {
 
   test('links only to things that exist', () => {
     expect(parameters.filter(([name, value]) => !exists[name]?.(value))).toEqual([]);
+  });
+
+  test('gives an id for every kind of incident', () => {
+    const listed = [...section('Incidents').matchAll(/`([\w-]+)` \| `(incident-[\w-]+)`/g)];
+    for (const [, kind, id] of listed) expect(incidentWithId(id!)?.kind, id).toBe(kind);
+    expect(listed.map(([, kind]) => kind).sort()).toEqual([...incidentKinds()].sort());
   });
 
   test('links to every scene', () => {

@@ -40,16 +40,20 @@ export async function startAutosave(): Promise<void> {
     if (state.view !== before.view || state.sessionNumber !== before.sessionNumber) sendView();
   });
   useBookmarks.subscribe(sendView);
-  const [{ useLesson }, { useObstacle }] = await Promise.all([
+  const [{ useLesson }, { useObstacle }, { useIncident }] = await Promise.all([
     import('../features/lessons/lesson-store.ts'),
     import('../features/lessons/obstacle-store.ts'),
+    import('../features/lessons/incident-store.ts'),
   ]);
   useObstacle.subscribe(sendView);
   useLesson.subscribe(sendView);
+  useIncident.subscribe(sendView);
   currentLesson = () => {
     const { lesson, stepIndex } = useLesson.getState();
+    if (!lesson) return {};
     const drift = useObstacle.getState().drifts[stepIndex];
-    return lesson ? { lesson: lesson.id, attempt: lesson.attempt, step: stepIndex, drift } : {};
+    const incident = useIncident.getState();
+    return { lesson: lesson.id, attempt: lesson.attempt, step: stepIndex, drift, ...(incident.before && { incident }) };
   };
   // A lesson from the URL may have begun already.
   sendView();
@@ -62,17 +66,19 @@ function currentView(): SavedView {
 }
 
 /** Resumes the lesson that was in progress, at its step. */
-async function resumeSavedLesson({ lesson, attempt, step, drift }: SavedView): Promise<void> {
+async function resumeSavedLesson({ lesson, attempt, step, drift, incident }: SavedView): Promise<void> {
   if (typeof lesson !== 'string') return;
   const { sessionNumber } = useCluster.getState();
-  const [{ lessonToResume }, { resumeLesson }] = await Promise.all([
+  const [{ lessonToResume }, { resumeLesson }, { resumeIncident }] = await Promise.all([
     import('../features/lessons/lesson-lookup.ts'),
     import('../features/lessons/lesson-state.ts'),
+    import('../features/lessons/incident-state.ts'),
   ]);
   const found = lessonToResume(lesson, attempt, step);
   // A linked stack may have replaced the lesson's cluster meanwhile.
-  if (found && useCluster.getState().sessionNumber === sessionNumber)
-    resumeLesson(found, typeof step === 'number' ? step : 0, drift);
+  if (!found || useCluster.getState().sessionNumber !== sessionNumber) return;
+  resumeLesson(found, typeof step === 'number' ? step : 0, drift);
+  resumeIncident(incident);
 }
 
 /** Stores the cluster's id, so that a reloaded tab or a new one finds it. */

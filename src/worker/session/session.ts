@@ -299,6 +299,11 @@ export class Session {
         return { call: 'editor', answer: this.#loaded.editors.answer(call.editor, call.question) };
       case 'snapshot':
         return { call: 'snapshot', snapshot: this.#current.snapshot() };
+      case 'inventory': {
+        const inventory = this.#loaded.travel.shown.inventory?.();
+        if (!inventory) throw new CallError(t`only a simulated cluster can list its settings`);
+        return { call: 'inventory', inventory };
+      }
       case 'moment': {
         const { now, eventCount } = this.#loaded.travel.shown.snapshot();
         return { call: 'moment', now, eventCount };

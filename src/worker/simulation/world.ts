@@ -5,6 +5,7 @@ import type { CommandReport } from '../../protocol/command-report.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { Fault, FaultResult } from '../../protocol/faults.ts';
 import type { HostFileChange, HostFilesView, SwarmFile } from '../../protocol/host-files.ts';
+import type { Inventory } from '../../protocol/inventory.ts';
 import type { CallOrigin, HostNetworkInfo, LoadOrder, NetworkCall, WorldReply } from '../../protocol/network-call.ts';
 import type { Decisions, DirectoryEntry } from '../../protocol/replay.ts';
 import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
@@ -51,6 +52,8 @@ export interface World {
   /** Events still remembered, oldest first. */
   events(): Iterable<TraceEvent>;
   snapshot(): Snapshot;
+  /** Only a simulated cluster can list its settings. */
+  inventory?(): Inventory;
   /** Messages that have arrived since the last call (the newest ones, if there were very many). */
   takePassedMessages(): MessageView[];
   /** Fingerprint of everything that has happened. */

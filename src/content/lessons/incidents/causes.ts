@@ -81,7 +81,7 @@ const storage = {
   },
   'local-volume': {
     label: t`A volume stayed on another node`,
-    sign: t`The task would have moved, and \`docker volume ls\` would list its volume on both nodes.`,
+    sign: t`The task would have been replaced on another node, and \`docker volume ls\` would list its volume on both nodes.`,
   },
   'immutable-config': {
     label: t`A config cannot be changed`,

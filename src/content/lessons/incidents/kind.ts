@@ -1,8 +1,10 @@
 /** The definition of a kind of incident. */
 import type { LessonCluster } from '../../scenarios/lesson-scenario.ts';
-import type { Goal } from '../lesson.ts';
+import type { Goal, Hint } from '../lesson.ts';
 import type { CauseId } from './causes.ts';
+import type { Assessment, Outcome } from './review.ts';
 import type { Rng } from './rng.ts';
+import type { FalseLeadId } from './surroundings.ts';
 
 export interface Kind {
   id: string;
@@ -33,7 +35,19 @@ export interface Exercise {
   /** Buttons that the repair needs. */
   buttons?: readonly string[];
   goals: readonly Goal[];
+  /** Hints that appear by themselves, free of charge, where the goals would not explain a mistake. */
+  hints?: readonly Hint[];
   solution: readonly string[];
+  /** Mistakes and cheats, none of which may meet the goals. */
+  wrong: readonly (readonly string[])[];
+  /** Judges the learner's own fix. */
+  assess(outcome: Outcome): Assessment;
+  /** The oddities that suit it, of which one is drawn. With any, the incident has other services too. */
+  falseLeads?: readonly FalseLeadId[];
+  /** The host that has the oddity. The default is the one whose terminal opens. */
+  oddHost?: string;
+  /** The setup creates the swarm, and the solution creates it again, without its services. */
+  createsSwarm?: true;
   /** The explanation of the fault and of Swarm's behaviour. */
   debrief: readonly string[];
 }

@@ -1,7 +1,10 @@
 /** Incidents whose cause is the state of a node or of the managers. */
 import { t } from '@lingui/core/macro';
 import { web } from '../../scenarios/lesson-scenario.ts';
+import { listOf } from '../../words/wording.ts';
+import { runs, specHas } from './goals.ts';
 import { FIVE_NODES, type Finding, type Kind, SERVICE_NAMES } from './kind.ts';
+import { isSwitchedOn, isUp } from './review.ts';
 
 export const nodeFaults: readonly Kind[] = [
   {
@@ -26,8 +29,36 @@ export const nodeFaults: readonly Kind[] = [
         clue: t`A manager knows which node is silent, but not why. Test the host first, then Docker on it.`,
         findings: [['node1', 'docker node ls', 'Down'], isDaemon ? daemon : ping],
         remedy: t`Select ${node} in the picture. Its buttons control the power, the cable and the daemon.`,
-        goals: [{ say: t`All five nodes are Ready`, check: { nodes: 5, state: 'ready' } }],
+        goals: [
+          {
+            say: t`All five nodes are Ready, including ${node}`,
+            check: {
+              all: [
+                { node, state: 'ready' },
+                { nodes: { min: 5 }, state: 'ready' },
+              ],
+            },
+          },
+          runs('web', 4, 'nginx'),
+        ],
         solution: [`!${repair} ${node}`],
+        wrong: [
+          [`node1: docker node rm --force ${node}`],
+          [`node1: docker node update --availability active ${node}`],
+          [
+            '!machine-create node6 192.168.99.106',
+            'wait 10',
+            'node6: docker swarm join --token {{worker-token}} 192.168.99.101:2377',
+          ],
+        ],
+        assess: (outcome) => ({
+          remains: !isUp(outcome, node) && t`${node} is still down.`,
+          rules: [
+            { on: `host ${node} (power|daemon|cable)`, is: 'fix' },
+            // A host starts its daemon when it boots.
+            { on: `host ${node} (rebooted|restarted)`, is: 'step', when: () => isDaemon },
+          ],
+        }),
         debrief: [
           happened,
           t`Its heartbeats stopped, so the leader marked it Down and replaced its tasks on other nodes. Down means only that a node is silent: the reason has to be found on the host.`,
@@ -56,11 +87,43 @@ export const nodeFaults: readonly Kind[] = [
           ['node1', 'docker node ls', 'Drain'],
         ],
         remedy: t`\`docker node update --availability\` lets a node accept tasks again.`,
-        goals: [{ say: t`Three ${name} tasks are running`, check: { service: name, running: 3 } }],
+        goals: [
+          runs(name, 3, 'nginx'),
+          {
+            say: t`\`${name}\` is still kept off the managers`,
+            check: {
+              any: ['node.role==worker', 'node.role!=manager'].map((rule) =>
+                specHas(name, 'Placement.Constraints', rule),
+              ),
+            },
+          },
+        ],
         solution: [
           'node1: docker node update --availability active node4',
           'node1: docker node update --availability active node5',
         ],
+        wrong: [
+          [`node1: docker service update -d --constraint-rm node.role==worker ${name}`],
+          [`node1: docker service scale -d ${name}=0`],
+          ['node4: sudo systemctl restart docker'],
+        ],
+        assess({ values }) {
+          const drained = ['node4', 'node5'].filter((node) => values(`node ${node}`, 'availability')[0] !== 'active');
+          const nodes = listOf(drained);
+          return {
+            remains: drained.length > 0 && t`The swarm still cannot use ${nodes} for new tasks.`,
+            rules: [
+              { on: 'node node[45] availability', is: 'fix', when: ({ added }) => added[0] === 'active' },
+              {
+                on: 'node node[123] role',
+                is: 'workaround',
+                why: t`With fewer than three managers, the swarm tolerates no manager failure.`,
+              },
+              { on: 'node \\S+ created', is: 'workaround' },
+            ],
+          };
+        },
+        falseLeads: ['gpu-monitor', 'old-rollback'],
         debrief: [
           t`Both workers were still drained, and the constraint excludes the managers, so no node was eligible. A node stays drained until someone activates it, even across a reboot.`,
         ],
@@ -89,8 +152,36 @@ export const nodeFaults: readonly Kind[] = [
         clue: t`Try each manager in turn. Their errors differ.`,
         findings: [[survivor, 'docker node ls', 'The swarm does not have a leader']],
         remedy: t`Two of the three managers must run. Select one that does not, and start it.`,
-        goals: [{ say: t`The swarm has a leader`, check: { leader: 'somebody' } }],
+        goals: [
+          {
+            say: t`The swarm has a leader, and still three managers`,
+            check: { all: [{ leader: 'somebody' }, { managers: 3 }] },
+          },
+          runs('web', 4, 'nginx'),
+        ],
+        hints: [
+          {
+            when: { all: [{ leader: 'somebody' }, { managers: { max: 2 } }] },
+            say: t`This swarm has lost managers that could have returned, and tolerates no failure now. Restart the step, and bring one of them back.`,
+          },
+        ],
         solution: [`!${repair} ${one}`, `!${repair} ${two}`],
+        wrong: [
+          [`${survivor}: docker swarm init --force-new-cluster`],
+          [`${survivor}: docker swarm leave --force`, `${survivor}: docker swarm init`],
+          [`${survivor}: sudo systemctl restart docker`],
+        ],
+        assess(outcome) {
+          const nodes = listOf([one, two].filter((node) => !isUp(outcome, node)));
+          return {
+            remains: nodes !== '' && t`With ${nodes} still down, the swarm tolerates no further manager failure.`,
+            rules: [
+              { on: `host (${one}|${two}) (power|daemon)`, is: 'fix', when: isSwitchedOn },
+              { on: `host (${one}|${two}) (rebooted|restarted)`, is: 'step' },
+            ],
+          };
+        },
+        falseLeads: ['telnet-rule', 'second-address'],
         debrief: [
           t`${one} and ${two} were down, and one manager of three is no majority. Without a leader, running tasks continue, but nothing can be changed or rescheduled.`,
           t`Bringing one back is enough. Use \`docker swarm init --force-new-cluster\` only if neither can return.`,
@@ -126,7 +217,7 @@ export const nodeFaults: readonly Kind[] = [
         commands: t`On node1, run \`sudo systemctl stop docker\`, then \`sudo tar -C /var/lib/docker -xf nightly.tar\`, then \`sudo systemctl start docker\`.`,
         goals: [
           { say: t`All three nodes are Ready`, check: { all: [{ leader: 'somebody' }, { nodes: 3, state: 'ready' }] } },
-          { say: t`The manager lists ${name} again, with two tasks`, check: { service: name, running: 2 } },
+          runs(name, 2, 'nginx'),
         ],
         solution: [
           'node1: sudo systemctl stop docker',
@@ -134,6 +225,23 @@ export const nodeFaults: readonly Kind[] = [
           'node1: sudo tar -C /var/lib/docker -xf nightly.tar',
           'node1: sudo systemctl start docker',
         ],
+        wrong: [
+          ['node1: docker swarm init', `node1: docker service create -d --name ${name} --replicas 2 nginx:1.26`],
+          ['node1: sudo systemctl stop docker', 'node1: tar -xf nightly.tar', 'node1: sudo systemctl start docker'],
+        ],
+        assess: ({ isOriginal, did }) => ({
+          remains:
+            !isOriginal('swarm') &&
+            t`The data of the old swarm is still lost. Only what was created again by hand exists.`,
+          rules: [
+            { on: 'host node1 restored', is: 'fix' },
+            { on: 'host \\S+ init', is: 'workaround' },
+            { on: 'host node1 restarted', is: 'step' },
+            { on: 'host node1 left', is: 'step', when: () => did('host node1 init') },
+          ],
+        }),
+        falseLeads: ['telnet-rule', 'second-address'],
+        oddHost: 'node2',
         debrief: [
           t`\`/var/lib/docker/swarm\` was deleted on the only manager. It holds the Raft log and the keys, so node1 forgot the swarm, while the workers kept their containers running.`,
           t`Back up that directory while Docker is stopped. A backup from a swarm with several managers also needs \`docker swarm init --force-new-cluster\`.`,

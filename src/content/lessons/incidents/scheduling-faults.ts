@@ -1,7 +1,10 @@
 /** Incidents in which tasks are not created, or not placed where they are expected. */
 import { t } from '@lingui/core/macro';
 import { web } from '../../scenarios/lesson-scenario.ts';
+import { answers, runs, specHas } from './goals.ts';
 import { FIVE_NODES, type Kind, SERVICE_NAMES } from './kind.ts';
+
+const MANAGERS = ['node1', 'node2', 'node3'];
 
 const readTheError = t`A task that never starts carries the reason in its ERROR column.`;
 
@@ -24,8 +27,20 @@ export const schedulingFaults: readonly Kind[] = [
         clue: t`Compare how many tasks are running with how many are desired.`,
         findings: [['node1', 'docker service ls', '0/0']],
         remedy: t`\`docker service scale\` sets the number of replicas.`,
-        goals: [{ say: t`Two ${name} tasks are running`, check: { service: name, running: 2 } }],
+        goals: [runs(name, 2, 'nginx'), answers(name, 80)],
         solution: [`node1: docker service scale ${name}=2`],
+        wrong: [
+          [`node1: docker service update -d --force ${name}`],
+          [`node1: docker service update -d --image traefik/whoami --replicas 2 ${name}`],
+          [
+            `node1: docker service rm ${name}`,
+            `node1: docker service create -d --name ${name} --replicas 2 nginx:1.26`,
+          ],
+        ],
+        assess: ({ values }) => ({
+          remains: values(`service ${name}`, 'replicas').includes('0') && t`\`${name}\` is still scaled to zero.`,
+          rules: [{ on: `service ${name} replicas`, is: 'fix' }],
+        }),
         debrief: [
           t`Someone scaled \`${name}\` to zero. The service, its port and its VIP still existed, with no tasks behind them. Swarm repaired nothing, because zero was the desired state.`,
         ],
@@ -39,6 +54,8 @@ export const schedulingFaults: readonly Kind[] = [
       const name = rng.of(SERVICE_NAMES);
       const label = rng.of(['disk=ssd', 'zone=a', 'memory=large']);
       const constraint = `node.labels.${label.replace('=', '==')}`;
+      // A constraint ignores the case of a label's value.
+      const isLabel = (one: string): boolean => one.toLowerCase() === label;
       return {
         cluster: FIVE_NODES,
         setup: [
@@ -52,9 +69,40 @@ export const schedulingFaults: readonly Kind[] = [
           ['node1', `docker service ps --no-trunc ${name}`, 'scheduling constraints not satisfied on 5 nodes'],
           ['node1', `docker service inspect --pretty ${name}`, constraint],
         ],
-        remedy: t`Give a node the label \`${label}\` with \`docker node update --label-add\`.`,
-        goals: [{ say: t`Two ${name} tasks are running`, check: { service: name, running: 2 } }],
+        remedy: t`Give node4 or node5 the label \`${label}\` with \`docker node update --label-add\`.`,
+        reminder: t`\`${name}\` needs the kind of node that \`${label}\` stands for. node4 and node5 are of that kind.`,
+        goals: [
+          runs(name, 2, 'redis'),
+          {
+            say: t`\`${name}\` still requires the label, and runs on no node but node4 and node5`,
+            check: {
+              all: [
+                specHas(name, 'Placement.Constraints', constraint),
+                ...MANAGERS.map((on) => ({ tasks: name, on, state: 'running' as const, count: 0 })),
+              ],
+            },
+          },
+        ],
         solution: [`node1: docker node update --label-add ${label} node4`],
+        wrong: [
+          [`node1: docker service update -d --constraint-rm ${constraint} ${name}`],
+          [`node1: docker service update -d --label-add ${label} ${name}`],
+          [`node1: docker node update --label-add ${label} node1`],
+        ],
+        assess: ({ values }) => ({
+          remains:
+            [...MANAGERS, 'node4', 'node5'].every((node) => !values(`node ${node}`, 'label').some(isLabel)) &&
+            t`None of the five nodes has the label \`${label}\`.`,
+          rules: [
+            { on: 'node node[45] label', is: 'fix', when: ({ added }) => added.some(isLabel) },
+            {
+              on: 'node node[123] label',
+              is: 'harmful',
+              when: ({ added }) => added.some(isLabel),
+              why: t`That node is not of this kind, and can now get the tasks.`,
+            },
+          ],
+        }),
         debrief: [
           t`The service was constrained to nodes with the label \`${label}\`, and no node had it. Such tasks stay Pending until a node qualifies.`,
         ],
@@ -84,15 +132,42 @@ export const schedulingFaults: readonly Kind[] = [
         ],
         remedy: t`Only new tasks are scheduled. \`docker service update --force\` replaces the old ones.`,
         goals: [
+          runs('web', 8, 'nginx'),
           {
-            say: t`${node} runs web tasks again`,
-            check: { tasks: 'web', on: node, state: 'running', count: { min: 1 } },
+            say: t`All five nodes run \`web\` tasks, and no update is in progress`,
+            check: {
+              all: [
+                { tasks: 'web', on: node, state: 'running', count: { min: 1 } },
+                { spread: 'web', machines: { min: 5 } },
+                { not: { service: 'web', update: 'updating' } },
+              ],
+            },
           },
-          { say: t`Eight web tasks are running`, check: { service: 'web', running: 8 } },
         ],
         solution: ['node1: docker service update --force web'],
+        wrong: [
+          [`node1: docker node update --availability active ${node}`],
+          ['node1: docker service scale -d web=10'],
+          [`node1: docker service update -d --constraint-add node.hostname==${node} web`],
+          ['node1: docker node update --availability drain node2'],
+        ],
+        assess: ({ did }) => ({
+          remains: false,
+          rules: [
+            { on: 'service web forced', is: 'fix', why: t`Swarm itself will not rebalance next time either.` },
+            { on: 'service web updated', is: 'fix', when: () => !did('service web forced') },
+            {
+              on: 'service web (killed|recreated)|node \\S+ drained',
+              is: 'workaround',
+              when: () => !did('service web (forced|updated)'),
+              why: t`That replaces tasks too, but without the pace and the checks of a rolling update.`,
+            },
+          ],
+        }),
+        falseLeads: ['gpu-monitor', 'idle-service', 'telnet-rule'],
+        oddHost: node,
         debrief: [
-          t`Nothing was broken. The drain moved the tasks away, and Swarm never stops a healthy task just to even out the load. Only new tasks go to the emptiest node.`,
+          t`Nothing was broken. The drain replaced the tasks of ${node} with new ones on other nodes, and Swarm never stops a healthy task just to even out the load. Only new tasks go to the emptiest node.`,
         ],
       };
     },
@@ -109,7 +184,7 @@ export const schedulingFaults: readonly Kind[] = [
       return {
         cluster: FIVE_NODES,
         setup: [`node1: docker service create -d --name ${name} --replicas 2 ${flag} nginx:1.26`, 'wait 5'],
-        symptom: t`\`${name}\` does not start, although all five nodes are idle.`,
+        symptom: t`\`${name}\` does not start, although all five nodes are nearly idle.`,
         causes: ['reservation'],
         clue: readTheError,
         findings: [
@@ -117,8 +192,30 @@ export const schedulingFaults: readonly Kind[] = [
           ['node1', `docker service inspect --pretty ${name}`, 'Reservations:'],
         ],
         remedy: t`Lower the reservation with \`docker service update\`. \`docker node inspect --pretty\` shows what a node has.`,
-        goals: [{ say: t`Two ${name} tasks are running`, check: { service: name, running: 2 } }],
+        goals: [runs(name, 2, 'nginx')],
         solution: [`node1: docker service update ${corrected} ${name}`],
+        wrong: [
+          [`node1: docker service scale -d ${name}=0`],
+          [`node1: docker service update -d ${corrected.replace('reserve', 'limit')} ${name}`],
+          [`node1: docker service rm ${name}`, `node1: docker service create -d --name ${name} --replicas 2 redis:7`],
+        ],
+        assess({ did }) {
+          const reservation = `service ${name} ${flag.slice(2).split(' ')[0]}`;
+          return {
+            remains: !did(reservation) && t`The reservation is still more than any of the five nodes has.`,
+            rules: [
+              {
+                on: reservation,
+                is: 'fix',
+                when: ({ added }) => added.length === 0,
+                why: t`Without a reservation, the scheduler may also choose a node that is already full.`,
+              },
+              { on: reservation, is: 'fix' },
+              { on: 'node \\S+ created', is: 'workaround' },
+            ],
+          };
+        },
+        falseLeads: ['old-kill', 'gpu-monitor'],
         debrief: [
           t`The service was created with \`${flag}\`, which is more than any node has. The scheduler counts reservations, not actual use, so idle nodes did not help.`,
         ],
@@ -143,16 +240,40 @@ export const schedulingFaults: readonly Kind[] = [
         findings: [['node1', `docker service ps --no-trunc ${name}`, 'host-mode port already in use on 5 nodes']],
         remedy: t`Publish port 8080 through the routing mesh instead, with \`--publish-rm\` and \`--publish-add\`.`,
         goals: [
+          runs(name, replicas, 'nginx'),
           {
-            say: t`${replicas} ${name} tasks are running`,
-            check: { service: name, running: replicas, desired: replicas },
+            ...answers(name, 8080),
+            check: {
+              all: [
+                { service: name, port: 8080 },
+                { not: { service: name, update: 'updating' } },
+                answers(name, 8080).check,
+              ],
+            },
           },
-          { say: t`Port 8080 is published`, check: { service: name, port: 8080 } },
         ],
         solution: [
           `node1: docker service update -d --publish-rm mode=host,published=8080,target=80 ${name}`,
           `node1: docker service update -d --publish-add 8080:80 ${name}`,
         ],
+        wrong: [
+          [`node1: docker service scale -d ${name}=5`],
+          [`node1: docker service update -d --publish-rm mode=host,published=8080,target=80 ${name}`],
+          [
+            `node1: docker service update -d --publish-rm mode=host,published=8080,target=80 ${name}`,
+            `node1: docker service update -d --publish-add 8080:8080 ${name}`,
+          ],
+        ],
+        assess: ({ values }) => ({
+          remains:
+            values(`service ${name}`, 'publish').some((port) => port.startsWith('mode=host,published=8080,')) &&
+            t`Each task still needs a node of its own.`,
+          rules: [
+            { on: `service ${name} publish`, is: 'fix' },
+            { on: 'node \\S+ created', is: 'workaround' },
+          ],
+        }),
+        falseLeads: ['gpu-monitor', 'telnet-rule', 'old-kill'],
         debrief: [
           t`The port was published with \`mode=host\`, so each task took port 8080 on its node, and five nodes had room for five tasks. The routing mesh has no such limit.`,
         ],

@@ -2,10 +2,12 @@
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import { type CauseId, causeGroups, causes } from '../../../content/lessons/incidents/causes.ts';
+import type { Incident } from '../../../content/lessons/incidents/incident.ts';
 import { wrongGuessCost } from '../../../content/lessons/incidents/points.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
-import { isIncident, nameCause, showCause, useIncident } from './incident-state.ts';
+import { hintLabel, isIncident, nameCause, showCause } from './incident-state.ts';
+import { useIncident } from './incident-store.ts';
 import { showNextClue } from './lesson-record.ts';
 import { nextStep } from './lesson-state.ts';
 import { stepOf, useLesson, visitOf } from './lesson-store.ts';
@@ -19,6 +21,7 @@ export function DiagnosisFooter({ className }: { className: string }): JSX.Eleme
   const lesson = useLesson((state) => state.lesson);
   const isBusy = useLesson((state) => state.busy !== null);
   const hasClue = useLesson((state) => visitOf(state).cluesShown < (stepOf(state)?.clues?.length ?? 0));
+  const hint = useLesson(hintLabel);
   const [isChoosing, setChoosing] = useState(false);
   if (!lesson || !isIncident(lesson)) return null;
   return (
@@ -32,17 +35,18 @@ export function DiagnosisFooter({ className }: { className: string }): JSX.Eleme
         onClick={hasClue ? showNextClue : () => void continueIf(showCause(lesson))}
         className="min-w-18"
       >
-        {hasClue ? t`Hint` : t`Show me`}
+        {hasClue ? hint : t`Show me`}
       </Button>
       <Button variant="primary" disabled={isBusy} onClick={() => setChoosing(true)} className="ml-auto">
         {t`Name the cause`}
       </Button>
-      {isChoosing && <CauseDialog level={lesson.level} onClose={() => setChoosing(false)} />}
+      {isChoosing && <CauseDialog incident={lesson} onClose={() => setChoosing(false)} />}
     </div>
   );
 }
 
-function CauseDialog({ level, onClose }: { level: number; onClose: () => void }): JSX.Element {
+function CauseDialog({ incident, onClose }: { incident: Incident; onClose: () => void }): JSX.Element {
+  const { level, falseLead } = incident;
   const wrongGuesses = useIncident((state) => state.wrongGuesses);
   const [chosen, setChosen] = useState<CauseId | null>(null);
   const isRuledOut = chosen !== null && wrongGuesses.includes(chosen);
@@ -81,7 +85,8 @@ function CauseDialog({ level, onClose }: { level: number; onClose: () => void })
           <p role="status" className="min-w-0 flex-1">
             {isRuledOut ? (
               <>
-                <b>{t`That is not the cause.`}</b> <InlineText text={causes[chosen].sign} />
+                <b>{t`That is not the cause.`}</b>{' '}
+                <InlineText text={chosen === falseLead?.cause ? falseLead.harmless : causes[chosen].sign} />
               </>
             ) : (
               plural(cost, { one: 'A wrong guess costs # point.', other: 'A wrong guess costs # points.' })

@@ -1,19 +1,42 @@
-/** The time and points of a fixed incident. */
+/** The time and points of a fixed incident, the review of the fix, and its link. */
 import { plural, t } from '@lingui/core/macro';
-import type { JSX } from 'react';
-import { useIncident } from './incident-state.ts';
+import { Link } from 'lucide-react';
+import { type JSX, useState } from 'react';
+import { Button } from '../../components/button.tsx';
+import { copyText } from '../../components/copy-text.ts';
+import { urlWithLesson } from '../../state/requested-session.ts';
+import { IncidentReview } from './incident-review.tsx';
+import { useIncident } from './incident-store.ts';
+import { useLesson } from './lesson-store.ts';
 
 export function IncidentResult(): JSX.Element | null {
-  const result = useIncident((state) => state.result);
-  if (!result) return null;
+  const { result, wasShown, wrongGuesses, hints } = useIncident();
+  const id = useLesson((state) => state.lesson?.id);
+  const [copied, setCopied] = useState('');
+  if (!result || id === undefined) return null;
   const seconds = Math.round(result.seconds);
   const { points } = result;
+  const [guessCount, hintCount] = [wrongGuesses.length, hints.reduce((sum, count) => sum + count, 0)];
   return (
-    <p>
-      {points > 0 && <b>{plural(points, { one: '# point.', other: '# points.' })} </b>}
-      {result.shown
-        ? t`Fixed after ${seconds} s of simulated time, with the solution shown.`
-        : t`Fixed after ${seconds} s of simulated time.`}
-    </p>
+    <>
+      <p>
+        {points > 0 && <b>{plural(points, { one: '# point.', other: '# points.' })} </b>}
+        {result.wasRewound
+          ? t`Going back to a time before the report earns nothing.`
+          : wasShown
+            ? t`Fixed after ${seconds} s of simulated time, with the solution shown.`
+            : t`Fixed after ${seconds} s of simulated time.`}{' '}
+        {guessCount + hintCount > 0 && t`Wrong guesses: ${guessCount}. Hints: ${hintCount}.`}
+      </p>
+      <IncidentReview />
+      <p className="flex flex-wrap items-center gap-2">
+        <Button icon={Link} onClick={() => void copyText(urlWithLesson(id, location.href)).then(setCopied)}>
+          {t`Copy the link to this incident`}
+        </Button>
+        <span role="status" className="text-small text-t2">
+          {copied}
+        </span>
+      </p>
+    </>
   );
 }

@@ -1,28 +1,21 @@
 /** The state of an incident: its fault is hidden until the learner names the cause, and fixing it earns points. */
 
-import { create } from 'zustand';
+import { t } from '@lingui/core/macro';
 import type { CauseId } from '../../../content/lessons/incidents/causes.ts';
-import type { Incident } from '../../../content/lessons/incidents/incident.ts';
+import { changesBetween } from '../../../content/lessons/incidents/changes.ts';
+import { type Incident, STEPS } from '../../../content/lessons/incidents/incident.ts';
 import { maskSnapshot } from '../../../content/lessons/incidents/mask.ts';
-import { pointsFor } from '../../../content/lessons/incidents/points.ts';
+import { hintCost, pointsFor } from '../../../content/lessons/incidents/points.ts';
 import type { Lesson } from '../../../content/lessons/lesson.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import type { Inventory } from '../../../protocol/inventory.ts';
+import type { BranchView } from '../../../protocol/worker-messages.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useDock } from '../../state/dock.ts';
 import { dismissRecaps } from '../../state/stories.ts';
-import { revealWithheld } from '../../state/worker-client.ts';
+import { call, fetchEvents, revealWithheld } from '../../state/worker-client.ts';
+import { type Attempt, newAttempt, useIncident } from './incident-store.ts';
 import { type LessonState, saveProgress, stepOf, updateVisit, useLesson, visitOf } from './lesson-store.ts';
-
-interface IncidentState {
-  wrongGuesses: readonly CauseId[];
-  /** The simulated time that the diagnosis took. It is unknown in an incident that was resumed after it. */
-  diagnosisSeconds: number | null;
-  /** The outcome of a fixed incident. It earns no points if the cause or the solution was shown. */
-  result: { seconds: number; points: number; shown: boolean } | null;
-}
-
-const unsolved: IncidentState = { wrongGuesses: [], diagnosisSeconds: null, result: null };
-
-export const useIncident = create<IncidentState>()(() => unsolved);
 
 export function isIncident(lesson: Lesson): lesson is Incident {
   return 'causes' in lesson;
@@ -30,7 +23,7 @@ export function isIncident(lesson: Lesson): lesson is Incident {
 
 /** Returns true while the learner has yet to name the cause of an incident. */
 export function isDiagnosing({ lesson, reached }: LessonState): boolean {
-  return lesson !== null && isIncident(lesson) && reached === 0;
+  return lesson !== null && isIncident(lesson) && reached === STEPS.diagnosis;
 }
 
 /** Masks the cluster if the current lesson is an incident whose cause has not been named. */
@@ -65,23 +58,89 @@ export function showCause({ causes: [cause] }: Incident): Promise<boolean> {
   return nameCause(cause);
 }
 
+/** Returns the label of the Hint button, with the cost of a hint if it has one. */
+export function hintLabel({ lesson }: LessonState): string {
+  const cost = lesson && isIncident(lesson) ? hintCost(lesson.level) : 0;
+  return cost > 0 ? t`Hint (−${cost})` : t`Hint`;
+}
+
+/** Continues the attempt that was saved with the cluster. The lesson must have been resumed. */
+export function resumeIncident(saved: unknown): void {
+  const { lesson, reached } = useLesson.getState();
+  if (!lesson || !isIncident(lesson) || typeof saved !== 'object') return;
+  const attempt: Attempt = { ...newAttempt, ...saved };
+  useIncident.setState(attempt);
+  if (attempt.wasShown) useLesson.setState({ wasSolutionShown: true });
+  updateVisit(reached, { cluesShown: attempt.hints[reached] ?? 0 });
+  if (reached >= STEPS.debrief && !attempt.fix) void recordFix();
+}
+
 function elapsedSeconds(): number {
-  const began = Object.values(useLesson.getState().visits)[0]?.start?.now ?? 0;
+  const began = useIncident.getState().before?.now ?? Object.values(useLesson.getState().visits)[0]?.start?.now ?? 0;
   return Math.max(0, (useCluster.getState().snapshot?.now ?? began) - began) / 1e6;
 }
 
-function awardPoints({ id, level }: Incident): void {
-  const { progress, wasSolutionShown: shown } = useLesson.getState();
-  const { diagnosisSeconds, wrongGuesses } = useIncident.getState();
-  const earned = pointsFor(level, diagnosisSeconds ?? Number.POSITIVE_INFINITY, wrongGuesses.length);
-  const points = shown || progress.done.includes(id) ? 0 : earned;
-  useIncident.setState({ result: { seconds: elapsedSeconds(), points, shown } });
+async function takeInventory(): Promise<Inventory> {
+  return (await call<'inventory'>({ call: 'inventory' })).inventory;
+}
+
+async function recordStart(): Promise<void> {
+  const { lesson } = useLesson.getState();
+  const before = await takeInventory();
+  const now = useLesson.getState();
+  if (now.lesson === lesson && now.busy !== 'beginning') useIncident.setState({ before });
+}
+
+async function recordFix(): Promise<void> {
+  const { before } = useIncident.getState();
+  if (!before) return;
+  const after = await takeInventory();
+  const all = await fetchEvents({ from: before.eventCount + 1, limit: after.eventCount });
+  const events = all.filter(({ id }) => id <= after.eventCount);
+  if (useIncident.getState().before !== before) return;
+  useIncident.setState({ fix: { began: before.now, changes: changesBetween(before, after, events), after } });
+}
+
+/** Restarting a step goes back to the last event before it, which can be a moment before the report. */
+const RESTART_MARGIN: Micros = 2_000_000;
+
+/** Returns true if the shown cluster does not descend from the one that was reported. */
+function isRewound({ now, eventCount }: Inventory): boolean {
+  const { snapshot, branches, branch } = useCluster.getState();
+  const originOf = (id: number): BranchView['from'] | undefined => branches.find((one) => one.id === id)?.from;
+  for (let from = originOf(branch); from; from = originOf(from.branch)) if (from.at < now - RESTART_MARGIN) return true;
+  return snapshot !== null && (snapshot.eventCount < eventCount || snapshot.now < now - RESTART_MARGIN);
+}
+
+function awardPoints({ id, formerId, level }: Incident): void {
+  const { progress } = useLesson.getState();
+  const { diagnosisSeconds, wrongGuesses, hints, wasShown, before } = useIncident.getState();
+  const hintCount = hints.reduce((sum, count) => sum + count, 0);
+  const earned = pointsFor(level, diagnosisSeconds ?? Number.POSITIVE_INFINITY, wrongGuesses.length, hintCount);
+  const wasRewound = before !== null && isRewound(before);
+  const wasFixedBefore = progress.done.some((done) => done === id || done === formerId);
+  const points = wasShown || wasRewound || wasFixedBefore ? 0 : earned;
+  useIncident.setState({ result: { seconds: elapsedSeconds(), points, wasRewound } });
   if (points > 0) saveProgress({ points: progress.points + points });
+}
+
+/** Copies the help that was used into the attempt. Restarting a step takes none of it back. */
+function noteHelp(state: LessonState): void {
+  const attempt = useIncident.getState();
+  const hints = [STEPS.diagnosis, STEPS.repair].map((step) =>
+    Math.max(attempt.hints[step] ?? 0, visitOf(state, step).cluesShown),
+  );
+  if (hints.some((count, step) => count !== attempt.hints[step])) useIncident.setState({ hints });
+  if (state.wasSolutionShown && !attempt.wasShown) useIncident.setState({ wasShown: true });
 }
 
 useLesson.subscribe((state, before) => {
   const { lesson, reached, busy } = state;
-  if (lesson !== before.lesson || busy === 'beginning') useIncident.setState(unsolved);
-  if (!lesson || !isIncident(lesson) || useIncident.getState().result) return;
-  if (lesson.steps[reached]?.goals && visitOf(state, reached).isDone) awardPoints(lesson);
+  if (lesson !== before.lesson || busy === 'beginning') return useIncident.setState(newAttempt);
+  if (!lesson || !isIncident(lesson)) return;
+  if (before.busy === 'beginning') void recordStart();
+  if (reached === STEPS.debrief && before.reached < reached) void recordFix();
+  if (useIncident.getState().result) return;
+  noteHelp(state);
+  if (reached === STEPS.repair && visitOf(state, reached).isDone) awardPoints(lesson);
 });

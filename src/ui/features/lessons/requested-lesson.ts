@@ -13,10 +13,19 @@ export function useRequestedLesson(): void {
     if (requested === null) return;
     const current = useLesson.getState().lesson;
     const found = lessonWithId(requested);
+    if (found && found.id !== requested) replaceInAddress(requested, found.id);
     if (found && found.id !== current?.id) void beginLesson(found);
     if (found || current) return;
     // The URL names a lesson that does not exist, so the list of lessons opens instead.
     leaveLesson();
     openDialog('lessons');
   }, [requested]);
+}
+
+/** The id in an older link to an incident names its fault, so the address bar gets the present one. */
+function replaceInAddress(former: string, id: string): void {
+  const address = new URL(location.href);
+  if (address.searchParams.get('lesson') !== former) return;
+  address.searchParams.set('lesson', id);
+  history.replaceState(history.state, '', address);
 }

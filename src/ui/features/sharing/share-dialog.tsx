@@ -3,14 +3,17 @@
 import { plural, t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { Check, Copy, Download } from 'lucide-react';
-import { type ChangeEvent, useEffect, useState } from 'react';
+import { type ChangeEvent, type ReactNode, useEffect, useState } from 'react';
 import { longestLink, openSession, type Shared, shareMoment } from '../../actions/share-link.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { downloadText } from '../../components/download.ts';
 import { timeText } from '../../narration/time-text.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
+import { useGuide } from '../../state/guide.ts';
 import { useOpening } from '../../state/opening.ts';
+import { urlWithLesson } from '../../state/requested-session.ts';
 import { readCast } from './asciicast/read-cast.ts';
 import { Exports } from './exports/exports.tsx';
 import { qrSvg } from './exports/handout.ts';
@@ -18,6 +21,25 @@ import { qrCode } from './qr-code.ts';
 import { RescuedFiles } from './rescued-files.tsx';
 
 export default function ShareDialog() {
+  const isWithheld = useCluster((state) => state.withheld !== null);
+  const hasFailed = useOpening((state) => Boolean(state.sessionFailure));
+  const lesson = useGuide((state) => state.lesson);
+  return isWithheld && !hasFailed && lesson !== null ? <IncidentDialog id={lesson} /> : <MomentDialog />;
+}
+
+/** The session and its exports contain the commands that caused the fault, so an unsolved incident is shared by its id. */
+function IncidentDialog({ id }: { id: string }) {
+  return (
+    <Dialog title={t`Share this incident`} onClose={closeDialog} width="w-[620px]">
+      <p className="mb-3 text-t2">
+        {t`Anyone who opens this link gets the same incident from its start. Once you have named the cause, you can share the session itself.`}
+      </p>
+      <LinkLine address={urlWithLesson(id, location.href)} label={t`Link to this incident`} />
+    </Dialog>
+  );
+}
+
+function MomentDialog() {
   const failure = useOpening((state) => state.sessionFailure);
   const [shared, setShared] = useState<Shared | string | null>(null);
   useEffect(() => {
@@ -73,7 +95,9 @@ function Moment({ shared }: { shared: Shared }) {
           {t`The link would have about ${thousands},000 characters, which is too long for chat or email. Share the file instead.`}
         </p>
       ) : (
-        <LinkLine address={address} />
+        <LinkLine address={address} label={t`Link to this moment`}>
+          <Frame address={address} />
+        </LinkLine>
       )}
       <Button
         variant={isLong ? 'primary' : 'default'}
@@ -86,7 +110,7 @@ function Moment({ shared }: { shared: Shared }) {
   );
 }
 
-function LinkLine({ address }: { address: string }) {
+function LinkLine({ address, label, children }: { address: string; label: string; children?: ReactNode }) {
   const [copied, setCopied] = useState<'no' | 'yes' | 'failed'>('no');
   const length = address.length;
   const copy = () => {
@@ -103,7 +127,7 @@ function LinkLine({ address }: { address: string }) {
         <input
           readOnly
           data-begin-here
-          aria-label={t`Link to this moment`}
+          aria-label={label}
           value={address}
           onFocus={(event) => event.target.select()}
           className="h-9 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 font-mono text-small text-t1 phone:h-11"
@@ -118,7 +142,7 @@ function LinkLine({ address }: { address: string }) {
         {copied === 'no' && plural(length, { one: '# character', other: '# characters' })}
       </p>
       <QrCode address={address} />
-      <Frame address={address} />
+      {children}
     </div>
   );
 }

@@ -1,0 +1,52 @@
+/** The review of the learner's own fix, on the closing screen of an incident. */
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import type { Judgement } from '../../../content/lessons/incidents/review.ts';
+import { isIncident } from './incident-state.ts';
+import { useIncident } from './incident-store.ts';
+import { useLesson } from './lesson-store.ts';
+import { InlineText } from './lesson-text.tsx';
+
+const headings: Record<Judgement, string> = {
+  fix: t`Fixed the cause`,
+  workaround: t`Worked around it`,
+  step: t`Other changes`,
+  harmful: t`Harmful`,
+  unneeded: t`Not needed`,
+};
+
+export function IncidentReview(): JSX.Element | null {
+  const lesson = useLesson((state) => state.lesson);
+  const { before, fix, result } = useIncident();
+  if (!lesson || !isIncident(lesson)) return null;
+  if (!before) return <p>{t`This session has no record of how the incident began, so its fix cannot be reviewed.`}</p>;
+  if (result?.wasRewound)
+    return (
+      <p>{t`You went back to a time before the report. A real swarm cannot do that, so there is no fix to review.`}</p>
+    );
+  if (!fix) return null;
+  const { summary, items } = lesson.review(fix);
+  return (
+    <>
+      <p className="font-semibold">
+        <InlineText text={summary} />
+      </p>
+      {[...new Set(items.map(({ is }) => is))].map((judgement) => (
+        <section key={judgement} aria-label={headings[judgement]}>
+          <h4 className={`text-small font-semibold ${judgement === 'harmful' ? 'text-danger' : 'text-accent'}`}>
+            {headings[judgement]}
+          </h4>
+          <ul className="list-disc space-y-1 pl-5 text-lens marker:text-t2">
+            {items
+              .filter(({ is }) => is === judgement)
+              .map(({ text }) => (
+                <li key={text}>
+                  <InlineText text={text} />
+                </li>
+              ))}
+          </ul>
+        </section>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,33 @@
+/** The learner's attempt at an incident. It is saved with the cluster, so that a reload neither refunds hints nor loses the review. */
+import { create } from 'zustand';
+import type { CauseId } from '../../../content/lessons/incidents/causes.ts';
+import type { FixRecord } from '../../../content/lessons/incidents/review.ts';
+import type { Inventory } from '../../../protocol/inventory.ts';
+
+export interface Attempt {
+  wrongGuesses: readonly CauseId[];
+  /** The number of hints that each step has shown. */
+  hints: readonly number[];
+  /** The cause or the solution was shown, so it earns no points. */
+  wasShown: boolean;
+  /** The simulated time that the diagnosis took. Sessions of earlier versions do not have it. */
+  diagnosisSeconds: number | null;
+  /** The cluster at the time of the report. Sessions of earlier versions do not have it. */
+  before: Inventory | null;
+  /** What the learner changed, once the repair is over. */
+  fix: FixRecord | null;
+  /** The outcome of a fixed incident. `wasRewound` means that the learner went back to a time before the report. */
+  result: { seconds: number; points: number; wasRewound: boolean } | null;
+}
+
+export const newAttempt: Attempt = {
+  wrongGuesses: [],
+  hints: [],
+  wasShown: false,
+  diagnosisSeconds: null,
+  before: null,
+  fix: null,
+  result: null,
+};
+
+export const useIncident = create<Attempt>()(() => newAttempt);
