@@ -20,8 +20,9 @@ export async function connect(
   call: Pick<ConnectCall, 'target' | 'request'>,
 ): Promise<CallResult> {
   const { result } = driver.network(origin).connect({ kind: 'connect', timeoutMs: TIMEOUT_MS, ...call });
-  await driver.settle(result, Number.POSITIVE_INFINITY);
-  return result;
+  if (await driver.settle(result, driver.world.now + TIMEOUT_MS * 1000 + SECOND)) return result;
+  // A call gets no reply at all if its container exits meanwhile.
+  return { ok: false, reason: 'timed out', remote: null, connected: false, flow: 0, tookMs: TIMEOUT_MS };
 }
 
 /** Throws `TrialError` if the daemon does not answer. */

@@ -27,7 +27,13 @@ export async function tryInspect(check: InspectCheck, sandbox: Sandbox): Promise
     .split('.')
     .slice(-2)
     .join('.');
-  const [name, value] = [path.split('/').at(-1)!, listOf(values.map(shown))];
+  const [name, value] = [
+    path
+      .replace(/\/json$/, '')
+      .split('/')
+      .at(-1)!,
+    listOf(values.map(shown)),
+  ];
   return {
     holds: values.some((one) => matches(check, one)),
     saw: values.length > 0 ? t`${name}: ${field} is ${value}.` : t`${name}: ${field} is not set.`,

@@ -69,6 +69,15 @@ test.each([
   expect(player.world.eventHash).toBe(eventHash);
 });
 
+test('a trial ends although its task exits during the call', async () => {
+  const copy = player.fork();
+  await copy.play(moveOf('node1: docker service create -d --name brief --network front alpine sleep 2'));
+  while (!copy.world.snapshot().services.find(({ name }) => name === 'brief').running) await copy.pass(0.2);
+  await copy.play(moveOf('!cable-cut {{host:api}}'));
+  const verdict = await runTrial({ connects: 'brief', to: 'api', port: 80 }, copy.sandbox);
+  expect(verdict).toEqual({ holds: false, saw: 'brief cannot connect to api:80: there is no answer.' });
+});
+
 test('a check that is no trial, or has a bad action, is refused', () => {
   for (const check of [{ service: 'web' }, after(['sleep'], { service: 'web' }), { request: 'node1' }])
     expect(() => readTrial(check)).toThrow('not a check');
