@@ -4,6 +4,7 @@ import { type JSX, useEffect, useRef } from 'react';
 import { type Step, solutionOf } from '../../../content/lessons/lesson.ts';
 import { onClicker } from '../../actions/clicker.ts';
 import { Button } from '../../components/button.tsx';
+import { hintLabel } from './incident-state.ts';
 import { showNextClue } from './lesson-record.ts';
 import { enterStep, nextStep, showSolution } from './lesson-state.ts';
 import { awaitsAnswer, canContinue, useLesson, visitOf } from './lesson-store.ts';
@@ -18,6 +19,7 @@ export function StepFooter({ step, className }: { step: Step; className: string 
   const isLast = useLesson((state) => state.stepIndex + 1 === state.lesson?.steps.length);
   const isAsking = useLesson(awaitsAnswer);
   const isReady = useLesson(canContinue);
+  const hint = useLesson(hintLabel);
   const hasClue = cluesShown < (step.clues?.length ?? 0);
   const offersHelp = step.goals !== undefined && !isDone && !isAsking && (hasClue || solutionOf(step).length > 0);
   const next = useNextFocus(isReady);
@@ -52,7 +54,7 @@ export function StepFooter({ step, className }: { step: Step; className: string 
           onClick={hasClue ? showNextClue : () => void showSolution()}
           className="desktop:min-w-18"
         >
-          {hasClue ? t`Hint` : t`Show me`}
+          {hasClue ? hint : t`Show me`}
         </Button>
       )}
       {step.goals && !isAsking && (
