@@ -38,11 +38,19 @@ export function shapeProblems(lesson: Lesson): string[] {
     [words <= LESSON_WORDS.max && (isTest || words >= LESSON_WORDS.min), `has ${words} words, not 300 to 600`],
     [steps.at(-1)?.kind === 'recap' && steps.at(-2)?.kind === 'challenge', 'must end with a challenge and a recap'],
     [steps.some(({ predict }) => predict), 'needs a prediction'],
+    [lesson.start.standIns !== undefined, 'needs "images"'],
     ...steps.flatMap((step) =>
       stepRules(step).map(([holds, rule]): [boolean, string] => [holds, `${step.title}: ${rule}`]),
     ),
   ];
   return rules.flatMap(([holds, rule]) => (holds ? [] : [rule]));
+}
+
+const SOURCES = /^https:\/\/(docs\.docker\.com|raft\.github\.io)\//;
+
+function linksToSource(step: Step): boolean {
+  const inlines = blocksOf(step).flatMap(textsOf).flat();
+  return inlines.some((inline) => inline.kind === 'link' && SOURCES.test(inline.url));
 }
 
 function stepRules(step: Step): [boolean, string][] {
@@ -61,6 +69,8 @@ function stepRules(step: Step): [boolean, string][] {
     [!isChallenge || !kinds.includes('buttons'), 'a challenge gives no commands'],
     [!isChallenge || (solutionOf(step).length > 0 && hasAlternative), 'needs a solution and a different alternative'],
     [!isChallenge || (step.clues?.length ?? 0) > 0, 'needs a hint without "when"'],
+    [!isChallenge || (step.wrong?.length ?? 0) >= 2, 'needs two wrong solutions'],
+    [step.kind !== 'recap' || linksToSource(step), "needs a link to Docker's documentation or the Raft paper"],
   ];
 }
 
