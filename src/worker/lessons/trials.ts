@@ -16,6 +16,8 @@ import { tryConnection, tryIsolation, tryRequest } from './network-trials.ts';
 
 /** A task that has been ended gets this long to be replaced. */
 const REPLACEMENT_SECONDS = 90;
+/** The learner is told of this many actions. More are a script, which means nothing to them. */
+const MOST_ACTIONS = 2;
 const MARKER = '.swarmscope-marker';
 /** A copy is computed for this long before other work gets a turn. */
 const TURN_MS = 30;
@@ -57,7 +59,8 @@ export class TrialPlayer extends MovePlayer {
       const [command, message] = [actionText(move), result.screen.findLast((line) => line.trim() !== '') ?? ''];
       throw new TrialError(t`Tried on a copy: ${command} fails. ${message}`);
     }
-    return moves.flatMap((move) => actionText(move) || []).join(', ');
+    const texts = moves.flatMap((move) => actionText(move) || []);
+    return (texts.length > MOST_ACTIONS ? [texts[0], t`and further steps`] : texts).join(', ');
   }
 
   async finish(): Promise<StepState> {
@@ -89,7 +92,7 @@ async function tryActions({ after, then }: Extract<TrialCheck, { then: unknown }
   player.watch({ title: '', text: [], goals: [{ say: '', check: then }] });
   const actions = await player.playAll(after);
   const { done, seen } = await player.finish();
-  const wanted = 'printed' in then ? then.printed : null;
+  const wanted = 'printed' in then && after.length <= MOST_ACTIONS ? then.printed : null;
   const otherwise = wanted === null ? t`The goal is not met there.` : t`The output does not contain “${wanted}”.`;
   return { holds: done, saw: done ? '' : onCopy(actions, seen?.[0] || otherwise) };
 }
