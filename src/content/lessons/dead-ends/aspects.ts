@@ -45,6 +45,8 @@ export function partsOf(key: AspectKey): { kind: AspectKind; names: string[] } {
 const IN_STORE: readonly AspectKind[] = ['node', 'service', 'network', 'failing', 'tasks'];
 const ON_HOSTS: readonly AspectKind[] = ['host', 'link', 'container'];
 
+export const isInStore = (kind: AspectKind): boolean => IN_STORE.includes(kind);
+
 /** Returns true if the absence of such a key means "no", and not "unknown". */
 export const isPresence = (kind: AspectKind): boolean => IN_STORE.includes(kind) || ON_HOSTS.includes(kind);
 

@@ -14,6 +14,7 @@ import {
   type Aspects,
   aspectsOf,
   EFFECTS,
+  isInStore,
   isPresence,
   isVisible,
   NO,
@@ -105,7 +106,11 @@ export class DriftWatch {
         if (valueIn(expected, key) === undefined || isExpected(key, value)) expected[key] = value;
       }
     };
-    take(false, (key, value) => this.#isRequested(key, value, isDone));
+    // A lesson may begin with all managers off. Their store is then unknown, not empty, until one of them leads.
+    const isUnknown =
+      before.actual.leader === undefined &&
+      snapshot.machines.some(({ name }) => before.actual[`member ${name}`] !== NO);
+    take(false, (key, value) => (isUnknown && isInStore(partsOf(key).kind)) || this.#isRequested(key, value, isDone));
     const isDisturbed = differencesOf({ expected, actual }).some(isDisturbance);
     const disturbedAt = isDisturbed ? snapshot.now : before.disturbedAt;
     const isCalm = disturbedAt === null || snapshot.now - disturbedAt > AFTERMATH;
