@@ -17,7 +17,7 @@ export type Word = { text: string } | { gap: readonly string[] };
 export interface FadedCommand {
   /** Commands that differ only in their names and numbers have the same pattern. */
   pattern: string;
-  /** What the command does, as an instruction. */
+  /** The instruction that replaces the command. */
   task: string;
   words: readonly Word[];
 }

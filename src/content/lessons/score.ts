@@ -3,7 +3,7 @@ import { type Lesson, type Prediction, rightAnswers, type Step } from './lesson.
 
 export const POINTS = { question: 1, challenge: 3, hint: 0.5, leastWithHints: 1 } as const;
 
-/** What the learner did in one step of one attempt. */
+/** The learner's answer and use of help in one step of one attempt. */
 export interface StepWork {
   /** The indexes of the chosen answers. */
   answer?: readonly number[];

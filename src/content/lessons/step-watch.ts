@@ -25,7 +25,7 @@ export interface StepState {
   goals: readonly boolean[];
   /** Whether each goal has become unreachable without going back in time. */
   broken: readonly boolean[];
-  /** What each unmet goal has found, as a sentence that may be empty. */
+  /** The feedback for each unmet goal: one sentence, or an empty string. */
   seen?: readonly string[];
   /** The requests of the background clients that have failed in this step, if a check counts them. */
   failedRequests: number;

@@ -1,4 +1,4 @@
-/** What a curious student does to a lesson's cluster, chosen by a seed. */
+/** Picks seeded faults and commands that a curious student might try on a lesson's cluster. */
 import type { Rng } from '../../content/lessons/incidents/rng.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 

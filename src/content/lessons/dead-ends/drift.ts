@@ -31,7 +31,7 @@ export interface Difference {
   actual: string;
 }
 
-/** What one step hands on to the next. */
+/** The expected and the observed state, which carry over from step to step. */
 export interface Drift {
   expected: Aspects;
   /** The latest value that was seen of each aspect. */

@@ -1,4 +1,4 @@
-/** What the notice says about a small lesson's cluster, after each kind of damage. */
+/** Tests the notice for a small lesson's cluster, after each kind of damage. */
 import { expect, test } from 'vitest';
 import { WatchedLesson } from '../../../testing/lessons/watched-lesson.ts';
 import { readMarkdownLesson } from '../markdown/read-markdown.ts';

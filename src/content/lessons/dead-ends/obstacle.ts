@@ -13,7 +13,7 @@ import type { Difference } from './drift.ts';
 export interface Obstacle {
   /** An open goal cannot be met while this lasts. Otherwise it is only a likely obstacle. */
   isCertain: boolean;
-  /** What is wrong, most important first. It is only about changes that the lesson did not ask for. */
+  /** The symptoms, most important first. They cover only changes that the lesson did not ask for. */
   symptoms: readonly string[];
   /** How to undo it by hand, if one host's outage is all that is wrong. Otherwise empty. */
   remedy: string;

@@ -9,7 +9,7 @@ import type { Inventory } from '../../../protocol/inventory.ts';
 import { changeText } from './change-text.ts';
 import { type Change, itemKey, keyOf } from './changes.ts';
 
-/** What happened between the report of an incident and the end of its repair. */
+/** The changes between the report of an incident and the end of its repair. */
 export interface FixRecord {
   began: Micros;
   changes: readonly Change[];
