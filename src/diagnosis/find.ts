@@ -62,6 +62,7 @@ const REQUESTED: ReadonlySet<FindingCode> = new Set([
   'no-eligible-node',
   'service-finished',
   'node-drained',
+  'node-paused',
   'node-removed',
 ]);
 

@@ -26,6 +26,8 @@ export interface FailureRun extends ConnectionFailure {
   readonly detail: DropDetail | null;
   readonly since: Micros;
   readonly count: number;
+  /** The node on which all of them were sent, or at which they entered. Null if there were several. */
+  readonly via?: string | null;
 }
 
 /** All requests from one workload to one name and port, or from all clients to one published port. */

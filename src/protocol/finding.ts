@@ -48,7 +48,7 @@ export const canReturn = ({ outage, obstacle }: MissingManager): boolean =>
 export const isLostForGood = ({ reachable, needed }: QuorumFigures, missing: readonly MissingManager[]): boolean =>
   missing.length > 0 && reachable + missing.filter(canReturn).length < needed;
 
-interface NodeFigures {
+export interface NodeFigures {
   role: NodeView['role'];
   /** Null if the cause is unknown, as it always is on a watched swarm. */
   outage: NodeOutage | null;
@@ -148,8 +148,15 @@ export interface FindingFigures {
   /**
    * `stillRunning` counts the task containers that run on it all the same. A watched swarm still counts its `listed` tasks as
    * running. `otherLeader` leads the separate swarm in which it works. `isVoting`: only its agent is missed, and its manager takes part in Raft.
+   * `isRepaired`: nothing is known against it, and a port or a link has been repaired since it was marked Down.
    */
-  'node-down': NodeFigures & { stillRunning: number; listed: number; otherLeader?: string; isVoting?: true };
+  'node-down': NodeFigures & {
+    stillRunning: number;
+    listed: number;
+    otherLeader?: string;
+    isVoting?: true;
+    isRepaired?: true;
+  };
   'node-left': { role: NodeView['role']; outage: 'left' | 'state-lost'; isDown: boolean; hasRejoined: boolean };
   /** The machine believes that it is in the swarm, which has no such node. `isManager`: it has missed its demotion too. */
   'node-removed': { isManager: boolean };
@@ -157,10 +164,14 @@ export interface FindingFigures {
   'node-rejoining': { role: NodeView['role'] };
   /** `tasks` have yet to stop. */
   'node-drained': { tasks: number };
+  /** `lacks` are the global services whose task on it has ended. */
+  'node-paused': { lacks: string[] };
   'node-idle': Record<never, never>;
   /** `hasStoppedManager`: its manager has failed on a write, and fails again whenever it is restarted. */
   'disk-full': { isManager: boolean; hasStoppedManager: boolean };
   'disk-slow': { syncMs: number };
+  /** `aheadSeconds` is 0 while the rate is wrong. `silences`: it makes heartbeats come too late for the leader. */
+  'clock-wrong': { rate: number; aheadSeconds: number; silences: boolean };
 
   /**
    * `cutOff` are the nodes that reach no majority of the managers. `link` is one of the `pairs` that are cut. `disconnected` is the
@@ -263,7 +274,8 @@ export interface FindingFigures {
   'update-paused': { isRollback: boolean; error: string; similar?: string };
   /** `awaits` is an unfinished task on a node that is Down. */
   'job-running': { completed: number; running: number; total: number; awaits: { task: string; node: string } | null };
-  'volume-left-behind': { task: string; volume: string; from: string; to: string; isConstrained?: true };
+  /** `isLost`: the first volume was destroyed with its disk or its host. */
+  'volume-left-behind': { task: string; volume: string; from: string; to: string; isConstrained?: true; isLost?: true };
 
   /**
    * The subject is the daemon's node. `names` are what the error is about, and `user` is what holds on to that. `similar` is an

@@ -3,9 +3,10 @@
  * is the same however time was sliced. Its size is bounded by the number of machines and slots.
  */
 import type { EventId, TraceEvent } from '../../protocol/events.ts';
+import type { Fault } from '../../protocol/faults.ts';
 import type { TaskView } from '../../protocol/snapshot.ts';
 import { append, type EventRef, objectId, refOf } from './event-ref.ts';
-import { LinkHistory } from './link-history.ts';
+import { LinkHistory, SLOW_FROM_MS } from './link-history.ts';
 import { NodeHistory } from './node-history.ts';
 import { RaftHistory } from './raft-history.ts';
 import { ServiceHistory } from './service-history.ts';
@@ -14,6 +15,11 @@ const RECENT_INPUTS = 32;
 
 /** Most events are of these kinds, and none of them matters here. */
 const ROUTINE = /^(gossip|packet|net|store|endpoint)\./;
+
+const isRepair = (fault: Fault): boolean =>
+  fault.kind === 'link-quality'
+    ? !fault.loss && (fault.delayMs ?? 0) < SLOW_FROM_MS
+    : ['port-open', 'link-mend', 'links-mend', 'link-unclog'].includes(fault.kind);
 
 export class History {
   readonly nodes = new NodeHistory();
@@ -27,6 +33,8 @@ export class History {
   lastId: EventId = 0;
   /** Events up to this one start no story: they formed the scenario, or happened while a watched swarm was out of reach. */
   quietUpTo: EventId = 0;
+  /** The latest fault that may have repaired the way between two working hosts. */
+  lastRepair: EventRef | null = null;
   readonly #inputs: EventRef[] = [];
 
   /** The latest command or fault. */
@@ -40,6 +48,8 @@ export class History {
     if (ROUTINE.test(event.kind)) return;
     if (event.kind === 'input.fault' || event.kind === 'input.request')
       append(this.#inputs, refOf(event), RECENT_INPUTS);
+    if (event.kind === 'input.firewall' || (event.kind === 'input.fault' && isRepair(event.data)))
+      this.lastRepair = refOf(event);
     if (event.kind === 'watch.began' || event.kind === 'watch.returned') this.quietUpTo = event.id;
     const input = this.#inputs.findLast(({ id }) => id === event.cause);
     this.nodes.note(event, input ?? refOf(event));

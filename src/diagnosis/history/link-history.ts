@@ -7,6 +7,9 @@ interface LinkFault extends EventRef {
   touches(from: string, to: string): boolean;
 }
 
+/** Below this delay, a link behaves like a local network. */
+export const SLOW_FROM_MS = 50;
+
 const MOST_FAULTS = 256;
 
 export class LinkHistory {

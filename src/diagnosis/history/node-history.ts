@@ -45,6 +45,7 @@ export interface NodeRecord {
   /** Like `givenUp`, it precedes the commit. */
   drainAsked: EventRef | null;
   drained: EventRef | null;
+  paused: EventRef | null;
   activated: EventRef | null;
   removed: EventRef | null;
 }
@@ -152,6 +153,7 @@ export class NodeHistory {
         return;
       case 'node.availability':
         if (event.data.availability === 'drain') this.#node(event).drained = ref;
+        if (event.data.availability === 'pause') this.#node(event).paused = ref;
         if (event.data.availability === 'active') this.#node(event).activated = ref;
     }
   }
@@ -198,6 +200,7 @@ export class NodeHistory {
         changed: null,
         drainAsked: null,
         drained: null,
+        paused: null,
         activated: null,
         removed: null,
       };

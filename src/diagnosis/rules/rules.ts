@@ -14,6 +14,7 @@ import { portBlocked } from './network/port-blocked.ts';
 import { requestsFailing } from './network/requests-failing.ts';
 import { subnetOverlap } from './network/subnet-overlap.ts';
 import { vxlanBlocked } from './network/vxlan-blocked.ts';
+import { clockWrong } from './nodes/clock-wrong.ts';
 import { diskFull } from './nodes/disk-full.ts';
 import { diskSlow } from './nodes/disk-slow.ts';
 import { managerStopped } from './nodes/manager-stopped.ts';
@@ -22,6 +23,7 @@ import { nodeDrained } from './nodes/node-drained.ts';
 import { nodeIdle } from './nodes/node-idle.ts';
 import { nodeLeft } from './nodes/node-left.ts';
 import { nodeOrphaned } from './nodes/node-orphaned.ts';
+import { nodePaused } from './nodes/node-paused.ts';
 import { nodeRejoining } from './nodes/node-rejoining.ts';
 import { nodeRemoved } from './nodes/node-removed.ts';
 import { nodeSilent } from './nodes/node-silent.ts';
@@ -59,6 +61,7 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'several-swarms': severalSwarms,
   'disk-full': diskFull,
   'disk-slow': diskSlow,
+  'clock-wrong': clockWrong,
   'manager-stopped': managerStopped,
   partition: partition,
   'link-degraded': linkDegraded,
@@ -74,6 +77,7 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'node-removed': nodeRemoved,
   'node-orphaned': nodeOrphaned,
   'node-drained': nodeDrained,
+  'node-paused': nodePaused,
   'no-leader': noLeader,
   'idle-timeout': idleTimeout,
   unschedulable: unschedulable,

@@ -35,6 +35,9 @@ export class TaskIndex {
   /** Only tasks that are wanted, and neither run nor have completed. */
   readonly #waiting: Groups = new Map();
 
+  /** Only the running tasks of jobs, which a service's row does not count. */
+  readonly #completing: Groups = new Map();
+
   /** The lists that were made of each group, until it changes. */
   readonly #listed = new WeakMap<Set<TaskView>, TaskView[]>();
 
@@ -48,12 +51,14 @@ export class TaskIndex {
       this.#byId.delete(task.id);
       leave(this.#byNode, task.nodeId, task);
       leave(this.#waiting, task.serviceId, task);
+      leave(this.#completing, task.serviceId, task);
     }
     for (const task of added) {
       this.#byId.set(task.id, task);
       if (!hasEnded(task)) enter(this.#byNode, task.nodeId, task);
       if (isWanted(task) && task.state !== 'running' && task.state !== 'complete')
         enter(this.#waiting, task.serviceId, task);
+      if (task.state === 'running' && task.desiredState === 'complete') enter(this.#completing, task.serviceId, task);
     }
   }
 
@@ -78,6 +83,11 @@ export class TaskIndex {
   /** The tasks of a service that should run and do not. */
   waiting(serviceId: string): readonly TaskView[] {
     return this.#list(this.#waiting.get(serviceId), (tasks) => tasks.sort(byName));
+  }
+
+  /** The tasks of a job that the managers count as running. */
+  completing(serviceId: string): TaskView[] {
+    return [...(this.#completing.get(serviceId) ?? [])];
   }
 
   #list(group: Set<TaskView> | undefined, make: (tasks: TaskView[]) => TaskView[]): readonly TaskView[] {

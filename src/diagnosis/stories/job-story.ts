@@ -16,7 +16,7 @@ export const jobStories: Teller = (situation, found) =>
     const row = situation.serviceWithId(record.id);
     const { changed: trigger, lastEvent } = record;
     if (!row || !isJob(row) || !isTold(trigger, situation)) return [];
-    const { name: service, completed = 0, running, desired: total } = row;
+    const { name: service, completed = 0, desired: total } = row;
     const open = found.get(row.id, 'job-running');
     const isResumed = [...record.slots.values()].some((slot) => slot.some(({ unfit }) => isAfter(unfit, trigger)));
     const outline = { trigger, action: trigger, isResumed, steps: STEPS, findings: [open] };
@@ -41,7 +41,7 @@ export const jobStories: Teller = (situation, found) =>
       ...outline,
       step: 'job-runs',
       cause: lastEvent.id,
-      phase: { is: 'job', service, completed, running, total },
+      phase: { is: 'job', service, completed, running: open.figures.running, total },
     };
   });
 

@@ -8,6 +8,7 @@ import type { StoryStep } from '../../protocol/story.ts';
 import { type EventRef, isAfter, latest, SECOND, toSeconds } from '../history/event-ref.ts';
 import type { Leadership } from '../history/raft-history.ts';
 import { hasBadLink } from '../rules/network/link-degraded.ts';
+import { silencingClock } from '../rules/nodes/clock-wrong.ts';
 import { CLUSTER, type Found } from '../rules/rule.ts';
 import { type AbsentNode, hasDeparted } from '../situation/absent-nodes.ts';
 import type { Situation } from '../situation/situation.ts';
@@ -46,6 +47,8 @@ interface Loss {
 
 export const lossStories: Teller = (situation, found) => {
   const lost = situation.absent.flatMap((node): LostNode | [] => {
+    // Such a node is marked Down and returns every few seconds.
+    if (!node.outage && silencingClock(node.name, situation, found)) return [];
     const down = node.node?.state === 'down' ? (situation.history.nodes.nodes.get(node.id)?.down ?? null) : null;
     const began = node.outage ? node.since : down;
     // A node that was Down already changes nothing by failing in another way.

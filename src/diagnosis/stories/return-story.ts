@@ -235,6 +235,7 @@ function recoveryOf(
     const record = situation.recordOf(task);
     if (task.serviceId && !situation.serviceWithId(task.serviceId)) return false;
     if (found.get(task.serviceId, 'crash-loop', 'task-rejected', 'unhealthy', 'update-running')) return false;
+    if (record?.unfit && found.get(task.serviceId, 'unschedulable')) return false;
     return !record || ((record.created?.at ?? 0) <= until && !record.failure && !predecessorOf(record)?.failure);
   };
   const starting = [...new Set(sorted(lost?.pending ?? [], lost?.starting ?? [], arriving))].filter(isOwn);

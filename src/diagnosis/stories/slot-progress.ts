@@ -65,7 +65,7 @@ export function slotProgress(
 }
 
 /** A node that is only unheard may be heard again at any moment, and its story would come and go. */
-const hasFailed = (absence: Entry | undefined): boolean => absence !== undefined && !isUnheard(absence);
+export const hasFailed = (absence: Entry | undefined): boolean => absence !== undefined && !isUnheard(absence);
 
 /** Returns true if the task's node rejoined the swarm while the task was waiting to start there. */
 export function hasAwaitedItsNode({ created, running, stopped, nodeId }: TaskRecord, { returned }: Situation): boolean {

@@ -12,7 +12,7 @@ import type { Situation } from '../situation/situation.ts';
 import { isJob } from '../situation/slot-failures.ts';
 import { isStalled, recentServices } from './recent-changes.ts';
 import { hasTrouble } from './scale-story.ts';
-import { hasAwaitedItsNode, NOTHING_REPLACED, slotProgress, sorted } from './slot-progress.ts';
+import { hasAwaitedItsNode, hasFailed, NOTHING_REPLACED, slotProgress, sorted } from './slot-progress.ts';
 import { type Ended, isTold, type Moving, scheduling, type Teller, type Telling } from './telling.ts';
 
 /** The updater reacts within this time, if there is a task to replace. A watched swarm is read less often. */
@@ -141,8 +141,8 @@ function read(
   if (obstacle) return finish('blocked', { at: 'slots', finding: obstacle }, obstacle.figures.error);
   const running = found.get(row.id, 'update-running');
   // A node that is rejoining answers soon, so the story keeps the caption meanwhile.
-  const awaited = situation.machineNamed(running?.figures.awaits?.node ?? '');
-  if (running?.figures.awaits && !found.get(awaited?.nodeId, 'node-rejoining')) return null;
+  const absence = found.absenceOf(situation.machineNamed(running?.figures.awaits?.node ?? '')?.nodeId);
+  if (running?.figures.awaits && (!absence || (hasFailed(absence) && absence.code !== 'node-rejoining'))) return null;
   // A change that was not committed has started nothing.
   if (!running && situation.now - stateSet.at > SEEN_WITHIN) return null;
   if (isRollback)

@@ -63,7 +63,10 @@ test.each<[Partial<ServiceView>, number, string, boolean]>([
   expect(statusOf(service, service.running, { finished })).toMatchObject({ note, isFailing });
 });
 
-test('the missing tasks of a crash loop are not called starting', () => {
+test.each([
+  ['crash-loop', '2 restarting'],
+  ['task-rejected', '2 cannot start'],
+])('the missing tasks of a %s are not called starting', (trouble, note) => {
   const counts = { running: 4, unconfirmed: 0, finished: 0 };
-  expect(serviceStatus({ ...web, running: 4 }, counts, true).note).toBe('2 restarting');
+  expect(serviceStatus({ ...web, running: 4 }, counts, trouble).note).toBe(note);
 });

@@ -16,11 +16,15 @@ export interface ServiceStatus {
   isFailing: boolean;
 }
 
+/** The findings by which a service's missing tasks are not simply starting. */
+export const TASK_TROUBLES = ['crash-loop', 'task-rejected'] as const;
+type TaskTrouble = (typeof TASK_TROUBLES)[number];
+
 /** Returns how many more tasks should run. Finished ones are not missed, and a global service no longer counts them as desired. */
 export const missingTasks = ({ desired, mode }: ServiceView, { running, finished }: TaskCounts): number =>
   Math.max(0, desired - running - (mode === 'global' ? 0 : finished));
 
-export function serviceStatus(service: ServiceView, counts: TaskCounts, isCrashLooping = false): ServiceStatus {
+export function serviceStatus(service: ServiceView, counts: TaskCounts, trouble?: TaskTrouble): ServiceStatus {
   const { running, unconfirmed, finished } = counts;
   const { name, desired, completed, running: counted, unfit = 0, left = 0, failed = 0 } = service;
   const isPaused = service.live !== undefined && service.updateStatus?.state.endsWith('paused') === true;
@@ -28,7 +32,7 @@ export function serviceStatus(service: ServiceView, counts: TaskCounts, isCrashL
   const isShort = missingTasks(service, counts) > 0;
   if (completed !== undefined) {
     const summary = t`${name}: ${completed} of ${desired} completed`;
-    return { count: completed, note: jobNote(service, counts, isCrashLooping), summary, isFailing: isStuck };
+    return { count: completed, note: jobNote(service, counts, trouble), summary, isFailing: isStuck };
   }
   if (unconfirmed > 0) {
     const summary = t`${name}: ${running} of ${desired} running, ${unconfirmed} of them unconfirmed`;
@@ -54,21 +58,26 @@ export function serviceStatus(service: ServiceView, counts: TaskCounts, isCrashL
       : t`${name}: ${running} of ${desired} running`;
   return {
     count: running,
-    note: progressNote(service, counts, missingTasks(service, counts), isCrashLooping),
+    note: progressNote(service, counts, missingTasks(service, counts), trouble),
     summary,
     isFailing: isStuck || (failed > 0 && isShort),
   };
 }
 
-function jobNote(service: ServiceView, counts: TaskCounts, isCrashLooping: boolean): string {
+function jobNote(service: ServiceView, counts: TaskCounts, trouble: TaskTrouble | undefined): string {
   const { running } = counts;
   const { desired, completed, starting = 0 } = service;
   if (desired === 0) return t`no tasks`;
   if (completed === desired) return t`completed`;
-  return running > 0 ? t`${running} running` : progressNote(service, counts, starting, isCrashLooping);
+  return running > 0 ? t`${running} running` : progressNote(service, counts, starting, trouble);
 }
 
-function progressNote(service: ServiceView, counts: TaskCounts, starting: number, isCrashLooping: boolean): string {
+function progressNote(
+  service: ServiceView,
+  counts: TaskCounts,
+  starting: number,
+  trouble: TaskTrouble | undefined,
+): string {
   const { unfit = 0, updateStatus, mode } = service;
   const { running, finished } = counts;
   const left = (service.left ?? 0) - finished;
@@ -84,7 +93,8 @@ function progressNote(service: ServiceView, counts: TaskCounts, starting: number
   }
   if (unfit > 0) return t`${unfit} pending`;
   if (left > 0) return t`${left} not restarted`;
-  if (starting > 0) return isCrashLooping ? t`${starting} restarting` : t`${starting} starting`;
+  if (starting > 0 && trouble === 'task-rejected') return t`${starting} cannot start`;
+  if (starting > 0) return trouble ? t`${starting} restarting` : t`${starting} starting`;
   if (finished > 0) return running > 0 ? t`${finished} completed` : t`completed`;
   return mode === 'global' ? t`global` : '';
 }

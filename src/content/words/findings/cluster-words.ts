@@ -54,7 +54,7 @@ export const clusterWords: WordsTable<
           : sentences(counts, locked.length < missing.length && t`Missing: ${names}.`, lockedText(locked)),
         ...missing.map(obstacleText),
         severity === 'progress' && t`A manager is starting.`,
-        keepRunning(containers),
+        containers === 0 ? t`No task is running.` : keepRunning(containers),
       ),
       command: 'docker node ls',
       remedy: quorumRemedy(quorum, missing),
@@ -104,7 +104,7 @@ export const clusterWords: WordsTable<
     remedy:
       cause?.code === 'disk-slow'
         ? ''
-        : t`An election takes up to half a minute. If it takes longer, check that the managers reach each other on port 2377.`,
+        : t`An election usually takes less than half a minute. If it takes longer, check that the managers reach each other on port 2377.`,
   }),
 };
 

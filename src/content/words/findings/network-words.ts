@@ -44,7 +44,10 @@ export const networkWords: WordsTable<Code> = {
             }),
       cause:
         node && !disconnected
-          ? t`A cut link stops no host, but ${node} cannot reach a majority of the managers.`
+          ? plural(cutOff.length, {
+              one: `A cut link stops no host, but ${node} reaches no manager that is part of a majority.`,
+              other: `A cut link stops no host, but ${node} reach no manager that is part of a majority.`,
+            })
           : t`A cut link stops no host, but the two sides cannot reach each other.`,
       command: `ping -c 1 ${to}`,
       host: from,
@@ -170,6 +173,8 @@ function failureCause({ reason, detail }: FindingFigures['requests-failing'], ca
   if (cause.code === 'node-rejoining') return t`${node} is back, but has no overlay network until it has rejoined.`;
   // The node may have failed in another way since the request.
   const outage = 'outage' in cause.figures ? cause.figures.outage : null;
+  if (outage === 'paused' && !detail)
+    return sentences(outageText(node, outage), t`It has missed the news of where the tasks are now.`);
   if (outage) return outageText(node, outage);
   if (cause.code === 'link-degraded' && detail?.code === 'server-silent') return t`No reply arrived.`;
   if (cause.subject.kind !== 'service') return seen;

@@ -1,7 +1,8 @@
 /** The words for findings about one node. */
 import { plural, t } from '@lingui/core/macro';
-import type { Finding, NodeOutage } from '../../../protocol/finding.ts';
+import type { Finding, NodeFigures } from '../../../protocol/finding.ts';
 import { errorText } from '../docker-terms.ts';
+import { listOf } from '../wording.ts';
 import { outageReason, outageRemedy, outageText } from './outage-text.ts';
 import { sentences, type WordsTable } from './words.ts';
 
@@ -13,10 +14,12 @@ type Code =
   | 'node-orphaned'
   | 'node-rejoining'
   | 'node-drained'
+  | 'node-paused'
   | 'node-idle'
   | 'manager-stopped'
   | 'disk-full'
-  | 'disk-slow';
+  | 'disk-slow'
+  | 'clock-wrong';
 
 const NODE_LS = 'docker node ls';
 
@@ -37,10 +40,10 @@ export const nodeWords: WordsTable<Code> = {
         }),
     ),
     command: NODE_LS,
-    remedy: absenceRemedy(node, outage, cause),
+    remedy: absenceRemedy(node, { role, outage }, cause),
   }),
   'node-down': (
-    { subject: { name: node }, figures: { outage, role, isVoting, stillRunning, listed, otherLeader } },
+    { subject: { name: node }, figures: { outage, role, isVoting, isRepaired, stillRunning, listed, otherLeader } },
     cause,
   ) => ({
     symptom: t`${node} is marked Down.`,
@@ -49,7 +52,9 @@ export const nodeWords: WordsTable<Code> = {
       : sentences(
           outage
             ? outageReason(outage)
-            : silenceCause(cause) || t`The leader has missed its heartbeats, and cannot tell why.`,
+            : isRepaired
+              ? t`The network has been repaired, and it is Ready again once a leader has heard from it.`
+              : silenceCause(cause) || t`The leader has missed its heartbeats, and cannot tell why.`,
           stillRunning > 0 && stillRunningText(stillRunning),
           listed > 0 &&
             plural(listed, {
@@ -59,7 +64,7 @@ export const nodeWords: WordsTable<Code> = {
           role === 'manager' && !isVoting && t`It still counts as a manager, so the swarm tolerates one failure fewer.`,
         ),
     command: NODE_LS,
-    remedy: otherLeader ? '' : absenceRemedy(node, outage, cause),
+    remedy: otherLeader || isRepaired ? '' : absenceRemedy(node, { role, outage }, cause),
   }),
 
   'node-left': ({ subject: { id, name: node }, figures: { role, outage, isDown, hasRejoined } }) => {
@@ -74,10 +79,7 @@ export const nodeWords: WordsTable<Code> = {
         role === 'manager' && t`It was not demoted, so it still counts as a manager that does not vote.`,
       ),
       command: NODE_LS,
-      remedy:
-        role === 'manager'
-          ? t`Run docker node demote ${entry}, then docker node rm ${entry}.`
-          : t`Once it is Down, run docker node rm ${entry}.`,
+      remedy: removal(entry, role),
     };
   },
   'node-removed': ({ subject: { name: node }, figures: { isManager } }) => ({
@@ -111,6 +113,22 @@ export const nodeWords: WordsTable<Code> = {
     command: NODE_LS,
     remedy: t`To use it again, run docker node update --availability active ${node}.`,
   }),
+  'node-paused': ({ subject: { name: node }, figures: { lacks } }) => {
+    const services = listOf(lacks);
+    return {
+      symptom: t`${node} is paused.`,
+      cause: sentences(
+        t`A paused node keeps its tasks, but gets no new ones.`,
+        services &&
+          plural(lacks.length, {
+            one: `The global service ${services} has no task there.`,
+            other: `The global services ${services} have no task there.`,
+          }),
+      ),
+      command: NODE_LS,
+      remedy: t`To use it again, run docker node update --availability active ${node}.`,
+    };
+  },
   'node-idle': ({ subject: { name: node } }) => ({
     symptom: t`${node} is available, but runs no task.`,
     cause: t`Swarm does not rebalance, so only new tasks go there.`,
@@ -148,6 +166,26 @@ export const nodeWords: WordsTable<Code> = {
       remedy: t`Give ${node} a faster disk, or stop whatever else keeps its disk busy.`,
     };
   },
+  'clock-wrong': ({ subject: { name: node }, figures: { rate, aheadSeconds, silences } }) => {
+    const seconds = String(Math.ceil(Math.abs(aheadSeconds)));
+    const percent = String(Math.round(rate * 100));
+    const time =
+      aheadSeconds > 0
+        ? t`The clock of ${node} is ${seconds} s ahead.`
+        : t`The clock of ${node} is ${seconds} s behind.`;
+    return {
+      symptom: rate === 1 ? time : t`The clock of ${node} runs at ${percent}% of the true speed.`,
+      cause:
+        rate === 1
+          ? t`Its timestamps are wrong, and a certificate can seem expired or not valid yet. Its timers are not affected.`
+          : silences
+            ? t`The leader expects heartbeats sooner than they are sent, so it can mark a working node Down.`
+            : t`Its heartbeats and timeouts follow that clock.`,
+      command: 'date',
+      host: node,
+      remedy: t`Correct the clock of ${node}.`,
+    };
+  },
 };
 
 export const stillRunningText = (count: number): string =>
@@ -156,11 +194,19 @@ export const stillRunningText = (count: number): string =>
     other: '# old containers still run there, unknown to the managers.',
   });
 
-/** The finding that silences a working node has the remedy. */
-const absenceRemedy = (node: string, outage: NodeOutage | null, cause: Finding | undefined): string =>
-  !outage && silenceCause(cause) ? '' : outageRemedy(node, outage);
+const removal = (entry: string, role: NodeFigures['role']): string =>
+  role === 'manager'
+    ? t`Run docker node demote ${entry}, then docker node rm ${entry}.`
+    : t`Once it is Down, run docker node rm ${entry}.`;
+
+function absenceRemedy(node: string, { role, outage }: NodeFigures, cause: Finding | undefined): string {
+  if (outage === 'machine-removed') return removal(node, role);
+  // The finding that silences a working node has the remedy.
+  return !outage && silenceCause(cause) ? '' : outageRemedy(node, outage);
+}
 
 function silenceCause(cause: Finding | undefined): string {
+  if (cause?.code === 'clock-wrong') return t`A wrong clock makes its heartbeats come too late.`;
   if (cause?.code === 'link-degraded') return t`Its heartbeats are lost or delayed on a bad link.`;
   if (cause?.code === 'partition')
     return cause.figures.disconnected

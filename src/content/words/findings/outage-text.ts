@@ -74,7 +74,7 @@ export function outageRemedy(node: string, outage: NodeOutage | null): string {
     case 'left':
     case 'state-lost':
     case 'machine-removed':
-      return t`Remove its entry: docker node rm ${node}. A manager has to be demoted first.`;
+      return t`Remove its entry: docker node rm ${node}.`;
     case null:
       return t`Check that ${node} is on, that its Docker daemon runs, and that it reaches port 2377 of a manager.`;
   }

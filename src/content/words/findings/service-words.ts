@@ -130,16 +130,25 @@ export const serviceWords: WordsTable<Code> = {
       remedy: t`Bring ${node} back, or run the whole job again with docker service update --force ${service}.`,
     };
   },
-  'volume-left-behind': ({ subject: { name: service }, figures: { task, volume, from, to, isConstrained } }) => ({
-    symptom: t`${task} now runs on ${to}, but its data stayed on ${from}.`,
-    cause: t`A volume belongs to one node, so ${to} created a new, empty one named ${volume}.`,
-    command: `docker volume inspect ${volume}`,
-    host: from,
-    remedy: sentences(
-      isConstrained && t`First remove any constraint that rules out ${from}.`,
-      t`Once ${from} is Ready and Active, keep the service with its data: docker service update --constraint-add node.hostname==${from} ${service}. Or use storage that all nodes share.`,
-    ),
-  }),
+  'volume-left-behind': ({ subject: { name: service }, figures: { task, volume, from, to, isConstrained, isLost } }) =>
+    isLost
+      ? {
+          symptom: t`${task} now runs on ${to}, with a new, empty volume named ${volume}.`,
+          cause: t`Whatever it had stored on ${from} is gone, because a volume belongs to one node.`,
+          command: `docker volume inspect ${volume}`,
+          host: to,
+          remedy: t`Restore the data from a backup. To survive the loss of a node, use storage that all nodes share.`,
+        }
+      : {
+          symptom: t`${task} now runs on ${to}, but its data stayed on ${from}.`,
+          cause: t`A volume belongs to one node, so ${to} created a new, empty one named ${volume}.`,
+          command: `docker volume inspect ${volume}`,
+          host: from,
+          remedy: sentences(
+            isConstrained && t`First remove any constraint that rules out ${from}.`,
+            t`Once ${from} is Ready and Active, keep the service with its data: docker service update --constraint-add node.hostname==${from} ${service}. Or use storage that all nodes share.`,
+          ),
+        },
 };
 
 function shortageCause({ waitsFor, limit }: FindingFigures['tasks-missing'], cause: Finding | undefined): string {

@@ -1,15 +1,12 @@
 /** Reduces the faulty links, which have one row per direction, to one row per pair of hosts. */
 import type { LinkView } from '../../../protocol/snapshot.ts';
-import { pairOf } from '../../history/link-history.ts';
+import { pairOf, SLOW_FROM_MS } from '../../history/link-history.ts';
 
 interface Pairs {
   cut: LinkView[];
   /** The worst comes first. */
   degraded: LinkView[];
 }
-
-/** Below this delay, a link behaves like a local network. */
-const SLOW_FROM_MS = 50;
 
 const NONE: Pairs = { cut: [], degraded: [] };
 const known = new WeakMap<readonly LinkView[], Pairs>();

@@ -39,14 +39,11 @@ export const requestsFailing: Rule<'requests-failing'> = {
           : cause === null && isUnexplained(run, connection, service, restart, situation);
         return isCurrent ? { run, cause } : [];
       });
-      const [first] = current.sort((a, b) => rankOf(a) - rankOf(b) || a.run.since - b.run.since);
-      if (!first) return [];
-      const { run, cause } = first;
-      return {
+      return toReport(current).map(({ run, cause }) => ({
         severity: severityOf(cause, situation),
         // Nothing is known against the target, so the caller may have the wrong name, network or port.
         subject: serviceSubject(cause ? subject : (caller ?? subject)),
-        key,
+        key: cause && cause.subject.id !== subject.id ? `${key}:${keyOf(cause)}` : key,
         since: { id: 0, at: Math.max(Math.min(run.since, restart?.loopSince ?? run.since), cause?.origin.at ?? 0) },
         causes: [cause],
         figures: {
@@ -57,7 +54,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
           reason: run.drop ?? run.reason,
           detail: run.detail,
         },
-      };
+      }));
     }),
 };
 
@@ -74,11 +71,12 @@ function targetOf({ from, to, target }: ConnectionView, situation: Situation): S
 
 /** Returns null if the cause is unknown, and undefined if it is known and gone. */
 function causeOf(
-  { detail, drop }: FailureRun,
+  run: FailureRun,
   service: ServiceView | undefined,
   situation: Situation,
   found: Found,
 ): Entry | null | undefined {
+  const { detail, drop, via } = run;
   const idOf = (node: string): string | undefined => situation.machineNamed(node)?.nodeId ?? undefined;
   switch (detail?.code) {
     case 'powered-off':
@@ -128,8 +126,10 @@ function causeOf(
     : undefined;
   // A host outside the swarm, or without a task in host mode, is not meant to answer.
   if (drop === 'port not published') return empty;
+  const isFrozen = service && isUninformed(run) && situation.machineNamed(via ?? '')?.troubles?.paused;
   return (
     empty ??
+    (isFrozen ? found.absenceOf(idOf(via ?? '')) : undefined) ??
     found.get(
       service?.id,
       'crash-loop',
@@ -150,20 +150,42 @@ function onlyHost({ id, running }: ServiceView, { absent, tasks }: Situation, fo
   return hosts.length >= running ? found.absenceOf(hosts[0]?.nodeId) : undefined;
 }
 
-/** A service without tasks fails every request, whatever else is wrong. An unknown cause comes last. */
-const rankOf = ({ run, cause }: { run: FailureRun; cause: Entry | null | undefined }): number =>
-  cause ? Number(run.drop !== 'port not published') : 2;
+interface Failing {
+  run: FailureRun;
+  cause: Entry | null | undefined;
+}
+
+/** Keeps the oldest run of each cause. */
+function toReport(current: readonly Failing[]): Failing[] {
+  const runs = current.toSorted((a, b) => a.run.since - b.run.since);
+  // A service without tasks fails every request, whatever else is wrong.
+  const total = runs.find(({ run, cause }) => cause && run.drop === 'port not published');
+  if (total) return [total];
+  const known = runs.filter(
+    ({ cause }, at) => cause && runs.findIndex((one) => one.cause && keyOf(one.cause) === keyOf(cause)) === at,
+  );
+  if (known.some(({ cause }) => cause?.subject.kind === 'service')) return known;
+  // A fault elsewhere makes requests fail in many ways, but never makes a running program refuse them.
+  const isOwn = ({ run }: Failing): boolean => known.length === 0 || run.drop === 'connection refused';
+  return [...known, ...runs.filter((one) => !one.cause && isOwn(one)).slice(0, 1)];
+}
+
+/** It stays the same while a silent node is marked Down. */
+const keyOf = ({ code, subject }: Entry): string => subject.id || code;
+
+/** The request failed because its node does not know the service's tasks. */
+const isUninformed = ({ drop, reason }: FailureRun): boolean =>
+  (drop ?? reason) === 'name not found' || drop === 'no backend' || drop === 'no such address';
 
 /** Without gossip, a node does not learn the names and tasks of a service that it could otherwise reach. */
 function blockedGossip(
-  { drop, reason }: FailureRun,
+  run: FailureRun,
   caller: ServiceView | undefined,
   target: ServiceView | undefined,
   found: Found,
 ): Entry | undefined {
-  const isUnknown = (drop ?? reason) === 'name not found' || drop === 'no backend' || drop === 'no such address';
   const isReachable = !caller || caller.networks?.some(({ id }) => target?.networks?.some((own) => own.id === id));
-  if (!isUnknown || !isReachable || !target?.running) return undefined;
+  if (!isUninformed(run) || !isReachable || !target?.running) return undefined;
   return found.withCode('port-blocked').findLast(({ figures }) => figures.carries === 'gossip');
 }
 

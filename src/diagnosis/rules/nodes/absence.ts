@@ -4,6 +4,7 @@ import { type AbsentNode, hasDeparted } from '../../situation/absent-nodes.ts';
 import { REJOINS_WITHIN, type ReturnedMachine } from '../../situation/returned-nodes.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { CLUSTER, type Entry, type Found } from '../rule.ts';
+import { silencingClock } from './clock-wrong.ts';
 
 export function rejoining({ returned, now }: Situation): ReturnedMachine[] {
   return returned.filter(({ rejoined, repaired }) => rejoined === null && now - repaired.at < REJOINS_WITHIN);
@@ -18,8 +19,9 @@ export function failedNodes(situation: Situation): AbsentNode[] {
 export function causesOf(
   { id, name, outage, since, wasCutOff }: AbsentNode,
   found: Found,
-  { reach, history }: Situation,
+  situation: Situation,
 ): (Entry | EventRef | null | undefined)[] {
+  const { reach, history } = situation;
   if (outage === 'partition' || wasCutOff) return [found.get(CLUSTER.id, 'partition'), since];
   if (outage === 'error') return [found.get(id, 'manager-stopped', 'disk-full'), since];
   if (outage) return [since];
@@ -31,6 +33,7 @@ export function causesOf(
   return [
     found.withCode('partition').find(({ figures }) => figures.disconnected || isCutFromManager),
     found.get(id, 'manager-stopped'),
+    silencingClock(name, situation, found),
     links?.severity === 'problem' && links.figures.nodes.includes(name) ? links : null,
     ...found
       .withCode('port-blocked')

@@ -1,6 +1,7 @@
 /** The leader has given up on a node that is still a member of the swarm. */
 import { runningContainers } from '../../../protocol/reachability.ts';
-import { latest } from '../../history/event-ref.ts';
+import { isAfter, latest } from '../../history/event-ref.ts';
+import { REJOINS_WITHIN } from '../../situation/returned-nodes.ts';
 import { CLUSTER, nodeSubject, type Rule } from '../rule.ts';
 import { causesOf, failedNodes } from './absence.ts';
 
@@ -17,11 +18,19 @@ export const nodeDown: Rule<'node-down'> = {
       const otherLeader = several?.figures.leaders.find((one) => one === leader && one !== several.figures.shown);
       const stillRunning = machine ? runningContainers({ machines: [machine] }) : 0;
       const isVoting = !outage && node.manager?.reachability === 'reachable';
+      const since = latest([down, givenUp]);
+      const causes = [otherLeader ? several : null, ...causesOf(absent, found, situation)];
+      const { lastRepair } = situation.history;
+      const isRepaired =
+        !outage &&
+        !causes.some(Boolean) &&
+        isAfter(lastRepair, since) &&
+        situation.now - (lastRepair?.at ?? 0) < REJOINS_WITHIN;
       return {
         severity: 'problem',
         subject: nodeSubject(id, name),
-        since: latest([down, givenUp]),
-        causes: [otherLeader ? several : null, ...causesOf(absent, found, situation)],
+        since,
+        causes,
         figures: {
           role,
           outage,
@@ -29,6 +38,7 @@ export const nodeDown: Rule<'node-down'> = {
           stillRunning,
           ...(otherLeader && { otherLeader }),
           ...(isVoting && { isVoting }),
+          ...(isRepaired && { isRepaired }),
         },
       };
     }),

@@ -1,6 +1,7 @@
 /** A node is available and empty, while a service without constraints that was placed before it arrived has two tasks on another node. */
 import { isAfter, latest } from '../../history/event-ref.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
+import { silencingClock } from './clock-wrong.ts';
 
 export const nodeIdle: Rule<'node-idle'> = {
   needs: 'api',
@@ -16,6 +17,7 @@ export const nodeIdle: Rule<'node-idle'> = {
     if (crowded.length === 0) return [];
     return available.flatMap(({ id, machine }) => {
       if (tasks.countOn(id) > 0 || found.absenceOf(id) || found.get(id, 'disk-full')) return [];
+      if (silencingClock(machine, situation, found)) return [];
       const { ready, activated } = history.nodes.nodes.get(id) ?? {};
       const since = latest([ready, activated]);
       if (!crowded.some((service) => isAfter(since, situation.historyOf(service)?.changed))) return [];

@@ -3,11 +3,15 @@ import { nameOf } from '../../../protocol/task-slot.ts';
 import { isJob } from '../../situation/slot-failures.ts';
 import { isWanted } from '../../situation/task-index.ts';
 import { serviceRule } from '../rule.ts';
+import { isAtRest } from './left-slots.ts';
 
 export const jobRunning = serviceRule<'job-running'>('api', (service, situation, found) => {
-  const { completed = 0, running, desired: total, left = 0 } = service;
-  if (!isJob(service) || completed + left >= total) return null;
-  if (left > 0 && running === 0 && situation.tasks.waiting(service.id).length === 0) return null;
+  const { completed = 0, desired: total, left = 0 } = service;
+  if (!isJob(service) || completed >= total) return null;
+  if (left > 0 && isAtRest(service, situation)) return null;
+  const running = situation.tasks
+    .completing(service.id)
+    .filter((task) => situation.runs(task) && !found.get(task.nodeId, 'node-down', 'node-left')).length;
   const since = situation.historyOf(service)?.changed;
   const figures = { completed, running, total };
   for (const { id, name: node } of situation.absent) {

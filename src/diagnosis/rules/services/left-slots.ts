@@ -1,7 +1,7 @@
 /** Finds the slots of a service that its restart policy leaves empty. */
 
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
-import { nameOf } from '../../../protocol/task-slot.ts';
+import { hasSlot, nameOf } from '../../../protocol/task-slot.ts';
 import { SECOND } from '../../history/event-ref.ts';
 import type { TaskRecord } from '../../history/task-record.ts';
 import type { Situation } from '../../situation/situation.ts';
@@ -29,7 +29,7 @@ export function leftSlots(service: ServiceView, situation: Situation): LeftSlot[
     const record = slot.at(-1);
     const row = record && situation.tasks.get(record.id);
     if (!record || !row || record.stopped?.isRemoved) return [];
-    if (row.slot > 0 ? filled.has(row.slot) : slot.some(({ id }) => isWantedRow(situation.tasks.get(id)))) return [];
+    if (hasSlot(row) ? filled.has(row.slot) : slot.some(({ id }) => isWantedRow(situation.tasks.get(id)))) return [];
     if (!record.left && !(situation.isWatched && record.failure)) return [];
     const isFinished = row.state === 'complete' && record.left?.condition !== 'any';
     return { record, task: nameOf(row), isFinished };
@@ -40,8 +40,12 @@ export function leftSlots(service: ServiceView, situation: Situation): LeftSlot[
 /** The orchestrator of a replicated job creates another task for each that is missing, until the attempts are used up. */
 function hasGivenUp(job: ServiceView, situation: Situation): boolean {
   const quiet = situation.now - (situation.historyOf(job)?.lastEvent.at ?? 0);
-  return job.restarts === 'limited' && job.running + situation.tasks.waiting(job.id).length === 0 && quiet >= SECOND;
+  return job.restarts === 'limited' && isAtRest(job, situation) && quiet >= SECOND;
 }
+
+/** Returns true if no task of a job runs or is on its way. */
+export const isAtRest = ({ id }: ServiceView, { tasks }: Situation): boolean =>
+  tasks.completing(id).length + tasks.waiting(id).length === 0;
 
 /** `left` counts only tasks that ended by themselves, and not those that were lost with their node or drained. */
 function unwantedSlots({ id, mode, desired, running, live }: ServiceView, { tasks, isWatched }: Situation): number {

@@ -1,9 +1,12 @@
-/** A task runs on another node than its predecessor, and got a new volume of the same name there. The data stayed behind. */
+/** A task runs on another node than its predecessor, and got a new volume of the same name there. The data stayed behind, or is lost. */
 
 import type { VolumeView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
+import { isAfter } from '../../history/event-ref.ts';
 import { isRunning } from '../../situation/task-index.ts';
 import { serviceRule } from '../rule.ts';
+
+const isLocal = ({ shared, mounts }: VolumeView): boolean => !shared && (mounts === undefined || mounts === 'bind');
 
 export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (service, situation) => {
   const names = (service.mounts ?? [])
@@ -18,10 +21,11 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (
     const before = slot.findLast(({ node, running }) => running && node !== record?.node);
     if (!record?.node || !task || !isRunning(task) || !before?.node || !before.running) continue;
     const startedAt = before.running.at;
+    const faults = situation.history.nodes.machines.get(before.node)?.faults;
+    const isWiped = !situation.machineNamed(before.node) || isAfter(faults?.get('disk-lost'), before.running);
     const volume = names.find((name) => {
-      const old = volumeOn(before.node, name);
-      const staysOnNode = old?.empty === false && !old.shared && (old.mounts === undefined || old.mounts === 'bind');
-      return staysOnNode && (volumeOn(record.node, name)?.createdAt ?? 0) > startedAt;
+      const [old, own] = [volumeOn(before.node, name), volumeOn(record.node, name)];
+      return own && own.createdAt > startedAt && (old ? isLocal(old) && !old.empty : isWiped && isLocal(own));
     });
     if (!volume) continue;
     const since = slot.slice(slot.indexOf(before) + 1).find(({ running }) => running)?.running;
@@ -33,6 +37,7 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (
         volume,
         from: before.node,
         to: record.node,
+        ...(!volumeOn(before.node, volume) && { isLost: true }),
         ...(service.isConstrained && { isConstrained: true }),
       },
     };

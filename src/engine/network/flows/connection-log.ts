@@ -10,7 +10,6 @@ import type {
   Workload,
 } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
-import type { DropDetail } from '../../../protocol/hop-rules.ts';
 import type { FlowGoal } from '../../../protocol/network-view.ts';
 import type { Sandbox } from '../node-state.ts';
 
@@ -72,11 +71,16 @@ export class ConnectionLog {
     record.network = network;
   }
 
-  failed(ends: FlowEnds, target: FlowGoal, failure: ConnectionFailure, detail: DropDetail | null): void {
+  failed(
+    ends: FlowEnds,
+    target: FlowGoal,
+    failure: ConnectionFailure,
+    { detail, via }: Pick<FailureRun, 'detail' | 'via'>,
+  ): void {
     const record = this.touch(ends, target);
     record.failed++;
     record.lastFailure = failure;
-    record.failures = withFailure(record.failures ?? [], { ...failure, detail, since: failure.at, count: 1 });
+    record.failures = withFailure(record.failures ?? [], { ...failure, detail, via, since: failure.at, count: 1 });
   }
 
   private touch(ends: FlowEnds, target: FlowGoal): ConnectionRecord {
@@ -120,7 +124,9 @@ function withFailure(runs: readonly FailureRun[], failure: FailureRun): FailureR
   const reason = reasonOf(failure);
   const before = runs.find((run) => reasonOf(run) === reason);
   const continues = before !== undefined && failure.at - before.at <= RUN_GAP;
-  const run = continues ? { ...failure, since: before.since, count: before.count + 1 } : failure;
+  const run = continues
+    ? { ...failure, since: before.since, count: before.count + 1, via: before.via === failure.via ? failure.via : null }
+    : failure;
   return [...runs.filter((other) => other !== before), run].slice(-MAX_RUNS);
 }
 

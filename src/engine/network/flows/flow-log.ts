@@ -41,7 +41,8 @@ export class FlowLog {
   logOutcome(flow: Flow, ends: FlowEnds, result: FlowResult, now: Micros): void {
     const exit = this.exitOf(flow);
     const network = exit?.kind === 'overlay' ? exit.network : null;
-    noteRequest(this.state.requests, flow, result, { entry: this.entryOf(flow), network, endedAt: now });
+    const entry = this.entryOf(flow);
+    noteRequest(this.state.requests, flow, result, { entry, network, endedAt: now });
     if (result.ok) {
       const { status, body } = result.response;
       this.connections.succeeded(ends, flow.target, now, status, exit?.networkName ?? null);
@@ -49,7 +50,10 @@ export class FlowLog {
       return;
     }
     const failure = { at: now, reason: result.reason, drop: flow.dropped?.reason ?? null, connected: ends.to !== null };
-    this.connections.failed(ends, flow.target, failure, flow.dropped?.detailCode ?? null);
+    this.connections.failed(ends, flow.target, failure, {
+      detail: flow.dropped?.detailCode ?? null,
+      via: ends.from?.machine ?? entry,
+    });
     this.traces.ended(flow, { ok: false, failure });
   }
 

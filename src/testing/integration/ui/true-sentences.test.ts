@@ -221,7 +221,7 @@ const CASES = [
   {
     name: 'a manager is cut off from the managers alone',
     moves: ['!link-cut node1 node2', '!link-cut node1 node3', 'wait 5'],
-    says: /node1 cannot reach a majority of the managers/,
+    says: /node1 reaches no manager that is part of a majority/,
   },
   {
     name: 'a program lacks one service, and has reached another again',
@@ -363,6 +363,101 @@ const CASES = [
     says: /Requests to web have failed as a result/,
     never: /cause is unknown|did not respond/,
   })),
+  {
+    name: 'a node fails beside a wrong target port',
+    moves: [
+      docker('service create -d --name w2 -p 81:8080 --replicas 2 nginx'),
+      'wait 10',
+      '!power-off node4',
+      'wait 8',
+    ],
+    says: /port 81 fail\. They arrive, but no program listens/,
+  },
+  {
+    name: 'a frozen node misses an update',
+    moves: [
+      '!daemon-pause node4',
+      'wait 30',
+      docker('service update -d --image nginx:1.27 web'),
+      'wait 20',
+      'node1: for i in 1 2 3 4 5 6; do curl -s -m 1 node4; done; true',
+      'wait 4',
+    ],
+    says: /port 80 fail\. The Docker daemon on node4 is frozen\. It has missed/,
+    never: /update of web is unfinished/,
+  },
+  ...['node1 10', 'node4 0.1'].map((fault) => ({
+    name: `a clock runs at a wrong rate: ${fault}`,
+    moves: [`!clock-rate ${fault}`, 'wait 60'],
+    says: /^The clock of node\d runs at/,
+    never: /cannot tell why|no tasks to reschedule|does not rebalance/,
+  })),
+  {
+    name: 'a clock is wrong without harm',
+    moves: ['!clock-jump node4 3600'],
+    says: /The clock of node4 is 3600 s ahead/,
+  },
+  {
+    name: 'a firewall opens for a node that is Down',
+    moves: ['!port-close node1 2377/tcp', 'wait 90', '!port-open node1 2377/tcp'],
+    says: /node1 is marked Down\. The network has been repaired/,
+    never: /cannot tell why/,
+  },
+  {
+    name: 'the task of a global service ends on a paused node',
+    moves: [
+      docker('service create -d --name g --mode global nginx'),
+      'wait 10',
+      docker('node update --availability pause node4'),
+      docker('kill $(docker ps -qf name=g.)', 4),
+      'wait 15',
+    ],
+    says: /node4 is paused\..* g has no task there/,
+  },
+  ...['machine-remove {{host:v}}', 'disk-lost {{host:v}} everything'].map((fault) => ({
+    name: `a volume is destroyed by ${fault}`,
+    moves: [
+      docker('service create -d --name v --mount src=dat,dst=/data --constraint node.role==worker redis'),
+      'wait 20',
+      `!${fault}`,
+      'wait 40',
+    ],
+    says: /with a new, empty volume named dat\. Whatever it had stored on node\d is gone/,
+    never: /manager has to be demoted/,
+  })),
+  {
+    name: 'a worker is cut off',
+    moves: ['!partition node4', 'wait 40'],
+    says: /node4 reaches no manager that is part of a majority/,
+  },
+  {
+    name: 'nothing runs while the only manager is out',
+    start: '1+2',
+    moves: [
+      docker('service create -d --name web nginx'),
+      'wait 10',
+      '!power-off {{host:web}}',
+      '!daemon-stop node1',
+      'wait 30',
+    ],
+    says: /The swarm has no quorum.*No task is running/,
+  },
+  {
+    name: 'a job goes on after its attempts are used up',
+    moves: [
+      docker(
+        "service create -d --name j --mode replicated-job --replicas 3 --restart-max-attempts 1 alpine sh -c 'sleep 5; false'",
+      ),
+      'wait 40',
+    ],
+    says: /job j/,
+    never: /\d{2}\.\d {2}A swarm of 5 nodes/,
+  },
+  {
+    name: 'the tasks of a job run',
+    moves: [docker('service create -d --name j --mode replicated-job --replicas 3 alpine sleep 20'), 'wait 10'],
+    says: /completed 0 of 3 tasks\. 3 tasks are running/,
+  },
 ];
 
 test.each(CASES)('$name', async ({ start = 'first-swarm', moves, says, never }) => {

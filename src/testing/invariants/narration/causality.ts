@@ -11,6 +11,7 @@ const SILENCERS: readonly FindingCode[] = [
   'port-blocked',
   'manager-stopped',
   'disk-full',
+  'clock-wrong',
 ];
 const FAILURES: readonly FindingCode[] = ['task-rejected', 'crash-loop', 'unhealthy', 'not-restarted', 'task-failed'];
 

@@ -170,6 +170,12 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
       'that many tasks have yet to stop': figures.tasks <= left.length,
     };
   },
+  'node-paused': ({ subject: { id }, figures: { lacks } }, { truth }) => ({
+    'it is paused': truth.node(id)?.spec.availability === 'pause',
+    'those services run no task there': lacks.every(
+      (name) => !truth.tasksOf(truth.serviceNamed(name)).some((task) => task.nodeId === id && truth.runs(task)),
+    ),
+  }),
   'node-idle': ({ subject: { id } }, { truth }) => ({
     'it is available': truth.node(id)?.status.state === 'ready' && truth.node(id)?.spec.availability === 'active',
     'it runs no task': !truth.tasks.some((task) => task.nodeId === id && truth.runs(task)),
@@ -185,6 +191,12 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
     'a write takes that long':
       observation.truth.machine(finding.subject.name)?.hardwareState.disk.syncTime === finding.figures.syncMs * 1000,
     'it became slow then': beganWith(finding, 'disk-slow', observation),
+  }),
+  'clock-wrong': (finding, observation) => ({
+    'it runs at that rate':
+      observation.truth.machine(finding.subject.name)?.hardwareState.clock.rate === finding.figures.rate,
+    'a fault changed the clock then':
+      beganWith(finding, 'clock-rate', observation) || beganWith(finding, 'clock-jump', observation),
   }),
 
   partition: ({ figures: { link, pairs, cutOff, disconnected } }, { truth }): Claims =>
@@ -339,18 +351,23 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
     ...jobClaims(subject.name, figures, observation),
     'tasks are left': figures.completed < figures.total,
   }),
-  'volume-left-behind': ({ figures: { task, volume, from, to } }, { truth }) => ({
-    'both nodes have such a volume':
-      from !== to && [from, to].every((host) => truth.machine(host)?.runtime.state.volumes.has(volume)),
+  'volume-left-behind': ({ figures: { task, volume, from, to, isLost = false } }, { truth }) => ({
+    'the second node has such a volume': from !== to && truth.machine(to)?.runtime.state.volumes.has(volume) === true,
+    'the first has one unless it is lost': isLost === !truth.machine(from)?.runtime.state.volumes.has(volume),
     'the task is on the second': truth.tasksNamed(task, to).some(isWanted),
   }),
 };
 
-export function jobClaims(name: string, figures: { completed: number; total: number }, { truth }: Observation): Claims {
+export function jobClaims(
+  name: string,
+  figures: { completed: number; running?: number; total: number },
+  { truth }: Observation,
+): Claims {
   const job = truth.serviceNamed(name);
   const completed = truth.tasksOf(job).filter(({ status }) => status.state === TaskState.complete);
   return {
     'that many tasks have completed': figures.completed === completed.length,
+    'that many run': (figures.running ?? 0) <= truth.tasksOf(job).filter(truth.isAlive).length,
     'the job has that many': job !== undefined && figures.total === truth.desiredOf(job),
   };
 }

@@ -52,12 +52,19 @@ function mayLinger(finding: Finding, { truth, trace, findings }: Observation): b
 function isHealthy(truth: TrueState): boolean {
   const { hardware } = truth.cluster;
   const hasFaults = truth.machines.some((machine) => {
-    const { disk, closedPorts } = machine.hardwareState;
+    const { disk, closedPorts, clock } = machine.hardwareState;
     const isLinked = truth.machines.every(({ name }) => {
       const { cut, clogged, loss, delay } = hardware.link(machine.name, name);
       return !cut && !clogged && loss === 0 && delay < SECOND / 2;
     });
-    return !truth.isUp(machine) || disk.full || disk.syncTime >= SECOND || closedPorts.length > 0 || !isLinked;
+    return (
+      clock.rate !== 1 ||
+      !truth.isUp(machine) ||
+      disk.full ||
+      disk.syncTime >= SECOND ||
+      closedPorts.length > 0 ||
+      !isLinked
+    );
   });
   return (
     !hasFaults &&

@@ -1,0 +1,18 @@
+/** A node's availability is Pause. A global service whose task ends there gets no other. */
+import { isWanted } from '../../situation/task-index.ts';
+import { nodeSubject, type Rule } from '../rule.ts';
+
+export const nodePaused: Rule<'node-paused'> = {
+  needs: 'api',
+  find: ({ snapshot, history, tasks }) =>
+    snapshot.nodes.flatMap(({ id, machine, availability }) => {
+      // A node has no host name until its agent has connected once.
+      if (availability !== 'pause' || machine === '') return [];
+      const { paused, ready } = history.nodes.nodes.get(id) ?? {};
+      const since = paused ?? ready;
+      const had = new Set(history.services.on(id).map(({ serviceId }) => serviceId));
+      for (const task of tasks.on(id)) if (isWanted(task)) had.delete(task.serviceId ?? '');
+      const lacks = snapshot.services.filter((one) => one.mode === 'global' && had.has(one.id)).map(({ name }) => name);
+      return { severity: 'note', subject: nodeSubject(id, machine), since, causes: [since], figures: { lacks } };
+    }),
+};
