@@ -51,6 +51,8 @@ export function tell(situation: Situation, found: Found, countRequests?: Request
   }
   const [ended] = stories
     .filter((story): story is Outline & Ended => 'outcome' in story)
+    // A task that has finished as it should holds nothing up.
+    .filter(({ stuck }) => stuck?.finding.severity !== 'note')
     .sort((a, b) => b.ended.at - a.ended.at || (b.action?.id ?? 0) - (a.action?.id ?? 0));
   return { story: ended && holds(ended, situation, found) ? recapOf(ended, found, countRequests) : null, pacing: null };
 }
@@ -64,8 +66,6 @@ function byUrgency(a: Outline, b: Outline): number {
 function holds(story: Outline & Ended, { now, history, isWatched }: Situation, found: Found): boolean {
   const age = now - (story.toldAt ?? story.ended.at);
   if (isAfter(history.lastInput, story.ended) || (isWatched && !story.stuck && age > WATCHED_RECAP)) return false;
-  // A task that has finished as it should holds nothing up.
-  if (story.stuck?.finding.severity === 'note') return false;
   // Only the quorum's own recap is true of a swarm that cannot react.
   if (story.outcome.is === 'quorum') return true;
   if (found.standstill) return false;

@@ -12,6 +12,7 @@ import type { Outage } from './reachability.ts';
 import type { AllocationFailure, SchedulerFilter, TaskRequirement } from './reasons.ts';
 import type { NodeView } from './snapshot.ts';
 import type { StaleCause } from './stale-cause.ts';
+import type { QuietEnd } from './story.ts';
 
 /** `problem` needs a person, `progress` is being dealt with by Swarm, and a `note` works but will surprise. */
 export type Severity = 'problem' | 'progress' | 'note';
@@ -96,6 +97,7 @@ export type Refusal =
   | 'no-network'
   | 'no-service'
   | 'no-node'
+  | 'ambiguous-node'
   | 'no-stack'
   | 'no-secret'
   | 'no-config'
@@ -148,7 +150,7 @@ export interface FindingFigures {
   /**
    * `stillRunning` counts the task containers that run on it all the same. A watched swarm still counts its `listed` tasks as
    * running. `otherLeader` leads the separate swarm in which it works. `isVoting`: only its agent is missed, and its manager takes part in Raft.
-   * `isRepaired`: nothing is known against it, and a port or a link has been repaired since it was marked Down.
+   * `isRepaired`: nothing is known against it, and the node, a port or a link has been repaired since it was marked Down.
    */
   'node-down': NodeFigures & {
     stillRunning: number;
@@ -159,7 +161,7 @@ export interface FindingFigures {
   };
   'node-left': { role: NodeView['role']; outage: 'left' | 'state-lost'; isDown: boolean; hasRejoined: boolean };
   /** The machine believes that it is in the swarm, which has no such node. `isManager`: it has missed its demotion too. */
-  'node-removed': { isManager: boolean };
+  'node-removed': { isManager: boolean; stillRunning: number };
   'node-orphaned': Record<never, never>;
   'node-rejoining': { role: NodeView['role'] };
   /** `tasks` have yet to stop. */
@@ -226,6 +228,10 @@ export interface FindingFigures {
     filters: SchedulerFilter[];
     requirements: TaskRequirement[];
     unavailable: { node: string; is: 'drain' | 'pause' | 'down' }[];
+    /** If there are none of those: the unavailable nodes that also lacked room when the scheduler last looked. */
+    crowded?: string[];
+    /** Another service that publishes one of its host-mode ports. */
+    portRival?: string;
   };
   unallocated: { task: string; taskId: string; count: number; reason: AllocationFailure | null };
   /** `isJob`: its attempts move between slots, so `task` is only the latest. */
@@ -271,11 +277,19 @@ export interface FindingFigures {
   /** `awaits` is a new task that the updater waits for, on a node that is not heard. */
   'update-running': { isRollback: boolean; hasLeader: boolean; awaits: { task: string; node: string } | null };
   /** `error` is that of the task that failed, or empty if it is not known. */
-  'update-paused': { isRollback: boolean; error: string; similar?: string };
+  'update-paused': { isRollback: boolean; error: string; end?: QuietEnd; similar?: string };
   /** `awaits` is an unfinished task on a node that is Down. */
   'job-running': { completed: number; running: number; total: number; awaits: { task: string; node: string } | null };
-  /** `isLost`: the first volume was destroyed with its disk or its host. */
-  'volume-left-behind': { task: string; volume: string; from: string; to: string; isConstrained?: true; isLost?: true };
+  /** `also` are earlier nodes of its slot whose volume has data too. `isLost`: the first volume was destroyed with its disk or its host. */
+  'volume-left-behind': {
+    task: string;
+    volume: string;
+    from: string;
+    to: string;
+    also?: string[];
+    isConstrained?: true;
+    isLost?: true;
+  };
 
   /**
    * The subject is the daemon's node. `names` are what the error is about, and `user` is what holds on to that. `similar` is an

@@ -19,6 +19,7 @@ export type StoryStep =
   | 'no-leader'
   | 'changes-refused'
   | 'still-serving'
+  | 'nothing-runs'
   | 'returns'
   | 'rejoins'
   | 'no-rebalance'
@@ -52,6 +53,9 @@ export interface Placement {
   task: string;
   node: string;
 }
+
+/** How a new task of an update ended, if Docker has no error for it. */
+export type QuietEnd = 'unhealthy' | 'finished';
 
 /** Tasks that will not run without help. `task` and `error` belong to the first of them; `error` is Docker's own text. */
 export interface TaskProblem {
@@ -146,10 +150,11 @@ export type StoryPhase =
       changes: SpecChanges;
       isDelayed: boolean;
       error: string;
+      end?: QuietEnd;
     }
   | { is: 'monitoring'; service: string }
   /** `error` is empty if the rollback was asked for. */
-  | { is: 'rolling-back'; service: string; error: string; done: number };
+  | { is: 'rolling-back'; service: string; error: string; end?: QuietEnd; done: number };
 
 export interface Election {
   leader: string;
@@ -183,7 +188,8 @@ export type StoryOutcome =
   /** `unfinished` are the nodes on which the task of a global job ended without completing. */
   | { is: 'job'; service: string; completed: number; problem: TaskProblem | null; unfinished?: string[] }
   /** The spec changed, and no task had to be replaced. */
-  | { is: 'changed'; service: string; changes: SpecChanges }
+  /** New constraints give a global service tasks on `added` more nodes, and end those on `stopped` others. */
+  | { is: 'changed'; service: string; changes: SpecChanges; stopped?: number; added?: number }
   /** `isFinal`: too few of the missing managers can return. */
   | { is: 'quorum'; quorum: QuorumFigures; containers: number; locked?: string[]; isFinal?: true }
   | { is: 'container'; task: string; exitCode: number | null; node: string | null; problem: TaskProblem | null }
@@ -201,6 +207,7 @@ export type StoryOutcome =
       added?: number;
       total: number;
       error: string;
+      end?: QuietEnd;
     };
 
 export interface RequestCount {

@@ -29,7 +29,9 @@ export function mtuRemedy(network: string, mtu: number): string[] {
   const option = `--opt com.docker.network.driver.mtu=${mtu}`;
   return [
     t`Docker does not adapt an overlay network to the hosts' MTU, and VXLAN adds 50 bytes to each packet. Small requests work, while large ones hang.`,
-    t`Remove ${network} and create it again with ${option}.`,
+    network === 'ingress'
+      ? t`While no service publishes a port, remove ${network} and create it again with --ingress and ${option}.`
+      : t`While no service uses ${network}, remove it and create it again with ${option}.`,
   ];
 }
 
@@ -37,10 +39,10 @@ export function overlapRemedy(network: string, isIngress: boolean): string[] {
   return isIngress
     ? [
         t`The routing mesh takes a client in that subnet for a container, so its replies never leave the node.`,
-        t`Remove ${network} and create it again with --ingress and a --subnet that your hosts and clients do not use.`,
+        t`While no service publishes a port, remove ${network} and create it again with --ingress and a --subnet that your hosts and clients do not use.`,
       ]
     : [
         t`A container looks for every address of that subnet on its own network, so it cannot reach the hosts there.`,
-        t`Remove ${network} and create it again with a --subnet that your hosts do not use.`,
+        t`While no service uses ${network}, remove it and create it again with a --subnet that your hosts do not use.`,
       ];
 }

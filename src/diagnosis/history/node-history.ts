@@ -35,6 +35,8 @@ export interface MachineRecord {
 }
 
 export interface NodeRecord {
+  /** Empty until its state has changed once. */
+  name: string;
   down: EventRef | null;
   /** When the leader last gave up on it. If the next leader commits that, no other event tells of it. */
   givenUp: EventRef | null;
@@ -103,6 +105,10 @@ export class NodeHistory {
         record.logLost = null;
         return;
       }
+      case 'swarm.locked':
+        // A lock that no command causes follows a restart, and continues that outage.
+        if (origin.id !== event.id) machine().failed = origin;
+        return;
       case 'swarm.unlock':
         return repair(machine(), origin);
       case 'agent.session': {
@@ -162,6 +168,7 @@ export class NodeHistory {
     const { state, from } = event.data;
     const ref = refOf(event);
     node.changed = ref;
+    node.name = event.data.hostname || node.name;
     if (state === 'unknown') this.markedUnknown = ref;
     if (state === 'down') node.down = ref;
     if (state === 'ready' && (from === 'down' || isAfter(node.down, node.ready))) node.ready = ref;
@@ -194,6 +201,7 @@ export class NodeHistory {
     let record = this.nodes.get(id);
     if (!record) {
       record = {
+        name: '',
         down: null,
         givenUp: null,
         ready: null,

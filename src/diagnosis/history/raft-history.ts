@@ -1,6 +1,6 @@
 /** Remembers the recent elections and leaders. */
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
-import { append, type EventRef, refOf } from './event-ref.ts';
+import { append, type EventRef, objectId, refOf } from './event-ref.ts';
 
 export interface Campaign extends EventRef {
   candidate: string;
@@ -38,6 +38,8 @@ export class RaftHistory {
   membersChanged: EventRef | null = null;
   /** When a node last became a member of the Raft group, by its id. */
   readonly admitted = new Map<string, EventRef & { raftId: string }>();
+  /** The Raft ids that have left the group. A manager that replays its log reports their admission again. */
+  readonly #former = new Set<string>();
   #forced: (EventRef & { machine: string }) | null = null;
 
   note(event: TraceEvent): void {
@@ -69,7 +71,7 @@ export class RaftHistory {
       }
       case 'swarm.init':
         this.founded = refOf(event);
-        return;
+        return this.#dropAllBut(undefined);
       case 'raft.member.add': {
         const { nodeId, raftId } = event.data;
         // Every member applies the entry, and the first of them tells when it was committed.
@@ -79,11 +81,12 @@ export class RaftHistory {
         return;
       }
       case 'raft.member.remove':
+        this.#former.add(event.data.raftId);
         this.membersChanged = refOf(event);
         return;
       case 'swarm.force-new-cluster':
         this.#forced = { ...refOf(event), machine };
-        return;
+        return this.#dropAllBut(objectId(event, 'node'));
       case 'raft.stepped-down':
         return event.data.was === 'leader' ? this.#end(event, event.data.term) : undefined;
       case 'machine.power-off':
@@ -95,6 +98,11 @@ export class RaftHistory {
     }
   }
 
+  /** The ids of the nodes that are members of the Raft group, as far as the events tell. */
+  get members(): string[] {
+    return [...this.admitted].filter(([, { raftId }]) => !this.#former.has(raftId)).map(([nodeId]) => nodeId);
+  }
+
   /** Returns the newest leadership that had begun before an event. */
   before(ref: EventRef): Leadership | undefined {
     return this.leaderships.findLast(({ id }) => id < ref.id);
@@ -103,6 +111,10 @@ export class RaftHistory {
   /** Returns the first leadership that began after an event. */
   after(ref: EventRef): Leadership | undefined {
     return this.leaderships.find(({ id }) => id > ref.id);
+  }
+
+  #dropAllBut(kept: string | undefined): void {
+    for (const [nodeId, { raftId }] of this.admitted) if (nodeId !== kept) this.#former.add(raftId);
   }
 
   #end(event: TraceEvent, term: number | null): void {

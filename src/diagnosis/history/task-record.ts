@@ -3,6 +3,7 @@ import type { EventPayloads, PullRefusal } from '../../protocol/event-payloads.t
 import type { Micros } from '../../protocol/events.ts';
 import type { ExitFigures } from '../../protocol/finding.ts';
 import type { AllocationFailure } from '../../protocol/reasons.ts';
+import type { QuietEnd } from '../../protocol/story.ts';
 import { type EventRef, SECOND } from './event-ref.ts';
 
 export interface TaskRecord {
@@ -84,6 +85,12 @@ export function failureOf(
 function hasStayedUp({ running, exited, stopped }: TaskRecord): boolean {
   const end = exited ?? stopped;
   return running !== null && (!end || end.at - running.at >= STABLE_AFTER);
+}
+
+/** Docker reports no error for a task that exits with code 0, even if it was stopped as unhealthy. */
+export function quietEndOf(failure: Failure | null | undefined): { end?: QuietEnd } {
+  if (!failure || failure.error || failure.exitCode !== 0) return {};
+  return { end: failure.kind === 'unhealthy' ? 'unhealthy' : 'finished' };
 }
 
 /** Returns the task before this one in its slot. */

@@ -43,7 +43,20 @@ export function absentNodes(
     if (node.machine !== '') add(node.machine, node.id, node.manager ? 'manager' : 'worker', node);
   if (!snapshot.quorum)
     for (const { name, nodeId, role } of snapshot.machines) if (nodeId && role) add(name, nodeId, role);
+  for (const { name, id } of lostMembers(snapshot, history)) add(name, id, 'manager');
   return absent;
+}
+
+/** While no manager runs, no snapshot lists the members whose host is gone or has lost its identity. They count for the others' quorum. */
+export function lostMembers({ quorum, machines }: Snapshot, { raft, nodes }: History): { id: string; name: string }[] {
+  if (quorum) return [];
+  const { members } = raft;
+  const isHeld = (id: string): boolean => machines.some(({ nodeId }) => nodeId === id);
+  if (!members.some(isHeld)) return [];
+  return members.flatMap((id) => {
+    const name = nodes.nodes.get(id)?.name;
+    return name && !isHeld(id) ? { id, name } : [];
+  });
 }
 
 function isUnheard(node: NodeView | undefined, machine: MachineView | undefined): boolean {

@@ -93,11 +93,13 @@ function rejoinedAt(
   repaired: EventRef,
   { now, history, reach }: Input,
 ): EventRef | null {
-  if (!node || now < repaired.at + BOOT || machine.daemon !== 'running') return null;
+  if (now < repaired.at + BOOT || machine.daemon !== 'running') return null;
   const { firstSession = null } = history.nodes.machines.get(machine.name) ?? {};
-  const { ready = null } = history.nodes.nodes.get(node.id) ?? {};
+  const { ready = null } = history.nodes.nodes.get(machine.nodeId ?? '') ?? {};
   const after = (ref: EventRef | null | undefined): EventRef | null => (ref && isAfter(ref, repaired) ? ref : null);
   const moment = latest([{ id: repaired.id, at: repaired.at + BOOT }, after(firstSession), after(ready)]);
+  // No manager runs any more, so only the history tells.
+  if (!node) return after(firstSession) && moment;
   // A session is all that a worker needs. A manager may still cause an election, but not one that follows a later input.
   const wasMember = machine.role === 'manager' && node.manager !== null && !after(history.raft.admitted.get(node.id));
   const isSettled = !wasMember || isAfter(history.lastInput, moment);

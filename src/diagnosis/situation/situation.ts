@@ -8,7 +8,7 @@ import { isAfter } from '../history/event-ref.ts';
 import type { History } from '../history/history.ts';
 import type { ServiceRecord } from '../history/service-history.ts';
 import type { TaskRecord } from '../history/task-record.ts';
-import { type AbsentNode, absentNodes } from './absent-nodes.ts';
+import { type AbsentNode, absentNodes, lostMembers } from './absent-nodes.ts';
 import { type DeadTask, deadTasks } from './dead-tasks.ts';
 import { type ReturnedMachine, returnedMachines } from './returned-nodes.ts';
 import { type SlotFailure, slotFailures } from './slot-failures.ts';
@@ -48,7 +48,8 @@ export class Situation {
     this.history = history;
     this.tasks = tasks;
     this.now = snapshot.now;
-    this.reach = reachabilityOf({ ...snapshot, machines: snapshot.machines.map((one) => asVoter(one, history)) });
+    const machines = snapshot.machines.map((one) => asVoter(one, history));
+    this.reach = reachabilityOf({ ...snapshot, machines }, lostMembers(snapshot, history).length);
     this.isWatched = snapshot.machines[0]?.known === 'node' || Boolean(snapshot.stale);
   }
 

@@ -1,6 +1,6 @@
 /** A job runs its tasks to completion, a few at a time. */
 import type { StoryStep } from '../../protocol/story.ts';
-import { isAfter } from '../history/event-ref.ts';
+import { type EventRef, isAfter, latest } from '../history/event-ref.ts';
 import type { ServiceRecord } from '../history/service-history.ts';
 import { OBSTACLES } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
@@ -34,7 +34,7 @@ export const jobStories: Teller = (situation, found) =>
         problem: null,
         ...(unfinished.length > 0 && { unfinished }),
       } as const;
-      return { ...outline, ended: lastEvent, outcome };
+      return { ...outline, ended: lastCompletion(record, situation) ?? lastEvent, outcome };
     }
     if (!open || open.figures.awaits || isStalled(record, situation)) return [];
     return {
@@ -44,6 +44,14 @@ export const jobStories: Teller = (situation, found) =>
       phase: { is: 'job', service, completed, running: open.figures.running, total },
     };
   });
+
+/** A node that returns reports on its old task long after the job has finished. */
+function lastCompletion({ slots, changed }: ServiceRecord, { tasks }: Situation): EventRef | null {
+  const done = [...slots.values()]
+    .flat()
+    .filter(({ id, created, stopped }) => isAfter(created, changed) && !stopped && tasks.get(id)?.state === 'complete');
+  return latest(done.map(({ ended }) => ended));
+}
 
 /** Docker's total for a global job leaves out the tasks that were lost with their node. */
 function unfinishedNodes({ slots, changed }: ServiceRecord, { tasks }: Situation): string[] {

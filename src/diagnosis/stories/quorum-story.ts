@@ -6,7 +6,7 @@ import { CLUSTER } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
 import { type Ended, EXPLANATION, isTold, type Moving, PATIENCE, type Teller, timed } from './telling.ts';
 
-const STEPS: StoryStep[] = ['quorum-lost', 'no-leader', 'changes-refused', 'still-serving'];
+const lastStep = (containers: number): StoryStep => (containers > 0 ? 'still-serving' : 'nothing-runs');
 
 export const quorumStories: Teller = (situation, found) => {
   const loss = found.get(CLUSTER.id, 'quorum-lost');
@@ -23,7 +23,8 @@ export const quorumStories: Teller = (situation, found) => {
       situation,
     ) ?? consequences(trigger, quorum, containers, isLostForGood(quorum, missing), situation);
   const managers = situation.absent.filter(({ role }) => role === 'manager').map(({ id }) => found.absenceOf(id));
-  return [{ trigger, action: trigger, steps: STEPS, findings: [loss, ...managers], ...reading }];
+  const steps: StoryStep[] = ['quorum-lost', 'no-leader', 'changes-refused', lastStep(containers)];
+  return [{ trigger, action: trigger, steps, findings: [loss, ...managers], ...reading }];
 };
 
 function losing(trigger: EventRef, nodes: string[], { now, reach, quorum, history }: Situation): Moving | null {
@@ -62,7 +63,7 @@ function consequences(
   const phases: [StoryStep, StoryPhase][] = [
     ['no-leader', { is: 'no-leader', quorum, ...locks }],
     ['changes-refused', { is: 'changes-refused' }],
-    ['still-serving', { is: 'still-serving', containers }],
+    [lastStep(containers), { is: 'still-serving', containers }],
   ];
   let since = Math.max(trigger.at + EXPLANATION, last.at);
   for (const [step, phase] of phases) {

@@ -4,9 +4,9 @@ import type { SpecChanges } from '../../protocol/event-payloads.ts';
 import type { ServiceView, TaskView } from '../../protocol/snapshot.ts';
 import type { StoryOutcome, StoryStep } from '../../protocol/story.ts';
 import { nameOf } from '../../protocol/task-slot.ts';
-import { isAfter, latest, SECOND } from '../history/event-ref.ts';
+import { type EventRef, isAfter, latest, SECOND } from '../history/event-ref.ts';
 import type { ServiceRecord, Update } from '../history/service-history.ts';
-import type { TaskRecord } from '../history/task-record.ts';
+import { quietEndOf, type TaskRecord } from '../history/task-record.ts';
 import type { Entry, Found } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
 import { isJob } from '../situation/slot-failures.ts';
@@ -33,7 +33,7 @@ export const updateStories: Teller = (situation, found) =>
 /** The spec has changed, and no task had to be replaced. */
 function changeStory(
   row: ServiceView,
-  { changed, update }: ServiceRecord,
+  { changed, update, slots }: ServiceRecord,
   situation: Situation,
   found: Found,
 ): Telling | null {
@@ -41,7 +41,17 @@ function changeStory(
     return null;
   const toldAt = changed.at + (situation.isWatched ? SEEN_WITHIN : UPDATES_WITHIN);
   if (situation.now < toldAt || isAfter(update?.stateSet, changed) || hasTrouble(row.id, found)) return null;
-  const outcome: StoryOutcome = { is: 'changed', service: row.name, changes: changed.changes };
+  const follows = (ref: EventRef | null): boolean => ref !== null && isAfter(ref, changed) && ref.at <= toldAt;
+  const last = row.mode === 'global' ? [...slots.values()].flatMap((slot) => slot.slice(-1)) : [];
+  const stopped = last.filter((task) => follows(task.stopped) && !task.failure).length;
+  const added = last.filter((task) => task.opensSlot && follows(task.created)).length;
+  const outcome: StoryOutcome = {
+    is: 'changed',
+    service: row.name,
+    changes: changed.changes,
+    ...(stopped > 0 && { stopped }),
+    ...(added > 0 && { added }),
+  };
   return { trigger: changed, action: changed, steps: ['stored'], findings: [], ended: changed, toldAt, outcome };
 }
 
@@ -103,6 +113,7 @@ function read(
   const isAdded = (task: TaskView): boolean => situation.recordOf(task)?.opensSlot === true;
   const added = Math.min(done, started.filter(isAdded).length);
   const error = update.failure?.error ?? '';
+  const end = quietEndOf(update.failure);
   const finish = (
     result: Extract<StoryOutcome, { is: 'update' }>['result'],
     stuck?: { at: StoryStep; finding: Entry },
@@ -122,6 +133,7 @@ function read(
       ...(added > 0 && { added }),
       total,
       error: why,
+      ...end,
     },
   });
 
@@ -149,7 +161,7 @@ function read(
     return {
       step: isManualRollback ? 'slots' : 'rolled-back',
       cause: stateSet.id,
-      phase: { is: 'rolling-back', service, error, done },
+      phase: { is: 'rolling-back', service, error, ...end, done },
       pacing: scheduling(`rolling-back ${update.id}`, 5000, 5, true),
     };
   const underWay = sorted(pending, starting);
@@ -187,7 +199,7 @@ function read(
   return {
     step: 'slots',
     cause: underWay[0]?.lastEvent ?? record.lastEvent.id,
-    phase: { is: 'updating', service, tasks, done, total, changes, isDelayed, error },
+    phase: { is: 'updating', service, tasks, done, total, changes, isDelayed, error, ...end },
     pacing: scheduling(`slot ${Math.min(done, 6)} ${update.id}`, isFirst ? 3000 : 2000, isFirst ? 0.9 : 3.5, true),
   };
 }

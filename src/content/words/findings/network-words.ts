@@ -48,8 +48,10 @@ export const networkWords: WordsTable<Code> = {
               one: `A cut link stops no host, but ${node} reaches no manager that is part of a majority.`,
               other: `A cut link stops no host, but ${node} reach no manager that is part of a majority.`,
             })
-          : t`A cut link stops no host, but the two sides cannot reach each other.`,
-      command: `ping -c 1 ${to}`,
+          : pairs === 0
+            ? t`Its containers keep running, but no client reaches them.`
+            : t`A cut link stops no host, but the two sides cannot reach each other.`,
+      command: pairs === 0 ? 'ip link show eth0' : `ping -c 1 ${to}`,
       host: from,
       remedy: disconnected ? outageRemedy(disconnected, 'cable') : t`Restore the links.`,
     };
@@ -176,7 +178,8 @@ function failureCause({ reason, detail }: FindingFigures['requests-failing'], ca
   if (outage === 'paused' && !detail)
     return sentences(outageText(node, outage), t`It has missed the news of where the tasks are now.`);
   if (outage) return outageText(node, outage);
-  if (cause.code === 'link-degraded' && detail?.code === 'server-silent') return t`No reply arrived.`;
+  if (cause.code === 'link-degraded' && detail && ['server-silent', 'no-reply'].includes(detail.code))
+    return sentences(degradedText(cause.figures), t`No reply arrived in time.`);
   if (cause.subject.kind !== 'service') return seen;
   if (cause.code === 'scaled-to-zero') return t`${service} is scaled to 0 replicas.`;
   if (reason === 'port not published') return t`${service} has no running task, so no node accepts its port.`;

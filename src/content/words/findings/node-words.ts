@@ -53,8 +53,9 @@ export const nodeWords: WordsTable<Code> = {
           outage
             ? outageReason(outage)
             : isRepaired
-              ? t`The network has been repaired, and it is Ready again once a leader has heard from it.`
-              : silenceCause(cause) || t`The leader has missed its heartbeats, and cannot tell why.`,
+              ? t`The fault has been repaired, and it is Ready again once a leader has heard from it.`
+              : silenceCause(cause) ||
+                t`Its heartbeats stopped reaching the leader, for a reason that the managers cannot see.`,
           stillRunning > 0 && stillRunningText(stillRunning),
           listed > 0 &&
             plural(listed, {
@@ -82,9 +83,12 @@ export const nodeWords: WordsTable<Code> = {
       remedy: removal(entry, role),
     };
   },
-  'node-removed': ({ subject: { name: node }, figures: { isManager } }) => ({
+  'node-removed': ({ subject: { name: node }, figures: { isManager, stillRunning } }) => ({
     symptom: t`${node} was removed from the swarm, but has not left it.`,
-    cause: t`Removing a node only deletes its entry. The managers now refuse its agent.`,
+    cause: sentences(
+      t`Removing a node only deletes its entry. The managers now refuse its agent.`,
+      stillRunning > 0 && stillRunningText(stillRunning),
+    ),
     command: 'docker info',
     host: node,
     remedy: isManager
@@ -100,7 +104,7 @@ export const nodeWords: WordsTable<Code> = {
   }),
   'node-rejoining': ({ subject: { name: node } }) => ({
     symptom: t`${node} is back, and has not rejoined the swarm yet.`,
-    cause: t`It is Ready once a leader has heard from it.`,
+    cause: t`It has rejoined once a leader has heard from it.`,
     command: NODE_LS,
     remedy: '',
   }),

@@ -58,7 +58,7 @@ export function outageReason(outage: NodeOutage): string {
 export function outageRemedy(node: string, outage: NodeOutage | null): string {
   switch (outage) {
     case 'power':
-      return t`Power it on: docker-machine start ${node}.`;
+      return t`Power on ${node}: docker-machine start ${node}.`;
     case 'daemon':
       return t`Start the daemon on ${node}: sudo systemctl start docker.`;
     case 'paused':

@@ -185,6 +185,12 @@ export function explainRefusal(
         t`Use a host name or an ID that docker node ls shows. A host is a node only once it has joined.`,
         'docker node ls',
       );
+    case 'ambiguous-node':
+      return explain(
+        t`Several nodes are named ${name}, or have an ID that begins so. A host gets a new node each time it joins.`,
+        t`Use the whole ID that docker node ls shows.`,
+        'docker node ls',
+      );
     case 'no-stack':
       return explain(
         sentences(t`The swarm has no task of a stack named ${name}.`, hint),

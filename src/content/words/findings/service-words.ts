@@ -2,6 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import type { Finding, FindingFigures } from '../../../protocol/finding.ts';
 import type { SchedulerFilter } from '../../../protocol/reasons.ts';
+import type { QuietEnd } from '../../../protocol/story.ts';
 import { errorText } from '../docker-terms.ts';
 import { allocationFailureText, requirementText } from '../reasons.ts';
 import { listOf } from '../wording.ts';
@@ -96,17 +97,14 @@ export const serviceWords: WordsTable<Code> = {
     };
   },
   'update-paused': ({ subject: { name: service }, figures }) => {
-    const error = errorText(figures.error);
+    const failure = newTaskFailure(figures);
     const { similar } = figures;
     return {
       symptom: figures.isRollback ? t`The rollback of ${service} is paused.` : t`The update of ${service} is paused.`,
-      cause: sentences(
-        error ? t`A new task failed: ${error}.` : t`A new task failed or ended early.`,
-        similar && t`Did you mean ${similar}?`,
-      ),
+      cause: sentences(failure || t`A new task failed or ended early.`, similar && t`Did you mean ${similar}?`),
       command: `docker service inspect --pretty ${service}`,
       remedy: sentences(
-        !error &&
+        !failure &&
           t`If all its tasks run, only a node may have failed, and docker service update --force ${service} starts over.`,
         figures.isRollback
           ? t`Update ${service} to a version that works.`
@@ -130,26 +128,45 @@ export const serviceWords: WordsTable<Code> = {
       remedy: t`Bring ${node} back, or run the whole job again with docker service update --force ${service}.`,
     };
   },
-  'volume-left-behind': ({ subject: { name: service }, figures: { task, volume, from, to, isConstrained, isLost } }) =>
-    isLost
-      ? {
-          symptom: t`${task} now runs on ${to}, with a new, empty volume named ${volume}.`,
-          cause: t`Whatever it had stored on ${from} is gone, because a volume belongs to one node.`,
-          command: `docker volume inspect ${volume}`,
-          host: to,
-          remedy: t`Restore the data from a backup. To survive the loss of a node, use storage that all nodes share.`,
-        }
-      : {
-          symptom: t`${task} now runs on ${to}, but its data stayed on ${from}.`,
-          cause: t`A volume belongs to one node, so ${to} created a new, empty one named ${volume}.`,
-          command: `docker volume inspect ${volume}`,
-          host: from,
-          remedy: sentences(
-            isConstrained && t`First remove any constraint that rules out ${from}.`,
-            t`Once ${from} is Ready and Active, keep the service with its data: docker service update --constraint-add node.hostname==${from} ${service}. Or use storage that all nodes share.`,
-          ),
-        },
+  'volume-left-behind': ({ subject: { name: service }, figures }) => {
+    const { task, volume, to, also = [], isConstrained, isLost } = figures;
+    const command = `docker volume inspect ${volume}`;
+    const from = listOf([...also, figures.from]);
+    if (isLost)
+      return {
+        symptom: t`${task} now runs on ${to}, with a new, empty volume named ${volume}.`,
+        cause: t`Whatever it had stored on ${from} is gone, because a volume belongs to one node.`,
+        command,
+        host: to,
+        remedy: t`Restore the data from a backup. To survive the loss of a node, use storage that all nodes share.`,
+      };
+    const [first = from] = also;
+    return {
+      symptom: t`${task} now runs on ${to}, but its data stayed on ${from}.`,
+      cause: t`A volume belongs to one node, so ${to} created a new, empty one named ${volume}.`,
+      command,
+      host: first,
+      remedy: sentences(
+        also.length > 0 && t`Each of these nodes has only what was written there, and ${first} has the oldest data.`,
+        pinRemedy(service, first, isConstrained),
+      ),
+    };
+  },
 };
+
+const pinRemedy = (service: string, from: string, isConstrained = false): string =>
+  sentences(
+    isConstrained && t`First remove any constraint that rules out ${from}.`,
+    t`Once ${from} is Ready and Active, keep the service with its data: docker service update --constraint-add node.hostname==${from} ${service}. Or use storage that all nodes share.`,
+  );
+
+/** Returns an empty string if no task of the update is known to have failed. */
+export function newTaskFailure({ error: message, end }: { error: string; end?: QuietEnd }): string {
+  const error = errorText(message);
+  if (error) return t`A new task failed: ${error}.`;
+  if (!end) return '';
+  return end === 'unhealthy' ? t`A new task failed its health check.` : t`A new task ended with code 0.`;
+}
 
 function shortageCause({ waitsFor, limit }: FindingFigures['tasks-missing'], cause: Finding | undefined): string {
   const node = cause?.subject.name ?? '';
@@ -181,7 +198,13 @@ function replacementText(node: string, limit: FindingFigures['tasks-missing']['l
 }
 
 /** Docker's message counts the nodes that each filter refused. These sentences add what the task asks for. */
-function refusals({ filters, requirements, unavailable }: FindingFigures['unschedulable']): {
+function refusals({
+  filters,
+  requirements,
+  unavailable,
+  crowded = [],
+  portRival: rival,
+}: FindingFigures['unschedulable']): {
   cause: string;
   remedy: string;
 } {
@@ -190,19 +213,19 @@ function refusals({ filters, requirements, unavailable }: FindingFigures['unsche
   const [constraints, resources] = [asked('constraint'), asked('memory', 'cpus')];
   const named = (is: string): string[] => unavailable.filter((node) => node.is === is).map(({ node }) => node);
   const [drained, paused, down] = [listOf(named('drain')), listOf(named('pause')), listOf(named('down'))];
+  const hasCandidate = unavailable.length + crowded.length > 0;
+  const nodes = listOf(crowded);
   const remedies: Record<SchedulerFilter, string> = {
-    ready:
-      unavailable.length > 0
-        ? t`Bring such a node back, or activate it with docker node update --availability active.`
-        : '',
+    ready: hasCandidate ? t`Bring such a node back, or activate it with docker node update --availability active.` : '',
     resources: t`Reserve less, or add a node with more room.`,
     plugins: t`Install the plugin on a node, or use another driver.`,
-    constraints:
-      unavailable.length > 0
-        ? ''
-        : t`Give a node what the constraint asks for, such as a label with docker node update --label-add, or change the constraint.`,
+    constraints: hasCandidate
+      ? ''
+      : t`Give a node what the constraint asks for, such as a label with docker node update --label-add, or change the constraint.`,
     platform: t`Use an image or tag for their platform, or add a node that matches the image.`,
-    'host-ports': t`A host-mode port allows one task per node. Run fewer replicas, or publish the port through the routing mesh.`,
+    'host-ports': rival
+      ? t`A host-mode port allows one task per node, and ${rival} publishes the same port. Give one of the two services another port.`
+      : t`A host-mode port allows one task per node. Run fewer replicas, or publish the port through the routing mesh.`,
     'max-replicas': t`Raise --replicas-max-per-node, run fewer replicas, or add a node.`,
     volumes: t`Make the volume available on a node.`,
   };
@@ -211,6 +234,11 @@ function refusals({ filters, requirements, unavailable }: FindingFigures['unsche
       drained && t`Suitable but drained: ${drained}.`,
       paused && t`Suitable but paused: ${paused}.`,
       down && t`Suitable but Down: ${down}.`,
+      nodes &&
+        plural(crowded.length, {
+          one: `No constraint rules out ${nodes}, but it is not available.`,
+          other: `No constraint rules out ${nodes}, but they are not available.`,
+        }),
       filters.includes('constraints') && constraints && t`Required: ${constraints}.`,
       filters.includes('resources') && resources && t`Reserved per task: ${resources}.`,
     ),

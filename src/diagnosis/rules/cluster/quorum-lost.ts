@@ -1,8 +1,9 @@
 /** Fewer than a majority of the managers can reach each other, whether they failed, were cut off or left. */
-import type { MissingManager } from '../../../protocol/finding.ts';
+import type { MissingManager, NodeOutage } from '../../../protocol/finding.ts';
 import { dropsRaft, runningContainers } from '../../../protocol/reachability.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../../history/event-ref.ts';
 import { raftPortClosed } from '../../history/node-history.ts';
+import { lostMembers } from '../../situation/absent-nodes.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { CLUSTER, type Report, type Rule } from '../rule.ts';
 
@@ -75,12 +76,14 @@ function missingManagers(situation: Situation): Missing[] {
   const { snapshot, reach, history, absent } = situation;
   const members =
     snapshot.quorum?.members ??
-    snapshot.machines
-      .filter(({ role }) => role === 'manager')
-      .map(({ name }) => ({ machine: name, raftId: undefined }));
+    [...snapshot.machines.filter(({ role }) => role === 'manager'), ...lostMembers(snapshot, history)].map(
+      ({ name }) => ({ machine: name, raftId: undefined }),
+    );
   return members.flatMap(({ machine: node, raftId }): Missing | [] => {
     if (reach.group.some(({ name, raft }) => name === node && (raftId ?? raft?.raftId) === raft?.raftId)) return [];
-    const out = absent.find(({ name, role, outage }) => name === node && role === 'manager' && outage);
+    // The only manager needs no cable for its quorum.
+    const counts = (outage: NodeOutage | null): boolean => outage !== null && (outage !== 'cable' || reach.total > 1);
+    const out = absent.find(({ name, role, outage }) => name === node && role === 'manager' && counts(outage));
     const machine = situation.machineNamed(node);
     const record = history.nodes.machines.get(node);
     const logLost = machine?.role === 'manager' && !machine.raft ? record?.logLost : null;

@@ -1,4 +1,4 @@
-/** Links between hosts are cut, or the only manager is disconnected from all other nodes. */
+/** Links between hosts are cut, or the only manager is disconnected from all other nodes and the clients. */
 import { earliest } from '../../history/event-ref.ts';
 import { disconnectedManager } from '../../situation/absent-nodes.ts';
 import type { Situation } from '../../situation/situation.ts';
@@ -18,8 +18,8 @@ function disconnection({ snapshot, reach, history }: Situation): Report<'partiti
   const cutOff = manager
     ? snapshot.nodes.map(({ machine }) => machine).filter((name) => name && name !== manager.name)
     : [];
-  const [first] = cutOff;
-  if (!manager || !first) return [];
+  if (!manager) return [];
+  const [first = manager.name] = cutOff;
   const since = history.nodes.machines.get(manager.name)?.conditions.cable;
   const link: [string, string] = [manager.name, first];
   const figures = { cutOff, link, pairs: cutOff.length, disconnected: manager.name };

@@ -106,7 +106,7 @@ function causeOf(
     case 'no-reply':
     case 'server-silent': {
       const links = found.get(CLUSTER.id, 'link-degraded');
-      if (links?.severity === 'problem') return found.get(service?.id, 'task-paused') ?? links;
+      if (links) return found.get(service?.id, 'task-paused') ?? links;
     }
   }
   const booted = drop === 'network not here' && situation.returned.find((one) => isWithoutNetworks(one, situation));

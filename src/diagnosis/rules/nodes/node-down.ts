@@ -20,12 +20,9 @@ export const nodeDown: Rule<'node-down'> = {
       const isVoting = !outage && node.manager?.reachability === 'reachable';
       const since = latest([down, givenUp]);
       const causes = [otherLeader ? several : null, ...causesOf(absent, found, situation)];
-      const { lastRepair } = situation.history;
-      const isRepaired =
-        !outage &&
-        !causes.some(Boolean) &&
-        isAfter(lastRepair, since) &&
-        situation.now - (lastRepair?.at ?? 0) < REJOINS_WITHIN;
+      const repair = latest([situation.history.lastRepair, situation.history.nodes.machines.get(name)?.repaired]);
+      const isRecent = repair !== null && isAfter(repair, since) && situation.now - repair.at < 2 * REJOINS_WITHIN;
+      const isRepaired = isRecent && !outage && !causes.some(Boolean);
       return {
         severity: 'problem',
         subject: nodeSubject(id, name),

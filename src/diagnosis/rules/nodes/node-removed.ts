@@ -1,4 +1,5 @@
 /** A running host believes that it is in the swarm, which has removed its node. */
+import { runningContainers } from '../../../protocol/reachability.ts';
 import { latest } from '../../history/event-ref.ts';
 import { machineSubject, type Rule } from '../rule.ts';
 
@@ -16,7 +17,7 @@ export const nodeRemoved: Rule<'node-removed'> = {
         subject: machineSubject(machine),
         since,
         causes: [removed],
-        figures: { isManager: machine.role === 'manager' },
+        figures: { isManager: machine.role === 'manager', stillRunning: runningContainers({ machines: [machine] }) },
       };
     }),
 };

@@ -1,7 +1,7 @@
-/** A job has tasks left to complete. It is stuck if one of them is on a node that is Down, because nothing replaces that task. */
+/** A job has tasks left to complete. It is stuck once all that are under way are on nodes that are Down, because nothing replaces them. */
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { isJob } from '../../situation/slot-failures.ts';
-import { isWanted } from '../../situation/task-index.ts';
+import { byName } from '../../situation/task-index.ts';
 import { serviceRule } from '../rule.ts';
 import { isAtRest } from './left-slots.ts';
 
@@ -14,11 +14,12 @@ export const jobRunning = serviceRule<'job-running'>('api', (service, situation,
     .filter((task) => situation.runs(task) && !found.get(task.nodeId, 'node-down', 'node-left')).length;
   const since = situation.historyOf(service)?.changed;
   const figures = { completed, running, total };
-  for (const { id, name: node } of situation.absent) {
-    const down = found.get(id, 'node-down');
-    const task = down && situation.tasks.on(id).find((one) => one.serviceId === service.id && isWanted(one));
-    if (task)
-      return { severity: 'problem', since: down.since, figures: { ...figures, awaits: { task: nameOf(task), node } } };
+  const open = [...situation.tasks.completing(service.id), ...situation.tasks.waiting(service.id)].sort(byName);
+  const [task] = open;
+  const down = open.every(({ nodeId }) => found.get(nodeId, 'node-down')) && found.get(task?.nodeId, 'node-down');
+  if (task && down) {
+    const awaits = { task: nameOf(task), node: down.subject.name };
+    return { severity: 'problem', since: down.since, figures: { ...figures, awaits } };
   }
   return { severity: 'progress', since, causes: [since], figures: { ...figures, awaits: null } };
 });

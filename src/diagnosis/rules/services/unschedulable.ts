@@ -2,7 +2,7 @@
 
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { SchedulerFilter } from '../../../protocol/reasons.ts';
-import type { TaskView } from '../../../protocol/snapshot.ts';
+import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { earliest, SECOND } from '../../history/event-ref.ts';
 import { predecessorOf, type TaskRecord } from '../../history/task-record.ts';
@@ -12,6 +12,9 @@ import { serviceRule } from '../rule.ts';
 const STUCK_AFTER = SECOND;
 /** A task may need the port or the resources of the one that it replaces, which has a grace period to stop. */
 const STUCK_BEHIND_ANOTHER_AFTER = 30 * SECOND;
+
+/** These filters may have refused a node only for a task that has stopped since. */
+const OF_ROOM: readonly SchedulerFilter[] = ['resources', 'host-ports', 'max-replicas'];
 
 /** How SwarmKit's filters explain a refusal. A watched swarm reports nothing else. */
 const PHRASES: Record<SchedulerFilter, string> = {
@@ -30,7 +33,11 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
   const [task] = stuck;
   if (!task) return null;
   const unfit = situation.recordOf(task)?.unfit;
-  const unavailable = unavailableNodes(unfit?.detail, situation);
+  const unavailable = unavailableNodes(unfit?.detail, [], situation);
+  const crowded = unavailable.length > 0 ? [] : unavailableNodes(unfit?.detail, OF_ROOM, situation);
+  const filters = (Object.keys(PHRASES) as SchedulerFilter[]).filter((filter) => task.err.includes(PHRASES[filter]));
+  const rival =
+    filters.includes('host-ports') && situation.snapshot.services.find((other) => sharesHostPort(service, other));
   return {
     severity: 'problem',
     // Not every refusal has an event, and the history keeps only the newest tasks of a slot.
@@ -44,12 +51,26 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
       taskId: task.id,
       count: stuck.length,
       error: task.err,
-      filters: (Object.keys(PHRASES) as SchedulerFilter[]).filter((filter) => task.err.includes(PHRASES[filter])),
+      filters,
       requirements: [...(unfit?.detail?.requirements ?? [])],
       unavailable: unavailable.map(({ node, is }) => ({ node, is })),
+      ...(crowded.length > 0 && { crowded: crowded.map(({ node }) => node) }),
+      ...(rival && { portRival: rival.name }),
     },
   };
 });
+
+const sharesHostPort = (own: ServiceView, other: ServiceView): boolean =>
+  other !== own &&
+  other.desired > 0 &&
+  own.ports.some(
+    (port) =>
+      port.mode === 'host' &&
+      other.ports.some(
+        ({ mode, published, protocol }) =>
+          mode === 'host' && published === port.published && protocol === port.protocol,
+      ),
+  );
 
 function isStuck(task: TaskView, situation: Situation): boolean {
   if (task.state !== 'pending' || !task.err) return false;
@@ -65,9 +86,12 @@ type Unavailable = FindingFigures['unschedulable']['unavailable'][number] & { id
 
 function unavailableNodes(
   detail: NonNullable<TaskRecord['unfit']>['detail'] | undefined,
+  ignored: readonly SchedulerFilter[],
   { snapshot }: Situation,
 ): Unavailable[] {
-  const refused = (detail?.refused ?? []).filter(([, filter, , also]) => filter === 'ready' && also.length === 0);
+  const refused = (detail?.refused ?? []).filter(
+    ([, filter, , also]) => filter === 'ready' && also.every(([other]) => ignored.includes(other)),
+  );
   const names = new Set(refused.map(([name]) => name));
   if (names.size === 0) return [];
   return snapshot.nodes.flatMap(({ id, machine: node, state, availability }) => {

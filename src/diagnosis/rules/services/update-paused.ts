@@ -1,5 +1,6 @@
 /** An update or a rollback has stopped at a failed task, and waits for a person. */
 
+import { quietEndOf } from '../../history/task-record.ts';
 import { serviceRule } from '../rule.ts';
 import { similarImage } from '../similar-image.ts';
 
@@ -13,6 +14,11 @@ export const updatePaused = serviceRule<'update-paused'>('api', (service, situat
     severity: 'problem',
     since: update?.stateSet,
     causes: [found.get(service.id, 'task-rejected', 'crash-loop', 'unhealthy', 'not-restarted', 'task-failed')],
-    figures: { isRollback: status.state === 'rollback_paused', error, ...(similar && { similar }) },
+    figures: {
+      isRollback: status.state === 'rollback_paused',
+      error,
+      ...quietEndOf(update?.failure),
+      ...(similar && { similar }),
+    },
   };
 });

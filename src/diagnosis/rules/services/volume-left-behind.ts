@@ -18,7 +18,9 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (
   for (const slot of situation.historyOf(service)?.slots.values() ?? []) {
     const record = slot.at(-1);
     const task = record && situation.tasks.get(record.id);
-    const before = slot.findLast(({ node, running }) => running && node !== record?.node);
+    const ran = slot.filter(({ node, running }) => running && node !== record?.node);
+    const before =
+      ran.findLast(({ node }) => names.some((name) => volumeOn(node, name)?.empty === false)) ?? ran.at(-1);
     if (!record?.node || !task || !isRunning(task) || !before?.node || !before.running) continue;
     const startedAt = before.running.at;
     const faults = situation.history.nodes.machines.get(before.node)?.faults;
@@ -28,6 +30,8 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (
       return own && own.createdAt > startedAt && (old ? isLocal(old) && !old.empty : isWiped && isLocal(own));
     });
     if (!volume) continue;
+    const earlier = ran.flatMap(({ node }) => (node && node !== before.node ? node : []));
+    const also = [...new Set(earlier)].filter((node) => volumeOn(node, volume)?.empty === false);
     const since = slot.slice(slot.indexOf(before) + 1).find(({ running }) => running)?.running;
     return {
       severity: 'note',
@@ -37,6 +41,7 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (
         volume,
         from: before.node,
         to: record.node,
+        ...(also.length > 0 && { also }),
         ...(!volumeOn(before.node, volume) && { isLost: true }),
         ...(service.isConstrained && { isConstrained: true }),
       },

@@ -5,6 +5,7 @@ import { wordsOf } from '../../../content/words/findings/finding-words.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 
 const docker = (command, node = 1) => `node${node}: docker ${command}`;
+const WEB = [docker('service create -d --name web --replicas 3 -p 80:80 nginx'), 'clients 2', 'wait 10'];
 const reboot = (node, off = 40) => [`!power-off ${node}`, `wait ${off}`, `!power-on ${node}`];
 
 /** `says` is on the page at the end. `never` is in no caption on the way, and not in the list at the end. */
@@ -166,12 +167,12 @@ const CASES = [
     never: /keep serving/,
   },
   {
-    name: 'a node fails during a global job and returns',
+    name: 'a node fails during a global job',
     moves: [
-      docker('service create -d --name scan --mode global-job alpine sleep 20'),
+      docker('service create -d --name scan --mode global-job alpine sleep 30'),
       'wait 5',
-      ...reboot('node4', 60),
-      'wait 8',
+      '!power-off node4',
+      'wait 30',
     ],
     says: /4 tasks completed.*did not complete on node4/,
   },
@@ -390,7 +391,7 @@ const CASES = [
     name: `a clock runs at a wrong rate: ${fault}`,
     moves: [`!clock-rate ${fault}`, 'wait 60'],
     says: /^The clock of node\d runs at/,
-    never: /cannot tell why|no tasks to reschedule|does not rebalance/,
+    never: /managers cannot see|no tasks to reschedule|does not rebalance/,
   })),
   {
     name: 'a clock is wrong without harm',
@@ -400,8 +401,8 @@ const CASES = [
   {
     name: 'a firewall opens for a node that is Down',
     moves: ['!port-close node1 2377/tcp', 'wait 90', '!port-open node1 2377/tcp'],
-    says: /node1 is marked Down\. The network has been repaired/,
-    never: /cannot tell why/,
+    says: /node1 is marked Down\. The fault has been repaired/,
+    never: /managers cannot see/,
   },
   {
     name: 'the task of a global service ends on a paused node',
@@ -457,6 +458,177 @@ const CASES = [
     name: 'the tasks of a job run',
     moves: [docker('service create -d --name j --mode replicated-job --replicas 3 alpine sleep 20'), 'wait 10'],
     says: /completed 0 of 3 tasks\. 3 tasks are running/,
+  },
+  {
+    name: 'a mildly slow link makes requests time out',
+    moves: ['!link-quality node2 node4 delayMs=500', 'wait 60'],
+    says: /port 80 fail\. The link between node2 and node4 delays/,
+    never: /cause is unknown/,
+  },
+  {
+    name: 'a worker has rejoined before the only manager fails',
+    start: '1+2',
+    moves: ['!daemon-restart node2', 'wait 20', '!power-off node1', 'wait 5'],
+    says: /node1 is powered off/,
+    never: /has not rejoined/,
+  },
+  {
+    name: 'the only manager is disconnected and its disk fills up',
+    start: '1+0',
+    moves: [
+      ...WEB,
+      '!cable-cut node1',
+      '!disk-full node1',
+      'node1: timeout 5 docker service scale -d web=4; true',
+      'wait 30',
+    ],
+    says: /accepts no changes\. Swarm mode on node1 has stopped with an error/,
+  },
+  {
+    name: 'a swarm of one node is disconnected',
+    start: '1+0',
+    moves: [...WEB, '!cable-cut node1', 'wait 20'],
+    says: /^node1 is disconnected\..*Requests to web have failed/,
+  },
+  {
+    name: 'a new cluster is forced under autolock',
+    start: '2+1',
+    moves: [
+      docker('swarm update --autolock=true'),
+      'wait 15',
+      `${docker('swarm init --force-new-cluster')}; true`,
+      'wait 25',
+    ],
+    says: /^With 1 of 2 managers in contact/,
+  },
+  {
+    name: 'another service holds a host port',
+    start: '1+1',
+    moves: [
+      docker('service create -d --name g --mode global -p mode=host,target=80,published=80 nginx'),
+      'wait 10',
+      docker('service create -d --name web -p mode=host,target=80,published=80 nginx'),
+      'wait 5',
+    ],
+    says: /g publishes the same port/,
+    never: /routing mesh/,
+  },
+  {
+    name: 'a node returns after a global job has finished without it',
+    moves: [
+      docker('service create -d --name j --mode global-job alpine sleep 40'),
+      'wait 5',
+      '!power-off node5',
+      'wait 60',
+      '!power-on node5',
+      'wait 20',
+    ],
+    says: /node5 has rejoined/,
+    never: /is stuck|finished in (?!4\d s)/,
+  },
+  {
+    name: 'a job waits for nothing but a dead node',
+    moves: [
+      docker('service create -d --name j --mode replicated-job --replicas 5 alpine sleep 30'),
+      'wait 5',
+      '!power-off node5',
+      'wait 60',
+    ],
+    says: /stuck at 4 of 5/,
+    never: /stuck at [0-3]/,
+  },
+  {
+    name: 'a manager is reconnected after a long time',
+    moves: ['!cable-cut node1', 'wait 300', '!cable-mend node1', 'wait 125'],
+    says: /node1 is marked Down\. The fault has been repaired/,
+    never: /it was alone/,
+  },
+  {
+    name: 'a failed health check rolls an update back',
+    moves: [
+      docker(
+        'service update -d --update-failure-action rollback --health-cmd false --health-interval 2s --health-retries 1 web',
+      ),
+      'wait 20',
+    ],
+    says: /was rolled back in \d+.s\. A new task failed its health check/,
+  },
+  {
+    name: 'a global service is updated',
+    moves: [
+      docker('service create -d --name g --mode global nginx'),
+      'wait 10',
+      docker('service update -d --force g'),
+      'wait 2',
+    ],
+    says: /Now replacing a task of g/,
+  },
+  ...[['!disk-lost node2 everything', '!power-on node2'], [docker('swarm leave -f', 2)], ['!machine-remove node2']].map(
+    (loss) => ({
+      name: `one of two managers is off, and the other is lost: ${loss[0]}`,
+      start: '2+1',
+      moves: ['!power-off node1', 'wait 20', ...loss, 'wait 30'],
+      says: /Missing: node1 and node2.*Too few managers can return/,
+      never: /quorum of 1|last manager is gone/,
+    }),
+  ),
+  {
+    name: 'a task moves twice',
+    moves: [
+      docker('service create -d --name db --mount src=data,dst=/data redis'),
+      'wait 10',
+      ...[1, 2].flatMap(() => [docker('node update --availability drain {{host:db}}'), 'wait 20']),
+    ],
+    says: /its data stayed on node\d and node\d.*only what was written there/,
+  },
+  {
+    name: 'the only suitable node is paused and was full',
+    start: '1+1',
+    moves: [
+      docker('service create -d --name web --replicas 3 --constraint node.role==worker --reserve-cpu 1 nginx'),
+      'wait 10',
+      docker('node update --availability pause node2'),
+      docker('service update -d --force web'),
+      'wait 60',
+    ],
+    says: /No constraint rules out node2, but it is not available.*activate it/,
+    never: /--label-add/,
+  },
+  {
+    name: "the ingress network's MTU is too large",
+    moves: ['!mtu node4 1000'],
+    says: /While no service publishes a port, remove ingress.*--ingress/,
+  },
+  {
+    name: 'a constraint takes a global service off the workers',
+    moves: [
+      docker('service create -d --name g --mode global nginx'),
+      'wait 10',
+      docker('service update -d --constraint-add node.role==manager g'),
+      'wait 8',
+    ],
+    says: /2 tasks are no longer wanted/,
+    never: /No task had to be replaced/,
+  },
+  {
+    name: 'a removed node keeps a container',
+    moves: ['!daemon-pause node5', 'wait 40', docker('node rm node5'), '!daemon-resume node5', 'wait 60'],
+    says: /node5 was removed from the swarm.*One old container still runs there/,
+  },
+  {
+    name: 'two nodes are powered off together',
+    moves: ['!power-off node4', '!power-off node5'],
+    says: /^node4 and node5 are powered off/,
+  },
+  {
+    name: 'a host name stands for two nodes',
+    moves: [
+      docker('swarm leave', 5),
+      docker('swarm join --token {{worker-token}} node1:2377', 5),
+      'wait 30',
+      `${docker('node rm node5')}; true`,
+    ],
+    says: /^docker node rm failed on node1\. Several nodes are named node5/,
   },
 ];
 

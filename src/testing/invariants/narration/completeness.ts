@@ -20,6 +20,7 @@ const SHORTAGE: readonly FindingCode[] = [
   'unallocated',
   'task-rejected',
   'task-failed',
+  'task-paused',
   'crash-loop',
   'unhealthy',
   'not-restarted',
@@ -57,11 +58,7 @@ function* troublesOf(truth: TrueState): Generator<Trouble> {
   if (!truth.leader && truth.machines.some(({ swarm }) => swarm.state.identity))
     yield { what: 'there is no leader', codes: NO_LEADER, subject: '' };
   if (truth.cutPairs > 0) yield { what: 'links are cut', codes: ['partition'], subject: '' };
-  if (
-    truth.leader &&
-    !truth.leader.hardwareState.cable &&
-    truth.nodes.filter(({ description }) => description).length > 1
-  )
+  if (truth.leader && !truth.leader.hardwareState.cable)
     yield { what: 'the only manager is disconnected', codes: ['partition'], subject: '' };
   for (const { id, status, description } of truth.nodes)
     if (description && (status.state === 'down' || !isServing(truth.machineOf(id), truth)))

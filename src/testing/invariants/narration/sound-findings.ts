@@ -90,6 +90,7 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
       'the managers are counted rightly': quorum !== null && truth.isQuorum(quorum),
       'every manager out of contact is named': quorum !== null && missing.length === quorum.total - quorum.reachable,
       'each has that outage': missing.every(({ node, outage }) => isOutage(node, outage, observation)),
+      'a cable matters only between managers': quorum?.total !== 1 || missing.every(({ outage }) => outage !== 'cable'),
       'those firewalls drop the port': missing.every(
         ({ node, obstacle }) => obstacle !== 'firewall' || truth.isClosed(node, 2377, 'tcp'),
       ),
@@ -100,7 +101,8 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
     };
   },
   'no-manager': (_, { truth }) => ({
-    'no host is a manager': !truth.machines.some(({ name }) => truth.isManager(name)),
+    'no host is a manager':
+      !truth.manager && !truth.machines.some(({ swarm }) => swarm.state.identity?.role === 'manager'),
   }),
   'no-leader': ({ figures: { quorum, containers, staleLeader } }, { truth }) => ({
     'that manager acts as leader': !staleLeader || raftOf(truth.machine(staleLeader))?.role === 'leader',
@@ -150,7 +152,8 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
         !hasRejoined || (!holder && Boolean(truth.node(truth.machine(name)?.swarm.state.identity?.nodeId ?? ''))),
     };
   },
-  'node-removed': ({ subject: { id } }, { truth }) => ({
+  'node-removed': ({ subject: { id }, figures }, { truth }) => ({
+    'that many containers run on it': figures.stillRunning === truth.containers([truth.machineOf(id)]).length,
     'the swarm has no such node': !truth.node(id),
     'its host still is that node': truth.machineOf(id) !== undefined,
   }),
@@ -349,6 +352,16 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
   }),
   'job-running': ({ subject, figures }, observation) => ({
     ...jobClaims(subject.name, figures, observation),
+    'it is stuck only if no task can end':
+      !figures.awaits ||
+      observation.truth
+        .tasksOf(observation.truth.service(subject.id))
+        .every(
+          (task) =>
+            !isWanted(task) ||
+            task.status.state > TaskState.running ||
+            observation.truth.node(task.nodeId)?.status.state === 'down',
+        ),
     'tasks are left': figures.completed < figures.total,
   }),
   'volume-left-behind': ({ figures: { task, volume, from, to, isLost = false } }, { truth }) => ({

@@ -60,6 +60,8 @@ const EVIDENCE: Partial<Record<StoryStep, Evidence>> = {
   'quorum-lost': hasNoQuorum,
   'no-leader': (_, { truth }) => !truth.leader,
   'changes-refused': hasNoQuorum,
+  'still-serving': (_, { truth }) => truth.containers().length > 0,
+  'nothing-runs': (_, { truth }) => truth.containers().length === 0,
   'task-fails': ({ trigger }, { trace }) => ['container.exited', 'task.state'].includes(trace.get(trigger)?.kind ?? ''),
   'new-task': reached('running'),
   created: ({ startedAt }, { trace }) => trace.has(startedAt, 'task.created'),

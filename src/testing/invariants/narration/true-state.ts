@@ -73,10 +73,18 @@ export class TrueState {
     return reachable === this.inContact && (!this.manager || (total === this.members.length && needed === this.needed));
   }
 
-  /** Returns true for a member of the Raft group, or while no manager runs, for a host with a manager's certificate. */
+  /** Returns true for a member of the Raft group, or while no manager runs, for a host that has or had a manager's certificate. */
   isManager(host: string): boolean {
     if (this.manager) return this.members.some((member) => member.host === host);
-    return this.machine(host)?.swarm.state.identity?.role === 'manager';
+    const hasManaged = this.trace.has(0, 'manager.started', ({ machine }) => machine === host);
+    const role = this.machine(host)?.swarm.state.identity?.role;
+    return role === 'manager' || (hasManaged && this.hasDeparted(host));
+  }
+
+  private hasDeparted(host: string): boolean {
+    const isOwn = ({ machine }: { machine?: string }): boolean => machine === host;
+    const kinds = ['swarm.leave', 'disk.lost', 'disk.swarm-deleted'] as const;
+    return !this.machine(host) || kinds.some((kind) => this.trace.has(0, kind, isOwn));
   }
 
   // ---- machines

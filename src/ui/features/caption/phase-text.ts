@@ -2,8 +2,8 @@
 
 import { plural, t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
-import { errorText } from '../../../content/words/docker-terms.ts';
 import { lockedText, outageText } from '../../../content/words/findings/outage-text.ts';
+import { newTaskFailure } from '../../../content/words/findings/service-words.ts';
 import { exitText } from '../../../content/words/findings/task-words.ts';
 import { type CaptionText, duration, listOf, say } from '../../../content/words/wording.ts';
 import type { SpecChanges } from '../../../protocol/event-payloads.ts';
@@ -31,7 +31,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       const { node, term } = by;
       return say(
         t`${node} has unseated the leader, ${leader}.`,
-        t`It raised its term to ${term} while it was alone, and a leader steps down when it sees a higher term.`,
+        t`It raised its term to ${term} while it was out of contact, and a leader steps down when it sees a higher term.`,
       );
     }
     case 'leader-stopped': {
@@ -199,12 +199,12 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
     case 'healed': {
       const nodes = listOf(phase.nodes);
       const lead = t`The links to ${nodes} are restored.`;
-      const retry = t`Connections that kept failing are retried only after a pause.`;
+      const retry = t`Connections that kept failing are retried only after a pause, which grows with the outage.`;
       if (!phase.ahead) return say(lead, retry);
       const { node, term, leaderTerm } = phase.ahead;
       return say(
         lead,
-        t`While it was alone, ${node} kept starting elections. Its term is now ${term}, and the leader’s is ${leaderTerm}.`,
+        t`Out of contact, ${node} keeps starting elections. Its term is now ${term}, and the leader’s is ${leaderTerm}.`,
         retry,
       );
     }
@@ -236,7 +236,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       );
     }
     case 'verifying': {
-      const tasks = taskList(phase.tasks);
+      const tasks = taskList(phase.tasks, true);
       return say(
         plural(phase.tasks.length, { one: `${tasks} has started.`, other: `${tasks} have started.` }),
         t`The next seconds show whether the program stays up.`,
@@ -295,7 +295,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       return say(
         t`Updating ${service}: ${done} of ${total} done.`,
         settingsText(phase.changes),
-        failureText(phase.error),
+        newTaskFailure(phase),
         tasks ? t`Now replacing ${tasks}.` : phase.isDelayed ? t`The next slot follows after the update delay.` : '',
       );
     }
@@ -307,21 +307,29 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       );
     }
     case 'rolling-back': {
-      const { service, error, done } = phase;
+      const { service, done } = phase;
       // A rollback replaces only the tasks that the update had reached, so it has no total.
       return say(
         t`${service} is rolling back to its previous version.`,
-        error ? failureText(error) : t`Tasks replaced so far: ${done}.`,
+        newTaskFailure(phase) || t`Tasks replaced so far: ${done}.`,
       );
     }
   }
 }
 
-/** The tasks of a global service have no numbers, so they are counted. */
-function taskList(tasks: readonly string[]): string {
+/** The tasks of a global service have no numbers, so they are counted. `isFirst`: the list begins its sentence. */
+function taskList(tasks: readonly string[], isFirst = false): string {
   const counts = new Map<string, number>();
   for (const task of tasks) counts.set(task, (counts.get(task) ?? 0) + 1);
-  return listOf([...counts].map(([service, count]) => (count === 1 ? service : t`${count} tasks of ${service}`)));
+  return listOf(
+    [...counts].map(([service, count]) =>
+      count > 1
+        ? t`${count} tasks of ${service}`
+        : service.includes('.') || isFirst
+          ? service
+          : t`a task of ${service}`,
+    ),
+  );
 }
 
 function startText(isDelayed: boolean, skips: boolean): string {
@@ -345,16 +353,15 @@ export function settingsText(changes: SpecChanges): string {
   return summary && t`Changes: ${summary}.`;
 }
 
-export function failureText(message: string): string {
-  const error = errorText(message);
-  return error && t`A new task failed: ${error}.`;
-}
-
 function describeFailure({ nodes, outage, isAlike, role, quorum, leader, isDoubtful }: Phase<'failed'>): CaptionText {
   const { reachable, total, needed } = quorum;
   const names = listOf(nodes);
   const hasLeft = outage === 'left' && isAlike;
-  const several = hasLeft ? t`${names} have left the swarm.` : t`${names} are cut off or down.`;
+  const several = hasLeft
+    ? t`${names} have left the swarm.`
+    : outage === 'power' && isAlike
+      ? t`${names} are powered off.`
+      : t`${names} are cut off or down.`;
   const lead = nodes.length === 1 || (isAlike && outage === 'partition') ? outageText(names, outage) : several;
   if (reachable < needed) return say(lead, t`The swarm has no quorum, so nobody reacts.`);
   if (role === 'leader' && nodes.length > 1)

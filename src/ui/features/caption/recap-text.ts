@@ -3,10 +3,11 @@
 import { plural, t } from '@lingui/core/macro';
 import { stillRunningText } from '../../../content/words/findings/node-words.ts';
 import { lockedText } from '../../../content/words/findings/outage-text.ts';
+import { newTaskFailure } from '../../../content/words/findings/service-words.ts';
 import { type CaptionText, duration, listOf, say } from '../../../content/words/wording.ts';
 import type { Election, ReturnedNode, StoryOutcome, StoryRecap } from '../../../protocol/story.ts';
 import { changePhrases } from '../../narration/change-summary.ts';
-import { describeAvailability, describeRejoined, failureText, settingsText } from './phase-text.ts';
+import { describeAvailability, describeRejoined, settingsText } from './phase-text.ts';
 import { describePlacements } from './placement-text.ts';
 
 type Outcome<Name extends StoryOutcome['is']> = Extract<StoryOutcome, { is: Name }>;
@@ -52,11 +53,15 @@ function describeOutcome(outcome: StoryOutcome, time: string): string[] {
       ];
     }
     case 'changed': {
-      const { service } = outcome;
+      const { service, stopped = 0, added = 0 } = outcome;
       const summary = changePhrases(outcome.changes).join(', ');
       return [
         summary ? t`${service} changed: ${summary}.` : t`The update of ${service} is stored.`,
-        t`No task had to be replaced.`,
+        stopped > 0
+          ? plural(stopped, { one: '# task is no longer wanted.', other: '# tasks are no longer wanted.' })
+          : '',
+        added > 0 ? addedText(added) : '',
+        stopped + added === 0 ? t`No task had to be replaced.` : '',
       ];
     }
     case 'nodes':
@@ -190,7 +195,7 @@ function describeService({ services: changes, started, nodes }: Outcome<'service
 function describeUpdate(outcome: Outcome<'update'>, time: string): string[] {
   const { service, image, keepsImage, changes, result, done, added = 0, total, error } = outcome;
   const replaced = done - added;
-  const cause = failureText(error);
+  const cause = newTaskFailure(outcome);
   switch (result) {
     case 'completed':
       return [
@@ -201,13 +206,13 @@ function describeUpdate(outcome: Outcome<'update'>, time: string): string[] {
               one: `# task was replaced and now runs ${image}.`,
               other: `# tasks were replaced and now run ${image}.`,
             }),
-        added > 0 ? plural(added, { one: '# task was added.', other: '# tasks were added.' }) : '',
+        added > 0 ? addedText(added) : '',
         settingsText(changes),
       ];
     case 'rolled-back': {
       if (!keepsImage) return [t`${service} was rolled back to ${image} in ${time}.`, cause];
       // After a failure, the changes are those of the update that was undone.
-      const summary = error ? '' : changePhrases(changes).join(', ');
+      const summary = cause ? '' : changePhrases(changes).join(', ');
       return [t`${service} was rolled back in ${time}.`, cause, summary && t`Changes: ${summary}.`];
     }
     case 'paused':
@@ -216,6 +221,8 @@ function describeUpdate(outcome: Outcome<'update'>, time: string): string[] {
       return [t`The update of ${service} is stuck at ${done} of ${total}.`, t`Scheduler: ${error}.`];
   }
 }
+
+const addedText = (added: number): string => plural(added, { one: '# task was added.', other: '# tasks were added.' });
 
 function describeRequests(requests: StoryRecap['requests']): string {
   if (!requests) return '';

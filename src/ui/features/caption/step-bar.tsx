@@ -17,6 +17,7 @@ function labelOf(step: StoryStep, nodes: readonly string[]): string {
     'no-leader': t`No leader`,
     'changes-refused': t`Changes refused`,
     'still-serving': t`Containers keep running`,
+    'nothing-runs': t`Nothing runs`,
     returns: t`Node returns`,
     rejoins: t`Rejoins the swarm`,
     'no-rebalance': t`Nothing is rebalanced`,
