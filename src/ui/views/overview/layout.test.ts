@@ -7,7 +7,7 @@ import { type Box, overlaps } from './geometry.ts';
 import { type Layout, layoutOverview } from './layout.ts';
 import { nameBoxes } from './network-names.ts';
 import { portWidthOf } from './ports.ts';
-import { wireOf } from './routes.ts';
+import { CROSS_RADIUS, crossOn, raftRoute, wireOf } from './routes.ts';
 
 const voting = [
   { name: 'vote_vote', replicas: 2, networks: ['vote_frontend', 'ingress'] },
@@ -56,6 +56,18 @@ describe('the layout of the Overview', () => {
     expect(layout.rows.length).toBeGreaterThan(1);
     expect(layout.density).toMatchObject({ task: 'tile', killButton: 44, powerButton: 44 });
     expectSound(layout);
+  });
+
+  it.each([189, 239, 290, 350, 600])('keeps the cross of a broken Raft link below the title at %i px', (height) => {
+    for (const snapshot of Object.values(clusters))
+      for (const width of [390, 1138]) {
+        const layout = layoutOf(snapshot, { width, height });
+        if (!layout) continue;
+        for (const to of ['node2', 'node3']) {
+          const { y } = crossOn(layout, raftRoute(layout, 'node1', to)!);
+          expect(y - CROSS_RADIUS).toBeGreaterThan(layout.rows[0]!.band!.y + layout.density.label * 1.25 + 1);
+        }
+      }
   });
 
   it.each([

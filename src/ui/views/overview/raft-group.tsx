@@ -1,9 +1,9 @@
 /** The Raft group: a band behind the managers with its state in words, and an arc between the managers that talk to each other. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { lengthOf, pathOf, pointAlong } from './geometry.ts';
+import { pathOf } from './geometry.ts';
 import type { Layout } from './layout.ts';
-import { raftRoute } from './routes.ts';
+import { CROSS_RADIUS, crossOn, raftRoute } from './routes.ts';
 import { Term } from './term.tsx';
 
 const legendSymbols = {
@@ -71,7 +71,8 @@ export function RaftArcs({ layout }: { layout: Layout }): JSX.Element {
       {layout.model.raft?.links.map(({ from, to, broken }) => {
         const line = raftRoute(layout, from, to);
         if (!line) return null;
-        const { x, y } = pointAlong(line, lengthOf(line) / 2);
+        const { x, y } = crossOn(layout, line);
+        const [radius, size] = [CROSS_RADIUS, 2 * CROSS_RADIUS];
         return (
           <g
             key={`${from} ${to}`}
@@ -85,7 +86,13 @@ export function RaftArcs({ layout }: { layout: Layout }): JSX.Element {
               strokeDasharray={broken ? '4 4' : undefined}
               opacity={0.6}
             />
-            {broken && <path d={`M${x - 4} ${y - 4}l8 8m0 -8l-8 8`} strokeWidth={2} strokeLinecap="round" />}
+            {broken && (
+              <path
+                d={`M${x - radius} ${y - radius}l${size} ${size}m0 -${size}l-${size} ${size}`}
+                strokeWidth={2}
+                strokeLinecap="round"
+              />
+            )}
           </g>
         );
       })}

@@ -2,10 +2,11 @@
 import type { RequestView } from '../../../protocol/network-view.ts';
 import { type PlacedTile, WIRE_PITCH } from './card-layout.ts';
 import { sharesWires } from './density.ts';
-import { type Box, lengthOf, type Point, type Polyline } from './geometry.ts';
+import { type Box, lengthOf, type Point, type Polyline, pointAlong } from './geometry.ts';
 import { type Card, CLIENT_TRUNK, type Layout } from './layout.ts';
 
 const ARC_SEGMENTS = 28;
+const TITLE_LINE_HEIGHT = 1.25;
 
 /** Returns the wire from a tile to a network's line, or null if its container is not on that network. */
 export function wireOf(layout: Layout, card: Card, { tile, box }: PlacedTile, network: string): Polyline | null {
@@ -63,6 +64,18 @@ export function raftRoute(layout: Layout, from: string, to: string): Polyline | 
     const share = index / ARC_SEGMENTS;
     return { x: start.x + (end.x - start.x) * share, y: start.y - 4 * rise * share * (1 - share) };
   });
+}
+
+export const CROSS_RADIUS = 4;
+
+/** Returns the place for the cross of a broken Raft link: its middle, or the next point that is clear of the band's title. */
+export function crossOn({ rows, density }: Layout, line: Polyline): Point {
+  const titleTop = (rows[0]?.band?.y ?? 0) + (density.isPinned ? 1 : 4);
+  const clearFrom = titleTop + density.label * TITLE_LINE_HEIGHT + 2 + CROSS_RADIUS;
+  const length = lengthOf(line);
+  let travelled = length / 2;
+  while (travelled < length && pointAlong(line, travelled).y < clearFrom) travelled++;
+  return pointAlong(line, travelled);
 }
 
 /** Returns the way from the Clients box to the point below a node's port. */
