@@ -416,3 +416,20 @@ for (const colorScheme of ['light', 'dark'] as const) {
     });
   });
 }
+
+for (const size of [{ width: 1366, height: 650 }, phoneSize])
+  test(`a node that is cut off is drawn off the mesh, with its old container, at ${size.width} px @long`, async ({
+    swarm,
+  }) => {
+    const { page } = swarm;
+    await swarm.open();
+    const network = await Network.open(swarm);
+    await page.setViewportSize(size);
+    await expect(page.getByTestId('overlay-gap')).toHaveCount(0);
+    for (const manager of ['node1', 'node2', 'node3'])
+      await page.evaluate((to) => window.swarmscope.fault('link-cut', 'node4', to), manager);
+    await swarm.advance(60);
+    await expect(network.view.getByRole('button', { name: 'node4 Cut off · Down' })).toBeVisible();
+    await expect(network.view.getByRole('button', { name: /^web\.\d old container$/ })).toHaveCount(1);
+    await expect(page.getByTestId('overlay-gap')).toHaveCount(1);
+  });

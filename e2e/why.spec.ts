@@ -146,7 +146,7 @@ test("a manager's log is behind, a vote was refused, and there is no leader @lon
   await swarm.advance(25);
   await swarm.more('Quorum and swarm settings');
   await ask(swarm, /^Why is there no leader\?$/);
-  await expect(inspector).toContainText('Reachable managers: 1 of 3. A quorum is 2, so no candidate can win.');
+  await expect(inspector).toContainText('Managers in contact: 1 of 3, and changes need 2.');
   await expect(chain(swarm)).toContainText('You powered off node1');
   await expect(chain(swarm)).toContainText('You powered off node2');
 });
@@ -211,3 +211,12 @@ for (const size of [{ width: 1280, height: 600 }, phoneSize])
       expect(violations.map(({ id }) => id)).toEqual([]);
     }
   });
+
+test('the quorum keeps its findings while no manager runs @long', async ({ swarm }) => {
+  await swarm.open();
+  await swarm.more('Quorum and swarm settings');
+  for (const manager of ['node1', 'node2', 'node3']) await fault(swarm, 'power-off', manager);
+  await swarm.advance(5);
+  await expect(swarm.inspector).toContainText('No manager is running.');
+  await expect(swarm.inspector.getByRole('list', { name: 'Findings' })).toContainText('The swarm has no quorum');
+});

@@ -9,7 +9,7 @@ import { serviceStatus } from '../../../ui/state/service-status.ts';
 import { workloadsOf } from '../../../ui/views/application/workloads.ts';
 import { layoutScene } from '../../../ui/views/canvas/map/scene/layout.ts';
 import { taskSentence } from '../../../ui/views/canvas/map/scene/task-look.ts';
-import { nodeProblem } from '../../../ui/views/network/names.ts';
+import { nodeProblems } from '../../../ui/views/network/node-problems.ts';
 import { routeModel } from '../../../ui/views/network/route-model.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 import { taskOf, withNode } from '../../fixtures/ui/snapshots.ts';
@@ -170,7 +170,7 @@ describe('a node that left', () => {
     const snapshot = await play([leave], 0.1);
     expect(cardText(snapshot, 'node4')).toEqual(['Left the swarm', 'Still listed as Ready']);
     expect(mapOf(snapshot).byName.get('node4')!.info.sentence).toContain('left the swarm');
-    expect(nodeProblem(snapshot, machineNamed(snapshot, 'node4')!)).toBe('Left the swarm');
+    expect(nodeProblems(snapshot, machineNamed(snapshot, 'node4')!)).toEqual(['Left the swarm']);
     expect(nodeSummary(snapshot, 'node4').status).toBe('Left the swarm · Worker · Still listed as Ready');
     expect(cardText(await play([leave], 8), 'node4')).toEqual(['Left the swarm', 'down']);
     expect(cardText(await play([leave], 70), 'node4')).toEqual(['Left the swarm', 'Marked Down']);

@@ -254,7 +254,9 @@ describe('why', () => {
     world.advance(world.now + 30 * SECOND);
     expect(await why(world, 'machine:node3', /behind/)).toContain('You partitioned node3 and node5 from the rest.');
     world.fault({ kind: 'links-mend', machines: ['node3', 'node5'] });
-    expect(faultBehind([...world.events()], ['node5'], Number.POSITIVE_INFINITY)).toBeUndefined();
+    expect(
+      faultBehind([...world.events()], ['node5'], { id: Number.POSITIVE_INFINITY, at: world.now }),
+    ).toBeUndefined();
   });
 
   test('there is no leader', async () => {
@@ -270,9 +272,7 @@ describe('why', () => {
     expect(told.find((line) => line.startsWith('node3 is a candidate'))).toMatch(
       /Its election timeout expired after [\d.]+ s/,
     );
-    expect(told).toContain('Reachable managers: 1 of 3.');
-    expect(told).toContain('A quorum is 2, so no candidate can win.');
-    expect(told.at(-1)).toMatch(/^There has been no leader since 0:\d+\.\d\. Containers keep running\.$/);
+    expect(findingCodes(world, 'machine:node3')).toEqual(['quorum-lost']);
     expect(await why(world, 'machine:node3')).toEqual(told);
   });
 

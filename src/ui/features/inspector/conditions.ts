@@ -6,12 +6,14 @@ import type { EventId, EventOf, TraceEvent } from '../../../protocol/events.ts';
 import type { Fault, FaultKind } from '../../../protocol/faults.ts';
 import type { DropDetail } from '../../../protocol/hop-rules.ts';
 import { objectId } from '../../narration/event-subjects.ts';
+import { eventWithId } from '../../state/event-log.ts';
 
 type Events = readonly TraceEvent[];
 
-/** The faults that impair a node, each with the inputs that end it. */
+/** The faults that can keep a node from being heard, each with the inputs that end it. */
 const endedBy: Partial<Record<FaultKind, readonly FaultKind[]>> = {
   'power-off': ['power-on'],
+  'machine-remove': ['machine-create'],
   'daemon-stop': ['daemon-start', 'daemon-restart', 'power-on'],
   'daemon-restart': [],
   'daemon-pause': ['daemon-resume', 'power-on'],
@@ -21,52 +23,104 @@ const endedBy: Partial<Record<FaultKind, readonly FaultKind[]>> = {
   'link-quality': ['links-mend'],
   partition: ['links-mend'],
   'port-close': ['port-open'],
+  'clock-rate': ['clock-mend'],
   'disk-slow': ['disk-mend'],
   'disk-full': ['disk-mend'],
   'disk-lost': [],
 };
+
+/** A fault that no input ends is over after this long. */
+const PASSES_WITHIN = 60_000_000;
+const MANAGER_PORT = 2377;
+
+type FaultTest = (fault: Fault) => boolean;
+
+const hindersRaft: FaultTest = (fault) => fault.kind !== 'port-close' || fault.port === MANAGER_PORT;
+
+/** An agent needs neither its disk nor a port of its own. */
+const silencesAgent: FaultTest = ({ kind }) => kind !== 'port-close' && kind !== 'disk-slow' && kind !== 'disk-full';
+
+const faultsOfDrop: Partial<Record<DropDetail['code'], readonly FaultKind[]>> = {
+  disconnected: ['cable-cut'],
+  'powered-off': ['power-off', 'machine-remove', 'disk-lost'],
+  'link-cut': ['link-cut', 'partition'],
+  'link-congested': ['link-clog'],
+  'packet-loss': ['link-quality'],
+  'daemon-down': ['daemon-stop', 'daemon-restart', 'daemon-pause', 'power-off'],
+  firewall: ['port-close'],
+};
+
+/** Accepts the faults that can drop a packet for this reason. */
+const dropsFor =
+  (detail: DropDetail | undefined): FaultTest =>
+  (fault) =>
+    detail?.code === 'port-closed'
+      ? fault.kind === 'port-close' && fault.port === detail.port && fault.protocol === detail.protocol
+      : ((detail && faultsOfDrop[detail.code]?.includes(fault.kind)) ?? silencesAgent(fault));
 
 const hostsOf = (fault: Fault): readonly string[] =>
   'machines' in fault ? fault.machines : 'from' in fault ? [fault.from, fault.to] : [fault.machine];
 
 /** With two nodes given, a link fault counts only if it lies between them. */
 function affects(fault: Fault, nodes: readonly string[]): boolean {
-  if ('from' in fault) return nodes.includes(fault.from) && (nodes.length < 2 || nodes.includes(fault.to));
-  return hostsOf(fault).some((host) => nodes.includes(host));
+  const isNamed = (host: string): boolean => nodes.includes(host);
+  return 'from' in fault && nodes.length > 1 ? hostsOf(fault).every(isNamed) : hostsOf(fault).some(isNamed);
 }
 
 function ends(repair: Fault, fault: Fault): boolean {
   if (!endedBy[fault.kind]?.includes(repair.kind)) return false;
   if (repair.kind === 'links-mend') return hostsOf(fault).some((host) => repair.machines.includes(host));
+  if ('port' in repair && 'port' in fault && (repair.port !== fault.port || repair.protocol !== fault.protocol))
+    return false;
   return hostsOf(repair).join() === hostsOf(fault).join();
 }
 
-/** Returns the newest fault of these nodes that was still in force before the event with id `before`. */
-export function faultBehind(events: Events, nodes: readonly string[], before: EventId): TraceEvent | undefined {
+/** Returns the newest fault of these nodes that `matters` and was still in force before an event. */
+export function faultBehind(
+  events: Events,
+  nodes: readonly string[],
+  before: Pick<TraceEvent, 'id' | 'at'>,
+  matters: FaultTest = hindersRaft,
+): TraceEvent | undefined {
   const later: Fault[] = [];
   return events.findLast((event) => {
-    if (event.id >= before || event.kind !== 'input.fault') return false;
+    if (event.id >= before.id || event.kind !== 'input.fault') return false;
     const fault = event.data;
-    if (endedBy[fault.kind] && affects(fault, nodes) && !later.some((repair) => ends(repair, fault))) return true;
+    const repairs = endedBy[fault.kind];
+    const isOver = repairs?.length ? later.some((repair) => ends(repair, fault)) : before.at - event.at > PASSES_WITHIN;
     later.push(fault);
-    return false;
+    return repairs !== undefined && !isOver && matters(fault) && affects(fault, nodes);
   });
 }
 
+/** Whatever follows from a missed heartbeat also has the fault that silenced the node as a condition. */
 export function conditionsOf(event: TraceEvent, events: Events): TraceEvent[] {
-  return candidates(event, events).filter((one) => one !== undefined);
+  const silence = silenceBehind(event, events);
+  return [...candidates(event, events), ...(silence ? candidates(silence, events) : [])].filter(
+    (one) => one !== undefined,
+  );
+}
+
+/** A replacement runs this many steps after the missed heartbeat, at most. */
+const SILENCE_WITHIN = 24;
+
+function silenceBehind(event: TraceEvent, events: Events): TraceEvent | undefined {
+  let step = eventWithId(events, event.cause);
+  for (let left = SILENCE_WITHIN; step && left > 0; left--, step = eventWithId(events, step.cause))
+    if (step.kind === 'node.silent') return step;
+  return undefined;
 }
 
 function candidates(event: TraceEvent, events: Events): (TraceEvent | undefined)[] {
   const { id, machine = '' } = event;
   switch (event.kind) {
     case 'net.dropped':
-      return [faultBehind(events, [machine, event.data.to], id)];
+      return [faultBehind(events, [machine, event.data.to], event, dropsFor(event.data.reasonCode))];
     case 'raft.vote':
       return refusalConditions(event, events);
     case 'raft.election.started': {
       const { lastLeader } = event.data;
-      return lastLeader ? [faultBehind(events, [lastLeader], id) ?? faultBehind(events, [machine], id)] : [];
+      return lastLeader ? [faultBehind(events, [lastLeader], event) ?? faultBehind(events, [machine], event)] : [];
     }
     case 'node.state':
       // The wait for an Unknown node begins with the new leader's election.
@@ -82,15 +136,16 @@ function candidates(event: TraceEvent, events: Events): (TraceEvent | undefined)
         ),
       ];
     case 'manager.failed':
+      return [faultBehind(events, [objectId(event.objects, 'machine')], event, ({ kind }) => kind.startsWith('disk-'))];
     case 'node.silent':
-      return [faultBehind(events, [objectId(event.objects, 'machine')], id)];
+      return [faultBehind(events, [event.data.hostname], event, silencesAgent)];
     default:
       return [];
   }
 }
 
 /** Finds the vote that went to another candidate, or the entry that the candidate lacks and the fault that made it miss it. */
-function refusalConditions({ id, data }: EventOf<'raft.vote'>, events: Events): (TraceEvent | undefined)[] {
+function refusalConditions({ id, at, data }: EventOf<'raft.vote'>, events: Events): (TraceEvent | undefined)[] {
   const { voter, term, candidate, reasonCode: refusal } = data;
   const before = (matches: (one: TraceEvent) => boolean) => events.findLast((one) => one.id < id && matches(one));
   if (refusal?.code === 'already-voted')
@@ -102,9 +157,13 @@ function refusalConditions({ id, data }: EventOf<'raft.vote'>, events: Events): 
   if (refusal?.code !== 'log-behind') return [];
   return [
     before((one) => one.kind === 'store.commit' && one.data.index === refusal.voter.index),
-    faultBehind(events, [candidate], id) ??
+    faultBehind(events, [candidate], { id, at }) ??
       before(
-        (one) => one.kind === 'input.fault' && endedBy[one.data.kind] !== undefined && affects(one.data, [candidate]),
+        (one) =>
+          one.kind === 'input.fault' &&
+          endedBy[one.data.kind] !== undefined &&
+          hindersRaft(one.data) &&
+          affects(one.data, [candidate]),
       ),
   ];
 }
@@ -113,7 +172,7 @@ const nodesIn = (detail: DropDetail | undefined): string[] =>
   !detail ? [] : 'node' in detail ? [detail.node] : 'from' in detail ? [detail.from, detail.to] : [];
 
 function packetCondition(
-  { id, data: { why, where = '', detailCode } }: EventOf<'packet.failed'>,
+  { id, at, data: { why, where = '', detailCode } }: EventOf<'packet.failed'>,
   events: Events,
 ): TraceEvent | undefined {
   if (detailCode?.code === 'mtu-exceeded')
@@ -129,7 +188,8 @@ function packetCondition(
         one.id < id &&
         (one.kind === 'service.created' || one.kind === 'service.updated' || one.kind === 'service.removed'),
     );
-  return faultBehind(events, nodesIn(detailCode), id) ?? faultBehind(events, where.split(' ', 1), id);
+  const on = (nodes: readonly string[]) => faultBehind(events, nodes, { id, at }, dropsFor(detailCode));
+  return on(nodesIn(detailCode)) ?? on(where.split(' ', 1));
 }
 
 /** Returns the newest event that can have taken a running task away, of one service or of any. */

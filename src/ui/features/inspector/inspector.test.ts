@@ -73,7 +73,15 @@ describe('the event log', () => {
 });
 
 describe('the status line', () => {
-  const host = { power: true, daemon: 'running', cable: true, isLeader: false, nodeId: 'n2', containers: [] };
+  const host = {
+    power: true,
+    daemon: 'running',
+    cable: true,
+    isLeader: false,
+    nodeId: 'n2',
+    containers: [],
+    closedPorts: [],
+  };
   const node = { id: 'n2', role: 'manager', state: 'ready', availability: 'active' };
 
   it.each([

@@ -13,12 +13,14 @@ import { serviceIdentity } from '../../look/identity.ts';
 import { networkColour } from '../../look/network-colour.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useFailureTest } from '../../state/failure-test.ts';
+import { findingsNow } from '../../state/findings.ts';
 import { type InspectorTab, useSidePanel } from '../../state/side-panel.ts';
 import { Details } from './details.tsx';
 import { EventList, LiveEvents } from './event-list.tsx';
+import { FindingList } from './finding-list.tsx';
 import { JsonView } from './json-view.tsx';
 import { RequestInspector } from './request-inspector.tsx';
-import { type Inspected, inspect, jsonRequest, objectsOf } from './subject.ts';
+import { findingsAbout, type Inspected, inspect, jsonRequest, objectsOf } from './subject.ts';
 import { summaryOf } from './summary.ts';
 import { useQuestions } from './use-questions.ts';
 import { useSlowSnapshot } from './use-snapshot.ts';
@@ -43,7 +45,12 @@ function ObjectInspector({ selection }: { selection: ObjectRef }) {
         <ActionButtons reference={selection} className="px-4 pt-2.5" />
       )}
       {inspected.kind === 'gone' ? (
-        <EventList objects={objectsOf(inspected)} />
+        <>
+          <div className="max-h-[60%] flex-none overflow-y-auto px-4 pt-3 empty:hidden">
+            <FindingList own={findingsAbout(inspected, findingsNow())} findings={findingsNow()} />
+          </div>
+          <EventList objects={objectsOf(inspected)} />
+        </>
       ) : (
         <Tabs key={selection} snapshot={snapshot} inspected={inspected} />
       )}

@@ -29,7 +29,11 @@ export function questionsOf(inspected: Inspected, known: Known): Question[] {
     case 'network':
       return [...underlayQuestions(inspected.network, known), ...networkQuestions(inspected.network, known)];
     case 'swarm':
-      return [...noLeader(known), ...leadership(known), ...immutablePuzzle(known.events, known)];
+      return [
+        ...noLeader(known),
+        ...leadership(inspected.quorum.leader, known),
+        ...immutablePuzzle(known.events, known),
+      ];
     case 'event':
       return advised(
         known,

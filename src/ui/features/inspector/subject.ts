@@ -8,7 +8,6 @@ import type {
   ContainerView,
   MachineView,
   NodeView,
-  QuorumView,
   ServiceView,
   Snapshot,
   SwarmNetworkView,
@@ -25,6 +24,7 @@ import {
   splitRef,
   taskWithId,
 } from '../../state/rows.ts';
+import { type WorkingQuorum, workingQuorum } from '../../state/working-quorum.ts';
 
 export type Inspected =
   | { kind: 'machine'; machine: MachineView; node?: NodeView }
@@ -33,7 +33,7 @@ export type Inspected =
   | { kind: 'container'; machine: MachineView; container: ContainerView }
   | { kind: 'network'; network: SwarmNetworkView }
   | { kind: 'event'; event: TraceEvent }
-  | { kind: 'swarm'; quorum: QuorumView; cluster: ClusterView | null }
+  | { kind: 'swarm'; quorum: WorkingQuorum; cluster: ClusterView | null }
   /** The object no longer exists, but its events may. */
   | { kind: 'gone'; ref: ObjectRef };
 
@@ -68,7 +68,7 @@ export function inspect(snapshot: Snapshot, events: readonly TraceEvent[], ref: 
     }
     case 'swarm':
     case 'cluster':
-      return snapshot.quorum ? { kind: 'swarm', quorum: snapshot.quorum, cluster: snapshot.cluster ?? null } : gone;
+      return swarmOf(snapshot) ?? gone;
     case 'event': {
       const event = eventWithId(events, Number(id));
       return event ? { kind, event } : gone;
@@ -78,11 +78,16 @@ export function inspect(snapshot: Snapshot, events: readonly TraceEvent[], ref: 
   }
 }
 
+function swarmOf(snapshot: Snapshot): Inspected | null {
+  const quorum = workingQuorum(snapshot);
+  return quorum && { kind: 'swarm', quorum, cluster: snapshot.cluster ?? null };
+}
+
 /** An Engine API request with the host to send it to, or the reason why no host can answer. */
 export type JsonRequest = { host: string; path: string } | { unavailable: string };
 
 export function jsonRequest(snapshot: Snapshot, inspected: Inspected): JsonRequest {
-  const manager = commandHost(snapshot, snapshot.quorum?.leader ?? null);
+  const manager = commandHost(snapshot, workingQuorum(snapshot)?.leader ?? null);
   const fromManager = (path: string): JsonRequest =>
     manager ? { host: manager, path } : { unavailable: t`No manager is running, so there is no API to ask.` };
   const fromHost = ({ name: node, power }: MachineView, path: string): JsonRequest =>
@@ -105,11 +110,19 @@ export function jsonRequest(snapshot: Snapshot, inspected: Inspected): JsonReque
   }
 }
 
-/** Returns the findings whose "Why?" leads to this object. The quorum's page has all that concern the whole cluster. */
+/** Returns the findings whose "Why?" leads to this object, and for a node those that involve it. The quorum's page has all that concern the whole cluster. */
 export function findingsAbout(inspected: Inspected, findings: readonly Finding[]): Finding[] {
   if (inspected.kind === 'swarm') return findings.filter(({ subject }) => subject.kind === 'cluster');
   const refs: ObjectRef[] = inspected.kind === 'event' ? [`event:${inspected.event.id}`] : objectsOf(inspected);
-  return findings.filter((finding) => refs.includes(subjectOf(finding)));
+  const own = findings.filter((finding) => refs.includes(subjectOf(finding)));
+  return inspected.kind === 'machine' ? [...own, ...findings.filter((one) => involves(one, inspected.machine))] : own;
+}
+
+/** Returns true for a finding about the cluster that a node's own findings would not lead to. */
+function involves({ code, figures }: Finding, { name, raft }: MachineView): boolean {
+  if (code === 'link-degraded') return figures.nodes.includes(name);
+  if (code === 'partition') return figures.pairs === 1 && figures.link.includes(name);
+  return (code === 'quorum-lost' || code === 'no-leader') && raft !== null;
 }
 
 /** Returns the references under which events mention this object. */

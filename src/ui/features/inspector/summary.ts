@@ -1,15 +1,7 @@
 /** The inspector's heading: what kind of object is selected, its name, and its state in one line. */
 import { t } from '@lingui/core/macro';
 import { nodeStateText, shortContainerName, shortId, taskStateText } from '../../../content/words/docker-terms.ts';
-import type {
-  MachineView,
-  NodeView,
-  QuorumView,
-  ServiceView,
-  Snapshot,
-  StaleView,
-  TaskView,
-} from '../../../protocol/snapshot.ts';
+import type { MachineView, NodeView, ServiceView, Snapshot, StaleView, TaskView } from '../../../protocol/snapshot.ts';
 import { namesOf } from '../../narration/event-subjects.ts';
 import { sentenceOf } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
@@ -17,6 +9,7 @@ import { hasLeft, isUnreachable, liveContainer, type StopCause, stopCause } from
 import { machineNamed, nodeWithId, splitRef, taskName } from '../../state/rows.ts';
 import { type TaskCounts, taskCounts } from '../../state/running-count.ts';
 import { missingTasks } from '../../state/service-status.ts';
+import { type WorkingQuorum, workingQuorum } from '../../state/working-quorum.ts';
 import type { Inspected } from './subject.ts';
 
 interface Status {
@@ -35,7 +28,11 @@ const failing = (status: string): Status => ({ status, isFailing: true });
 export function summaryOf(snapshot: Snapshot, inspected: Inspected): Summary {
   switch (inspected.kind) {
     case 'machine':
-      return { type: t`Node`, title: inspected.machine.name, ...nodeStatus(inspected.machine, inspected.node) };
+      return {
+        type: t`Node`,
+        title: inspected.machine.name,
+        ...nodeStatus(inspected.machine, inspected.node, standingOf(snapshot, inspected.machine)),
+      };
     case 'task':
       return {
         type: t`Task`,
@@ -87,6 +84,8 @@ export function summaryOf(snapshot: Snapshot, inspected: Inspected): Summary {
     }
     case 'gone': {
       const { kind, id } = splitRef(inspected.ref);
+      if (kind === 'swarm' && snapshot.machines.some(({ role, known }) => role && known !== 'node'))
+        return { type: t`Swarm`, title: t`Quorum and settings`, ...failing(t`No manager is running.`) };
       const isEvent = kind === 'event';
       return {
         type: isEvent ? t`Event` : t`Not found`,
@@ -97,8 +96,27 @@ export function summaryOf(snapshot: Snapshot, inspected: Inspected): Summary {
   }
 }
 
+/** The facts about a node that its own rows do not hold. */
+interface Standing {
+  /** No manager runs, so the node has no entry to be found. */
+  isUnlisted?: boolean;
+  isCutOff?: boolean;
+  leadership?: 'stale' | 'succeeded';
+}
+
+function standingOf(snapshot: Snapshot, { name }: MachineView): Standing {
+  const quorum = workingQuorum(snapshot);
+  return {
+    isUnlisted: snapshot.nodes.length === 0,
+    isCutOff: snapshot.findings?.some(
+      ({ code, figures }) => code === 'partition' && !figures.disconnected && figures.cutOff.includes(name),
+    ),
+    leadership: quorum?.staleLeader !== name ? undefined : quorum.leader ? 'succeeded' : 'stale',
+  };
+}
+
 /** Lists faults first, then the role, then what the managers report. */
-export function nodeStatus(machine: MachineView, node: NodeView | undefined): Status {
+export function nodeStatus(machine: MachineView, node: NodeView | undefined, standing: Standing = {}): Status {
   const faults = [
     !machine.power && t`Powered off`,
     machine.power && machine.daemon === 'stopped' && t`Daemon stopped`,
@@ -106,18 +124,35 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined): St
     isUnreachable(machine, node) && t`Unreachable`,
     machine.troubles?.paused && t`Daemon frozen`,
     !machine.cable && t`Disconnected`,
+    standing.isCutOff && t`Cut off`,
     machine.swarm === 'locked' && t`Locked`,
     machine.swarm === 'error' && t`Swarm error`,
   ].filter((fault) => typeof fault === 'string');
-  if (!node) return { status: [...faults, t`Not in a swarm`].join(' · '), isFailing: faults.length > 0 };
-  const role =
-    machine.isLeader && !hasLeft(machine, node.id) ? t`Leader` : node.role === 'manager' ? t`Manager` : t`Worker`;
-  const state = faults.length > 0 && node.state === 'ready' ? t`Still listed as Ready` : nodeStateText(node.state);
-  const availability = node.availability === 'active' ? [] : [nodeStateText(node.availability)];
+  // These leave the node's status as it is.
+  const ports = machine.closedPorts.map(({ port, protocol }) => `${port}/${protocol}`).join(', ');
+  const troubles = [
+    machine.power && ports !== '' && t`Blocked: ${ports}`,
+    machine.power && machine.troubles?.diskFull && t`Disk full`,
+    standing.leadership === 'stale' && t`Cannot commit`,
+  ].filter((trouble) => typeof trouble === 'string');
+  const state =
+    node && (faults.length > 0 && node.state === 'ready' ? t`Still listed as Ready` : nodeStateText(node.state));
+  const availability = node && node.availability !== 'active' && nodeStateText(node.availability);
   return {
-    status: [...faults, role, state, ...availability].join(' · '),
-    isFailing: faults.length > 0 || node.state === 'down',
+    status: [...faults, ...troubles, roleText(machine, node, standing), state, availability]
+      .filter(Boolean)
+      .join(' · '),
+    isFailing: faults.length + troubles.length > 0 || node?.state === 'down',
   };
+}
+
+function roleText(machine: MachineView, node: NodeView | undefined, { isUnlisted, leadership }: Standing): string {
+  if (!node && !machine.role)
+    return machine.swarm === 'pending' ? t`Joining` : machine.swarm === 'locked' ? t`Manager` : t`Not in a swarm`;
+  if (!node && !isUnlisted) return t`Not in this swarm`;
+  if (leadership === 'succeeded') return t`Old leader`;
+  if (node && machine.isLeader && !hasLeft(machine, node.id)) return t`Leader`;
+  return (node ?? machine).role === 'manager' ? t`Manager` : t`Worker`;
 }
 
 const stillListed: Record<StopCause, (node: string) => string> = {
@@ -140,6 +175,8 @@ export function taskStatus(task: TaskView, host: MachineView | undefined, assign
       return failing(t`Its container on ${node} is paused, but the managers still list this task as Running.`);
     if (isUnreachable(host, assigned) || (host?.known === 'node' && assigned?.state === 'down'))
       return failing(t`Last reported as Running. The leader has no contact with ${node}.`);
+    if (assigned?.state === 'down' && liveContainer(task, host))
+      return failing(t`Its container still runs on ${node}, which the managers have marked Down.`);
   }
   const isFailing = task.state === 'failed' || task.state === 'rejected' || task.err !== '';
   if (task.state !== task.desiredState)
@@ -170,9 +207,10 @@ function serviceStatus(service: ServiceView, counts: TaskCounts): Status {
 const staleStatus = ({ cause }: StaleView): Status =>
   failing(cause === 'lost-quorum' ? t`No quorum. The swarm accepts no changes.` : t`The current state is unknown.`);
 
-function quorumStatus({ members, needed, leader }: QuorumView): Status {
+function quorumStatus({ members, needed, leader, staleLeader }: WorkingQuorum): Status {
   if (members.filter(({ reachable }) => reachable).length < needed)
     return failing(t`No quorum. The swarm accepts no changes.`);
+  if (!leader && staleLeader) return failing(t`No working leader. The swarm accepts no changes until it has one.`);
   return leader
     ? fine(t`${leader} is the leader.`)
     : failing(t`No leader. The swarm accepts no changes until one is elected.`);

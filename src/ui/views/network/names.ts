@@ -2,10 +2,8 @@
 
 import { t } from '@lingui/core/macro';
 import type { FlowView, Hop, PacketStage } from '../../../protocol/network-view.ts';
-import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
-import { hasLeft } from '../../state/actual-state.ts';
-import { nodeOfMachine } from '../../state/rows.ts';
 
 /** Shortens container names in a text: `web.1.TASK_ID` becomes `web.1`, and a global task's `web.NODE_ID.TASK_ID` becomes `web`. */
 export const withoutIds = (text: string): string => text.replace(/(\w)((?:\.[a-z0-9]{25}){1,2})\b/g, '$1');
@@ -47,18 +45,4 @@ export function stageName(stage: PacketStage): string {
   if (stage === 'task') return t`container`;
   if (stage === 'app') return t`process`;
   return deviceNames[stage] ?? stage;
-}
-
-/** Says in a word or two why a node may not pass traffic. Empty for a healthy node. */
-export function nodeProblem(snapshot: Snapshot, machine: MachineView): string {
-  if (!machine.power) return t`Powered off`;
-  if (machine.daemon !== 'running') return machine.daemon === 'starting' ? t`Starting` : t`Daemon stopped`;
-  if (!machine.cable) return t`Disconnected`;
-  if (machine.closedPorts.length > 0) {
-    const ports = machine.closedPorts.map(({ port, protocol }) => `${port}/${protocol}`).join(', ');
-    return t`${ports} blocked`;
-  }
-  const node = nodeOfMachine(snapshot, machine.name);
-  if (!node) return t`Not in the swarm`;
-  return hasLeft(machine, node.id) ? t`Left the swarm` : '';
 }

@@ -18,6 +18,7 @@ import { useGuide } from '../../state/guide.ts';
 import { isComparisonFrame } from '../../state/is-comparison-frame.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { send } from '../../state/worker-client.ts';
+import { hasOnlyStoppedManagers } from '../../state/working-quorum.ts';
 import { isCompactView } from '../canvas/compact-view.ts';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import { useElementSize } from '../canvas/element-size.ts';
@@ -25,6 +26,7 @@ import { ScrollCue } from '../canvas/scroll-cue.tsx';
 import { ExampleBar } from './example-bar.tsx';
 import { HopTable } from './hop-table.tsx';
 import { NetworksTable } from './networks-table.tsx';
+import { nodeProblems } from './node-problems.ts';
 import { type PublishedPort, publishedPorts } from './published-ports.ts';
 import { ExamplesMenu, RequestPicker, SendControls } from './request-controls.tsx';
 import { type Route, routeOf } from './route.ts';
@@ -139,7 +141,8 @@ function useNetworkSnapshot(): Snapshot | null {
   useCluster(
     useShallow(({ snapshot }) => {
       const { overlays, endpoints, balancers, flows, sample } = snapshot?.network ?? {};
-      return [snapshot?.machines, snapshot?.nodes, snapshot?.services, overlays, endpoints, balancers, flows, sample];
+      const { machines, nodes, services, links } = snapshot ?? {};
+      return [machines, nodes, services, links, overlays, endpoints, balancers, flows, sample];
     }),
   );
   return useCluster.getState().snapshot;
@@ -195,7 +198,7 @@ function Summary({ snapshot, route, port, canSend, isTraced, isCompact, children
   let text: RouteText;
   if (error !== '') text = { lead: t`The request could not be sent.`, explanation: error };
   else if (isWaiting && route?.status !== 'pending') text = { lead: t`The request is on its way.`, explanation: '' };
-  else text = route ? routeText(snapshot, route) : invitation(port, isFiltered, canSend);
+  else text = route ? routeText(snapshot, route) : invitation(snapshot, port, isFiltered, canSend);
   return (
     <div className="flex min-h-11 flex-none flex-wrap items-center gap-x-2 px-4 py-0.5 in-data-compact:min-h-8 in-data-compact:py-0 phone:px-2.5">
       <p
@@ -227,17 +230,25 @@ function Summary({ snapshot, route, port, canSend, isTraced, isCompact, children
   );
 }
 
-function invitation(published: PublishedPort | undefined, isFiltered: boolean, canSend: boolean): RouteText {
+function invitation(
+  snapshot: Snapshot,
+  published: PublishedPort | undefined,
+  isFiltered: boolean,
+  canSend: boolean,
+): RouteText {
+  if (!published && hasOnlyStoppedManagers(snapshot))
+    return { lead: t`No manager is running.`, explanation: t`Without one, the services are not known.` };
   if (!published)
     return isFiltered
       ? { lead: t`No service that matches the filter publishes a port.`, explanation: '' }
       : { lead: t`No port is published yet.`, explanation: t`Clients reach a service through a published port.` };
   const { port, name, mode } = published;
+  const isWhole = snapshot.machines.every((one) => one.role === null || nodeProblems(snapshot, one).length === 0);
+  const ofMesh = isWhole
+    ? t`Every node accepts port ${port} for ${name}.`
+    : t`The routing mesh publishes port ${port} for ${name}.`;
   return {
-    lead:
-      mode === 'ingress'
-        ? t`Every node accepts port ${port} for ${name}.`
-        : t`Only the nodes that run ${name} accept port ${port}.`,
+    lead: mode === 'ingress' ? ofMesh : t`Only the nodes that run ${name} accept port ${port}.`,
     explanation: canSend ? t`Send a request to see where it goes.` : '',
   };
 }

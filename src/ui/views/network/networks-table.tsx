@@ -17,8 +17,9 @@ import { Candidates } from './candidates.tsx';
 import { gapsOf } from './gossip-gap.ts';
 import { gapSentences, membershipSentences } from './gossip-text.ts';
 import { LoadMeter, rateText } from './load-meter.ts';
-import { nodeProblem, withoutIds } from './names.ts';
+import { withoutIds } from './names.ts';
 import { useNetworkColour } from './network-colour.ts';
+import { nodeProblems } from './node-problems.ts';
 import { objectProps, useHighlight } from './object-props.ts';
 import { openPorts } from './published-ports.ts';
 
@@ -183,7 +184,7 @@ function NodeProblems(props: { snapshot: Snapshot; machine: MachineView; loads: 
     const reason = dropReasonText(code);
     return plural(count, { one: `# request failed (${reason})`, other: `# requests failed (${reason})` });
   });
-  return [nodeProblem(snapshot, machine), ...lines].filter(Boolean).map((text) => (
+  return [...nodeProblems(snapshot, machine), ...lines].map((text) => (
     <p key={text} className="text-caption font-semibold text-danger @min-[1100px]:whitespace-nowrap">
       {text}
     </p>

@@ -11,7 +11,7 @@ import { targetName } from './names.ts';
 import { useNetworkColour } from './network-colour.ts';
 import { objectProps, useHighlight } from './object-props.ts';
 import type { Route } from './route.ts';
-import { layoutRoute, type NodeLayout, pathOf, type RouteLayout } from './route-layout.ts';
+import { layoutRoute, type NodeLayout, overlayParts, pathOf, type RouteLayout } from './route-layout.ts';
 import type { RouteModel } from './route-model.ts';
 import { sendRequest } from './send-request.ts';
 
@@ -24,6 +24,8 @@ const LONG_CAPTION = 18;
 const FLIGHT_MS = 1500;
 /** The average width of a character of a task's name, in its smaller size. */
 const NAME_CHARACTER_WIDTH = 7.2;
+const NOTE_CHARACTER_WIDTH = 6.4;
+const HEADING_CHARACTER_WIDTH = 11;
 
 interface Props {
   model: RouteModel;
@@ -51,7 +53,7 @@ export function RouteDiagram({ model, route, size, canSend, pathRoom }: Props): 
             key={node.name}
             {...objectProps(`machine:${node.name}`)}
             style={place(box)}
-            className={`rounded-card border ${node.isUp ? 'border-node-edge bg-node' : 'border-dashed border-danger bg-danger-soft'} ${highlight(`machine:${node.name}`)}`}
+            className={`rounded-card border ${node.isFailing ? 'border-dashed border-danger bg-danger-soft' : 'border-node-edge bg-node'} ${highlight(`machine:${node.name}`)}`}
           />
         ))}
         <Lines layout={layout} model={model} route={route} path={path} width={width} />
@@ -88,19 +90,35 @@ function Lines(props: { layout: RouteLayout; model: RouteModel; route: Route | n
   const { layout, model, route, path, width } = props;
   const color = useNetworkColour()(model.network?.name ?? '');
   const open = layout.nodes.filter(({ node }) => node.port === 'open');
-  const stems = [
-    ...(model.network?.isMesh ? open.map(({ access, junction }) => [access.at(-1)!, junction]) : []),
-    ...layout.nodes.flatMap(({ tasks }) => tasks.filter(({ task }) => !task.isGone).map(({ approach }) => approach)),
-  ];
+  const stems = (isOff: boolean): string =>
+    layout.nodes
+      .filter(({ node }) => node.isOffOverlay === isOff)
+      .flatMap(({ node, access, junction, tasks }) => [
+        ...(model.network?.isMesh && node.port === 'open' ? [[access.at(-1)!, junction]] : []),
+        ...tasks.filter(({ task }) => !task.isGone).map(({ approach }) => approach),
+      ])
+      .map(line)
+      .join('');
+  const { whole, gaps } = overlayParts(layout);
+  const overlay = whole.map(line).join('');
   const isFailing = route?.drop || route?.status === 'failed';
   return (
     <svg aria-hidden="true" width={width} height={layout.height} fill="none" className="pointer-events-none absolute">
       <path d={open.map(({ access }) => line(access)).join('')} stroke="var(--line2)" strokeWidth="1.25" />
       {model.network && (
         <g stroke={color} strokeLinecap="round">
-          <path data-shows={`overlay:${model.network.name}`} d={line(layout.overlay)} strokeWidth="16" opacity="0.16" />
-          <path d={line(layout.overlay)} strokeWidth="2" />
-          <path d={stems.map(line).join('')} strokeWidth="1.25" />
+          <path data-shows={`overlay:${model.network.name}`} d={overlay} strokeWidth="16" opacity="0.16" />
+          <path d={overlay} strokeWidth="2" />
+          <path d={stems(false)} strokeWidth="1.25" />
+          {gaps.length > 0 && (
+            <path
+              data-testid="overlay-gap"
+              d={gaps.map(line).join('') + stems(true)}
+              stroke="var(--danger)"
+              strokeWidth="1.5"
+              strokeDasharray="3 5"
+            />
+          )}
         </g>
       )}
       {path.length > 0 && (
@@ -250,7 +268,7 @@ interface NodeProps extends Pick<Props, 'model' | 'route' | 'canSend'> {
 
 function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: NodeProps) {
   const {
-    node: { name: node, problem, port: state },
+    node: { name: node, problems, port: state },
     tasks,
     more,
     label,
@@ -266,11 +284,16 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
       ? 'border-line2 bg-stage enabled:hover:bg-raise'
       : 'border-dashed border-line2 bg-stage text-t3 line-through enabled:hover:bg-raise';
   const count = more?.count ?? 0;
+  const allProblems = problems.join(' · ');
+  const fits = (text: string): boolean =>
+    text.length * NOTE_CHARACTER_WIDTH <= label.w - (isColumn ? 0 : (node.length + 1) * HEADING_CHARACTER_WIDTH);
+  const problem = problems.map((_, index) => problems.slice(0, index + 1).join(' · ')).findLast(fits) ?? problems[0];
   return (
     <>
       <button
         type="button"
         {...objectProps(`machine:${node}`)}
+        title={allProblems || undefined}
         style={place(label)}
         className={`flex ${isColumn ? 'flex-col justify-between text-left' : 'flex-wrap content-center items-baseline justify-center gap-x-2'}`}
       >
@@ -302,10 +325,11 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
       {tasks.map(({ task, box }) => {
         const isChosen = task.ref === route?.task?.ref;
         const hasAnswered = isChosen && route?.status === 'answered';
-        const paint = task.isGone ? {} : { background: identity.fill, borderColor: identity.edge, color: identity.ink };
-        const note = task.isGone ? t`not running` : hasAnswered ? t`answered` : '';
+        const isLost = task.isGone || task.isOld;
+        const paint = isLost ? {} : { background: identity.fill, borderColor: identity.edge, color: identity.ink };
+        const note = task.isGone ? t`not running` : task.isOld ? t`old container` : hasAnswered ? t`answered` : '';
         const lines = nameLines(task.name, Math.floor((box.w - 10) / NAME_CHARACTER_WIDTH), box.h >= 32);
-        const hasNote = box.h >= 26 + 14 * lines.length && box.w >= 76;
+        const hasNote = box.h >= 26 + 14 * lines.length && box.w >= (task.isOld ? 86 : 76);
         return (
           <button
             key={task.ref}
@@ -314,7 +338,7 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
             aria-current={isChosen || undefined}
             {...objectProps(task.ref)}
             style={{ ...place(box), ...paint }}
-            className={`flex flex-col items-center justify-center rounded-control border px-1 ${task.isGone ? 'border-dashed border-danger bg-stage text-danger' : ''} ${isChosen && !task.isGone ? 'outline-3 outline-t1' : highlight(task.ref)}`}
+            className={`flex flex-col items-center justify-center rounded-control border px-1 ${isLost ? 'border-dashed border-danger bg-stage text-danger' : ''} ${isChosen && !task.isGone ? 'outline-3 outline-t1' : highlight(task.ref)}`}
           >
             <b
               className={`max-w-full whitespace-pre ${box.h >= 40 && box.w >= task.name.length * 9.5 ? 'text-large' : 'text-small/3.5'}`}
@@ -322,8 +346,8 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
               {lines.join('\n')}
             </b>
             {note && (
-              <span className={hasNote ? 'flex items-center gap-0.5 text-caption' : 'sr-only'}>
-                {hasAnswered && !task.isGone && <Check size={13} strokeWidth={3} aria-hidden="true" />}
+              <span className={hasNote ? 'flex items-center gap-0.5 text-caption whitespace-nowrap' : 'sr-only'}>
+                {hasAnswered && !isLost && <Check size={13} strokeWidth={3} aria-hidden="true" />}
                 {note}
               </span>
             )}

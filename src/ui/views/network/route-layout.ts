@@ -43,6 +43,8 @@ const MAX_COLUMN_NODES = 12;
 const MARGIN = 16;
 const CHARACTER_WIDTH = 8;
 const LOW_BELOW = 216;
+/** The overlay network is not drawn in the space between two nodes that are both off it. */
+const SHORTEST_STRETCH = 15;
 /** The least distance from one row of tasks to the next. */
 const ROW_PITCH = 27;
 
@@ -95,7 +97,7 @@ function layoutRow(model: RouteModel, route: Route | null, width: number, room: 
   const exit = isCompact
     ? [client.h, busY].map((y) => ({ x: client.x + 12, y }))
     : [{ x: client.x + client.w, y: busY }];
-  const labelHeight = measures.label + (pitch < 190 && shown.some(({ problem }) => problem !== '') ? 14 : 0);
+  const labelHeight = measures.label + (pitch < 190 && shown.some(({ problems }) => problems.length > 0) ? 14 : 0);
   const frameHeight = top + toOverlay + toTasks + labelHeight + measures.margin;
   const longestName = Math.max(5, ...shown.flatMap(({ tasks }) => tasks.map(({ name }) => name.length)));
   const mostTasks = Math.max(1, ...shown.map(({ tasks }) => tasks.length));
@@ -219,6 +221,26 @@ function layoutColumn(model: RouteModel, route: Route | null, width: number, lim
     portLabel: null,
     moreNodes: hidden > 0 ? { count: hidden, box: { x: left, y, w: width - left - 10, h: 24 } } : null,
   };
+}
+
+/** Splits the overlay network's line into the stretches that work, and a gap at each node that is off the network. */
+export function overlayParts({ overlay, nodes, isColumn }: RouteLayout): Record<'whole' | 'gaps', [Point, Point][]> {
+  const gaps = nodes
+    .filter(({ node }) => node.isOffOverlay)
+    .map(({ box, junction: { x, y } }): [Point, Point] =>
+      isColumn
+        ? [
+            { x, y: box.y },
+            { x, y: box.y + box.h },
+          ]
+        : [
+            { x: box.x, y },
+            { x: box.x + box.w, y },
+          ],
+    );
+  const ends = [overlay[0], ...gaps.flat(), overlay[1]];
+  const stretches = [...gaps, null].map((_, index): [Point, Point] => [ends[2 * index]!, ends[2 * index + 1]!]);
+  return { whole: stretches.filter(([from, to]) => to.x - from.x + to.y - from.y > SHORTEST_STRETCH), gaps };
 }
 
 /** The corners of the path, as far as the request has come. A dropped request ends where it was dropped. */

@@ -2,8 +2,10 @@
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { EndpointView } from '../../../protocol/network-view.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
+import { nodeOfMachine } from '../../state/rows.ts';
 import { type Shorten, shortener } from '../canvas/task-names.ts';
-import { containerName, nodeProblem, withoutIds } from './names.ts';
+import { containerName, withoutIds } from './names.ts';
+import { isOffOverlay, nodeProblems } from './node-problems.ts';
 import { openPorts } from './published-ports.ts';
 import type { Route } from './route.ts';
 
@@ -14,12 +16,16 @@ export interface DiagramTask {
   fullName: string;
   /** Its container no longer runs; it is shown because the request was sent to it. */
   isGone: boolean;
+  /** Its container runs, but the managers have marked its node Down or removed it. */
+  isOld: boolean;
 }
 
 export interface DiagramNode {
   name: string;
-  problem: string;
-  isUp: boolean;
+  problems: string[];
+  isOffOverlay: boolean;
+  /** It is Down, or off the overlay network. */
+  isFailing: boolean;
   /** Null if the picture shows no port on this node. */
   port: 'open' | 'closed' | null;
   tasks: DiagramTask[];
@@ -63,16 +69,19 @@ export function routeModel(
   const nodes = snapshot.machines
     .filter(({ name }) => shown.has(name))
     .map((machine): DiagramNode => {
-      const isOpen = machine.power && open.get(machine.name)?.some((one) => one.port === port);
+      const isBlocked = machine.closedPorts.some((one) => one.port === port && one.protocol === 'tcp');
+      const isOpen = machine.power && !isBlocked && open.get(machine.name)?.some((one) => one.port === port);
+      const isOff = isOffOverlay(snapshot, machine);
       let tasks: DiagramTask[] | undefined;
       return {
         name: machine.name,
-        problem: nodeProblem(snapshot, machine),
-        isUp: machine.power,
+        problems: nodeProblems(snapshot, machine),
+        isOffOverlay: isOff,
+        isFailing: isOff || isDown(snapshot, machine),
         port: port === null ? null : isOpen ? 'open' : 'closed',
         // The picture has room for a dozen nodes, so the tasks of the others are never named and sorted.
         get tasks() {
-          tasks ??= tasksOn(machine, candidates.get(machine.name) ?? [], route, shorten);
+          tasks ??= tasksOn(snapshot, machine, candidates.get(machine.name) ?? [], route, shorten);
           return tasks;
         },
       };
@@ -88,19 +97,29 @@ export function routeModel(
 const refOf = ({ task, container }: EndpointView): ObjectRef => (task ? `task:${task}` : `container:${container}`);
 const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
+const isDown = (snapshot: Snapshot, { name }: MachineView): boolean => nodeOfMachine(snapshot, name)?.state === 'down';
+
 function tasksOn(
+  snapshot: Snapshot,
   machine: MachineView,
   endpoints: readonly EndpointView[],
   route: Route | null,
   shorten: Shorten,
 ): DiagramTask[] {
   const names = (fullName: string): Pick<DiagramTask, 'name' | 'fullName'> => ({ name: shorten(fullName), fullName });
+  const isOld = ({ task }: EndpointView): boolean =>
+    Boolean(task) && snapshot.nodes.length > 0 && (isDown(snapshot, machine) || !nodeOfMachine(snapshot, machine.name));
   const tasks = (machine.power ? endpoints : []).map(
-    (endpoint): DiagramTask => ({ ref: refOf(endpoint), ...names(withoutIds(endpoint.name)), isGone: false }),
+    (endpoint): DiagramTask => ({
+      ref: refOf(endpoint),
+      ...names(withoutIds(endpoint.name)),
+      isGone: false,
+      isOld: isOld(endpoint),
+    }),
   );
   const chosen = route?.task;
   if (chosen?.machine === machine.name && !tasks.some(({ ref }) => ref === chosen.ref))
-    tasks.push({ ref: chosen.ref, ...names(chosen.name), isGone: true });
+    tasks.push({ ref: chosen.ref, ...names(chosen.name), isGone: true, isOld: false });
   return tasks.sort((a, b) => compareNames(a.name, b.name));
 }
 

@@ -9,6 +9,7 @@ import type { MachineView, Snapshot, TaskView } from '../../../protocol/snapshot
 import { isUnreachable } from '../../state/actual-state.ts';
 import { openHostPorts } from '../../state/host-ports.ts';
 import { machineNamed, nodeOfMachine, nodeWithId, serviceWithId, taskWithId } from '../../state/rows.ts';
+import { hasOnlyStoppedManagers, workingQuorum } from '../../state/working-quorum.ts';
 import { GHOST_MICROS, hasEnded, isVisible, isWantedDown } from '../canvas/map/scene/task-look.ts';
 import { shortNames, withoutSharedPrefix } from '../canvas/short-names.ts';
 import { cutsOf, type OddLink } from '../canvas/tools/cuts.ts';
@@ -257,9 +258,10 @@ function networksOf({ networks = [], network }: Snapshot): NetworkModel[] {
 }
 
 function raftOf(snapshot: Snapshot): RaftModel | null {
-  const { quorum, machines, stale } = snapshot;
+  const { machines, stale } = snapshot;
+  const quorum = workingQuorum(snapshot);
   if (!quorum) {
-    if (!machines.some(({ role, known }) => role === 'manager' && known !== 'node')) return null;
+    if (!hasOnlyStoppedManagers(snapshot)) return null;
     return { titles: [t`Raft: no manager is running`], hasQuorum: false, links: [], showsHeartbeats: false };
   }
   if (stale) {
@@ -267,10 +269,11 @@ function raftOf(snapshot: Snapshot): RaftModel | null {
     const titles = [isLost ? t`Raft: quorum lost` : t`Raft: state unknown`];
     return { titles, hasQuorum: false, links: [], showsHeartbeats: false };
   }
-  const { members, needed, term, leader } = quorum;
+  const { members, needed, term, leader, staleLeader } = quorum;
   // `quorum.leader` is set a moment after the vote, when the winner has committed its first entry.
-  const hasLeader =
-    leader !== null || machines.some((one) => isAlive(one) && one.raft?.role === 'leader' && one.raft.term === term);
+  const hasWon = (one: MachineView): boolean =>
+    one.name !== staleLeader && isAlive(one) && one.raft?.role === 'leader' && one.raft.term === term;
+  const hasLeader = leader !== null || machines.some(hasWon);
   const total = members.length;
   const up = members.filter(({ reachable }) => reachable).length;
   const hasQuorum = up >= needed;
@@ -278,6 +281,7 @@ function raftOf(snapshot: Snapshot): RaftModel | null {
   const counts = t`Raft: ${up} of ${total} managers, quorum ${needed}`;
   let titles = isWatched ? [counts] : [t`Raft: ${up} of ${total} managers, quorum ${needed}, term ${term}`, counts];
   if (!hasQuorum) titles = [t`Raft: quorum lost, ${up} of ${total} managers, ${needed} needed`];
+  else if (!hasLeader && staleLeader) titles = [t`Raft: no working leader, ${up} of ${total} managers`];
   else if (!hasLeader) titles = [t`Raft: no leader, ${up} of ${total} managers, quorum ${needed}`];
   else if (total === 1)
     titles = [...(isWatched ? [] : [t`Raft: 1 of 1 manager, term ${term}`]), t`Raft: 1 of 1 manager`];
@@ -291,7 +295,8 @@ function raftLinks(snapshot: Snapshot): RaftLink[] {
   const links = new Map<string, RaftLink>();
   const isUp = (name: string): boolean => {
     const machine = machineNamed(snapshot, name);
-    return machine !== undefined && isAlive(machine) && machine.cable && machine.raft !== null && !dropsRaft(machine);
+    if (!machine || machine.troubles?.paused) return false;
+    return isAlive(machine) && machine.cable && machine.raft !== null && !dropsRaft(machine);
   };
   const add = (a: string, b: string): void => {
     const [from, to] = a < b ? [a, b] : [b, a];

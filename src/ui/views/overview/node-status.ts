@@ -7,6 +7,7 @@ import { isLaptop } from '../../../protocol/start.ts';
 import { spanText } from '../../narration/time-text.ts';
 import { hasLeft, isStranger, isUnreachable } from '../../state/actual-state.ts';
 import { isNearlyFull, percentText, reservationsOf, reservedName, shareText } from '../../state/reservations.ts';
+import { isCountdownVoid, workingQuorum } from '../../state/working-quorum.ts';
 
 export type NodeTone = 'leader' | 'candidate' | 'member' | 'failed' | 'unreachable' | 'outside' | 'laptop';
 
@@ -49,14 +50,25 @@ export const isAlive = ({ power, daemon }: MachineView): boolean => power && dae
 
 /** `node` is the host's own node or, if the managers know none, the one that it was before it left. */
 export function nodeStatus(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): NodeStatus {
-  const raft = isAlive(machine) ? machine.raft : null;
-  const role = roleOf(snapshot.stale ? { ...machine, isLeader: false } : machine, node);
+  // A frozen daemon's timers stand still.
+  const raft = isAlive(machine) && !machine.troubles?.paused ? machine.raft : null;
+  const quorum = workingQuorum(snapshot);
+  const isStale = quorum?.staleLeader === machine.name;
+  const isSucceeded = isStale && quorum.leader !== null;
+  const role = isSucceeded
+    ? { role: t`Old leader`, tone: node?.state === 'down' ? ('failed' as const) : ('member' as const) }
+    : roleOf(snapshot.stale ? { ...machine, isLeader: false } : machine, node);
   return {
     ...role,
     hasTimer: raft?.role === 'follower' && raft.electionTimeout > 0,
     notes: [
       ...(raft ? raftNotes(raft, snapshot.now) : []),
-      ...membershipNotes(machine, node, snapshot),
+      ...(isStale && !isSucceeded ? [staleLeaderNote()] : []),
+      ...membershipNotes(
+        machine,
+        node && isCountdownVoid(node, snapshot) ? { ...node, silence: undefined } : node,
+        snapshot,
+      ),
       ...(role.tone === 'laptop' && !snapshot.quorum ? [laptopNote()] : []),
       ...(machine.power ? faultNotes(machine) : []),
       ...labelNotes(node),
@@ -95,6 +107,11 @@ function roleOf(machine: MachineView, node: NodeView | undefined): Pick<NodeStat
   const isDown = node?.state === 'down' && !hasLeft(machine, node.id);
   const tone = isDown ? 'failed' : isUnreachable(machine, node) ? 'unreachable' : 'member';
   return { role: role === 'manager' ? t`Manager` : t`Worker`, tone };
+}
+
+function staleLeaderNote(): Note {
+  const hint = t`It still believes that it leads, but gets no answer from a majority of the managers.`;
+  return { text: t`Cannot commit`, tone: 'danger', hint };
 }
 
 function laptopNote(): Note {

@@ -21,7 +21,7 @@ function statusLabel(status: ManagerStatus): string {
     case 'locked':
       return t`Locked`;
     case 'paused':
-      return t`Paused`;
+      return t`Frozen`;
     case 'starting':
       return t`Starting`;
   }

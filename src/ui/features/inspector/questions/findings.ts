@@ -1,22 +1,98 @@
-/** The questions that trace the findings about a service back to their causes. */
+/** The questions that trace findings back to their causes. */
 import { plural, t } from '@lingui/core/macro';
+import { causeOf, subjectOf } from '../../../../content/words/findings/finding-words.ts';
+import type { EventId, ObjectRef, TraceEvent } from '../../../../protocol/events.ts';
 import type { Finding } from '../../../../protocol/finding.ts';
 import { eventWithId } from '../../../state/event-log.ts';
 import { asked, type Known, type Question } from './question.ts';
 
-/** The finding has said what is so. Its question adds only the chain of events. */
-export function findingQuestions(serviceId: string, known: Known): Question[] {
-  const questions = (known.snapshot.findings ?? [])
-    .filter(({ subject }) => subject.kind === 'service' && subject.id === serviceId)
-    .flatMap((finding) => {
-      const event = eventWithId(known.own, finding.event) ?? eventWithId(known.events, finding.event);
-      const isProblem = finding.severity === 'problem';
-      return asked(known, questionOf(finding), event).map((question) => ({ ...question, isProblem }));
-    });
-  return questions.filter((one, index) => questions.findIndex(({ question }) => question === one.question) === index);
+const eventOf = ({ own, events }: Known, id: EventId): TraceEvent | undefined =>
+  eventWithId(own, id) ?? eventWithId(events, id);
+
+export const findingsOf = ({ snapshot }: Known, ref: ObjectRef): Finding[] =>
+  (snapshot.findings ?? []).filter((finding) => subjectOf(finding) === ref);
+
+/** Returns the commands and faults from which these findings follow. */
+export function rootsOf(findings: readonly Finding[], known: Known): TraceEvent[] {
+  return findings.flatMap((finding) => {
+    const { cause } = finding;
+    if (cause && 'event' in cause) return eventOf(known, cause.event) ?? [];
+    const earlier = causeOf(finding, known.snapshot.findings ?? []);
+    return earlier ? rootsOf([earlier], known) : [];
+  });
 }
 
-function questionOf(finding: Finding): string {
+/** Returns the roots of the findings that keep a node from being heard. */
+export const absenceOf = (node: string, known: Known): TraceEvent[] =>
+  rootsOf(
+    findingsOf(known, `machine:${node}`).filter(({ code }) => ['node-silent', 'node-down', 'node-left'].includes(code)),
+    known,
+  );
+
+/** A finding has said what is so. Its question adds only the chain of events, and findings with the same question share one. */
+export function findingQuestions(ref: ObjectRef, known: Known): Question[] {
+  const questions = new Map<string, Question>();
+  for (const finding of findingsOf(known, ref)) {
+    const text = finding.subject.kind === 'node' ? nodeQuestion(finding) : serviceQuestion(finding);
+    const [own] = text ? asked(known, text, eventOf(known, finding.event)) : [];
+    if (!own) continue;
+    const first = questions.get(own.question);
+    const also = [...(first ? [...first.also, own.event] : []), ...own.also, ...rootsOf([finding], known)];
+    questions.set(own.question, {
+      ...(first ?? own),
+      also,
+      isProblem: first?.isProblem || finding.severity === 'problem',
+    });
+  }
+  return [...questions.values()];
+}
+
+/** Returns null if a question about the node's state already answers it. */
+function nodeQuestion({ code, subject: { name: node }, figures }: Finding): string | null {
+  switch (code) {
+    case 'vxlan-blocked':
+      return firewallQuestion(node, '4789/udp');
+    case 'port-blocked':
+      return firewallQuestion(node, `${figures.port}/${figures.protocol}`);
+    case 'node-down':
+      return t`Why is ${node} Down?`;
+    case 'node-silent':
+      return ['power', 'cable', 'locked'].includes(figures.outage ?? '')
+        ? null
+        : t`Why do the managers not hear from ${node}?`;
+    case 'node-left':
+    case 'node-removed':
+    case 'node-orphaned':
+      return code === 'node-left' && figures.hasRejoined
+        ? t`Why is ${node} listed twice?`
+        : t`Why is ${node} no longer in the swarm?`;
+    case 'node-drained':
+    case 'node-paused':
+      return availabilityQuestion(node, code === 'node-drained' ? 'Drain' : 'Pause');
+    case 'node-idle':
+      return t`Why does ${node} run no task?`;
+    case 'clock-wrong':
+      return t`Why is the clock of ${node} wrong?`;
+    case 'disk-full':
+      return t`Why is the disk of ${node} full?`;
+    case 'disk-slow':
+      return t`Why is the disk of ${node} slow?`;
+    case 'manager-stopped':
+      return t`Why has the manager on ${node} stopped?`;
+    case 'mtu-mismatch':
+      return t`Why is the MTU of ${node} too small?`;
+    default:
+      return null;
+  }
+}
+
+export const firewallQuestion = (node: string, port: string): string =>
+  t`Why does the firewall of ${node} drop ${port}?`;
+
+export const availabilityQuestion = (node: string, availability: string): string =>
+  t`Why is ${node} set to ${availability}?`;
+
+function serviceQuestion(finding: Finding): string {
   const service = finding.subject.name;
   switch (finding.code) {
     case 'update-paused':
@@ -30,6 +106,8 @@ function questionOf(finding: Finding): string {
     case 'not-restarted':
     case 'service-finished':
       return t`Why is a task of ${service} not restarted?`;
+    case 'requests-failing':
+      return t`Why do requests fail?`;
     case 'tasks-missing':
       return t`Why does ${service} lack tasks?`;
     case 'unallocated': {

@@ -5,6 +5,9 @@ import { nodeStateText, withoutPrefixLength } from '../../../../content/words/do
 import { type EventKind, type EventLane, isKind } from '../../../../protocol/events.ts';
 import type { MachineView, NodeView } from '../../../../protocol/snapshot.ts';
 import { laneOf } from '../../../narration/lanes.ts';
+import { hasLeft } from '../../../state/actual-state.ts';
+import { workingQuorum } from '../../../state/working-quorum.ts';
+import { availabilityQuestion, findingQuestions, firewallQuestion } from './findings.ts';
 import { addressQuestions } from './host-network.ts';
 import { backupPuzzle, immutablePuzzle } from './puzzles.ts';
 import { asked, type Known, newestOwn, problem, type Question } from './question.ts';
@@ -15,17 +18,26 @@ const nodeLanes: readonly EventLane[] = ['you', 'raft', 'nodes'];
 
 export function nodeQuestions(machine: MachineView, row: NodeView | undefined, known: Known): Question[] {
   const node = machine.name;
-  const state = stateQuestions(machine, row, known);
-  const attached = known.own.findLast(isKind('node.attached'));
+  const found = findingQuestions(`machine:${node}`, known);
+  // A question about the state ends in the change of that state, and a finding adds what brought it about.
+  const state = stateQuestions(machine, row, known).map((one) => {
+    const same = found.find(({ question }) => question === one.question);
+    return same ? { ...one, also: [...one.also, ...same.also] } : one;
+  });
+  const abnormal = [...found.map((one) => state.find(({ question }) => question === one.question) ?? one), ...state];
+  const isMember = machine.nodeId !== null && (row ? !hasLeft(machine, row.id) : known.snapshot.nodes.length === 0);
+  const attached = isMember ? known.own.findLast(isKind('node.attached')) : undefined;
   const address = withoutPrefixLength(attached?.data.addresses[0] ?? '');
   const backup = backupPuzzle(machine, known);
-  return [
+  const questions = [
     ...backup.filter(({ isProblem }) => isProblem),
-    ...(machine.role === 'manager' && machine.power ? noLeader(known) : []),
+    ...(machine.role === 'manager' && machine.power && found.length === 0 ? noLeader(known) : []),
     ...addressQuestions(machine, known),
-    ...state,
+    ...abnormal,
+    ...(machine.role === 'manager' && machine.power && found.length > 0 ? noLeader(known) : []),
+    ...closedPortQuestions(machine, known),
     ...behind(machine, known),
-    ...(state.length > 0
+    ...(abnormal.length > 0
       ? []
       : asked(
           known,
@@ -42,6 +54,21 @@ export function nodeQuestions(machine: MachineView, row: NodeView | undefined, k
       t`The node's load balancer uses ${address} to forward requests to tasks on an overlay network.`,
     ),
   ];
+  return questions.filter((one, index) => questions.findIndex(({ question }) => question === one.question) === index);
+}
+
+/** A closed port that nothing needs has no finding. */
+function closedPortQuestions({ name: node, closedPorts }: MachineView, known: Known): Question[] {
+  return closedPorts.flatMap(({ port, protocol }) =>
+    asked(
+      known,
+      firewallQuestion(node, `${port}/${protocol}`),
+      known.own.findLast(
+        ({ kind, data }) =>
+          kind === 'input.fault' && data.kind === 'port-close' && data.port === port && data.protocol === protocol,
+      ),
+    ),
+  );
 }
 
 function stateQuestions(machine: MachineView, row: NodeView | undefined, known: Known): Question[] {
@@ -58,12 +85,12 @@ function stateQuestions(machine: MachineView, row: NodeView | undefined, known: 
     row?.state === 'unknown' ? problem(known, t`Why is the status of ${node} Unknown?`, statusChange) : [],
     machine.swarm === 'locked' ? problem(known, t`Why is ${node} locked?`, here('swarm.locked')) : [],
     machine.swarm === 'error' ? problem(known, t`Why can ${node} not rejoin?`, here('swarm.expired')) : [],
-    machine.isLeader ? leadership(known) : [],
+    machine.isLeader && workingQuorum(known.snapshot)?.staleLeader !== node ? leadership(node, known) : [],
     machine.raft?.role === 'candidate' && !machine.raft.preCandidate
       ? problem(known, t`Why is ${node} a candidate?`, here('raft.election.started'))
       : [],
     row && row.availability !== 'active'
-      ? asked(known, t`Why is ${node} set to ${availability}?`, own.findLast(isKind('node.availability')))
+      ? asked(known, availabilityQuestion(node, availability), own.findLast(isKind('node.availability')))
       : [],
   ].flat();
 }

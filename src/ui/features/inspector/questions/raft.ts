@@ -2,15 +2,21 @@
 import { plural, t } from '@lingui/core/macro';
 import { type EventOf, isKind } from '../../../../protocol/events.ts';
 import type { MachineView } from '../../../../protocol/snapshot.ts';
-import { timeText } from '../../../narration/time-text.ts';
 import { machineNamed } from '../../../state/rows.ts';
+import { workingQuorum } from '../../../state/working-quorum.ts';
 import { conditionsOf, faultBehind } from '../conditions.ts';
+import { absenceOf, rootsOf } from './findings.ts';
 import { asked, type Known, type Question } from './question.ts';
 
-const NOW = Number.POSITIVE_INFINITY;
+const now = ({ snapshot }: Known) => ({ id: Number.POSITIVE_INFINITY, at: snapshot.now });
 
-/** Explains what happened to the last leader, and why the others have not elected one. */
-export function noLeader({ snapshot: { quorum }, events }: Known): Question[] {
+/** A lost message explains a follower's lag for this long. */
+const RECENT = 30_000_000;
+
+/** Explains what happened to the last leader, and why the others have not elected one. The finding gives the counts. */
+export function noLeader(known: Known): Question[] {
+  const { snapshot, events } = known;
+  const quorum = workingQuorum(snapshot);
   if (!quorum || quorum.leader !== null) return [];
   const lastLeader = events.findLast(isKind('manager.leader.started'));
   // Older elections belong to a term that already had its leader.
@@ -20,46 +26,44 @@ export function noLeader({ snapshot: { quorum }, events }: Known): Question[] {
   const refusals = since.filter(
     ({ kind, data }) => kind === 'raft.vote' && !data.granted && data.term === election?.data.term,
   );
-  const unreachable = quorum.members.filter(({ reachable }) => !reachable).map(({ machine }) => machine);
-  const faults = [lastLeader?.machine ?? '', ...unreachable].map((node) => faultBehind(events, [node], NOW));
-  const ends = [...new Set([...faults, steppedDown, election, ...refusals.slice(-3)])]
+  const faults = quorum.members
+    .filter(({ reachable }) => !reachable)
+    .flatMap(({ machine }) => {
+      const roots = absenceOf(machine, known);
+      return roots.length > 0 ? roots : faultBehind(events, [machine], now(known));
+    });
+  const findings = (snapshot.findings ?? []).filter(({ code }) => code === 'quorum-lost' || code === 'no-leader');
+  const ends = [...new Set([...rootsOf(findings, known), ...faults, steppedDown, election, ...refusals.slice(-3)])]
     .filter((end) => end !== undefined)
     .sort((a, b) => a.id - b.id);
   const event = ends.pop();
-  if (!event) return [];
-  const { needed, leaderlessSince } = quorum;
-  const total = quorum.members.length;
-  const reachable = total - unreachable.length;
-  const time = timeText(leaderlessSince ?? 0, 1);
-  const facts = [
-    t`Reachable managers: ${reachable} of ${total}.`,
-    reachable < needed
-      ? t`A quorum is ${needed}, so no candidate can win.`
-      : t`A quorum is ${needed}, so they can elect a leader.`,
-    t`There has been no leader since ${time}. Containers keep running.`,
-  ];
-  return [{ question: t`Why is there no leader?`, event, also: ends, facts }];
+  const question = quorum.staleLeader ? t`Why is there no working leader?` : t`Why is there no leader?`;
+  return event ? [{ question, event, also: ends, facts: [] }] : [];
 }
 
-export function leadership(known: Known): Question[] {
-  const node = known.snapshot.quorum?.leader;
+export function leadership(node: string | null, known: Known): Question[] {
   if (!node) return [];
   const isStart = ({ kind, machine, objects }: Known['events'][number]) =>
     kind === 'manager.leader.started' && (machine === node || objects.includes(`machine:${node}`));
   return asked(known, t`Why is ${node} the leader?`, known.own.findLast(isStart) ?? known.events.findLast(isStart));
 }
 
-/** Explains why a manager has committed fewer entries than the leader. */
-export function behind(machine: MachineView, { snapshot, events }: Known): Question[] {
-  const leading = machineNamed(snapshot, snapshot.quorum?.leader ?? null);
+/** Explains why a member of the Raft group has committed fewer entries than the leader. */
+export function behind(machine: MachineView, known: Known): Question[] {
+  const { snapshot, events } = known;
+  const leading = machineNamed(snapshot, workingQuorum(snapshot)?.leader ?? null);
   const { raft, name: node } = machine;
-  if (!raft || !leading?.raft || raft.commitIndex >= leading.raft.commitIndex) return [];
+  if (!raft || !leading?.raft?.memberIds.includes(raft.raftId) || raft.commitIndex >= leading.raft.commitIndex)
+    return [];
   const lost = events.findLast(
-    ({ kind, data, machine: from }) =>
-      kind === 'net.dropped' && data.message.startsWith('raft.') && (data.to === node || from === node),
+    ({ kind, data, at, machine: from }) =>
+      kind === 'net.dropped' &&
+      snapshot.now - at < RECENT &&
+      data.message.startsWith('raft.') &&
+      [from, data.to].includes(node) &&
+      [from, data.to].includes(leading.name),
   );
-  const fault = faultBehind(events, [node], NOW);
-  const event = lost ?? fault;
+  const event = lost ?? faultBehind(events, [node], now(known));
   if (!event) return [];
   const [index, leaderIndex] = [raft.commitIndex, leading.raft.commitIndex];
   const missing = leaderIndex - index;
@@ -70,14 +74,8 @@ export function behind(machine: MachineView, { snapshot, events }: Known): Quest
       other: 'It will receive the # missing entries when the leader reaches it again.',
     }),
   ];
-  return [
-    {
-      question: t`Why is the Raft log of ${node} behind?`,
-      event,
-      also: [...conditionsOf(event, events), ...(fault ? [fault] : [])],
-      facts,
-    },
-  ];
+  const also = [...conditionsOf(event, events), ...absenceOf(node, known)];
+  return [{ question: t`Why is the Raft log of ${node} behind?`, event, also, facts }];
 }
 
 export const refusalQuestion = ({ data: { voter, candidate } }: EventOf<'raft.vote'>): string =>

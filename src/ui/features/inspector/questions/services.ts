@@ -13,12 +13,12 @@ export function serviceQuestions(row: ServiceView, known: Known): Question[] {
   const allocated = known.own.findLast(isKind('service.allocated'));
   const address = withoutPrefixLength(allocated?.data.addresses[0] ?? '');
   return [
-    ...findingQuestions(row.id, known),
+    ...findingQuestions(`service:${row.id}`, known),
     ...noBackends(row, address, known),
     ...asked(
       known,
       t`What happened to ${service} most recently?`,
-      newestOwn(known, ({ kind }) => kind.startsWith('service.')) ?? newestOwn(known),
+      newestOwn(known, ({ kind }) => kind.startsWith('service.') || kind.startsWith('task.')) ?? newestOwn(known),
     ),
     ...asked(
       known,

@@ -1,13 +1,15 @@
 /** Questions about a task. */
 
 import { t } from '@lingui/core/macro';
-import { isKind } from '../../../../protocol/events.ts';
+import { isKind, type TraceEvent } from '../../../../protocol/events.ts';
 import type { TaskView } from '../../../../protocol/snapshot.ts';
-import { nameOf } from '../../../../protocol/task-slot.ts';
+import { hasSlot, nameOf } from '../../../../protocol/task-slot.ts';
 import { laneOf } from '../../../narration/lanes.ts';
-import { machineNamed } from '../../../state/rows.ts';
-import { faultBehind } from '../conditions.ts';
+import { liveContainer, stopCause } from '../../../state/actual-state.ts';
+import { machineNamed, serviceWithId } from '../../../state/rows.ts';
+import { workingQuorum } from '../../../state/working-quorum.ts';
 import { allocationQuestion } from './allocation.ts';
+import { absenceOf } from './findings.ts';
 import { adviceFor, taskPuzzle } from './puzzles.ts';
 import { advised, asked, type Known, newestOwn, problem, type Question } from './question.ts';
 
@@ -15,47 +17,80 @@ export function taskQuestions(row: TaskView, known: Known): Question[] {
   const task = nameOf(row) || row.id.slice(0, 12);
   const created = known.own.find(isKind('task.created'));
   const isReplacement = created?.data.reasonCode?.code === 'replaces';
+  const puzzle = taskPuzzle(row, t`Why did ${task} fail?`, known);
   return [
-    ...taskPuzzle(row, t`Why did ${task} fail?`, known),
-    ...stateQuestions(row, task, known),
+    ...puzzle,
+    ...stateQuestions(row, task, known).filter(({ question }) => question !== puzzle[0]?.question),
     ...asked(
       known,
       t`Why did ${task} replace an earlier task?`,
       isReplacement ? created : undefined,
-      t`Swarm never restarts or moves a task. It creates a new one in the same slot.`,
+      hasSlot(row)
+        ? t`Swarm never restarts or moves a task. It creates a new one in the same slot.`
+        : t`Swarm never restarts a task. For a global service, it creates a new one on the same node.`,
     ),
   ];
 }
 
-function stateQuestions(
-  { id, serviceId, machine: node, state, desiredState }: TaskView,
-  task: string,
-  known: Known,
-): Question[] {
+function stateQuestions(row: TaskView, task: string, known: Known): Question[] {
+  const { id, serviceId, machine: node, state, desiredState } = row;
   const latest = newestOwn(known, ({ kind }) => laneOf(kind) !== 'network') ?? known.own.at(-1);
-  if (desiredState !== 'running' && desiredState !== 'ready' && desiredState !== 'complete') {
-    // The orchestrator's reason says more than the container's exit that follows it.
-    const ending = newestOwn(
-      known,
-      ({ kind, data }) =>
-        kind === 'task.left' || kind === 'task.desired' || (kind === 'task.state' && data.state === 'failed'),
-    );
-    return problem(known, t`Why was ${task} shut down?`, ending ?? latest);
-  }
+  if (desiredState !== 'running' && desiredState !== 'ready' && desiredState !== 'complete')
+    return endQuestion(row, task, latest, known);
   const waiting =
     state === 'new' ? allocationQuestion(known, t`Why is ${task} still New?`, `task:${id}`, serviceId) : [];
   if (waiting.length > 0) return waiting;
   // Details already shows the scheduler's error, so the answer needs no preview.
   if (!node)
     return advised(known, t`Why is ${task} not assigned to a node?`, latest, ...(latest ? adviceFor(latest) : []));
-  const isUnnoticed = state === 'running' && machineNamed(known.snapshot, node)?.power === false;
+  const progress = newestOwn(
+    known,
+    ({ kind, data }) =>
+      kind === 'scheduler.decision' ||
+      kind === 'task.created' ||
+      (kind === 'task.state' && !OWN_ENDS.includes(data.state)),
+  );
+  const isEnded = state === 'failed' || state === 'rejected';
   return [
-    ...problem(
-      known,
-      t`Why has ${task} not been replaced yet?`,
-      isUnnoticed ? faultBehind(known.events, [node], Number.POSITIVE_INFINITY) : undefined,
-      t`The leader reschedules the tasks of ${node} only after it marks that node as Down.`,
-    ),
-    ...asked(known, t`Why is ${task} on ${node}?`, latest),
+    ...(isEnded ? endQuestion(row, task, latest, known) : unnoticedQuestion(row, task, known)),
+    ...asked(known, t`Why is ${task} on ${node}?`, progress ?? latest),
   ];
+}
+
+const OWN_ENDS: readonly TaskView['state'][] = ['failed', 'rejected', 'complete'];
+
+/** Explains whichever came first: the task's own end, or the order to stop it. A returning node reports its old tasks as Failed. */
+function endQuestion(row: TaskView, task: string, latest: TraceEvent | undefined, known: Known): Question[] {
+  const first = known.own.find(
+    ({ kind, data, objects }) =>
+      objects.includes(`task:${row.id}`) &&
+      ((kind === 'task.state' && OWN_ENDS.includes(data.state)) ||
+        (kind === 'task.desired' && (data.to === 'shutdown' || data.to === 'remove'))),
+  );
+  const event = known.own.findLast(isKind('task.left')) ?? first ?? latest;
+  if (first?.kind === 'task.state')
+    return first.data.state === 'complete'
+      ? asked(known, t`Why did ${task} end?`, event)
+      : problem(known, t`Why did ${task} fail?`, event);
+  const stillRuns = liveContainer(row, machineNamed(known.snapshot, row.machine));
+  return problem(known, stillRuns ? t`Why should ${task} shut down?` : t`Why was ${task} shut down?`, event);
+}
+
+/** Explains a task that the managers list as Running, although its container has stopped. */
+function unnoticedQuestion(row: TaskView, task: string, known: Known): Question[] {
+  const { snapshot } = known;
+  const { machine: node, state } = row;
+  const cause = state === 'running' && stopCause(row, machineNamed(snapshot, node));
+  if (!cause || !node) return [];
+  const exit = known.own.findLast(isKind('container.exited'));
+  const [event, ...also] = [...absenceOf(node, known), ...(cause === 'container-ended' && exit ? [exit] : [])];
+  const service = serviceWithId(snapshot, row.serviceId);
+  const isReplaced = service?.mode === 'replicated' && service.restarts === undefined;
+  const fact = !workingQuorum(snapshot)?.leader
+    ? t`Only a leader with a quorum can record that it has stopped, and there is none.`
+    : cause === 'container-ended'
+      ? t`The leader has not received the report of ${node} yet.`
+      : t`The leader gives up the tasks of ${node} only after it marks that node as Down.`;
+  const question = isReplaced ? t`Why has ${task} not been replaced yet?` : t`Why is ${task} still listed as Running?`;
+  return problem(known, question, event, fact).map((one) => ({ ...one, also: [...one.also, ...also] }));
 }

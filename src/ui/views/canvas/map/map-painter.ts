@@ -355,6 +355,7 @@ function sameRows(a: Snapshot, b: Snapshot): boolean {
     a.nodes === b.nodes &&
     a.services === b.services &&
     a.tasks === b.tasks &&
-    a.quorum === b.quorum
+    a.quorum === b.quorum &&
+    a.links === b.links
   );
 }

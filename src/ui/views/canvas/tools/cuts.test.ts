@@ -12,7 +12,7 @@ const link = (from: string, to: string, change: Partial<LinkView>): LinkView => 
 const both = (a: string, b: string, change: Partial<LinkView>) => [link(a, b, change), link(b, a, change)];
 const told = (links: LinkView[]) => {
   const cuts = cutsOf({
-    machines: names.map((name) => ({ name, power: true, cable: true })),
+    machines: names.map((name) => ({ name, power: true, cable: true, closedPorts: [] })),
     quorum: null,
     links,
   } as unknown as Snapshot);

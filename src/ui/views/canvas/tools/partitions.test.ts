@@ -6,7 +6,12 @@ const names = ['node1', 'node2', 'node3', 'node4', 'node5', 'node6'];
 /** Five managers of six machines; `node1` leads. */
 function world({ off = [] as string[], loose = [] as string[], links = [] as LinkView[] } = {}): Snapshot {
   return {
-    machines: names.map((name) => ({ name, power: !off.includes(name), cable: !loose.includes(name) })),
+    machines: names.map((name) => ({
+      name,
+      power: !off.includes(name),
+      cable: !loose.includes(name),
+      closedPorts: [],
+    })),
     quorum: {
       leader: 'node1',
       needed: 3,

@@ -3,6 +3,7 @@
  * commit (Raft paper, section 5.2). It also answers for cuts that are only being drawn.
  */
 import { plural, t } from '@lingui/core/macro';
+import { dropsRaft } from '../../../../protocol/reachability.ts';
 import type { LinkView, Snapshot } from '../../../../protocol/snapshot.ts';
 
 /** A group of nodes that can reach each other. */
@@ -56,7 +57,9 @@ function verdictOf(
   { machines, quorum }: Topology,
   partition: ReadonlySet<string>,
 ): Pick<Partition, 'verdict' | 'hasQuorum'> {
-  if (!quorum || quorum.members.length === 0) return { verdict: t`no swarm yet`, hasQuorum: false };
+  const noManager = { verdict: t`no manager: containers keep running, nothing can change`, hasQuorum: false };
+  if (!quorum || quorum.members.length === 0)
+    return machines.some(({ role }) => role) ? noManager : { verdict: t`no swarm yet`, hasQuorum: false };
   const running = machines.filter(
     ({ name, raft, troubles }) => partition.has(name) && raft !== null && !troubles?.paused,
   );
@@ -69,10 +72,12 @@ function verdictOf(
   const leader = own?.isLeader ? own.name : quorum.leader;
   const total = members.length;
   const needed = Math.floor(total / 2) + 1;
-  const here = running.filter(({ name }) => members.includes(name)).length;
-  if (here === 0) return { verdict: t`no manager: containers keep running, nothing can change`, hasQuorum: false };
+  const present = running.filter(({ name }) => members.includes(name));
+  if (present.length === 0) return noManager;
+  const open = total === 1 ? present : present.filter((manager) => !dropsRaft(manager));
+  const here = Math.max(1, open.length);
   if (here < needed) return { verdict: t`${here} of ${total} managers: no quorum`, hasQuorum: false };
-  if (leader === null || !running.some(({ name }) => name === leader))
+  if (leader === null || !open.some(({ name }) => name === leader))
     return { verdict: t`${here} of ${total} managers: elects a new leader`, hasQuorum: true };
   const verdict = plural(total, {
     one: `the only manager: keeps leader ${leader}`,

@@ -9,6 +9,7 @@ import { allTasksOf } from '../../../../state/filter.ts';
 import type { Box } from '../../../../state/geometry.ts';
 import { isNearlyFull, reservationsOf } from '../../../../state/reservations.ts';
 import { nodeWithId, taskWithId } from '../../../../state/rows.ts';
+import { isCountdownVoid } from '../../../../state/working-quorum.ts';
 import { type GroupedTasks, groupTasks } from './grouped-tasks.ts';
 import { monogramsOf } from './monograms.ts';
 import { type NodeInfo, nodeInfo } from './node-info.ts';
@@ -137,18 +138,31 @@ function touches(a: Box, b: Box): boolean {
   return a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
 }
 
-const infoCache = new WeakMap<
-  MachineView,
-  { node: NodeView | undefined; stranger: boolean; isFull: boolean; info: NodeInfo }
->();
+const infoCache = new WeakMap<MachineView, { node: NodeView | undefined; flags: string; info: NodeInfo }>();
+
+/** Compares terms, because the map's snapshot may be filtered and lack the successor. */
+const isOldLeader = ({ name, isLeader, raft }: MachineView, { quorum }: Snapshot): boolean =>
+  isLeader &&
+  raft !== null &&
+  quorum !== null &&
+  raft.term < quorum.term &&
+  quorum.members.some(({ machine, leader }) => leader && machine !== name && raft.members.includes(machine));
 
 function infoOf(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): NodeInfo {
   const stranger = isStranger(machine, node, snapshot);
   const isFull = reservationsOf(machine, allTasksOf(snapshot)).some(isNearlyFull);
+  const isVoid = isCountdownVoid(node, snapshot);
+  const isOld = isOldLeader(machine, snapshot);
+  const flags = [stranger, isFull, isVoid, isOld].join();
   const known = infoCache.get(machine);
-  if (known && known.node === node && known.stranger === stranger && known.isFull === isFull) return known.info;
-  const info = nodeInfo(machine, node, stranger, isFull);
-  infoCache.set(machine, { node, stranger, isFull, info });
+  if (known && known.node === node && known.flags === flags) return known.info;
+  const info = nodeInfo(
+    isOld ? { ...machine, isLeader: false } : machine,
+    node && isVoid ? { ...node, silence: undefined } : node,
+    stranger,
+    isFull,
+  );
+  infoCache.set(machine, { node, flags, info });
   return info;
 }
 

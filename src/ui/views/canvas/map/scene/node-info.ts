@@ -160,7 +160,7 @@ function hostNotes(machine: MachineView, down: boolean): string[] {
     notes.push(t`containers still running`);
   }
   const { paused, diskFull, diskSync, clockRate, clockOffset } = machine.troubles ?? {};
-  if (paused) notes.push(t`daemon paused`);
+  if (paused) notes.push(t`daemon frozen`);
   if (diskFull) notes.push(t`disk full`);
   if (diskSync) notes.push(t`slow disk: ${diskSync} ms`);
   if (clockRate) notes.push(t`clock ×${clockRate}`);

@@ -1,0 +1,204 @@
+/** With several things wrong at once, the inspector and the views stay true, and agree with the findings. */
+import { describe, expect, test } from 'vitest';
+import { moveOf } from '../../../content/lessons/move.ts';
+import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import type { ObjectRef } from '../../../protocol/events.ts';
+import { questionsOf } from '../../../ui/features/inspector/questions.ts';
+import { findingsAbout, inspect, objectsOf } from '../../../ui/features/inspector/subject.ts';
+import { summaryOf } from '../../../ui/features/inspector/summary.ts';
+import { mergeChains, walkCauses } from '../../../ui/features/inspector/why-chain.ts';
+import { namesOf } from '../../../ui/narration/event-subjects.ts';
+import { sentenceText } from '../../../ui/narration/sentences.ts';
+import { layoutScene } from '../../../ui/views/canvas/map/scene/layout.ts';
+import { partitionsOf } from '../../../ui/views/canvas/tools/partitions.ts';
+import { routeModel } from '../../../ui/views/network/route-model.ts';
+import { diagnose } from '../../../worker/playback/world-diagnosis.ts';
+import { LessonPlayer } from '../../fixtures/lesson-player.ts';
+import { modelOf } from '../../fixtures/ui/overview.ts';
+
+/** Plays moves on three managers and two workers with six tasks of `web`. node1 leads. */
+async function play(...moves: string[]) {
+  const player = await LessonPlayer.begin({ start: scenarioNamed('first-swarm') });
+  for (const move of moves) await player.play(moveOf(move));
+  const { world } = player;
+  const snapshot = { ...world.snapshot(), ...diagnose(world, world.snapshot()) };
+  const events = [...world.events()];
+  const questions = (ref: ObjectRef) => {
+    const inspected = inspect(snapshot, events, ref);
+    const own = events.filter(({ objects }) => objects.some((one) => objectsOf(inspected).includes(one)));
+    return questionsOf(inspected, { snapshot, events, own });
+  };
+  return {
+    snapshot,
+    status: (ref: ObjectRef) => summaryOf(snapshot, inspect(snapshot, events, ref)).status,
+    codes: (ref: ObjectRef) => findingsAbout(inspect(snapshot, events, ref), snapshot.findings).map(({ code }) => code),
+    asks: (ref: ObjectRef) => questions(ref).map(({ question }) => question),
+    /** Returns the first question that matches, with its facts and its chain of causes. */
+    async why(ref: ObjectRef, wanted = /./): Promise<string> {
+      const { question, facts, event, also } = questions(ref).find((one) => wanted.test(one.question))!;
+      const walks = [event, ...also].map((end) => walkCauses(end, async (id) => world.event(id) ?? null));
+      const chain = mergeChains(await Promise.all(walks)).map((step) => sentenceText(step, namesOf(snapshot)));
+      return [question, ...facts, ...chain].join(' ');
+    },
+    task: (service: string, node: string): ObjectRef =>
+      `task:${snapshot.tasks.findLast(({ serviceName, machine }) => serviceName === service && machine === node)!.id}`,
+    card(name: string): string[] {
+      const { role, notes } = modelOf(snapshot).nodes.find((node) => node.name === name)!;
+      return [role, ...notes.map(({ text, countdown }) => countdown ?? text)];
+    },
+    onMap: (name: string) =>
+      layoutScene(snapshot, { width: 1056, height: 392, zoom: 1, measure: () => 40 }, snapshot.now, null).byName.get(
+        name,
+      )!.info,
+    network: () => routeModel(snapshot, snapshot.machines, null, { service: snapshot.services[0], port: 80 }).nodes,
+  };
+}
+
+const cutOff = ['node1', 'node2', 'node3'].map((manager) => `!link-cut node4 ${manager}`);
+const loseQuorum = ['!power-off node2', '!power-off node3'];
+
+describe('a node that is cut off, and then has other faults', async () => {
+  const page = await play(...cutOff, '!disk-full node4', '!port-close node4 9000/tcp', 'wait 60');
+
+  test('is off the mesh in the Network view, with an old container', () => {
+    const [node1, , , node4, node5] = page.network();
+    expect(node4).toMatchObject({ isOffOverlay: true, tasks: [{ name: 'web.5', isOld: true }] });
+    expect(node4!.problems).toEqual(['Cut off', 'Down', '9000/tcp blocked']);
+    expect(node5).toMatchObject({ isOffOverlay: false, tasks: [{ isOld: false }, { name: 'web.5', isOld: false }] });
+    expect([node1!.problems, node5!.problems]).toEqual([[], []]);
+  });
+
+  test('is Down because of the cut, which also ended its task', async () => {
+    for (const ref of ['machine:node4', page.task('web', 'node4')] as const) {
+      const told = await page.why(ref);
+      expect(told).toMatch(/^Why (is node4 Down|should web\.5 shut down)\?.*You cut the link/);
+      expect(told).not.toMatch(/disk|9000/);
+    }
+    expect(page.status(page.task('web', 'node4'))).toBe(
+      'Its container still runs on node4, which the managers have marked Down.',
+    );
+  });
+});
+
+test('the Network view names single cuts, frozen daemons and blocked ports', async () => {
+  const page = await play('!link-cut node1 node4', '!daemon-pause node5', '!port-close node2 80/tcp', 'wait 30');
+  expect(page.network()).toMatchObject([
+    { problems: ['No link to node4'], isOffOverlay: false },
+    { problems: ['80/tcp blocked'], port: 'closed' },
+    { problems: [], port: 'open' },
+    { problems: ['No link to node1'] },
+    { problems: ['Daemon frozen', 'Down'], isOffOverlay: false },
+  ]);
+});
+
+test('Why on a node begins with its findings', { tags: ['long'] }, async () => {
+  const page = await play(
+    '!port-close node4 4789/udp',
+    '!clock-jump node4 90',
+    '!port-close node5 2377/tcp',
+    'node2: sudo iptables -A INPUT -p udp --dport 7946 -j DROP',
+    '!link-quality node3 node5 loss=0.2',
+    'wait 3',
+  );
+  expect(await page.why('machine:node4')).toMatch(/^Why does the firewall of node4 drop 4789\/udp\? You blocked/);
+  expect(await page.why('machine:node4', /clock/)).toMatch(/^Why is the clock of node4 wrong\? You /);
+  expect(page.asks('machine:node2')[0]).toBe('Why does the firewall of node2 drop 7946/udp?');
+  expect(page.asks('machine:node5')).toContain('Why does the firewall of node5 drop 2377/tcp?');
+  expect(page.codes('machine:node3')).toEqual(['link-degraded']);
+  expect(page.status('machine:node4')).toBe('Blocked: 4789/udp · Worker · Ready');
+});
+
+describe.each(['!partition node1', '!port-close node1 2377/tcp', '!daemon-pause node1', '!cable-cut node1'])(
+  'after %s',
+  (fault) => {
+    test('the quorum remains, and the leader marks nobody Down', async () => {
+      const { snapshot, ...page } = await play(fault, 'wait 6');
+      expect(page.codes('swarm:quorum')).toContain('no-leader');
+      expect(modelOf(snapshot).raft).toMatchObject({ hasQuorum: true, links: [{ broken: true }, { broken: true }] });
+      expect(modelOf(snapshot).raft!.titles[0]).toBe('Raft: no working leader, 2 of 3 managers');
+      expect(page.status('swarm:quorum')).toMatch(/^No working leader/);
+      expect(await page.why('swarm:quorum')).toMatch(/^Why is there no working leader\?.*You .*node1/);
+      expect(page.card('node1')).toContain('Cannot commit');
+      expect(page.card('node4')).not.toContain('down');
+      expect(page.onMap('node4').sentence).not.toContain('Down');
+    });
+  },
+);
+
+test('a frozen leader is not the leader once another has been elected', async () => {
+  const page = await play('!daemon-pause node1', 'wait 30');
+  expect(page.card('node1')).toEqual(expect.arrayContaining(['Old leader', 'Daemon frozen']));
+  expect(page.onMap('node1').leads).toBe(false);
+  expect(page.status('machine:node1')).toContain('Old leader');
+  expect(page.status('swarm:quorum')).toMatch(/^node[23] is the leader\.$/);
+  expect(page.asks('machine:node1').join()).not.toContain('the leader');
+  expect(modelOf(page.snapshot).raft!.titles[0]).toMatch(/^Raft: 2 of 3 managers/);
+});
+
+test('a lost quorum is traced to each missing manager, and to no other fault', { tags: ['long'] }, async () => {
+  const page = await play(
+    'node2: docker swarm leave --force',
+    '!power-off node3',
+    '!port-close node1 9000/tcp',
+    'wait 40',
+  );
+  const told = await page.why('swarm:quorum');
+  expect(told).toMatch(/node2 was asked to leave.*You powered off node3/);
+  expect(told).not.toContain('9000');
+  expect(page.codes('machine:node1')).toEqual(['quorum-lost']);
+  expect(page.asks('machine:node2').join()).not.toContain('address');
+  expect(await page.why(page.task('web', 'node3'))).toMatch(/replaced yet\? Only a leader with a quorum/);
+});
+
+test('the nodes are still in the swarm while no manager runs', async () => {
+  const page = await play('!power-off node1', ...loseQuorum, '!partition node5', 'wait 5');
+  expect(page.status('machine:node4')).toBe('Worker');
+  expect(page.status('machine:node1')).toBe('Powered off · Manager');
+  expect(page.status('swarm:quorum')).toBe('No manager is running.');
+  expect(page.network()[3]!.problems).not.toContain('Not in the swarm');
+  expect(partitionsOf(page.snapshot)[0]!.verdict).toMatch(/^no manager/);
+});
+
+test('a manager behind a firewall gives its side of a partition no quorum', async () => {
+  const { snapshot } = await play('!port-close node2 2377/tcp', '!partition node3', 'wait 1');
+  expect(partitionsOf(snapshot).map(({ hasQuorum }) => hasQuorum)).toEqual([false, false]);
+});
+
+test('only a task that Swarm will replace is said to wait for that', { tags: ['long'] }, async () => {
+  const page = await play(
+    'node1: docker service create -d --name each --mode global nginx',
+    'node1: docker service create -d --name once --restart-condition none --constraint node.hostname==node4 nginx',
+    'wait 15',
+    '!daemon-stop node4',
+    'wait 3',
+  );
+  expect(await page.why(page.task('web', 'node4'))).toMatch(/^Why has web\.5 not been replaced yet\?.*You stopped/);
+  for (const service of ['each', 'once'])
+    expect(await page.why(page.task(service, 'node4'))).toMatch(/^Why is \S+ still listed as Running\?.*You stopped/);
+});
+
+test('a task is explained by what ended it first', { tags: ['long'] }, async () => {
+  const page = await play(
+    'node1: docker service create -d --name once --restart-condition none --constraint node.hostname==node5 alpine false',
+    '!power-off node4',
+    'wait 30',
+    '!power-on node4',
+    'wait 20',
+  );
+  expect(await page.why(page.task('web', 'node4'))).toMatch(/^Why was web\.5 shut down\? You powered off node4/);
+  expect(await page.why(page.task('once', 'node5'))).toMatch(/^Why did once\.1 fail\?.*will not be restarted/);
+});
+
+test('without a quorum, a killed container does not explain where its task is', { tags: ['long'] }, async () => {
+  const page = await play(...loseQuorum, 'wait 20', 'node4: docker kill $(docker ps -q)', 'wait 3');
+  const task = page.task('web', 'node4');
+  expect(await page.why(task)).toMatch(/^Why has web\.5 not been replaced yet\? Only a leader.*asked to kill/);
+  expect(await page.why(task, /on node4/)).not.toContain('kill');
+});
+
+test('failing requests are traced to each of their causes', { tags: ['long'] }, async () => {
+  const page = await play('!port-close node4 4789/udp', '!port-close node5 80/tcp', 'wait 30');
+  expect(await page.why(`service:${page.snapshot.services[0]!.id}`)).toMatch(
+    /^Why do requests fail\?.*4789\/udp on node4.*80\/tcp on node5/,
+  );
+});

@@ -1,0 +1,52 @@
+/**
+ * The quorum as the findings see it. `Snapshot.quorum` is one manager's point of view: a leader that is frozen or cut off still
+ * calls itself the leader, and the majority unreachable.
+ */
+import { reachabilityOf } from '../../protocol/reachability.ts';
+import type { MachineView, NodeView, QuorumView, Snapshot } from '../../protocol/snapshot.ts';
+
+type Topology = Pick<Snapshot, 'machines' | 'quorum' | 'links'>;
+
+export interface WorkingQuorum extends QuorumView {
+  /** A manager that believes it leads, but can commit nothing. */
+  staleLeader: string | null;
+}
+
+let latest: (Topology & { result: WorkingQuorum }) | undefined;
+
+/** `snapshot` must be unfiltered. */
+export function workingQuorum({ machines, quorum, links }: Topology): WorkingQuorum | null {
+  if (!quorum) return null;
+  if (latest?.machines !== machines || latest.quorum !== quorum || latest.links !== links)
+    latest = { machines, quorum, links, result: corrected({ machines, quorum, links }, quorum) };
+  return latest.result;
+}
+
+function corrected(topology: Topology, quorum: QuorumView): WorkingQuorum {
+  if (topology.machines[0]?.known === 'node') return { ...quorum, staleLeader: null };
+  const { group, leader } = reachabilityOf(topology);
+  const members = quorum.members.map((member) => ({
+    ...member,
+    reachable: group.some(
+      ({ name, raft }) => name === member.machine && (member.raftId ?? raft?.raftId) === raft?.raftId,
+    ),
+    leader: member.machine === leader,
+  }));
+  const leading = group.find(({ name }) => name === leader)?.raft;
+  // The leader of another swarm may still be listed as a member of this one, but does not count these managers as its own.
+  const isStale = ({ name, isLeader, raft }: MachineView): boolean =>
+    name !== leader &&
+    isLeader &&
+    raft?.role === 'leader' &&
+    members.some(({ machine, raftId = raft.raftId }) => machine === name && raftId === raft.raftId) &&
+    (leading ? raft.memberIds.includes(leading.raftId) : raft.memberIds.length > 1);
+  return { ...quorum, members, leader, staleLeader: topology.machines.find(isStale)?.name ?? null };
+}
+
+/** Returns true if the countdown to Down is run by a leader that cannot commit its result. */
+export const isCountdownVoid = (node: NodeView | undefined, { findings = [] }: Snapshot): boolean =>
+  node?.silence !== undefined && findings.some(({ code }) => code === 'no-leader' || code === 'quorum-lost');
+
+/** Returns true if managers exist but none runs, so that no node, service or task is listed. */
+export const hasOnlyStoppedManagers = ({ quorum, machines }: Topology): boolean =>
+  !quorum && machines.some(({ role, known }) => role === 'manager' && known !== 'node');

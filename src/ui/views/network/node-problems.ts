@@ -1,0 +1,68 @@
+/** Says why a node may not pass traffic, or may have tasks that the swarm has given up. */
+import { t } from '@lingui/core/macro';
+import type { LinkView, MachineView, Snapshot } from '../../../protocol/snapshot.ts';
+import { hasLeft } from '../../state/actual-state.ts';
+import { nodeOfMachine } from '../../state/rows.ts';
+
+const VXLAN_PORT = 4789;
+
+/** Each problem is a word or two, and the most telling comes first. Empty for a healthy node. */
+export function nodeProblems(snapshot: Snapshot, machine: MachineView): string[] {
+  const node = nodeOfMachine(snapshot, machine.name);
+  const down = node?.state === 'down' ? ['Down'] : [];
+  if (!machine.power) return [t`Powered off`, ...down];
+  if (machine.daemon !== 'running') return [machine.daemon === 'starting' ? t`Starting` : t`Daemon stopped`, ...down];
+  const ports = machine.closedPorts.map(({ port, protocol }) => `${port}/${protocol}`).join(', ');
+  // While no manager runs, no node is listed.
+  const isOutside = !node && (machine.swarm === 'inactive' || snapshot.nodes.length > 0);
+  const isCut = !machine.cable || isCutOff(snapshot, machine.name);
+  return [
+    node && hasLeft(machine, node.id) && t`Left the swarm`,
+    machine.swarm === 'locked' && t`Locked`,
+    isCut && (machine.cable ? t`Cut off` : t`Disconnected`),
+    machine.troubles?.paused && t`Daemon frozen`,
+    ...down,
+    ports && t`${ports} blocked`,
+    !isCut && cutLinksText(snapshot, machine.name),
+    isOutside && t`Not in the swarm`,
+  ].filter((text) => typeof text === 'string' && text !== '') as string[];
+}
+
+/** Returns true if overlay traffic cannot pass between this node and most of the others. */
+export const isOffOverlay = (snapshot: Snapshot, { name, power, daemon, cable, closedPorts }: MachineView): boolean =>
+  !power ||
+  daemon !== 'running' ||
+  !cable ||
+  closedPorts.some(({ port, protocol, exceptIpsec }) => port === VXLAN_PORT && protocol === 'udp' && !exceptIpsec) ||
+  isCutOff(snapshot, name);
+
+const isCutOff = (snapshot: Snapshot, name: string): boolean => {
+  const { size } = cutPeers(snapshot.links, name);
+  return size > 1 ? size > (snapshot.machines.length - 1) / 2 : size === 1 && snapshot.machines.length === 2;
+};
+
+/** Leaves out the peers that are cut off, because they say so themselves. */
+function cutLinksText(snapshot: Snapshot, name: string): string {
+  const peers = [...cutPeers(snapshot.links, name)].filter((other) => !isCutOff(snapshot, other));
+  const [peer] = peers;
+  const count = peers.length;
+  if (!peer) return '';
+  return count === 1 ? t`No link to ${peer}` : t`${count} links cut`;
+}
+
+const NO_PEERS: ReadonlySet<string> = new Set();
+const peersByLinks = new WeakMap<readonly LinkView[], Map<string, Set<string>>>();
+
+/** A request needs both directions of a link, so one cut direction counts. */
+function cutPeers(links: Snapshot['links'], name: string): ReadonlySet<string> {
+  if (!links) return NO_PEERS;
+  let peers = peersByLinks.get(links);
+  if (!peers) {
+    peersByLinks.set(links, (peers = new Map()));
+    for (const { from, to } of links.filter(({ cut }) => cut)) {
+      peers.set(from, (peers.get(from) ?? new Set<string>()).add(to));
+      peers.set(to, (peers.get(to) ?? new Set<string>()).add(from));
+    }
+  }
+  return peers.get(name) ?? NO_PEERS;
+}
