@@ -67,7 +67,7 @@ export interface ExitFigures {
   /** The line of its log that most likely gives the reason. Empty if it logged nothing, and on a watched swarm. */
   log: string;
   reason:
-    | { is: 'error' | 'finished' | 'killed' }
+    | { is: 'error' | 'finished' | 'killed' | 'unhealthy' }
     | { is: 'out-of-memory'; limitBytes: number; neededBytes: number | null }
     | { is: 'wrong-platform'; platform: string; architecture: string };
 }

@@ -86,7 +86,8 @@ export function exitFigures({ id, node, exited, exitReason }: TaskRecord, failur
   // The kernel also kills a process of `docker exec`, which the task survives.
   const known =
     exitCode !== 0 && (exitReason?.is !== 'out-of-memory' || exitCode === 137 || exitCode === 1) ? exitReason : null;
-  const reason = kind === 'killed' ? { is: kind } : (known ?? { is: exitCode === 0 ? 'finished' : 'error' });
+  const reason =
+    kind === 'killed' || kind === 'unhealthy' ? { is: kind } : (known ?? { is: exitCode === 0 ? 'finished' : 'error' });
   return { task, taskId: id, node, count, exitCode, error, log: tellingLine(log), reason };
 }
 

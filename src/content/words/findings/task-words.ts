@@ -85,7 +85,7 @@ export const taskWords: WordsTable<
           other: `# tasks of ${service} are not replaced.`,
         }),
     cause: sentences(
-      policyText(policy),
+      policyText(policy, exit?.exitCode),
       exit && exit.exitCode !== null && exitText(exit),
       exit && exit.reason.is !== 'finished' && exitExplanation(exit).cause,
     ),
@@ -99,8 +99,10 @@ export function exitText({ task, node, exitCode }: Pick<ExitFigures, 'task' | 'n
   return t`${task} on ${node} exited with code ${exitCode}.`;
 }
 
-function policyText(policy: FindingFigures['not-restarted']['policy']): string {
+function policyText(policy: FindingFigures['not-restarted']['policy'], exitCode: number | null | undefined): string {
   if (policy?.condition === 'none') return t`Its restart condition is none.`;
+  if (policy?.condition === 'on-failure' && exitCode === 0)
+    return t`Its restart condition is on-failure, and exit code 0 is no failure.`;
   if (!policy?.maxAttempts) return t`Its restart policy allows no more restarts.`;
   return plural(policy.maxAttempts, {
     one: 'Its restart policy allows one attempt (max_attempts), which is used up.',
@@ -127,6 +129,8 @@ function exitExplanation({ reason, log, node, error: message }: ExitFigures): Ex
       };
     case 'killed':
       return { cause: t`It was ended from outside.`, remedy: '' };
+    case 'unhealthy':
+      return { cause: t`Swarm stopped it as unhealthy.`, remedy: '' };
     case 'error': {
       const error = errorText(message);
       return {

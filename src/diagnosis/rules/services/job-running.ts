@@ -11,7 +11,9 @@ export const jobRunning = serviceRule<'job-running'>('api', (service, situation,
   if (left > 0 && isAtRest(service, situation)) return null;
   const running = situation.tasks
     .completing(service.id)
-    .filter((task) => situation.runs(task) && !found.get(task.nodeId, 'node-down', 'node-left')).length;
+    .filter(
+      (task) => situation.runs(task) && (situation.nodeWithId(task.nodeId ?? '')?.state ?? 'down') !== 'down',
+    ).length;
   const since = situation.historyOf(service)?.changed;
   const figures = { completed, running, total };
   const open = [...situation.tasks.completing(service.id), ...situation.tasks.waiting(service.id)].sort(byName);

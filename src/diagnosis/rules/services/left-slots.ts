@@ -10,7 +10,7 @@ import { isWanted } from '../../situation/task-index.ts';
 export interface LeftSlot {
   record: TaskRecord;
   task: string;
-  /** It exited with code 0, and the policy restarts only failures or nothing. */
+  /** It exited with code 0 by itself, and the policy restarts only failures or nothing. */
   isFinished: boolean;
 }
 
@@ -31,7 +31,8 @@ export function leftSlots(service: ServiceView, situation: Situation): LeftSlot[
     if (!record || !row || record.stopped?.isRemoved) return [];
     if (hasSlot(row) ? filled.has(row.slot) : slot.some(({ id }) => isWantedRow(situation.tasks.get(id)))) return [];
     if (!record.left && !(situation.isWatched && record.failure)) return [];
-    const isFinished = row.state === 'complete' && record.left?.condition !== 'any';
+    const isFinished =
+      row.state === 'complete' && record.left?.condition !== 'any' && record.failure?.kind !== 'unhealthy';
     return { record, task: nameOf(row), isFinished };
   });
   return slots.slice(0, most);

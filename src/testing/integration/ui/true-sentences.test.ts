@@ -630,6 +630,15 @@ const CASES = [
     ],
     says: /^docker node rm failed on node1\. Several nodes are named node5/,
   },
+  {
+    name: 'an unhealthy task exits with code 0 and is not restarted',
+    moves: [
+      docker('service create -d --name h --restart-condition on-failure --health-cmd false --health-interval 2s nginx'),
+      'wait 20',
+    ],
+    says: /^h\.1 has ended, and is not restarted\. Its restart condition is on-failure.*stopped it as unhealthy/,
+    never: /has finished with code 0/,
+  },
 ];
 
 test.each(CASES)('$name', async ({ start = 'first-swarm', moves, says, never }) => {
