@@ -53,6 +53,8 @@ export interface NodeFigures {
   role: NodeView['role'];
   /** Null if the cause is unknown, as it always is on a watched swarm. */
   outage: NodeOutage | null;
+  /** Without an outage, in the simulator: its daemon runs. `error` is why the managers refuse its certificate, if they do. */
+  agent?: { error: string | null };
 }
 
 /** The latest task that ended by itself. `count` tasks in a row have ended so in its slot. */
@@ -82,6 +84,7 @@ export type Refusal =
   | 'bad-token'
   | 'no-leader'
   | 'timed-out'
+  | 'out-of-contact'
   | 'out-of-sequence'
   | 'service-name'
   | 'container-name'
@@ -115,6 +118,7 @@ export type Refusal =
   | 'costs-quorum'
   | 'last-manager-leaves'
   | 'manager-leaves'
+  | 'needed-manager-leaves'
   | 'removed-manager-leaves'
   | 'mode-change'
   | 'not-replicated'
@@ -138,8 +142,8 @@ export interface FindingFigures {
   };
   /** No machine is a manager any more. `last` is the one that was, if that is known. */
   'no-manager': { workers: number; last: { node: string; outage: 'left' | 'state-lost' } | null };
-  /** Each of these managers leads a swarm of its own. The snapshot is of `shown`'s. `forced` split from the others' swarm. */
-  'several-swarms': { leaders: string[]; shown: string | null; forced: string | null };
+  /** Each of these managers leads a swarm of its own. The snapshot is of `shown`'s. `forced` split from the others' swarm. `isLeaderless`: the last of them is only a manager of its swarm, which has no leader now. */
+  'several-swarms': { leaders: string[]; shown: string | null; forced: string | null; isLeaderless?: true };
   /** `staleLeader` has lost its majority, and has not stepped down yet. */
   'no-leader': { quorum: QuorumFigures; containers: number | null; staleLeader?: string };
   /** The node runs, but its manager does not. */
@@ -177,9 +181,16 @@ export interface FindingFigures {
 
   /**
    * `cutOff` are the nodes that reach no majority of the managers. `link` is one of the `pairs` that are cut. `disconnected` is the
-   * swarm's only manager, if its cable is what cuts them.
+   * swarm's only manager, if its cable is what cuts them. `unrelated` pairs include none of `cutOff`. `isOneWay`: only that direction of `link` is cut.
    */
-  partition: { cutOff: string[]; link: [string, string]; pairs: number; disconnected?: string };
+  partition: {
+    cutOff: string[];
+    link: [string, string];
+    pairs: number;
+    disconnected?: string;
+    unrelated?: number;
+    isOneWay?: true;
+  };
   /** `link` is the worst of the `pairs`, and `nodes` are the ends of all. */
   'link-degraded': {
     link: [string, string];
@@ -209,6 +220,8 @@ export interface FindingFigures {
     count: number;
     reason: DropReason | CallFailure;
     detail: DropDetail | null;
+    /** The target waits for a request of its own, which the cause makes fail. */
+    isPassedOn?: true;
   };
 
   /** `running` tasks really run, while the managers count `counted`. `limit` may keep a lost task from being replaced. */
@@ -216,7 +229,9 @@ export interface FindingFigures {
     running: number;
     counted: number;
     desired: number;
-    waitsFor: 'leader' | 'node' | 'start' | null;
+    waitsFor: 'leader' | 'node' | 'start' | 'health' | null;
+    /** A task that is being replaced still runs. */
+    isStopping?: true;
     limit?: 'global' | 'never' | 'limited';
   };
   /** `unavailable` are the nodes that only their state or availability rules out. */
@@ -230,6 +245,10 @@ export interface FindingFigures {
     unavailable: { node: string; is: 'drain' | 'pause' | 'down' }[];
     /** If there are none of those: the unavailable nodes that also lacked room when the scheduler last looked. */
     crowded?: string[];
+    /** The task has the spec from before a running update. */
+    isOutdated?: true;
+    /** The task that it replaces holds its port or place, and is stopped only after it has started. */
+    isBehindOld?: true;
     /** Another service that publishes one of its host-mode ports. */
     portRival?: string;
   };
@@ -252,6 +271,7 @@ export interface FindingFigures {
       | 'nfs-mount'
       | 'volume-mount'
       | 'disk-full'
+      | 'port-taken'
       | null;
     /** The well-known image that a missing one may be a typo of. */
     similar?: string;
@@ -271,8 +291,8 @@ export interface FindingFigures {
   };
   /** Tasks exited with code 0, and the restart policy asks for no more. */
   'service-finished': { count: number };
-  /** A global service has no task, because no node is eligible. */
-  'no-eligible-node': Record<never, never>;
+  /** A global service has no task, because no node is eligible. A job looks for nodes only when it starts. */
+  'no-eligible-node': { isJob?: true };
   'scaled-to-zero': Record<never, never>;
   /** `awaits` is a new task that the updater waits for, on a node that is not heard. */
   'update-running': { isRollback: boolean; hasLeader: boolean; awaits: { task: string; node: string } | null };
@@ -289,6 +309,8 @@ export interface FindingFigures {
     also?: string[];
     isConstrained?: true;
     isLost?: true;
+    /** The second node had its volume before the task came. */
+    hadOwn?: true;
   };
 
   /**

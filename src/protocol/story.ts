@@ -54,8 +54,8 @@ export interface Placement {
   node: string;
 }
 
-/** How a new task of an update ended, if Docker has no error for it. */
-export type QuietEnd = 'unhealthy' | 'finished';
+/** How a new task of an update ended, if Docker's error does not tell. */
+export type QuietEnd = 'unhealthy' | 'finished' | 'disk-full';
 
 /** Tasks that will not run without help. `task` and `error` belong to the first of them; `error` is Docker's own text. */
 export interface TaskProblem {
@@ -108,7 +108,7 @@ export type StoryPhase =
   /** No candidate has a majority. The answers of the `awaited` managers could still give one; without any, the vote is split. */
   | { is: 'split-vote'; term: number; needed: number; seconds: number; awaited: string[] }
   | { is: 'majority'; leader: string; term: number; votes: number; total: number }
-  | { is: 'unknown-nodes'; leader: string }
+  | { is: 'unknown-nodes'; leader: string; isForced?: true }
   /** `running` containers really run, while the managers count `counted`. `seconds` is null until the leader has a deadline. */
   | { is: 'heartbeats'; node: string; hasLeft: boolean; seconds: number | null; running: number; counted: number }
   /** A watched swarm does not show when the node failed, so `seconds` is null. */
@@ -122,9 +122,14 @@ export type StoryPhase =
   | { is: 'changes-refused' }
   | { is: 'still-serving'; containers: number }
   /** `isManager`: each is a manager that still has its Raft log. */
-  | { is: 'returning'; nodes: string[]; isManager: boolean }
+  | { is: 'returning'; nodes: string[]; isManager: boolean; isOnlyManager?: true }
   /** `ahead` is a manager whose term is higher than the leader's. */
-  | { is: 'healed'; nodes: string[]; ahead: { node: string; term: number; leaderTerm: number } | null }
+  | {
+      is: 'healed';
+      nodes: string[];
+      ahead: { node: string; term: number; leaderTerm: number } | null;
+      isPartial?: true;
+    }
   | { is: 'rejoined'; node: ReturnedNode }
   | { is: 'recovering'; tasks: string[] }
   | { is: 'task-failed'; task: string; node: string; exitCode: number | null }

@@ -37,7 +37,7 @@ export function bindAdvice(error: string, node: string): string[] {
   if (path === undefined) return [];
   return [
     t`A bind mount uses a path of the node that runs the task, and ${node} has no ${path}. Swarm neither creates nor copies it.`,
-    t`Create it on every node: run mkdir -p ${path} in each node's terminal. Or use a volume, which Docker creates itself.`,
+    t`Provide it on every node: copy a file there, or create a folder with mkdir -p ${path}. Or use a config for a file, and a volume for a folder.`,
   ];
 }
 

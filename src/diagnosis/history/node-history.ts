@@ -15,6 +15,10 @@ export interface MachineRecord {
   failed: EventRef | null;
   /** The latest input that ended a fault. */
   repaired: EventRef | null;
+  /** The latest input that plugged its cable in. */
+  reconnected: EventRef | null;
+  /** Since when, and with which error, the managers refuse its agent's certificate. */
+  refused: (EventRef & { error: string }) | null;
   /** When its containers were last ended from outside. */
   halted: EventRef | null;
   /** When its daemon last started. */
@@ -116,8 +120,13 @@ export class NodeHistory {
         if (!record) return;
         record.hasDeparted = false;
         record.firstSession ??= refOf(event);
+        record.refused = null;
         return;
       }
+      case 'agent.session.closed':
+        if (/\bcertificate\b/.test(event.data.reason))
+          machine().refused ??= { ...refOf(event), error: event.data.reason };
+        return;
       case 'manager.failed': {
         const record = machine();
         // The retries on one full disk are one failure.
@@ -181,6 +190,8 @@ export class NodeHistory {
         conditions: {},
         failed: null,
         repaired: null,
+        reconnected: null,
+        refused: null,
         halted: null,
         started: null,
         departures: [],
@@ -227,6 +238,7 @@ function noteFault(
     case 'cable-cut':
       return fail(machine, 'cable', ref);
     case 'cable-mend':
+      machine.reconnected = ref;
       return repair(machine, ref, 'cable');
     case 'daemon-resume':
       return repair(machine, ref, 'paused');
@@ -260,6 +272,7 @@ function repair(machine: MachineRecord, ref: EventRef, condition?: Condition): v
   if (condition) delete machine.conditions[condition];
   machine.repaired = ref;
   machine.firstSession = null;
+  machine.refused = null;
 }
 
 function lose(machine: MachineRecord, part: 'everything' | 'identity' | 'raft', ref: EventRef): void {

@@ -36,6 +36,8 @@ export class RaftHistory {
   /** The latest `docker swarm init`, and the latest change of the Raft group's members. */
   founded: EventRef | null = null;
   membersChanged: EventRef | null = null;
+  /** The host of that `docker swarm init`, unless it was the first. */
+  founder: string | null = null;
   /** When a node last became a member of the Raft group, by its id. */
   readonly admitted = new Map<string, EventRef & { raftId: string }>();
   /** The Raft ids that have left the group. A manager that replays its log reports their admission again. */
@@ -70,6 +72,7 @@ export class RaftHistory {
         );
       }
       case 'swarm.init':
+        this.founder = this.leaderships.length > 0 ? machine : null;
         this.founded = refOf(event);
         return this.#dropAllBut(undefined);
       case 'raft.member.add': {

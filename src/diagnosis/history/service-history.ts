@@ -154,7 +154,16 @@ export class ServiceHistory {
     if ((task.stopped && task.stopped.at < ref.at) || this.#wasLostWithNode(task)) return;
     const hasRun = state !== 'rejected' && !error.startsWith('starting container failed');
     const kind = !hasRun ? 'rejected' : error.includes('unhealthy container') ? 'unhealthy' : 'exited';
-    this.#fail(service, task, ref, { kind, exitCode: hasRun ? exitCode : null, error, log: [], checkOutput: '' });
+    const isOnFullDisk = this.#nodes.machines.get(task.node ?? '')?.faults.has('disk-full');
+    const wasDiskFull = isOnFullDisk === true && !hasRun && /No such image|no space left/.test(error);
+    this.#fail(service, task, ref, {
+      kind,
+      exitCode: hasRun ? exitCode : null,
+      error,
+      log: [],
+      checkOutput: '',
+      wasDiskFull,
+    });
   }
 
   #noteExit(event: EventOf<'container.exited'>, isRequested: boolean): void {

@@ -47,6 +47,8 @@ export interface Failure extends EventRef {
   error: string;
   log: readonly string[];
   checkOutput: string;
+  /** Its node's disk was full, for which Docker reports a missing image. */
+  wasDiskFull?: boolean;
   /** How long after its creation or start it ended. */
   lifetime: Micros;
   /** How many tasks in a row have failed in its slot, and when the first of them did. */
@@ -63,7 +65,7 @@ const LONGEST_IN_STREAK = 300 * SECOND;
 export function failureOf(
   task: TaskRecord,
   ref: EventRef,
-  details: Pick<Failure, 'kind' | 'exitCode' | 'error' | 'log' | 'checkOutput'>,
+  details: Pick<Failure, 'kind' | 'exitCode' | 'error' | 'log' | 'checkOutput' | 'wasDiskFull'>,
   specChanged: EventRef | null,
 ): Failure {
   const lifetime = ref.at - (task.running ?? task.created ?? ref).at;
@@ -89,6 +91,7 @@ function hasStayedUp({ running, exited, stopped }: TaskRecord): boolean {
 
 /** Docker reports no error for a task that exits with code 0, even if it was stopped as unhealthy. */
 export function quietEndOf(failure: Failure | null | undefined): { end?: QuietEnd } {
+  if (failure?.wasDiskFull) return { end: 'disk-full' };
   if (!failure || failure.error || failure.exitCode !== 0) return {};
   return { end: failure.kind === 'unhealthy' ? 'unhealthy' : 'finished' };
 }

@@ -43,16 +43,23 @@ export function returnedMachines(input: Input): ReturnedMachine[] {
   const { restored } = history.links;
   if (restored && isRelevant(restored))
     for (const name of healedBy(restored, input)) repairs.set(name, { repaired: restored, isHealed: true });
-  for (const [name, { repaired }] of history.nodes.machines)
-    if (repaired && isRelevant(repaired) && isAfter(repaired, repairs.get(name)?.repaired))
-      repairs.set(name, { repaired, isHealed: false });
+  const add = (name: string, repaired: EventRef, isHealed: boolean): void => {
+    if (isAfter(repaired, repairs.get(name)?.repaired)) repairs.set(name, { repaired, isHealed });
+  };
+  for (const [name, { repaired, reconnected }] of history.nodes.machines) {
+    if (!repaired || !isRelevant(repaired)) continue;
+    // The only manager has led all along without its cable, so it is the others that return.
+    const hasLed = repaired === reconnected && input.managers.length === 1 && input.managers[0] === name;
+    if (!hasLed) add(name, repaired, false);
+    else for (const other of input.machines) if (other.name !== name) add(other.name, repaired, true);
+  }
   const out = new Set(input.absent.filter(({ outage }) => outage).map(({ id }) => id));
   return [...repairs].flatMap(([name, repair]) => {
     const machine = input.machineNamed(name);
     const node = input.nodeWithId(machine?.nodeId ?? '');
     if (!machine?.nodeId || out.has(machine.nodeId) || (input.hasNodes && !node)) return [];
-    if (history.nodes.machines.get(name)?.departures.some((departure) => isAfter(departure, repair.repaired)))
-      return [];
+    const { departures = [], refused } = history.nodes.machines.get(name) ?? {};
+    if (refused || departures.some((departure) => isAfter(departure, repair.repaired))) return [];
     return { machine, node, ...repair, rejoined: rejoinedAt(machine, node, repair.repaired, input) };
   });
 }

@@ -8,7 +8,7 @@ import { isAfter } from '../history/event-ref.ts';
 import type { History } from '../history/history.ts';
 import type { ServiceRecord } from '../history/service-history.ts';
 import type { TaskRecord } from '../history/task-record.ts';
-import { type AbsentNode, absentNodes, lostMembers } from './absent-nodes.ts';
+import { type AbsentNode, absentNodes, hasDeparted, lostMembers } from './absent-nodes.ts';
 import { type DeadTask, deadTasks } from './dead-tasks.ts';
 import { type ReturnedMachine, returnedMachines } from './returned-nodes.ts';
 import { type SlotFailure, slotFailures } from './slot-failures.ts';
@@ -83,6 +83,18 @@ export class Situation {
     this.#absent ??= absentNodes(this.snapshot, this.reach, this.history, this.machineNamed);
     return this.#absent;
   }
+
+  /** Returns true if only the node's entry is left, so that it can never take a task again. */
+  isGone(nodeId: string): boolean {
+    return this.absent.some(({ id, outage }) => id === nodeId && (hasDeparted(outage) || outage === 'machine-removed'));
+  }
+
+  /** Returns true if the task's container runs, and the task waits for its first health check to pass. */
+  readonly awaitsCheck = ({ id, state, machine }: TaskView): boolean =>
+    state === 'starting' &&
+    (this.machineNamed(machine ?? '')?.containers ?? []).some(
+      (container) => container.taskId === id && container.state === 'running' && container.health === 'starting',
+    );
 
   get returned(): ReturnedMachine[] {
     const { now, history, reach, absent, machineNamed, nodeWithId } = this;

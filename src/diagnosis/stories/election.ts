@@ -79,7 +79,7 @@ export function takingOver(won: Leadership | undefined, { now, reach, history }:
   return {
     step: 'election',
     cause: markedUnknown && markedUnknown.id > won.id ? markedUnknown.id : won.id,
-    phase: { is: 'unknown-nodes', leader: won.leader },
+    phase: { is: 'unknown-nodes', leader: won.leader, ...(won.forced && reach.total === 1 && { isForced: true }) },
     pacing: { ...timed(`unknown ${won.id}`, won.at, won.at + REGISTRATION, 4000), isWait: true },
   };
 }

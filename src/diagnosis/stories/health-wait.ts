@@ -9,13 +9,8 @@ import { type Moving, scheduling } from './telling.ts';
 
 /** Returns null unless that is all that these tasks wait for. */
 export function healthWait(starting: TaskView[], step: StoryStep, key: number, situation: Situation): Moving | null {
-  const isChecked = ({ id, state, machine }: TaskView): boolean =>
-    state === 'starting' &&
-    (situation.machineNamed(machine ?? '')?.containers ?? []).some(
-      (container) => container.taskId === id && container.state === 'running' && container.health === 'starting',
-    );
   const [first] = starting;
-  if (!first || !starting.every(isChecked)) return null;
+  if (!first || !starting.every(situation.awaitsCheck)) return null;
   const tasks = sorted(starting).map(nameOf);
   return {
     step,

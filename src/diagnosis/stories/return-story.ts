@@ -10,6 +10,7 @@ import { nameOf } from '../../protocol/task-slot.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../history/event-ref.ts';
 import type { Leadership } from '../history/raft-history.ts';
 import { predecessorOf } from '../history/task-record.ts';
+import { pairsOf } from '../rules/network/link-pairs.ts';
 import type { Entry, Found } from '../rules/rule.ts';
 import { BOOT, REJOINS_WITHIN, type ReturnedMachine } from '../situation/returned-nodes.ts';
 import type { Situation } from '../situation/situation.ts';
@@ -121,7 +122,7 @@ function tell(story: Return, situation: Situation, found: Found): Telling | null
   return reading && { trigger, action, steps, findings, ...reading };
 }
 
-function returning({ nodes, action }: Return, { reach, history }: Situation): Omit<Moving, 'step'> {
+function returning({ nodes, action }: Return, { reach, history, snapshot }: Situation): Omit<Moving, 'step'> {
   const names = nodes.map(({ machine }) => machine.name);
   const leaderTerm = reach.group.find(({ name }) => name === reach.leader)?.raft?.term;
   // The term of a manager that is no longer a member unseats nobody.
@@ -133,12 +134,13 @@ function returning({ nodes, action }: Return, { reach, history }: Situation): Om
   const isManager = nodes.every(
     ({ machine: { role, name } }) => role === 'manager' && !history.nodes.machines.get(name)?.logLost,
   );
+  const isPartial = pairsOf(snapshot.links).cut.some(({ from, to }) => names.includes(from) || names.includes(to));
   return {
     cause: action.id,
     phase:
       ahead || nodes.every(({ isHealed }) => isHealed)
-        ? { is: 'healed', nodes: names, ahead }
-        : { is: 'returning', nodes: names, isManager },
+        ? { is: 'healed', nodes: names, ahead, ...(isPartial && { isPartial }) }
+        : { is: 'returning', nodes: names, isManager, ...(isManager && reach.total === 1 && { isOnlyManager: true }) },
     pacing: {
       key: `returning ${action.id}`,
       readMs: ahead ? 5000 : 3000,

@@ -96,7 +96,8 @@ function obstacleTo(
 ): Entry | undefined {
   const { serviceId, slot, left, failure } = record;
   if (found.about(serviceId).length === 0) return undefined;
-  if (left || (failure && task && !isWanted(task)))
+  // The history is ahead of the store until the decision is committed.
+  if (task ? (left || failure) && !isWanted(task) : left)
     return found.get(serviceId, 'not-restarted', 'service-finished') ?? failing();
   if (task?.state === 'pending' && task.err) return found.get(serviceId, 'unschedulable') ?? failing();
   return (task?.state === 'new' ? found.get(serviceId, 'unallocated') : undefined) ?? failing();

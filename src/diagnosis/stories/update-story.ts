@@ -10,6 +10,7 @@ import { quietEndOf, type TaskRecord } from '../history/task-record.ts';
 import type { Entry, Found } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
 import { isJob } from '../situation/slot-failures.ts';
+import { isWanted } from '../situation/task-index.ts';
 import { isStalled, recentServices } from './recent-changes.ts';
 import { hasTrouble } from './scale-story.ts';
 import { hasAwaitedItsNode, hasFailed, NOTHING_REPLACED, slotProgress, sorted } from './slot-progress.ts';
@@ -101,7 +102,8 @@ function read(
   situation: Situation,
   found: Found,
 ): Moving | Ended | null {
-  const { name: service, image, desired: total } = row;
+  const { name: service, image } = row;
+  const total = row.mode === 'global' ? row.desired - doubledSlots(record, situation) : row.desired;
   const { state, stateSet, changes, isManualRollback } = update;
   const isRollback = state.startsWith('rollback');
   const from = latest([update, isRollback ? record.specChanged : null]) ?? update;
@@ -202,6 +204,13 @@ function read(
     phase: { is: 'updating', service, tasks, done, total, changes, isDelayed, error, ...end },
     pacing: scheduling(`slot ${Math.min(done, 6)} ${update.id}`, isFirst ? 3000 : 2000, isFirst ? 0.9 : 3.5, true),
   };
+}
+
+/** A global service wants both tasks of a node while one starts before the other is stopped. */
+function doubledSlots({ slots }: ServiceRecord, { tasks }: Situation): number {
+  const wanted = (slot: readonly TaskRecord[]): number =>
+    slot.flatMap(({ id }) => tasks.get(id) ?? []).filter(isWanted).length;
+  return [...slots.values()].reduce((sum, slot) => sum + Math.max(0, wanted(slot) - 1), 0);
 }
 
 /** With `start-first`, the old task still runs beside the new one. */

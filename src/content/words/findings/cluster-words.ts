@@ -74,7 +74,9 @@ export const clusterWords: WordsTable<
     const { shown, forced } = figures;
     const leaders = listOf(figures.leaders);
     return {
-      symptom: t`${leaders} lead separate swarms.`,
+      symptom: figures.isLeaderless
+        ? t`${leaders} are managers of separate swarms.`
+        : t`${leaders} lead separate swarms.`,
       cause: sentences(
         forced
           ? t`A new cluster was forced on ${forced}, but the other managers have a quorum too. Both sides accept changes.`

@@ -1,7 +1,7 @@
 /** The one table of words: for each code its symptom, its cause, the command that shows it and its remedy. */
 import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../../protocol/events.ts';
-import type { Finding, FindingCode } from '../../../protocol/finding.ts';
+import { type Finding, type FindingCode, type FindingOf, isLostForGood } from '../../../protocol/finding.ts';
 import { type CaptionText, listOf, say } from '../wording.ts';
 import { clusterWords } from './cluster-words.ts';
 import { networkWords } from './network-words.ts';
@@ -23,12 +23,28 @@ const WORDS: WordsTable<FindingCode> = {
 /** The commands that only a swarm with a quorum carries out. They are the same in every language. */
 const NEEDS_QUORUM = /docker (service|node|stack) (?!ls|ps|logs|inspect)/;
 
+/** These tell of one attempt after another. */
+const REPEATING: ReadonlySet<FindingCode> = new Set(['crash-loop', 'unhealthy', 'task-rejected']);
+
 /** `findings` are all current ones. */
 export function wordsOf(finding: Finding, findings: readonly Finding[]): FindingWords {
   const describe = WORDS[finding.code] as (finding: Finding, cause: Finding | undefined) => FindingWords;
   const words = describe(finding, causeOf(finding, findings));
-  const isBlocked = NEEDS_QUORUM.test(words.remedy) && findings.some(({ code }) => code === 'quorum-lost');
-  return isBlocked ? { ...words, remedy: sentences(t`Restore the quorum first.`, words.remedy) } : words;
+  const loss = findings.find((one) => one.code === 'quorum-lost');
+  return loss ? withoutQuorum(words, finding, loss) : words;
+}
+
+function withoutQuorum(words: FindingWords, { code }: Finding, { figures }: FindingOf<'quorum-lost'>): FindingWords {
+  // A forced cluster has dropped the other managers from Raft, after which they cannot be demoted.
+  if (words.remedy.includes('docker node demote') && figures.quorum && isLostForGood(figures.quorum, figures.missing))
+    return { ...words, remedy: t`After a new cluster has been forced, remove its entry with docker node rm.` };
+  const isHalted = REPEATING.has(code);
+  const isBlocked = words.remedy !== '' && (isHalted || NEEDS_QUORUM.test(words.remedy));
+  return {
+    ...words,
+    cause: sentences(words.cause, isHalted && t`No task is restarted until the quorum is back.`),
+    remedy: sentences(isBlocked && t`Restore the quorum first.`, words.remedy),
+  };
 }
 
 export function causeOf({ cause }: Finding, findings: readonly Finding[]): Finding | undefined {

@@ -7,7 +7,7 @@ import { idleRemedy, mtuRemedy, overlapRemedy } from '../network-remedies.ts';
 import { dropDetailText, dropReasonText } from '../reasons.ts';
 import { listOf } from '../wording.ts';
 import { outageRemedy, outageText } from './outage-text.ts';
-import { sentences, type WordsTable } from './words.ts';
+import { type FindingWords, sentences, type WordsTable } from './words.ts';
 
 type Code =
   | 'partition'
@@ -24,33 +24,14 @@ const listRules = (by: BlockedBy = 'INPUT'): string =>
   by === 'ufw' ? 'sudo ufw status verbose' : `sudo iptables -S ${by}`;
 
 export const networkWords: WordsTable<Code> = {
-  partition: ({
-    figures: {
-      cutOff,
+  partition: ({ figures }) => {
+    const {
       link: [from, to],
       pairs,
       disconnected,
-    },
-  }) => {
-    const node = listOf(cutOff);
+    } = figures;
     return {
-      symptom: disconnected
-        ? outageText(disconnected, 'cable')
-        : node
-          ? t`A partition has cut off ${node}.`
-          : plural(pairs, {
-              one: `The link between ${from} and ${to} is cut.`,
-              other: `# links are cut, such as the one between ${from} and ${to}.`,
-            }),
-      cause:
-        node && !disconnected
-          ? plural(cutOff.length, {
-              one: `A cut link stops no host, but ${node} reaches no manager that is part of a majority.`,
-              other: `A cut link stops no host, but ${node} reach no manager that is part of a majority.`,
-            })
-          : pairs === 0
-            ? t`Its containers keep running, but no client reaches them.`
-            : t`A cut link stops no host, but the two sides cannot reach each other.`,
+      ...cutText(figures),
       command: pairs === 0 ? 'ip link show eth0' : `ping -c 1 ${to}`,
       host: from,
       remedy: disconnected ? outageRemedy(disconnected, 'cable') : t`Restore the links.`,
@@ -139,19 +120,63 @@ export const networkWords: WordsTable<Code> = {
         from === null
           ? t`Client requests to ${service} on port ${port} fail.`
           : t`Requests from ${from} to ${address} fail.`,
-      cause: failureCause(figures, cause),
+      cause: figures.isPassedOn
+        ? t`${service} waits for a request of its own, which fails.`
+        : failureCause(figures, cause),
       command: from === null ? `curl -m 2 localhost:${port}` : `docker service logs ${from}`,
       remedy: cause
         ? ''
         : figures.reason === 'name not found'
           ? t`Check that a service has that name and a running task, and that both are on the same overlay network.`
-          : t`Check that the program listens on the target port. The Network view shows where a request ends.`,
+          : figures.detail?.code === 'server-silent'
+            ? t`Read the log of ${service}. It may be waiting for another service.`
+            : t`Check that the program listens on the target port. The Network view shows where a request ends.`,
     };
   },
 };
 
 export const openPort = (node: string, port: string, by?: BlockedBy): string =>
   by === 'ufw' ? t`Allow port ${port} in ufw on ${node}.` : t`Open port ${port} on ${node}.`;
+
+function cutText({
+  cutOff,
+  link: [from, to],
+  pairs,
+  disconnected,
+  unrelated = 0,
+  isOneWay,
+}: FindingFigures['partition']): Pick<FindingWords, 'symptom' | 'cause'> {
+  const apart = t`A cut link stops no host, but the two sides cannot reach each other.`;
+  if (disconnected)
+    return {
+      symptom: outageText(disconnected, 'cable'),
+      cause: pairs === 0 ? t`Its containers keep running, but no client reaches them.` : apart,
+    };
+  const node = listOf(cutOff);
+  if (node)
+    return {
+      symptom: t`A partition has cut off ${node}.`,
+      cause: sentences(
+        plural(cutOff.length, {
+          one: `A cut link stops no host, but ${node} reaches no manager that is part of a majority.`,
+          other: `A cut link stops no host, but ${node} reach no manager that is part of a majority.`,
+        }),
+        unrelated > 0 && plural(unrelated, { one: 'One other link is cut too.', other: '# other links are cut too.' }),
+      ),
+    };
+  if (pairs === 1 && isOneWay)
+    return {
+      symptom: t`The link from ${from} to ${to} is cut.`,
+      cause: t`Packets still pass the other way, but a connection needs both directions.`,
+    };
+  return {
+    symptom: plural(pairs, {
+      one: `The link between ${from} and ${to} is cut.`,
+      other: `# links are cut, such as the one between ${from} and ${to}.`,
+    }),
+    cause: apart,
+  };
+}
 
 function degradedText({ link: [from, to], isClogged, loss, delayMs }: FindingFigures['link-degraded']): string {
   if (isClogged) return t`The link from ${from} to ${to} is clogged.`;
@@ -179,7 +204,10 @@ function failureCause({ reason, detail }: FindingFigures['requests-failing'], ca
     return sentences(outageText(node, outage), t`It has missed the news of where the tasks are now.`);
   if (outage) return outageText(node, outage);
   if (cause.code === 'link-degraded' && detail && ['server-silent', 'no-reply'].includes(detail.code))
-    return sentences(degradedText(cause.figures), t`No reply arrived in time.`);
+    return sentences(
+      cause.figures.pairs > 1 ? t`Several links are degraded.` : degradedText(cause.figures),
+      t`No reply arrived in time.`,
+    );
   if (cause.subject.kind !== 'service') return seen;
   if (cause.code === 'scaled-to-zero') return t`${service} is scaled to 0 replicas.`;
   if (reason === 'port not published') return t`${service} has no running task, so no node accepts its port.`;

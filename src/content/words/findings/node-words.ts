@@ -24,14 +24,14 @@ type Code =
 const NODE_LS = 'docker node ls';
 
 export const nodeWords: WordsTable<Code> = {
-  'node-silent': ({ subject: { name: node }, figures: { outage, role, state, tasks, hasLeader } }, cause) => ({
+  'node-silent': ({ subject: { name: node }, figures: { outage, role, agent, state, tasks, hasLeader } }, cause) => ({
     symptom: outage
       ? outageText(node, outage)
       : role === 'manager' && state === 'ready'
         ? t`The manager ${node} is unreachable.`
         : t`The managers do not hear from ${node}.`,
     cause: sentences(
-      !outage && silenceCause(cause),
+      !outage && silenceCause(cause, agent),
       hasLeader ? t`It is not marked Down yet.` : t`Without a working leader, nobody marks it Down.`,
       tasks > 0 &&
         plural(tasks, {
@@ -40,10 +40,13 @@ export const nodeWords: WordsTable<Code> = {
         }),
     ),
     command: NODE_LS,
-    remedy: absenceRemedy(node, { role, outage }, cause),
+    remedy: absenceRemedy(node, { role, outage, agent }, cause),
   }),
   'node-down': (
-    { subject: { name: node }, figures: { outage, role, isVoting, isRepaired, stillRunning, listed, otherLeader } },
+    {
+      subject: { name: node },
+      figures: { outage, role, agent, isVoting, isRepaired, stillRunning, listed, otherLeader },
+    },
     cause,
   ) => ({
     symptom: t`${node} is marked Down.`,
@@ -54,8 +57,10 @@ export const nodeWords: WordsTable<Code> = {
             ? outageReason(outage)
             : isRepaired
               ? t`The fault has been repaired, and it is Ready again once a leader has heard from it.`
-              : silenceCause(cause) ||
-                t`Its heartbeats stopped reaching the leader, for a reason that the managers cannot see.`,
+              : silenceCause(cause, agent) ||
+                (agent
+                  ? t`Its daemon runs, and its agent keeps trying to reach the leader.`
+                  : t`Its heartbeats stopped reaching the leader, for a reason that the managers cannot see.`),
           stillRunning > 0 && stillRunningText(stillRunning),
           listed > 0 &&
             plural(listed, {
@@ -65,7 +70,7 @@ export const nodeWords: WordsTable<Code> = {
           role === 'manager' && !isVoting && t`It still counts as a manager, so the swarm tolerates one failure fewer.`,
         ),
     command: NODE_LS,
-    remedy: otherLeader || isRepaired ? '' : absenceRemedy(node, { role, outage }, cause),
+    remedy: otherLeader || isRepaired ? '' : absenceRemedy(node, { role, outage, agent }, cause),
   }),
 
   'node-left': ({ subject: { id, name: node }, figures: { role, outage, isDown, hasRejoined } }) => {
@@ -203,13 +208,19 @@ const removal = (entry: string, role: NodeFigures['role']): string =>
     ? t`Run docker node demote ${entry}, then docker node rm ${entry}.`
     : t`Once it is Down, run docker node rm ${entry}.`;
 
-function absenceRemedy(node: string, { role, outage }: NodeFigures, cause: Finding | undefined): string {
+function absenceRemedy(node: string, { role, outage, agent }: NodeFigures, cause: Finding | undefined): string {
   if (outage === 'machine-removed') return removal(node, role);
+  if (agent?.error && !cause)
+    return t`If the clocks are right, run docker swarm leave --force on ${node}, and join it again.`;
   // The finding that silences a working node has the remedy.
-  return !outage && silenceCause(cause) ? '' : outageRemedy(node, outage);
+  return agent || (!outage && silenceCause(cause)) ? '' : outageRemedy(node, outage);
 }
 
-function silenceCause(cause: Finding | undefined): string {
+function silenceCause(cause: Finding | undefined, agent?: NodeFigures['agent']): string {
+  if (agent?.error) {
+    const [error, node] = [agent.error, cause?.subject.name];
+    return sentences(t`Its agent is refused: ${error}.`, node && t`The clock of ${node} is wrong.`);
+  }
   if (cause?.code === 'clock-wrong') return t`A wrong clock makes its heartbeats come too late.`;
   if (cause?.code === 'link-degraded') return t`Its heartbeats are lost or delayed on a bad link.`;
   if (cause?.code === 'partition')

@@ -14,7 +14,8 @@ const explain = (cause: string, remedy: string, command: string, host?: string):
   ...(host && { host }),
 });
 
-export const dotEnvRemedy = (): string => t`Export the variables with set -a; . ./.env; set +a, and deploy again.`;
+export const dotEnvRemedy = (): string =>
+  t`In the folder of .env, export its variables with set -a; . ./.env; set +a, and deploy again. A value with spaces needs quotes.`;
 
 export const anyAddressCause = (): string =>
   t`A service cannot be bound to one address. Its published ports listen on all addresses.`;
@@ -82,9 +83,16 @@ export function explainRefusal(
       );
     case 'timed-out':
       return explain(
-        t`${node} got no answer from a leader in time. A change that timed out may still take effect.`,
+        t`${node} got no answer from a leader in time. A change may have taken effect all the same, or may do so later.`,
         t`Once the swarm has a leader, check the result before you repeat the command.`,
         'docker node ls',
+      );
+    case 'out-of-contact':
+      return explain(
+        sentences(leaderCause(), t`${node} is out of contact with the leader.`),
+        t`Run the command on another manager.`,
+        'docker info',
+        node,
       );
     case 'out-of-sequence':
       return explain(
@@ -258,7 +266,7 @@ export function explainRefusal(
     case 'not-down':
       return explain(
         t`Without --force, Swarm removes only a node that is Down, and ${name} was not.`,
-        t`Run docker swarm leave on ${name}, wait until it is Down, and try again.`,
+        t`A failed node is marked Down by itself, and a working one after docker swarm leave. Try again once ${name} is Down.`,
         'docker node ls',
       );
     case 'not-demoted':
@@ -285,10 +293,13 @@ export function explainRefusal(
         t`To end the swarm, add --force. To keep it, promote another node and demote ${node} first.`,
         'docker node ls',
       );
+    case 'needed-manager-leaves':
     case 'manager-leaves':
       return explain(
         t`A manager that leaves still counts towards the quorum, as one that never answers.`,
-        t`Run docker node demote ${node} first, and then leave.`,
+        reason === 'manager-leaves'
+          ? t`Run docker node demote ${node} first, and then leave.`
+          : t`First bring back the missing managers. Then run docker node demote ${node}, and leave.`,
         'docker node ls',
       );
     case 'removed-manager-leaves':

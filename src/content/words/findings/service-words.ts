@@ -20,6 +20,13 @@ type Code =
   | 'job-running'
   | 'volume-left-behind';
 
+/** Names a task at the start of a sentence. That of a global service has no number, so its node tells it from the service. */
+export function taskName(task: string, node: string | null | undefined): string {
+  if (task.includes('.')) return task;
+  const service = task;
+  return node ? t`${task} on ${node}` : t`A task of ${service}`;
+}
+
 export const servicePs = (service: string): string => `docker service ps --no-trunc ${service}`;
 
 export const serviceWords: WordsTable<Code> = {
@@ -27,14 +34,19 @@ export const serviceWords: WordsTable<Code> = {
     const { running, counted, desired } = figures;
     return {
       symptom: t`${service} has ${running} of ${desired} tasks running.`,
-      cause: sentences(counted > running && t`The managers still count ${counted}.`, shortageCause(figures, cause)),
+      cause: sentences(
+        figures.isStopping && t`Old tasks that are still stopping are not counted.`,
+        counted > running && t`The managers still count ${counted}.`,
+        shortageCause(figures, cause),
+      ),
       command: servicePs(service),
       remedy: '',
     };
   },
   unschedulable: ({ subject: { name: service }, figures }) => {
-    const { task, count, error } = figures;
-    const reasons = refusals(figures);
+    const { count, error } = figures;
+    const task = taskName(figures.task, null);
+    const reasons = updateObstacle(service, figures) ?? refusals(figures);
     return {
       symptom: plural(count, {
         one: `${task} stays Pending, because no node suits it.`,
@@ -57,12 +69,25 @@ export const serviceWords: WordsTable<Code> = {
         ? t`Run fewer tasks on that network, or move the service to one with a larger subnet.`
         : t`Check the service's networks and published ports.`,
   }),
-  'no-eligible-node': ({ subject: { name: service } }) => ({
-    symptom: t`${service} runs nowhere.`,
-    cause: t`A global service gets a task on every node that is Ready, Active and meets its constraints. No node does.`,
-    command: `docker service inspect --pretty ${service}`,
-    remedy: t`Compare its constraints with docker node ls and the nodes' labels, and correct one or the other.`,
-  }),
+  'no-eligible-node': ({ subject: { name: service }, figures: { isJob } }, cause) => {
+    const node = cause?.subject.name;
+    return {
+      symptom: t`${service} runs nowhere.`,
+      cause: isJob
+        ? t`A global job picks its nodes when it starts: those that are Ready, Active and meet its constraints. It has none left.`
+        : sentences(
+            t`A global service gets a task on every node that is Ready, Active and meets its constraints. No node does.`,
+            node && t`It ran on ${node}, which is no longer available.`,
+          ),
+      command: `docker service inspect --pretty ${service}`,
+      remedy: sentences(
+        node
+          ? t`Make ${node} available again.`
+          : t`Compare its constraints with docker node ls and the nodes' labels, and correct one or the other.`,
+        isJob && t`Then run it again with docker service update --force ${service}.`,
+      ),
+    };
+  },
   'scaled-to-zero': ({ subject: { name: service } }) => ({
     symptom: t`${service} is scaled to 0 replicas.`,
     cause: t`The service still exists, but wants no tasks.`,
@@ -140,10 +165,12 @@ export const serviceWords: WordsTable<Code> = {
         host: to,
         remedy: t`Restore the data from a backup. To survive the loss of a node, use storage that all nodes share.`,
       };
-    const [first = from] = also;
+    const [[first = from], source] = [also, volume];
     return {
       symptom: t`${task} now runs on ${to}, but its data stayed on ${from}.`,
-      cause: t`A volume belongs to one node, so ${to} created a new, empty one named ${volume}.`,
+      cause: figures.hadOwn
+        ? t`A volume belongs to one node, so ${to} has a separate one named ${source}.`
+        : t`A volume belongs to one node, so ${to} created a new, empty one named ${volume}.`,
       command,
       host: first,
       remedy: sentences(
@@ -162,6 +189,7 @@ const pinRemedy = (service: string, from: string, isConstrained = false): string
 
 /** Returns an empty string if no task of the update is known to have failed. */
 export function newTaskFailure({ error: message, end }: { error: string; end?: QuietEnd }): string {
+  if (end === 'disk-full') return t`A new task failed, because the disk of its node was full.`;
   const error = errorText(message);
   if (error) return t`A new task failed: ${error}.`;
   if (!end) return '';
@@ -177,6 +205,8 @@ function shortageCause({ waitsFor, limit }: FindingFigures['tasks-missing'], cau
       return node && cause?.code !== 'node-down' && cause?.code !== 'node-drained'
         ? replacementText(node, limit)
         : t`A task is on a node that the leader has not heard from.`;
+    case 'health':
+      return t`The new containers run, but their tasks stay Starting until their health check passes.`;
     case 'start':
       return t`New tasks have been created, and do not run yet.`;
     case null:
@@ -195,6 +225,22 @@ function replacementText(node: string, limit: FindingFigures['tasks-missing']['l
     case undefined:
       return t`The leader replaces the tasks of ${node} once it has given up on the node or heard from it.`;
   }
+}
+
+function updateObstacle(
+  service: string,
+  { isOutdated, isBehindOld }: FindingFigures['unschedulable'],
+): { cause: string; remedy: string } | null {
+  if (isOutdated)
+    return {
+      cause: t`Pending tasks still have the spec from before the update, until their turn comes.`,
+      remedy: t`Wait for the update. With --update-parallelism 0, it replaces all tasks at once.`,
+    };
+  if (!isBehindOld) return null;
+  return {
+    cause: t`With start-first, the old task keeps its port and its place on the node until the new one runs.`,
+    remedy: t`Run docker service update --update-order stop-first --force ${service}.`,
+  };
 }
 
 /** Docker's message counts the nodes that each filter refused. These sentences add what the task asks for. */
@@ -221,7 +267,10 @@ function refusals({
     plugins: t`Install the plugin on a node, or use another driver.`,
     constraints: hasCandidate
       ? ''
-      : t`Give a node what the constraint asks for, such as a label with docker node update --label-add, or change the constraint.`,
+      : sentences(
+          t`Give a node what the constraint asks for, such as a label with docker node update --label-add, or change the constraint.`,
+          filters.includes('ready') && t`That node must also be Ready and Active.`,
+        ),
     platform: t`Use an image or tag for their platform, or add a node that matches the image.`,
     'host-ports': rival
       ? t`A host-mode port allows one task per node, and ${rival} publishes the same port. Give one of the two services another port.`

@@ -29,7 +29,10 @@ type Code =
 export const surpriseWords: WordsTable<Code> = {
   'command-refused': ({ subject: { name: node }, figures }) => {
     const { command } = figures;
-    return { symptom: t`${command} failed on ${node}.`, ...explainRefusal(figures, node) };
+    const words = explainRefusal(figures, node);
+    const isMidway = command === 'docker stack deploy' && figures.reason === 'service-port';
+    const cause = sentences(words.cause, isMidway && t`Whatever the command had created by then remains.`);
+    return { symptom: t`${command} failed on ${node}.`, ...words, cause };
   },
   'command-waiting': ({ subject: { name: host }, figures: { command, obstacle } }) =>
     explainWait(command, host, obstacle),

@@ -3,7 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import type { ExitFigures, FindingFigures } from '../../../protocol/finding.ts';
 import { bindAdvice, loginAdvice, memoryAdvice, platformAdvice, wrongPlatformAdvice } from '../container-remedies.ts';
 import { errorText, shortImageName } from '../docker-terms.ts';
-import { servicePs } from './service-words.ts';
+import { servicePs, taskName } from './service-words.ts';
 import { type FindingWords, sentences, type WordsTable } from './words.ts';
 
 type Explanation = Pick<FindingWords, 'cause' | 'remedy'>;
@@ -14,7 +14,8 @@ export const taskWords: WordsTable<
   'task-rejected' | 'task-failed' | 'crash-loop' | 'task-paused' | 'unhealthy' | 'not-restarted'
 > = {
   'task-rejected': ({ subject: { name: service }, figures }) => {
-    const { task, count } = figures;
+    const { count } = figures;
+    const task = taskName(figures.task, figures.node);
     return {
       symptom: figures.isJob
         ? t`The tasks of the job ${service} cannot be started.`
@@ -33,7 +34,8 @@ export const taskWords: WordsTable<
     remedy: '',
   }),
   'crash-loop': ({ subject: { name: service }, figures }) => {
-    const { task, exitCode, slots } = figures;
+    const { exitCode, slots } = figures;
+    const task = taskName(figures.task, figures.node);
     return {
       symptom:
         exitCode === null
@@ -55,43 +57,49 @@ export const taskWords: WordsTable<
     host: node,
     remedy: t`Run docker unpause ${container} on ${node}.`,
   }),
-  unhealthy: ({ subject: { name: service }, figures: { task, node, stopped, output, unreached: target } }) => ({
-    symptom:
-      stopped > 1
-        ? t`${task} keeps failing its health check.`
-        : stopped === 1
-          ? t`${task} was stopped as unhealthy.`
-          : t`${task} fails its health check.`,
-    cause: sentences(
-      output && t`The check says: “${output}”`,
-      stopped > 0
-        ? t`Swarm replaces an unhealthy task, and sends no requests to a new one until it is healthy.`
-        : t`Swarm stops the task if too many checks in a row fail.`,
-    ),
-    ...(node && stopped === 0 ? { command: 'docker ps', host: node } : { command: servicePs(service) }),
-    remedy: target
-      ? t`First find out why it cannot reach ${target}. If the check still fails after that, run its command in the container with docker exec.`
-      : t`Run the check's command in the container with docker exec. Correct it with --health-cmd, or allow a slow start with --health-start-period.`,
-  }),
-  'not-restarted': ({ subject: { name: service }, figures: { task, count, policy, exit } }) => ({
-    // The container of a task that was lost with its node may still run.
-    symptom: exit
-      ? plural(count, {
-          one: `${task} has ended, and is not restarted.`,
-          other: `# tasks of ${service} have ended, and are not restarted.`,
-        })
-      : plural(count, {
-          one: `A task of ${service} is not replaced.`,
-          other: `# tasks of ${service} are not replaced.`,
-        }),
-    cause: sentences(
-      policyText(policy, exit?.exitCode),
-      exit && exit.exitCode !== null && exitText(exit),
-      exit && exit.reason.is !== 'finished' && exitExplanation(exit).cause,
-    ),
-    command: servicePs(service),
-    remedy: t`Remove the cause, then run docker service update --force ${service}.`,
-  }),
+  unhealthy: ({ subject: { name: service }, figures: { task: name, node, stopped, output, unreached: target } }) => {
+    const task = taskName(name, node);
+    return {
+      symptom:
+        stopped > 1
+          ? t`${task} keeps failing its health check.`
+          : stopped === 1
+            ? t`${task} was stopped as unhealthy.`
+            : t`${task} fails its health check.`,
+      cause: sentences(
+        output && t`The check says: “${output}”`,
+        stopped > 0
+          ? t`Swarm replaces an unhealthy task, and sends no requests to a new one until it is healthy.`
+          : t`Swarm stops the task if too many checks in a row fail.`,
+      ),
+      ...(node && stopped === 0 ? { command: 'docker ps', host: node } : { command: servicePs(service) }),
+      remedy: target
+        ? t`First find out why it cannot reach ${target}. If the check still fails after that, run its command in the container with docker exec.`
+        : t`Run the check's command in the container with docker exec. Correct it with --health-cmd, or allow a slow start with --health-start-period.`,
+    };
+  },
+  'not-restarted': ({ subject: { name: service }, figures: { task: name, count, policy, exit } }) => {
+    const task = taskName(name, exit?.node);
+    return {
+      // The container of a task that was lost with its node may still run.
+      symptom: exit
+        ? plural(count, {
+            one: `${task} has ended, and is not restarted.`,
+            other: `# tasks of ${service} have ended, and are not restarted.`,
+          })
+        : plural(count, {
+            one: `A task of ${service} is not replaced.`,
+            other: `# tasks of ${service} are not replaced.`,
+          }),
+      cause: sentences(
+        policyText(policy, exit?.exitCode),
+        exit && exit.exitCode !== null && exitText(exit),
+        exit && exit.reason.is !== 'finished' && exitExplanation(exit).cause,
+      ),
+      command: servicePs(service),
+      remedy: t`Remove the cause, then run docker service update --force ${service}.`,
+    };
+  },
 };
 
 export function exitText({ task, node, exitCode }: Pick<ExitFigures, 'task' | 'node' | 'exitCode'>): string {
@@ -189,6 +197,11 @@ function rejection({
       return {
         cause: t`${node} cannot mount the volume: ${why}.`,
         remedy: t`Check the volume's options with docker volume inspect on ${node}. The folder of a bound volume must exist on every node that may run the task.`,
+      };
+    case 'port-taken':
+      return {
+        cause: t`Something else on ${node} already uses its host-mode port.`,
+        remedy: t`Find it with docker ps on ${node} and stop it, or publish another port.`,
       };
     case 'disk-full':
       return { cause: t`The disk of ${node} is full.`, remedy: t`Free space on ${node}.` };

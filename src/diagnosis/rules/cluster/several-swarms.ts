@@ -16,11 +16,22 @@ export const severalSwarms: Rule<'several-swarms'> = {
     // A leader that was removed while it was cut off still lists its successor, and soon steps down.
     const hasDropped = (a: MachineView, b: MachineView): boolean =>
       lacks(a, b) && (lacks(b, a) || Boolean(leadershipOf(a)?.forced));
+    const isOwnMember = (one: MachineView): boolean => !lacks(one, one) && (one.raft?.memberIds.length ?? 0) > 1;
+    const isFounder = ({ name }: MachineView): boolean => history.raft.founder === name;
     const leading = snapshot.machines.filter(({ isLeader, raft }) => isLeader && raft);
-    const apart = leading.filter((a) => leading.some((b) => a !== b && (hasDropped(a, b) || hasDropped(b, a))));
+    // A swarm that is between two leaders is still there.
+    const waiting = snapshot.machines.find(
+      (one) =>
+        leading.length > 0 &&
+        isOwnMember(one) &&
+        leading.every((leader) => lacks(one, leader) && lacks(leader, one) && isFounder(leader)),
+    );
+    const heads = waiting ? [...leading, waiting] : leading;
+    const apart = heads.filter((a) => heads.some((b) => a !== b && (hasDropped(a, b) || hasDropped(b, a))));
     if (apart.length < 2) return [];
     const figures = {
       leaders: apart.map(({ name }) => name),
+      ...(waiting && { isLeaderless: true as const }),
       shown: snapshot.quorum?.leader ?? null,
       forced: apart.find((a) => leadershipOf(a)?.forced && apart.some((b) => a !== b && !lacks(b, a)))?.name ?? null,
     };

@@ -28,13 +28,21 @@ function disconnection({ snapshot, reach, history }: Situation): Report<'partiti
 
 function cutLinks({ snapshot, history, absent }: Situation, found: Found): Report<'partition'>[] {
   const { cut } = pairsOf(snapshot.links);
-  const [first] = cut;
-  if (!first) return [];
+  if (cut.length === 0) return [];
   // If both sides have a leader, neither is cut off from its managers.
   const cutOff = found.get(CLUSTER.id, 'several-swarms') ? [] : absent.filter(({ outage }) => outage === 'partition');
   const cuts = cut.slice(0, SAMPLE).map(({ from, to }) => history.links.cutSince(from, to));
   const since = earliest([...cuts, ...cutOff.map((node) => node.since)]);
-  const link: [string, string] = [first.from, first.to];
-  const figures = { cutOff: cutOff.map(({ name }) => name), link, pairs: cut.length };
+  const names = new Set(cutOff.map(({ name }) => name));
+  const own = cut.filter(({ from, to }) => names.has(from) || names.has(to));
+  const { from, to } = own[0] ?? cut[0]!;
+  const isOneWay = !snapshot.links?.some((back) => back.cut && back.from === to && back.to === from);
+  const figures = {
+    cutOff: [...names],
+    link: [from, to] as [string, string],
+    pairs: cut.length,
+    ...(own.length > 0 && own.length < cut.length && { unrelated: cut.length - own.length }),
+    ...(isOneWay && { isOneWay }),
+  };
   return [{ severity: 'problem', subject: CLUSTER, since, causes: [since], figures }];
 }

@@ -1,9 +1,9 @@
 /** Requests have failed just now, and whatever made them fail is still there. */
 import type { ConnectionView, FailureRun } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
-import type { Severity } from '../../../protocol/finding.ts';
+import type { FindingCode, Severity } from '../../../protocol/finding.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
-import { isAfter, SECOND } from '../../history/event-ref.ts';
+import { isAfter, latest, SECOND } from '../../history/event-ref.ts';
 import type { ReturnedMachine } from '../../situation/returned-nodes.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { CLUSTER, type Entry, type Found, type Rule, serviceSubject } from '../rule.ts';
@@ -16,6 +16,14 @@ const UNEXPLAINED_FROM = 3;
 const UNEXPLAINED_FOR = 5 * SECOND;
 /** The load balancers learn of a task's change within this time. */
 const GOSSIP = 2 * SECOND;
+
+const NETWORK_FAULTS: ReadonlySet<FindingCode> = new Set([
+  'partition',
+  'vxlan-blocked',
+  'mtu-mismatch',
+  'node-silent',
+  'node-down',
+]);
 
 export const requestsFailing: Rule<'requests-failing'> = {
   needs: 'simulator',
@@ -33,13 +41,17 @@ export const requestsFailing: Rule<'requests-failing'> = {
       if (!subject || (from?.kind === 'service' && !caller)) return [];
       const current = failures.filter(isRecent).flatMap((run) => {
         const known = causeOf(run, service, situation, found);
-        const cause = known === null ? (blockedGossip(run, caller, service, found) ?? null) : known;
+        const passedOn =
+          known === null && service && isSilent(run) ? causeBehind(service, situation, found) : undefined;
+        const cause = known === null ? (passedOn ?? blockedGossip(run, caller, service, found) ?? null) : known;
         const isCurrent = cause
           ? run.at >= cause.origin.at
-          : cause === null && isUnexplained(run, connection, service, restart, situation);
-        return isCurrent ? { run, cause } : [];
+          : cause === null &&
+            !mayWaitForNetwork(run, found, situation) &&
+            isUnexplained(run, connection, service, restart, situation);
+        return isCurrent ? { run, cause, isPassedOn: passedOn !== undefined } : [];
       });
-      return toReport(current).map(({ run, cause }) => ({
+      return toReport(current).map(({ run, cause, isPassedOn }) => ({
         severity: severityOf(cause, situation),
         // Nothing is known against the target, so the caller may have the wrong name, network or port.
         subject: serviceSubject(cause ? subject : (caller ?? subject)),
@@ -53,6 +65,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
           count: run.count,
           reason: run.drop ?? run.reason,
           detail: run.detail,
+          ...(isPassedOn && { isPassedOn }),
         },
       }));
     }),
@@ -126,12 +139,14 @@ function causeOf(
     : undefined;
   // A host outside the swarm, or without a task in host mode, is not meant to answer.
   if (drop === 'port not published') return empty;
+  // A name resolves as long as one task runs.
+  const isUnknown = (drop ?? run.reason) === 'name not found' && !isEmpty;
   const isFrozen = service && isUninformed(run) && situation.machineNamed(via ?? '')?.troubles?.paused;
   return (
     empty ??
     (isFrozen ? found.absenceOf(idOf(via ?? '')) : undefined) ??
     found.get(
-      service?.id,
+      isUnknown ? undefined : service?.id,
       'crash-loop',
       'task-paused',
       'unhealthy',
@@ -144,6 +159,34 @@ function causeOf(
   );
 }
 
+const isSilent = ({ detail }: FailureRun): boolean => detail?.code === 'server-silent';
+
+/** A server may be waiting for a request of its own, which shows its cause only when it times out. */
+const mayWaitForNetwork = (run: FailureRun, found: Found, { now }: Situation): boolean =>
+  isSilent(run) && now - run.since < 3 * RECENT && found.all.some(({ code }) => NETWORK_FAULTS.has(code));
+
+/** Returns the known cause of a service's own failed requests, or of those of the services that it waits for. */
+function causeBehind(
+  service: ServiceView,
+  situation: Situation,
+  found: Found,
+  seen = new Set<string>(),
+): Entry | undefined {
+  seen.add(service.id);
+  for (const connection of situation.snapshot.network?.connections ?? []) {
+    if (connection.from?.id !== service.id) continue;
+    const target = targetOf(connection, situation);
+    for (const run of connection.failures ?? []) {
+      if (situation.now - run.at >= RECENT) continue;
+      const isFurther = target && isSilent(run) && !seen.has(target.id);
+      const cause =
+        causeOf(run, target, situation, found) ?? (isFurther ? causeBehind(target, situation, found, seen) : undefined);
+      if (cause && run.at >= cause.origin.at) return cause;
+    }
+  }
+  return undefined;
+}
+
 /** Returns the absence of a node, if the service runs only on such nodes. Its containers still run there, so it lacks no task yet. */
 function onlyHost({ id, running }: ServiceView, { absent, tasks }: Situation, found: Found): Entry | undefined {
   const hosts = absent.flatMap((node) => tasks.runningOn(node.id).filter(({ serviceId }) => serviceId === id));
@@ -153,6 +196,7 @@ function onlyHost({ id, running }: ServiceView, { absent, tasks }: Situation, fo
 interface Failing {
   run: FailureRun;
   cause: Entry | null | undefined;
+  isPassedOn: boolean;
 }
 
 /** Keeps the oldest run of each cause. */
@@ -224,14 +268,19 @@ function isUnexplained(
   { from, lastSuccessAt, failed }: ConnectionView,
   target: ServiceView | undefined,
   restart: Restart | undefined,
-  { now, history }: Situation,
+  { now, history, returned }: Situation,
 ): boolean {
   const isOver = (lastSuccessAt ?? 0) > run.at && now - run.at >= UNEXPLAINED_FOR;
   const { services } = history.services;
   // The caller's restarts change nothing about a target that is missing, or that is the caller itself.
   const change =
     target && target.id !== from?.id ? services.get(target.id)?.lastEvent : services.get(from?.id ?? '')?.changed;
-  const isSettled = run.at > (change?.at ?? 0) + GOSSIP;
+  // Requests that used to work go on failing for a while after their fault has been repaired.
+  const repair =
+    lastSuccessAt === null && !isSilent(run)
+      ? null
+      : latest([history.lastRepair, ...returned.map(({ repaired }) => repaired)]);
+  const isSettled = run.at > Math.max((change?.at ?? 0) + GOSSIP, repair ? repair.at + RECENT : 0);
   // A long restart delay breaks the failures up into short runs.
   const count = restart?.loopSince === undefined ? run.count : failed;
   return count >= UNEXPLAINED_FROM && !isOver && isSettled;

@@ -1,4 +1,5 @@
 /** Selects the failed and the rejoining nodes, and finds the causes of an absence. */
+import type { NodeFigures } from '../../../protocol/finding.ts';
 import type { EventRef } from '../../history/event-ref.ts';
 import { type AbsentNode, hasDeparted } from '../../situation/absent-nodes.ts';
 import { REJOINS_WITHIN, type ReturnedMachine } from '../../situation/returned-nodes.ts';
@@ -16,6 +17,11 @@ export function failedNodes(situation: Situation): AbsentNode[] {
   return situation.absent.filter(({ id, outage }) => !hasDeparted(outage) && !returning.has(id));
 }
 
+/** Returns the figure that tells of the agent of a node that runs and is not heard. */
+export function agentOf({ name, outage }: AbsentNode, { history, isWatched }: Situation): Pick<NodeFigures, 'agent'> {
+  return outage || isWatched ? {} : { agent: { error: history.nodes.machines.get(name)?.refused?.error ?? null } };
+}
+
 export function causesOf(
   { id, name, outage, since, wasCutOff }: AbsentNode,
   found: Found,
@@ -25,6 +31,12 @@ export function causesOf(
   if (outage === 'partition' || wasCutOff) return [found.get(CLUSTER.id, 'partition'), since];
   if (outage === 'error') return [found.get(id, 'manager-stopped', 'disk-full'), since];
   if (outage) return [since];
+  if (history.nodes.machines.get(name)?.refused) {
+    const hosts = [history.raft.leaderships.at(-1)?.leader, name];
+    return hosts.map((host) =>
+      found.withCode('clock-wrong').find(({ subject, figures }) => subject.name === host && figures.rate === 1),
+    );
+  }
   const isCutFromManager = reach.group.some((manager) => history.links.cutSince(name, manager.name));
   const links = found.get(CLUSTER.id, 'link-degraded');
   // The node's own firewall is the likeliest cause, then the leader's. An agent can avoid any other manager.

@@ -3,7 +3,7 @@ import { runningContainers } from '../../../protocol/reachability.ts';
 import { isAfter, latest } from '../../history/event-ref.ts';
 import { REJOINS_WITHIN } from '../../situation/returned-nodes.ts';
 import { CLUSTER, nodeSubject, type Rule } from '../rule.ts';
-import { causesOf, failedNodes } from './absence.ts';
+import { agentOf, causesOf, failedNodes } from './absence.ts';
 
 export const nodeDown: Rule<'node-down'> = {
   needs: 'api',
@@ -22,7 +22,8 @@ export const nodeDown: Rule<'node-down'> = {
       const causes = [otherLeader ? several : null, ...causesOf(absent, found, situation)];
       const repair = latest([situation.history.lastRepair, situation.history.nodes.machines.get(name)?.repaired]);
       const isRecent = repair !== null && isAfter(repair, since) && situation.now - repair.at < 2 * REJOINS_WITHIN;
-      const isRepaired = isRecent && !outage && !causes.some(Boolean);
+      const agent = agentOf(absent, situation);
+      const isRepaired = isRecent && !outage && !causes.some(Boolean) && !agent.agent?.error;
       return {
         severity: 'problem',
         subject: nodeSubject(id, name),
@@ -32,6 +33,7 @@ export const nodeDown: Rule<'node-down'> = {
           role,
           outage,
           listed,
+          ...agent,
           stillRunning,
           ...(otherLeader && { otherLeader }),
           ...(isVoting && { isVoting }),

@@ -4,10 +4,11 @@ import { nodeSubject, type Rule } from '../rule.ts';
 
 export const nodeDrained: Rule<'node-drained'> = {
   needs: 'api',
-  find: ({ snapshot, history, tasks }, found) =>
-    snapshot.nodes.flatMap(({ id, machine, availability }) => {
+  find: (situation, found) =>
+    situation.snapshot.nodes.flatMap(({ id, machine, availability }) => {
       // A node has no host name until its agent has connected once.
-      if (availability !== 'drain' || machine === '') return [];
+      if (availability !== 'drain' || machine === '' || situation.isGone(id)) return [];
+      const { history, tasks } = situation;
       const { drained, drainAsked, ready } = history.nodes.nodes.get(id) ?? {};
       // A node can also join as drained.
       const since = latest([drained, drainAsked]) ?? ready;

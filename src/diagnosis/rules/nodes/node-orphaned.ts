@@ -11,11 +11,13 @@ export const nodeOrphaned: Rule<'node-orphaned'> = {
       const { nodeId, role, power, daemon, sessionWith } = machine;
       if (!nodeId || nodeWithId(nodeId) || role !== 'worker' || !power || daemon !== 'running' || sessionWith)
         return [];
-      const { ready, removed } = history.nodes.nodes.get(nodeId) ?? {};
+      const { ready, changed, removed } = history.nodes.nodes.get(nodeId) ?? {};
+      // The founder of a swarm has never joined it.
+      const known = ready ?? changed;
       const hasOldManager = snapshot.machines.some(
         (other) => other.role === 'manager' && !nodeWithId(other.nodeId ?? ''),
       );
-      if (!ready || removed || hasOldManager || !isAfter(since, ready)) return [];
+      if (!known || removed || hasOldManager || !isAfter(since, known)) return [];
       return { severity: 'problem', subject: machineSubject(machine), since, figures: {} };
     });
   },

@@ -4,10 +4,11 @@ import { nodeSubject, type Rule } from '../rule.ts';
 
 export const nodePaused: Rule<'node-paused'> = {
   needs: 'api',
-  find: ({ snapshot, history, tasks }) =>
-    snapshot.nodes.flatMap(({ id, machine, availability }) => {
+  find: (situation) =>
+    situation.snapshot.nodes.flatMap(({ id, machine, availability }) => {
       // A node has no host name until its agent has connected once.
-      if (availability !== 'pause' || machine === '') return [];
+      if (availability !== 'pause' || machine === '' || situation.isGone(id)) return [];
+      const { snapshot, history, tasks } = situation;
       const { paused, ready } = history.nodes.nodes.get(id) ?? {};
       const since = paused ?? ready;
       const had = new Set(history.services.on(id).map(({ serviceId }) => serviceId));

@@ -32,7 +32,7 @@ export function leftSlots(service: ServiceView, situation: Situation): LeftSlot[
     if (hasSlot(row) ? filled.has(row.slot) : slot.some(({ id }) => isWantedRow(situation.tasks.get(id)))) return [];
     if (!record.left && !(situation.isWatched && record.failure)) return [];
     const isFinished =
-      row.state === 'complete' && record.left?.condition !== 'any' && record.failure?.kind !== 'unhealthy';
+      row.state === 'complete' && record.left?.condition !== 'any' && (record.failure?.kind ?? 'exited') === 'exited';
     return { record, task: nameOf(row), isFinished };
   });
   return slots.slice(0, most);
@@ -41,7 +41,7 @@ export function leftSlots(service: ServiceView, situation: Situation): LeftSlot[
 /** The orchestrator of a replicated job creates another task for each that is missing, until the attempts are used up. */
 function hasGivenUp(job: ServiceView, situation: Situation): boolean {
   const quiet = situation.now - (situation.historyOf(job)?.lastEvent.at ?? 0);
-  return job.restarts === 'limited' && isAtRest(job, situation) && quiet >= SECOND;
+  return job.restarts !== undefined && isAtRest(job, situation) && quiet >= SECOND;
 }
 
 /** Returns true if no task of a job runs or is on its way. */

@@ -1,5 +1,6 @@
 /** A global service has no task. Its orchestrator creates tasks only for eligible nodes, so none is even Pending. */
-import { SECOND } from '../../history/event-ref.ts';
+import { isAfter, SECOND } from '../../history/event-ref.ts';
+import { isJob } from '../../situation/slot-failures.ts';
 import { serviceRule } from '../rule.ts';
 
 /** The orchestrator has created its tasks within this time. */
@@ -13,5 +14,12 @@ export const noEligibleNode = serviceRule<'no-eligible-node'>('api', (service, s
   const changed = Math.max(since?.at ?? 0, situation.history.nodes.markedUnknown?.at ?? 0);
   if (situation.now - changed < RECONCILED_WITHIN || situation.tasks.waiting(service.id).length > 0) return null;
   // It has its desired state, 0/0. If something needs it, the failing requests are the problem.
-  return { severity: 'note', since, figures: {} };
+  const nodes = [...(situation.historyOf(service)?.slots.values() ?? [])]
+    .map((slot) => slot.at(-1))
+    .filter(
+      (task) =>
+        task && !situation.isGone(task.nodeId ?? '') && isAfter(task.stopped, situation.historyOf(service)?.changed),
+    );
+  const causes = nodes.map((task) => found.get(task?.nodeId, 'node-down', 'node-drained'));
+  return { severity: 'note', since, causes, figures: isJob(service) ? { isJob: true } : {} };
 });

@@ -15,6 +15,7 @@ const REASONS: [RegExp, Reason][] = [
   [/bind source path does not exist/, 'bind-source'],
   [/failed to mount local volume: .*\baddr=/, 'nfs-mount'],
   [/failed to mount local volume/, 'volume-mount'],
+  [/port is already allocated|address already in use/, 'port-taken'],
   [/no space left on device/, 'disk-full'],
   [/No such image|manifest unknown|not found: manifest|repository does not exist/, 'no-image'],
 ];

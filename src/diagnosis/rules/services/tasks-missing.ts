@@ -36,14 +36,16 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
   const since = earliest(gaps.map((gap) => gap.since)) ?? lastEvent;
   const needsNode = lost.length > 0 || waiting.some(({ nodeId }) => found.absenceOf(nodeId));
   const isStarting = waiting.some((task) => !hasEnded(task));
-  const waitsFor = !situation.hasLeader ? 'leader' : needsNode ? 'node' : isStarting ? 'start' : null;
+  const step = waiting.every(situation.awaitsCheck) ? 'health' : 'start';
+  const waitsFor = !situation.hasLeader ? 'leader' : needsNode ? 'node' : isStarting ? step : null;
+  const isStopping = waiting.some((task) => isBehindRunning(task, situation, found));
   const isOverdue = since && situation.now - Math.max(since.at, lastEvent?.at ?? 0) > STARTS_WITHIN;
   const limit = service.mode === 'global' ? 'global' : service.restarts;
   return {
     severity: !situation.reach.hasQuorum || isOverdue ? 'problem' : 'progress',
     since,
     causes: gaps.map(({ cause }) => cause),
-    figures: { running, counted, desired, waitsFor, ...(limit && { limit }) },
+    figures: { running, counted, desired, waitsFor, ...(isStopping && { isStopping }), ...(limit && { limit }) },
   };
 });
 
@@ -55,6 +57,14 @@ function accountedFor(service: ServiceView, situation: Situation, found: Found):
     ({ task }) => task.serviceId === service.id && task.state !== 'running',
   );
   return stuck + situation.failuresOf(service).length + unhealthy.length;
+}
+
+function isBehindRunning(task: TaskView, situation: Situation, found: Found): boolean {
+  const record = situation.recordOf(task);
+  const before = record && predecessorOf(record);
+  return Boolean(
+    before?.running && before.stopped && !before.exited && !before.ended && !found.absenceOf(before.nodeId),
+  );
 }
 
 /** A slot is empty from the end of its previous container, or else from its new task's creation. */

@@ -2,11 +2,12 @@
 
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { SchedulerFilter } from '../../../protocol/reasons.ts';
-import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
+import type { MachineView, ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
-import { earliest, SECOND } from '../../history/event-ref.ts';
+import { earliest, isAfter, SECOND } from '../../history/event-ref.ts';
 import { predecessorOf, type TaskRecord } from '../../history/task-record.ts';
 import type { Situation } from '../../situation/situation.ts';
+import { isRunning } from '../../situation/task-index.ts';
 import { serviceRule } from '../rule.ts';
 
 const STUCK_AFTER = SECOND;
@@ -30,8 +31,11 @@ const PHRASES: Record<SchedulerFilter, string> = {
 
 export const unschedulable = serviceRule<'unschedulable'>('api', (service, situation, found) => {
   const stuck = situation.tasks.waiting(service.id).filter((task) => isStuck(task, situation));
-  const [task] = stuck;
+  const specChanged = situation.historyOf(service)?.specChanged ?? null;
+  const isCurrent = (one: TaskView): boolean => !isAfter(specChanged, situation.recordOf(one)?.created ?? specChanged);
+  const task = stuck.find(isCurrent) ?? stuck[0];
   if (!task) return null;
+  const isOutdated = !isCurrent(task) && service.updateStatus?.state === 'updating';
   const unfit = situation.recordOf(task)?.unfit;
   const unavailable = unavailableNodes(unfit?.detail, [], situation);
   const crowded = unavailable.length > 0 ? [] : unavailableNodes(unfit?.detail, OF_ROOM, situation);
@@ -55,6 +59,8 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
       requirements: [...(unfit?.detail?.requirements ?? [])],
       unavailable: unavailable.map(({ node, is }) => ({ node, is })),
       ...(crowded.length > 0 && { crowded: crowded.map(({ node }) => node) }),
+      ...(isOutdated && { isOutdated }),
+      ...(waitsForOwnPlace(task, filters, situation) && { isBehindOld: true }),
       ...(rival && { portRival: rival.name }),
     },
   };
@@ -72,6 +78,17 @@ const sharesHostPort = (own: ServiceView, other: ServiceView): boolean =>
       ),
   );
 
+/** With `start-first`, the old task keeps its port and its place until the new one runs. */
+function waitsForOwnPlace(task: TaskView, filters: readonly SchedulerFilter[], situation: Situation): boolean {
+  const record = situation.recordOf(task);
+  const before = record?.isOfUpdate ? situation.tasks.get(predecessorOf(record)?.id ?? '') : undefined;
+  return (
+    before !== undefined &&
+    isRunning(before) &&
+    filters.some((filter) => filter === 'host-ports' || filter === 'max-replicas')
+  );
+}
+
 function isStuck(task: TaskView, situation: Situation): boolean {
   if (task.state !== 'pending' || !task.err) return false;
   const record = situation.recordOf(task);
@@ -87,15 +104,20 @@ type Unavailable = FindingFigures['unschedulable']['unavailable'][number] & { id
 function unavailableNodes(
   detail: NonNullable<TaskRecord['unfit']>['detail'] | undefined,
   ignored: readonly SchedulerFilter[],
-  { snapshot }: Situation,
+  situation: Situation,
 ): Unavailable[] {
   const refused = (detail?.refused ?? []).filter(
     ([, filter, , also]) => filter === 'ready' && also.every(([other]) => ignored.includes(other)),
   );
   const names = new Set(refused.map(([name]) => name));
   if (names.size === 0) return [];
-  return snapshot.nodes.flatMap(({ id, machine: node, state, availability }) => {
+  const isLargeEnough = ({ memoryBytes = 0, cpus = 0 }: Partial<MachineView> = {}): boolean =>
+    (detail?.requirements ?? []).every((need) =>
+      need.code === 'memory' ? need.bytes <= memoryBytes : need.code !== 'cpus' || need.nanoCpus <= cpus * 1e9,
+    );
+  return situation.snapshot.nodes.flatMap(({ id, machine: node, state, availability }) => {
     const is = availability !== 'active' ? availability : state === 'down' ? state : null;
-    return is && names.has(node) ? { id, node, is } : [];
+    const isCandidate = is && names.has(node) && !situation.isGone(id) && isLargeEnough(situation.machineNamed(node));
+    return isCandidate ? { id, node, is } : [];
   });
 }

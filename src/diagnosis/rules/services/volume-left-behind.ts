@@ -32,7 +32,12 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (
     if (!volume) continue;
     const earlier = ran.flatMap(({ node }) => (node && node !== before.node ? node : []));
     const also = [...new Set(earlier)].filter((node) => volumeOn(node, volume)?.empty === false);
-    const since = slot.slice(slot.indexOf(before) + 1).find(({ running }) => running)?.running;
+    const successors = slot.slice(slot.indexOf(before) + 1);
+    const since = successors.find(({ running }) => running)?.running;
+    const arrived = successors.find(({ node }) => node === record.node)?.created?.at ?? 0;
+    const hadOwn = (volumeOn(record.node, volume)?.createdAt ?? arrived) < arrived;
+    const isLost = !volumeOn(before.node, volume);
+    if (isLost && hadOwn) continue;
     return {
       severity: 'note',
       since,
@@ -42,7 +47,8 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (
         from: before.node,
         to: record.node,
         ...(also.length > 0 && { also }),
-        ...(!volumeOn(before.node, volume) && { isLost: true }),
+        ...(isLost && { isLost }),
+        ...(hadOwn && { hadOwn }),
         ...(service.isConstrained && { isConstrained: true }),
       },
     };

@@ -43,6 +43,7 @@ function currentReason(
 ): Refusal | null {
   const { swarm, role, raft } = machine;
   const standing = swarm === 'locked' ? 'locked' : swarm === 'inactive' ? 'no-swarm' : role === 'worker' && 'worker';
+  const isApart = hasLeader && !reach.group.includes(machine);
   switch (reason) {
     case 'no-manager-here':
       return standing || null;
@@ -51,9 +52,14 @@ function currentReason(
     case 'locked':
       return standing === reason ? reason : null;
     case 'no-leader':
-      return raft?.leader && hasLeader && reach.group.includes(machine) ? null : reason;
-    case 'manager-leaves':
-      return hasLeader && !nodeWithId(machine.nodeId ?? '') && !machine.isLeader ? 'removed-manager-leaves' : reason;
+      return isApart ? 'out-of-contact' : raft?.leader && hasLeader ? null : reason;
+    case 'timed-out':
+      return isApart ? 'out-of-contact' : reason;
+    case 'manager-leaves': {
+      if (hasLeader && !nodeWithId(machine.nodeId ?? '') && !machine.isLeader) return 'removed-manager-leaves';
+      const isNeeded = !isApart && reach.group.length - 1 <= (reach.total - 1) / 2;
+      return isNeeded ? 'needed-manager-leaves' : reason;
+    }
     default:
       return reason;
   }

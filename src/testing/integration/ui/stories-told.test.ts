@@ -60,7 +60,7 @@ test.each([
     told: [
       /^Without node2 and node3, the quorum is lost/,
       /accepts no changes/,
-      /^node1 cannot know yet/,
+      /^node1 has forced a new cluster/,
       /left, and were marked Down/,
     ],
   },

@@ -20,7 +20,6 @@ const SHORTAGE: readonly FindingCode[] = [
   'unallocated',
   'task-rejected',
   'task-failed',
-  'task-paused',
   'crash-loop',
   'unhealthy',
   'not-restarted',

@@ -39,11 +39,17 @@ function updateClaims(
   figures?: { done: number; total?: number },
 ): Claims {
   const service = truth.serviceNamed(name);
+  const nodes = new Set(
+    truth
+      .tasksOf(service)
+      .filter(isWanted)
+      .map(({ nodeId }) => nodeId),
+  );
+  const slots = service?.spec.mode.kind === 'global' ? nodes.size : service && truth.desiredOf(service);
   return {
     // The status is committed after the leader's decision, and is empty until then.
     [`its status is ${state}`]: service !== undefined && (service.updateStatus?.state ?? state) === state,
-    'it has that many slots':
-      figures?.total === undefined || (service !== undefined && figures.total === truth.desiredOf(service)),
+    'it has that many slots': figures?.total === undefined || figures.total === slots,
     'that many new tasks run': !figures || figures.done <= truth.tasksOf(service).filter(truth.runs).length,
   };
 }
@@ -166,7 +172,10 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
     'that many containers run': containers === truth.containers().length,
   }),
   returning: ({ nodes }, { truth }) => ({ 'they are back': areUp(nodes, truth) }),
-  healed: ({ nodes, ahead }, { truth }) => ({
+  healed: ({ nodes, ahead, isPartial = false }, { truth }) => ({
+    'all their links are restored unless it says otherwise':
+      isPartial ===
+      nodes.some((host) => truth.cluster.machines.some(({ name }) => name !== host && truth.isCut(host, name))),
     'they are back':
       areUp(nodes, truth) && !nodes.some((host) => truth.hasQuorum && truth.contactsOf(truth.machine(host)!) === 0),
     'those are the terms':

@@ -263,7 +263,7 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
         (service?.spec.mode.kind === 'replicated' &&
           service.spec.task.restart.condition !== 'none' &&
           service.spec.task.restart.maxAttempts === 0),
-      'new tasks are starting': waitsFor !== 'start' || isStarting,
+      'new tasks are starting': (waitsFor !== 'start' && waitsFor !== 'health') || isStarting,
     };
   },
   unschedulable: ({ subject, figures: { taskId, task: name, count, error, unavailable } }, { truth }) => {

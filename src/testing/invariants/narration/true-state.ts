@@ -175,10 +175,10 @@ export class TrueState {
   }
 
   /** The task containers that run on these machines. */
-  containers(machines: readonly (Machine | undefined)[] = this.machines): Container[] {
+  containers(machines: readonly (Machine | undefined)[] = this.machines, states = ['running']): Container[] {
     return machines.flatMap((machine) =>
       machine?.hardwareState.power
-        ? [...machine.runtime.state.containers.values()].filter(({ state, taskId }) => state === 'running' && taskId)
+        ? [...machine.runtime.state.containers.values()].filter(({ state, taskId }) => states.includes(state) && taskId)
         : [],
     );
   }
@@ -242,9 +242,9 @@ export class TrueState {
     desiredState <= TaskState.running &&
     this.node(nodeId)?.status.state !== 'down';
 
-  /** Returns true if the task's container runs. */
+  /** Returns true if the task's container runs, even if it is paused. */
   readonly isAlive = ({ id }: Pick<Task, 'id'>): boolean => {
-    this.alive ??= new Set(this.containers().map(({ taskId }) => taskId));
+    this.alive ??= new Set(this.containers(this.machines, ['running', 'paused']).map(({ taskId }) => taskId));
     return this.alive.has(id);
   };
 

@@ -122,7 +122,7 @@ function describeOverview(cluster: Cluster, invites: boolean): CaptionText {
   if (count === 0 && cluster.services.length > 0)
     return say(
       plural(size, { one: 'A swarm of one node is idle.', other: 'A swarm of # nodes is idle.' }),
-      t`None of its services needs a task.`,
+      t`None of its services has a running task.`,
     );
   const lead =
     count === 0

@@ -103,7 +103,9 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
     case 'unknown-nodes': {
       const { leader } = phase;
       return say(
-        t`${leader} cannot know yet which nodes are alive.`,
+        phase.isForced
+          ? t`${leader} has forced a new cluster, and leads it as the only manager.`
+          : t`${leader} cannot know yet which nodes are alive.`,
         t`It marks every node that is not Down as Unknown, and each one that reports in is Ready again.`,
       );
     }
@@ -191,19 +193,25 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       if (phase.nodes.length > 1) return say(t`${nodes} are back.`, t`They contact the managers to rejoin the swarm.`);
       return say(
         t`${nodes} is back.`,
-        phase.isManager
-          ? t`It still has its Raft log, and looks for the leader.`
-          : t`It contacts a manager to rejoin the swarm.`,
+        phase.isOnlyManager
+          ? t`It is the only manager, and still has its Raft log.`
+          : phase.isManager
+            ? t`It still has its Raft log, and looks for the leader.`
+            : t`It contacts a manager to rejoin the swarm.`,
       );
     }
     case 'healed': {
       const nodes = listOf(phase.nodes);
-      const lead = t`The links to ${nodes} are restored.`;
+      const lead = phase.isPartial
+        ? t`Restored links bring ${nodes} back in contact with the swarm.`
+        : t`The links to ${nodes} are restored.`;
+      const others = phase.isPartial ? t`Other links are still cut.` : '';
       const retry = t`Connections that kept failing are retried only after a pause, which grows with the outage.`;
-      if (!phase.ahead) return say(lead, retry);
+      if (!phase.ahead) return say(lead, others, retry);
       const { node, term, leaderTerm } = phase.ahead;
       return say(
         lead,
+        others,
         t`Out of contact, ${node} keeps starting elections. Its term is now ${term}, and the leader’s is ${leaderTerm}.`,
         retry,
       );
@@ -371,7 +379,7 @@ function describeFailure({ nodes, outage, isAlike, role, quorum, leader, isDoubt
     return say(lead, t`${reachable} of ${total} managers are left, but a link between them is bad.`);
   if (role === 'manager')
     return say(lead, t`${reachable} of ${total} managers are still a majority, so the quorum holds.`);
-  if (leader === null) return say(lead, t`The swarm has no leader, so nobody notices yet.`);
+  if (leader === null) return say(lead, t`The swarm has no working leader, so nobody reacts yet.`);
   return say(lead, t`The leader does not know yet. It will notice the missing heartbeats.`);
 }
 

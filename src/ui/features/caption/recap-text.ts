@@ -49,7 +49,7 @@ function describeOutcome(outcome: StoryOutcome, time: string): string[] {
           one: 'Its task completed, and is not restarted.',
           other: 'Its # tasks completed, and are not restarted.',
         }),
-        nodes && t`It did not complete on ${nodes}.`,
+        nodes && t`The managers have no result from ${nodes}.`,
       ];
     }
     case 'changed': {
