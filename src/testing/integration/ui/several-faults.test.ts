@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { moveOf } from '../../../content/lessons/move.ts';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
+import { detailRowsOf } from '../../../ui/features/inspector/detail-rows.ts';
 import { questionsOf } from '../../../ui/features/inspector/questions.ts';
 import { findingsAbout, inspect, objectsOf } from '../../../ui/features/inspector/subject.ts';
 import { summaryOf } from '../../../ui/features/inspector/summary.ts';
@@ -32,6 +33,10 @@ async function play(...moves: string[]) {
     snapshot,
     status: (ref: ObjectRef) => summaryOf(snapshot, inspect(snapshot, events, ref)).status,
     codes: (ref: ObjectRef) => findingsAbout(inspect(snapshot, events, ref), snapshot.findings).map(({ code }) => code),
+    details(ref: ObjectRef): string {
+      const { main, more } = detailRowsOf(snapshot, inspect(snapshot, events, ref));
+      return [...main, ...more].map(({ name, values }) => `${name}: ${values.map(({ text }) => text)}`).join('\n');
+    },
     asks: (ref: ObjectRef) => questions(ref).map(({ question }) => question),
     /** Returns the first question that matches, with its facts and its chain of causes. */
     async why(ref: ObjectRef, wanted = /./): Promise<string> {
@@ -201,4 +206,19 @@ test('failing requests are traced to each of their causes', { tags: ['long'] }, 
   expect(await page.why(`service:${page.snapshot.services[0]!.id}`)).toMatch(
     /^Why do requests fail\?.*4789\/udp on node4.*80\/tcp on node5/,
   );
+});
+
+test('a host that is off or has left shows nothing of its earlier state', { tags: ['long'] }, async () => {
+  const page = await play(
+    'node1: docker service create -d --name each --mode global --health-cmd true --health-interval 1s nginx',
+    'wait 15',
+    '!power-off node4',
+    'node5: docker swarm leave',
+    '!link-cut node4 node5',
+    'wait 30',
+  );
+  expect.soft(page.details(page.task('each', 'node4'))).not.toMatch(/Health|Container state/);
+  expect.soft(page.network()[4]).toMatchObject({ isOffOverlay: true });
+  for (const node of ['node4', 'node5'])
+    expect.soft(await page.why(`machine:${node}`, /Down/)).not.toContain('You cut');
 });

@@ -137,8 +137,12 @@ function candidates(event: TraceEvent, events: Events): (TraceEvent | undefined)
       ];
     case 'manager.failed':
       return [faultBehind(events, [objectId(event.objects, 'machine')], event, ({ kind }) => kind.startsWith('disk-'))];
-    case 'node.silent':
-      return [faultBehind(events, [event.data.hostname], event, silencesAgent)];
+    case 'node.silent': {
+      // An agent whose link to the leader works needs no other.
+      const silences: FaultTest = (fault) =>
+        silencesAgent(fault) && (!('from' in fault) || hostsOf(fault).includes(machine));
+      return [faultBehind(events, [event.data.hostname], event, silences)];
+    }
     default:
       return [];
   }

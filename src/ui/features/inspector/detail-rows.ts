@@ -177,7 +177,7 @@ function hostRows({ power, downSince, daemon, cable, swarm, containers, volumes 
     .filter(({ anonymous }) => !anonymous)
     .map(({ name, empty, containers: mountedBy }) => {
       const users = containers
-        .filter(({ id, state }) => state === 'running' && mountedBy.includes(id))
+        .filter(({ id, state }) => power && state === 'running' && mountedBy.includes(id))
         .map((one) => shortContainerName(one.name))
         .join(', ');
       if (users) return empty ? t`${name} (empty, used by ${users})` : t`${name} (has data, used by ${users})`;
@@ -211,6 +211,8 @@ function addressesRow({ network }: Snapshot, containerId: string | null): Detail
 
 function taskRows(snapshot: Snapshot, task: TaskView): DetailRows {
   const container = containerOfTask(snapshot, task);
+  // A host without power keeps the last state of its containers.
+  const current = machineNamed(snapshot, task.machine)?.power ? container : undefined;
   const successor = taskWithId(snapshot, task.successor);
   const { nanoCpus = 0, memoryBytes = 0 } = task.reservations ?? {};
   const hasExited = task.exitCode !== null && container?.state !== 'running' && task.state !== 'running';
@@ -218,7 +220,12 @@ function taskRows(snapshot: Snapshot, task: TaskView): DetailRows {
     main: [
       { ...row(t`Error`, errorText(task.err)), style: 'error' },
       links(t`Service`, task.serviceId ? [{ text: task.serviceName, ref: `service:${task.serviceId}` }] : []),
-      links(t`Node`, task.machine ? [nodeLink(task.machine)] : [{ text: t`Not assigned` }]),
+      links(
+        t`Node`,
+        task.machine
+          ? [nodeLink(task.machine)]
+          : [{ text: task.nodeId === null ? t`Not assigned` : shortId(task.nodeId) }],
+      ),
       mono(t`Image`, shortImageName(task.image)),
       addressesRow(snapshot, task.containerId),
       hostPortsRow(snapshot, [task], onNode),
@@ -227,7 +234,7 @@ function taskRows(snapshot: Snapshot, task: TaskView): DetailRows {
         nanoCpus > 0 && `${amountText('cpu', nanoCpus)} CPU`,
         memoryBytes > 0 && amountText('memory', memoryBytes),
       ),
-      row(t`Health`, container?.health),
+      row(t`Health`, current?.health),
       row(t`Exit code`, hasExited && String(task.exitCode)),
       links(t`Replaced by`, successor ? [taskLink(successor)] : []),
     ],
@@ -241,7 +248,7 @@ function taskRows(snapshot: Snapshot, task: TaskView): DetailRows {
         t`Container`,
         task.containerId ? [{ text: shortId(task.containerId), ref: container && `container:${container.id}` }] : [],
       ),
-      row(t`Container state`, container?.state),
+      row(t`Container state`, current?.state),
       row(t`Created`, time(task.createdAt)),
       row(t`Last change`, time(task.since)),
       mono(t`Pinned image`, task.image !== shortImageName(task.image) && task.image),
@@ -354,7 +361,7 @@ function containerRows(snapshot: Snapshot, machine: MachineView, container: Cont
       links(t`Node`, [nodeLink(machine.name)]),
       links(t`Task`, task ? [taskLink(task)] : container.taskId ? [] : [{ text: t`None; Swarm does not manage it` }]),
       addressesRow(snapshot, container.id),
-      row(t`Health`, container.health),
+      row(t`Health`, machine.power && container.health),
       row(t`Exit code`, container.state === 'exited' && String(container.exitCode)),
     ],
     more: [

@@ -49,7 +49,7 @@ function FitResult({ fit }: { fit: Fit }) {
       <p>
         <b className="font-[650]">{isEligible ? t`${node} is eligible.` : t`${node} is not eligible.`}</b>{' '}
         {isEligible
-          ? t`The scheduler preferred another node, and it does not move running tasks.`
+          ? t`The scheduler places a task only once, and does not move it afterwards.`
           : rejections.map(rejectionText).join(' ')}
       </p>
       {changes.length === 0 && (

@@ -29,12 +29,15 @@ export function nodeProblems(snapshot: Snapshot, machine: MachineView): string[]
 }
 
 /** Returns true if overlay traffic cannot pass between this node and most of the others. */
-export const isOffOverlay = (snapshot: Snapshot, { name, power, daemon, cable, closedPorts }: MachineView): boolean =>
-  !power ||
-  daemon !== 'running' ||
-  !cable ||
-  closedPorts.some(({ port, protocol, exceptIpsec }) => port === VXLAN_PORT && protocol === 'udp' && !exceptIpsec) ||
-  isCutOff(snapshot, name);
+export function isOffOverlay(snapshot: Snapshot, machine: MachineView): boolean {
+  const { name, power, daemon, cable, closedPorts } = machine;
+  const node = nodeOfMachine(snapshot, name);
+  if (!power || daemon !== 'running' || !cable || (node && hasLeft(machine, node.id))) return true;
+  return (
+    closedPorts.some(({ port, protocol, exceptIpsec }) => port === VXLAN_PORT && protocol === 'udp' && !exceptIpsec) ||
+    isCutOff(snapshot, name)
+  );
+}
 
 const isCutOff = (snapshot: Snapshot, name: string): boolean => {
   const { size } = cutPeers(snapshot.links, name);
