@@ -1,0 +1,171 @@
+/** Finds the finding behind a run of failed requests. */
+import type { ConnectionView, FailureRun } from '../../../protocol/connection-view.ts';
+import type { ServiceView } from '../../../protocol/snapshot.ts';
+import { isAfter, SECOND } from '../../history/event-ref.ts';
+import type { ReturnedMachine } from '../../situation/returned-nodes.ts';
+import type { Situation } from '../../situation/situation.ts';
+import { CLUSTER, type Entry, type Found } from '../rule.ts';
+import { VXLAN_PORT } from './vxlan-blocked.ts';
+
+/** A failure counts for this long, which covers a client's timeout and the pause before its next request. */
+export const RECENT = 15 * SECOND;
+
+export interface Failing {
+  run: FailureRun;
+  /** Null if it is unknown, and undefined if it is known and gone. */
+  cause: Entry | null | undefined;
+  /** The cause strikes the target's own requests. */
+  isPassedOn: boolean;
+}
+
+export function explain(
+  run: FailureRun,
+  caller: ServiceView | undefined,
+  target: ServiceView | undefined,
+  situation: Situation,
+  found: Found,
+): Failing {
+  const direct = causeOf(run, target, situation, found);
+  if (direct !== null) return { run, cause: direct, isPassedOn: false };
+  const behind = target && isSilent(run) ? causeBehind(target, situation, found) : undefined;
+  return { run, cause: behind ?? blockedGossip(run, caller, target, found) ?? null, isPassedOn: behind !== undefined };
+}
+
+export function targetOf({ from, to, target }: ConnectionView, situation: Situation): ServiceView | undefined {
+  const { services } = situation.snapshot;
+  if (!from)
+    return services.find(({ ports }) =>
+      ports.some(({ published, protocol }) => published === target.port && protocol === target.protocol),
+    );
+  const isNamed = ({ name, networks = [] }: ServiceView): boolean =>
+    name === target.host || networks.some(({ aliases }) => aliases.includes(target.host));
+  return situation.serviceWithId(to?.id ?? '') ?? services.find(isNamed);
+}
+
+function causeOf(
+  run: FailureRun,
+  service: ServiceView | undefined,
+  situation: Situation,
+  found: Found,
+): Entry | null | undefined {
+  const { detail, drop, via } = run;
+  const idOf = (node: string): string | undefined => situation.machineNamed(node)?.nodeId ?? undefined;
+  switch (detail?.code) {
+    case 'powered-off':
+    case 'disconnected':
+    case 'daemon-down':
+      return (
+        found.get(idOf(detail.node), 'node-down', 'node-silent', 'node-left') ??
+        found.withCode('partition').find(({ figures }) => figures.disconnected === detail.node)
+      );
+    case 'port-closed':
+      if (detail.port === VXLAN_PORT) return found.get(idOf(detail.node), 'vxlan-blocked');
+      return found
+        .about(idOf(detail.node))
+        .find((entry) => entry.code === 'port-blocked' && entry.figures.port === detail.port);
+    case 'link-cut':
+      return found.withCode('partition').find(({ figures }) => !figures.disconnected);
+    case 'link-congested':
+    case 'packet-loss':
+    case 'backoff':
+      return found.get(CLUSTER.id, 'link-degraded');
+    case 'mtu-exceeded':
+      return found.get(idOf(detail.node), 'mtu-mismatch');
+    case 'subnet-overlap':
+      return found.withCode('subnet-overlap').find(({ subject }) => subject.name === detail.network);
+    case 'idle-timeout':
+      return undefined;
+    case 'no-reply':
+    case 'server-silent': {
+      const links = found.get(CLUSTER.id, 'link-degraded');
+      if (links) return found.get(service?.id, 'task-paused') ?? links;
+    }
+  }
+  const booted = drop === 'network not here' && situation.returned.find((one) => isWithoutNetworks(one, situation));
+  if (booted) return found.get(booted.machine.nodeId, 'node-rejoining');
+  const isEmpty = service !== undefined && (service.live ?? service.running) === 0;
+  const empty = isEmpty
+    ? found.get(
+        service.id,
+        'scaled-to-zero',
+        'no-eligible-node',
+        'unschedulable',
+        'unallocated',
+        'task-rejected',
+        'not-restarted',
+        'service-finished',
+      )
+    : undefined;
+  // A host outside the swarm, or without a task in host mode, is not meant to answer.
+  if (drop === 'port not published') return empty;
+  // A name resolves as long as one task runs.
+  const isUnknown = (drop ?? run.reason) === 'name not found' && !isEmpty;
+  const isFrozen = service && isUninformed(run) && situation.machineNamed(via ?? '')?.troubles?.paused;
+  return (
+    empty ??
+    (isFrozen ? found.absenceOf(idOf(via ?? '')) : undefined) ??
+    found.get(
+      isUnknown ? undefined : service?.id,
+      'crash-loop',
+      'task-paused',
+      'unhealthy',
+      'task-failed',
+      'update-running',
+      'tasks-missing',
+    ) ??
+    (service && onlyHost(service, situation, found)) ??
+    null
+  );
+}
+
+export const isSilent = ({ detail }: FailureRun): boolean => detail?.code === 'server-silent';
+
+/** Returns the known cause of a service's own failed requests, or of those of the services that it waits for. */
+function causeBehind(
+  service: ServiceView,
+  situation: Situation,
+  found: Found,
+  seen = new Set<string>(),
+): Entry | undefined {
+  seen.add(service.id);
+  for (const connection of situation.snapshot.network?.connections ?? []) {
+    if (connection.from?.id !== service.id) continue;
+    const target = targetOf(connection, situation);
+    for (const run of connection.failures ?? []) {
+      if (situation.now - run.at >= RECENT) continue;
+      const isFurther = target && isSilent(run) && !seen.has(target.id);
+      const cause =
+        causeOf(run, target, situation, found) ?? (isFurther ? causeBehind(target, situation, found, seen) : undefined);
+      if (cause && run.at >= cause.origin.at) return cause;
+    }
+  }
+  return undefined;
+}
+
+/** Returns the absence of a node, if the service runs only on such nodes. Its containers still run there, so it lacks no task yet. */
+function onlyHost({ id, running }: ServiceView, { absent, tasks }: Situation, found: Found): Entry | undefined {
+  const hosts = absent.flatMap((node) => tasks.runningOn(node.id).filter(({ serviceId }) => serviceId === id));
+  return hosts.length >= running ? found.absenceOf(hosts[0]?.nodeId) : undefined;
+}
+
+/** The request failed because its node does not know the service's tasks. */
+const isUninformed = ({ drop, reason }: FailureRun): boolean =>
+  (drop ?? reason) === 'name not found' || drop === 'no backend' || drop === 'no such address';
+
+/** Without gossip, a node does not learn the names and tasks of a service that it could otherwise reach. */
+function blockedGossip(
+  run: FailureRun,
+  caller: ServiceView | undefined,
+  target: ServiceView | undefined,
+  found: Found,
+): Entry | undefined {
+  const isReachable = !caller || caller.networks?.some(({ id }) => target?.networks?.some((own) => own.id === id));
+  if (!isUninformed(run) || !isReachable || !target?.running) return undefined;
+  return found.withCode('port-blocked').findLast(({ figures }) => figures.carries === 'gossip');
+}
+
+/** A daemon that has restarted gets its networks with its first session. */
+function isWithoutNetworks({ machine, rejoined, repaired }: ReturnedMachine, { history }: Situation): boolean {
+  const { started, firstSession } = history.nodes.machines.get(machine.name) ?? {};
+  return !rejoined && !firstSession && isAfter(started, repaired);
+}

@@ -1,0 +1,190 @@
+/** Sentences about links, ports and requests that are true of one fault and false beside a second. */
+import { docker, reboot, testSentences } from '../../../fixtures/ui/sentence-cases.ts';
+
+testSentences([
+  {
+    name: 'requests failed while a locked manager restarted',
+    moves: [docker('swarm update --autolock=true'), '!daemon-restart node2', 'wait 8'],
+    says: /on port 80 fail\. node2 is locked/,
+    never: /is not running/,
+  },
+  {
+    name: 'requests reach a node that has just booted',
+    moves: [...reboot('node1', 3), 'wait 5'],
+    says: /on port 80 fail\. node1 is back, but has no overlay network/,
+  },
+  {
+    name: "a manager fails while another's firewall drops Raft",
+    moves: ['!port-close node3 2377/tcp', 'wait 10', '!power-off node2', 'wait 45'],
+    says: /no quorum.*A firewall on node3 drops port 2377/,
+    never: /quorum holds|waits for the vote/,
+  },
+  {
+    name: 'the firewall opens after a long loss of the quorum',
+    moves: ['!port-close node3 2377/tcp', '!power-off node2', 'wait 120', '!port-open node3 2377/tcp', 'wait 0.2'],
+    says: /has no leader/,
+    never: /elections fail/,
+  },
+  {
+    name: 'a manager fails while the link between the others loses everything',
+    moves: ['!link-quality node1 node3 loss=1', '!power-off node2', 'wait 1'],
+    says: /node2 is powered off/,
+    never: /quorum holds/,
+  },
+  {
+    name: "a worker's link loses packets",
+    moves: ['!link-quality node1 node5 loss=0.9', 'wait 1'],
+    says: /loses 90%/,
+    never: /Raft/,
+  },
+  {
+    name: 'one end of a cut link is off',
+    moves: ['!link-cut node4 node5', '!power-off node5', 'wait 1'],
+    says: /link from node4 to node5 is cut/,
+    never: /both sides keep running/,
+  },
+  {
+    name: 'the quorum is lost while the overlay network is blocked',
+    moves: ['!port-close node4 4789/udp', '!power-off node2', '!power-off node3', 'wait 40'],
+    says: /no quorum/,
+    never: /keep serving/,
+  },
+  {
+    name: 'a node loses the last manager that it could reach',
+    moves: ['!link-cut node4 node1', '!link-cut node4 node2', 'wait 60', '!power-off node3', 'wait 25'],
+    says: /marked Down (after|within) 1\d s/,
+    never: /after 7\d s/,
+  },
+  {
+    name: 'a manager is cut off from the managers alone',
+    moves: ['!link-cut node1 node2', '!link-cut node1 node3', 'wait 5'],
+    says: /node1 reaches no manager that is part of a majority/,
+  },
+  {
+    name: 'an update pauses although every task runs',
+    moves: [
+      '!partition node4 node5',
+      docker('service update -d --image nginx:1.27 --update-parallelism 6 web'),
+      'wait 40',
+      '!links-mend node4 node5',
+      'wait 15',
+    ],
+    says: /is paused.*If all its tasks run/,
+  },
+  {
+    name: 'a leader has lost its majority and does not know yet',
+    moves: ['!port-close node1 2377/tcp', 'wait 1'],
+    says: /node1 still acts as leader/,
+    never: /has no leader/,
+  },
+  {
+    name: 'a firewall drops gossip',
+    start: 'microservices',
+    moves: ['!port-close node2 7946/udp', '!port-close node2 7946/tcp', 'wait 40'],
+    says: /^A firewall on node2 drops port 7946.*as a result/,
+    never: /Check that a service has that name/,
+  },
+  {
+    name: 'a service without replicas also has a closed port',
+    moves: ['!port-close node4 80/tcp', 'wait 20', docker('service scale -d web=0'), 'wait 60'],
+    says: /on port 80 fail\. web is scaled to 0/,
+  },
+  {
+    name: 'a worker has rejoined before its manager unseats the leader',
+    moves: ['!partition node1 node4', 'wait 71', '!links-mend node1 node4', 'wait 45'],
+    says: /node1 has unseated the leader/,
+    never: /node4 is back, and has not rejoined/,
+  },
+  ...['!link-clog node1 node2', '!link-quality node1 node2 delayMs=4000'].map((fault) => ({
+    name: `requests time out after ${fault}`,
+    moves: [fault, 'wait 20'],
+    says: /Requests to web have failed as a result/,
+    never: /cause is unknown|did not respond/,
+  })),
+  {
+    name: 'a node fails beside a wrong target port',
+    moves: [
+      docker('service create -d --name w2 -p 81:8080 --replicas 2 nginx'),
+      'wait 10',
+      '!power-off node4',
+      'wait 8',
+    ],
+    says: /port 81 fail\. They arrive, but no program listens/,
+  },
+  {
+    name: 'a frozen node misses an update',
+    moves: [
+      '!daemon-pause node4',
+      'wait 30',
+      docker('service update -d --image nginx:1.27 web'),
+      'wait 20',
+      'node1: for i in 1 2 3 4 5 6; do curl -s -m 1 node4; done; true',
+      'wait 4',
+    ],
+    says: /port 80 fail\. The Docker daemon on node4 is frozen\. It has missed/,
+    never: /update of web is unfinished/,
+  },
+  {
+    name: 'a firewall opens for a node that is Down',
+    moves: ['!port-close node1 2377/tcp', 'wait 90', '!port-open node1 2377/tcp'],
+    says: /node1 is marked Down\. The fault has been repaired/,
+    never: /managers cannot see/,
+  },
+  {
+    name: 'a worker is cut off',
+    moves: ['!partition node4', 'wait 40'],
+    says: /node4 reaches no manager that is part of a majority/,
+  },
+  {
+    name: 'a mildly slow link makes requests time out',
+    moves: ['!link-quality node2 node4 delayMs=500', 'wait 60'],
+    says: /port 80 fail\. The link between node2 and node4 delays/,
+    never: /cause is unknown/,
+  },
+  {
+    name: "the ingress network's MTU is too large",
+    moves: ['!mtu node4 1000'],
+    says: /While no service publishes a port, remove ingress.*--ingress/,
+  },
+  {
+    name: 'only one link of a partition is restored',
+    moves: ['!partition node4', 'wait 30', '!link-mend node4 node1', '!link-mend node1 node4'],
+    says: /^Restored links bring node4 back in contact.*Other links are still cut/,
+    never: /The links to node4 are restored/,
+  },
+  {
+    name: 'a gateway waits for a service behind a small MTU',
+    start: 'microservices',
+    moves: ['!mtu node2 600', 'wait 30'],
+    says: /demo_api-gateway waits for a request of its own/,
+    never: /cause is unknown/,
+  },
+  {
+    name: 'a cut link between services is repaired',
+    start: 'microservices',
+    moves: ['!link-cut node3 node2', 'wait 40', '!link-mend node3 node2', 'wait 20'],
+    says: /A swarm of/,
+    never: /cause is unknown/,
+  },
+  {
+    name: 'requests time out while two links are bad',
+    start: 'voting-app',
+    moves: ['!link-quality node3 node4 loss=0.5', '!link-quality node1 node2 delayMs=3000', 'wait 30'],
+    says: /vote on port 80 fail\. Several links are degraded/,
+  },
+  {
+    name: 'a node is cut off while the leader drops its port',
+    moves: ['!partition node4', '!port-close node1 2377/tcp', 'wait 1'],
+    says: /no working leader/,
+  },
+  {
+    name: 'one direction of a link is cut',
+    moves: ['!link-cut node4 node5'],
+    says: /^The link from node4 to node5 is cut/,
+  },
+  {
+    name: 'a partition follows an unrelated cut',
+    moves: ['!link-cut node4 node5', '!partition node3', 'wait 45'],
+    says: /cut off node3.*One other link is cut too/,
+  },
+]);
