@@ -34,11 +34,13 @@ export interface QuorumFigures {
   needed: number;
 }
 
-/** `obstacle` keeps it out of Raft even while it runs: its firewall drops the managers' port, or it has lost its Raft log. */
+/** `obstacle` keeps it out of Raft even while it runs: its firewall drops the managers' port, it has lost its Raft log, or cannot write it. */
 export interface MissingManager {
   node: string;
   outage: NodeOutage | null;
-  obstacle?: 'firewall' | 'no-log';
+  obstacle?: 'firewall' | 'no-log' | 'disk-full';
+  /** Its host is another node now. */
+  hasRejoined?: true;
 }
 
 /** A manager without its log has to join again, which takes a quorum. */
@@ -138,6 +140,8 @@ export interface FindingFigures {
   'quorum-lost': {
     quorum: QuorumFigures | null;
     missing: MissingManager[];
+    /** The only manager that is counted as reachable, if its own cable is out. */
+    disconnected?: string;
     containers: number | null;
   };
   /** No machine is a manager any more. `last` is the one that was, if that is known. */
@@ -163,7 +167,13 @@ export interface FindingFigures {
     isVoting?: true;
     isRepaired?: true;
   };
-  'node-left': { role: NodeView['role']; outage: 'left' | 'state-lost'; isDown: boolean; hasRejoined: boolean };
+  'node-left': {
+    role: NodeView['role'];
+    outage: 'left' | 'state-lost';
+    isDown: boolean;
+    hasRejoined: boolean;
+    isOff?: true;
+  };
   /** The machine believes that it is in the swarm, which has no such node. `isManager`: it has missed its demotion too. */
   'node-removed': { isManager: boolean; stillRunning: number };
   'node-orphaned': Record<never, never>;
@@ -277,8 +287,8 @@ export interface FindingFigures {
     similar?: string;
   };
   'task-failed': ExitFigures;
-  /** `slots` of the service are in such a loop. A request to `unreached` failed just before the latest exit. */
-  'crash-loop': ExitFigures & { slots: number; unreached?: string; isJob?: true };
+  /** `slots` of the service are in such a loop, and `others` in one with another exit code. A request to `unreached` failed just before the latest exit. */
+  'crash-loop': ExitFigures & { slots: number; others?: number; unreached?: string; isJob?: true };
   'task-paused': { task: string; node: string; container: string };
   /** `stopped` tasks in a row were stopped as unhealthy. `output` is the check's; it is empty on a watched swarm. */
   unhealthy: { task: string; taskId: string; node: string | null; stopped: number; output: string; unreached?: string };

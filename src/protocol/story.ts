@@ -113,8 +113,8 @@ export type StoryPhase =
   | { is: 'heartbeats'; node: string; hasLeft: boolean; seconds: number | null; running: number; counted: number }
   /** A watched swarm does not show when the node failed, so `seconds` is null. */
   | { is: 'down'; node: string; hasLeft: boolean; isCutOff: boolean; seconds: number | null; tasks: string[] }
-  /** `isDelayed`: the new tasks wait for the restart delay. */
-  | { is: 'rescheduling'; placements: Placement[]; isDelayed: boolean }
+  /** `isDelayed`: the new tasks wait for the restart delay. `awaitsStop`: after a drain, they wait only for the old ones to stop. */
+  | { is: 'rescheduling'; placements: Placement[]; isDelayed: boolean; awaitsStop?: true }
   | { is: 'draining'; node: string; tasks: string[] }
   | { is: 'quorum-lost'; nodes: string[]; quorum: QuorumFigures }
   | { is: 'stepping-down'; leader: string }
@@ -182,6 +182,8 @@ export type StoryOutcome =
       moved: Placement[];
       /** Tasks of global services on the lost nodes. They are not replaced. */
       globalTasks: number;
+      /** The unfinished tasks of jobs on those nodes. Absent: none. */
+      jobTasks?: number;
       problem: TaskProblem | null;
       returned: ReturnedNode[];
       /** The whole swarm has no task that could be rebalanced. */
@@ -210,6 +212,8 @@ export type StoryOutcome =
       done: number;
       /** Those of the `done` tasks that fill a new slot. Absent: none. */
       added?: number;
+      /** The update's failure action has rolled it back. */
+      isAutomatic?: true;
       total: number;
       error: string;
       end?: QuietEnd;

@@ -36,7 +36,7 @@ export function bindAdvice(error: string, node: string): string[] {
   const path = /bind source path does not exist: (.*)/.exec(error)?.[1];
   if (path === undefined) return [];
   return [
-    t`A bind mount uses a path of the node that runs the task, and ${node} has no ${path}. Swarm neither creates nor copies it.`,
+    t`A bind mount uses a path of the node that runs the task, and ${node} had no ${path} at the last attempt. Swarm neither creates nor copies it.`,
     t`Provide it on every node: copy a file there, or create a folder with mkdir -p ${path}. Or use a config for a file, and a volume for a folder.`,
   ];
 }

@@ -38,6 +38,8 @@ export interface Update extends EventRef {
   stateSet: EventRef;
   /** Its duration by Docker's own clock, once a watched swarm has completed it. */
   took?: Micros | undefined;
+  /** The paused update to the same template that it continues. */
+  resumes?: EventRef | undefined;
   /** The first failure of a task that it created. */
   failure: Failure | null;
 }
@@ -340,6 +342,10 @@ function beginUpdate(service: ServiceRecord, ref: EventRef): void {
     ...refOf(change),
     changes: change.changes ?? {},
     isManualRollback: false,
+    resumes:
+      update?.state === 'paused' && !isAfter(specChanged, update) && !isAfter(service.published, update)
+        ? (update.resumes ?? refOf(update))
+        : undefined,
     state: 'updating',
     stateSet: ref,
     failure: null,

@@ -58,7 +58,9 @@ export function returnedMachines(input: Input): ReturnedMachine[] {
     const machine = input.machineNamed(name);
     const node = input.nodeWithId(machine?.nodeId ?? '');
     if (!machine?.nodeId || out.has(machine.nodeId) || (input.hasNodes && !node)) return [];
-    const { departures = [], refused } = history.nodes.machines.get(name) ?? {};
+    const { departures = [], refused, managerFailed, firstSession } = history.nodes.machines.get(name) ?? {};
+    // Its manager keeps restarting on a full disk, and each attempt would look like the return.
+    if (managerFailed && !firstSession && now > repair.repaired.at + 4 * BOOT && machine.troubles?.diskFull) return [];
     if (refused || departures.some((departure) => isAfter(departure, repair.repaired))) return [];
     return { machine, node, ...repair, rejoined: rejoinedAt(machine, node, repair.repaired, input) };
   });

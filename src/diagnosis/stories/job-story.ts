@@ -3,6 +3,7 @@ import type { StoryStep } from '../../protocol/story.ts';
 import { type EventRef, isAfter, latest } from '../history/event-ref.ts';
 import type { ServiceRecord } from '../history/service-history.ts';
 import { OBSTACLES } from '../rules/rule.ts';
+import { totalOf } from '../rules/services/job-running.ts';
 import type { Situation } from '../situation/situation.ts';
 import { isJob } from '../situation/slot-failures.ts';
 import { isStalled, recentServices } from './recent-changes.ts';
@@ -16,7 +17,8 @@ export const jobStories: Teller = (situation, found) =>
     const row = situation.serviceWithId(record.id);
     const { changed: trigger, lastEvent } = record;
     if (!row || !isJob(row) || !isTold(trigger, situation)) return [];
-    const { name: service, completed = 0, desired: total } = row;
+    const { name: service, completed = 0 } = row;
+    const total = totalOf(row, situation);
     const open = found.get(row.id, 'job-running');
     const isResumed = [...record.slots.values()].some((slot) => slot.some(({ unfit }) => isAfter(unfit, trigger)));
     const outline = { trigger, action: trigger, isResumed, steps: STEPS, findings: [open] };

@@ -239,6 +239,7 @@ function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
       unseated: null,
       moved: placementsOf(sorted(tasks.started)),
       globalTasks: tasks.globalTasks,
+      ...(tasks.jobTasks > 0 && { jobTasks: tasks.jobTasks }),
       problem: problemOf(obstacle),
       returned: [],
     },

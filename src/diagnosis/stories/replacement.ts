@@ -1,8 +1,9 @@
 /** The part that three stories share: the tasks of a lost, drained or restarted node are replaced. */
 import type { Micros } from '../../protocol/events.ts';
+import type { TaskView } from '../../protocol/snapshot.ts';
 import type { StoryStep } from '../../protocol/story.ts';
 import { type EventRef, SECOND } from '../history/event-ref.ts';
-import type { TaskRecord } from '../history/task-record.ts';
+import { predecessorOf, type TaskRecord } from '../history/task-record.ts';
 import type { Found } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
 import { isJob } from '../situation/slot-failures.ts';
@@ -15,6 +16,8 @@ export interface Replacement extends SlotProgress {
   replaced: TaskRecord[];
   /** The tasks of global services that they had, which no other node takes over. */
   globalTasks: number;
+  /** The unfinished tasks of jobs that they had, which none takes over either. */
+  jobTasks: number;
 }
 
 /** A watched swarm may report the end of a task before the change of its node. */
@@ -43,8 +46,14 @@ export function replacementOf(
   const replaced = [...new Map(own.filter(isReplicated).map((record) => [record.slot, record])).values()].sort(
     (a, b) => a.serviceId.localeCompare(b.serviceId) || a.slotNumber - b.slotNumber,
   );
-  const globalTasks = own.filter(({ serviceId }) => situation.serviceWithId(serviceId)?.mode === 'global').length;
-  return { ...slotProgress(replaced, new Set(own), situation, found), replaced, globalTasks };
+  const count = (mode: string): number =>
+    own.filter(({ serviceId }) => situation.serviceWithId(serviceId)?.mode === mode).length;
+  return {
+    ...slotProgress(replaced, new Set(own), situation, found),
+    replaced,
+    globalTasks: count('global'),
+    jobTasks: count('replicated-job') + count('global-job'),
+  };
 }
 
 /** Returns null unless new tasks are starting. */
@@ -59,10 +68,19 @@ export function rescheduling(
   // A health check can take minutes, during which a task that is stuck matters more.
   const checking = healthWait(starting, step, key, situation);
   if (checking) return obstacle ? null : checking;
+  const isDrained = (task: TaskView): boolean => {
+    const record = situation.recordOf(task);
+    return situation.nodeWithId((record && predecessorOf(record)?.nodeId) ?? '')?.availability === 'drain';
+  };
+  const delayed = starting.filter((task) => !isDrained(task));
+  const wait =
+    isDelayed(starting) && !isDelayed(delayed)
+      ? { isDelayed: false, awaitsStop: true as const }
+      : { isDelayed: isDelayed(delayed) };
   return {
     step,
     cause: first.lastEvent,
-    phase: { is: 'rescheduling', placements: placementsOf(sorted(starting, started)), isDelayed: isDelayed(starting) },
+    phase: { is: 'rescheduling', placements: placementsOf(sorted(starting, started)), ...wait },
     pacing: scheduling(`rescheduling ${key}`, 3200, 5.4, true),
   };
 }

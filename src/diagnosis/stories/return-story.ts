@@ -132,7 +132,8 @@ function returning({ nodes, action }: Return, { reach, history, snapshot }: Situ
       : [],
   );
   const isManager = nodes.every(
-    ({ machine: { role, name } }) => role === 'manager' && !history.nodes.machines.get(name)?.logLost,
+    ({ machine: { role, name }, node }) =>
+      role === 'manager' && node?.manager !== null && !history.nodes.machines.get(name)?.logLost,
   );
   const isPartial = pairsOf(snapshot.links).cut.some(({ from, to }) => names.includes(from) || names.includes(to));
   return {

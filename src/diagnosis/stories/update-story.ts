@@ -10,7 +10,7 @@ import { quietEndOf, type TaskRecord } from '../history/task-record.ts';
 import type { Entry, Found } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
 import { isJob } from '../situation/slot-failures.ts';
-import { isWanted } from '../situation/task-index.ts';
+import { isRunning, isWanted } from '../situation/task-index.ts';
 import { isStalled, recentServices } from './recent-changes.ts';
 import { hasTrouble } from './scale-story.ts';
 import { hasAwaitedItsNode, hasFailed, NOTHING_REPLACED, slotProgress, sorted } from './slot-progress.ts';
@@ -133,6 +133,7 @@ function read(
       result,
       done,
       ...(added > 0 && { added }),
+      ...(isRollback && !isManualRollback && !situation.isWatched && { isAutomatic: true }),
       total,
       error: why,
       ...end,
@@ -163,11 +164,12 @@ function read(
     return {
       step: isManualRollback ? 'slots' : 'rolled-back',
       cause: stateSet.id,
-      phase: { is: 'rolling-back', service, error, ...end, done },
+      phase: { is: 'rolling-back', service, error, ...end, done: done - added },
       pacing: scheduling(`rolling-back ${update.id}`, 5000, 5, true),
     };
   const underWay = sorted(pending, starting);
-  if (done >= total && !renewed.some((task) => isReplacing(task, found)))
+  const reached = Math.min(total, done + doneBefore(record, update, situation));
+  if (reached >= total && !renewed.some((task) => isReplacing(task, found)))
     return {
       step: 'slots',
       cause: record.lastEvent.id,
@@ -201,9 +203,19 @@ function read(
   return {
     step: 'slots',
     cause: underWay[0]?.lastEvent ?? record.lastEvent.id,
-    phase: { is: 'updating', service, tasks, done, total, changes, isDelayed, error, ...end },
+    phase: { is: 'updating', service, tasks, done: reached, total, changes, isDelayed, error, ...end },
     pacing: scheduling(`slot ${Math.min(done, 6)} ${update.id}`, isFirst ? 3000 : 2000, isFirst ? 0.9 : 3.5, true),
   };
+}
+
+/** Counts the slots that the update had reached before it was paused. */
+function doneBefore({ slots }: ServiceRecord, update: Update, { tasks }: Situation): number {
+  if (!update.resumes) return 0;
+  return [...slots.values()].filter((slot) => {
+    const last = slot.at(-1);
+    const task = tasks.get(last?.id ?? '');
+    return task && isRunning(task) && isAfter(last?.created, update.resumes) && !isAfter(last?.created, update);
+  }).length;
 }
 
 /** A global service wants both tasks of a node while one starts before the other is stopped. */

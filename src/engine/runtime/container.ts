@@ -165,6 +165,8 @@ export interface Container {
   config: ContainerConfig;
   imageId: string;
   state: ContainerStateName;
+  /** The timers of its processes that have run out while it is paused. */
+  heldTimers?: string[];
   exitCode: number;
   /** Docker's `State.Error`. */
   error: string;

@@ -143,6 +143,10 @@ export class Processes {
     const [number = '', ...rest] = kind.split('/');
     const container = this.host.find(id);
     if (!container || container.run !== run) return;
+    if (container.state === 'paused') {
+      container.heldTimers = [...(container.heldTimers ?? []), kind];
+      return;
+    }
     const process = container.processes.find((one) => one.number === Number(number));
     if (!process) return;
     if (process.ending) {
@@ -153,8 +157,18 @@ export class Processes {
       container,
       process,
       (program, context, state) => program.timer?.(context, state, rest.join('/')),
-      (delay) => this.kernel.schedule(delay, 'runtime.timer', this.machine, { machine: this.machine, id, run, kind }),
+      (delay) => this.setTimer(container, kind, delay),
     );
+  }
+
+  /** Time has passed for a paused container too, so its timers that have run out fire at once. */
+  resume(container: Container): void {
+    for (const kind of container.heldTimers ?? []) this.setTimer(container, kind, 0);
+    delete container.heldTimers;
+  }
+
+  private setTimer({ id, run }: Container, kind: string, delay: Micros): void {
+    this.kernel.schedule(delay, 'runtime.timer', this.machine, { machine: this.machine, id, run, kind });
   }
 
   /** Sends a signal other than KILL to the main process. Under an init process, an unhandled signal terminates it. */

@@ -625,7 +625,7 @@ export class Runtime {
     return failed('conflict', problem);
   }
 
-  /** Pauses or unpauses a running container. Simplified: its timers keep running. */
+  /** Pauses or unpauses a running container. Simplified: an answer that it was waiting for still reaches it. */
   pause(id: string, paused: boolean): RuntimeResult {
     const container = this.state.containers.get(id);
     if (!container) return failed('not-found', `No such container: ${id}`);
@@ -633,6 +633,7 @@ export class Runtime {
     if (container.state !== from) return failed('conflict', `Container ${id} is not ${from}`);
     container.state = paused ? 'paused' : 'running';
     if (paused) this.health.paused(container);
+    else this.processes.resume(container);
     this.event(container, paused ? 'pause' : 'unpause');
     return done();
   }
@@ -714,6 +715,7 @@ export class Runtime {
 
   private ended(container: Container, code: number): void {
     container.state = 'exited';
+    delete container.heldTimers;
     container.exitCode = code;
     container.finishedAt = this.kernel.now;
     container.pid = 0;

@@ -19,7 +19,8 @@ export function quorumView(
   const closed = managers.filter(({ hardwareState }) => dropsRaft(hardwareState)).map(({ name }) => name);
   const members = raftNode.members().map((member) => {
     const name = raftNode.machineOf(member.raftId) ?? member.nodeId;
-    const machine = managers.find((candidate) => candidate.name === name);
+    // A host that has left can be a manager again, as another member or in another swarm.
+    const machine = managers.find(({ swarm }) => swarm.manager?.raftNode.state.raftId === member.raftId);
     const isUp = machine?.answers === true && machine.hardwareState.cable;
     const isOpen = name === speaker || !(closed.includes(name) || closed.includes(speaker));
     return {

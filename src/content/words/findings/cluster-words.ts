@@ -23,7 +23,7 @@ export const clusterWords: WordsTable<
     command: 'docker node ls',
     remedy: t`Check the manager and the connection to it. The picture resumes by itself.`,
   }),
-  'quorum-lost': ({ figures: { quorum, missing, containers }, severity }) => {
+  'quorum-lost': ({ figures: { quorum, missing, containers, disconnected }, severity }) => {
     const names = listOf(missing.map(({ node }) => node));
     const [only] = missing;
     const locked = missing.filter(({ outage }) => outage === 'locked').map(({ node }) => node);
@@ -52,12 +52,13 @@ export const clusterWords: WordsTable<
         missing.length === 1 && only?.outage
           ? outageText(only.node, only.outage)
           : sentences(counts, locked.length < missing.length && t`Missing: ${names}.`, lockedText(locked)),
+        disconnected && outageText(disconnected, 'cable'),
         ...missing.map(obstacleText),
         severity === 'progress' && t`A manager is starting.`,
         containers === 0 ? t`No task is running.` : keepRunning(containers),
       ),
       command: 'docker node ls',
-      remedy: quorumRemedy(quorum, missing),
+      remedy: quorumRemedy(quorum, missing, disconnected),
     };
   },
   'no-manager': ({ figures: { last } }) => ({
@@ -113,23 +114,27 @@ export const clusterWords: WordsTable<
 const restoreBackup = (): string =>
   t`Restore a backup of a manager's /var/lib/docker/swarm. Without one, create a new swarm, and have the workers leave the old one and join it.`;
 
-function obstacleText({ node, obstacle }: MissingManager): string {
+function obstacleText({ node, obstacle, hasRejoined }: MissingManager): string {
+  if (hasRejoined) return t`${node} has joined as a new node, and its old entry remains.`;
   if (obstacle === 'firewall') return t`A firewall on ${node} drops port 2377.`;
+  if (obstacle === 'disk-full') return t`The disk of ${node} is full.`;
   return obstacle ? t`${node} has lost its Raft log, and needs a quorum to join again.` : '';
 }
 
-function quorumRemedy(quorum: QuorumFigures, missing: readonly MissingManager[]): string {
+function repairOf({ node, outage, obstacle }: MissingManager): string {
+  if (obstacle === 'firewall' && !outage) return openPort(node, '2377/tcp');
+  return obstacle === 'disk-full' && outage === 'error' ? t`Free space on ${node}.` : outageRemedy(node, outage);
+}
+
+function quorumRemedy(quorum: QuorumFigures, missing: readonly MissingManager[], disconnected?: string): string {
   const command = FORCE_NEW_CLUSTER;
   const first = missing.find(canReturn);
-  const repair =
-    first &&
-    (first.obstacle === 'firewall' && !first.outage
-      ? openPort(first.node, '2377/tcp')
-      : outageRemedy(first.node, first.outage));
+  const repair = first && repairOf(first);
   if (quorum.total === 1 && repair) return repair;
   if (!isLostForGood(quorum, missing))
     return sentences(
       t`Bring back enough managers for a majority.`,
+      disconnected && outageRemedy(disconnected, 'cable'),
       repair,
       t`If they are gone for good, run ${command} on a manager that is left.`,
     );

@@ -197,6 +197,8 @@ function failureCause({ reason, detail }: FindingFigures['requests-failing'], ca
   const node = service;
   if (cause.code === 'port-blocked' && cause.figures.carries === 'gossip')
     return t`Gossip is blocked on ${node}, so some nodes do not know where the tasks are.`;
+  if (cause.code === 'partition' && !detail)
+    return t`Gossip does not cross a cut link, so some nodes do not know where the tasks are.`;
   if (cause.code === 'node-rejoining') return t`${node} is back, but has no overlay network until it has rejoined.`;
   // The node may have failed in another way since the request.
   const outage = 'outage' in cause.figures ? cause.figures.outage : null;

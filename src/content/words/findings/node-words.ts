@@ -32,7 +32,11 @@ export const nodeWords: WordsTable<Code> = {
         : t`The managers do not hear from ${node}.`,
     cause: sentences(
       !outage && silenceCause(cause, agent),
-      hasLeader ? t`It is not marked Down yet.` : t`Without a working leader, nobody marks it Down.`,
+      state === 'down'
+        ? t`It has been marked Down.`
+        : hasLeader
+          ? t`It is not marked Down yet.`
+          : t`Without a working leader, nobody marks it Down.`,
       tasks > 0 &&
         plural(tasks, {
           one: 'The managers still count its task as running.',
@@ -73,12 +77,13 @@ export const nodeWords: WordsTable<Code> = {
     remedy: otherLeader || isRepaired ? '' : absenceRemedy(node, { role, outage, agent }, cause),
   }),
 
-  'node-left': ({ subject: { id, name: node }, figures: { role, outage, isDown, hasRejoined } }) => {
+  'node-left': ({ subject: { id, name: node }, figures: { role, outage, isDown, hasRejoined, isOff } }) => {
     // Two entries of one name can only be told apart by id.
     const entry = hasRejoined ? id.slice(0, 12) : node;
     return {
       symptom: hasRejoined ? t`${node} has joined as a new node, and its old entry remains.` : outageText(node, outage),
       cause: sentences(
+        isOff && outageReason('power'),
         isDown
           ? t`The entry stays in the list as Down until you remove it.`
           : t`The managers were not told, so they treat it as a silent node.`,
@@ -205,11 +210,12 @@ export const stillRunningText = (count: number): string =>
 
 const removal = (entry: string, role: NodeFigures['role']): string =>
   role === 'manager'
-    ? t`Run docker node demote ${entry}, then docker node rm ${entry}.`
+    ? t`Run docker node demote ${entry}, and once it is Down, docker node rm ${entry}.`
     : t`Once it is Down, run docker node rm ${entry}.`;
 
 function absenceRemedy(node: string, { role, outage, agent }: NodeFigures, cause: Finding | undefined): string {
   if (outage === 'machine-removed') return removal(node, role);
+  if (outage === 'error' && cause) return '';
   if (agent?.error && !cause)
     return t`If the clocks are right, run docker swarm leave --force on ${node}, and join it again.`;
   // The finding that silences a working node has the remedy.

@@ -68,7 +68,7 @@ export function outageRemedy(node: string, outage: NodeOutage | null): string {
     case 'partition':
       return t`Restore the links to ${node}.`;
     case 'locked':
-      return t`Run docker swarm unlock on ${node}.`;
+      return t`Run docker swarm unlock on ${node}, with the key that was valid when it stopped.`;
     case 'error':
       return t`Read the error with docker info on ${node}, remove its cause, and restart the daemon.`;
     case 'left':

@@ -116,7 +116,7 @@ export function explainRefusal(
     case 'network-name':
       return explain(
         t`${node} already had a network named ${name}.`,
-        t`Use that network, or choose another name.`,
+        t`Use that network, remove it with docker network rm, or choose another name.`,
         'docker network ls',
         node,
       );
@@ -126,7 +126,7 @@ export function explainRefusal(
     }
     case 'service-port':
       return explain(
-        t`${user} already publishes port ${name}. The routing mesh reserves a port on every node, so no other service can share it.`,
+        t`${user} already publishes port ${name}. The routing mesh needs its port on every node, so it cannot share it with another service.`,
         t`Publish another port, or remove this one from ${user}.`,
         'docker service ls',
       );
@@ -176,8 +176,8 @@ export function explainRefusal(
       );
     case 'unknown-network':
       return explain(
-        sentences(t`${node} knows no network named ${name}.`, hint),
-        t`Check the name. A worker knows an overlay network only while one of its containers uses it.`,
+        sentences(t`${node} found no network named ${name}.`, hint),
+        t`Check the name. A removed network stays listed until its containers have stopped. A worker knows an overlay network only while one of its containers uses it.`,
         'docker network ls',
         node,
       );

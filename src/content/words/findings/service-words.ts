@@ -109,7 +109,9 @@ export const serviceWords: WordsTable<Code> = {
     const going = isRollback ? t`${service} is being rolled back.` : t`${service} is being updated, slot by slot.`;
     return {
       symptom: isStuck
-        ? t`The update of ${service} is stuck.`
+        ? isRollback
+          ? t`The rollback of ${service} is stuck.`
+          : t`The update of ${service} is stuck.`
         : hasLeader
           ? going
           : t`The update of ${service} waits for a leader.`,
@@ -118,7 +120,7 @@ export const serviceWords: WordsTable<Code> = {
         isStuck && t`A replacement on another node does not count.`,
       ),
       command: servicePs(service),
-      remedy: isStuck ? t`Start the update again with docker service update --force ${service}.` : '',
+      remedy: isStuck ? t`To start over, run docker service update --force ${service}.` : '',
     };
   },
   'update-paused': ({ subject: { name: service }, figures }) => {
@@ -239,7 +241,7 @@ function updateObstacle(
   if (!isBehindOld) return null;
   return {
     cause: t`With start-first, the old task keeps its port and its place on the node until the new one runs.`,
-    remedy: t`Run docker service update --update-order stop-first --force ${service}.`,
+    remedy: t`Run docker service rollback ${service}, and then update it with --update-order stop-first.`,
   };
 }
 
@@ -261,14 +263,24 @@ function refusals({
   const [drained, paused, down] = [listOf(named('drain')), listOf(named('pause')), listOf(named('down'))];
   const hasCandidate = unavailable.length + crowded.length > 0;
   const nodes = listOf(crowded);
+  const node = unavailable[0]?.node;
+  const states = unavailable.filter((one) => one.node === node).map(({ is }) => is);
+  const [isDown, isClosed] = [states.includes('down'), states.some((is) => is !== 'down')];
+  const hasLabels = constraints === '' || constraints.includes('node.labels.');
   const remedies: Record<SchedulerFilter, string> = {
-    ready: hasCandidate ? t`Bring such a node back, or activate it with docker node update --availability active.` : '',
+    ready: sentences(
+      nodes && t`Make ${nodes} available again.`,
+      node && isDown && t`Bring ${node} back.`,
+      node && isClosed && t`Run docker node update --availability active ${node}.`,
+    ),
     resources: t`Reserve less, or add a node with more room.`,
     plugins: t`Install the plugin on a node, or use another driver.`,
     constraints: hasCandidate
       ? ''
       : sentences(
-          t`Give a node what the constraint asks for, such as a label with docker node update --label-add, or change the constraint.`,
+          hasLabels
+            ? t`Give a node what the constraint asks for, such as a label with docker node update --label-add, or change the constraint.`
+            : t`One node has to meet all constraints. Check their spelling, or change them.`,
           filters.includes('ready') && t`That node must also be Ready and Active.`,
         ),
     platform: t`Use an image or tag for their platform, or add a node that matches the image.`,

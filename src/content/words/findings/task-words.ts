@@ -20,7 +20,7 @@ export const taskWords: WordsTable<
       symptom: figures.isJob
         ? t`The tasks of the job ${service} cannot be started.`
         : plural(count, { one: `${task} cannot be started.`, other: `# tasks of ${service} cannot be started.` }),
-      ...rejection(figures),
+      ...rejection(service, figures),
       command: servicePs(service),
     };
   },
@@ -34,7 +34,8 @@ export const taskWords: WordsTable<
     remedy: '',
   }),
   'crash-loop': ({ subject: { name: service }, figures }) => {
-    const { exitCode, slots } = figures;
+    const { exitCode, slots, others = 0 } = figures;
+    const { cause, remedy } = loopExplanation(figures);
     const task = taskName(figures.task, figures.node);
     return {
       symptom:
@@ -46,13 +47,21 @@ export const taskWords: WordsTable<
                 one: `${task} keeps exiting with code ${exitCode}.`,
                 other: `# tasks of ${service} keep exiting with code ${exitCode}.`,
               }),
-      ...loopExplanation(figures),
+      cause: sentences(
+        cause,
+        others > 0 &&
+          plural(others, {
+            one: 'One more task keeps exiting with another code.',
+            other: '# more tasks keep exiting with other codes.',
+          }),
+      ),
+      remedy,
       command: figures.reason.is === 'error' ? logsOf(service) : servicePs(service),
     };
   },
   'task-paused': ({ figures: { task, node, container } }) => ({
     symptom: t`The container of ${task} on ${node} is paused.`,
-    cause: t`Swarm still counts the task as running, and sends it requests that get no answer.`,
+    cause: t`Swarm still counts the task as running, and a request that goes to it gets no answer.`,
     command: 'docker ps',
     host: node,
     remedy: t`Run docker unpause ${container} on ${node}.`,
@@ -160,13 +169,10 @@ function loopExplanation(figures: FindingFigures['crash-loop']): Explanation {
   };
 }
 
-function rejection({
-  reason,
-  node: host,
-  error: message,
-  image: pinned,
-  similar,
-}: FindingFigures['task-rejected']): Explanation {
+function rejection(
+  service: string,
+  { reason, node: host, error: message, image: pinned, similar }: FindingFigures['task-rejected'],
+): Explanation {
   const [error, image, node] = [errorText(message), shortImageName(pinned), host ?? ''];
   // The kernel's reason ends Docker's long error.
   const why = error.replace(/^.*: /, '');
@@ -175,7 +181,7 @@ function rejection({
       if (similar)
         return {
           cause: t`The node cannot pull ${image}. Did you mean ${similar}?`,
-          remedy: t`Correct the name with docker service update --image ${similar}, or in the stack file.`,
+          remedy: t`Correct the name with docker service update --image ${similar} ${service}, or in the stack file.`,
         };
       return {
         cause: t`The node cannot pull its image. Last error: ${error}.`,

@@ -3,7 +3,7 @@ import type { MissingManager, NodeOutage } from '../../../protocol/finding.ts';
 import { dropsRaft, runningContainers } from '../../../protocol/reachability.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../../history/event-ref.ts';
 import { raftPortClosed } from '../../history/node-history.ts';
-import { lostMembers } from '../../situation/absent-nodes.ts';
+import { hasDeparted, lostMembers } from '../../situation/absent-nodes.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { CLUSTER, type Report, type Rule } from '../rule.ts';
 
@@ -34,7 +34,8 @@ export const quorumLost: Rule<'quorum-lost'> = {
     const fault = latest(missing.map((manager) => (isAfter(manager.since, since) ? null : manager.since)));
     const figures = {
       quorum: situation.quorum,
-      missing: missing.map(({ node, outage, obstacle }) => ({ node, outage, ...(obstacle && { obstacle }) })),
+      missing: missing.map(({ since: _, isStarting: __, ...manager }) => manager),
+      ...(reach.group[0]?.cable === false && { disconnected: reach.group[0].name }),
       containers: isWatched ? null : runningContainers(snapshot),
     };
     return [{ severity: isReturning ? 'progress' : 'problem', subject: CLUSTER, since, causes: [fault], figures }];
@@ -87,12 +88,20 @@ function missingManagers(situation: Situation): Missing[] {
     const machine = situation.machineNamed(node);
     const record = history.nodes.machines.get(node);
     const logLost = machine?.role === 'manager' && !machine.raft ? record?.logLost : null;
-    if (out)
-      return { node, outage: out.outage, since: out.since, isStarting: false, ...(logLost && { obstacle: 'no-log' }) };
-    if (logLost) return { node, outage: null, obstacle: 'no-log', since: logLost, isStarting: false };
     const isOnFullDisk = machine?.troubles?.diskFull && isAfter(record?.managerFailed, record?.faults.get('disk-full'));
+    const obstacle = logLost ? 'no-log' : isOnFullDisk ? 'disk-full' : null;
+    const hasRejoined =
+      out && hasDeparted(out.outage) && machine?.nodeId !== out.id && situation.nodeWithId(machine?.nodeId ?? '');
+    const known: Omit<Missing, 'outage' | 'since'> = {
+      node,
+      isStarting: false,
+      ...(obstacle && { obstacle }),
+      ...(hasRejoined && { hasRejoined: true }),
+    };
+    if (out) return { ...known, outage: out.outage, since: out.since };
+    if (logLost) return { ...known, outage: null, since: logLost };
     const failed = (!machine?.raft || isOnFullDisk) && record?.managerFailed;
-    if (failed) return { node, outage: 'error', since: failed, isStarting: false };
+    if (failed) return { ...known, outage: 'error', since: failed };
     const cut = machine?.raft && latest(reach.group.map(({ name }) => history.links.cutSince(node, name)));
     if (cut) return { node, outage: 'partition', since: cut, isStarting: false };
     if (machine && dropsRaft(machine))

@@ -152,7 +152,7 @@ function onlyHost({ id, running }: ServiceView, { absent, tasks }: Situation, fo
 const isUninformed = ({ drop, reason }: FailureRun): boolean =>
   (drop ?? reason) === 'name not found' || drop === 'no backend' || drop === 'no such address';
 
-/** Without gossip, a node does not learn the names and tasks of a service that it could otherwise reach. */
+/** Behind a firewall or a cut link that stops gossip, a node does not learn the names and tasks of a service that it could otherwise reach. */
 function blockedGossip(
   run: FailureRun,
   caller: ServiceView | undefined,
@@ -161,7 +161,10 @@ function blockedGossip(
 ): Entry | undefined {
   const isReachable = !caller || caller.networks?.some(({ id }) => target?.networks?.some((own) => own.id === id));
   if (!isUninformed(run) || !isReachable || !target?.running) return undefined;
-  return found.withCode('port-blocked').findLast(({ figures }) => figures.carries === 'gossip');
+  return (
+    found.withCode('port-blocked').findLast(({ figures }) => figures.carries === 'gossip') ??
+    found.get(CLUSTER.id, 'partition')
+  );
 }
 
 /** A daemon that has restarted gets its networks with its first session. */

@@ -7,13 +7,15 @@ import type { Situation } from '../../situation/situation.ts';
 import { CLUSTER, type Entry, type Found } from '../rule.ts';
 import { silencingClock } from './clock-wrong.ts';
 
-export function rejoining({ returned, now }: Situation): ReturnedMachine[] {
+export function rejoining({ returned, now }: Situation, found: Found): ReturnedMachine[] {
+  // A node may work in the other swarm, and never return to this one.
+  if (found.get(CLUSTER.id, 'several-swarms')) return [];
   return returned.filter(({ rejoined, repaired }) => rejoined === null && now - repaired.at < REJOINS_WITHIN);
 }
 
 /** The absent nodes that have neither left nor been repaired. */
-export function failedNodes(situation: Situation): AbsentNode[] {
-  const returning = new Set(rejoining(situation).map(({ machine }) => machine.nodeId));
+export function failedNodes(situation: Situation, found: Found): AbsentNode[] {
+  const returning = new Set(rejoining(situation, found).map(({ machine }) => machine.nodeId));
   return situation.absent.filter(({ id, outage }) => !hasDeparted(outage) && !returning.has(id));
 }
 

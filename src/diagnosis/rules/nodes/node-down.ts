@@ -8,7 +8,7 @@ import { agentOf, causesOf, failedNodes } from './absence.ts';
 export const nodeDown: Rule<'node-down'> = {
   needs: 'api',
   find: (situation, found) =>
-    failedNodes(situation).flatMap((absent) => {
+    failedNodes(situation, found).flatMap((absent) => {
       const { id, name, role, node, machine, outage } = absent;
       if (node?.state !== 'down') return [];
       const listed = situation.isWatched ? situation.tasks.on(id).filter(({ state }) => state === 'running').length : 0;

@@ -15,7 +15,7 @@ export const nodeLeft: Rule<'node-left'> = {
         subject: nodeSubject(id, name),
         since,
         causes: [since],
-        figures: { role, outage, isDown, hasRejoined },
+        figures: { role, outage, isDown, hasRejoined, ...(machine?.power === false && { isOff: true }) },
       };
     }),
 };

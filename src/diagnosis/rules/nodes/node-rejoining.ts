@@ -4,8 +4,8 @@ import { rejoining } from './absence.ts';
 
 export const nodeRejoining: Rule<'node-rejoining'> = {
   needs: 'simulator',
-  find: (situation) =>
-    rejoining(situation).map(({ machine, repaired }) => ({
+  find: (situation, found) =>
+    rejoining(situation, found).map(({ machine, repaired }) => ({
       severity: 'progress',
       subject: machineSubject(machine),
       since: repaired,

@@ -17,7 +17,10 @@ export const nodeRemoved: Rule<'node-removed'> = {
         subject: machineSubject(machine),
         since,
         causes: [removed],
-        figures: { isManager: machine.role === 'manager', stillRunning: runningContainers({ machines: [machine] }) },
+        figures: {
+          isManager: machine.role === 'manager',
+          stillRunning: machine.sessionWith ? 0 : runningContainers({ machines: [machine] }),
+        },
       };
     }),
 };

@@ -1,5 +1,5 @@
 /** A node has failed or cannot be heard, and the managers have not marked it Down. */
-import { type EventRef, latest, SECOND } from '../../history/event-ref.ts';
+import { type EventRef, isAfter, latest, SECOND } from '../../history/event-ref.ts';
 import type { AbsentNode } from '../../situation/absent-nodes.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { isRunning } from '../../situation/task-index.ts';
@@ -13,11 +13,13 @@ export const nodeSilent: Rule<'node-silent'> = {
   needs: 'api',
   find(situation, found) {
     const { now, reach, hasLeader, tasks } = situation;
-    return failedNodes(situation).flatMap((absent) => {
+    return failedNodes(situation, found).flatMap((absent) => {
       const { id, name, role, node, outage } = absent;
       if (node?.state === 'down') return [];
       const since = outage ? absent.since : overdueSince(absent, situation);
       if (!outage && (!hasLeader || (since && since.at > now))) return [];
+      // While no manager runs, only the history knows of an earlier decision.
+      const { down, ready } = situation.history.nodes.nodes.get(id) ?? {};
       const needsHelp = outage ? outage === 'locked' || outage === 'error' : isUnreachable(absent);
       return {
         severity: needsHelp || !reach.hasQuorum ? 'problem' : 'progress',
@@ -28,7 +30,7 @@ export const nodeSilent: Rule<'node-silent'> = {
           role,
           outage,
           ...agentOf(absent, situation),
-          state: node?.state ?? 'unknown',
+          state: node?.state ?? (isAfter(down, ready) ? 'down' : 'unknown'),
           tasks: tasks.on(id).filter(isRunning).length,
           hasLeader,
         },

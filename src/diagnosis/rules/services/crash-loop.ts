@@ -11,6 +11,7 @@ export const crashLoop = serviceRule<'crash-loop'>('api', (service, situation, f
   const [loop] = loops;
   if (!loop) return null;
   const { record, failure, current } = loop;
+  const slots = loops.filter((one) => one.failure.exitCode === failure.exitCode).length;
   return {
     severity: 'problem',
     since: failure.streakSince,
@@ -18,7 +19,8 @@ export const crashLoop = serviceRule<'crash-loop'>('api', (service, situation, f
     causes: exitCauses(service, failure, situation, found),
     figures: {
       ...exitFigures(record, failure, nameOf(current)),
-      slots: loops.filter((one) => one.failure.exitCode === failure.exitCode).length,
+      slots,
+      ...(loops.length > slots && !isJob(service) && { others: loops.length - slots }),
       ...unreachedBy(service, failure.at, situation),
       ...(isJob(service) && { isJob: true }),
     },

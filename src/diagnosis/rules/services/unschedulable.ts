@@ -38,7 +38,9 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
   const isOutdated = !isCurrent(task) && service.updateStatus?.state === 'updating';
   const unfit = situation.recordOf(task)?.unfit;
   const unavailable = unavailableNodes(unfit?.detail, [], situation);
-  const crowded = unavailable.length > 0 ? [] : unavailableNodes(unfit?.detail, OF_ROOM, situation);
+  const hasFreed = ({ id }: Unavailable): boolean =>
+    situation.history.services.on(id).some(({ ended }) => isAfter(ended, unfit?.last));
+  const crowded = unavailable.length > 0 ? [] : unavailableNodes(unfit?.detail, OF_ROOM, situation).filter(hasFreed);
   const filters = (Object.keys(PHRASES) as SchedulerFilter[]).filter((filter) => task.err.includes(PHRASES[filter]));
   const rival =
     filters.includes('host-ports') && situation.snapshot.services.find((other) => sharesHostPort(service, other));
@@ -58,7 +60,7 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
       filters,
       requirements: [...(unfit?.detail?.requirements ?? [])],
       unavailable: unavailable.map(({ node, is }) => ({ node, is })),
-      ...(crowded.length > 0 && { crowded: crowded.map(({ node }) => node) }),
+      ...(crowded.length > 0 && { crowded: [...new Set(crowded.map(({ node }) => node))] }),
       ...(isOutdated && { isOutdated }),
       ...(waitsForOwnPlace(task, filters, situation) && { isBehindOld: true }),
       ...(rival && { portRival: rival.name }),
@@ -116,8 +118,8 @@ function unavailableNodes(
       need.code === 'memory' ? need.bytes <= memoryBytes : need.code !== 'cpus' || need.nanoCpus <= cpus * 1e9,
     );
   return situation.snapshot.nodes.flatMap(({ id, machine: node, state, availability }) => {
-    const is = availability !== 'active' ? availability : state === 'down' ? state : null;
-    const isCandidate = is && names.has(node) && !situation.isGone(id) && isLargeEnough(situation.machineNamed(node));
-    return isCandidate ? { id, node, is } : [];
+    if (!names.has(node) || situation.isGone(id) || !isLargeEnough(situation.machineNamed(node))) return [];
+    const states = [availability, state].filter((is) => is === 'drain' || is === 'pause' || is === 'down');
+    return states.map((is) => ({ id, node, is }));
   });
 }

@@ -31,7 +31,9 @@ function knownNames(reason: Refusal, host: MachineView, { services, nodes, netwo
     case 'unknown-network':
       return networks.map(({ name }) => name);
     case 'no-container':
-      return host.containers.filter(({ state, taskId }) => !taskId || state === 'running').map(({ name }) => name);
+      return host.containers
+        .filter(({ state, taskId }) => !taskId || state === 'running' || state === 'paused')
+        .map(({ name }) => name);
     case 'no-volume':
       return (host.volumes ?? []).map(({ name }) => name);
     default:

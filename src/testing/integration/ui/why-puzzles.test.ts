@@ -23,7 +23,7 @@ async function whyAfter(...commands) {
 
 describe('Why', () => {
   it.each([
-    ['--mount type=bind,src=/srv/books,dst=/b nginx', /node1 has no \/srv\/books.*Provide it on every node/],
+    ['--mount type=bind,src=/srv/books,dst=/b nginx', /node1 had no \/srv\/books.*Provide it on every node/],
     ['--limit-memory 16M -e MYSQL_ROOT_PASSWORD=x mysql', /limit is 16 MiB.*--limit-memory/],
     ['--limit-memory 16M debian tail /dev/zero', /more and more memory.*only delays/],
     ['arm64v8/nginx', /stays Pending.*unsupported platform.*image or tag for their platform/],

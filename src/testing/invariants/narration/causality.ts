@@ -86,6 +86,14 @@ function eventClaims({ code, subject }: Finding, event: TraceEvent, { truth }: O
     truth.isManager(event.data.to)
   )
     return {};
+  // The cable of the only manager is the way of all other nodes.
+  if (
+    code === 'node-rejoining' &&
+    event.kind === 'input.fault' &&
+    event.data.kind === 'cable-mend' &&
+    truth.isManager(event.data.machine)
+  )
+    return {};
   if (subject.kind === 'node')
     return { 'its cause struck that node': concernsHost(event, subject.name) || idIn(event, 'node') === subject.id };
   return {

@@ -141,6 +141,9 @@ const CLAIMS: { [Name in StoryOutcome['is']]?: ClaimsOf<Name> } = {
     return {
       'all its tasks have completed':
         job !== undefined && completed === done.length && completed >= truth.desiredOf(job),
+      'none of them still runs':
+        job?.spec.mode.kind !== 'global-job' ||
+        !truth.tasksOf(job).some((task) => isWanted(task) && task.status.state <= TaskState.running),
     };
   },
   changed: ({ service }, { truth, trace }, { startedAt }) => ({

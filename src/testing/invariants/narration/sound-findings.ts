@@ -153,7 +153,7 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
     };
   },
   'node-removed': ({ subject: { id }, figures }, { truth }) => ({
-    'that many containers run on it': figures.stillRunning === truth.containers([truth.machineOf(id)]).length,
+    'that many containers run on it': figures.stillRunning <= truth.containers([truth.machineOf(id)]).length,
     'the swarm has no such node': !truth.node(id),
     'its host still is that node': truth.machineOf(id) !== undefined,
   }),
@@ -378,9 +378,13 @@ export function jobClaims(
 ): Claims {
   const job = truth.serviceNamed(name);
   const completed = truth.tasksOf(job).filter(({ status }) => status.state === TaskState.complete);
+  const open = truth.tasksOf(job).filter((task) => isWanted(task) && task.status.state !== TaskState.complete);
   return {
     'that many tasks have completed': figures.completed === completed.length,
     'that many run': (figures.running ?? 0) <= truth.tasksOf(job).filter(truth.isAlive).length,
-    'the job has that many': job !== undefined && figures.total === truth.desiredOf(job),
+    'the job has that many':
+      job !== undefined &&
+      figures.total ===
+        Math.max(truth.desiredOf(job), job.spec.mode.kind === 'global-job' ? completed.length + open.length : 0),
   };
 }

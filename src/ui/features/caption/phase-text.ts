@@ -140,7 +140,10 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
     }
     case 'rescheduling': {
       const placements = describePlacements(phase.placements);
-      return say(t`The scheduler places ${placements}.`, startText(phase.isDelayed, skips));
+      const wait = phase.awaitsStop
+        ? t`New tasks wait until the old ones have stopped.`
+        : startText(phase.isDelayed, skips);
+      return say(t`The scheduler places ${placements}.`, wait);
     }
     case 'draining': {
       const [node, tasks] = [phase.node, taskList(phase.tasks)];
@@ -196,7 +199,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
         phase.isOnlyManager
           ? t`It is the only manager, and still has its Raft log.`
           : phase.isManager
-            ? t`It still has its Raft log, and looks for the leader.`
+            ? t`It still has its Raft log, and contacts the other managers.`
             : t`It contacts a manager to rejoin the swarm.`,
       );
     }

@@ -16,8 +16,8 @@ export function describeRecap({ outcome, seconds, requests }: StoryRecap): Capti
   const [lead = '', ...rest] = describeOutcome(outcome, duration(seconds)).filter(Boolean);
   // That nothing failed is news only where something was taken away.
   const isRelevant = !['service', 'job', 'changed'].includes(outcome.is) || (requests?.failed ?? 0) > 0;
-  // Without an election, a return names no time during which they could have been sent.
-  const hasSpan = outcome.is !== 'nodes' || outcome.returned.length === 0 || outcome.election !== null;
+  // A return names no time that covers its outage, and neither does a loss whose beginning is unknown.
+  const hasSpan = outcome.is !== 'nodes' || (outcome.returned.length === 0 && outcome.down?.seconds !== null);
   return say(lead, ...rest, isRelevant && hasSpan ? describeRequests(requests) : '');
 }
 
@@ -122,7 +122,7 @@ function describeElection({ leader, rounds, seconds }: Election): string {
 }
 
 function describeLoss(
-  { moved, globalTasks, stillRunning }: Outcome<'nodes'>,
+  { moved, globalTasks, jobTasks = 0, stillRunning }: Outcome<'nodes'>,
   down: NonNullable<Outcome<'nodes'>['down']>,
   time: string,
 ): string[] {
@@ -149,7 +149,8 @@ function describeLoss(
         ? t`Running again: ${placements}.`
         : t`After ${time}, new tasks were running: ${placements}.`,
     globalTasks > 0 ? t`Tasks of global services are not replaced elsewhere.` : '',
-    moved.length + globalTasks + stillRunning === 0 ? t`There were no tasks to reschedule.` : '',
+    jobTasks > 0 ? t`Tasks of jobs are not replaced elsewhere.` : '',
+    moved.length + globalTasks + jobTasks + stillRunning === 0 ? t`There were no tasks to reschedule.` : '',
   ];
 }
 
@@ -210,10 +211,19 @@ function describeUpdate(outcome: Outcome<'update'>, time: string): string[] {
         settingsText(changes),
       ];
     case 'rolled-back': {
+      if (outcome.isAutomatic)
+        return [
+          t`${service} is back at its previous version, ${time} after the update began.`,
+          cause || t`A new task failed or ended early.`,
+        ];
       if (!keepsImage) return [t`${service} was rolled back to ${image} in ${time}.`, cause];
-      // After a failure, the changes are those of the update that was undone.
-      const summary = cause ? '' : changePhrases(changes).join(', ');
-      return [t`${service} was rolled back in ${time}.`, cause, summary && t`Changes: ${summary}.`];
+      const summary = changePhrases(changes).join(', ');
+      return [
+        t`${service} was rolled back in ${time}.`,
+        cause,
+        summary && t`Changes: ${summary}.`,
+        replaced > 0 ? t`Its tasks run ${image}.` : '',
+      ];
     }
     case 'paused':
       return [t`The update of ${service} is paused at ${done} of ${total}.`, cause];

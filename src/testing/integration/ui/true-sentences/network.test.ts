@@ -187,4 +187,11 @@ testSentences([
     moves: ['!link-cut node4 node5', '!partition node3', 'wait 45'],
     says: /cut off node3.*One other link is cut too/,
   },
+  {
+    name: 'the only manager of a stack is disconnected',
+    start: 'microservices',
+    moves: ['!cable-cut node1', 'wait 12'],
+    says: /node1 is disconnected/,
+    never: /name is unknown/,
+  },
 ]);
