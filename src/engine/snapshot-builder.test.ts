@@ -94,3 +94,10 @@ test('a slot that failed once and was then scaled away does not count as left', 
   const [web] = player.world.snapshot().services;
   expect([web?.desired, web?.left]).toEqual([0, undefined]);
 });
+
+test('the quorum names the new leader while the old one is frozen', () => {
+  const world = createCluster(scenarioNamed('first-swarm')!);
+  world.fault({ kind: 'daemon-pause', machine: 'node1' });
+  world.advance(world.now + seconds(40));
+  expect(world.snapshot().quorum?.leader).toMatch(/node[23]/);
+});

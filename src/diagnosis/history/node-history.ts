@@ -165,10 +165,11 @@ export class NodeHistory {
         return;
       case 'node.updated':
         if (event.data.availability?.to === 'drain') this.#node(event).drainAsked = ref;
+        if (event.data.availability?.to === 'pause') this.#node(event).paused = ref;
         return;
       case 'node.availability':
-        if (event.data.availability === 'drain') this.#node(event).drained = ref;
         if (event.data.availability === 'pause') this.#node(event).paused = ref;
+        if (event.data.availability === 'drain') this.#node(event).drained = ref;
         if (event.data.availability === 'active') this.#node(event).activated = ref;
     }
   }

@@ -58,9 +58,7 @@ export function returnedMachines(input: Input): ReturnedMachine[] {
     const machine = input.machineNamed(name);
     const node = input.nodeWithId(machine?.nodeId ?? '');
     if (!machine?.nodeId || out.has(machine.nodeId) || (input.hasNodes && !node)) return [];
-    const { departures = [], refused, managerFailed, firstSession } = history.nodes.machines.get(name) ?? {};
-    // Its manager keeps restarting on a full disk, and each attempt would look like the return.
-    if (managerFailed && !firstSession && now > repair.repaired.at + 4 * BOOT && machine.troubles?.diskFull) return [];
+    const { departures = [], refused } = history.nodes.machines.get(name) ?? {};
     if (refused || departures.some((departure) => isAfter(departure, repair.repaired))) return [];
     return { machine, node, ...repair, rejoined: rejoinedAt(machine, node, repair.repaired, input) };
   });
@@ -103,7 +101,7 @@ function rejoinedAt(
   { now, history, reach }: Input,
 ): EventRef | null {
   if (now < repaired.at + BOOT || machine.daemon !== 'running') return null;
-  const { firstSession = null } = history.nodes.machines.get(machine.name) ?? {};
+  const { firstSession = null, managerFailed } = history.nodes.machines.get(machine.name) ?? {};
   const { ready = null } = history.nodes.nodes.get(machine.nodeId ?? '') ?? {};
   const after = (ref: EventRef | null | undefined): EventRef | null => (ref && isAfter(ref, repaired) ? ref : null);
   const moment = latest([{ id: repaired.id, at: repaired.at + BOOT }, after(firstSession), after(ready)]);
@@ -111,7 +109,8 @@ function rejoinedAt(
   if (!node) return after(firstSession) && moment;
   // A session is all that a worker needs. A manager may still cause an election, but not one that follows a later input.
   const wasMember = machine.role === 'manager' && node.manager !== null && !after(history.raft.admitted.get(node.id));
-  const isSettled = !wasMember || isAfter(history.lastInput, moment);
+  const isSettled =
+    !wasMember || Boolean(managerFailed && machine.troubles?.diskFull) || isAfter(history.lastInput, moment);
   if ((after(firstSession) || after(ready)) && node.state !== 'down' && isSettled) return moment;
   const term = reach.group.find(({ name }) => name === reach.leader)?.raft?.term;
   // A manager that was removed from the Raft group while it was away has no leader to follow.

@@ -31,7 +31,9 @@ export function quorumView(
       leader: machine?.swarm.manager?.isLeading ?? false,
     };
   });
-  const leader = members.find((member) => member.leader)?.machine ?? null;
+  // A leader that is frozen or cut off still calls itself one, while the speaker has the newest term.
+  const leaders = members.filter((member) => member.leader).map(({ machine }) => machine);
+  const leader = leaders.includes(speaker) ? speaker : (leaders[0] ?? null);
   return {
     members,
     needed: Math.floor(members.length / 2) + 1,

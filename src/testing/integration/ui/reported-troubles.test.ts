@@ -358,7 +358,7 @@ describe('a refused command', () => {
     ['no secret named kye', SECRET, 'node1: docker service create --secret kye nginx'],
     ['no config named page', 'node1: docker config rm page'],
     ['no task of a stack named web', 'node1: docker stack ps web'],
-    ['node1 knows no network named bakc. A similar name is back.', NETWORK, 'node1: docker network rm bakc'],
+    ['node1 found no network named bakc. A similar name is back.', NETWORK, 'node1: docker network rm bakc'],
     ['node1 has no container named web.5', 'node1: docker exec web.5 ls'],
     ['node1 has no volume named data', 'node1: docker volume rm data'],
     ['A rollback restores', 'node1: docker service rollback web'],

@@ -108,10 +108,15 @@ function downClaims(
   );
   const nodes = down.nodes.map((host) => truth.nodesOn(host).filter(({ status }) => status.state === 'down'));
   const machines = nodes.flat().map(({ id }) => truth.machineOf(id));
-  const lastMark = marks.findLast((mark) => truth.node(idIn(mark, 'node') ?? '')?.status.state === 'down');
+  // A host that has joined again has several nodes, each with its own latest mark.
+  const lastMarks = [...new Map(marks.map((mark) => [idIn(mark, 'node') ?? '', mark]))].filter(
+    ([id]) => truth.node(id)?.status.state === 'down',
+  );
+  const { seconds } = down;
   return {
     'they are Down': nodes.every((own) => own.length > 0),
-    'they were marked Down after that time': down.seconds === null || isDuration(down.seconds, startedAt, lastMark?.at),
+    'they were marked Down after that time':
+      seconds === null || lastMarks.some(([, { at }]) => isDuration(seconds, startedAt, at)),
     'that many old containers run there': stillRunning === truth.containers(machines).length,
   };
 }

@@ -319,8 +319,7 @@ testSentences([
   },
   {
     name: 'the only manager restarts while clients send',
-    start: '1+2',
-    moves: [...WEB, '!daemon-restart node1', 'wait 15'],
+    moves: [docker('node demote node2 node3'), 'wait 5', '!daemon-restart node1', 'wait 11'],
     says: /node1 has rejoined/,
     never: /During that time/,
   },

@@ -513,6 +513,7 @@ testSentences([
   },
   {
     name: 'a node is drained during a global job',
+    start: '3+2',
     moves: [
       docker(
         "service create -d --name j --mode global-job -e H={{.Node.Hostname}} alpine sh -c 'if [ $H = node5 ]; then sleep 90; else sleep 10; fi'",
