@@ -126,7 +126,8 @@ function introEnd(action: EventRef, { reach }: Situation): Micros {
 function failure(loss: Loss, action: EventRef, situation: Situation, found: Found): Moving | null {
   const { nodes, trigger, leaderLost, won } = loss;
   const { now, history, reach } = situation;
-  const until = introEnd(action, situation);
+  // The timers of an election that is under way keep changing, so only the leader's loss is timed by them.
+  const until = leaderLost ? introEnd(action, situation) : action.at + INTRO;
   const worst =
     nodes.find(({ began }) => began === leaderLost) ?? nodes.find(({ role }) => role === 'manager') ?? nodes[0];
   const hasVoted =

@@ -68,6 +68,7 @@ function isHealthy(truth: TrueState): boolean {
   });
   return (
     !hasFaults &&
+    truth.containers(truth.machines, ['paused']).length === 0 &&
     truth.leader !== undefined &&
     truth.members.every(({ machine }) => raftOf(machine)?.leader === raftOf(truth.leader)?.leader) &&
     truth.nodes.every(({ id }) => truth.isHeard(id)) &&

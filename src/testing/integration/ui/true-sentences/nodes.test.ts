@@ -346,4 +346,19 @@ testSentences([
     ],
     says: /Missing: node2 and node3\. node2 has joined as a new node/,
   },
+  {
+    name: 'a manager is removed during an election',
+    moves: [
+      '!partition node4 node1',
+      'wait 45',
+      '!links-mend node4 node1',
+      'wait 15',
+      '!machine-remove node5',
+      'wait 6',
+      '!machine-remove node2',
+      'wait 6',
+    ],
+    says: /The swarm has no leader/,
+    never: /node2 was removed.*\n.*\n.*node2 was removed/,
+  },
 ]);
