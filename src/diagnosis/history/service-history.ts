@@ -77,7 +77,7 @@ export class ServiceHistory {
     }
     if (event.kind === 'container.exited') return this.#noteExit(event, isRequested);
     const serviceId = objectId(event, 'service');
-    if (event.kind === 'service.removed') this.#noteRemoval(serviceId ?? '');
+    if (event.kind === 'service.removed' && !this.#wantsTasks(serviceId ?? '')) this.#noteRemoval(serviceId ?? '');
     if (serviceId !== undefined && event.kind.startsWith('service.'))
       return noteService(this.#service(serviceId, event), event);
     if (taskId !== undefined) return this.#noteTask(event, taskId, serviceId);
@@ -113,6 +113,7 @@ export class ServiceHistory {
         return service && this.#noteState(service, task, event);
       case 'task.removed':
         task.ended ??= ref;
+        if (this.#wentWithService(task)) this.#noteRemoval(task.serviceId);
         return;
       case 'task.left':
         task.left = { ...ref, condition: event.data.condition, maxAttempts: event.data.maxAttempts };
@@ -253,7 +254,16 @@ export class ServiceHistory {
     return service;
   }
 
-  /** The event precedes its commit, which may be slow or never come. Until then the service is still there. */
+  #wantsTasks(id: string): boolean {
+    return [...(this.services.get(id)?.slots.values() ?? [])].some((slot) => slot.at(-1)?.stopped === null);
+  }
+
+  #wentWithService(task: TaskRecord): boolean {
+    const { removed, changed } = this.services.get(task.serviceId) ?? {};
+    return isAfter(removed, changed) && task === task.slot.at(-1) && !isAfter(removed, task.stopped ?? removed);
+  }
+
+  /** The event of a removal precedes its commit, which may never come, so only the end of the service's tasks proves it. */
   #noteRemoval(id: string): void {
     this.#removed.add(id);
     const [oldest] = this.#removed;

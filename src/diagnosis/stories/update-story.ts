@@ -10,7 +10,7 @@ import { quietEndOf, type TaskRecord } from '../history/task-record.ts';
 import type { Entry, Found } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
 import { isJob } from '../situation/slot-failures.ts';
-import { isRunning, isWanted } from '../situation/task-index.ts';
+import { isWanted } from '../situation/task-index.ts';
 import { isStalled, recentServices } from './recent-changes.ts';
 import { hasTrouble } from './scale-story.ts';
 import { hasAwaitedItsNode, hasFailed, NOTHING_REPLACED, slotProgress, sorted } from './slot-progress.ts';
@@ -209,12 +209,12 @@ function read(
 }
 
 /** Counts the slots that the update had reached before it was paused. */
-function doneBefore({ slots }: ServiceRecord, update: Update, { tasks }: Situation): number {
+function doneBefore({ slots }: ServiceRecord, update: Update, { tasks, runs }: Situation): number {
   if (!update.resumes) return 0;
   return [...slots.values()].filter((slot) => {
     const last = slot.at(-1);
     const task = tasks.get(last?.id ?? '');
-    return task && isRunning(task) && isAfter(last?.created, update.resumes) && !isAfter(last?.created, update);
+    return task && runs(task) && isAfter(last?.created, update.resumes) && !isAfter(last?.created, update);
   }).length;
 }
 

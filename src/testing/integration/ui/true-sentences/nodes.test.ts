@@ -359,6 +359,6 @@ testSentences([
       'wait 6',
     ],
     says: /The swarm has no leader/,
-    never: /node2 was removed.*\n.*\n.*node2 was removed/,
+    never: /node2 was removed.*\n.*waits for the vote.*\n.*node2 was removed/,
   },
 ]);
