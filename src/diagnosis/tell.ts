@@ -1,6 +1,6 @@
 /** Of all stories that are open, picks the one to tell: a moving one, the latest action first, or else a recap that still holds. */
 import type { EventId } from '../protocol/events.ts';
-import type { RequestCount, StoryView } from '../protocol/story.ts';
+import type { RequestCount, StoryOutcome, StoryView } from '../protocol/story.ts';
 import { isAfter, SECOND, toSeconds } from './history/event-ref.ts';
 import { CLUSTER, type Entry, type Found, isEntry } from './rules/rule.ts';
 import type { Situation } from './situation/situation.ts';
@@ -54,7 +54,13 @@ export function tell(situation: Situation, found: Found, countRequests?: Request
     // A task that has finished as it should holds nothing up.
     .filter(({ stuck }) => stuck?.finding.severity !== 'note')
     .sort((a, b) => b.ended.at - a.ended.at || (b.action?.id ?? 0) - (a.action?.id ?? 0));
-  return { story: ended && holds(ended, situation, found) ? recapOf(ended, found, countRequests) : null, pacing: null };
+  return {
+    story:
+      ended && holds(ended, situation, found)
+        ? recapOf(ended, found, hasClients(ended.outcome, situation) ? countRequests : undefined)
+        : null,
+    pacing: null,
+  };
 }
 
 /** The latest action comes first, and of stories that began by themselves the oldest. */
@@ -94,6 +100,19 @@ function viewOf(story: Outline, found: Found): Omit<StoryView, 'step' | 'phase' 
     nodes,
     findings: findingsOf(story, found).map(({ id }) => id),
   };
+}
+
+/** The requests of all clients are counted, which says nothing about a service that publishes no port. */
+function hasClients(outcome: StoryOutcome, { snapshot }: Situation): boolean {
+  const names =
+    'service' in outcome
+      ? [outcome.service]
+      : 'services' in outcome
+        ? outcome.services.map(({ name }) => name)
+        : 'task' in outcome
+          ? outcome.task.split('.', 1)
+          : null;
+  return !names || snapshot.services.some(({ name, ports }) => names.includes(name) && ports.length > 0);
 }
 
 function recapOf(story: Outline & Ended, found: Found, countRequests?: RequestCounter): StoryView {

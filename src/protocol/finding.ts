@@ -240,6 +240,8 @@ export interface FindingFigures {
     counted: number;
     desired: number;
     waitsFor: 'leader' | 'node' | 'start' | 'health' | null;
+    /** Tasks run that the managers have never heard of, because their store is older than the last leader's. */
+    isOutdated?: true;
     /** A task that is being replaced still runs. */
     isStopping?: true;
     limit?: 'global' | 'never' | 'limited';
@@ -287,8 +289,8 @@ export interface FindingFigures {
     similar?: string;
   };
   'task-failed': ExitFigures;
-  /** `slots` of the service are in such a loop, and `others` in one with another exit code. A request to `unreached` failed just before the latest exit. */
-  'crash-loop': ExitFigures & { slots: number; others?: number; unreached?: string; isJob?: true };
+  /** `slots` of the service are in such a loop, and `others` in one with another exit code. A request to `unreached` failed just before the latest exit. A task of `regained` had just ended then, and the running task reaches that service. */
+  'crash-loop': ExitFigures & { slots: number; others?: number; unreached?: string; regained?: string; isJob?: true };
   'task-paused': { task: string; node: string; container: string };
   /** `stopped` tasks in a row were stopped as unhealthy. `output` is the check's; it is empty on a watched swarm. */
   unhealthy: { task: string; taskId: string; node: string | null; stopped: number; output: string; unreached?: string };

@@ -222,6 +222,8 @@ export interface ServiceView {
    * `running`, because their node can no longer report that they have ended.
    */
   live?: number;
+  /** Jobs: their latest run. Each update begins another. */
+  jobIteration?: number;
   /** Jobs: tasks that have completed, of `desired` in all. */
   completed?: number;
   /** Jobs: tasks that exist and do not run yet. `--max-concurrent` keeps this below the number that is left. Absent: none. */
@@ -286,6 +288,8 @@ export interface TaskView {
   slot: number;
   /** It is in slot 0 of a replicated job. For any other task, 0 means that it has no slot. */
   isSlotZero?: true;
+  /** For a job's task, the run that it belongs to. */
+  jobIteration?: number;
   nodeId: string | null;
   /** Host name of `nodeId`. */
   machine: string | null;

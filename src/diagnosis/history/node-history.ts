@@ -1,6 +1,6 @@
 /** Remembers when machines failed and returned, and when the leader changed its view of their nodes. */
-import type { EventOf, TraceEvent } from '../../protocol/events.ts';
-import { append, type EventRef, isAfter, objectId, refOf } from './event-ref.ts';
+import type { EventOf, Micros, TraceEvent } from '../../protocol/events.ts';
+import { append, type EventRef, earliest, isAfter, objectId, refOf, SECOND } from './event-ref.ts';
 
 export type Condition = 'power' | 'daemon' | 'paused' | 'cable';
 
@@ -44,6 +44,8 @@ export interface NodeRecord {
   down: EventRef | null;
   /** When the leader last gave up on it. If the next leader commits that, no other event tells of it. */
   givenUp: EventRef | null;
+  /** When the first heartbeat that the leader then missed was overdue. Null after an election. */
+  overdueAt: Micros | null;
   /** When it joined, or became Ready after being Down. */
   ready: EventRef | null;
   /** Its latest change of state. */
@@ -89,7 +91,7 @@ export class NodeHistory {
       case 'daemon.started': {
         const record = this.machines.get(event.machine ?? '');
         if (!record) return;
-        record.conditions = { ...(record.conditions.cable && { cable: record.conditions.cable }) };
+        end(record, 'power', 'daemon', 'paused');
         record.started = refOf(event);
         return;
       }
@@ -154,9 +156,12 @@ export class NodeHistory {
     switch (event.kind) {
       case 'node.state':
         return this.#noteState(this.#node(event), event);
-      case 'node.silent':
+      case 'node.silent': {
+        const { waited, periods, afterElection } = event.data;
         this.#node(event).givenUp = ref;
+        this.#node(event).overdueAt = afterElection ? null : event.at - waited + waited / periods + SECOND;
         return;
+      }
       case 'node.joined':
         this.#node(event).ready = ref;
         return;
@@ -216,6 +221,7 @@ export class NodeHistory {
         name: '',
         down: null,
         givenUp: null,
+        overdueAt: null,
         ready: null,
         changed: null,
         drainAsked: null,
@@ -269,8 +275,15 @@ function fail(machine: MachineRecord, condition: Condition, ref: EventRef): void
   machine.failed = ref;
 }
 
+/** The outage goes on under the faults that remain, so they take over its beginning. */
+function end({ conditions }: MachineRecord, ...ended: Condition[]): void {
+  const began = earliest(Object.values(conditions));
+  for (const condition of ended) delete conditions[condition];
+  for (const left of Object.keys(conditions) as Condition[]) if (began) conditions[left] = began;
+}
+
 function repair(machine: MachineRecord, ref: EventRef, condition?: Condition): void {
-  if (condition) delete machine.conditions[condition];
+  if (condition) end(machine, condition);
   machine.repaired = ref;
   machine.firstSession = null;
   machine.refused = null;

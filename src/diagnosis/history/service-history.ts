@@ -45,7 +45,9 @@ export interface Update extends EventRef {
 }
 
 const TASKS_PER_SLOT = 6;
-const REMOVED_KEPT = 4;
+/** A manager with an outdated store still lists a removed service. Its record is small once its tasks have been dropped. */
+const REMOVED_WITH_TASKS = 4;
+const REMOVED_KEPT = 64;
 /** The constraint enforcer's error. Such a task has not failed; its node has changed. */
 const EVICTED = 'assigned node no longer meets constraints';
 
@@ -77,7 +79,7 @@ export class ServiceHistory {
     }
     if (event.kind === 'container.exited') return this.#noteExit(event, isRequested);
     const serviceId = objectId(event, 'service');
-    if (event.kind === 'service.removed' && !this.#wantsTasks(serviceId ?? '')) this.#noteRemoval(serviceId ?? '');
+    if (event.kind === 'service.removed') this.#noteRemoval(serviceId ?? '');
     if (serviceId !== undefined && event.kind.startsWith('service.'))
       return noteService(this.#service(serviceId, event), event);
     if (taskId !== undefined) return this.#noteTask(event, taskId, serviceId);
@@ -113,7 +115,6 @@ export class ServiceHistory {
         return service && this.#noteState(service, task, event);
       case 'task.removed':
         task.ended ??= ref;
-        if (this.#wentWithService(task)) this.#noteRemoval(task.serviceId);
         return;
       case 'task.left':
         task.left = { ...ref, condition: event.data.condition, maxAttempts: event.data.maxAttempts };
@@ -123,6 +124,9 @@ export class ServiceHistory {
         return;
       case 'allocator.waiting':
         task.unallocated = { ...ref, reason: event.data.reasonCode };
+        return;
+      case 'agent.task':
+        task.wasOnFullDisk = this.#nodes.machines.get(event.machine ?? '')?.faults.has('disk-full') === true;
         return;
       case 'image.refused':
         task.pullRefusal = event.data.reason;
@@ -157,8 +161,7 @@ export class ServiceHistory {
     if ((task.stopped && task.stopped.at < ref.at) || this.#wasLostWithNode(task)) return;
     const hasRun = state !== 'rejected' && !error.startsWith('starting container failed');
     const kind = !hasRun ? 'rejected' : error.includes('unhealthy container') ? 'unhealthy' : 'exited';
-    const isOnFullDisk = this.#nodes.machines.get(task.node ?? '')?.faults.has('disk-full');
-    const wasDiskFull = isOnFullDisk === true && !hasRun && /No such image|no space left/.test(error);
+    const wasDiskFull = task.wasOnFullDisk && !hasRun && /No such image|no space left/.test(error);
     this.#fail(service, task, ref, {
       kind,
       exitCode: hasRun ? exitCode : null,
@@ -219,6 +222,7 @@ export class ServiceHistory {
       unfit: null,
       unallocated: null,
       pullRefusal: null,
+      wasOnFullDisk: false,
       exitReason: null,
       left: null,
     };
@@ -254,26 +258,18 @@ export class ServiceHistory {
     return service;
   }
 
-  #wantsTasks(id: string): boolean {
-    return [...(this.services.get(id)?.slots.values() ?? [])].some((slot) => slot.at(-1)?.stopped === null);
-  }
-
-  #wentWithService(task: TaskRecord): boolean {
-    const { removed, changed } = this.services.get(task.serviceId) ?? {};
-    return isAfter(removed, changed) && task === task.slot.at(-1) && !isAfter(removed, task.stopped ?? removed);
-  }
-
-  /** The event of a removal precedes its commit, which may never come, so only the end of the service's tasks proves it. */
+  /** The event precedes its commit, which may be slow or never come. Until then the service is still there. */
   #noteRemoval(id: string): void {
     this.#removed.add(id);
-    const [oldest] = this.#removed;
-    if (oldest !== undefined && this.#removed.size > REMOVED_KEPT) this.#forget(oldest);
-  }
-
-  #forget(id: string): void {
-    this.#removed.delete(id);
-    for (const slot of this.services.get(id)?.slots.values() ?? []) for (const task of slot) this.#drop(task);
-    this.services.delete(id);
+    const ids = [...this.#removed];
+    const old = this.services.get(ids.at(-1 - REMOVED_WITH_TASKS) ?? '');
+    for (const slot of old?.slots.values() ?? []) for (const task of slot) this.#drop(task);
+    old?.slots.clear();
+    old?.troubled.clear();
+    for (const oldest of ids.slice(0, -REMOVED_KEPT)) {
+      this.#removed.delete(oldest);
+      this.services.delete(oldest);
+    }
   }
 
   #drop(task: TaskRecord): void {

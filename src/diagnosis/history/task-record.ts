@@ -33,6 +33,8 @@ export interface TaskRecord {
   unfit: (EventRef & { last: EventRef; detail: EventPayloads['scheduler.unfit'] | null }) | null;
   unallocated: (EventRef & { reason: AllocationFailure }) | null;
   pullRefusal: PullRefusal | null;
+  /** Its node's disk was full when its agent last reported on it. */
+  wasOnFullDisk: boolean;
   /** The reason for its container's coming exit, if an event has given one. */
   exitReason: ExitFigures['reason'] | null;
   /** The restart policy allowed no replacement. */

@@ -111,6 +111,14 @@ function tell(loss: Loss, situation: Situation, found: Found): Telling | null {
   );
 }
 
+/** The leader was already missing its heartbeats for another reason, so its failure starts no clock. */
+function wasSilentBefore({ id, node, began, down }: LostNode, { history }: Situation): boolean {
+  const { silence } = node ?? {};
+  const expected = silence && silence.heardAt + (silence.downAt - silence.heardAt) / silence.periods + SECOND;
+  const overdueAt = down ? history.nodes.nodes.get(id)?.overdueAt : expected;
+  return began.at > (overdueAt ?? Number.POSITIVE_INFINITY);
+}
+
 function firstStep({ nodes, leaderLost }: Loss): StoryStep {
   if (nodes.every(({ outage }) => outage === 'left')) return 'node-leaves';
   if (nodes.every(({ outage }) => outage === 'partition')) return 'partition';
@@ -134,6 +142,7 @@ function failure(loss: Loss, action: EventRef, situation: Situation, found: Foun
     leaderLost &&
     (won || history.raft.campaigns.some(({ id, candidate }) => id > action.id && candidate !== worst.name));
   if (!worst.outage || now >= until || hasVoted || nodes.some(({ down }) => down)) return null;
+  if (!leaderLost && wasSilentBefore(worst, situation)) return null;
   // The loss of the quorum has its own story.
   if ((found.get(CLUSTER.id, 'quorum-lost', 'no-manager')?.since.id ?? 0) >= trigger.id) return null;
   const { outage, role } = worst;
@@ -208,7 +217,7 @@ function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
       phase: {
         is: 'down',
         node: last.name,
-        seconds: last.outage ? toSeconds(down.at - last.began.at) : null,
+        seconds: last.outage && !wasSilentBefore(last, situation) ? toSeconds(down.at - last.began.at) : null,
         hasLeft: last.outage === 'left',
         isCutOff: last.outage === 'partition' || last.outage === 'cable',
         tasks: names,
@@ -233,7 +242,7 @@ function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
           : null,
       down: {
         nodes: nodes.map(({ name }) => name),
-        seconds: nodes[0].outage ? toSeconds(down.at - trigger.at) : null,
+        seconds: nodes[0].outage && !wasSilentBefore(nodes[0], situation) ? toSeconds(down.at - trigger.at) : null,
         left: nodes.every(({ outage }) => outage === 'left'),
       },
       stillRunning: runningContainers({ machines }),

@@ -2,7 +2,7 @@
 import type { Micros } from '../../protocol/events.ts';
 import type { TaskView } from '../../protocol/snapshot.ts';
 import type { StoryStep } from '../../protocol/story.ts';
-import { type EventRef, SECOND } from '../history/event-ref.ts';
+import { type EventRef, earliest, SECOND } from '../history/event-ref.ts';
 import { predecessorOf, type TaskRecord } from '../history/task-record.ts';
 import type { Found } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
@@ -72,6 +72,9 @@ export function rescheduling(
     const record = situation.recordOf(task);
     return situation.nodeWithId((record && predecessorOf(record)?.nodeId) ?? '')?.availability === 'drain';
   };
+  // A task that was placed in an earlier round has nothing to wait for.
+  const round = earliest(starting.map((task) => situation.recordOf(task)?.created))?.at ?? 0;
+  const own = started.filter((task) => (situation.recordOf(task)?.created?.at ?? 0) >= round - SECOND);
   const delayed = starting.filter((task) => !isDrained(task));
   const wait =
     isDelayed(starting) && !isDelayed(delayed)
@@ -80,7 +83,7 @@ export function rescheduling(
   return {
     step,
     cause: first.lastEvent,
-    phase: { is: 'rescheduling', placements: placementsOf(sorted(starting, started)), ...wait },
+    phase: { is: 'rescheduling', placements: placementsOf(sorted(starting, own)), ...wait },
     pacing: scheduling(`rescheduling ${key}`, 3200, 5.4, true),
   };
 }

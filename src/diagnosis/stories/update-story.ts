@@ -203,7 +203,17 @@ function read(
   return {
     step: 'slots',
     cause: underWay[0]?.lastEvent ?? record.lastEvent.id,
-    phase: { is: 'updating', service, tasks, done: reached, total, changes, isDelayed, error, ...end },
+    phase: {
+      is: 'updating',
+      service,
+      tasks,
+      done: reached - overlapping.length,
+      total,
+      changes,
+      isDelayed,
+      error,
+      ...end,
+    },
     pacing: scheduling(`slot ${Math.min(done, 6)} ${update.id}`, isFirst ? 3000 : 2000, isFirst ? 0.9 : 3.5, true),
   };
 }

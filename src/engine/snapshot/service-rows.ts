@@ -28,6 +28,7 @@ export class ServiceRows {
       mode: service.spec.mode.kind,
       image: withoutDigest(service.spec.task.container.image),
       ...labelFields(service.spec.annotations.labels),
+      ...(isJob(service) && { jobIteration: service.jobIteration }),
       ...counts.figures(service, downNodes),
       ports: (service.endpoint?.ports ?? []).map(({ publishedPort, targetPort, protocol, publishMode }) => ({
         published: publishedPort,

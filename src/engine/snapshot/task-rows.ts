@@ -173,6 +173,7 @@ export class TaskRows {
     row.view = taskView(task, machine, successor, lastEvent);
     const isOfJob = store.get('service', task.serviceId)?.spec.mode.kind === 'replicated-job';
     if (task.slot === 0 && isOfJob) row.view.isSlotZero = true;
+    if (task.jobIteration !== null) row.view.jobIteration = task.jobIteration;
     this.hasChanged = true;
   }
 

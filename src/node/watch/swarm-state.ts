@@ -420,6 +420,7 @@ export class SwarmState {
       const since = known?.view.state === row.view.state ? known.view.since : row.view.since;
       const view: TaskView = { ...row.view, since, serviceName, machine, successor, lastEvent: known?.lastEvent ?? 0 };
       if (view.slot === 0 && service?.view.mode === 'replicated-job') view.isSlotZero = true;
+      if (service?.row.job) view.jobIteration = row.iteration;
       if (known && isSame(known.view, view)) continue;
       const next: KnownTask = { row, view, lastEvent: known?.lastEvent ?? 0 };
       tasks.set(row.id, next);
@@ -474,6 +475,7 @@ export class SwarmState {
       // Counted as docker does, including tasks on nodes that are down and tasks that are being stopped.
       running: running.length,
       live: running.filter(({ view }) => isLive(this.#nodes.get(view.nodeId ?? ''))).length,
+      ...(row.job && { jobIteration: row.iteration }),
       ...(row.job && { completed: tasks.filter(({ view }) => view.state === 'complete').length }),
       ...(row.job && starting > 0 && { starting }),
       hueIndex,

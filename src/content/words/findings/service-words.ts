@@ -33,7 +33,9 @@ export const serviceWords: WordsTable<Code> = {
   'tasks-missing': ({ subject: { name: service }, figures }, cause) => {
     const { running, counted, desired } = figures;
     return {
-      symptom: t`${service} has ${running} of ${desired} tasks running.`,
+      symptom: figures.isOutdated
+        ? t`Only ${running} of the tasks of ${service} that the remaining managers know are running.`
+        : t`${service} has ${running} of ${desired} tasks running.`,
       cause: sentences(
         figures.isStopping && t`Old tasks that are still stopping are not counted.`,
         counted > running && t`The managers still count ${counted}.`,
@@ -133,9 +135,11 @@ export const serviceWords: WordsTable<Code> = {
       remedy: sentences(
         !failure &&
           t`If all its tasks run, only a node may have failed, and docker service update --force ${service} starts over.`,
-        figures.isRollback
-          ? t`Update ${service} to a version that works.`
-          : t`Update it again with the fault corrected. docker service rollback ${service} undoes only the latest change, so it helps if nothing else has changed since, not even the number of replicas.`,
+        figures.end === 'disk-full'
+          ? t`Free space there, and then run docker service update --force ${service}.`
+          : figures.isRollback
+            ? t`Update ${service} to a version that works.`
+            : t`Update it again with the fault corrected. docker service rollback ${service} undoes only the latest change, so it helps if nothing else has changed since, not even the number of replicas.`,
       ),
     };
   },

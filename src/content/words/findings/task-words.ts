@@ -161,7 +161,12 @@ function exitExplanation({ reason, log, node, error: message }: ExitFigures): Ex
 /** A failed request need not be the reason for the exit, so it is stated beside the log. */
 function loopExplanation(figures: FindingFigures['crash-loop']): Explanation {
   const { cause, remedy } = exitExplanation(figures);
-  const { unreached: target, reason } = figures;
+  const { unreached: target, regained: service, reason } = figures;
+  if (service && !target && reason.is === 'error')
+    return {
+      cause: sentences(cause, t`A task of ${service}, which it uses, had just ended.`),
+      remedy: t`It reaches ${service} again, so it may stay up now.`,
+    };
   if (!target || reason.is !== 'error') return { cause, remedy };
   return {
     cause: sentences(cause, t`Its request to ${target} had just failed.`),
@@ -210,7 +215,10 @@ function rejection(
         remedy: t`Find it with docker ps on ${node} and stop it, or publish another port.`,
       };
     case 'disk-full':
-      return { cause: t`The disk of ${node} is full.`, remedy: t`Free space on ${node}.` };
+      return {
+        cause: t`The disk of ${node} was full at the last attempt.`,
+        remedy: t`If it still is, free space on ${node}.`,
+      };
     case null:
       return { cause: t`Last error: ${error}.`, remedy: t`Correct what the error names with docker service update.` };
   }

@@ -2,7 +2,7 @@
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { exitFigures, isJob } from '../../situation/slot-failures.ts';
 import { serviceRule } from '../rule.ts';
-import { exitCauses, unreachedBy } from './exit-causes.ts';
+import { exitCauses, regainedBy, unreachedBy } from './exit-causes.ts';
 
 export const crashLoop = serviceRule<'crash-loop'>('api', (service, situation, found) => {
   const loops = situation
@@ -21,6 +21,7 @@ export const crashLoop = serviceRule<'crash-loop'>('api', (service, situation, f
       ...exitFigures(record, failure, nameOf(current)),
       slots,
       ...(loops.length > slots && !isJob(service) && { others: loops.length - slots }),
+      ...(situation.runs(current) && regainedBy(service, failure.at, situation)),
       ...unreachedBy(service, failure.at, situation),
       ...(isJob(service) && { isJob: true }),
     },

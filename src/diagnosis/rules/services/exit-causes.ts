@@ -31,6 +31,19 @@ export function unreachedBy(service: ServiceView, at: Micros, situation: Situati
   return call ? { unreached: call.host } : {};
 }
 
+/** Returns the figure that names a service whose task ended just before this one's, and which this one has reached since. */
+export function regainedBy(service: ServiceView, at: Micros, { snapshot, history }: Situation): { regained?: string } {
+  const hasJustEnded = (id: string): boolean =>
+    [...(history.services.services.get(id)?.slots.values() ?? [])].some((slot) =>
+      slot.some(({ exited }) => exited && exited.at <= at && at - exited.at < JUST_BEFORE),
+    );
+  const call = snapshot.network?.connections.find(
+    ({ from, to, lastSuccessAt }) =>
+      from?.id === service.id && to && to.id !== service.id && (lastSuccessAt ?? 0) > at && hasJustEnded(to.id),
+  );
+  return call?.to ? { regained: call.to.name } : {};
+}
+
 const isOwnName = (host: string, { name, networks = [] }: ServiceView): boolean =>
   [name, 'localhost', '127.0.0.1', ...networks.flatMap(({ aliases }) => aliases)].includes(host);
 

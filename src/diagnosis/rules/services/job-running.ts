@@ -1,18 +1,15 @@
 /** A job has tasks left to complete. It is stuck once all that are under way are on nodes that are Down, because nothing replaces them. */
-import type { ServiceView } from '../../../protocol/snapshot.ts';
+import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
-import { isAfter } from '../../history/event-ref.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { isJob } from '../../situation/slot-failures.ts';
-import { byName } from '../../situation/task-index.ts';
 import { serviceRule } from '../rule.ts';
-import { isAtRest } from './left-slots.ts';
+import { openTasks } from './left-slots.ts';
 
 /** Docker's total for a global job leaves out a task that has completed on a node that was drained meanwhile. */
-export function totalOf({ id, mode, desired, completed = 0 }: ServiceView, { tasks }: Situation): number {
-  return mode === 'global-job'
-    ? Math.max(desired, completed + tasks.completing(id).length + tasks.waiting(id).length)
-    : desired;
+export function totalOf(job: ServiceView, situation: Situation): number {
+  const { mode, desired, completed = 0 } = job;
+  return mode === 'global-job' ? Math.max(desired, completed + openTasks(job, situation).length) : desired;
 }
 
 export const jobRunning = serviceRule<'job-running'>('api', (service, situation, found) => {
@@ -20,19 +17,12 @@ export const jobRunning = serviceRule<'job-running'>('api', (service, situation,
   const { completed = 0, left = 0 } = service;
   const total = totalOf(service, situation);
   if (completed >= total) return null;
-  if (left > 0 && isAtRest(service, situation)) return null;
   const since = situation.historyOf(service)?.changed;
-  // The tasks of an earlier run are about to be removed.
-  const running = situation.tasks
-    .completing(service.id)
-    .filter(
-      (task) =>
-        !isAfter(since, situation.recordOf(task)?.created ?? since) &&
-        situation.runs(task) &&
-        (situation.nodeWithId(task.nodeId ?? '')?.state ?? 'down') !== 'down',
-    ).length;
+  const open = openTasks(service, situation);
+  if (left > 0 && open.length === 0) return null;
+  const isUp = ({ nodeId }: TaskView): boolean => (situation.nodeWithId(nodeId ?? '')?.state ?? 'down') !== 'down';
+  const running = open.filter((task) => situation.runs(task) && isUp(task)).length;
   const figures = { completed, running, total };
-  const open = [...situation.tasks.completing(service.id), ...situation.tasks.waiting(service.id)].sort(byName);
   const [task] = open;
   const down = open.every(({ nodeId }) => found.get(nodeId, 'node-down')) && found.get(task?.nodeId, 'node-down');
   if (task && down) {

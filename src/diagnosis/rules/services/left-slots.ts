@@ -5,7 +5,7 @@ import { hasSlot, nameOf } from '../../../protocol/task-slot.ts';
 import { SECOND } from '../../history/event-ref.ts';
 import type { TaskRecord } from '../../history/task-record.ts';
 import type { Situation } from '../../situation/situation.ts';
-import { isWanted } from '../../situation/task-index.ts';
+import { byName, isWanted } from '../../situation/task-index.ts';
 
 export interface LeftSlot {
   record: TaskRecord;
@@ -41,12 +41,15 @@ export function leftSlots(service: ServiceView, situation: Situation): LeftSlot[
 /** The orchestrator of a replicated job creates another task for each that is missing, until the attempts are used up. */
 function hasGivenUp(job: ServiceView, situation: Situation): boolean {
   const quiet = situation.now - (situation.historyOf(job)?.lastEvent.at ?? 0);
-  return job.restarts !== undefined && isAtRest(job, situation) && quiet >= SECOND;
+  return job.restarts !== undefined && openTasks(job, situation).length === 0 && quiet >= SECOND;
 }
 
-/** Returns true if no task of a job runs or is on its way. */
-export const isAtRest = ({ id }: ServiceView, { tasks }: Situation): boolean =>
-  tasks.completing(id).length + tasks.waiting(id).length === 0;
+/** The tasks of a job's latest run that run or are on their way. */
+export function openTasks({ id, jobIteration }: ServiceView, { tasks }: Situation): TaskView[] {
+  return [...tasks.completing(id), ...tasks.waiting(id)]
+    .filter((task) => task.jobIteration === jobIteration)
+    .sort(byName);
+}
 
 /** `left` counts only tasks that ended by themselves, and not those that were lost with their node or drained. */
 function unwantedSlots({ id, mode, desired, running, live }: ServiceView, { tasks, isWatched }: Situation): number {

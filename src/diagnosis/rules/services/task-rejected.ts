@@ -20,16 +20,14 @@ const REASONS: [RegExp, Reason][] = [
   [/No such image|manifest unknown|not found: manifest|repository does not exist/, 'no-image'],
 ];
 
-export const taskRejected = serviceRule<'task-rejected'>('api', (service, situation, found) => {
+export const taskRejected = serviceRule<'task-rejected'>('api', (service, situation) => {
   const rejected = situation.failuresOf(service).filter(({ failure }) => failure.kind === 'rejected');
   const [first] = rejected;
   if (!first) return null;
   const { record, failure, current } = first;
   const { error } = failure;
-  const full = found.get(record.nodeId, 'disk-full');
   const known = record.pullRefusal ?? REASONS.find(([pattern]) => pattern.test(error))?.[1] ?? null;
-  // Docker reports a pull that failed for any reason as a missing image.
-  const reason = full && known === 'no-image' ? 'disk-full' : known;
+  const reason = failure.wasDiskFull && known === 'no-image' ? 'disk-full' : known;
   const similar = reason === 'no-image' && similarImage(current.image);
   return {
     severity: 'problem',

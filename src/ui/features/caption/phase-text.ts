@@ -141,7 +141,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
     case 'rescheduling': {
       const placements = describePlacements(phase.placements);
       const wait = phase.awaitsStop
-        ? t`New tasks wait until the old ones have stopped.`
+        ? t`New tasks wait until the old ones have stopped, or their node is marked Down.`
         : startText(phase.isDelayed, skips);
       return say(t`The scheduler places ${placements}.`, wait);
     }
@@ -156,7 +156,10 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       const { reachable, total, needed } = phase.quorum;
       const nodes = listOf(phase.nodes);
       if (total === 1)
-        return say(t`The last manager is gone.`, t`No other node can take over, because workers do not vote.`);
+        return say(
+          t`Without ${nodes}, no manager is at work.`,
+          t`No other node can take over, because workers do not vote.`,
+        );
       return say(
         nodes ? t`Without ${nodes}, the quorum is lost.` : t`The quorum is lost.`,
         t`Managers in contact: ${reachable} of ${total}, and a majority takes ${needed}.`,

@@ -104,18 +104,24 @@ function describeNodes(outcome: Outcome<'nodes'>, time: string): string[] {
   const { election, down, returned, unseated } = outcome;
   const [first] = returned;
   const nodes = listOf(returned.map(({ name }) => name));
+  const outside = returned.filter(({ isOutsideRaft }) => isOutsideRaft);
+  const names = listOf(outside.map(({ name }) => name));
   const isOwnElection = returned.length === 1 && first?.role === 'leader';
   return [
     !first ? '' : returned.length === 1 ? describeRejoined(first) : t`${nodes} have rejoined the swarm.`,
+    returned.length > 1 && outside.length > 0
+      ? plural(outside.length, { one: `${names} takes no part in Raft.`, other: `${names} take no part in Raft.` })
+      : '',
     first && !outcome.hasNoTasks ? describeBalance(returned) : '',
     unseated ? t`A higher term made ${unseated} step down.` : '',
-    election && !isOwnElection ? describeElection(election) : '',
+    election && !isOwnElection ? describeElection(election, first !== undefined && !unseated) : '',
     ...(down ? describeLoss(outcome, down, time) : []),
   ];
 }
 
-function describeElection({ leader, rounds, seconds }: Election): string {
+function describeElection({ leader, rounds, seconds }: Election, followsReturn: boolean): string {
   const wait = duration(seconds);
+  if (followsReturn) return t`${leader} was elected leader ${wait} after the return.`;
   return rounds > 1
     ? t`${leader} was elected leader after ${wait} and ${rounds} rounds of voting.`
     : t`${leader} was elected leader after ${wait}.`;

@@ -194,4 +194,9 @@ testSentences([
     says: /node1 is disconnected/,
     never: /name is unknown/,
   },
+  {
+    name: 'tasks move twice behind a partition',
+    moves: ['!partition node3 node1', 'wait 20.5'],
+    says: /^The scheduler places web\.2 on node\d and web\.4 on node\d\. New tasks wait/,
+  },
 ]);

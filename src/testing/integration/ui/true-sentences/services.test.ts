@@ -594,4 +594,46 @@ testSentences([
     says: /Tasks of jobs are not replaced/,
     never: /no tasks to reschedule/,
   },
+  {
+    name: 'a start-first update counts a slot once',
+    moves: [docker('service update -d --update-order start-first --force web'), 'wait 40'],
+    says: /web was updated/,
+    never: /6 of 6 done\. Now replacing/,
+  },
+  {
+    name: 'a service without a port is deployed while requests fail',
+    moves: ['!power-off node4', 'wait 1', docker('service create -d --name a --replicas 5 nginx'), 'wait 30'],
+    says: /node4/,
+    never: /a was deployed.*client request/,
+  },
+  {
+    name: 'a full disk is freed before the next attempt',
+    moves: [
+      '!disk-full node4',
+      docker('service create -d --name r --constraint node.hostname==node4 redis'),
+      'wait 20',
+      '!disk-mend node4',
+      'wait 1',
+    ],
+    says: /The disk of node4 was full at the last attempt/,
+    never: /Check the name/,
+  },
+  {
+    name: 'a full disk pauses a rollback',
+    moves: [
+      '!disk-full node4',
+      docker('service update -d --force web'),
+      'wait 30',
+      docker('service rollback -d web'),
+      'wait 30',
+    ],
+    says: /rollback of web is paused.*Free space there/,
+    never: /version that works/,
+  },
+  {
+    name: 'a worker exits with each restart of its database',
+    start: 'voting-app',
+    moves: [docker('service update -d --force db'), 'wait 20', docker('service update -d --force db'), 'wait 20'],
+    says: /It reaches db again/,
+  },
 ]);
