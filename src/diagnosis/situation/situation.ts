@@ -38,6 +38,7 @@ export class Situation {
   #absent?: AbsentNode[];
   #returned?: ReturnedMachine[];
   #dead?: DeadTask[];
+  #withUnknownTasks?: Set<string>;
   #paused?: PausedTask[];
   #failingChecks?: FailingCheck[];
   readonly #failures = new Map<string, SlotFailure[]>();
@@ -129,6 +130,17 @@ export class Situation {
 
   /** Returns true if the managers count the task as running, and nothing shows that they are wrong. */
   readonly runs = (task: TaskView): boolean => isRunning(task) && !this.deadTasks.some((dead) => dead.task === task);
+
+  /** The names of the services with a running container whose task the managers' store lacks. It reads every container. */
+  get withUnknownTasks(): ReadonlySet<string> {
+    if (this.#withUnknownTasks) return this.#withUnknownTasks;
+    this.#withUnknownTasks = new Set();
+    for (const { power, containers } of this.snapshot.machines)
+      for (const { name, state, taskId } of power ? containers : [])
+        if (state === 'running' && taskId !== null && !this.tasks.get(taskId))
+          this.#withUnknownTasks.add(name.slice(0, name.indexOf('.')));
+    return this.#withUnknownTasks;
+  }
 
   get pausedTasks(): PausedTask[] {
     this.#paused ??= this.snapshot.machines.flatMap(({ power, containers }) =>

@@ -1,5 +1,5 @@
 /** A service runs fewer tasks than it wants, beyond those that another finding accounts for. */
-import type { ContainerView, ServiceView, TaskView } from '../../../protocol/snapshot.ts';
+import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { type EventRef, earliest, isAfter, SECOND } from '../../history/event-ref.ts';
 import { predecessorOf } from '../../history/task-record.ts';
 import type { Situation } from '../../situation/situation.ts';
@@ -51,7 +51,7 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
       desired,
       waitsFor,
       ...(isStopping && { isStopping }),
-      ...(!situation.hasLeader && hasUnknownTasks(service, situation) && { isOutdated: true }),
+      ...(!situation.reach.hasQuorum && situation.withUnknownTasks.has(service.name) && { isOutdated: true }),
       ...(limit && { limit }),
     },
   };
@@ -65,12 +65,6 @@ function accountedFor(service: ServiceView, situation: Situation, found: Found):
     ({ task }) => task.serviceId === service.id && task.state !== 'running',
   );
   return stuck + situation.failuresOf(service).length + unhealthy.length;
-}
-
-function hasUnknownTasks({ name }: ServiceView, { snapshot, tasks }: Situation): boolean {
-  const isUnknown = ({ name: container, state, taskId }: ContainerView): boolean =>
-    state === 'running' && taskId !== null && !tasks.get(taskId) && container.startsWith(`${name}.`);
-  return snapshot.machines.some(({ power, containers }) => power && containers.some(isUnknown));
 }
 
 function isBehindRunning(task: TaskView, situation: Situation, found: Found): boolean {

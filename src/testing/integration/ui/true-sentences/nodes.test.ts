@@ -1,6 +1,16 @@
 /** Sentences about nodes and managers that are true of one fault and false beside a second. */
 import { docker, reboot, testSentences, WEB } from '../../../fixtures/ui/sentence-cases.ts';
 
+const DROPPED_MANAGERS_RETURN = [
+  '!power-off node2',
+  '!power-off node3',
+  'wait 30',
+  docker('swarm init --force-new-cluster'),
+  'wait 50',
+  '!power-on node2',
+  '!power-on node3',
+];
+
 testSentences([
   {
     name: 'a drained node returns',
@@ -381,32 +391,12 @@ testSentences([
   },
   {
     name: 'two dropped managers return',
-    moves: [
-      '!power-off node2',
-      '!power-off node3',
-      'wait 30',
-      docker('swarm init --force-new-cluster'),
-      'wait 50',
-      '!power-on node2',
-      '!power-on node3',
-      'wait 8',
-    ],
+    moves: [...DROPPED_MANAGERS_RETURN, 'wait 8'],
     says: /have rejoined the swarm\. node2 and node3 take no part in Raft/,
   },
   {
     name: 'only a manager with an outdated store runs',
-    moves: [
-      '!power-off node2',
-      '!power-off node3',
-      'wait 30',
-      docker('swarm init --force-new-cluster'),
-      'wait 50',
-      '!power-on node2',
-      '!power-on node3',
-      'wait 20',
-      '!power-off node1',
-      'wait 60',
-    ],
+    moves: [...DROPPED_MANAGERS_RETURN, 'wait 20', '!power-off node1', 'wait 60'],
     says: /of the tasks of web that the remaining managers know/,
     never: /web has 2 of 6/,
   },
