@@ -111,7 +111,12 @@ function rejoinedAt(
   const wasMember = machine.role === 'manager' && node.manager !== null && !after(history.raft.admitted.get(node.id));
   const isSettled =
     !wasMember || Boolean(managerFailed && machine.troubles?.diskFull) || isAfter(history.lastInput, moment);
-  if ((after(firstSession) || after(ready)) && node.state !== 'down' && isSettled) return moment;
+  const hasSession = Boolean(after(firstSession) || after(ready)) && node.state !== 'down';
+  if (hasSession && isSettled) return moment;
+  // Its log proves that it has followed a leader since, even if a bad link makes it lose that one now and then.
+  const elected = history.raft.after(repaired);
+  if (hasSession && elected && (machine.raft?.entries.at(-1)?.term ?? 0) >= elected.term)
+    return latest([moment, elected]);
   const term = reach.group.find(({ name }) => name === reach.leader)?.raft?.term;
   // A manager that was removed from the Raft group while it was away has no leader to follow.
   const follows =

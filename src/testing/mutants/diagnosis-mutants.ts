@@ -81,8 +81,8 @@ export const diagnosisMutants: readonly Mutant[] = [
     also: [
       {
         file: 'src/diagnosis/rules/nodes/node-down.ts',
-        find: 'since: latest([down, givenUp]),',
-        replace: 'since: null, event: down?.id,',
+        find: 'subject: nodeSubject(id, name),\n        since,',
+        replace: 'subject: nodeSubject(id, name), since: null, event: down?.id,',
       },
     ],
     invariants: ['E6'],
