@@ -198,7 +198,7 @@ function failureCause({ reason, detail }: FindingFigures['requests-failing'], ca
   if (cause.code === 'port-blocked' && cause.figures.carries === 'gossip')
     return t`Gossip is blocked on ${node}, so some nodes do not know where the tasks are.`;
   if (cause.code === 'partition' && !detail)
-    return t`Gossip does not cross a cut link, so some nodes do not know where the tasks are.`;
+    return t`Gossip does not cross a partition, so some nodes do not know where the tasks are.`;
   if (cause.code === 'node-rejoining') return t`${node} is back, but has no overlay network until it has rejoined.`;
   // The node may have failed in another way since the request.
   const outage = 'outage' in cause.figures ? cause.figures.outage : null;
@@ -213,6 +213,11 @@ function failureCause({ reason, detail }: FindingFigures['requests-failing'], ca
   if (cause.subject.kind !== 'service') return seen;
   if (cause.code === 'scaled-to-zero') return t`${service} is scaled to 0 replicas.`;
   if (reason === 'port not published') return t`${service} has no running task, so no node accepts its port.`;
+  if (cause.code === 'update-running' && reason === 'connection refused')
+    return sentences(
+      t`They arrive, but no program listens on the target port.`,
+      t`An update of ${service} is unfinished.`,
+    );
   return sentences(
     cause.code === 'update-running'
       ? t`An update of ${service} is unfinished.`

@@ -57,7 +57,7 @@ export function explainRefusal(
     case 'in-swarm':
       return explain(
         t`A node belongs to one swarm at a time, and ${node} had already entered one.`,
-        t`To start or join another swarm, run docker swarm leave first.`,
+        t`To start or join another swarm, run docker swarm leave first. A manager needs --force for that.`,
         'docker info',
         node,
       );

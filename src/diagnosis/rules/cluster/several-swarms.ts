@@ -3,13 +3,13 @@
  * snapshot shows only one of them.
  */
 import type { MachineView } from '../../../protocol/snapshot.ts';
-import { latest } from '../../history/event-ref.ts';
+import { isAfter, latest } from '../../history/event-ref.ts';
 import type { Leadership } from '../../history/raft-history.ts';
 import { CLUSTER, type Rule } from '../rule.ts';
 
 export const severalSwarms: Rule<'several-swarms'> = {
   needs: 'simulator',
-  find({ snapshot, history }) {
+  find({ snapshot, history, nodeWithId }) {
     const leadershipOf = ({ name }: MachineView): Leadership | undefined =>
       history.raft.leaderships.findLast(({ leader }) => leader === name);
     const lacks = (a: MachineView, b: MachineView): boolean => !a.raft?.memberIds.includes(b.raft?.raftId ?? '');
@@ -19,11 +19,16 @@ export const severalSwarms: Rule<'several-swarms'> = {
     const isOwnMember = (one: MachineView): boolean => !lacks(one, one) && (one.raft?.memberIds.length ?? 0) > 1;
     const isFounder = ({ name }: MachineView): boolean => history.raft.founder === name;
     const leading = snapshot.machines.filter(({ isLeader, raft }) => isLeader && raft);
-    // A swarm that is between two leaders is still there.
+    const hasFailedSince = (one: MachineView): boolean =>
+      one.role === 'manager' &&
+      !one.raft &&
+      !nodeWithId(one.nodeId ?? '') &&
+      isAfter(leadershipOf(one)?.ended, history.raft.founded);
+    // A swarm is still there between two leaders, and while the one that led beside the new swarm is out.
     const waiting = snapshot.machines.find(
       (one) =>
         leading.length > 0 &&
-        isOwnMember(one) &&
+        (isOwnMember(one) || hasFailedSince(one)) &&
         leading.every((leader) => lacks(one, leader) && lacks(leader, one) && isFounder(leader)),
     );
     const heads = waiting ? [...leading, waiting] : leading;

@@ -152,7 +152,7 @@ function onlyHost({ id, running }: ServiceView, { absent, tasks }: Situation, fo
 const isUninformed = ({ drop, reason }: FailureRun): boolean =>
   (drop ?? reason) === 'name not found' || drop === 'no backend' || drop === 'no such address';
 
-/** Behind a firewall or a cut link that stops gossip, a node does not learn the names and tasks of a service that it could otherwise reach. */
+/** Gossip finds a way around a single cut link. Behind a firewall or a partition, a node does not learn the names and tasks of a service that it could otherwise reach. */
 function blockedGossip(
   run: FailureRun,
   caller: ServiceView | undefined,
@@ -163,7 +163,7 @@ function blockedGossip(
   if (!isUninformed(run) || !isReachable || !target?.running) return undefined;
   return (
     found.withCode('port-blocked').findLast(({ figures }) => figures.carries === 'gossip') ??
-    found.get(CLUSTER.id, 'partition')
+    found.withCode('partition').find(({ figures }) => figures.cutOff.length > 0)
   );
 }
 

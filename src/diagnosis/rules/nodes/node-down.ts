@@ -17,7 +17,7 @@ export const nodeDown: Rule<'node-down'> = {
       const leader = situation.machineNamed(machine?.sessionWith ?? '')?.raft?.leaderMachine;
       const otherLeader = several?.figures.leaders.find((one) => one === leader && one !== several.figures.shown);
       const stillRunning = machine ? runningContainers({ machines: [machine] }) : 0;
-      const isVoting = !outage && node.manager?.reachability === 'reachable';
+      const isVoting = !outage && situation.reach.group.some((manager) => manager.name === name);
       const since = latest([down, givenUp]);
       const causes = [otherLeader ? several : null, ...causesOf(absent, found, situation)];
       const repair = latest([situation.history.lastRepair, situation.history.nodes.machines.get(name)?.repaired]);

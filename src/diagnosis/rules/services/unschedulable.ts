@@ -37,6 +37,7 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
   if (!task) return null;
   const isOutdated = !isCurrent(task) && service.updateStatus?.state === 'updating';
   const unfit = situation.recordOf(task)?.unfit;
+  if (awaitsUnknownNode(unfit?.detail, situation)) return null;
   const unavailable = unavailableNodes(unfit?.detail, [], situation);
   const hasFreed = ({ id }: Unavailable): boolean =>
     situation.history.services.on(id).some(({ ended }) => isAfter(ended, unfit?.last));
@@ -99,6 +100,22 @@ function isStuck(task: TaskView, situation: Situation): boolean {
   // The scheduler tries again once the other one has ended.
   const since = Math.max(record?.unfit?.at ?? task.since, before?.ended?.at ?? 0);
   return situation.now - since >= (isBehind ? STUCK_BEHIND_ANOTHER_AFTER : STUCK_AFTER);
+}
+
+/** A node that is only Unknown suits the task as soon as a leader hears from it. */
+function awaitsUnknownNode(
+  detail: NonNullable<TaskRecord['unfit']>['detail'] | undefined,
+  { snapshot, hasLeader }: Situation,
+): boolean {
+  if (hasLeader) return false;
+  const unknown = new Set(
+    snapshot.nodes
+      .filter(({ state, availability }) => state === 'unknown' && availability === 'active')
+      .map(({ machine }) => machine),
+  );
+  return (detail?.refused ?? []).some(
+    ([name, filter, , also]) => filter === 'ready' && also.length === 0 && unknown.has(name),
+  );
 }
 
 type Unavailable = FindingFigures['unschedulable']['unavailable'][number] & { id: string };

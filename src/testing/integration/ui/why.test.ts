@@ -167,7 +167,7 @@ describe('why', () => {
       `Why is ${leader} the leader?`,
       'You powered off node1.',
       'node1 lost power.',
-      `${leader} is a candidate in term 3. Its election timeout expired after N s of silence. It needs 2 of 3 votes.`,
+      `${leader} is a candidate in term 3. Its election timer ran out, N s after it last heard from another manager. It needs 2 of 3 votes.`,
       `${other} voted for ${leader} in term 3.`,
       `${leader} won the election in term 3. It got 2 of 3 votes, from ${leader} and ${other}.`,
       `${leader} is the leader in term 3. It now runs the scheduler and the orchestrators.`,

@@ -199,4 +199,16 @@ testSentences([
     moves: ['!partition node3 node1', 'wait 20.5'],
     says: /^The scheduler places web\.2 on node\d and web\.4 on node\d\. New tasks wait/,
   },
+  {
+    name: 'an update brings a wrong target port',
+    moves: [docker('service update -d --publish-rm 80 --publish-add 80:8080 web'), 'wait 20'],
+    says: /port 80 fail\. They arrive, but no program listens on the target port\. An update/,
+  },
+  {
+    name: 'a daemon restarts beside a cut link',
+    start: 'microservices',
+    moves: ['!link-cut node2 node3', 'wait 60', '!daemon-stop node1', 'wait 40', '!daemon-start node1', 'wait 15'],
+    says: /link from node2 to node3 is cut/,
+    never: /Gossip does not cross/,
+  },
 ]);

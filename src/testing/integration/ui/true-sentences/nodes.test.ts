@@ -406,4 +406,22 @@ testSentences([
     moves: ['!daemon-pause node1'],
     says: /^Without node1, no manager is at work/,
   },
+  {
+    name: 'a Down manager still votes',
+    moves: [
+      '!port-close node1 2377/tcp',
+      'wait 30',
+      '!disk-full node2',
+      `node1: timeout 5 docker service scale -d web=10; true`,
+      'wait 30',
+    ],
+    says: /node3 is marked Down/,
+    never: /node3 is marked Down.*one failure fewer|Suitable but Down: node3/,
+  },
+  {
+    name: 'the only manager of one of two swarms fails',
+    start: 'blank',
+    moves: [docker('swarm init'), docker('swarm init', 2), 'wait 5', '!power-off node1', 'wait 10'],
+    says: /managers of separate swarms.*shows only the swarm of node2/,
+  },
 ]);
