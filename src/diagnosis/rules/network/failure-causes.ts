@@ -26,6 +26,10 @@ export function explain(
   found: Found,
 ): Failing {
   const direct = causeOf(run, target, situation, found);
+  // A task that is being replaced does not explain refusals that began long before.
+  const isPassing = direct?.code === 'task-failed' || direct?.code === 'tasks-missing';
+  if (isPassing && run.drop === 'connection refused' && run.since < direct.origin.at - RECENT)
+    return { run, cause: null, isPassedOn: false };
   if (direct !== null) return { run, cause: direct, isPassedOn: false };
   const behind = target && isSilent(run) ? causeBehind(target, situation, found) : undefined;
   return { run, cause: behind ?? blockedGossip(run, caller, target, found) ?? null, isPassedOn: behind !== undefined };
@@ -152,6 +156,10 @@ function onlyHost({ id, running }: ServiceView, { absent, tasks }: Situation, fo
 const isUninformed = ({ drop, reason }: FailureRun): boolean =>
   (drop ?? reason) === 'name not found' || drop === 'no backend' || drop === 'no such address';
 
+/** Clients reach a service through its published port. */
+export const shareNetwork = (caller: ServiceView | undefined, target: ServiceView | undefined): boolean =>
+  !caller || (caller.networks ?? []).some(({ id }) => target?.networks?.some((own) => own.id === id));
+
 /** Gossip finds a way around a single cut link. Behind a firewall or a partition, a node does not learn the names and tasks of a service that it could otherwise reach. */
 function blockedGossip(
   run: FailureRun,
@@ -159,8 +167,7 @@ function blockedGossip(
   target: ServiceView | undefined,
   found: Found,
 ): Entry | undefined {
-  const isReachable = !caller || caller.networks?.some(({ id }) => target?.networks?.some((own) => own.id === id));
-  if (!isUninformed(run) || !isReachable || !target?.running) return undefined;
+  if (!isUninformed(run) || !shareNetwork(caller, target) || !target?.running) return undefined;
   return (
     found.withCode('port-blocked').findLast(({ figures }) => figures.carries === 'gossip') ??
     found.withCode('partition').find(({ figures }) => figures.cutOff.length > 0)

@@ -6,7 +6,7 @@ import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { latest, SECOND } from '../../history/event-ref.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { type Entry, type Found, type Rule, serviceSubject } from '../rule.ts';
-import { explain, type Failing, isSilent, RECENT, targetOf } from './failure-causes.ts';
+import { explain, type Failing, isSilent, RECENT, shareNetwork, targetOf } from './failure-causes.ts';
 
 /** Without a known cause, it takes this many failures, and they count for less time once a request has succeeded. */
 const UNEXPLAINED_FROM = 3;
@@ -117,19 +117,24 @@ function isUnexplained(
   { from, lastSuccessAt, failed }: ConnectionView,
   target: ServiceView | undefined,
   restart: Restart | undefined,
-  { now, history, returned }: Situation,
+  situation: Situation,
 ): boolean {
+  const { now, history, returned } = situation;
   const isOver = (lastSuccessAt ?? 0) > run.at && now - run.at >= UNEXPLAINED_FOR;
   const { services } = history.services;
   // The caller's restarts change nothing about a target that is missing, or that is the caller itself.
   const change =
     target && target.id !== from?.id ? services.get(target.id)?.lastEvent : services.get(from?.id ?? '')?.changed;
-  // Requests that used to work go on failing for a while after their fault has been repaired.
-  const repair =
-    lastSuccessAt === null && !isSilent(run)
-      ? null
-      : latest([history.lastRepair, ...returned.map(({ repaired }) => repaired)]);
-  const isSettled = run.at > Math.max((change?.at ?? 0) + GOSSIP, repair ? repair.at + RECENT : 0);
+  // No fault and no repair changes that a name is on another network, or that every request has long been refused.
+  const isLasting =
+    run.drop === 'connection refused'
+      ? now - Math.max(run.since, lastSuccessAt ?? 0) > RECENT
+      : run.reason === 'name not found' && !shareNetwork(situation.serviceWithId(from?.id ?? ''), target);
+  // Other requests go on failing for a while after their fault has been repaired.
+  const isNew = lastSuccessAt === null && !isSilent(run);
+  const repair = isNew || isLasting ? null : latest([history.lastRepair, ...returned.map(({ repaired }) => repaired)]);
+  const changed = isLasting && run.drop === 'connection refused' ? services.get(target?.id ?? '')?.changed : change;
+  const isSettled = run.at > Math.max((changed?.at ?? 0) + GOSSIP, repair ? repair.at + RECENT : 0);
   // A long restart delay breaks the failures up into short runs.
   const count = restart?.loopSince === undefined ? run.count : failed;
   return count >= UNEXPLAINED_FROM && !isOver && isSettled;

@@ -4,8 +4,9 @@ import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { type EventRef, earliest, isAfter } from '../../history/event-ref.ts';
+import { isOfSpec } from '../../history/task-record.ts';
 import type { Situation } from '../../situation/situation.ts';
-import { isJob } from '../../situation/slot-failures.ts';
+import { isJob, type SlotFailure } from '../../situation/slot-failures.ts';
 import { serviceRule } from '../rule.ts';
 import { similarImage } from '../similar-image.ts';
 
@@ -24,14 +25,15 @@ export const taskRejected = serviceRule<'task-rejected'>('api', (service, situat
   const rejected = situation.failuresOf(service).filter(({ failure }) => failure.kind === 'rejected');
   const [first] = rejected;
   if (!first) return null;
-  const { record, failure, current } = first;
+  const { current } = first;
+  const { record, failure } = onHealthyDisk(rejected, service, situation) ?? first;
   const { error } = failure;
   const known = record.pullRefusal ?? REASONS.find(([pattern]) => pattern.test(error))?.[1] ?? null;
   const reason = failure.wasDiskFull && known === 'no-image' ? 'disk-full' : known;
   const similar = reason === 'no-image' && similarImage(current.image);
   return {
     severity: 'problem',
-    since: (isJob(service) && firstRejection(service, situation)) || failure.streakSince,
+    since: (isJob(service) && firstRejection(service, situation)) || first.failure.streakSince,
     event: failure.id,
     // Each attempt can land on another node, so a full disk is named in the figures and not linked as the cause.
     figures: {
@@ -47,6 +49,30 @@ export const taskRejected = serviceRule<'task-rejected'>('api', (service, situat
     },
   };
 });
+
+/** A full disk explains only the attempts on its node, so one that has failed elsewhere tells more. */
+function onHealthyDisk(
+  rejected: readonly SlotFailure[],
+  service: ServiceView,
+  situation: Situation,
+): Pick<SlotFailure, 'record' | 'failure'> | undefined {
+  if (!rejected[0]?.failure.wasDiskFull) return undefined;
+  const specChanged = situation.historyOf(service)?.specChanged ?? null;
+  for (const {
+    record: { slot },
+    failure: { streakSince },
+  } of rejected) {
+    const record = slot.findLast(
+      (one) =>
+        one.failure?.kind === 'rejected' &&
+        !one.failure.wasDiskFull &&
+        one.failure.streakSince === streakSince &&
+        isOfSpec(one, specChanged),
+    );
+    if (record?.failure) return { record, failure: record.failure };
+  }
+  return undefined;
+}
 
 /** A job tries its slots in turn, so its trouble is older than that of the slot in front. */
 function firstRejection(service: ServiceView, situation: Situation): EventRef | null {

@@ -270,7 +270,7 @@ describe('why', () => {
     expect(told).toContain('You powered off node1.');
     expect(told).toContain('You powered off node2.');
     expect(told.find((line) => line.startsWith('node3 is a candidate'))).toMatch(
-      /Its election timeout expired after [\d.]+ s/,
+      /Its election timer ran out, [\d.]+ s after/,
     );
     expect(findingCodes(world, 'machine:node3')).toEqual(['quorum-lost']);
     expect(await why(world, 'machine:node3')).toEqual(told);

@@ -211,4 +211,27 @@ testSentences([
     says: /link from node2 to node3 is cut/,
     never: /Gossip does not cross/,
   },
+  {
+    name: 'a task is killed beside a wrong target port',
+    moves: [
+      docker('service update -d --publish-rm 80 --publish-add 80:81 web'),
+      'wait 60',
+      '{{host:web}}: docker kill $(docker ps -q)',
+      'wait 1',
+    ],
+    says: /port 80 fail\. They arrive, but no program listens/,
+    never: /fewer working tasks.*Connection refused/,
+  },
+  {
+    name: 'an unrelated port is opened while a service is off its network',
+    start: 'microservices',
+    moves: [
+      '!port-close node3 7946/udp',
+      docker('service update -d --network-rm demo_default demo_webapp'),
+      'wait 60',
+      '!port-open node3 7946/udp',
+      'wait 5',
+    ],
+    says: /to webapp:80 fail\. That name is unknown/,
+  },
 ]);

@@ -636,4 +636,10 @@ testSentences([
     moves: [docker('service update -d --force db'), 'wait 20', docker('service update -d --force db'), 'wait 20'],
     says: /It reaches db again/,
   },
+  {
+    name: 'an image is mistyped while one disk is full',
+    moves: ['!disk-full node4', docker('service create -d --name api --replicas 5 ngnix'), 'wait 40'],
+    says: /Did you mean nginx/,
+    never: /\d{2}\.\d {2}.*cannot be started\. The disk/,
+  },
 ]);
