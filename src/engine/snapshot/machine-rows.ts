@@ -85,7 +85,7 @@ export class MachineRows {
 
   /** Returns the faults in effect on a machine, if it has any. */
   private activeFaults({ name, hardwareState: { disk, clock } }: Machine): Pick<MachineView, 'troubles'> {
-    const ahead = clock.rate === 1 ? wallTime(clock, this.kernel.now) - this.kernel.now : 0;
+    const ahead = clock.rate === 1 ? Math.round(wallTime(clock, this.kernel.now) - this.kernel.now) : 0;
     const troubles: NonNullable<MachineView['troubles']> = {
       ...(this.kernel.isFrozen(name) && { paused: true }),
       ...(disk.full && { diskFull: true }),
