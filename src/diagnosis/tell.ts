@@ -1,6 +1,6 @@
 /** Of all stories that are open, picks the one to tell: a moving one, the latest action first, or else a recap that still holds. */
 import type { EventId } from '../protocol/events.ts';
-import type { RequestCount, StoryOutcome, StoryView } from '../protocol/story.ts';
+import type { RequestCount, StoryView } from '../protocol/story.ts';
 import { isAfter, SECOND, toSeconds } from './history/event-ref.ts';
 import { CLUSTER, type Entry, type Found, isEntry } from './rules/rule.ts';
 import type { Situation } from './situation/situation.ts';
@@ -57,7 +57,7 @@ export function tell(situation: Situation, found: Found, countRequests?: Request
   return {
     story:
       ended && holds(ended, situation, found)
-        ? recapOf(ended, found, hasClients(ended.outcome, situation) ? countRequests : undefined)
+        ? recapOf(ended, found, hasOwnRequests(ended, situation, found) ? countRequests : undefined)
         : null,
     pacing: null,
   };
@@ -102,8 +102,8 @@ function viewOf(story: Outline, found: Found): Omit<StoryView, 'step' | 'phase' 
   };
 }
 
-/** The requests of all clients are counted, which says nothing about a service that publishes no port. */
-function hasClients(outcome: StoryOutcome, { snapshot }: Situation): boolean {
+/** The requests of all clients are counted, which says nothing about a service without a published port, or beside another problem. */
+function hasOwnRequests({ outcome }: Ended, { snapshot }: Situation, found: Found): boolean {
   const names =
     'service' in outcome
       ? [outcome.service]
@@ -112,7 +112,11 @@ function hasClients(outcome: StoryOutcome, { snapshot }: Situation): boolean {
         : 'task' in outcome
           ? outcome.task.split('.', 1)
           : null;
-  return !names || snapshot.services.some(({ name, ports }) => names.includes(name) && ports.length > 0);
+  if (!names) return true;
+  const isOther = ({ severity, subject }: Entry): boolean => severity === 'problem' && !names.includes(subject.name);
+  return (
+    !found.all.some(isOther) && snapshot.services.some(({ name, ports }) => names.includes(name) && ports.length > 0)
+  );
 }
 
 function recapOf(story: Outline & Ended, found: Found, countRequests?: RequestCounter): StoryView {

@@ -42,7 +42,7 @@ export class RaftHistory {
   readonly admitted = new Map<string, EventRef & { raftId: string }>();
   /** The Raft ids that have left the group. A manager that replays its log reports their admission again. */
   readonly #former = new Set<string>();
-  #forced: (EventRef & { machine: string }) | null = null;
+  #forced: (EventRef & { machine: string; nodeId: string | undefined }) | null = null;
 
   note(event: TraceEvent): void {
     const machine = event.machine ?? '';
@@ -64,6 +64,7 @@ export class RaftHistory {
         const { term, votes, members } = event.data;
         const won = { ...refOf(event), leader: machine, term, votes: votes.length, members };
         const forced = this.#forced?.machine === machine ? refOf(this.#forced) : null;
+        if (forced && members === 1) this.#dropAllBut(this.#forced?.nodeId);
         this.#forced = null;
         return append(
           this.leaderships,
@@ -88,8 +89,8 @@ export class RaftHistory {
         this.membersChanged = refOf(event);
         return;
       case 'swarm.force-new-cluster':
-        this.#forced = { ...refOf(event), machine };
-        return this.#dropAllBut(objectId(event, 'node'));
+        this.#forced = { ...refOf(event), machine, nodeId: objectId(event, 'node') };
+        return;
       case 'raft.stepped-down':
         return event.data.was === 'leader' ? this.#end(event, event.data.term) : undefined;
       case 'machine.power-off':

@@ -424,4 +424,16 @@ testSentences([
     moves: [docker('swarm init'), docker('swarm init', 2), 'wait 5', '!power-off node1', 'wait 10'],
     says: /managers of separate swarms.*shows only the swarm of node2/,
   },
+  {
+    name: 'forcing a new cluster fails on a full disk',
+    moves: [
+      ...[2, 3].map((node) => docker('swarm leave -f', node)),
+      'wait 40',
+      '!disk-full node1',
+      'node1: timeout 30 docker swarm init --force-new-cluster; true',
+      'wait 20',
+    ],
+    says: /Too few managers can return/,
+    never: /quorum of 1/,
+  },
 ]);

@@ -642,4 +642,15 @@ testSentences([
     says: /Did you mean nginx/,
     never: /\d{2}\.\d {2}.*cannot be started\. The disk/,
   },
+  {
+    name: 'requests fail for another service during a rollback',
+    start: 'blog',
+    moves: [
+      docker('service update -d --image student/blog-ap:v2 blogstack_app'),
+      docker('service update -d --image mysq:8.4 blogstack_db'),
+      'wait 20',
+    ],
+    says: /blogstack_app is back at its previous version/,
+    never: /previous version.*client requests failed/,
+  },
 ]);
