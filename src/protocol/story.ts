@@ -182,6 +182,8 @@ export type StoryOutcome =
       moved: Placement[];
       /** Tasks of global services on the lost nodes. They are not replaced. */
       globalTasks: number;
+      /** All of `moved` ran before the last of the nodes was marked Down. */
+      hasMovedEarlier?: true;
       /** The unfinished tasks of jobs on those nodes. Absent: none. */
       jobTasks?: number;
       problem: TaskProblem | null;

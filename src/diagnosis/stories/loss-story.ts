@@ -248,6 +248,7 @@ function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
       stillRunning: runningContainers({ machines }),
       unseated: null,
       moved: placementsOf(sorted(tasks.started)),
+      ...(tasks.lastStart && isAfter(down, tasks.lastStart) && { hasMovedEarlier: true }),
       globalTasks: tasks.globalTasks,
       ...(tasks.jobTasks > 0 && { jobTasks: tasks.jobTasks }),
       problem: problemOf(obstacle),

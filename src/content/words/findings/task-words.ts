@@ -212,7 +212,7 @@ function rejection(
     case 'port-taken':
       return {
         cause: t`Something else on ${node} already uses its host-mode port.`,
-        remedy: t`Find it with docker ps on ${node} and stop it, or publish another port.`,
+        remedy: t`Publish another port, or free this one. A container, another program or the routing mesh may hold it.`,
       };
     case 'disk-full':
       return {

@@ -29,8 +29,8 @@ export const taskRejected = serviceRule<'task-rejected'>('api', (service, situat
   const { record, failure } = onHealthyDisk(rejected, service, situation) ?? first;
   const { error } = failure;
   const known = record.pullRefusal ?? REASONS.find(([pattern]) => pattern.test(error))?.[1] ?? null;
-  const reason = failure.wasDiskFull && known === 'no-image' ? 'disk-full' : known;
-  const similar = reason === 'no-image' && similarImage(current.image);
+  const similar = known === 'no-image' && similarImage(current.image);
+  const reason = failure.wasDiskFull && known === 'no-image' && !similar ? 'disk-full' : known;
   return {
     severity: 'problem',
     since: (isJob(service) && firstRejection(service, situation)) || first.failure.streakSince,

@@ -105,9 +105,8 @@ function isStuck(task: TaskView, situation: Situation): boolean {
 /** A node that is only Unknown suits the task as soon as a leader hears from it. */
 function awaitsUnknownNode(
   detail: NonNullable<TaskRecord['unfit']>['detail'] | undefined,
-  { snapshot, hasLeader }: Situation,
+  { snapshot }: Situation,
 ): boolean {
-  if (hasLeader) return false;
   const unknown = new Set(
     snapshot.nodes
       .filter(({ state, availability }) => state === 'unknown' && availability === 'active')

@@ -9,7 +9,7 @@ export const updatePaused = serviceRule<'update-paused'>('api', (service, situat
   if (!status?.state.endsWith('paused')) return null;
   const update = situation.historyOf(service)?.update;
   const error = update?.failure?.error ?? '';
-  const similar = !update?.failure?.wasDiskFull && similarImage(/^No such image: (\S+)/.exec(error)?.[1] ?? '');
+  const similar = similarImage(/^No such image: (\S+)/.exec(error)?.[1] ?? '');
   return {
     severity: 'problem',
     since: update?.stateSet,

@@ -128,7 +128,7 @@ function describeElection({ leader, rounds, seconds }: Election, followsReturn: 
 }
 
 function describeLoss(
-  { moved, globalTasks, jobTasks = 0, stillRunning }: Outcome<'nodes'>,
+  { moved, hasMovedEarlier, globalTasks, jobTasks = 0, stillRunning }: Outcome<'nodes'>,
   down: NonNullable<Outcome<'nodes'>['down']>,
   time: string,
 ): string[] {
@@ -151,7 +151,7 @@ function describeLoss(
     stillRunning > 0 ? stillRunningText(stillRunning) : '',
     moved.length === 0
       ? ''
-      : down.seconds === null
+      : down.seconds === null || hasMovedEarlier
         ? t`Running again: ${placements}.`
         : t`After ${time}, new tasks were running: ${placements}.`,
     globalTasks > 0 ? t`Tasks of global services are not replaced elsewhere.` : '',

@@ -653,4 +653,23 @@ testSentences([
     says: /blogstack_app is back at its previous version/,
     never: /previous version.*client requests failed/,
   },
+  {
+    name: 'an update replaces the tasks of a dead leader before it is Down',
+    moves: [
+      docker('service update -d --image nginx:1.27 --update-parallelism 3 --update-order start-first web'),
+      '!power-off node1',
+      'wait 55',
+    ],
+    says: /node1 was marked Down after \d+.s\. Running again/,
+    never: /no node suits/,
+  },
+  {
+    name: 'an image is mistyped on the only node, whose disk is full',
+    moves: [
+      '!disk-full node4',
+      docker('service create -d --name a --constraint node.hostname==node4 ngnix'),
+      'wait 10',
+    ],
+    says: /Did you mean nginx/,
+  },
 ]);
