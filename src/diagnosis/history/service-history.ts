@@ -20,6 +20,8 @@ export interface ServiceRecord {
   /** The latest request to remove it. */
   removed: EventRef | null;
   update: Update | null;
+  /** When the scheduler last found no node for one of its tasks. A slot soon forgets that. */
+  unfit: EventRef | null;
   unallocated: AllocationFailure | null;
   /** Its published ports, and when they last changed. */
   published: (EventRef & { ports: string }) | null;
@@ -120,6 +122,7 @@ export class ServiceHistory {
         task.left = { ...ref, condition: event.data.condition, maxAttempts: event.data.maxAttempts };
         return void this.services.get(serviceId ?? '')?.troubled.add(task.slot);
       case 'scheduler.unfit':
+        this.#noteUnfit(task, ref);
         task.unfit = { ...(task.unfit ?? ref), last: ref, detail: event.data.refused ? event.data : null };
         return;
       case 'allocator.waiting':
@@ -152,7 +155,10 @@ export class ServiceHistory {
     const ref = refOf(event);
     task.node = hostname ?? task.node;
     if (state === 'running') task.running ??= ref;
-    if (state === 'pending' && error) task.unfit ??= { ...ref, last: ref, detail: null };
+    if (state === 'pending' && error) {
+      this.#noteUnfit(task, ref);
+      task.unfit ??= { ...ref, last: ref, detail: null };
+    }
     if (!['complete', 'shutdown', 'failed', 'rejected', 'orphaned'].includes(state)) return;
     task.ended ??= ref;
     if (task.failure) task.failure.error = error;
@@ -170,6 +176,11 @@ export class ServiceHistory {
       checkOutput: '',
       wasDiskFull,
     });
+  }
+
+  #noteUnfit({ serviceId, unfit }: TaskRecord, ref: EventRef): void {
+    const service = this.services.get(serviceId);
+    if (service && !unfit) service.unfit = ref;
   }
 
   #noteExit(event: EventOf<'container.exited'>, isRequested: boolean): void {
@@ -246,6 +257,7 @@ export class ServiceHistory {
         emptied: null,
         removed: null,
         update: null,
+        unfit: null,
         unallocated: null,
         published: null,
         lastEvent: event,

@@ -20,7 +20,7 @@ export const jobStories: Teller = (situation, found) =>
     const { name: service, completed = 0 } = row;
     const total = totalOf(row, situation);
     const open = found.get(row.id, 'job-running');
-    const isResumed = [...record.slots.values()].some((slot) => slot.some(({ unfit }) => isAfter(unfit, trigger)));
+    const isResumed = isAfter(record.unfit, trigger);
     const outline = { trigger, action: trigger, isResumed, steps: STEPS, findings: [open] };
     const obstacle = found.get(row.id, ...OBSTACLES);
     if (obstacle?.severity === 'problem') {
