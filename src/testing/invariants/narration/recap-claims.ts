@@ -112,11 +112,15 @@ function downClaims(
   const lastMarks = [...new Map(marks.map((mark) => [idIn(mark, 'node') ?? '', mark]))].filter(
     ([id]) => truth.node(id)?.status.state === 'down',
   );
+  const areAllDownBy = (at: number): boolean =>
+    lastMarks.every(([, { data }]) =>
+      lastMarks.some(([, mark]) => mark.data.hostname === data.hostname && mark.at <= at),
+    );
   const { seconds } = down;
   return {
     'they are Down': nodes.every((own) => own.length > 0),
     'they were marked Down after that time':
-      seconds === null || lastMarks.some(([, { at }]) => isDuration(seconds, startedAt, at)),
+      seconds === null || lastMarks.some(([, { at }]) => areAllDownBy(at) && isDuration(seconds, startedAt, at)),
     'that many old containers run there': stillRunning === truth.containers(machines).length,
   };
 }

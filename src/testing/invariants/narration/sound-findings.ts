@@ -153,7 +153,9 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
     };
   },
   'node-removed': ({ subject: { id }, figures }, { truth }) => ({
-    'that many containers run on it': figures.stillRunning <= truth.containers([truth.machineOf(id)]).length,
+    'that many containers run on it, unless another swarm has it':
+      figures.stillRunning ===
+      (truth.machineOf(id)?.swarm.agent?.sessionWith ? 0 : truth.containers([truth.machineOf(id)]).length),
     'the swarm has no such node': !truth.node(id),
     'its host still is that node': truth.machineOf(id) !== undefined,
   }),
