@@ -203,7 +203,7 @@ function failureCause({ reason, detail }: FindingFigures['requests-failing'], ca
   // The node may have failed in another way since the request.
   const outage = 'outage' in cause.figures ? cause.figures.outage : null;
   if (outage === 'paused' && !detail)
-    return sentences(outageText(node, outage), t`It has missed the news of where the tasks are now.`);
+    return sentences(outageText(node, outage), t`It has missed the gossip about where the tasks are now.`);
   if (outage) return outageText(node, outage);
   if (cause.code === 'link-degraded' && detail && ['server-silent', 'no-reply'].includes(detail.code))
     return sentences(

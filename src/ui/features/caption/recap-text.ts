@@ -58,7 +58,10 @@ function describeOutcome(outcome: StoryOutcome, time: string): string[] {
       return [
         summary ? t`${service} changed: ${summary}.` : t`The update of ${service} is stored.`,
         stopped > 0
-          ? plural(stopped, { one: '# task is no longer wanted.', other: '# tasks are no longer wanted.' })
+          ? plural(stopped, {
+              one: 'The desired state of # task is now Shutdown.',
+              other: 'The desired state of # tasks is now Shutdown.',
+            })
           : '',
         added > 0 ? addedText(added) : '',
         stopped + added === 0 ? t`No task had to be replaced.` : '',

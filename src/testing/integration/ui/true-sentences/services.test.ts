@@ -291,7 +291,7 @@ testSentences([
       docker('service update -d --constraint-add node.role==manager g'),
       'wait 8',
     ],
-    says: /2 tasks are no longer wanted/,
+    says: /desired state of 2 tasks is now Shutdown/,
     never: /No task had to be replaced/,
   },
   {
