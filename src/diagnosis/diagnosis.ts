@@ -2,6 +2,7 @@
  * Says what is so in a cluster and what has happened, for the simulator, `watch` and the library alike. It takes the events and a
  * snapshot, and reads no clock. What it remembers beyond the history only keeps the identity of results that have not changed.
  */
+
 import { keep, keepRows } from '../lib/keep-rows.ts';
 import type { TraceEvent } from '../protocol/events.ts';
 import type { Finding } from '../protocol/finding.ts';
@@ -9,6 +10,7 @@ import type { Snapshot } from '../protocol/snapshot.ts';
 import { findingOf, ranked, runRules } from './find.ts';
 import type { EventRef } from './history/event-ref.ts';
 import { History } from './history/history.ts';
+import { withoutFormerManagers } from './situation/former-managers.ts';
 import { Situation } from './situation/situation.ts';
 import { TaskIndex } from './situation/task-index.ts';
 import { type RequestCounter, type Told, tell } from './tell.ts';
@@ -41,8 +43,9 @@ export class Diagnosis {
   of(snapshot: Snapshot): Verdict {
     if (snapshot === this.#snapshot) return this.#verdict;
     const { history } = this;
-    this.#tasks.follow(snapshot.tasks);
-    const situation = new Situation(snapshot, history, this.#tasks);
+    const corrected = withoutFormerManagers(snapshot, history);
+    this.#tasks.follow(corrected.tasks);
+    const situation = new Situation(corrected, history, this.#tasks);
     const seen = this.#seen;
     const found = runRules(situation, (id) =>
       situation.isWatched ? (seen.get(id) ?? { id: 0, at: snapshot.now }) : { id: 0, at: history.first.at },

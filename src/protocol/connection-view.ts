@@ -21,6 +21,14 @@ export interface ConnectionFailure {
   readonly connected: boolean;
 }
 
+/**
+ * Why a container refused a connection. `other-port`: its program listens elsewhere. `starting` and `idle`: it listens nowhere,
+ * soon or long after its start. `old-task`: it was started before its service published the port.
+ */
+export type ContainerRefusal =
+  | { readonly is: 'other-port'; readonly port: number; readonly listening: readonly number[] }
+  | { readonly is: 'starting' | 'idle' | 'old-task' };
+
 /** Failures of one connection for the same reason, with no long pause between them. `at` is the time of the latest. */
 export interface FailureRun extends ConnectionFailure {
   readonly detail: DropDetail | null;
@@ -28,6 +36,7 @@ export interface FailureRun extends ConnectionFailure {
   readonly count: number;
   /** The node on which all of them were sent, or at which they entered. Null if there were several. */
   readonly via?: string | null;
+  readonly refusal?: ContainerRefusal;
 }
 
 /** All requests from one workload to one name and port, or from all clients to one published port. */

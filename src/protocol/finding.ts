@@ -3,6 +3,7 @@
  * the page as a code with figures; the page supplies the words. `docs/findings.md` lists the codes.
  */
 
+import type { ContainerRefusal } from './connection-view.ts';
 import type { EventId, Micros } from './events.ts';
 import type { BlockedBy } from './firewall.ts';
 import type { DropDetail } from './hop-rules.ts';
@@ -55,6 +56,8 @@ export interface NodeFigures {
   role: NodeView['role'];
   /** Null if the cause is unknown, as it always is on a watched swarm. */
   outage: NodeOutage | null;
+  /** These would keep it out after its outage has been repaired. */
+  also?: ('cable' | 'partition')[];
   /** Without an outage, in the simulator: its daemon runs. `error` is why the managers refuse its certificate, if they do. */
   agent?: { error: string | null };
 }
@@ -121,6 +124,7 @@ export type Refusal =
   | 'last-manager-leaves'
   | 'manager-leaves'
   | 'needed-manager-leaves'
+  | 'cut-off-manager-leaves'
   | 'removed-manager-leaves'
   | 'mode-change'
   | 'not-replicated'
@@ -142,6 +146,8 @@ export interface FindingFigures {
     missing: MissingManager[];
     /** The only manager that is counted as reachable, if its own cable is out. */
     disconnected?: string;
+    /** The same, if its firewall drops the managers' port. */
+    firewalled?: string;
     containers: number | null;
   };
   /** No machine is a manager any more. `last` is the one that was, if that is known. */
@@ -154,7 +160,7 @@ export interface FindingFigures {
   'manager-stopped': { error: string };
 
   /** The node is not Down yet. `tasks` is how many the managers count as running on it. */
-  'node-silent': NodeFigures & { state: NodeView['state']; tasks: number; hasLeader: boolean };
+  'node-silent': NodeFigures & { state: NodeView['state']; tasks: number; hasLeader: boolean; isUnreachable?: true };
   /**
    * `stillRunning` counts the task containers that run on it all the same. A watched swarm still counts its `listed` tasks as
    * running. `otherLeader` leads the separate swarm in which it works. `isVoting`: only its agent is missed, and its manager takes part in Raft.
@@ -230,6 +236,7 @@ export interface FindingFigures {
     count: number;
     reason: DropReason | CallFailure;
     detail: DropDetail | null;
+    refusal?: ContainerRefusal;
     /** The target waits for a request of its own, which the cause makes fail. */
     isPassedOn?: true;
   };
@@ -257,8 +264,9 @@ export interface FindingFigures {
     unavailable: { node: string; is: 'drain' | 'pause' | 'down' }[];
     /** If there are none of those: the unavailable nodes that also lacked room when the scheduler last looked. */
     crowded?: string[];
-    /** The task has the spec from before a running update. */
+    /** The task has the spec from before an unfinished update, which may be paused. */
     isOutdated?: true;
+    isPaused?: true;
     /** The task that it replaces holds its port or place, and is stopped only after it has started. */
     isBehindOld?: true;
     /** Another service that publishes one of its host-mode ports. */
@@ -289,8 +297,8 @@ export interface FindingFigures {
     similar?: string;
   };
   'task-failed': ExitFigures;
-  /** `slots` of the service are in such a loop, and `others` in one with another exit code. A request to `unreached` failed just before the latest exit. A task of `regained` had just ended then, and the running task reaches that service. */
-  'crash-loop': ExitFigures & { slots: number; others?: number; unreached?: string; regained?: string; isJob?: true };
+  /** `slots` of the service are in such a loop, and `others` in one with another exit code. A request to `unreached` failed just before the latest exit. Tasks of the `regained` services had just ended then, and the running task reaches those services. */
+  'crash-loop': ExitFigures & { slots: number; others?: number; unreached?: string; regained?: string[]; isJob?: true };
   'task-paused': { task: string; node: string; container: string };
   /** `stopped` tasks in a row were stopped as unhealthy. `output` is the check's; it is empty on a watched swarm. */
   unhealthy: { task: string; taskId: string; node: string | null; stopped: number; output: string; unreached?: string };
@@ -300,6 +308,8 @@ export interface FindingFigures {
     count: number;
     policy: { condition: 'none' | 'on-failure' | 'any'; maxAttempts: number } | null;
     exit: ExitFigures | null;
+    /** The service has another spec by now. */
+    isOutdated?: true;
   };
   /** Tasks exited with code 0, and the restart policy asks for no more. */
   'service-finished': { count: number };
@@ -323,6 +333,8 @@ export interface FindingFigures {
     isLost?: true;
     /** The second node had its volume before the task came. */
     hadOwn?: true;
+    /** The service has several replicas. */
+    hasSeveral?: true;
   };
 
   /**

@@ -107,6 +107,11 @@ export class RaftHistory {
     return [...this.admitted].filter(([, { raftId }]) => !this.#former.has(raftId)).map(([nodeId]) => nodeId);
   }
 
+  /** Returns true if the node's latest membership has ended. `raftId` is that of its manager, if one runs. */
+  isFormer(nodeId: string, raftId = this.admitted.get(nodeId)?.raftId): boolean {
+    return this.#former.has(raftId ?? '');
+  }
+
   /** Returns the newest leadership that had begun before an event. */
   before(ref: EventRef): Leadership | undefined {
     return this.leaderships.findLast(({ id }) => id < ref.id);

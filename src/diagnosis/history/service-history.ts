@@ -30,6 +30,8 @@ export interface ServiceRecord {
   slots: Map<string, TaskRecord[]>;
   /** The slots whose recent tasks include a failure, or one that was not restarted. */
   troubled: Set<TaskRecord[]>;
+  /** For each slot, the first task that ran on each node, if that is no longer among its recent ones. */
+  earlier: Map<TaskRecord[], TaskRecord[]>;
 }
 
 /** A rolling update or a rollback. It begins with the change of the spec. */
@@ -239,6 +241,9 @@ export class ServiceHistory {
     };
     const oldest = slot.length >= TASKS_PER_SLOT ? slot[0] : undefined;
     if (oldest) this.#drop(oldest);
+    const earlier = service.earlier.get(slot) ?? [];
+    if (oldest?.running && !earlier.some(({ node }) => node === oldest.node))
+      service.earlier.set(slot, [...earlier, oldest].slice(0, TASKS_PER_SLOT));
     if (oldest?.stopped && !oldest.ended) this.#outlived.add(oldest.id);
     append(slot, task, TASKS_PER_SLOT);
     if (!slot.some(({ failure, left }) => failure || left)) service.troubled.delete(slot);
@@ -263,6 +268,7 @@ export class ServiceHistory {
         lastEvent: event,
         slots: new Map(),
         troubled: new Set(),
+        earlier: new Map(),
       };
       this.services.set(id, service);
     }
@@ -278,6 +284,7 @@ export class ServiceHistory {
     for (const slot of old?.slots.values() ?? []) for (const task of slot) this.#drop(task);
     old?.slots.clear();
     old?.troubled.clear();
+    old?.earlier.clear();
     for (const oldest of ids.slice(0, -REMOVED_KEPT)) {
       this.#removed.delete(oldest);
       this.services.delete(oldest);

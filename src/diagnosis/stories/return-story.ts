@@ -58,7 +58,9 @@ function returnOf(nodes: Return['nodes'], situation: Situation): Return {
   const before = managers.size > 0 ? raft.before(trigger) : undefined;
   const unseated = before && wasUnseated(before, trigger, managers, situation) ? before : undefined;
   const isLeaderless = before && wasLeaderless(before, trigger, managers, situation);
-  const election = unseated ? unseated.ended : isLeaderless ? trigger : null;
+  const since = unseated ? unseated.ended : isLeaderless ? trigger : null;
+  // A forced cluster has its own story.
+  const election = since && !raft.after(since)?.forced ? since : null;
   return { nodes, trigger, action, unseated, election, won: election ? raft.after(election) : undefined };
 }
 

@@ -23,7 +23,8 @@ export const clusterWords: WordsTable<
     command: 'docker node ls',
     remedy: t`Check the manager and the connection to it. The picture resumes by itself.`,
   }),
-  'quorum-lost': ({ figures: { quorum, missing, containers, disconnected }, severity }) => {
+  'quorum-lost': ({ figures, severity }) => {
+    const { quorum, missing, containers, disconnected, firewalled } = figures;
     const names = listOf(missing.map(({ node }) => node));
     const [only] = missing;
     const locked = missing.filter(({ outage }) => outage === 'locked').map(({ node }) => node);
@@ -53,12 +54,13 @@ export const clusterWords: WordsTable<
           ? outageText(only.node, only.outage)
           : sentences(counts, locked.length < missing.length && t`Missing: ${names}.`, lockedText(locked)),
         disconnected && outageText(disconnected, 'cable'),
+        firewalled && obstacleText({ node: firewalled, outage: null, obstacle: 'firewall' }),
         ...missing.map(obstacleText),
         severity === 'progress' && t`A manager is starting.`,
         containers === 0 ? t`No task is running.` : keepRunning(containers),
       ),
       command: 'docker node ls',
-      remedy: quorumRemedy(quorum, missing, disconnected),
+      remedy: quorumRemedy(quorum, figures),
     };
   },
   'no-manager': ({ figures: { last } }) => ({
@@ -126,7 +128,10 @@ function repairOf({ node, outage, obstacle }: MissingManager): string {
   return obstacle === 'disk-full' && outage === 'error' ? t`Free space on ${node}.` : outageRemedy(node, outage);
 }
 
-function quorumRemedy(quorum: QuorumFigures, missing: readonly MissingManager[], disconnected?: string): string {
+function quorumRemedy(
+  quorum: QuorumFigures,
+  { missing, disconnected, firewalled }: FindingFigures['quorum-lost'],
+): string {
   const command = FORCE_NEW_CLUSTER;
   const first = missing.find(canReturn);
   const repair = first && repairOf(first);
@@ -135,8 +140,14 @@ function quorumRemedy(quorum: QuorumFigures, missing: readonly MissingManager[],
     return sentences(
       t`Bring back enough managers for a majority.`,
       disconnected && outageRemedy(disconnected, 'cable'),
-      repair,
-      t`If they are gone for good, run ${command} on a manager that is left.`,
+      firewalled && openPort(firewalled, '2377/tcp'),
+      ...missing
+        .filter(canReturn)
+        .slice(0, quorum.needed - quorum.reachable)
+        .map(repairOf),
+      // A locked manager cannot force a cluster either.
+      (quorum.reachable > 0 || missing.some(({ outage }) => outage !== 'locked')) &&
+        t`If they are gone for good, run ${command} on a manager that is left.`,
     );
   if (quorum.reachable === 0 && !first) return restoreBackup();
   return sentences(

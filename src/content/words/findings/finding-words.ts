@@ -1,4 +1,5 @@
 /** The one table of words: for each code its symptom, its cause, the command that shows it and its remedy. */
+
 import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { type Finding, type FindingCode, type FindingOf, isLostForGood } from '../../../protocol/finding.ts';
@@ -6,6 +7,7 @@ import { type CaptionText, listOf, say } from '../wording.ts';
 import { clusterWords } from './cluster-words.ts';
 import { networkWords } from './network-words.ts';
 import { nodeWords } from './node-words.ts';
+import { quorumRemedy } from './refusal-words.ts';
 import { serviceWords } from './service-words.ts';
 import { notesBeside, surpriseWords } from './surprise-words.ts';
 import { taskWords } from './task-words.ts';
@@ -38,6 +40,7 @@ function withoutQuorum(words: FindingWords, { code }: Finding, { figures }: Find
   // A forced cluster has dropped the other managers from Raft, after which they cannot be demoted.
   if (words.remedy.includes('docker node demote') && figures.quorum && isLostForGood(figures.quorum, figures.missing))
     return { ...words, remedy: t`After a new cluster has been forced, remove its entry with docker node rm.` };
+  if (words.remedy === quorumRemedy()) return { ...words, remedy: t`Restore the quorum first.` };
   const isHalted = REPEATING.has(code);
   const isBlocked = words.remedy !== '' && (isHalted || NEEDS_QUORUM.test(words.remedy));
   return {

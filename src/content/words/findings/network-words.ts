@@ -1,6 +1,7 @@
 /** The words for findings about links, ports, overlay networks and requests. */
 
 import { plural, t } from '@lingui/core/macro';
+import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
 import type { Finding, FindingFigures } from '../../../protocol/finding.ts';
 import type { BlockedBy } from '../../../protocol/firewall.ts';
 import { idleRemedy, mtuRemedy, overlapRemedy } from '../network-remedies.ts';
@@ -124,13 +125,7 @@ export const networkWords: WordsTable<Code> = {
         ? t`${service} waits for a request of its own, which fails.`
         : failureCause(figures, cause),
       command: from === null ? `curl -m 2 localhost:${port}` : `docker service logs ${from}`,
-      remedy: cause
-        ? ''
-        : figures.reason === 'name not found'
-          ? t`Check that a service has that name and a running task, and that both are on the same overlay network.`
-          : figures.detail?.code === 'server-silent'
-            ? t`Read the log of ${service}. It may be waiting for another service.`
-            : t`Check that the program listens on the target port. The Network view shows where a request ends.`,
+      remedy: cause ? '' : failureRemedy(service, figures),
     };
   },
 };
@@ -186,11 +181,39 @@ function degradedText({ link: [from, to], isClogged, loss, delayMs }: FindingFig
     : t`The link between ${from} and ${to} delays each packet by ${delayMs} ms.`;
 }
 
-function failureCause({ reason, detail }: FindingFigures['requests-failing'], cause: Finding | undefined): string {
+function refusalText(refusal: ContainerRefusal): string {
+  if (refusal.is === 'old-task') return t`Some reach an old task, which was started before that port was published.`;
+  if (refusal.is !== 'other-port') return t`They arrive, but no program listens on the target port.`;
+  const [port, ports] = [String(refusal.port), listOf(refusal.listening.map(String))];
+  return plural(refusal.listening.length, {
+    one: `They arrive at port ${port} of a task, whose program listens on port ${ports}.`,
+    other: `They arrive at port ${port} of a task, whose program listens on ports ${ports}.`,
+  });
+}
+
+function failureRemedy(service: string, { reason, detail, refusal }: FindingFigures['requests-failing']): string {
+  if (refusal?.is === 'other-port')
+    return t`Check that the target port is the one on which the program listens, and that the image is the right one.`;
+  if (refusal)
+    return t`Check the command and the log of the service that is called. Its program may still be starting.`;
+  if (reason === 'name not found')
+    return t`Check that a service has that name and a running task, and that both are on the same overlay network.`;
+  return detail?.code === 'server-silent'
+    ? t`Read the log of ${service}. It may be waiting for another service.`
+    : t`The Network view shows where a request ends.`;
+}
+
+function failureCause(
+  { reason, detail, refusal }: FindingFigures['requests-failing'],
+  cause: Finding | undefined,
+): string {
+  if (refusal && cause?.code === 'update-running') {
+    const service = cause.subject.name;
+    return sentences(refusalText(refusal), t`An update of ${service} is unfinished.`);
+  }
+  if (refusal) return refusalText(refusal);
   const result = dropReasonText(reason);
   const seen = detail ? dropDetailText(detail) : t`Result: ${result}.`;
-  if (!cause && !detail && reason === 'connection refused')
-    return t`They arrive, but no program listens on the target port.`;
   if (!cause && reason === 'name not found') return t`That name is unknown on the caller's networks.`;
   if (!cause) return sentences(seen, t`The cause is unknown.`);
   const { name: service } = cause.subject;
@@ -213,11 +236,6 @@ function failureCause({ reason, detail }: FindingFigures['requests-failing'], ca
   if (cause.subject.kind !== 'service') return seen;
   if (cause.code === 'scaled-to-zero') return t`${service} is scaled to 0 replicas.`;
   if (reason === 'port not published') return t`${service} has no running task, so no node accepts its port.`;
-  if (cause.code === 'update-running' && reason === 'connection refused')
-    return sentences(
-      t`They arrive, but no program listens on the target port.`,
-      t`An update of ${service} is unfinished.`,
-    );
   return sentences(
     cause.code === 'update-running'
       ? t`An update of ${service} is unfinished.`

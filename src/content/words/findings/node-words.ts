@@ -24,59 +24,62 @@ type Code =
 const NODE_LS = 'docker node ls';
 
 export const nodeWords: WordsTable<Code> = {
-  'node-silent': ({ subject: { name: node }, figures: { outage, role, agent, state, tasks, hasLeader } }, cause) => ({
-    symptom: outage
-      ? outageText(node, outage)
-      : role === 'manager' && state === 'ready'
-        ? t`The manager ${node} is unreachable.`
-        : t`The managers do not hear from ${node}.`,
-    cause: sentences(
-      !outage && silenceCause(cause, agent),
-      state === 'down'
-        ? t`It has been marked Down.`
-        : hasLeader
-          ? t`It is not marked Down yet.`
-          : t`Without a working leader, nobody marks it Down.`,
-      tasks > 0 &&
-        plural(tasks, {
-          one: 'The managers still count its task as running.',
-          other: 'The managers still count its # tasks as running.',
-        }),
-    ),
-    command: NODE_LS,
-    remedy: absenceRemedy(node, { role, outage, agent }, cause),
-  }),
-  'node-down': (
-    {
-      subject: { name: node },
-      figures: { outage, role, agent, isVoting, isRepaired, stillRunning, listed, otherLeader },
-    },
-    cause,
-  ) => ({
-    symptom: t`${node} is marked Down.`,
-    cause: otherLeader
-      ? t`It works in the other swarm, which ${otherLeader} leads.`
-      : sentences(
-          outage
-            ? outageReason(outage)
-            : isRepaired
-              ? t`The fault has been repaired, and it is Ready again once a leader has heard from it.`
-              : silenceCause(cause, agent) ||
-                (agent
-                  ? t`Its daemon runs, and its agent keeps trying to reach the leader.`
-                  : t`Its heartbeats stopped reaching the leader, for a reason that the managers cannot see.`),
-          stillRunning > 0 && stillRunningText(stillRunning),
-          listed > 0 &&
-            plural(listed, {
-              one: 'docker service ls still counts its task as running.',
-              other: 'docker service ls still counts its # tasks as running.',
-            }),
-          role === 'manager' && !isVoting && t`It still counts as a manager, so the swarm tolerates one failure fewer.`,
-        ),
-    command: NODE_LS,
-    remedy: otherLeader || isRepaired ? '' : absenceRemedy(node, { role, outage, agent }, cause),
-  }),
-
+  'node-silent': ({ subject: { name: node }, figures }, cause) => {
+    const { outage, also, agent, state, tasks, hasLeader } = figures;
+    return {
+      symptom: outage
+        ? outageText(node, outage)
+        : figures.isUnreachable && state === 'ready'
+          ? t`The manager ${node} is unreachable.`
+          : t`The managers do not hear from ${node}.`,
+      cause: sentences(
+        !outage && silenceCause(cause, agent),
+        alsoText(also),
+        state === 'down'
+          ? t`It has been marked Down.`
+          : hasLeader
+            ? t`It is not marked Down yet.`
+            : t`Without a working leader, nobody marks it Down.`,
+        tasks > 0 &&
+          plural(tasks, {
+            one: 'The managers still count its task as running.',
+            other: 'The managers still count its # tasks as running.',
+          }),
+      ),
+      command: NODE_LS,
+      remedy: absenceRemedy(node, figures, false, cause),
+    };
+  },
+  'node-down': ({ subject: { name: node }, figures }, cause) => {
+    const { outage, also, role, agent, isVoting, isRepaired, stillRunning, listed, otherLeader } = figures;
+    return {
+      symptom: t`${node} is marked Down.`,
+      cause: otherLeader
+        ? t`It works in the other swarm, which ${otherLeader} leads.`
+        : sentences(
+            outage
+              ? outageReason(outage)
+              : isRepaired
+                ? t`The fault has been repaired, and it is Ready again once a leader has heard from it.`
+                : silenceCause(cause, agent) ||
+                  (agent
+                    ? t`Its daemon runs, and its agent keeps trying the managers that it knows.`
+                    : t`Its heartbeats stopped reaching the leader, for a reason that the managers cannot see.`),
+            alsoText(also),
+            stillRunning > 0 && stillRunningText(stillRunning),
+            listed > 0 &&
+              plural(listed, {
+                one: 'docker service ls still counts its task as running.',
+                other: 'docker service ls still counts its # tasks as running.',
+              }),
+            role === 'manager' &&
+              !isVoting &&
+              t`It still counts as a manager, so the swarm tolerates one failure fewer.`,
+          ),
+      command: NODE_LS,
+      remedy: otherLeader || isRepaired ? '' : absenceRemedy(node, figures, true, cause),
+    };
+  },
   'node-left': ({ subject: { id, name: node }, figures: { role, outage, isDown, hasRejoined, isOff } }) => {
     // Two entries of one name can only be told apart by id.
     const entry = hasRejoined ? id.slice(0, 12) : node;
@@ -90,7 +93,7 @@ export const nodeWords: WordsTable<Code> = {
         role === 'manager' && t`It was not demoted, so it still counts as a manager that does not vote.`,
       ),
       command: NODE_LS,
-      remedy: removal(entry, role),
+      remedy: removal(entry, role, isDown),
     };
   },
   'node-removed': ({ subject: { name: node }, figures: { isManager, stillRunning } }) => ({
@@ -208,18 +211,33 @@ export const stillRunningText = (count: number): string =>
     other: '# old containers still run there, unknown to the managers.',
   });
 
-const removal = (entry: string, role: NodeFigures['role']): string =>
-  role === 'manager'
-    ? t`Run docker node demote ${entry}, and once it is Down, docker node rm ${entry}.`
-    : t`Once it is Down, run docker node rm ${entry}.`;
+function removal(entry: string, role: NodeFigures['role'], isDown: boolean): string {
+  if (role === 'worker')
+    return isDown ? t`Run docker node rm ${entry}.` : t`Once it is Down, run docker node rm ${entry}.`;
+  return isDown
+    ? t`Run docker node demote ${entry}, and then docker node rm ${entry}.`
+    : t`Run docker node demote ${entry}, and once it is Down, docker node rm ${entry}.`;
+}
 
-function absenceRemedy(node: string, { role, outage, agent }: NodeFigures, cause: Finding | undefined): string {
-  if (outage === 'machine-removed') return removal(node, role);
+const alsoText = (also: NodeFigures['also'] = []): string =>
+  sentences(
+    also.includes('cable') && t`It is also disconnected.`,
+    also.includes('partition') && t`Its links to the managers are cut too.`,
+  );
+
+function absenceRemedy(
+  node: string,
+  { role, outage, also = [], agent }: NodeFigures,
+  isDown: boolean,
+  cause: Finding | undefined,
+): string {
+  if (outage === 'machine-removed') return removal(node, role, isDown);
   if (outage === 'error' && cause) return '';
   if (agent?.error && !cause)
     return t`If the clocks are right, run docker swarm leave --force on ${node}, and join it again.`;
   // The finding that silences a working node has the remedy.
-  return agent || (!outage && silenceCause(cause)) ? '' : outageRemedy(node, outage);
+  if (agent || (!outage && silenceCause(cause))) return '';
+  return sentences(...[outage, ...also].map((fault) => outageRemedy(node, fault)));
 }
 
 function silenceCause(cause: Finding | undefined, agent?: NodeFigures['agent']): string {

@@ -272,7 +272,7 @@ export function explainRefusal(
     case 'not-demoted':
       return explain(
         t`A manager counts towards the quorum, even while it is down. Only a worker can be removed.`,
-        t`Run docker node demote ${name} first.`,
+        t`Demote ${name} first, with docker node demote. That is allowed if the other managers are enough for a quorum.`,
         'docker node ls',
       );
     case 'last-manager':
@@ -300,6 +300,12 @@ export function explainRefusal(
         reason === 'manager-leaves'
           ? t`Run docker node demote ${node} first, and then leave.`
           : t`First bring back the missing managers. Then run docker node demote ${node}, and leave.`,
+        'docker node ls',
+      );
+    case 'cut-off-manager-leaves':
+      return explain(
+        t`${node} is out of contact with the leader, so it would not learn of a demotion.`,
+        t`Bring it back in contact, and demote it. Or add --force, and then demote and remove its entry on another manager.`,
         'docker node ls',
       );
     case 'removed-manager-leaves':

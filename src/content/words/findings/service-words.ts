@@ -27,6 +27,15 @@ export function taskName(task: string, node: string | null | undefined): string 
   return node ? t`${task} on ${node}` : t`A task of ${service}`;
 }
 
+/** `constraints` is empty if they are not known. */
+const constraintRemedy = (constraints = ''): string =>
+  sentences(
+    t`One node has to meet all constraints. Compare them with each node's role, name and labels, and change one or the other.`,
+    (constraints === '' || constraints.includes('node.labels.')) &&
+      t`docker node update --label-add gives a node a label.`,
+    t`--constraint-rm needs the spelling that docker service inspect shows.`,
+  );
+
 export const servicePs = (service: string): string => `docker service ps --no-trunc ${service}`;
 
 export const serviceWords: WordsTable<Code> = {
@@ -85,7 +94,7 @@ export const serviceWords: WordsTable<Code> = {
       remedy: sentences(
         node
           ? t`Make ${node} available again.`
-          : t`Compare its constraints with docker node ls and the nodes' labels, and correct one or the other.`,
+          : sentences(t`If a node that meets its constraints is unavailable, bring it back.`, constraintRemedy()),
         isJob && t`Then run it again with docker service update --force ${service}.`,
       ),
     };
@@ -136,7 +145,7 @@ export const serviceWords: WordsTable<Code> = {
         !failure &&
           t`If all its tasks run, only a node may have failed, and docker service update --force ${service} starts over.`,
         figures.end === 'disk-full'
-          ? t`Free space there, and then run docker service update --force ${service}.`
+          ? t`Free space there. If nothing else is wrong with the update, docker service update --force ${service} starts over.`
           : figures.isRollback
             ? t`Update ${service} to a version that works.`
             : t`Update it again with the fault corrected. docker service rollback ${service} undoes only the latest change, so it helps if nothing else has changed since, not even the number of replicas.`,
@@ -181,7 +190,9 @@ export const serviceWords: WordsTable<Code> = {
       host: first,
       remedy: sentences(
         also.length > 0 && t`Each of these nodes has only what was written there, and ${first} has the oldest data.`,
-        pinRemedy(service, first, isConstrained),
+        figures.hasSeveral
+          ? t`The replicas of a service cannot each be tied to a node. Run a service for each, with a constraint, or use storage that all nodes share.`
+          : pinRemedy(service, first, isConstrained),
       ),
     };
   },
@@ -195,7 +206,7 @@ const pinRemedy = (service: string, from: string, isConstrained = false): string
 
 /** Returns an empty string if no task of the update is known to have failed. */
 export function newTaskFailure({ error: message, end }: { error: string; end?: QuietEnd }): string {
-  if (end === 'disk-full') return t`A new task failed, because the disk of its node was full.`;
+  if (end === 'disk-full') return t`A new task failed on a node whose disk was full.`;
   const error = errorText(message);
   if (error) return t`A new task failed: ${error}.`;
   if (!end) return '';
@@ -235,12 +246,14 @@ function replacementText(node: string, limit: FindingFigures['tasks-missing']['l
 
 function updateObstacle(
   service: string,
-  { isOutdated, isBehindOld }: FindingFigures['unschedulable'],
+  { isOutdated, isPaused, isBehindOld }: FindingFigures['unschedulable'],
 ): { cause: string; remedy: string } | null {
   if (isOutdated)
     return {
       cause: t`Pending tasks still have the spec from before the update, until their turn comes.`,
-      remedy: t`Wait for the update. With --update-parallelism 0, it replaces all tasks at once.`,
+      remedy: isPaused
+        ? t`First get the paused update going again.`
+        : t`Wait for the update. With --update-parallelism 0, it replaces all tasks at once.`,
     };
   if (!isBehindOld) return null;
   return {
@@ -270,7 +283,6 @@ function refusals({
   const node = unavailable[0]?.node;
   const states = unavailable.filter((one) => one.node === node).map(({ is }) => is);
   const [isDown, isClosed] = [states.includes('down'), states.some((is) => is !== 'down')];
-  const hasLabels = constraints === '' || constraints.includes('node.labels.');
   const remedies: Record<SchedulerFilter, string> = {
     ready: sentences(
       nodes && t`Make ${nodes} available again.`,
@@ -282,9 +294,7 @@ function refusals({
     constraints: hasCandidate
       ? ''
       : sentences(
-          hasLabels
-            ? t`Give a node what the constraint asks for, such as a label with docker node update --label-add, or change the constraint.`
-            : t`One node has to meet all constraints. Check their spelling, or change them.`,
+          constraintRemedy(constraints),
           filters.includes('ready') && t`That node must also be Ready and Active.`,
         ),
     platform: t`Use an image or tag for their platform, or add a node that matches the image.`,

@@ -92,7 +92,7 @@ export const surpriseWords: WordsTable<Code> = {
   },
   'update-drops-requests': ({ subject: { name: service } }) => ({
     symptom: t`Requests reached tasks of ${service} that were not listening.`,
-    cause: t`Without a health check, Swarm sends requests to a new task as soon as its container has started. If they keep failing, check the target port.`,
+    cause: t`Without a health check, Swarm sends requests to a new task as soon as its container has started.`,
     command: `docker service inspect ${service}`,
     remedy: t`Add a check with --health-cmd. A task then gets requests, and the update goes on, only once it is healthy.`,
   }),

@@ -1,8 +1,10 @@
 /** The words for findings about tasks that do not start or do not stay up. */
+
 import { plural, t } from '@lingui/core/macro';
 import type { ExitFigures, FindingFigures } from '../../../protocol/finding.ts';
 import { bindAdvice, loginAdvice, memoryAdvice, platformAdvice, wrongPlatformAdvice } from '../container-remedies.ts';
 import { errorText, shortImageName } from '../docker-terms.ts';
+import { listOf } from '../wording.ts';
 import { servicePs, taskName } from './service-words.ts';
 import { type FindingWords, sentences, type WordsTable } from './words.ts';
 
@@ -84,10 +86,10 @@ export const taskWords: WordsTable<
       ...(node && stopped === 0 ? { command: 'docker ps', host: node } : { command: servicePs(service) }),
       remedy: target
         ? t`First find out why it cannot reach ${target}. If the check still fails after that, run its command in the container with docker exec.`
-        : t`Run the check's command in the container with docker exec. Correct it with --health-cmd, or allow a slow start with --health-start-period.`,
+        : t`Run the check's command in the container with docker exec. If it is wrong, correct it with --health-cmd. If the program starts slowly, set --health-start-period.`,
     };
   },
-  'not-restarted': ({ subject: { name: service }, figures: { task: name, count, policy, exit } }) => {
+  'not-restarted': ({ subject: { name: service }, figures: { task: name, count, policy, exit, isOutdated } }) => {
     const task = taskName(name, exit?.node);
     return {
       // The container of a task that was lost with its node may still run.
@@ -102,6 +104,7 @@ export const taskWords: WordsTable<
           }),
       cause: sentences(
         policyText(policy, exit?.exitCode),
+        isOutdated && t`That is the spec from before the latest update.`,
         exit && exit.exitCode !== null && exitText(exit),
         exit && exit.reason.is !== 'finished' && exitExplanation(exit).cause,
       ),
@@ -161,10 +164,16 @@ function exitExplanation({ reason, log, node, error: message }: ExitFigures): Ex
 /** A failed request need not be the reason for the exit, so it is stated beside the log. */
 function loopExplanation(figures: FindingFigures['crash-loop']): Explanation {
   const { cause, remedy } = exitExplanation(figures);
-  const { unreached: target, regained: service, reason } = figures;
+  const { unreached: target, regained = [], reason } = figures;
+  const service = listOf(regained);
   if (service && !target && reason.is === 'error')
     return {
-      cause: sentences(cause, t`A task of ${service}, which it uses, had just ended.`),
+      cause: sentences(
+        cause,
+        regained.length > 1
+          ? t`Tasks of ${service}, which it uses, had just ended.`
+          : t`A task of ${service}, which it uses, had just ended.`,
+      ),
       remedy: t`It reaches ${service} again, so it may stay up now.`,
     };
   if (!target || reason.is !== 'error') return { cause, remedy };

@@ -36,6 +36,7 @@ export const quorumLost: Rule<'quorum-lost'> = {
       quorum: situation.quorum,
       missing: missing.map(({ since: _, isStarting: __, ...manager }) => manager),
       ...(reach.group[0]?.cable === false && { disconnected: reach.group[0].name }),
+      ...(reach.group[0] && dropsRaft(reach.group[0]) && { firewalled: reach.group[0].name }),
       containers: isWatched ? null : runningContainers(snapshot),
     };
     return [{ severity: isReturning ? 'progress' : 'problem', subject: CLUSTER, since, causes: [fault], figures }];

@@ -1,5 +1,7 @@
 /** Finds the finding behind a run of failed requests. */
+
 import type { ConnectionView, FailureRun } from '../../../protocol/connection-view.ts';
+import type { FindingCode } from '../../../protocol/finding.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { isAfter, SECOND } from '../../history/event-ref.ts';
 import type { ReturnedMachine } from '../../situation/returned-nodes.ts';
@@ -26,10 +28,6 @@ export function explain(
   found: Found,
 ): Failing {
   const direct = causeOf(run, target, situation, found);
-  // A task that is being replaced does not explain refusals that began long before.
-  const isPassing = direct?.code === 'task-failed' || direct?.code === 'tasks-missing';
-  if (isPassing && run.drop === 'connection refused' && run.since < direct.origin.at - RECENT)
-    return { run, cause: null, isPassedOn: false };
   if (direct !== null) return { run, cause: direct, isPassedOn: false };
   const behind = target && isSilent(run) ? causeBehind(target, situation, found) : undefined;
   return { run, cause: behind ?? blockedGossip(run, caller, target, found) ?? null, isPassedOn: behind !== undefined };
@@ -53,6 +51,8 @@ function causeOf(
   found: Found,
 ): Entry | null | undefined {
   const { detail, drop, via } = run;
+  if (run.refusal?.is === 'old-task') return found.get(service?.id, 'update-running', 'update-paused');
+  if (isRefusedByProgram(run)) return null;
   const idOf = (node: string): string | undefined => situation.machineNamed(node)?.nodeId ?? undefined;
   switch (detail?.code) {
     case 'powered-off':
@@ -101,26 +101,39 @@ function causeOf(
       )
     : undefined;
   // A host outside the swarm, or without a task in host mode, is not meant to answer.
-  if (drop === 'port not published') return empty;
+  if (drop === 'port not published')
+    return (
+      empty ??
+      (isEmpty ? (found.get(service.id, 'crash-loop', 'unhealthy') ?? afterLoss(service, situation, found)) : undefined)
+    );
   // A name resolves as long as one task runs.
   const isUnknown = (drop ?? run.reason) === 'name not found' && !isEmpty;
   const isFrozen = service && isUninformed(run) && situation.machineNamed(via ?? '')?.troubles?.paused;
   return (
     empty ??
     (isFrozen ? found.absenceOf(idOf(via ?? '')) : undefined) ??
-    found.get(
-      isUnknown ? undefined : service?.id,
-      'crash-loop',
-      'task-paused',
-      'unhealthy',
-      'task-failed',
-      'update-running',
-      'tasks-missing',
-    ) ??
+    found.get(isUnknown ? undefined : service?.id, ...taskTroublesBehind(run)) ??
     (service && onlyHost(service, situation, found)) ??
     null
   );
 }
+
+/** Returns the shortage of a service that has run before. A new one is merely starting. */
+function afterLoss(service: ServiceView, situation: Situation, found: Found): Entry | undefined {
+  const slots = [...(situation.historyOf(service)?.slots.values() ?? [])];
+  return slots.some((slot) => slot.length > 1) ? found.get(service.id, 'task-failed', 'tasks-missing') : undefined;
+}
+
+/** The troubles of the target's tasks that can make a request fail in this way. */
+function taskTroublesBehind({ drop, detail }: FailureRun): FindingCode[] {
+  if (drop === 'does not answer') return ['task-paused'];
+  if (drop === 'not on this network' || detail?.code === 'overlay-address') return [];
+  return ['crash-loop', 'unhealthy', 'task-failed', 'update-running', 'tasks-missing'];
+}
+
+/** A program that has had time to start does not listen on the port. No fault and no other task explains that. */
+export const isRefusedByProgram = ({ refusal }: FailureRun): boolean =>
+  refusal?.is === 'other-port' || refusal?.is === 'idle';
 
 export const isSilent = ({ detail }: FailureRun): boolean => detail?.code === 'server-silent';
 

@@ -6,7 +6,15 @@ import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { latest, SECOND } from '../../history/event-ref.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { type Entry, type Found, type Rule, serviceSubject } from '../rule.ts';
-import { explain, type Failing, isSilent, RECENT, shareNetwork, targetOf } from './failure-causes.ts';
+import {
+  explain,
+  type Failing,
+  isRefusedByProgram,
+  isSilent,
+  RECENT,
+  shareNetwork,
+  targetOf,
+} from './failure-causes.ts';
 
 /** Without a known cause, it takes this many failures, and they count for less time once a request has succeeded. */
 const UNEXPLAINED_FROM = 3;
@@ -14,12 +22,14 @@ const UNEXPLAINED_FOR = 5 * SECOND;
 /** The load balancers learn of a task's change within this time. */
 const GOSSIP = 2 * SECOND;
 
-const NETWORK_FAULTS: ReadonlySet<FindingCode> = new Set([
+/** These make a request wait for its timeout. */
+const SILENT_FAULTS: ReadonlySet<FindingCode> = new Set([
   'partition',
   'vxlan-blocked',
   'mtu-mismatch',
   'node-silent',
   'node-down',
+  'task-paused',
 ]);
 
 export const requestsFailing: Rule<'requests-failing'> = {
@@ -50,7 +60,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
         severity: severityOf(cause, situation),
         // Nothing is known against the target, so the caller may have the wrong name, network or port.
         subject: serviceSubject(cause ? subject : (caller ?? subject)),
-        key: cause && cause.subject.id !== subject.id ? `${key}:${keyOf(cause)}` : key,
+        key: cause?.subject.id === subject.id ? key : `${key}:${cause ? keyOf(cause) : 'own'}`,
         since: { id: 0, at: Math.max(Math.min(run.since, restart?.loopSince ?? run.since), cause?.origin.at ?? 0) },
         causes: [cause],
         figures: {
@@ -60,6 +70,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
           count: run.count,
           reason: run.drop ?? run.reason,
           detail: run.detail,
+          ...(run.refusal && { refusal: run.refusal }),
           ...(isPassedOn && { isPassedOn }),
         },
       }));
@@ -68,7 +79,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
 
 /** A server may be waiting for a request of its own, which shows its cause only when it times out. */
 const mayWaitForNetwork = (run: FailureRun, found: Found, { now }: Situation): boolean =>
-  isSilent(run) && now - run.since < 3 * RECENT && found.all.some(({ code }) => NETWORK_FAULTS.has(code));
+  isSilent(run) && now - run.since < 3 * RECENT && found.all.some(({ code }) => SILENT_FAULTS.has(code));
 
 /** Keeps the oldest run of each cause. */
 function toReport(current: readonly Failing[]): Failing[] {
@@ -79,10 +90,11 @@ function toReport(current: readonly Failing[]): Failing[] {
   const known = runs.filter(
     ({ cause }, at) => cause && runs.findIndex((one) => one.cause && keyOf(one.cause) === keyOf(cause)) === at,
   );
-  if (known.some(({ cause }) => cause?.subject.kind === 'service')) return known;
-  // A fault elsewhere makes requests fail in many ways, but never makes a running program refuse them.
-  const isOwn = ({ run }: Failing): boolean => known.length === 0 || run.drop === 'connection refused';
-  return [...known, ...runs.filter((one) => !one.cause && isOwn(one)).slice(0, 1)];
+  const refused = runs.find(({ run }) => isRefusedByProgram(run));
+  // A new task that does not listen yet would refuse the request later too.
+  if (refused) return [...known.filter(({ run }) => run.refusal?.is !== 'starting'), refused];
+  // A fault makes requests fail in many ways, not all of which show it.
+  return known.length > 0 ? known : runs.slice(0, 1);
 }
 
 /** It stays the same while a silent node is marked Down. */
@@ -122,22 +134,21 @@ function isUnexplained(
   const { now, history, returned } = situation;
   const isOver = (lastSuccessAt ?? 0) > run.at && now - run.at >= UNEXPLAINED_FOR;
   const { services } = history.services;
+  // A long restart delay breaks the failures up into short runs.
+  const count = restart?.loopSince === undefined ? run.count : failed;
+  if (count < UNEXPLAINED_FROM || isOver) return false;
+  if (isRefusedByProgram(run))
+    return [target?.id, from?.id].every((id) => run.at > (services.get(id ?? '')?.changed?.at ?? 0));
   // The caller's restarts change nothing about a target that is missing, or that is the caller itself.
   const change =
     target && target.id !== from?.id ? services.get(target.id)?.lastEvent : services.get(from?.id ?? '')?.changed;
-  // No fault and no repair changes that a name is on another network, or that every request has long been refused.
-  const isLasting =
-    run.drop === 'connection refused'
-      ? now - Math.max(run.since, lastSuccessAt ?? 0) > RECENT
-      : run.reason === 'name not found' && !shareNetwork(situation.serviceWithId(from?.id ?? ''), target);
+  // No fault and no repair changes that a name is on another network.
+  const isLasting = run.reason === 'name not found' && !shareNetwork(situation.serviceWithId(from?.id ?? ''), target);
   // Other requests go on failing for a while after their fault has been repaired.
   const isNew = lastSuccessAt === null && !isSilent(run);
   const repair = isNew || isLasting ? null : latest([history.lastRepair, ...returned.map(({ repaired }) => repaired)]);
-  const changed = isLasting && run.drop === 'connection refused' ? services.get(target?.id ?? '')?.changed : change;
-  const isSettled = run.at > Math.max((changed?.at ?? 0) + GOSSIP, repair ? repair.at + RECENT : 0);
-  // A long restart delay breaks the failures up into short runs.
-  const count = restart?.loopSince === undefined ? run.count : failed;
-  return count >= UNEXPLAINED_FROM && !isOver && isSettled;
+  const isSettled = run.at > Math.max((change?.at ?? 0) + GOSSIP, repair ? repair.at + RECENT : 0);
+  return isSettled;
 }
 
 /** Requests that were on their way to a node fail for a while after it has been marked Down. */

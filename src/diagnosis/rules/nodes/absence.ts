@@ -24,6 +24,18 @@ export function agentOf({ name, outage }: AbsentNode, { history, isWatched }: Si
   return outage || isWatched ? {} : { agent: { error: history.nodes.machines.get(name)?.refused?.error ?? null } };
 }
 
+/** Returns the figure that names a node's further faults. */
+export function alsoOf({ name, machine, outage }: AbsentNode, situation: Situation): Pick<NodeFigures, 'also'> {
+  if (!machine || !outage) return {};
+  const { reach, history } = situation;
+  const others = reach.group.filter((manager) => manager.name !== name);
+  const isCut = others.length > 0 && others.every((manager) => history.links.cutSince(name, manager.name));
+  const also = (['cable', 'partition'] as const).filter(
+    (fault) => fault !== outage && (fault === 'cable' ? !machine.cable : isCut),
+  );
+  return also.length > 0 ? { also } : {};
+}
+
 export function causesOf(
   { id, name, outage, since, wasCutOff }: AbsentNode,
   found: Found,

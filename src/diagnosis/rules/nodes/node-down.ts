@@ -3,7 +3,7 @@ import { runningContainers } from '../../../protocol/reachability.ts';
 import { isAfter, latest } from '../../history/event-ref.ts';
 import { REJOINS_WITHIN } from '../../situation/returned-nodes.ts';
 import { CLUSTER, nodeSubject, type Rule } from '../rule.ts';
-import { agentOf, causesOf, failedNodes } from './absence.ts';
+import { agentOf, alsoOf, causesOf, failedNodes } from './absence.ts';
 
 export const nodeDown: Rule<'node-down'> = {
   needs: 'api',
@@ -34,6 +34,7 @@ export const nodeDown: Rule<'node-down'> = {
           outage,
           listed,
           ...agent,
+          ...alsoOf(absent, situation),
           stillRunning,
           ...(otherLeader && { otherLeader }),
           ...(isVoting && { isVoting }),

@@ -4,7 +4,7 @@ import type { AbsentNode } from '../../situation/absent-nodes.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { isRunning } from '../../situation/task-index.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
-import { agentOf, causesOf, failedNodes } from './absence.ts';
+import { agentOf, alsoOf, causesOf, failedNodes } from './absence.ts';
 
 /** A healthy node can take this long to find a new leader. */
 const FINDS_LEADER_WITHIN = 12 * SECOND;
@@ -30,9 +30,11 @@ export const nodeSilent: Rule<'node-silent'> = {
           role,
           outage,
           ...agentOf(absent, situation),
+          ...alsoOf(absent, situation),
           state: node?.state ?? (isAfter(down, ready) ? 'down' : 'unknown'),
           tasks: tasks.on(id).filter(isRunning).length,
           hasLeader,
+          ...(isUnreachable(absent) && { isUnreachable: true }),
         },
       };
     });

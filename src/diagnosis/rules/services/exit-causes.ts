@@ -31,17 +31,22 @@ export function unreachedBy(service: ServiceView, at: Micros, situation: Situati
   return call ? { unreached: call.host } : {};
 }
 
-/** Returns the figure that names a service whose task ended just before this one's, and which this one has reached since. */
-export function regainedBy(service: ServiceView, at: Micros, { snapshot, history }: Situation): { regained?: string } {
+/** Returns the figure that names the services whose task ended just before this one's, and which this one has reached since. */
+export function regainedBy(
+  service: ServiceView,
+  at: Micros,
+  { snapshot, history }: Situation,
+): { regained?: string[] } {
   const hasJustEnded = (id: string): boolean =>
     [...(history.services.services.get(id)?.slots.values() ?? [])].some((slot) =>
       slot.some(({ exited }) => exited && exited.at <= at && at - exited.at < JUST_BEFORE),
     );
-  const call = snapshot.network?.connections.find(
-    ({ from, to, lastSuccessAt }) =>
-      from?.id === service.id && to && to.id !== service.id && (lastSuccessAt ?? 0) > at && hasJustEnded(to.id),
+  const names = (snapshot.network?.connections ?? []).flatMap(({ from, to, lastSuccessAt }) =>
+    from?.id === service.id && to && to.id !== service.id && (lastSuccessAt ?? 0) > at && hasJustEnded(to.id)
+      ? to.name
+      : [],
   );
-  return call?.to ? { regained: call.to.name } : {};
+  return names.length > 0 ? { regained: [...new Set(names)].sort() } : {};
 }
 
 const isOwnName = (host: string, { name, networks = [] }: ServiceView): boolean =>

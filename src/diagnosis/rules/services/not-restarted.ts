@@ -1,4 +1,5 @@
 /** A task has failed or was lost with its node, and the restart policy allows no other. */
+import { isOfSpec } from '../../history/task-record.ts';
 import { exitFigures } from '../../situation/slot-failures.ts';
 import { serviceRule } from '../rule.ts';
 import { exitCauses } from './exit-causes.ts';
@@ -10,17 +11,22 @@ export const notRestarted = serviceRule<'not-restarted'>('api', (service, situat
   if (!first) return null;
   const { record, task } = first;
   const { left, failure } = record;
+  const isAlike = slots.every((one) =>
+    failure ? one.record.failure : !one.record.failure && one.record.nodeId === record.nodeId,
+  );
+  const causes = failure
+    ? exitCauses(service, failure, situation, found)
+    : [found.absenceOf(record.nodeId), found.get(record.nodeId, 'node-drained')];
   return {
     severity: 'problem',
     since: left ?? failure,
-    causes: failure
-      ? exitCauses(service, failure, situation, found)
-      : [found.absenceOf(record.nodeId), found.get(record.nodeId, 'node-drained')],
+    causes: isAlike ? causes : [],
     figures: {
       task,
       count: slots.length,
       policy: left && { condition: left.condition, maxAttempts: left.maxAttempts },
       exit: failure && exitFigures(record, failure, task),
+      ...(!isOfSpec(record, situation.historyOf(service)?.specChanged ?? null) && { isOutdated: true }),
     },
   };
 });

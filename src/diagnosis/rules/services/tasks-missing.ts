@@ -40,7 +40,9 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
   const waitsFor = !situation.hasLeader ? 'leader' : needsNode ? 'node' : isStarting ? step : null;
   const isStopping = waiting.some((task) => isBehindRunning(task, situation, found));
   const isOverdue = since && situation.now - Math.max(since.at, lastEvent?.at ?? 0) > STARTS_WITHIN;
-  const limit = service.mode === 'global' ? 'global' : service.restarts;
+  // Each task keeps the restart policy of its own spec.
+  const isMixed = service.restarts && service.updateStatus?.state.endsWith('completed') === false;
+  const limit = service.mode === 'global' ? 'global' : isMixed ? 'limited' : service.restarts;
   return {
     severity: !situation.reach.hasQuorum || isOverdue ? 'problem' : 'progress',
     since,

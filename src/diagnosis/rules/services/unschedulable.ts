@@ -35,7 +35,8 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
   const isCurrent = (one: TaskView): boolean => !isAfter(specChanged, situation.recordOf(one)?.created ?? specChanged);
   const task = stuck.find(isCurrent) ?? stuck[0];
   if (!task) return null;
-  const isOutdated = !isCurrent(task) && service.updateStatus?.state === 'updating';
+  const update = service.updateStatus?.state ?? 'completed';
+  const isOutdated = !isCurrent(task) && !update.endsWith('completed');
   const unfit = situation.recordOf(task)?.unfit;
   if (awaitsUnknownNode(unfit?.detail, situation)) return null;
   const unavailable = unavailableNodes(unfit?.detail, [], situation);
@@ -63,6 +64,7 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
       unavailable: unavailable.map(({ node, is }) => ({ node, is })),
       ...(crowded.length > 0 && { crowded: [...new Set(crowded.map(({ node }) => node))] }),
       ...(isOutdated && { isOutdated }),
+      ...(isOutdated && update.endsWith('paused') && { isPaused: true }),
       ...(waitsForOwnPlace(task, filters, situation) && { isBehindOld: true }),
       ...(rival && { portRival: rival.name }),
     },

@@ -10,6 +10,8 @@ export const updatePaused = serviceRule<'update-paused'>('api', (service, situat
   const update = situation.historyOf(service)?.update;
   const error = update?.failure?.error ?? '';
   const similar = similarImage(/^No such image: (\S+)/.exec(error)?.[1] ?? '');
+  // A later attempt on another disk shows that the full one was not the only obstacle.
+  const hasOtherReason = (found.get(service.id, 'task-rejected')?.figures.reason ?? 'disk-full') !== 'disk-full';
   return {
     severity: 'problem',
     since: update?.stateSet,
@@ -17,7 +19,7 @@ export const updatePaused = serviceRule<'update-paused'>('api', (service, situat
     figures: {
       isRollback: status.state === 'rollback_paused',
       error,
-      ...quietEndOf(update?.failure),
+      ...(!(hasOtherReason && update?.failure?.wasDiskFull) && quietEndOf(update?.failure)),
       ...(similar && { similar }),
     },
   };

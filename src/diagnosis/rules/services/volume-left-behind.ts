@@ -3,6 +3,7 @@
 import type { VolumeView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { isAfter } from '../../history/event-ref.ts';
+import type { TaskRecord } from '../../history/task-record.ts';
 import { isRunning } from '../../situation/task-index.ts';
 import { serviceRule } from '../rule.ts';
 
@@ -15,14 +16,17 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (
   if (names.length === 0 || service.mode !== 'replicated') return null;
   const volumeOn = (node: string | null, name: string): VolumeView | undefined =>
     situation.machineNamed(node ?? '')?.volumes?.find((volume) => volume.name === name);
-  for (const slot of situation.historyOf(service)?.slots.values() ?? []) {
+  const hasData = ({ node }: TaskRecord): boolean => names.some((name) => volumeOn(node, name)?.empty === false);
+  const history = situation.historyOf(service);
+  for (const recent of history?.slots.values() ?? []) {
+    const slot = [...(history?.earlier.get(recent) ?? []), ...recent];
     const record = slot.at(-1);
     const task = record && situation.tasks.get(record.id);
     const ran = slot.filter(({ node, running }) => running && node !== record?.node);
-    const before =
-      ran.findLast(({ node }) => names.some((name) => volumeOn(node, name)?.empty === false)) ?? ran.at(-1);
+    const before = ran.findLast(hasData) ?? ran.at(-1);
     if (!record?.node || !task || !isRunning(task) || !before?.node || !before.running) continue;
-    const startedAt = before.running.at;
+    // A task that is back with the oldest data has left nothing behind.
+    const startedAt = (ran.find(hasData) ?? before).running?.at ?? 0;
     const faults = situation.history.nodes.machines.get(before.node)?.faults;
     const isWiped = !situation.machineNamed(before.node) || isAfter(faults?.get('disk-lost'), before.running);
     const volume = names.find((name) => {
@@ -49,6 +53,7 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (
         ...(also.length > 0 && { also }),
         ...(isLost && { isLost }),
         ...(hadOwn && { hadOwn }),
+        ...(service.desired > 1 && { hasSeveral: true }),
         ...(service.isConstrained && { isConstrained: true }),
       },
     };

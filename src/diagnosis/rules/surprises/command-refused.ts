@@ -57,7 +57,8 @@ function currentReason(
       return isApart ? 'out-of-contact' : reason;
     case 'manager-leaves': {
       if (hasLeader && !nodeWithId(machine.nodeId ?? '') && !machine.isLeader) return 'removed-manager-leaves';
-      const isNeeded = !isApart && reach.group.length - 1 <= (reach.total - 1) / 2;
+      if (isApart) return 'cut-off-manager-leaves';
+      const isNeeded = reach.group.length - 1 <= (reach.total - 1) / 2;
       return isNeeded ? 'needed-manager-leaves' : reason;
     }
     default:

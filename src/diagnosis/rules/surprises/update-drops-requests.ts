@@ -15,16 +15,14 @@ export const updateDropsRequests = serviceRule<'update-drops-requests'>('simulat
   const update = record?.update;
   // A task that fails refuses connections with or without a check.
   if (!record || !update || update.failure || service.healthCheck) return null;
-  // So does an old task on a port that the update publishes.
-  if (isAfter(record.published, update)) return null;
   const endedAt =
     update.state === 'updating' || update.state === 'rollback_started' ? situation.now : update.stateSet.at;
   const [run] = (situation.snapshot.network?.connections ?? [])
     .filter((connection) => connection.failures && leadsTo(service, connection))
     .flatMap(({ failures = [], lastSuccessAt }) =>
       failures.filter(
-        ({ drop, since, at }) =>
-          drop === 'connection refused' &&
+        ({ refusal, since, at }) =>
+          refusal?.is === 'starting' &&
           at > update.at &&
           since <= endedAt &&
           !followsRestart(since, situation) &&

@@ -52,6 +52,7 @@ export class AddressFallback {
     choice.since = this.kernel.now;
     flow.legs = [];
     flow.dropped = null;
+    delete flow.refusal;
     flow.state = 'out';
     flow.remote = { address, port: remote.port };
     const path = pathFrom(flow, 'leave', address);

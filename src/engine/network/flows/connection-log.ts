@@ -75,12 +75,12 @@ export class ConnectionLog {
     ends: FlowEnds,
     target: FlowGoal,
     failure: ConnectionFailure,
-    { detail, via }: Pick<FailureRun, 'detail' | 'via'>,
+    evidence: Pick<FailureRun, 'detail' | 'via' | 'refusal'>,
   ): void {
     const record = this.touch(ends, target);
     record.failed++;
     record.lastFailure = failure;
-    record.failures = withFailure(record.failures ?? [], { ...failure, detail, via, since: failure.at, count: 1 });
+    record.failures = withFailure(record.failures ?? [], { ...failure, ...evidence, since: failure.at, count: 1 });
   }
 
   private touch(ends: FlowEnds, target: FlowGoal): ConnectionRecord {
@@ -117,8 +117,8 @@ const MAX_RUNS = 8;
 /** A failure that comes this long after the last one of its kind begins a new run. */
 const RUN_GAP: Micros = 20_000_000;
 
-const reasonOf = ({ reason, drop, detail }: FailureRun): string =>
-  `${drop ?? reason} ${detail?.code} ${detail && 'node' in detail ? detail.node : ''}`;
+const reasonOf = ({ reason, drop, detail, refusal }: FailureRun): string =>
+  `${drop ?? reason} ${detail?.code ?? refusal?.is} ${detail && 'node' in detail ? detail.node : ''}`;
 
 function withFailure(runs: readonly FailureRun[], failure: FailureRun): FailureRun[] {
   const reason = reasonOf(failure);

@@ -11,6 +11,7 @@
  * timeout.
  */
 
+import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { DropDetail, HopRule } from '../../../protocol/hop-rules.ts';
 import type { DropReason, FlowView, LoadView, PacketStage } from '../../../protocol/network-view.ts';
@@ -66,8 +67,8 @@ export interface FabricHost {
   machines(): readonly { readonly name: string; readonly address: string }[];
   /** Delivers a message to a container's processes. */
   notify(machine: string, container: string, message: ProcessMessage): void;
-  /** Returns the container's state and listening ports. */
-  container(machine: string, id: string): Pick<Container, 'state' | 'listening'> | undefined;
+  /** Returns the container's state, its listening ports and its start. */
+  container(machine: string, id: string): Pick<Container, 'state' | 'listening' | 'startedAt'> | undefined;
   /** Returns the host process that listens on a port, such as `dockerd`, or null. */
   hostProcess(machine: string, port: number, protocol: Transport): string | null;
   /** Returns the targets of the ambient load, given those it has now. */
@@ -614,6 +615,13 @@ export class Fabric implements FabricApi, RoutingContext {
     return listening.some((one) => one.port === port && one.protocol === protocol);
   }
 
+  refusalBy(machine: string, container: string, port: number, protocol: Transport): ContainerRefusal {
+    const { listening = [], startedAt, state } = this.host.container(machine, container) ?? {};
+    const others = listening.filter((one) => one.protocol === protocol).map((one) => one.port);
+    if (others.length > 0) return { is: 'other-port', port, listening: others };
+    return { is: state === 'running' && this.now - (startedAt ?? 0) > LISTENS_WITHIN ? 'idle' : 'starting' };
+  }
+
   hostProcess(machine: string, port: number, protocol: Transport): string | null {
     return this.host.hostProcess(machine, port, protocol);
   }
@@ -673,6 +681,9 @@ export class Fabric implements FabricApi, RoutingContext {
     return 'end';
   }
 }
+
+/** Most programs listen this soon after their start. */
+const LISTENS_WITHIN: Micros = MINUTE / 4;
 
 /** The timeout for programs that do not set one. */
 export const DEFAULT_TIMEOUT: Micros = MINUTE;

@@ -53,6 +53,7 @@ export class FlowLog {
     this.connections.failed(ends, flow.target, failure, {
       detail: flow.dropped?.detailCode ?? null,
       via: ends.from?.machine ?? entry,
+      ...(flow.refusal && failure.drop === 'connection refused' && { refusal: flow.refusal }),
     });
     this.traces.ended(flow, { ok: false, failure });
   }

@@ -1,5 +1,6 @@
 /** The state of flows and their packets in flight, as plain data. */
 
+import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import type { DropDetail, HopRule } from '../../../protocol/hop-rules.ts';
 import type {
@@ -156,6 +157,8 @@ export interface Flow {
   hops: Hop[];
   steps: number;
   dropped: { machine: string; room: PacketStage; reason: DropReason; detail: string; detailCode?: DropDetail } | null;
+  /** Only the connection log reads it. */
+  refusal?: ContainerRefusal;
   event: EventId;
   /** Null for flows that the connection log leaves out. */
   readonly ends: FlowEnds | null;

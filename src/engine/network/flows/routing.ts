@@ -8,6 +8,7 @@
 
 import { memoized } from '../../../lib/memoized.ts';
 import { isIpv4, isWithin } from '../../../lib/subnets.ts';
+import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { DropDetail, HopRule } from '../../../protocol/hop-rules.ts';
 import type { DropReason, Encapsulation, Hop, PacketStage } from '../../../protocol/network-view.ts';
@@ -36,6 +37,8 @@ export interface RoutingContext {
   machineNamed(nameOrAddress: string, from?: string): { name: string; address: string } | null;
   /** Returns true if a process in the container listens on the port. */
   isListening(machine: string, container: string, port: number, protocol: Transport): boolean;
+  /** Returns why no process in the container listens on the port. */
+  refusalBy(machine: string, container: string, port: number, protocol: Transport): ContainerRefusal;
   isPaused(machine: string, container: string): boolean;
   /** Returns the host process that listens on a port, such as `dockerd`, or null. */
   hostProcess(machine: string, port: number, protocol: Transport): string | null;
@@ -778,16 +781,11 @@ function task(context: RoutingContext, flow: Flow, transit: Transit, path: Path)
     return next(path, 'app');
   }
   const port = sandbox.ingressPorts.find((one) => one.published === dstPort && one.protocol === protocol);
-  if (!port)
-    return context.refuse(
-      flow,
-      transit,
-      path,
-      'task',
-      { code: 'no-ingress-port', container: sandbox.name, port: dstPort },
-      'connection refused',
-      'connection refused',
-    );
+  if (!port) {
+    flow.refusal = { is: 'old-task' };
+    const rule = { code: 'no-ingress-port', container: sandbox.name, port: dstPort } as const;
+    return context.refuse(flow, transit, path, 'task', rule, 'connection refused', 'connection refused');
+  }
   const before = setDestination(path, dst, port.target);
   if (flow.recorded)
     context.hop(flow, transit, path, {
@@ -810,16 +808,11 @@ function app(context: RoutingContext, flow: Flow, transit: Transit, path: Path):
   const { dstPort, protocol, dst } = path.packet;
   if (protocol === 'icmp') return context.deliver(flow, transit, path, sandbox);
   const server = listenerIn(context, path, sandbox);
-  if (!server)
-    return context.refuse(
-      flow,
-      transit,
-      path,
-      'app',
-      { code: 'not-listening', address: endText(protocol, dst, dstPort) },
-      'connection refused',
-      'connection refused',
-    );
+  if (!server) {
+    flow.refusal = context.refusalBy(path.machine, sandbox.container, dstPort, protocol);
+    const rule = { code: 'not-listening', address: endText(protocol, dst, dstPort) } as const;
+    return context.refuse(flow, transit, path, 'app', rule, 'connection refused', 'connection refused');
+  }
   if (context.isPaused(path.machine, server.container))
     return context.drop(flow, transit, path, 'app', { code: 'paused', container: server.name }, 'does not answer');
   return context.deliver(flow, transit, path, server);

@@ -1,6 +1,6 @@
 /** E4: the cause of a finding precedes it, and can produce it. In particular, a worker never costs the quorum. */
 import type { TraceEvent } from '../../../protocol/events.ts';
-import type { Finding, FindingCode } from '../../../protocol/finding.ts';
+import type { Finding, FindingCode, FindingFigures } from '../../../protocol/finding.ts';
 import { concernsHost, idIn } from './full-trace.ts';
 import { type Claims, type Observation, requireClaims } from './observation.ts';
 
@@ -102,7 +102,17 @@ function eventClaims({ code, subject }: Finding, event: TraceEvent, { truth }: O
   };
 }
 
-function findingClaims({ code, subject }: Finding, cause: Finding, { truth, trace }: Observation): Claims {
+/** A paused task refuses nothing, and no finding makes a program listen on another port. */
+function requestClaims({ reason, refusal }: FindingFigures['requests-failing'], cause: Finding): Claims {
+  return {
+    'a paused task only keeps silent':
+      cause.code !== 'task-paused' || reason === 'does not answer' || reason === 'timed out',
+    'a program that has started is not made to refuse': refusal?.is !== 'other-port' && refusal?.is !== 'idle',
+  };
+}
+
+function findingClaims(finding: Finding, cause: Finding, { truth, trace }: Observation): Claims {
+  const { code, subject } = finding;
   const hadTaskThere = (): boolean =>
     trace.last(
       'task.state',
@@ -116,5 +126,6 @@ function findingClaims({ code, subject }: Finding, cause: Finding, { truth, trac
     'its cause struck a manager': !isOfManagers || !isNodeCause || truth.isManager(cause.subject.name),
     'the service had a task on that node': code !== 'tasks-missing' || hadTaskThere(),
     'its cause is of the same service': code !== 'update-paused' || cause.subject.id === subject.id,
+    ...(finding.code === 'requests-failing' && requestClaims(finding.figures, cause)),
   };
 }

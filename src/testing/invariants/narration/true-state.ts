@@ -7,7 +7,7 @@ import { type Node, type Service, type Task, TaskState } from '../../../engine/s
 import type { Micros } from '../../../protocol/events.ts';
 import type { NodeOutage, QuorumFigures } from '../../../protocol/finding.ts';
 
-import type { FullTrace } from './full-trace.ts';
+import { type FullTrace, idIn } from './full-trace.ts';
 
 /** A member of the Raft group. `machine` is set while its manager runs. */
 interface Member {
@@ -46,7 +46,8 @@ export class TrueState {
     this.trace = trace;
     this.now = cluster.now;
     this.machines = cluster.machines.filter(({ hardwareState }) => !hardwareState.removed);
-    const managers = this.machines.filter(({ swarm, answers }) => swarm.manager && answers).sort(byAuthority);
+    const answering = this.machines.filter(({ swarm, answers }) => swarm.manager && answers).sort(byAuthority);
+    const managers = this.areAllDropped(answering) ? [] : answering;
     this.manager = managers[0]?.swarm.manager ?? undefined;
     const { raftNode, store } = this.manager ?? {};
     this.members = [...(raftNode?.raft.state.configuration.members.keys() ?? [])].map((id) => ({
@@ -62,6 +63,37 @@ export class TrueState {
     this.nodes = store ? [...store.all('node')] : [];
     this.services = store ? [...store.all('service')] : [];
     this.tasks = store ? [...store.all('task')] : [];
+  }
+
+  /** Managers that the Raft group has dropped speak for the swarm only if they are a majority of their old group, or have led it since. */
+  private areAllDropped(managers: readonly Machine[]): boolean {
+    const leader = this.trace.last('raft.leader')?.machine;
+    const old = managers[0]?.swarm.manager?.raftNode.raft.state.configuration.members.size ?? 0;
+    return (
+      managers.length <= old / 2 &&
+      managers.every((one) => this.isDropped(one)) &&
+      !this.machines.some((one) => one.name === leader && this.isDropped(one))
+    );
+  }
+
+  /** Returns true for a host with a manager's certificate whose membership was removed, or was left out of a newer cluster. */
+  private isDropped({ swarm }: Machine): boolean {
+    const { role, nodeId } = swarm.state.identity ?? {};
+    const own = swarm.manager?.raftNode.state.raftId;
+    const added = this.trace.last('raft.member.add', ({ data }) =>
+      own ? data.raftId === own : data.nodeId === nodeId,
+    );
+    if (role !== 'manager' || !added) return false;
+    const { raftId } = added.data;
+    const [first = added] = this.trace.since(0, 'raft.member.add', ({ data }) => data.raftId === raftId);
+    const forced = this.trace.last('swarm.force-new-cluster', (event) => idIn(event, 'node') !== nodeId);
+    const hasWon =
+      forced &&
+      this.trace.has(forced.at, 'raft.leader', ({ machine, data }) => machine === forced.machine && data.members === 1);
+    return (
+      this.trace.has(0, 'raft.member.remove', ({ data }) => data.raftId === raftId) ||
+      Boolean(hasWon && forced.id > first.id)
+    );
   }
 
   get hasQuorum(): boolean {

@@ -185,7 +185,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
     case 'changes-refused':
       return say(
         t`No change can be committed.`,
-        t`Commands fail or hang until the quorum is back, and failed tasks are not replaced.`,
+        t`Commands that need the leader fail or hang until the quorum is back, and failed tasks are not replaced.`,
       );
     case 'still-serving':
       if (phase.containers === 0)
@@ -286,8 +286,8 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       );
     }
     case 'stopping': {
-      const tasks = taskList(phase.tasks);
       const { total } = phase;
+      const tasks = taskList(total > phase.tasks.length ? phase.tasks.slice(0, 3) : phase.tasks);
       return say(
         total > phase.tasks.length
           ? t`The orchestrator removes ${total} tasks, among them ${tasks}.`

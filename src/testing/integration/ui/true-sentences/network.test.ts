@@ -109,7 +109,7 @@ testSentences([
       '!power-off node4',
       'wait 8',
     ],
-    says: /port 81 fail\. They arrive, but no program listens/,
+    says: /port 81 fail\. They arrive at port 8080 /,
   },
   {
     name: 'a frozen node misses an update',
@@ -202,7 +202,7 @@ testSentences([
   {
     name: 'an update brings a wrong target port',
     moves: [docker('service update -d --publish-rm 80 --publish-add 80:8080 web'), 'wait 20'],
-    says: /port 80 fail\. They arrive, but no program listens on the target port\. An update/,
+    says: /port 80 fail\. They arrive at port 8080 /,
   },
   {
     name: 'a daemon restarts beside a cut link',
@@ -219,7 +219,7 @@ testSentences([
       '{{host:web}}: docker kill $(docker ps -q)',
       'wait 1',
     ],
-    says: /port 80 fail\. They arrive, but no program listens/,
+    says: /port 80 fail\. They arrive at port 81 /,
     never: /fewer working tasks.*Connection refused/,
   },
   {
@@ -233,5 +233,46 @@ testSentences([
       'wait 5',
     ],
     says: /to webapp:80 fail\. That name is unknown/,
+  },
+  {
+    name: 'a health check fails beside a wrong target port',
+    moves: [
+      docker('service update -d --publish-rm 80 --publish-add 80:8080 web'),
+      'wait 40',
+      docker('service update -d --health-cmd false --health-interval 2s web'),
+      'wait 40',
+    ],
+    says: /port 80 fail\. They arrive at port 8080 of a task, whose program listens on port 80\./,
+    never: /Requests to web have failed as a result/,
+  },
+  {
+    name: 'a task is paused in a service whose program listens nowhere',
+    moves: [
+      docker('service update -d --image alpine --args "sleep 1d" --update-parallelism 0 --stop-grace-period 1s web'),
+      'wait 40',
+      '{{host:web}}: docker pause $(docker ps -q)',
+      'wait 10',
+    ],
+    says: /port 80 fail\. They arrive, but no program listens/,
+    never: /fewer working tasks.*Connection refused/,
+  },
+  {
+    name: 'a new port reaches tasks that a slow update has not replaced',
+    moves: [docker('service update -d --publish-add 81:80 --update-delay 5m web'), 'wait 40'],
+    says: /port 81 fail\. Some reach an old task, which was started before that port was published\./,
+    never: /no program listens/,
+  },
+  {
+    name: 'a node without tasks fails beside a service without tasks',
+    start: 'blog',
+    moves: [docker('node update --availability drain node2'), 'wait 30', '!power-off node3', 'wait 20'],
+    says: /port 3001 fail\. blogstack_app has no running task/,
+  },
+  {
+    name: 'a gateway waits for a paused task',
+    start: 'microservices',
+    moves: [docker('pause $(docker ps -qf name=webapp)'), 'wait 40'],
+    says: /is paused/,
+    never: /The cause is unknown/,
   },
 ]);

@@ -1,0 +1,134 @@
+/**
+ * Checks the problem list by experiment. A seeded class makes a few things go wrong. Then each remedy is followed in a copy of the
+ * cluster: its commands must succeed, its finding must end, and what was listed as a result must not last for an unlisted reason.
+ */
+import type { Lesson } from '../../content/lessons/lesson.ts';
+import { moveOf } from '../../content/lessons/move.ts';
+import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
+import { causeOf, wordsOf } from '../../content/words/findings/finding-words.ts';
+import { Random, seedStream } from '../../engine/kernel/random.ts';
+import type { Finding } from '../../protocol/finding.ts';
+import { ImpossibleMove } from '../../worker/lessons/move-player.ts';
+import { diagnose } from '../../worker/playback/world-diagnosis.ts';
+import { LessonPlayer } from '../fixtures/lesson-player.ts';
+import { nextMischief, pick } from './mischief.ts';
+import { remedyMoves } from './remedy-moves.ts';
+
+const SCENARIOS = ['first-swarm', 'first-swarm', 'first-swarm', 'voting-app', 'blog', '1+2', '2+1', '4+1'];
+const WEB = ['node1: docker service create -d --name web --replicas 3 -p 80:80 nginx:1.26', 'clients 2', 'wait 12'];
+
+/** A remedy has worked within this many seconds. That covers TCP's backoff, an election and a rolling update. */
+const WORKS_WITHIN = 150;
+const LOOKS_EVERY = 15;
+
+export interface Experiment {
+  /** The scenario, and the moves that lead to the problem list. */
+  script: string[];
+  remedies: number;
+  violations: string[];
+}
+
+export async function experiment(seed: number): Promise<Experiment> {
+  const random = new Random(seedStream(seed, 'classroom'));
+  const scenario = pick(random, SCENARIOS);
+  const player = await LessonPlayer.begin({ start: scenarioNamed(scenario) } as Lesson);
+  const script = [`@${scenario}`];
+  const play = async (move: string): Promise<void> => {
+    if (await isPlayed(player, move)) script.push(move);
+  };
+  if (player.world.snapshot().services.length === 0) for (const move of WEB) await play(move);
+  const undos: string[] = [];
+  for (let left = random.between(2, 4); left > 0; left--) {
+    const isUndoing = undos.length > 0 && random.chance(0.2);
+    const [move, undo] = isUndoing ? [undos.shift()!] : nextMischief(random, player.world.snapshot(), `app${left}`);
+    if (undo) undos.push(undo);
+    await play(move);
+    await play(`wait ${pick(random, left > 1 ? [0.4, 2, 6, 15, 30, 45] : [6, 20, 45, 60])}`);
+  }
+  const findings = findingsOf(player);
+  const tried = new Map<string, Outcome>();
+  const violations: string[] = [];
+  for (const finding of findings) {
+    const moves = remedyMoves(wordsOf(finding, findings).remedy, player.world.snapshot());
+    if (moves.length === 0) continue;
+    const outcome = tried.get(moves.join()) ?? (await follow(moves, player.fork()));
+    tried.set(moves.join(), outcome);
+    violations.push(...violationsOf(finding, findings, outcome).map((text) => `${text}\n  after ${moves.join('; ')}`));
+  }
+  return { script, remedies: tried.size, violations };
+}
+
+const findingsOf = ({ world }: LessonPlayer): readonly Finding[] => diagnose(world, world.snapshot()).findings;
+
+async function isPlayed(player: LessonPlayer, move: string): Promise<boolean> {
+  try {
+    await player.play(moveOf(move));
+    return true;
+  } catch (error) {
+    if (error instanceof ImpossibleMove) return false;
+    throw error;
+  }
+}
+
+interface Outcome {
+  /** The output of the first command that failed. */
+  failure: string | null;
+  /** The problem list at each look since. */
+  lists: (readonly Finding[])[];
+}
+
+async function follow(moves: readonly string[], player: LessonPlayer): Promise<Outcome> {
+  for (const move of moves) {
+    // A student waits for an election that is under way.
+    for (let left = 60; left > 0 && move.includes('{{leader}}') && isElecting(findingsOf(player)); left--)
+      await player.pass(1);
+    const result = await player.play(moveOf(move));
+    if (result?.exit) return { failure: result.screen.join(' '), lists: [] };
+  }
+  const lists: (readonly Finding[])[] = [];
+  for (let passed = 0; passed < WORKS_WITHIN && lists.at(-1)?.length !== 0; passed += LOOKS_EVERY) {
+    await player.sandbox.runner.driver.advance(player.world.now + LOOKS_EVERY * 1e6);
+    lists.push(findingsOf(player));
+  }
+  return { failure: null, lists };
+}
+
+const isElecting = (findings: readonly Finding[]): boolean => findings.some(({ code }) => code === 'no-leader');
+
+function textOf(finding: Finding, findings: readonly Finding[]): string {
+  const { symptom, cause, remedy } = wordsOf(finding, findings);
+  return `“${[symptom, cause, remedy].filter(Boolean).join(' ')}”`;
+}
+
+function rootOf(finding: Finding, findings: readonly Finding[]): Finding {
+  const cause = causeOf(finding, findings);
+  return cause ? rootOf(cause, findings) : finding;
+}
+
+function violationsOf(finding: Finding, findings: readonly Finding[], { failure, lists }: Outcome): string[] {
+  const said = textOf(finding, findings);
+  if (failure !== null) return [`The remedy fails: ${said}\n  ${failure}`];
+  const { remedy } = wordsOf(finding, findings);
+  const lasts = (list: readonly Finding[]): boolean =>
+    list.some((one) => one.id === finding.id && wordsOf(one, list).remedy === remedy);
+  if (lists.every(lasts)) return [`The remedy changes nothing: ${said}`];
+  const symptomOf = (one: Finding, list: readonly Finding[]): string => wordsOf(one, list).symptom;
+  const last = lists.at(-1) ?? [];
+  return findings
+    .filter((effect) => effect !== finding && rootOf(effect, findings) === finding)
+    .flatMap((effect) => {
+      const isSame = (one: Finding, list: readonly Finding[]): boolean =>
+        one.code === effect.code && symptomOf(one, list) === symptomOf(effect, findings);
+      const later = last.find((one) => isSame(one, last));
+      if (!later || !lists.every((list) => list.some((one) => isSame(one, list)))) return [];
+      const root = rootOf(later, last);
+      // Nothing recovers without a leader, and the list says so.
+      const wasListed = findings.some(
+        (one) =>
+          (one.subject.id === root.subject.id || one.code === 'quorum-lost') && rootOf(one, findings) !== finding,
+      );
+      return wasListed
+        ? []
+        : `A result outlasts its cause: ${textOf(effect, findings)}\n  under ${said}\n  then ${textOf(later, last)}`;
+    });
+}
