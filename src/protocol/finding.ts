@@ -42,6 +42,8 @@ export interface MissingManager {
   obstacle?: 'firewall' | 'no-log' | 'disk-full';
   /** Its host is another node now. */
   hasRejoined?: true;
+  /** One repair is not enough to bring it back. */
+  hasSeveralFaults?: true;
 }
 
 /** A manager without its log has to join again, which takes a quorum. */
@@ -79,12 +81,19 @@ export interface ExitFigures {
     | { is: 'wrong-platform'; platform: string; architecture: string };
 }
 
+/** A request to `unreached` failed just before the task did. `isReached`: one has succeeded since. */
+export interface Unreached {
+  unreached?: string;
+  isReached?: true;
+}
+
 /** The well-known reasons for which a command fails. */
 export type Refusal =
   | 'worker'
   | 'no-manager-here'
   | 'no-swarm'
   | 'in-swarm'
+  | 'joining'
   | 'locked'
   | 'bad-token'
   | 'no-leader'
@@ -178,6 +187,8 @@ export interface FindingFigures {
     outage: 'left' | 'state-lost';
     isDown: boolean;
     hasRejoined: boolean;
+    /** The id of another entry with the same host name: the host's current one, if it has one. */
+    twin?: string;
     isOff?: true;
   };
   /** The machine believes that it is in the swarm, which has no such node. `isManager`: it has missed its demotion too. */
@@ -297,11 +308,11 @@ export interface FindingFigures {
     similar?: string;
   };
   'task-failed': ExitFigures;
-  /** `slots` of the service are in such a loop, and `others` in one with another exit code. A request to `unreached` failed just before the latest exit. Tasks of the `regained` services had just ended then, and the running task reaches those services. */
-  'crash-loop': ExitFigures & { slots: number; others?: number; unreached?: string; regained?: string[]; isJob?: true };
+  /** `slots` of the service are in such a loop, and `others` in one with another exit code. Tasks of the `regained` services had ended just before the latest exit, and the running task reaches those services. */
+  'crash-loop': ExitFigures & Unreached & { slots: number; others?: number; regained?: string[]; isJob?: true };
   'task-paused': { task: string; node: string; container: string };
   /** `stopped` tasks in a row were stopped as unhealthy. `output` is the check's; it is empty on a watched swarm. */
-  unhealthy: { task: string; taskId: string; node: string | null; stopped: number; output: string; unreached?: string };
+  unhealthy: Unreached & { task: string; taskId: string; node: string | null; stopped: number; output: string };
   /** `policy` is null on a watched swarm. `exit` is null if the task was lost with its node. */
   'not-restarted': {
     task: string;

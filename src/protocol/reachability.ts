@@ -37,10 +37,11 @@ export function reachabilityOf({ machines, quorum, links }: ReachabilityInput, u
     .filter(({ isLeader, raft }) => isLeader && (raft?.role ?? 'leader') === 'leader')
     .sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
   const leader = leaders.find((manager) => groupOf(manager).length >= needed);
-  // Between managers that are each alone, the one with its cable out or its port closed is missing, or else the one that has committed less.
+  // Between managers that are each alone, the one with its cable out or its port closed is missing, or else the one with more cut links, or that has committed less.
   const isOpen = (manager: MachineView): number => Number(manager.cable && !dropsRaft(manager));
+  const cuts = ({ name }: MachineView): number => (links && cutsOf(links).get(name)?.size) ?? 0;
   const plugged = running.toSorted(
-    (a, b) => isOpen(b) - isOpen(a) || (b.raft?.commitIndex ?? 0) - (a.raft?.commitIndex ?? 0),
+    (a, b) => isOpen(b) - isOpen(a) || cuts(a) - cuts(b) || (b.raft?.commitIndex ?? 0) - (a.raft?.commitIndex ?? 0),
   );
   const group = leader ? groupOf(leader) : (plugged.map(groupOf).sort((a, b) => b.length - a.length)[0] ?? []);
   return {
@@ -119,16 +120,23 @@ function isRunningMember(machine: MachineView, quorum: ReachabilityInput['quorum
   );
 }
 
-const cutsByLinks = new WeakMap<readonly LinkView[], ReadonlySet<string>>();
+const cutsByLinks = new WeakMap<readonly LinkView[], Map<string, Set<string>>>();
+
+/** For each host, those to which its link is cut. */
+function cutsOf(links: readonly LinkView[]): ReadonlyMap<string, ReadonlySet<string>> {
+  let cuts = cutsByLinks.get(links);
+  if (!cuts) {
+    cuts = new Map();
+    for (const { cut, from, to } of links) if (cut) cuts.set(from, (cuts.get(from) ?? new Set<string>()).add(to));
+    cutsByLinks.set(links, cuts);
+  }
+  return cuts;
+}
 
 function areConnected(a: MachineView, b: MachineView, links: ReachabilityInput['links']): boolean {
   if (a === b) return true;
   if (!a.cable || !b.cable) return false;
   if (!links) return true;
-  let cuts = cutsByLinks.get(links);
-  if (!cuts) {
-    cuts = new Set(links.filter(({ cut }) => cut).map(({ from, to }) => `${from} ${to}`));
-    cutsByLinks.set(links, cuts);
-  }
-  return !cuts.has(`${a.name} ${b.name}`) && !cuts.has(`${b.name} ${a.name}`);
+  const cuts = cutsOf(links);
+  return !cuts.get(a.name)?.has(b.name) && !cuts.get(b.name)?.has(a.name);
 }

@@ -46,6 +46,7 @@ export interface NodeRecord {
   givenUp: EventRef | null;
   /** When the first heartbeat that the leader then missed was overdue. Null after an election. */
   overdueAt: Micros | null;
+  joined: EventRef | null;
   /** When it joined, or became Ready after being Down. */
   ready: EventRef | null;
   /** Its latest change of state. */
@@ -163,6 +164,7 @@ export class NodeHistory {
         return;
       }
       case 'node.joined':
+        this.#node(event).joined = ref;
         this.#node(event).ready = ref;
         return;
       case 'node.removed':
@@ -222,6 +224,7 @@ export class NodeHistory {
         down: null,
         givenUp: null,
         overdueAt: null,
+        joined: null,
         ready: null,
         changed: null,
         drainAsked: null,

@@ -5,7 +5,7 @@ import type { AllocationFailure } from '../../protocol/reasons.ts';
 import type { ServiceChange } from '../../protocol/story.ts';
 import { append, type EventRef, isAfter, objectId, refOf } from './event-ref.ts';
 import type { NodeHistory } from './node-history.ts';
-import { type Failure, failureOf, type TaskRecord } from './task-record.ts';
+import { type Failure, failureOf, isOfSpec, type TaskRecord } from './task-record.ts';
 
 export interface ServiceRecord {
   id: string;
@@ -46,6 +46,8 @@ export interface Update extends EventRef {
   resumes?: EventRef | undefined;
   /** The first failure of a task that it created. */
   failure: Failure | null;
+  /** The same for its automatic rollback. */
+  rollbackFailure?: Failure;
 }
 
 const TASKS_PER_SLOT = 6;
@@ -211,7 +213,10 @@ export class ServiceHistory {
   #fail(service: ServiceRecord, task: TaskRecord, ref: EventRef, details: Parameters<typeof failureOf>[2]): void {
     task.failure = failureOf(task, ref, details, service.specChanged);
     service.troubled.add(task.slot);
-    if (service.update && isAfter(task.created, service.update)) service.update.failure ??= task.failure;
+    const { update, specChanged } = service;
+    if (!update || !isAfter(task.created, update)) return;
+    update.failure ??= task.failure;
+    if (update.state === 'rollback_started' && isOfSpec(task, specChanged)) update.rollbackFailure ??= task.failure;
   }
 
   #addTask(service: ServiceRecord, id: string, key: string): TaskRecord {

@@ -94,6 +94,7 @@ function hasStayedUp({ running, exited, stopped }: TaskRecord): boolean {
 /** Docker reports no error for a task that exits with code 0, even if it was stopped as unhealthy. */
 export function quietEndOf(failure: Failure | null | undefined): { end?: QuietEnd } {
   if (failure?.wasDiskFull) return { end: 'disk-full' };
+  if (failure?.kind === 'killed') return { end: 'killed' };
   if (!failure || failure.error || failure.exitCode !== 0) return {};
   return { end: failure.kind === 'unhealthy' ? 'unhealthy' : 'finished' };
 }

@@ -2,7 +2,7 @@
 import type { NodeOutage } from '../../protocol/finding.ts';
 import { outageOf, type Reachability } from '../../protocol/reachability.ts';
 import type { MachineView, NodeView, QuorumView, Snapshot } from '../../protocol/snapshot.ts';
-import { type EventRef, earliest, latest, refOf } from '../history/event-ref.ts';
+import { type EventRef, earliest, isAfter, latest, refOf } from '../history/event-ref.ts';
 import type { History } from '../history/history.ts';
 
 export interface AbsentNode {
@@ -70,7 +70,7 @@ function outageSince(
   id: string,
   machine: MachineView | undefined,
   node: NodeView | undefined,
-  { links, quorum }: Snapshot,
+  { links, quorum, nodes }: Snapshot,
   reach: Reachability,
   history: History,
 ): Pick<AbsentNode, 'outage' | 'since' | 'wasCutOff'> | null {
@@ -85,7 +85,11 @@ function outageSince(
   if (isSame && !isStopped && !outage && !record?.hasDeparted) return null;
   const failed = earliest(Object.values(record?.conditions ?? {}));
   if (!machine) return { outage: 'machine-removed', since: failed };
-  if (record?.hasDeparted || (!isSame && !isStopped)) {
+  // A locked host does not tell its id, which is that of its newest entry.
+  const joined = (nodeId: string): EventRef | null | undefined => history.nodes.nodes.get(nodeId)?.joined;
+  const isSuperseded = (): boolean =>
+    nodes.some((other) => other.machine === name && isAfter(joined(other.id), joined(id)));
+  if (record?.hasDeparted || (!isSame && (!isStopped || isSuperseded()))) {
     // A host can leave several times, and each time leaves a node behind.
     const down = node?.state === 'down' ? history.nodes.nodes.get(id)?.down : null;
     const departure = record?.departures.findLast((one) => !down || one.id < down.id) ?? record?.departures[0];

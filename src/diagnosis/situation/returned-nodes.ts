@@ -85,9 +85,12 @@ function healedBy(restored: EventRef, input: Input): string[] {
   );
   const cutOffBefore = (event: number): Set<string> => {
     const talks = (a: string, b: string): boolean => a === b || !links.cutSince(a, b, event);
-    const [group = []] = managers
+    const groups = managers
       .map((one) => managers.filter((other) => talks(one, other)))
       .sort((a, b) => b.length - a.length);
+    const contacts = ([one = '']: string[]): number => machines.filter(({ name }) => talks(one, name)).length;
+    // Of managers that are each alone, the one that reaches the most hosts stands for the swarm.
+    const [group = []] = groups[0]?.length === 1 ? groups.sort((a, b) => contacts(b) - contacts(a)) : groups;
     return new Set(machines.map(({ name }) => name).filter((name) => !group.some((manager) => talks(name, manager))));
   };
   const still = cutOffBefore(restored.id + 1);

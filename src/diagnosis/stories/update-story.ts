@@ -103,7 +103,7 @@ function read(
   found: Found,
 ): Moving | Ended | null {
   const { name: service, image } = row;
-  const total = row.mode === 'global' ? row.desired - doubledSlots(record, situation) : row.desired;
+  const total = row.mode === 'global' ? nodesOf(row, situation) : row.desired;
   const { state, stateSet, changes, isManualRollback } = update;
   const isRollback = state.startsWith('rollback');
   const from = latest([update, isRollback ? record.specChanged : null]) ?? update;
@@ -229,10 +229,9 @@ function doneBefore({ slots }: ServiceRecord, update: Update, { tasks, runs }: S
 }
 
 /** A global service wants both tasks of a node while one starts before the other is stopped. */
-function doubledSlots({ slots }: ServiceRecord, { tasks }: Situation): number {
-  const wanted = (slot: readonly TaskRecord[]): number =>
-    slot.flatMap(({ id }) => tasks.get(id) ?? []).filter(isWanted).length;
-  return [...slots.values()].reduce((sum, slot) => sum + Math.max(0, wanted(slot) - 1), 0);
+function nodesOf({ id }: ServiceView, { snapshot }: Situation): number {
+  return new Set(snapshot.tasks.filter((task) => task.serviceId === id && isWanted(task)).map(({ nodeId }) => nodeId))
+    .size;
 }
 
 /** With `start-first`, the old task still runs beside the new one. */

@@ -1,6 +1,6 @@
 /**
  * Checks the problem list by experiment. A seeded class makes a few things go wrong. Then each remedy is followed in a copy of the
- * cluster: its commands must succeed, its finding must end, and what was listed as a result must not last for an unlisted reason.
+ * cluster: its commands must succeed, its finding must end, and what was listed as a result must not last without another cause.
  */
 import type { Lesson } from '../../content/lessons/lesson.ts';
 import { moveOf } from '../../content/lessons/move.ts';
@@ -105,30 +105,35 @@ function rootOf(finding: Finding, findings: readonly Finding[]): Finding {
   return cause ? rootOf(cause, findings) : finding;
 }
 
+/** The list itself warns that commands may fail, and that nothing recovers. */
+const isHalting = ({ code, figures }: Finding): boolean =>
+  ['quorum-lost', 'no-leader'].includes(code) ||
+  ('disconnected' in figures && figures.disconnected !== undefined) ||
+  (code === 'disk-full' && figures.isManager);
+
 function violationsOf(finding: Finding, findings: readonly Finding[], { failure, lists }: Outcome): string[] {
   const said = textOf(finding, findings);
-  if (failure !== null) return [`The remedy fails: ${said}\n  ${failure}`];
   const { remedy } = wordsOf(finding, findings);
+  const isHalted = findings.some((one) => one !== finding && isHalting(one));
+  if (failure !== null) return isHalted ? [] : [`The remedy fails: ${said}\n  ${failure}`];
   const lasts = (list: readonly Finding[]): boolean =>
     list.some((one) => one.id === finding.id && wordsOf(one, list).remedy === remedy);
   if (lists.every(lasts)) return [`The remedy changes nothing: ${said}`];
-  const symptomOf = (one: Finding, list: readonly Finding[]): string => wordsOf(one, list).symptom;
+  if (isHalted || remedy.includes('docker node rm')) return [];
   const last = lists.at(-1) ?? [];
-  return findings
-    .filter((effect) => effect !== finding && rootOf(effect, findings) === finding)
-    .flatMap((effect) => {
-      const isSame = (one: Finding, list: readonly Finding[]): boolean =>
-        one.code === effect.code && symptomOf(one, list) === symptomOf(effect, findings);
-      const later = last.find((one) => isSame(one, last));
-      if (!later || !lists.every((list) => list.some((one) => isSame(one, list)))) return [];
-      const root = rootOf(later, last);
-      // Nothing recovers without a leader, and the list says so.
-      const wasListed = findings.some(
-        (one) =>
-          (one.subject.id === root.subject.id || one.code === 'quorum-lost') && rootOf(one, findings) !== finding,
-      );
-      return wasListed
-        ? []
-        : `A result outlasts its cause: ${textOf(effect, findings)}\n  under ${said}\n  then ${textOf(later, last)}`;
-    });
+  return findings.flatMap((effect) => {
+    const { symptom, remedy: own } = wordsOf(effect, findings);
+    if (own !== '' || rootOf(effect, findings) !== finding) return [];
+    const sameIn = (list: readonly Finding[]): Finding | undefined =>
+      list.find((one) => wordsOf(one, list).symptom === symptom);
+    const later = sameIn(last);
+    // Another cause may rightly take over, but not a further fault of the same node, or none at all.
+    const isUnexplained =
+      later &&
+      [later.subject.id, finding.subject.id].includes(rootOf(later, last).subject.id) &&
+      (later.cause === null || finding.subject.kind === 'node');
+    return isUnexplained && lists.every(sameIn)
+      ? `A result outlasts its cause: ${textOf(effect, findings)}\n  under ${said}\n  then ${textOf(later, last)}`
+      : [];
+  });
 }

@@ -48,6 +48,7 @@ export function nextMischief(random: Random, { machines, services }: Snapshot, n
   const leader = (managers.find(({ isLeader }) => isLeader) ?? managers[0])?.name ?? node;
   const service = services.length > 0 ? pick(random, services).name : name;
   const docker = (command: string, host = leader): string => `${host}: timeout 5 docker ${command}`;
+  const join = (role: string): string => docker(`swarm join --token {{${role}-token}} ${leader}:2377`, node);
   const port = pick(random, ['2377/tcp', '4789/udp', '7946/udp', '7946/tcp', '80/tcp']);
   const update = (flags: string): Mischief => [
     docker(`service update -d ${flags} ${service}`),
@@ -82,7 +83,9 @@ export function nextMischief(random: Random, { machines, services }: Snapshot, n
       docker(`node update --availability active ${node}`),
     ],
     [docker(`node ${pick(random, ['promote', 'demote', 'rm -f'])} ${node}`)],
-    [docker('swarm leave -f', node)],
+    [docker('swarm leave -f', node), join(pick(random, ['worker', 'manager']))],
+    [docker(`swarm leave -f; ${join('manager').slice(node.length + 2)}`, node)],
+    [docker('swarm init --force-new-cluster')],
     [docker(`service scale -d ${service}=${pick(random, [0, 1, 2, 8])}`)],
     update(pick(random, UPDATES)),
     update(pick(random, [...UPDATES.slice(0, 4), `--constraint-add node.hostname==${node}`])),

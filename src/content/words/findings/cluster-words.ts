@@ -25,7 +25,7 @@ export const clusterWords: WordsTable<
   }),
   'quorum-lost': ({ figures, severity }) => {
     const { quorum, missing, containers, disconnected, firewalled } = figures;
-    const names = listOf(missing.map(({ node }) => node));
+    const names = listOf([...new Set(missing.map(({ node }) => node))]);
     const [only] = missing;
     const locked = missing.filter(({ outage }) => outage === 'locked').map(({ node }) => node);
     const command = FORCE_NEW_CLUSTER;
@@ -136,15 +136,16 @@ function quorumRemedy(
   const first = missing.find(canReturn);
   const repair = first && repairOf(first);
   if (quorum.total === 1 && repair) return repair;
+  const lacking = quorum.needed - quorum.reachable;
+  const simple = missing.filter((manager) => canReturn(manager) && !manager.hasSeveralFaults);
   if (!isLostForGood(quorum, missing))
     return sentences(
       t`Bring back enough managers for a majority.`,
       disconnected && outageRemedy(disconnected, 'cable'),
       firewalled && openPort(firewalled, '2377/tcp'),
-      ...missing
-        .filter(canReturn)
-        .slice(0, quorum.needed - quorum.reachable)
-        .map(repairOf),
+      ...(simple.length >= lacking || missing.length === 0
+        ? simple.slice(0, lacking).map(repairOf)
+        : [t`Some have several faults, which this list names.`]),
       // A locked manager cannot force a cluster either.
       (quorum.reachable > 0 || missing.some(({ outage }) => outage !== 'locked')) &&
         t`If they are gone for good, run ${command} on a manager that is left.`,

@@ -25,15 +25,37 @@ const WORDS: WordsTable<FindingCode> = {
 /** The commands that only a swarm with a quorum carries out. They are the same in every language. */
 const NEEDS_QUORUM = /docker (service|node|stack) (?!ls|ps|logs|inspect)/;
 
+const NODE_COMMAND = /(docker node (?:update --availability active|demote|rm|ps)) ([\w-]+)/g;
+
 /** These tell of one attempt after another. */
 const REPEATING: ReadonlySet<FindingCode> = new Set(['crash-loop', 'unhealthy', 'task-rejected']);
 
 /** `findings` are all current ones. */
 export function wordsOf(finding: Finding, findings: readonly Finding[]): FindingWords {
   const describe = WORDS[finding.code] as (finding: Finding, cause: Finding | undefined) => FindingWords;
-  const words = describe(finding, causeOf(finding, findings));
+  const words = withIds(withoutNode(describe(finding, causeOf(finding, findings)), finding, findings), findings);
   const loss = findings.find((one) => one.code === 'quorum-lost');
   return loss ? withoutQuorum(words, finding, loss) : words;
+}
+
+/** Docker refuses a host name that two entries have. */
+function withIds(words: FindingWords, findings: readonly Finding[]): FindingWords {
+  const named = (text: string): string =>
+    text.replace(NODE_COMMAND, (whole, command: string, name: string) => {
+      const old = findings.find((one) => one.code === 'node-left' && one.subject.name === name);
+      return old?.code === 'node-left' && old.figures.twin ? `${command} ${old.figures.twin.slice(0, 12)}` : whole;
+    });
+  return { ...words, command: named(words.command), remedy: named(words.remedy) };
+}
+
+function withoutNode(words: FindingWords, finding: Finding, findings: readonly Finding[]): FindingWords {
+  const isPending = (other: Finding): boolean =>
+    other.code === 'unschedulable' &&
+    'task' in finding.figures &&
+    other.figures.task === finding.figures.task &&
+    other.figures.task.includes('.');
+  if (!REPEATING.has(finding.code) || !findings.some(isPending)) return words;
+  return { ...words, cause: sentences(words.cause, t`No attempt is made while it has no node.`) };
 }
 
 function withoutQuorum(words: FindingWords, { code }: Finding, { figures }: FindingOf<'quorum-lost'>): FindingWords {

@@ -80,9 +80,9 @@ export const nodeWords: WordsTable<Code> = {
       remedy: otherLeader || isRepaired ? '' : absenceRemedy(node, figures, true, cause),
     };
   },
-  'node-left': ({ subject: { id, name: node }, figures: { role, outage, isDown, hasRejoined, isOff } }) => {
+  'node-left': ({ subject: { id, name: node }, figures: { role, outage, isDown, hasRejoined, twin, isOff } }) => {
     // Two entries of one name can only be told apart by id.
-    const entry = hasRejoined ? id.slice(0, 12) : node;
+    const entry = twin ? id.slice(0, 12) : node;
     return {
       symptom: hasRejoined ? t`${node} has joined as a new node, and its old entry remains.` : outageText(node, outage),
       cause: sentences(

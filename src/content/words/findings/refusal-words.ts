@@ -33,7 +33,7 @@ export const quorumRemedy = (): string =>
 
 /** `node` is the host whose daemon the command was for. */
 export function explainRefusal(
-  { reason, names, user, similar }: FindingFigures['command-refused'],
+  { command, reason, names, user, similar }: FindingFigures['command-refused'],
   node: string,
 ): Explanation {
   const name = listOf(names);
@@ -61,6 +61,13 @@ export function explainRefusal(
         'docker info',
         node,
       );
+    case 'joining':
+      return explain(
+        t`${node} is still trying to join a swarm, and has not reached it.`,
+        t`To give up that attempt, run docker swarm leave on ${node}.`,
+        'docker info',
+        node,
+      );
     case 'locked':
       return explain(
         t`${node} is locked. With autolock, a manager that restarts cannot decrypt its state without the unlock key.`,
@@ -82,6 +89,13 @@ export function explainRefusal(
         node,
       );
     case 'timed-out':
+      if (/ (ls|ps|inspect|logs|services)$/.test(command))
+        return explain(
+          sentences(leaderCause(), t`${node} got no answer from a leader in time.`),
+          t`Repeat the command once the swarm has a leader.`,
+          'docker info',
+          node,
+        );
       return explain(
         t`${node} got no answer from a leader in time. A change may have taken effect all the same, or may do so later.`,
         t`Once the swarm has a leader, check the result before you repeat the command.`,
@@ -299,7 +313,7 @@ export function explainRefusal(
         t`A manager that leaves still counts towards the quorum, as one that never answers.`,
         reason === 'manager-leaves'
           ? t`Run docker node demote ${node} first, and then leave.`
-          : t`First bring back the missing managers. Then run docker node demote ${node}, and leave.`,
+          : t`First bring back the missing managers, or demote those that are gone for good. Then run docker node demote ${node}, and leave.`,
         'docker node ls',
       );
     case 'cut-off-manager-leaves':

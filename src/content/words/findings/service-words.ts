@@ -131,7 +131,9 @@ export const serviceWords: WordsTable<Code> = {
         isStuck && t`A replacement on another node does not count.`,
       ),
       command: servicePs(service),
-      remedy: isStuck ? t`To start over, run docker service update --force ${service}.` : '',
+      remedy: isStuck
+        ? t`Bring ${node} back. Or, if other nodes suit the service, start over with docker service update --force ${service}.`
+        : '',
     };
   },
   'update-paused': ({ subject: { name: service }, figures }) => {
@@ -146,9 +148,11 @@ export const serviceWords: WordsTable<Code> = {
           t`If all its tasks run, only a node may have failed, and docker service update --force ${service} starts over.`,
         figures.end === 'disk-full'
           ? t`Free space there. If nothing else is wrong with the update, docker service update --force ${service} starts over.`
-          : figures.isRollback
-            ? t`Update ${service} to a version that works.`
-            : t`Update it again with the fault corrected. docker service rollback ${service} undoes only the latest change, so it helps if nothing else has changed since, not even the number of replicas.`,
+          : figures.end === 'killed'
+            ? t`To start over, run docker service update --force ${service}.`
+            : figures.isRollback
+              ? t`Update ${service} to a version that works.`
+              : t`Update it again with the fault corrected. docker service rollback ${service} undoes only the latest change, so it helps if nothing else has changed since, not even the number of replicas.`,
       ),
     };
   },
@@ -165,7 +169,7 @@ export const serviceWords: WordsTable<Code> = {
       symptom: t`The job ${service} is stuck at ${completed} of ${total} tasks.`,
       cause: t`It waits for ${task} on ${node}, which does not answer, and has no time limit.`,
       command: servicePs(service),
-      remedy: t`Bring ${node} back, or run the whole job again with docker service update --force ${service}.`,
+      remedy: t`Bring ${node} back, so that the task ends. Or, if other nodes suit the job, run all of it again with docker service update --force ${service}.`,
     };
   },
   'volume-left-behind': ({ subject: { name: service }, figures }) => {
@@ -207,6 +211,7 @@ const pinRemedy = (service: string, from: string, isConstrained = false): string
 /** Returns an empty string if no task of the update is known to have failed. */
 export function newTaskFailure({ error: message, end }: { error: string; end?: QuietEnd }): string {
   if (end === 'disk-full') return t`A new task failed on a node whose disk was full.`;
+  if (end === 'killed') return t`A new task was ended from outside, which counts as a failure.`;
   const error = errorText(message);
   if (error) return t`A new task failed: ${error}.`;
   if (!end) return '';
@@ -258,7 +263,7 @@ function updateObstacle(
   if (!isBehindOld) return null;
   return {
     cause: t`With start-first, the old task keeps its port and its place on the node until the new one runs.`,
-    remedy: t`Run docker service rollback ${service}, and then update it with --update-order stop-first.`,
+    remedy: t`If nothing has changed since this update, run docker service rollback ${service}, and then update it with --update-order stop-first. Otherwise create the service again with that order.`,
   };
 }
 
@@ -278,7 +283,10 @@ function refusals({
   const [constraints, resources] = [asked('constraint'), asked('memory', 'cpus')];
   const named = (is: string): string[] => unavailable.filter((node) => node.is === is).map(({ node }) => node);
   const [drained, paused, down] = [listOf(named('drain')), listOf(named('pause')), listOf(named('down'))];
-  const hasCandidate = unavailable.length + crowded.length > 0;
+  // These filters see only nodes that meet the constraints.
+  const hasCandidate =
+    unavailable.length + crowded.length > 0 ||
+    filters.some((one) => one === 'platform' || one === 'host-ports' || one === 'max-replicas');
   const nodes = listOf(crowded);
   const node = unavailable[0]?.node;
   const states = unavailable.filter((one) => one.node === node).map(({ is }) => is);
@@ -301,7 +309,7 @@ function refusals({
     'host-ports': rival
       ? t`A host-mode port allows one task per node, and ${rival} publishes the same port. Give one of the two services another port.`
       : t`A host-mode port allows one task per node. Run fewer replicas, or publish the port through the routing mesh.`,
-    'max-replicas': t`Raise --replicas-max-per-node, run fewer replicas, or add a node.`,
+    'max-replicas': t`Raise --replicas-max-per-node, run fewer replicas, or add a node that suits the service.`,
     volumes: t`Make the volume available on a node.`,
   };
   return {

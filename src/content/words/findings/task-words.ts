@@ -68,7 +68,8 @@ export const taskWords: WordsTable<
     host: node,
     remedy: t`Run docker unpause ${container} on ${node}.`,
   }),
-  unhealthy: ({ subject: { name: service }, figures: { task: name, node, stopped, output, unreached: target } }) => {
+  unhealthy: ({ subject: { name: service }, figures }) => {
+    const { task: name, node, stopped, output } = figures;
     const task = taskName(name, node);
     return {
       symptom:
@@ -84,9 +85,7 @@ export const taskWords: WordsTable<
           : t`Swarm stops the task if too many checks in a row fail.`,
       ),
       ...(node && stopped === 0 ? { command: 'docker ps', host: node } : { command: servicePs(service) }),
-      remedy: target
-        ? t`First find out why it cannot reach ${target}. If the check still fails after that, run its command in the container with docker exec.`
-        : t`Run the check's command in the container with docker exec. If it is wrong, correct it with --health-cmd. If the program starts slowly, set --health-start-period.`,
+      remedy: healthRemedy(figures),
     };
   },
   'not-restarted': ({ subject: { name: service }, figures: { task: name, count, policy, exit, isOutdated } }) => {
@@ -113,6 +112,17 @@ export const taskWords: WordsTable<
     };
   },
 };
+
+const mayStayUp = (service: string): string => t`It reaches ${service} again, so it may stay up now.`;
+
+function healthRemedy({ unreached: target, isReached, output }: FindingFigures['unhealthy']): string {
+  if (!target && output.includes('exceeded timeout'))
+    return t`Find out why the check is slow, or allow it more time with --health-timeout.`;
+  if (target && isReached) return mayStayUp(target);
+  return target
+    ? t`First find out why it cannot reach ${target}. If the check still fails after that, run its command in the container with docker exec.`
+    : t`Run the check's command in the container with docker exec. If it is wrong, correct it with --health-cmd. If the program starts slowly, set --health-start-period.`;
+}
 
 export function exitText({ task, node, exitCode }: Pick<ExitFigures, 'task' | 'node' | 'exitCode'>): string {
   if (exitCode === null || !node) return t`${task} has ended.`;
@@ -164,9 +174,9 @@ function exitExplanation({ reason, log, node, error: message }: ExitFigures): Ex
 /** A failed request need not be the reason for the exit, so it is stated beside the log. */
 function loopExplanation(figures: FindingFigures['crash-loop']): Explanation {
   const { cause, remedy } = exitExplanation(figures);
-  const { unreached: target, regained = [], reason } = figures;
+  const { unreached: target, isReached, regained = [], reason } = figures;
   const service = listOf(regained);
-  if (service && !target && reason.is === 'error')
+  if (service && (!target || isReached) && reason.is === 'error')
     return {
       cause: sentences(
         cause,
@@ -174,12 +184,14 @@ function loopExplanation(figures: FindingFigures['crash-loop']): Explanation {
           ? t`Tasks of ${service}, which it uses, had just ended.`
           : t`A task of ${service}, which it uses, had just ended.`,
       ),
-      remedy: t`It reaches ${service} again, so it may stay up now.`,
+      remedy: mayStayUp(service),
     };
   if (!target || reason.is !== 'error') return { cause, remedy };
   return {
     cause: sentences(cause, t`Its request to ${target} had just failed.`),
-    remedy: t`First find out why it cannot reach ${target}. If it still exits after that, read its whole log.`,
+    remedy: isReached
+      ? mayStayUp(target)
+      : t`First find out why it cannot reach ${target}. If it still exits after that, read its whole log.`,
   };
 }
 

@@ -1,6 +1,8 @@
 /** Fewer than a majority of the managers can reach each other, whether they failed, were cut off or left. */
+
 import type { MissingManager, NodeOutage } from '../../../protocol/finding.ts';
 import { dropsRaft, runningContainers } from '../../../protocol/reachability.ts';
+import type { MachineView } from '../../../protocol/snapshot.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../../history/event-ref.ts';
 import { raftPortClosed } from '../../history/node-history.ts';
 import { hasDeparted, lostMembers } from '../../situation/absent-nodes.ts';
@@ -85,7 +87,11 @@ function missingManagers(situation: Situation): Missing[] {
     if (reach.group.some(({ name, raft }) => name === node && (raftId ?? raft?.raftId) === raft?.raftId)) return [];
     // The only manager needs no cable for its quorum.
     const counts = (outage: NodeOutage | null): boolean => outage !== null && (outage !== 'cable' || reach.total > 1);
-    const out = absent.find(({ name, role, outage }) => name === node && role === 'manager' && counts(outage));
+    // A host that has joined again is two members.
+    const isOwn = (id: string): boolean => !raftId || (history.raft.admitted.get(id)?.raftId ?? raftId) === raftId;
+    const out = absent.find(
+      ({ id, name, role, outage }) => name === node && isOwn(id) && role === 'manager' && counts(outage),
+    );
     const machine = situation.machineNamed(node);
     const record = history.nodes.machines.get(node);
     const logLost = machine?.role === 'manager' && !machine.raft ? record?.logLost : null;
@@ -98,15 +104,16 @@ function missingManagers(situation: Situation): Missing[] {
       isStarting: false,
       ...(obstacle && { obstacle }),
       ...(hasRejoined && { hasRejoined: true }),
+      ...(machine && faultCount(machine, members, situation) > 1 && { hasSeveralFaults: true }),
     };
     if (out) return { ...known, outage: out.outage, since: out.since };
     if (logLost) return { ...known, outage: null, since: logLost };
     const failed = (!machine?.raft || isOnFullDisk) && record?.managerFailed;
     if (failed) return { ...known, outage: 'error', since: failed };
     const cut = machine?.raft && latest(reach.group.map(({ name }) => history.links.cutSince(node, name)));
-    if (cut) return { node, outage: 'partition', since: cut, isStarting: false };
+    if (cut) return { ...known, outage: 'partition', since: cut };
     if (machine && dropsRaft(machine))
-      return { node, outage: null, obstacle: 'firewall', since: raftPortClosed(record) ?? null, isStarting: false };
+      return { ...known, outage: null, obstacle: 'firewall', since: raftPortClosed(record) ?? null };
     return {
       node,
       outage: null,
@@ -114,4 +121,21 @@ function missingManagers(situation: Situation): Missing[] {
       isStarting: machine?.role === 'manager' && !machine.known,
     };
   });
+}
+
+/** Counts the repairs that a manager needs before it reaches those that are in contact, or else all the others. */
+function faultCount(
+  machine: MachineView,
+  members: readonly { machine: string }[],
+  { reach, history }: Situation,
+): number {
+  const { name, power, daemon, cable, troubles, swarm } = machine;
+  const peers = reach.group.length > 0 ? reach.group.map((one) => one.name) : members.map((one) => one.machine);
+  return [
+    !power || daemon === 'stopped' || troubles?.paused || swarm === 'locked',
+    !cable,
+    dropsRaft(machine),
+    troubles?.diskFull,
+    peers.some((peer) => peer !== name && history.links.cutSince(name, peer)),
+  ].filter(Boolean).length;
 }

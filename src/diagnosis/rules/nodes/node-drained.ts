@@ -12,8 +12,9 @@ export const nodeDrained: Rule<'node-drained'> = {
       const { drained, drainAsked, ready } = history.nodes.nodes.get(id) ?? {};
       // A node can also join as drained.
       const since = latest([drained, drainAsked]) ?? ready;
-      // An absent node cannot report that its tasks have stopped, and a drain leaves standalone containers alone.
-      const left = found.absenceOf(id) ? 0 : tasks.on(id).filter(({ serviceId }) => serviceId).length;
+      // Neither an absent node nor one without a leader can report that its tasks have stopped, and a drain leaves standalone containers alone.
+      const left =
+        found.absenceOf(id) || !situation.hasLeader ? 0 : tasks.on(id).filter(({ serviceId }) => serviceId).length;
       return {
         severity: left > 0 ? 'progress' : 'note',
         subject: nodeSubject(id, machine),

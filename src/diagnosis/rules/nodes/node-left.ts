@@ -4,18 +4,26 @@ import { nodeSubject, type Rule } from '../rule.ts';
 
 export const nodeLeft: Rule<'node-left'> = {
   needs: 'simulator',
-  find: ({ absent, nodeWithId }) =>
+  find: ({ absent, nodeWithId, snapshot }) =>
     absent.flatMap(({ id, name, role, node, machine, outage, since }) => {
       if (!hasDeparted(outage)) return [];
       const isDown = node?.state === 'down';
       const hasRejoined = Boolean(machine?.nodeId && machine.nodeId !== id && nodeWithId(machine.nodeId));
+      const twin = snapshot.nodes.find((other) => other.machine === name && other.id !== id);
       const isUnwanted = role === 'manager' || (outage === 'state-lost' && !hasRejoined);
       return {
         severity: isUnwanted ? 'problem' : isDown ? 'note' : 'progress',
         subject: nodeSubject(id, name),
         since,
         causes: [since],
-        figures: { role, outage, isDown, hasRejoined, ...(machine?.power === false && { isOff: true }) },
+        figures: {
+          role,
+          outage,
+          isDown,
+          hasRejoined,
+          ...(twin && { twin: (hasRejoined && machine?.nodeId) || twin.id }),
+          ...(machine?.power === false && { isOff: true }),
+        },
       };
     }),
 };

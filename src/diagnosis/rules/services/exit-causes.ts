@@ -1,6 +1,8 @@
 /** Finds the network trouble that a service's own connections met just before its task exited. */
+
 import type { FailureRun } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
+import type { Unreached } from '../../../protocol/finding.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { SECOND } from '../../history/event-ref.ts';
 import type { Failure } from '../../history/task-record.ts';
@@ -9,26 +11,29 @@ import type { Entry, Found } from '../rule.ts';
 
 const JUST_BEFORE = 5 * SECOND;
 
-/** The service's requests that failed just before a time, each with the name that it dialled, and whether one has succeeded since. */
+/** The service's requests that failed just before a time, each with the name that it dialled, and when one last succeeded. */
 function failedCalls(
   service: ServiceView,
   at: Micros,
   { snapshot }: Situation,
-): { host: string; run: FailureRun; hasRecovered: boolean }[] {
+): { host: string; run: FailureRun; lastSuccessAt: Micros }[] {
   return (snapshot.network?.connections ?? [])
     .filter(({ from }) => from?.id === service.id)
     .flatMap(({ target: { host }, failures = [], lastSuccessAt }) =>
-      failures.map((run) => ({ host, run, hasRecovered: (lastSuccessAt ?? 0) > run.at })),
+      failures.map((run) => ({ host, run, lastSuccessAt: lastSuccessAt ?? 0 })),
     )
     .filter(({ run }) => run.since <= at && run.at >= at - JUST_BEFORE);
 }
 
-/** Returns the figure that names whom a service failed to reach just before a time, and has not reached since. */
-export function unreachedBy(service: ServiceView, at: Micros, situation: Situation): { unreached?: string } {
-  const [call] = failedCalls(service, at, situation)
-    .filter(({ host, hasRecovered }) => !hasRecovered && !isOwnName(host, service))
+/** Returns the figures that name whom a service failed to reach just before a time, and tell whether it has reached them since. */
+export function unreachedBy(service: ServiceView, at: Micros, situation: Situation): Unreached {
+  const calls = failedCalls(service, at, situation)
+    .filter(({ host }) => !isOwnName(host, service))
     .sort((a, b) => b.run.at - a.run.at);
-  return call ? { unreached: call.host } : {};
+  const open = calls.find(({ run, lastSuccessAt }) => lastSuccessAt <= run.at);
+  if (open) return { unreached: open.host };
+  const recovered = calls.find(({ lastSuccessAt }) => lastSuccessAt > at);
+  return recovered ? { unreached: recovered.host, isReached: true } : {};
 }
 
 /** Returns the figure that names the services whose task ended just before this one's, and which this one has reached since. */

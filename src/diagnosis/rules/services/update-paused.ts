@@ -8,7 +8,8 @@ export const updatePaused = serviceRule<'update-paused'>('api', (service, situat
   const status = service.updateStatus;
   if (!status?.state.endsWith('paused')) return null;
   const update = situation.historyOf(service)?.update;
-  const error = update?.failure?.error ?? '';
+  const failure = update?.rollbackFailure ?? update?.failure;
+  const error = failure?.error ?? '';
   const similar = similarImage(/^No such image: (\S+)/.exec(error)?.[1] ?? '');
   // A later attempt on another disk shows that the full one was not the only obstacle.
   const hasOtherReason = (found.get(service.id, 'task-rejected')?.figures.reason ?? 'disk-full') !== 'disk-full';
@@ -19,7 +20,7 @@ export const updatePaused = serviceRule<'update-paused'>('api', (service, situat
     figures: {
       isRollback: status.state === 'rollback_paused',
       error,
-      ...(!(hasOtherReason && update?.failure?.wasDiskFull) && quietEndOf(update?.failure)),
+      ...(!(hasOtherReason && failure?.wasDiskFull) && quietEndOf(failure)),
       ...(similar && { similar }),
     },
   };

@@ -51,6 +51,8 @@ function currentReason(
     case 'no-swarm':
     case 'locked':
       return standing === reason ? reason : null;
+    case 'in-swarm':
+      return swarm === 'pending' && !role ? 'joining' : reason;
     case 'no-leader':
       return isApart ? 'out-of-contact' : raft?.leader && hasLeader ? null : reason;
     case 'timed-out':

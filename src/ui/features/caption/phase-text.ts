@@ -154,7 +154,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
     }
     case 'quorum-lost': {
       const { reachable, total, needed } = phase.quorum;
-      const nodes = listOf(phase.nodes);
+      const nodes = listOf([...new Set(phase.nodes)]);
       if (total === 1)
         return say(
           t`Without ${nodes}, no manager is at work.`,

@@ -11,6 +11,8 @@ const DROPPED_MANAGERS_RETURN = [
   '!power-on node3',
 ];
 
+const join = (role, node) => docker(`swarm join --token {{${role}-token}} node1:2377`, node);
+
 testSentences([
   {
     name: 'a drained node returns',
@@ -535,5 +537,89 @@ testSentences([
     ],
     says: /have rejoined the swarm/,
     never: /was elected leader/,
+  },
+  {
+    name: 'a manager that has joined again is powered off',
+    moves: [docker('swarm leave -f', 2), 'wait 20', join('manager', 2), 'wait 10', '!power-off node2', 'wait 30'],
+    says: /for a majority\. Power on node2/,
+    never: /node2 and node2|cannot come back/,
+  },
+  {
+    name: 'a manager that has joined again is locked',
+    moves: [
+      '!disk-lost node2 everything',
+      '!power-on node2',
+      'wait 20',
+      join('manager', 2),
+      'wait 10',
+      docker('swarm update --autolock'),
+      '!daemon-restart node2',
+      'wait 30',
+    ],
+    says: /node2 is locked, and waits/,
+    never: /node2 and node2|is marked Down\. It is locked/,
+  },
+  {
+    name: 'a host with two entries is drained',
+    moves: [
+      docker('swarm leave', 4),
+      'wait 20',
+      join('worker', 4),
+      'wait 5',
+      docker("node update --availability drain $(docker node ls | awk '/node4 +Ready/{print $1}')"),
+      'wait 5',
+    ],
+    says: /--availability active \w{12}\./,
+  },
+  {
+    name: 'a host leaves twice',
+    moves: [docker('swarm leave', 4), 'wait 20', join('worker', 4), 'wait 3', docker('swarm leave', 4), 'wait 20'],
+    says: /docker node rm \w{12}\./,
+    never: /docker node rm node4/,
+  },
+  {
+    name: 'one of two missing managers has two faults',
+    moves: ['!cable-cut node2', '!power-off node2', '!power-off node3', 'wait 30'],
+    says: /for a majority\. Power on node3/,
+  },
+  {
+    name: 'the quorum is lost during a drain',
+    moves: [
+      docker('node update --availability drain node4'),
+      'wait 1',
+      '!power-off node1',
+      '!power-off node2',
+      'wait 40',
+    ],
+    says: /node4 is drained\. A drained node/,
+  },
+  {
+    name: 'the leader is isolated, and a follower fails',
+    moves: ['!partition node1', '!power-off node2', 'wait 30'],
+    says: /Missing: node1 and node2\./,
+    never: /Restore the links to node2|Without node2 and node3/,
+  },
+  {
+    name: 'one of two isolated managers is reconnected',
+    moves: ['!partition node1', '!partition node2', 'wait 40', '!links-mend node1', 'wait 5'],
+    says: /node1/,
+    never: /node4 is back|bring .*node4/,
+  },
+  {
+    name: 'a command that only reads times out',
+    moves: ['!power-off node1', docker('node ls; true', 2), 'wait 1'],
+    says: /docker node ls failed on node2/,
+    never: /A change may have taken effect/,
+  },
+  {
+    name: 'a host is still trying a wrong address',
+    start: 'blank',
+    moves: [
+      docker('swarm init'),
+      '!power-off node3',
+      docker('swarm join --token {{worker-token}} node3:2377; true', 2),
+      docker('swarm join --token {{worker-token}} node1:2377; true', 2),
+    ],
+    says: /node2 is still trying to join/,
   },
 ]);

@@ -749,4 +749,60 @@ testSentences([
     ],
     says: /Tasks of db and redis, which it uses, had just ended/,
   },
+  {
+    name: 'a rollback goes back to another typo',
+    moves: [
+      docker('service update -d --image nginx:typo web'),
+      'wait 10',
+      docker('service update -d --image nginx:oops --update-failure-action rollback web'),
+      'wait 12',
+    ],
+    says: /rollback of web is paused\. A new task failed: No such image: nginx:typo/,
+  },
+  {
+    name: 'the service that a crashing one needs is back',
+    start: 'voting-app',
+    moves: [docker('service scale -d redis=0'), 'wait 50', docker('service scale -d redis=1'), 'wait 11'],
+    says: /It reaches redis again/,
+  },
+  {
+    name: 'the service that an unhealthy one needs is back',
+    start: 'blog',
+    moves: ['!power-off node2', 'wait 110', '!power-on node2', 'wait 15'],
+    says: /stopped as unhealthy.*It reaches db again/,
+  },
+  {
+    name: 'a new task of an update is killed',
+    moves: [docker('service update -d --image nginx:1.27 web'), 'wait 6', docker('kill $(docker ps -q)', 2), 'wait 40'],
+    says: /is paused\. A new task was ended from outside.*To start over, run docker service update --force web/,
+  },
+  {
+    name: 'a crashing task loses its only node',
+    moves: [
+      docker('service create -d --name x --constraint node.hostname==node4 alpine'),
+      'wait 20',
+      docker('node update --availability drain node4'),
+      'wait 30',
+    ],
+    says: /keeps exiting.*No attempt is made while it has no node/,
+  },
+  {
+    name: 'a health check takes too long',
+    moves: [
+      docker("service create -d --name x --health-cmd 'sleep 5' --health-timeout 1s --health-interval 2s nginx"),
+      'wait 30',
+    ],
+    says: /--health-timeout/,
+  },
+  {
+    name: 'the only node that meets a constraint is full',
+    moves: [
+      docker(
+        'service create -d --name m --constraint node.hostname==node4 --replicas 2 --replicas-max-per-node 1 nginx',
+      ),
+      'wait 5',
+    ],
+    says: /Raise --replicas-max-per-node/,
+    never: /has to meet all constraints/,
+  },
 ]);
