@@ -1,5 +1,7 @@
 /** Of all stories that are open, picks the one to tell: a moving one, the latest action first, or else a recap that still holds. */
+
 import type { EventId } from '../protocol/events.ts';
+import type { ServiceView } from '../protocol/snapshot.ts';
 import type { RequestCount, StoryView } from '../protocol/story.ts';
 import { isAfter, SECOND, toSeconds } from './history/event-ref.ts';
 import { CLUSTER, type Entry, type Found, isEntry } from './rules/rule.ts';
@@ -57,7 +59,11 @@ export function tell(situation: Situation, found: Found, countRequests?: Request
   return {
     story:
       ended && holds(ended, situation, found)
-        ? recapOf(ended, found, hasOwnRequests(ended, situation, found) ? countRequests : undefined)
+        ? recapOf(
+            withInterrupted(ended, situation),
+            found,
+            hasOwnRequests(ended, situation, found) ? countRequests : undefined,
+          )
         : null,
     pacing: null,
   };
@@ -103,7 +109,11 @@ function viewOf(story: Outline, found: Found): Omit<StoryView, 'step' | 'phase' 
 }
 
 /** The requests of all clients are counted, which says nothing about a service without a published port, or beside another problem. */
-function hasOwnRequests({ outcome }: Ended, { snapshot }: Situation, found: Found): boolean {
+function hasOwnRequests(
+  { outcome, trigger }: Outline & Ended,
+  { snapshot, history }: Situation,
+  found: Found,
+): boolean {
   const names =
     'service' in outcome
       ? [outcome.service]
@@ -114,9 +124,26 @@ function hasOwnRequests({ outcome }: Ended, { snapshot }: Situation, found: Foun
           : null;
   if (!names) return true;
   const isOther = ({ severity, subject }: Entry): boolean => severity === 'problem' && !names.includes(subject.name);
-  return (
-    !found.all.some(isOther) && snapshot.services.some(({ name, ports }) => names.includes(name) && ports.length > 0)
-  );
+  // The clients follow a change of the published ports, which real ones would not.
+  const hasClients = ({ id, name, ports }: ServiceView): boolean =>
+    names.includes(name) &&
+    ports.length > 0 &&
+    !(outcome.is === 'update' && isAfter(history.services.services.get(id)?.published, trigger));
+  return !found.all.some(isOther) && snapshot.services.some(hasClients);
+}
+
+/** A leader that was out of contact can give up on nodes to which nothing has happened. */
+function withInterrupted(story: Outline & Ended, { history, nodeWithId }: Situation): Outline & Ended {
+  const { outcome, action } = story;
+  if (outcome.is !== 'nodes') return story;
+  const interrupted = [...history.nodes.nodes].flatMap(([id, { down, ready }]) => {
+    if (!down || !isAfter(down, action) || !isAfter(ready, down)) return [];
+    const hadTasks = history.services
+      .on(id)
+      .some(({ running, stopped }) => running && stopped && Math.abs(stopped.at - down.at) < SECOND);
+    return (hadTasks && nodeWithId(id)?.machine) || [];
+  });
+  return interrupted.length > 0 ? { ...story, outcome: { ...outcome, interrupted: interrupted.sort() } } : story;
 }
 
 function recapOf(story: Outline & Ended, found: Found, countRequests?: RequestCounter): StoryView {

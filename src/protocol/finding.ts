@@ -311,8 +311,15 @@ export interface FindingFigures {
   /** `slots` of the service are in such a loop, and `others` in one with another exit code. Tasks of the `regained` services had ended just before the latest exit, and the running task reaches those services. */
   'crash-loop': ExitFigures & Unreached & { slots: number; others?: number; regained?: string[]; isJob?: true };
   'task-paused': { task: string; node: string; container: string };
-  /** `stopped` tasks in a row were stopped as unhealthy. `output` is the check's; it is empty on a watched swarm. */
-  unhealthy: Unreached & { task: string; taskId: string; node: string | null; stopped: number; output: string };
+  /** `stopped` tasks in a row were stopped as unhealthy, and some in `others` slots. `output` is the check's; it is empty on a watched swarm. */
+  unhealthy: Unreached & {
+    task: string;
+    taskId: string;
+    node: string | null;
+    stopped: number;
+    others?: number;
+    output: string;
+  };
   /** `policy` is null on a watched swarm. `exit` is null if the task was lost with its node. */
   'not-restarted': {
     task: string;

@@ -154,6 +154,8 @@ export type StoryPhase =
       total: number;
       changes: SpecChanges;
       isDelayed: boolean;
+      /** Why the scheduler finds no node for a new task. */
+      unplaced?: string;
       error: string;
       end?: QuietEnd;
     }
@@ -190,6 +192,8 @@ export type StoryOutcome =
       returned: ReturnedNode[];
       /** The whole swarm has no task that could be rebalanced. */
       hasNoTasks?: true;
+      /** The nodes that were marked Down with tasks during the story, and are Ready again. */
+      interrupted?: string[];
     }
   /** `docker swarm init --force-new-cluster` has made one manager the leader. */
   | { is: 'new-cluster'; leader: string }

@@ -5,9 +5,6 @@ type Slotted = Pick<TaskView, 'slot' | 'isSlotZero'>;
 
 export const hasSlot = ({ slot, isSlotZero }: Slotted): boolean => slot > 0 || isSlotZero === true;
 
-/**
- * Returns `web.3`, or the service's name for a task without a slot.
- * Simplified: Docker names a job's task in slot 0 after its node's ID, as if it were global.
- */
-export const nameOf = (task: Slotted & Pick<TaskView, 'serviceName'>): string =>
-  hasSlot(task) ? `${task.serviceName}.${task.slot}` : task.serviceName;
+/** Returns `web.3`, or the service's name where Docker shows no number: for a global task, and for a job's task in slot 0. */
+export const nameOf = ({ serviceName, slot }: Pick<TaskView, 'serviceName' | 'slot'>): string =>
+  slot > 0 ? `${serviceName}.${slot}` : serviceName;

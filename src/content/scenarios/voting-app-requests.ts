@@ -28,10 +28,11 @@ function service(name: string, image: string, networks: readonly string[], optio
   return { method: 'POST', path: '/services/create', body };
 }
 
+/** Each image has a tag, as the docker client would send it. Otherwise the first `service scale` would add one, and so update the service. */
 export const votingAppRequests: readonly StartRequest[] = [
   overlay('frontend'),
   overlay('backend'),
-  service('vote', 'bretfisher/examplevotingapp_vote', ['frontend'], { replicas: 2, published: 80 }),
+  service('vote', 'bretfisher/examplevotingapp_vote:latest', ['frontend'], { replicas: 2, published: 80 }),
   service('redis', 'redis:3.2', ['frontend']),
   service('db', 'postgres:9.4', ['backend'], {
     container: {
@@ -40,5 +41,5 @@ export const votingAppRequests: readonly StartRequest[] = [
     },
   }),
   service('worker', 'bretfisher/examplevotingapp_worker:java', ['frontend', 'backend']),
-  service('result', 'bretfisher/examplevotingapp_result', ['backend'], { published: 5001 }),
+  service('result', 'bretfisher/examplevotingapp_result:latest', ['backend'], { published: 5001 }),
 ];

@@ -48,6 +48,8 @@ export interface Update extends EventRef {
   failure: Failure | null;
   /** The same for its automatic rollback. */
   rollbackFailure?: Failure;
+  /** A task that it still waited for when newer ones pushed it out of its slot. */
+  outlived?: TaskRecord;
 }
 
 const TASKS_PER_SLOT = 6;
@@ -250,6 +252,7 @@ export class ServiceHistory {
     if (oldest?.running && !earlier.some(({ node }) => node === oldest.node))
       service.earlier.set(slot, [...earlier, oldest].slice(0, TASKS_PER_SLOT));
     if (oldest?.stopped && !oldest.ended) this.#outlived.add(oldest.id);
+    if (service.update && oldest?.isOfUpdate && !oldest.running && !oldest.ended) service.update.outlived = oldest;
     append(slot, task, TASKS_PER_SLOT);
     if (!slot.some(({ failure, left }) => failure || left)) service.troubled.delete(slot);
     this.tasks.set(id, task);

@@ -91,11 +91,16 @@ export class Situation {
   }
 
   /** Returns true if the task's container runs, and the task waits for its first health check to pass. */
-  readonly awaitsCheck = ({ id, state, machine }: TaskView): boolean =>
-    state === 'starting' &&
-    (this.machineNamed(machine ?? '')?.containers ?? []).some(
-      (container) => container.taskId === id && container.state === 'running' && container.health === 'starting',
-    );
+  readonly awaitsCheck = (task: TaskView): boolean => this.#healthOfStarting(task) === 'starting';
+
+  /** Returns true if the task is being stopped, because its health check has never passed. */
+  readonly hasFailedCheck = (task: TaskView): boolean => this.#healthOfStarting(task) === 'unhealthy';
+
+  #healthOfStarting({ id, state, machine }: TaskView): ContainerView['health'] {
+    if (state !== 'starting') return undefined;
+    const container = this.machineNamed(machine ?? '')?.containers.find(({ taskId }) => taskId === id);
+    return container?.state === 'running' ? container.health : undefined;
+  }
 
   get returned(): ReturnedMachine[] {
     const { now, history, reach, absent, machineNamed, nodeWithId } = this;

@@ -176,11 +176,12 @@ function heartbeats({ nodes }: Loss, action: EventRef, hasElection: boolean, sit
   const since = Math.max(action.at + INTRO, leadership && leadership.id > action.id ? leadership.at + REGISTRATION : 0);
   const until = Math.max(0, ...awaited.map(({ node }) => node?.silence?.downAt ?? 0));
   const seconds = until > since ? toSeconds(until - since) : null;
-  const counted = snapshot.services.reduce((sum, { running }) => sum + running, 0);
-  // The managers' count leaves out the tasks of jobs and of removed services.
-  const dead = situation.deadTasks.filter(
-    ({ task }) => task.desiredState !== 'complete' && situation.serviceWithId(task.serviceId ?? ''),
-  );
+  const ofJobs = snapshot.services
+    .flatMap(({ id }) => situation.tasks.completing(id))
+    .filter(({ nodeId }) => situation.nodeWithId(nodeId ?? '')?.state !== 'down');
+  const counted = snapshot.services.reduce((sum, { running }) => sum + running, ofJobs.length);
+  // The managers' count leaves out the tasks of removed services.
+  const dead = situation.deadTasks.filter(({ task }) => situation.serviceWithId(task.serviceId ?? ''));
   const key = `heartbeats ${action.id} ${leadership?.id}`;
   return {
     step: hasElection ? 'down' : 'heartbeats',
@@ -205,19 +206,20 @@ function heartbeats({ nodes }: Loss, action: EventRef, hasElection: boolean, sit
 function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Situation): Moving | Ended | null {
   const { nodes, trigger, leaderLost, won } = loss;
   const { now, reach } = situation;
-  const last = nodes.find((node) => node.down === down) ?? nodes[0];
   const isMoving = now - down.at < PATIENCE;
   if (isMoving && tasks.unfilled + tasks.pending.length > 0 && tasks.replaced.some(({ left }) => !left)) {
     const replaced = tasks.replaced.filter(({ left }) => !left);
-    const own = replaced.filter(({ nodeId }) => nodeId === last.id);
-    const names = (own.length > 0 ? own : replaced).map((record) => nameOfRecord(record, situation));
+    const hosts = nodes.filter(({ id }) => replaced.some(({ nodeId }) => nodeId === id));
+    const last = hosts.find((node) => node.down === down) ?? hosts.at(-1) ?? nodes[0];
+    const names = replaced.filter(({ nodeId }) => nodeId === last.id).map((record) => nameOfRecord(record, situation));
     return {
       step: 'down',
       cause: down.id,
       phase: {
         is: 'down',
         node: last.name,
-        seconds: last.outage && !wasSilentBefore(last, situation) ? toSeconds(down.at - last.began.at) : null,
+        seconds:
+          last.outage && !wasSilentBefore(last, situation) ? toSeconds((last.down ?? down).at - last.began.at) : null,
         hasLeft: last.outage === 'left',
         isCutOff: last.outage === 'partition' || last.outage === 'cable',
         tasks: names,

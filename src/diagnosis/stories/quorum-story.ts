@@ -19,7 +19,8 @@ export const quorumStories: Teller = (situation, found) => {
   const reading =
     losing(
       trigger,
-      missing.map(({ node }) => node),
+      // The name of a host that has joined again would point at a working manager.
+      missing.some(({ hasRejoined }) => hasRejoined) ? [] : missing.map(({ node }) => node),
       situation,
     ) ?? consequences(trigger, quorum, containers, isLostForGood(quorum, missing), situation);
   const managers = situation.absent.filter(({ role }) => role === 'manager').map(({ id }) => found.absenceOf(id));

@@ -2,13 +2,13 @@
 import type { Micros } from '../../protocol/events.ts';
 import type { TaskView } from '../../protocol/snapshot.ts';
 import type { StoryStep } from '../../protocol/story.ts';
-import { type EventRef, earliest, SECOND } from '../history/event-ref.ts';
+import { type EventRef, SECOND } from '../history/event-ref.ts';
 import { predecessorOf, type TaskRecord } from '../history/task-record.ts';
 import type { Found } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
 import { isJob } from '../situation/slot-failures.ts';
 import { healthWait } from './health-wait.ts';
-import { isDelayed, placementsOf, type SlotProgress, slotProgress, sorted } from './slot-progress.ts';
+import { isDelayed, placedTogether, type SlotProgress, slotProgress, sorted } from './slot-progress.ts';
 import { type Moving, scheduling } from './telling.ts';
 
 export interface Replacement extends SlotProgress {
@@ -57,12 +57,8 @@ export function replacementOf(
 }
 
 /** Returns null unless new tasks are starting. */
-export function rescheduling(
-  { starting, started, obstacle }: Replacement,
-  step: StoryStep,
-  key: number,
-  situation: Situation,
-): Moving | null {
+export function rescheduling(tasks: Replacement, step: StoryStep, key: number, situation: Situation): Moving | null {
+  const { starting, obstacle } = tasks;
   const [first] = sorted(starting);
   if (!first) return null;
   // A health check can take minutes, during which a task that is stuck matters more.
@@ -72,9 +68,6 @@ export function rescheduling(
     const record = situation.recordOf(task);
     return situation.nodeWithId((record && predecessorOf(record)?.nodeId) ?? '')?.availability === 'drain';
   };
-  // A task that was placed in an earlier round has nothing to wait for.
-  const round = earliest(starting.map((task) => situation.recordOf(task)?.created))?.at ?? 0;
-  const own = started.filter((task) => (situation.recordOf(task)?.created?.at ?? 0) >= round - SECOND);
   const delayed = starting.filter((task) => !isDrained(task));
   const wait =
     isDelayed(starting) && !isDelayed(delayed)
@@ -83,7 +76,7 @@ export function rescheduling(
   return {
     step,
     cause: first.lastEvent,
-    phase: { is: 'rescheduling', placements: placementsOf(sorted(starting, own)), ...wait },
+    phase: { is: 'rescheduling', placements: placedTogether(tasks, situation), ...wait },
     pacing: scheduling(`rescheduling ${key}`, 3200, 5.4, true),
   };
 }

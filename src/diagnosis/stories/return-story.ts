@@ -159,6 +159,8 @@ function leaderless({ nodes, action, unseated }: Return, election: EventRef, sit
   const wait = waiting(election, unseated ? election.at : action.at + BOOT, situation);
   if (!unseated || wait?.phase.is !== 'timers') return wait;
   const term = unseated.steppedDownTo ?? 0;
+  if (situation.history.raft.campaigns.some((one) => one.id > election.id && one.term > term))
+    return { ...wait, step: 'election' };
   const node = situation.history.raft.campaigns.find(
     (one) => one.term === term && nodes.some(({ machine }) => machine.name === one.candidate),
   )?.candidate;

@@ -4,7 +4,7 @@ import type { FindingCode } from '../../protocol/finding.ts';
 import type { ServiceView, TaskView } from '../../protocol/snapshot.ts';
 import type { ServiceChange, StoryStep } from '../../protocol/story.ts';
 import { nameOf } from '../../protocol/task-slot.ts';
-import { type EventRef, earliest, isAfter, latest, SECOND } from '../history/event-ref.ts';
+import { type EventRef, isAfter, latest, SECOND } from '../history/event-ref.ts';
 import type { ServiceRecord } from '../history/service-history.ts';
 import type { TaskRecord } from '../history/task-record.ts';
 import type { Found } from '../rules/rule.ts';
@@ -12,7 +12,14 @@ import type { Situation } from '../situation/situation.ts';
 import { isJob, SETTLES_WITHIN } from '../situation/slot-failures.ts';
 import { healthWait } from './health-wait.ts';
 import { isStalled, recentServices } from './recent-changes.ts';
-import { NOTHING_REPLACED, placementsOf, problemOf, type SlotProgress, slotProgress, sorted } from './slot-progress.ts';
+import {
+  NOTHING_REPLACED,
+  placedTogether,
+  problemOf,
+  type SlotProgress,
+  slotProgress,
+  sorted,
+} from './slot-progress.ts';
 import { type Ended, inBursts, isTold, type Moving, scheduling, type Teller, type Telling } from './telling.ts';
 
 /** How long the orchestrator is given to react to a change that may leave it nothing to do. */
@@ -132,13 +139,10 @@ function starting(rollout: Rollout, situation: Situation, found: Found): Moving 
   if (!placed || group.some(({ record }) => found.get(record.id, 'unhealthy'))) return null;
   const checking = healthWait(starting, 'started', trigger.id, situation);
   if (checking) return checking;
-  // A task that ran before the others were created was placed in an earlier round.
-  const round = earliest(starting.map((task) => situation.recordOf(task)?.created));
-  const own = started.filter((task) => isAfter(situation.recordOf(task)?.running, round));
   return {
     step: 'scheduled',
     cause: placed.lastEvent,
-    phase: { is: 'scheduled', placements: placementsOf(sorted(starting, own)) },
+    phase: { is: 'scheduled', placements: placedTogether(rollout, situation) },
     pacing: scheduling(`scheduled ${trigger.id}`, 2800, 0.45, true),
   };
 }
@@ -169,7 +173,7 @@ function settling(rollout: Rollout, situation: Situation, found: Found): Moving 
   return { step: 'stored', cause: trigger.id, phase: { is: 'stored', services }, pacing };
 }
 
-function ending(rollout: Rollout, { now }: Situation, found: Found): Moving | Ended | null {
+function ending(rollout: Rollout, situation: Situation, found: Found): Moving | Ended | null {
   const { group, services, trigger, action, removed, pending, starting, started, lastStart, obstacle } = rollout;
   const outcome = {
     is: 'service',
@@ -184,17 +188,28 @@ function ending(rollout: Rollout, { now }: Situation, found: Found): Moving | En
   }
   const isUnfinished = rollout.isAwaited || rollout.isInterrupted || pending.length + starting.length > 0;
   if (isUnfinished || group.some(({ record }) => hasTrouble(record.id, found))) return null;
-  const ended = latest([action, lastStart, ...removed.map((record) => record.ended)]) ?? action;
+  const ended = latest([action, lastStart, ...removed.map((record) => endOf(record, situation))]) ?? action;
   if (!lastStart || services[0]?.from !== null) return { ended, outcome };
   // A new service may run a program that exits at once.
   const toldAt = lastStart.at + SETTLES_WITHIN;
-  if (now >= toldAt) return { ended, outcome, toldAt };
+  if (situation.now >= toldAt) return { ended, outcome, toldAt };
+  const isYoung = (task: TaskView): boolean =>
+    (situation.recordOf(task)?.running?.at ?? 0) > lastStart.at - SETTLES_WITHIN;
   return {
     step: 'started',
     cause: lastStart.id,
-    phase: { is: 'verifying', tasks: sorted(started).map(nameOf) },
+    phase: { is: 'verifying', tasks: sorted(started.filter(isYoung)).map(nameOf) },
     pacing: { ...scheduling(`verifying ${trigger.id}`, 2200, 3), until: toldAt },
   };
+}
+
+/** A node that was away reports the end of a task only after its return. */
+function endOf({ node, stopped, ended }: TaskRecord, { history }: Situation): EventRef | null {
+  const { repaired = null } = history.nodes.machines.get(node ?? '') ?? {};
+  const isLate = [repaired, history.links.restored].some(
+    (repair) => repair && isAfter(repair, stopped) && isAfter(ended, repair),
+  );
+  return isLate ? stopped : ended;
 }
 
 /** A service that lacks tasks or loses them is not called deployed, scaled or updated. */

@@ -1,7 +1,7 @@
 /** Follows slots from an empty state to a running task. The history gives the milestones, and the snapshot the present state. */
 import type { TaskView } from '../../protocol/snapshot.ts';
 import type { Placement, TaskProblem } from '../../protocol/story.ts';
-import { type EventRef, isAfter, latest } from '../history/event-ref.ts';
+import { type EventRef, earliest, isAfter, latest, SECOND } from '../history/event-ref.ts';
 import type { TaskRecord } from '../history/task-record.ts';
 import { type Entry, type Found, isUnheard } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
@@ -54,7 +54,12 @@ export function slotProgress(
     if (obstacle) progress.obstacle ??= obstacle;
     else if (isHandedOver(successors, task)) progress.isInterrupted = true;
     else if (replaced.has(record) || !task) progress.unfilled++;
-    else if (!isWanted(task) || hasEnded(task) || hasFailed(found.absenceOf(task.nodeId)))
+    else if (
+      !isWanted(task) ||
+      hasEnded(task) ||
+      situation.hasFailedCheck(task) ||
+      hasFailed(found.absenceOf(task.nodeId))
+    )
       progress.isInterrupted = true;
     else if (task.state === 'running') {
       progress.started.push(task);
@@ -108,6 +113,14 @@ function obstacleTo(
     const entry = found.get(serviceId, 'task-rejected', 'crash-loop', 'unhealthy');
     return entry?.severity === 'problem' ? entry : undefined;
   }
+}
+
+/** Returns the starting tasks, and those of `started` that were placed with them. A task that had to wait for a node was placed alone. */
+export function placedTogether({ starting, started }: SlotProgress, situation: Situation): Placement[] {
+  const records = starting.map((task) => situation.recordOf(task));
+  const round = records.some((record) => record?.unfit) ? null : earliest(records.map((record) => record?.created));
+  const own = started.filter((task) => round && (situation.recordOf(task)?.created?.at ?? 0) >= round.at - SECOND);
+  return placementsOf(sorted(starting, own));
 }
 
 export const sorted = (...lists: readonly TaskView[][]): TaskView[] => lists.flat().sort(byName);

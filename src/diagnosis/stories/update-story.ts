@@ -113,7 +113,11 @@ function read(
   const { pending, starting, started, lastStart } = slotProgress(renewed, NOTHING_REPLACED, situation, found);
   const done = Math.min(started.length, total);
   const isAdded = (task: TaskView): boolean => situation.recordOf(task)?.opensSlot === true;
-  const added = Math.min(done, started.filter(isAdded).length);
+  // Scaling down keeps the added tasks, which are up to date, in place of old ones.
+  const hasShrunk = [...record.slots.values()].some(
+    (slot) => slot.at(-1)?.stopped?.isRemoved && isAfter(slot.at(-1)?.stopped, update),
+  );
+  const added = hasShrunk ? 0 : Math.min(done, started.filter(isAdded).length);
   const error = update.failure?.error ?? '';
   const end = quietEndOf(update.failure);
   const finish = (
@@ -198,6 +202,8 @@ function read(
     renewed.length === done &&
     lastStart !== null &&
     situation.now - record.lastEvent.at >= DELAY_FROM;
+  const unplaced =
+    renewed.some(({ unfit, running }) => unfit && !running) && found.get(row.id, 'unschedulable')?.figures.error;
   // A small update shows every slot. A large one shows the first few and then runs on like any other wait.
   const isFirst = done === 0;
   return {
@@ -211,6 +217,7 @@ function read(
       total,
       changes,
       isDelayed,
+      ...(unplaced && { unplaced }),
       error,
       ...end,
     },

@@ -4,7 +4,7 @@ import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../protocol/events.ts';
 import { rowWith } from '../../protocol/row-positions.ts';
 import type { ContainerView, MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
-import { hasSlot, nameOf as slotName } from '../../protocol/task-slot.ts';
+import { nameOf as slotName } from '../../protocol/task-slot.ts';
 
 const idOf = (row: { id: string }): string => row.id;
 const nameOf = (row: { name: string }): string => row.name;
@@ -57,7 +57,7 @@ export function splitRef(ref: ObjectRef): { kind: string; id: string } {
 /** `web.3`, or `web` on a node for a global service's task. */
 export function taskName(task: Pick<TaskView, 'serviceName' | 'slot' | 'isSlotZero' | 'id' | 'machine'>): string {
   if (!task.serviceName) return task.id.slice(0, 12);
-  return hasSlot(task) ? slotName(task) : t`${task.serviceName} on ${task.machine ?? t`no node yet`}`;
+  return task.slot > 0 ? slotName(task) : t`${task.serviceName} on ${task.machine ?? t`no node yet`}`;
 }
 
 /** Returns an object's display name. */

@@ -234,6 +234,7 @@ function failureCause(
       t`No reply arrived in time.`,
     );
   if (cause.subject.kind !== 'service') return seen;
+  if (cause.code === 'task-paused') return t`A task of ${service} is paused, and does not answer.`;
   if (cause.code === 'scaled-to-zero') return t`${service} is scaled to 0 replicas.`;
   if (reason === 'port not published') return t`${service} has no running task, so no node accepts its port.`;
   return sentences(

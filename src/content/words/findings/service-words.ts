@@ -132,28 +132,18 @@ export const serviceWords: WordsTable<Code> = {
       ),
       command: servicePs(service),
       remedy: isStuck
-        ? t`Bring ${node} back. Or, if other nodes suit the service, start over with docker service update --force ${service}.`
+        ? t`Once an available node suits the service and nothing else is wrong with it, start over with docker service update --force ${service}.`
         : '',
     };
   },
-  'update-paused': ({ subject: { name: service }, figures }) => {
+  'update-paused': ({ subject: { name: service }, figures }, cause) => {
     const failure = newTaskFailure(figures);
     const { similar } = figures;
     return {
       symptom: figures.isRollback ? t`The rollback of ${service} is paused.` : t`The update of ${service} is paused.`,
       cause: sentences(failure || t`A new task failed or ended early.`, similar && t`Did you mean ${similar}?`),
       command: `docker service inspect --pretty ${service}`,
-      remedy: sentences(
-        !failure &&
-          t`If all its tasks run, only a node may have failed, and docker service update --force ${service} starts over.`,
-        figures.end === 'disk-full'
-          ? t`Free space there. If nothing else is wrong with the update, docker service update --force ${service} starts over.`
-          : figures.end === 'killed'
-            ? t`To start over, run docker service update --force ${service}.`
-            : figures.isRollback
-              ? t`Update ${service} to a version that works.`
-              : t`Update it again with the fault corrected. docker service rollback ${service} undoes only the latest change, so it helps if nothing else has changed since, not even the number of replicas.`,
-      ),
+      remedy: pausedRemedy(service, figures, cause),
     };
   },
   'job-running': ({ subject: { name: service }, figures: { completed, total, awaits } }) => {
@@ -169,7 +159,7 @@ export const serviceWords: WordsTable<Code> = {
       symptom: t`The job ${service} is stuck at ${completed} of ${total} tasks.`,
       cause: t`It waits for ${task} on ${node}, which does not answer, and has no time limit.`,
       command: servicePs(service),
-      remedy: t`Bring ${node} back, so that the task ends. Or, if other nodes suit the job, run all of it again with docker service update --force ${service}.`,
+      remedy: t`The task ends if ${node} returns without having left the swarm. Otherwise, once an available node suits the job, run all of it again with docker service update --force ${service}.`,
     };
   },
   'volume-left-behind': ({ subject: { name: service }, figures }) => {
@@ -201,6 +191,24 @@ export const serviceWords: WordsTable<Code> = {
     };
   },
 };
+
+/** `cause` is a failure that goes on. */
+function pausedRemedy(
+  service: string,
+  { end, isRollback }: FindingFigures['update-paused'],
+  cause: Finding | undefined,
+): string {
+  if (end === 'killed') return t`To start over, run docker service update --force ${service}.`;
+  if (end === 'disk-full')
+    return t`Free space there. If nothing else is wrong with the update, docker service update --force ${service} starts over.`;
+  const restart = !cause && t`If all its tasks run now, docker service update --force ${service} starts over.`;
+  return sentences(
+    restart,
+    isRollback
+      ? t`If its tasks keep failing, update ${service} to a version that works.`
+      : t`If the update is at fault, correct it with another one. docker service rollback ${service} undoes only the latest change, so it helps if nothing else has changed since, not even the number of replicas.`,
+  );
+}
 
 const pinRemedy = (service: string, from: string, isConstrained = false): string =>
   sentences(

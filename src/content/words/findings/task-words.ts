@@ -69,7 +69,7 @@ export const taskWords: WordsTable<
     remedy: t`Run docker unpause ${container} on ${node}.`,
   }),
   unhealthy: ({ subject: { name: service }, figures }) => {
-    const { task: name, node, stopped, output } = figures;
+    const { task: name, node, stopped, others = 0, output } = figures;
     const task = taskName(name, node);
     return {
       symptom:
@@ -79,6 +79,7 @@ export const taskWords: WordsTable<
             ? t`${task} was stopped as unhealthy.`
             : t`${task} fails its health check.`,
       cause: sentences(
+        others > 0 && plural(others, { one: 'One more task has failed it.', other: '# more tasks have failed it.' }),
         output && t`The check says: “${output}”`,
         stopped > 0
           ? t`Swarm replaces an unhealthy task, and sends no requests to a new one until it is healthy.`

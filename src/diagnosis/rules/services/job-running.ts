@@ -24,7 +24,8 @@ export const jobRunning = serviceRule<'job-running'>('api', (service, situation,
   const running = open.filter((task) => situation.runs(task) && isUp(task)).length;
   const figures = { completed, running, total };
   const [task] = open;
-  const down = open.every(({ nodeId }) => found.get(nodeId, 'node-down')) && found.get(task?.nodeId, 'node-down');
+  const isDown = ({ nodeId }: TaskView): boolean => situation.nodeWithId(nodeId ?? '')?.state === 'down';
+  const down = open.every(isDown) && found.get(task?.nodeId, 'node-down', 'node-left');
   if (task && down) {
     const awaits = { task: nameOf(task), node: down.subject.name };
     return { severity: 'problem', since: down.since, figures: { ...figures, awaits } };

@@ -4,7 +4,7 @@ import { serviceRule } from '../rule.ts';
 import { unreachedBy } from './exit-causes.ts';
 
 export const unhealthy = serviceRule<'unhealthy'>('api', (service, situation) => {
-  const stopped = situation.failuresOf(service).find(({ failure }) => failure.kind === 'unhealthy');
+  const [stopped, ...others] = situation.failuresOf(service).filter(({ failure }) => failure.kind === 'unhealthy');
   if (stopped) {
     const { record, failure, current, isRepeating } = stopped;
     return {
@@ -17,6 +17,7 @@ export const unhealthy = serviceRule<'unhealthy'>('api', (service, situation) =>
         taskId: record.id,
         node: record.node,
         stopped: failure.streak,
+        ...(others.length > 0 && { others: others.length }),
         output: failure.checkOutput,
         ...unreachedBy(service, failure.at, situation),
       },

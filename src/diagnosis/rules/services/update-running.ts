@@ -17,7 +17,12 @@ export const updateRunning = serviceRule<'update-running'>('api', (service, situ
       situation.tasks.on(id).map((task) => ({ task, node: name, isDown: node?.state === 'down' })),
     )
     .find(({ task }) => {
-      const record = task.serviceId === service.id ? situation.recordOf(task) : undefined;
+      const record =
+        task.id === since?.outlived?.id
+          ? since.outlived
+          : task.serviceId === service.id
+            ? situation.recordOf(task)
+            : undefined;
       return record?.isOfUpdate && isAfter(record.created, since) && !record.running && !hasEnded(task);
     });
   return {

@@ -31,15 +31,15 @@ describe('a job', () => {
     expect([...notes].filter((note) => /^[3-5]/.test(note))).toEqual([]);
   });
 
-  test('numbers its tasks from 0, unless it is global', async () => {
+  test('numbers its tasks as Docker does, which shows no slot 0', async () => {
     const reader = await play(
       docker(`${MAIL} alpine sleep 60`),
       docker('service create -d --name tidy --mode global-job --constraint node.hostname==node4 alpine sleep 60'),
       'wait 5',
     );
     const tasks = snapshotOf(reader).tasks.filter(({ serviceName }) => serviceName !== 'web');
-    expect(tasks.map(taskName).sort()).toEqual(['mail.0', 'mail.1', 'tidy on node4']);
-    expect(tasks.map(nameOf).sort()).toEqual(['mail.0', 'mail.1', 'tidy']);
+    expect(tasks.map(taskName).sort()).toEqual(['mail on node3', 'mail.1', 'tidy on node4']);
+    expect(tasks.map(nameOf).sort()).toEqual(['mail', 'mail.1', 'tidy']);
   });
 });
 

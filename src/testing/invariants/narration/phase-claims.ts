@@ -113,13 +113,19 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
   }),
   heartbeats: ({ node, hasLeft, running, counted }, observation) => {
     const { truth } = observation;
-    const tasks = truth.services.flatMap((service) => truth.tasksOf(service));
+    const tasks = truth.tasks.filter(
+      (task) =>
+        truth.service(task.serviceId) &&
+        isWanted(task) &&
+        task.status.state === TaskState.running &&
+        truth.node(task.nodeId)?.status.state !== 'down',
+    );
     return {
       'a leader is at work': truth.leader !== undefined,
       'the node is not Down yet': truth.nodesOn(node).some(({ status }) => status.state !== 'down'),
       'it has left': !hasLeft || isOutage(node, 'left', observation) || isOutage(node, 'state-lost', observation),
-      'the managers count that many tasks': counted === tasks.filter(truth.isCounted).length,
-      'that many run': running === tasks.filter(truth.runs).length,
+      'the managers count that many tasks': counted === tasks.length,
+      'that many run': running === tasks.filter(truth.isAlive).length,
     };
   },
   down: ({ node, seconds, tasks }, { truth, trace }, { startedAt }) => {

@@ -250,10 +250,8 @@ export class TrueState {
     );
   }
 
-  /** The slots of a replicated job begin at 0. For any other task, 0 means that it has none. */
-  nameOf({ serviceAnnotations: { name }, serviceId, slot }: Task): string {
-    const hasSlot = slot > 0 || this.services.find(({ id }) => id === serviceId)?.spec.mode.kind === 'replicated-job';
-    return hasSlot ? `${name}.${slot}` : name;
+  nameOf({ serviceAnnotations: { name }, slot }: Task): string {
+    return slot > 0 ? `${name}.${slot}` : name;
   }
 
   /** Returns the tasks with a name such as `web.3`, optionally only those on one host. */

@@ -140,9 +140,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
     }
     case 'rescheduling': {
       const placements = describePlacements(phase.placements);
-      const wait = phase.awaitsStop
-        ? t`New tasks wait until the old ones have stopped, or their node is marked Down.`
-        : startText(phase.isDelayed, skips);
+      const wait = phase.awaitsStop ? t`New tasks wait for the old ones to stop.` : startText(phase.isDelayed, skips);
       return say(t`The scheduler places ${placements}.`, wait);
     }
     case 'draining': {
@@ -304,12 +302,13 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       );
     }
     case 'updating': {
-      const { service, done, total } = phase;
+      const { service, done, total, unplaced: error } = phase;
       const tasks = taskList(phase.tasks);
       return say(
         t`Updating ${service}: ${done} of ${total} done.`,
         settingsText(phase.changes),
         newTaskFailure(phase),
+        error ? t`Scheduler: ${error}.` : '',
         tasks ? t`Now replacing ${tasks}.` : phase.isDelayed ? t`The next slot follows after the update delay.` : '',
       );
     }

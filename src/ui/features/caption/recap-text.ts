@@ -104,7 +104,7 @@ function describeProspect({ quorum: { needed }, containers, isFinal }: Outcome<'
 }
 
 function describeNodes(outcome: Outcome<'nodes'>, time: string): string[] {
-  const { election, down, returned, unseated } = outcome;
+  const { election, down, returned, unseated, interrupted = [] } = outcome;
   const [first] = returned;
   const nodes = listOf(returned.map(({ name }) => name));
   const outside = returned.filter(({ isOutsideRaft }) => isOutsideRaft);
@@ -115,11 +115,23 @@ function describeNodes(outcome: Outcome<'nodes'>, time: string): string[] {
     returned.length > 1 && outside.length > 0
       ? plural(outside.length, { one: `${names} takes no part in Raft.`, other: `${names} take no part in Raft.` })
       : '',
-    first && !outcome.hasNoTasks ? describeBalance(returned) : '',
+    first && !outcome.hasNoTasks && interrupted.length === 0 ? describeBalance(returned) : '',
     unseated ? t`A higher term made ${unseated} step down.` : '',
     election && !isOwnElection ? describeElection(election, first !== undefined && !unseated) : '',
     ...(down ? describeLoss(outcome, down, time) : []),
+    describeInterrupted(interrupted),
   ];
+}
+
+function describeInterrupted(names: readonly string[]): string {
+  const nodes = listOf(names);
+  return (
+    nodes &&
+    plural(names.length, {
+      one: `${nodes} was marked Down for a while, which ends its tasks.`,
+      other: `${nodes} were marked Down for a while, which ends their tasks.`,
+    })
+  );
 }
 
 function describeElection({ leader, rounds, seconds }: Election, followsReturn: boolean): string {
@@ -159,7 +171,7 @@ function describeLoss(
         : t`After ${time}, new tasks were running: ${placements}.`,
     globalTasks > 0 ? t`Tasks of global services are not replaced elsewhere.` : '',
     jobTasks > 0 ? t`Tasks of jobs are not replaced elsewhere.` : '',
-    moved.length + globalTasks + jobTasks + stillRunning === 0 ? t`There were no tasks to reschedule.` : '',
+    moved.length + globalTasks + jobTasks + stillRunning === 0 ? t`No task was left to reschedule.` : '',
   ];
 }
 

@@ -5,7 +5,7 @@ import { dropReasonText } from '../../../content/words/reasons.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { LoadFailure, LoadView } from '../../../protocol/network-view.ts';
 import type { MachineView, RaftView, ServiceView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
-import { hasSlot, nameOf } from '../../../protocol/task-slot.ts';
+import { nameOf } from '../../../protocol/task-slot.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
 import { networkDifferences } from './network-differences.ts';
 import { paired } from './paired.ts';
@@ -224,7 +224,7 @@ function ofTasks(left: Snapshot, right: Snapshot): Difference[] {
 function slotName(task: TaskView): string {
   const { serviceName: service, machine } = task;
   const node = machine ?? '?';
-  return hasSlot(task) ? nameOf(task) : t`${service} on ${node}`;
+  return task.slot > 0 ? nameOf(task) : t`${service} on ${node}`;
 }
 
 function slotsOf({ tasks }: Snapshot): TaskView[] {
@@ -241,5 +241,5 @@ function slotsOf({ tasks }: Snapshot): TaskView[] {
 
 function taskText(task: TaskView): string {
   const { state, machine: node } = task;
-  return node && hasSlot(task) ? t`${state} on ${node}` : state;
+  return node && task.slot > 0 ? t`${state} on ${node}` : state;
 }

@@ -88,7 +88,7 @@ export function taskTile(task: TaskView, context: TaskContext): Tile {
   return {
     ref: `task:${task.id}`,
     slot: slotOf(task),
-    label: hasSlot(task) || !serviceLabel ? taskName({ ...task, serviceName: serviceLabel }) : serviceLabel,
+    label: task.slot > 0 || !serviceLabel ? taskName({ ...task, serviceName: serviceLabel }) : serviceLabel,
     name: taskName(task),
     initial: hasSlot(task) ? String(task.slot) : serviceLabel.slice(0, 1),
     serviceId: task.serviceId,

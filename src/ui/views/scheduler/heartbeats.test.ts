@@ -44,3 +44,8 @@ it('lists the heartbeats that were sent and those that were missed', () => {
 it('lists only the silent nodes of a large cluster', () => {
   expect(heartbeatRows(swarm(50, 'node17'), [], 0).map(({ machine }) => machine)).toEqual(['node17']);
 });
+
+it('shows no countdown that a leader without a majority runs', () => {
+  const snapshot = { ...swarm(3, 'node2'), findings: [{ code: 'quorum-lost' }] } as unknown as Snapshot;
+  expect(heartbeatRows(snapshot, [], 0).map((row) => statusText(row, snapshot.now))).toEqual(['', '', '']);
+});

@@ -2,10 +2,12 @@
  * Lists the heartbeats that each agent sent, and those that the dispatcher missed. A node is marked Down after three missed
  * heartbeats, or six after an election. Source: SwarmKit `manager/dispatcher/dispatcher.go`.
  */
+
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Heartbeat } from '../../state/activity.ts';
+import { isCountdownVoid } from '../../state/working-quorum.ts';
 
 /** In a cluster with more nodes than this, only those that miss heartbeats are shown. */
 const MOST = 7;
@@ -21,11 +23,8 @@ export interface HeartbeatRow {
 }
 
 /** Returns one row per node, in the order of their creation. */
-export function heartbeatRows(
-  { nodes, machines, now }: Snapshot,
-  beats: readonly Heartbeat[],
-  from: Micros,
-): HeartbeatRow[] {
+export function heartbeatRows(snapshot: Snapshot, beats: readonly Heartbeat[], from: Micros): HeartbeatRow[] {
+  const { nodes, machines, now } = snapshot;
   const isShown = nodes.length <= MOST ? () => true : ({ silence }: Snapshot['nodes'][number]) => silence !== undefined;
   const byMachine = new Map<string, { at: Micros; isLost: boolean }[]>();
   for (const { at, from: machine, isRaft, lost } of beats) {
@@ -44,7 +43,10 @@ export function heartbeatRows(
       return {
         machine: machine.name,
         heartbeats: byMachine.get(machine.name) ?? [],
-        grace: silence ? { missed: missedHeartbeats(silence, now), downAt: silence.downAt } : null,
+        grace:
+          silence && !isCountdownVoid(node, snapshot)
+            ? { missed: missedHeartbeats(silence, now), downAt: silence.downAt }
+            : null,
         isOwn: machine.sessionWith === machine.name,
         isDown: node.state === 'down',
       };

@@ -114,7 +114,7 @@ testSentences([
     name: "the leader's fast clock marks working managers Down",
     moves: ['!clock-rate node1 10', 'wait 30'],
     says: /is marked Down/,
-    never: /have stopped|one failure fewer|still runs? there.*no tasks to reschedule/,
+    never: /have stopped|one failure fewer|still runs? there.*left to reschedule/,
   },
   {
     name: 'a health check fails because the database is gone',
@@ -132,7 +132,7 @@ testSentences([
     name: `a clock runs at a wrong rate: ${fault}`,
     moves: [`!clock-rate ${fault}`, 'wait 60'],
     says: /^The clock of node\d runs at/,
-    never: /managers cannot see|no tasks to reschedule|does not rebalance/,
+    never: /managers cannot see|left to reschedule|does not rebalance/,
   })),
   {
     name: 'a clock is wrong without harm',
@@ -621,5 +621,28 @@ testSentences([
       docker('swarm join --token {{worker-token}} node1:2377; true', 2),
     ],
     says: /node2 is still trying to join/,
+  },
+  {
+    name: 'a resumed leader gives up on its own node',
+    start: '1+2',
+    moves: [...WEB, '!daemon-pause node1', 'wait 40', '!daemon-resume node1', 'wait 20'],
+    says: /node1 was marked Down for a while, which ends its tasks/,
+    never: /running tasks stay where they are/,
+  },
+  {
+    name: 'a short outage of the leader costs other nodes their tasks',
+    moves: ['!cable-cut node1', 'wait 13', '!cable-mend node1', 'wait 30'],
+    says: /node2, node3 and node5 were marked Down for a while/,
+  },
+  {
+    name: 'the old entry of a working manager costs the quorum',
+    moves: [docker('swarm leave -f', 2), 'wait 30', join('manager', 2), 'wait 10', '!power-off node3', 'wait 2'],
+    says: /^The quorum is lost\./,
+  },
+  {
+    name: 'an election after an unseating takes several rounds',
+    moves: ['!partition node1 node4', 'wait 50', '!links-mend node1', 'wait 25'],
+    says: /leader/,
+    never: /has unseated[\s\S]*The election for term[\s\S]*has unseated/,
   },
 ]);

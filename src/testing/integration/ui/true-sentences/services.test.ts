@@ -74,7 +74,7 @@ testSentences([
       'wait 30',
     ],
     says: /node4 is marked Down/,
-    never: /no tasks to reschedule/,
+    never: /left to reschedule/,
   },
   {
     name: 'an update that changes the port is stuck',
@@ -130,7 +130,7 @@ testSentences([
       docker('service create -d --name j --mode replicated-job --restart-max-attempts 2 alpine false'),
       'wait 40',
     ],
-    says: /^j\.0 has ended, and is not restarted\. Its restart policy allows 2 attempts/,
+    says: /^j on node3 has ended, and is not restarted\. Its restart policy allows 2 attempts/,
   },
   {
     name: 'a constraint has moved a task away from its volume',
@@ -455,7 +455,7 @@ testSentences([
   {
     name: 'a drain skips the restart delay',
     moves: [docker('node update --availability drain node4'), 'wait 1'],
-    says: /wait until the old ones have stopped/,
+    says: /wait for the old ones to stop/,
     never: /restart delay/,
   },
   {
@@ -592,7 +592,7 @@ testSentences([
       'wait 20',
     ],
     says: /Tasks of jobs are not replaced/,
-    never: /no tasks to reschedule/,
+    never: /left to reschedule/,
   },
   {
     name: 'a start-first update counts a slot once',
@@ -804,5 +804,85 @@ testSentences([
     ],
     says: /Raise --replicas-max-per-node/,
     never: /has to meet all constraints/,
+  },
+  {
+    name: 'a rescheduled task is stopped as unhealthy',
+    start: 'blog',
+    moves: ['!power-off node2', 'wait 115'],
+    says: /blogstack_db\.1 stays Pending/,
+    never: /^ *1\d\d\.\d {2}The scheduler places/m,
+  },
+  {
+    name: 'a node with a task of a job fails',
+    moves: [
+      docker('service create -d --name j --mode replicated-job --replicas 5 alpine sleep 200'),
+      'wait 5',
+      '!power-off node4',
+      'wait 5',
+    ],
+    says: /9 tasks are running, but the managers still count 11/,
+  },
+  {
+    name: 'the last task of a new service gets a node a minute late',
+    moves: [
+      docker('service create -d --name a --replicas 3 --replicas-max-per-node 1 --constraint node.role==worker nginx'),
+      'wait 60',
+      docker('node demote node3'),
+      'wait 3',
+    ],
+    says: /^a\.3 has started/,
+    never: /a\.2 on node5 and a\.3/,
+  },
+  {
+    name: 'the node of a job leaves',
+    moves: [
+      docker('service create -d --name j --mode replicated-job --replicas 5 alpine sleep 30'),
+      'wait 5',
+      docker('swarm leave', 4),
+      'wait 60',
+    ],
+    says: /The job j is stuck at 4 of 5/,
+    never: /j\.0/,
+  },
+  {
+    name: 'a service of the voting app is scaled',
+    start: 'voting-app',
+    moves: [docker('service scale -d vote=4'), 'wait 30'],
+    says: /^vote was scaled from 2 to 4/,
+  },
+  {
+    name: 'a mistyped update waits for a dead node',
+    moves: ['!power-off node2', docker('service update -d --image nginx:typo web'), 'wait 100'],
+    says: /The update of web is stuck/,
+  },
+  {
+    name: 'a node returns with a task that was scaled away',
+    moves: ['!power-off node4', docker('service scale -d web=2'), 'wait 100', '!power-on node4', 'wait 20'],
+    says: /node4/,
+    never: /replicas in 10\d/,
+  },
+  {
+    name: 'a service is scaled up and down during an update',
+    moves: [
+      docker('service update -d --image nginx:1.27 web'),
+      'wait 5',
+      docker('service scale -d web=10'),
+      'wait 2',
+      docker('service scale -d web=6'),
+      'wait 40',
+    ],
+    says: /6 tasks were replaced/,
+    never: /were added/,
+  },
+  {
+    name: 'an update takes away the port of the clients',
+    moves: [docker('service update -d --publish-rm 80 --publish-add 80:80/udp web'), 'wait 35'],
+    says: /web was updated/,
+    never: /no client request failed/,
+  },
+  {
+    name: 'the new task of an update gets no node',
+    moves: [docker('service update -d --constraint-add node.role==wroker web'), 'wait 10'],
+    says: /^Updating web: 0 of 6 done\. Scheduler: no suitable node/,
   },
 ]);
