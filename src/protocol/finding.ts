@@ -278,6 +278,8 @@ export interface FindingFigures {
     /** The task has the spec from before an unfinished update, which may be paused. */
     isOutdated?: true;
     isPaused?: true;
+    /** If `task` has the current spec: how many of the others do not. */
+    outdated?: number;
     /** The task that it replaces holds its port or place, and is stopped only after it has started. */
     isBehindOld?: true;
     /** Another service that publishes one of its host-mode ports. */
@@ -340,7 +342,7 @@ export interface FindingFigures {
   'update-paused': { isRollback: boolean; error: string; end?: QuietEnd; similar?: string };
   /** `awaits` is an unfinished task on a node that is Down. */
   'job-running': { completed: number; running: number; total: number; awaits: { task: string; node: string } | null };
-  /** `also` are earlier nodes of its slot whose volume has data too. `isLost`: the first volume was destroyed with its disk or its host. */
+  /** `also` are further nodes of its slot whose volume has data, the oldest first. `isLost`: the first volume was destroyed with its disk or its host. */
   'volume-left-behind': {
     task: string;
     volume: string;

@@ -136,6 +136,23 @@ export class Situation {
   /** Returns true if the managers count the task as running, and nothing shows that they are wrong. */
   readonly runs = (task: TaskView): boolean => isRunning(task) && !this.deadTasks.some((dead) => dead.task === task);
 
+  /** Counts the task containers on machines that are Down. The managers still wait for those of jobs. */
+  oldContainers(machines: readonly MachineView[]): number {
+    const isOld = ({ state, taskId }: ContainerView): boolean => {
+      const task = this.tasks.get(taskId ?? '');
+      return state === 'running' && taskId !== null && task?.desiredState !== 'complete';
+    };
+    return machines.reduce((sum, { power, containers }) => sum + (power ? containers.filter(isOld).length : 0), 0);
+  }
+
+  /** Returns true if the task's container is known to run. */
+  hasContainer({ id, machine: name }: TaskView): boolean {
+    const machine = this.machineNamed(name ?? '');
+    return Boolean(
+      machine?.power && machine.containers.some(({ taskId, state }) => taskId === id && state === 'running'),
+    );
+  }
+
   /** The names of the services with a running container whose task the managers' store lacks. It reads every container. */
   get withUnknownTasks(): ReadonlySet<string> {
     if (this.#withUnknownTasks) return this.#withUnknownTasks;

@@ -3,7 +3,6 @@
  * Down and replaces their tasks. Nodes that go within a second of each other share a story.
  */
 import type { Micros } from '../../protocol/events.ts';
-import { runningContainers } from '../../protocol/reachability.ts';
 import type { StoryStep } from '../../protocol/story.ts';
 import { type EventRef, isAfter, latest, SECOND, toSeconds } from '../history/event-ref.ts';
 import type { Leadership } from '../history/raft-history.ts';
@@ -247,7 +246,7 @@ function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
         seconds: nodes[0].outage && !wasSilentBefore(nodes[0], situation) ? toSeconds(down.at - trigger.at) : null,
         left: nodes.every(({ outage }) => outage === 'left'),
       },
-      stillRunning: runningContainers({ machines }),
+      stillRunning: situation.oldContainers(machines),
       unseated: null,
       moved: placementsOf(sorted(tasks.started)),
       ...(tasks.lastStart && isAfter(down, tasks.lastStart) && { hasMovedEarlier: true }),

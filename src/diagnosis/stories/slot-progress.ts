@@ -52,7 +52,8 @@ export function slotProgress(
     const obstacle = isOvertaken(successors) ? undefined : obstacleTo(record, task, situation, found);
     progress.wasStuck ||= successors.some((one) => one.unfit || hasAwaitedItsNode(one, situation));
     if (obstacle) progress.obstacle ??= obstacle;
-    else if (isHandedOver(successors, task)) progress.isInterrupted = true;
+    else if (isHandedOver(successors, task) || (replaced.has(record) && isSpare(record, situation)))
+      progress.isInterrupted = true;
     else if (replaced.has(record) || !task) progress.unfilled++;
     else if (
       !isWanted(task) ||
@@ -67,6 +68,12 @@ export function slotProgress(
     } else (task.state === 'new' || task.state === 'pending' ? progress.pending : progress.starting).push(task);
   }
   return progress;
+}
+
+/** With `start-first`, the old task keeps its slot if the new one is lost before it has run. */
+function isSpare({ serviceId, running }: TaskRecord, situation: Situation): boolean {
+  const service = situation.serviceWithId(serviceId);
+  return !running && service !== undefined && (service.live ?? service.running) >= service.desired;
 }
 
 /** A node that is only unheard may be heard again at any moment, and its story would come and go. */

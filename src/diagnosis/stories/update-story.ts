@@ -243,8 +243,9 @@ function nodesOf({ id }: ServiceView, { snapshot }: Situation): number {
 
 /** With `start-first`, the old task still runs beside the new one. */
 function isReplacing(record: TaskRecord | undefined, found: Found): boolean {
-  const before = record?.slot.at(-2);
-  return Boolean(before?.running && !before.ended && !found.absenceOf(before.nodeId));
+  return (record?.slot.slice(0, -1) ?? []).some(
+    ({ running, ended, nodeId }) => running && !ended && !found.absenceOf(nodeId),
+  );
 }
 
 function keepsImage({ image, previousImage }: SpecChanges): boolean {

@@ -55,7 +55,7 @@ export const serviceWords: WordsTable<Code> = {
     };
   },
   unschedulable: ({ subject: { name: service }, figures }) => {
-    const { count, error } = figures;
+    const { count, error, outdated = 0 } = figures;
     const task = taskName(figures.task, null);
     const reasons = updateObstacle(service, figures) ?? refusals(figures);
     return {
@@ -63,7 +63,15 @@ export const serviceWords: WordsTable<Code> = {
         one: `${task} stays Pending, because no node suits it.`,
         other: `# tasks of ${service} stay Pending, because no node suits them.`,
       }),
-      cause: sentences(reasons.cause, t`Scheduler: ${error}.`),
+      cause: sentences(
+        reasons.cause,
+        t`Scheduler: ${error}.`,
+        outdated > 0 &&
+          plural(outdated, {
+            one: 'One of them still has the previous spec.',
+            other: '# of them still have the previous spec.',
+          }),
+      ),
       command: servicePs(service),
       remedy: reasons.remedy,
     };
@@ -263,10 +271,10 @@ function updateObstacle(
 ): { cause: string; remedy: string } | null {
   if (isOutdated)
     return {
-      cause: t`Pending tasks still have the spec from before the update, until their turn comes.`,
+      cause: t`Pending tasks still have the previous spec, until their turn comes.`,
       remedy: isPaused
         ? t`First get the paused update going again.`
-        : t`Wait for the update. With --update-parallelism 0, it replaces all tasks at once.`,
+        : t`Wait until the update or the rollback reaches them.`,
     };
   if (!isBehindOld) return null;
   return {

@@ -27,6 +27,7 @@ export function explain(
   situation: Situation,
   found: Found,
 ): Failing {
+  if (run.reason === 'name not found' && !shareNetwork(caller, target)) return { run, cause: null, isPassedOn: false };
   const direct = causeOf(run, target, situation, found);
   if (direct !== null) return { run, cause: direct, isPassedOn: false };
   const behind = target && isSilent(run) ? causeBehind(target, situation, found) : undefined;

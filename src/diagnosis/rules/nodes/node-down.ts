@@ -1,5 +1,4 @@
 /** The leader has given up on a node that is still a member of the swarm. */
-import { runningContainers } from '../../../protocol/reachability.ts';
 import { isAfter, latest } from '../../history/event-ref.ts';
 import { REJOINS_WITHIN } from '../../situation/returned-nodes.ts';
 import { CLUSTER, nodeSubject, type Rule } from '../rule.ts';
@@ -16,7 +15,7 @@ export const nodeDown: Rule<'node-down'> = {
       const several = found.get(CLUSTER.id, 'several-swarms');
       const leader = situation.machineNamed(machine?.sessionWith ?? '')?.raft?.leaderMachine;
       const otherLeader = several?.figures.leaders.find((one) => one === leader && one !== several.figures.shown);
-      const stillRunning = machine ? runningContainers({ machines: [machine] }) : 0;
+      const stillRunning = situation.oldContainers(machine ? [machine] : []);
       const isVoting = !outage && situation.reach.group.some((manager) => manager.name === name);
       const since = latest([down, givenUp]);
       const causes = [otherLeader ? several : null, ...causesOf(absent, found, situation)];

@@ -12,9 +12,11 @@ export const nodeDrained: Rule<'node-drained'> = {
       const { drained, drainAsked, ready } = history.nodes.nodes.get(id) ?? {};
       // A node can also join as drained.
       const since = latest([drained, drainAsked]) ?? ready;
-      // Neither an absent node nor one without a leader can report that its tasks have stopped, and a drain leaves standalone containers alone.
+      // Neither an absent node nor one without a leader can report that its tasks have stopped, and a drain leaves standalone containers and jobs alone.
       const left =
-        found.absenceOf(id) || !situation.hasLeader ? 0 : tasks.on(id).filter(({ serviceId }) => serviceId).length;
+        found.absenceOf(id) || !situation.hasLeader
+          ? 0
+          : tasks.on(id).filter(({ serviceId, desiredState }) => serviceId && desiredState !== 'complete').length;
       return {
         severity: left > 0 ? 'progress' : 'note',
         subject: nodeSubject(id, machine),

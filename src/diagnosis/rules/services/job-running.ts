@@ -21,7 +21,7 @@ export const jobRunning = serviceRule<'job-running'>('api', (service, situation,
   const open = openTasks(service, situation);
   if (left > 0 && open.length === 0) return null;
   const isUp = ({ nodeId }: TaskView): boolean => (situation.nodeWithId(nodeId ?? '')?.state ?? 'down') !== 'down';
-  const running = open.filter((task) => situation.runs(task) && isUp(task)).length;
+  const running = open.filter((task) => situation.runs(task) && (isUp(task) || situation.hasContainer(task))).length;
   const figures = { completed, running, total };
   const [task] = open;
   const isDown = ({ nodeId }: TaskView): boolean => situation.nodeWithId(nodeId ?? '')?.state === 'down';

@@ -37,11 +37,14 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
   if (!task) return null;
   const update = service.updateStatus?.state ?? 'completed';
   const isOutdated = !isCurrent(task) && !update.endsWith('completed');
+  const outdated = isCurrent(task) ? stuck.filter((one) => !isCurrent(one)).length : 0;
   const unfit = situation.recordOf(task)?.unfit;
   if (awaitsUnknownNode(unfit?.detail, situation)) return null;
   const unavailable = unavailableNodes(unfit?.detail, [], situation);
-  const hasFreed = ({ id }: Unavailable): boolean =>
-    situation.history.services.on(id).some(({ ended }) => isAfter(ended, unfit?.last));
+  const hasFreed = ({ id, is }: Unavailable): boolean =>
+    situation.history.services
+      .on(id)
+      .some(({ stopped, ended }) => isAfter(ended, unfit?.last) || (is === 'down' && stopped && !ended));
   const crowded = unavailable.length > 0 ? [] : unavailableNodes(unfit?.detail, OF_ROOM, situation).filter(hasFreed);
   const filters = (Object.keys(PHRASES) as SchedulerFilter[]).filter((filter) => task.err.includes(PHRASES[filter]));
   const rival =
@@ -64,6 +67,7 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
       unavailable: unavailable.map(({ node, is }) => ({ node, is })),
       ...(crowded.length > 0 && { crowded: [...new Set(crowded.map(({ node }) => node))] }),
       ...(isOutdated && { isOutdated }),
+      ...(outdated > 0 && { outdated }),
       ...(isOutdated && update.endsWith('paused') && { isPaused: true }),
       ...(waitsForOwnPlace(task, filters, situation) && { isBehindOld: true }),
       ...(rival && { portRival: rival.name }),

@@ -35,7 +35,11 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (
     });
     if (!volume) continue;
     const earlier = ran.flatMap(({ node }) => (node && node !== before.node ? node : []));
-    const also = [...new Set(earlier)].filter((node) => volumeOn(node, volume)?.empty === false);
+    const createdOn = (node: string): number => volumeOn(node, volume)?.createdAt ?? Number.MAX_VALUE;
+    const also = [...new Set(earlier), before.node]
+      .filter((node) => node === before.node || volumeOn(node, volume)?.empty === false)
+      .sort((a, b) => createdOn(a) - createdOn(b));
+    const from = also.pop() ?? before.node;
     const successors = slot.slice(slot.indexOf(before) + 1);
     const since = successors.find(({ running }) => running)?.running;
     const arrived = successors.find(({ node }) => node === record.node)?.created?.at ?? 0;
@@ -48,7 +52,7 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (
       figures: {
         task: nameOf(task),
         volume,
-        from: before.node,
+        from,
         to: record.node,
         ...(also.length > 0 && { also }),
         ...(isLost && { isLost }),

@@ -121,7 +121,7 @@ function downClaims(
     'they are Down': nodes.every((own) => own.length > 0),
     'they were marked Down after that time':
       seconds === null || lastMarks.some(([, { at }]) => areAllDownBy(at) && isDuration(seconds, startedAt, at)),
-    'that many old containers run there': stillRunning === truth.containers(machines).length,
+    'that many old containers run there': stillRunning === truth.oldContainers(machines),
   };
 }
 

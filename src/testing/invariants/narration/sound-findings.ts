@@ -137,7 +137,7 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
       'it counts as a manager only in Raft': role !== 'manager' || truth.isManager(name),
       'it is marked Down': truth.node(id)?.status.state === 'down',
       'it has that outage': isOutage(name, outage, observation),
-      'that many containers run on it': stillRunning === truth.containers([truth.machineOf(id)]).length,
+      'that many old containers run on it': stillRunning === truth.oldContainers([truth.machineOf(id)]),
     };
   },
   'node-left': ({ subject: { id, name }, figures: { outage, isDown, hasRejoined } }, observation) => {

@@ -215,6 +215,14 @@ export class TrueState {
     );
   }
 
+  /** The managers still wait for the task of a job on a node that is Down. */
+  oldContainers(machines: readonly (Machine | undefined)[]): number {
+    const awaited = new Set(
+      this.tasks.filter(({ desiredState }) => desiredState === TaskState.complete).map(({ id }) => id),
+    );
+    return this.containers(machines).filter(({ taskId }) => !awaited.has(taskId ?? '')).length;
+  }
+
   // ---- the store
 
   node(id: string): Node | undefined {

@@ -275,4 +275,15 @@ testSentences([
     says: /is paused/,
     never: /The cause is unknown/,
   },
+  {
+    name: 'a service that is off the network is scaled to 0',
+    start: 'voting-app',
+    moves: [
+      docker('service update -d --network-rm frontend redis'),
+      'wait 20',
+      docker('service scale -d redis=0'),
+      'wait 30',
+    ],
+    says: /worker to redis:6379 fail\. That name is unknown/,
+  },
 ]);

@@ -1,6 +1,8 @@
 /** Sentences about services and their tasks that are true of one fault and false beside a second. */
 import { docker, reboot, testSentences, WEB } from '../../../fixtures/ui/sentence-cases.ts';
 
+const LONG_JOB = docker('service create -d --name j --mode replicated-job --replicas 5 alpine sleep 60');
+
 testSentences([
   {
     name: 'a node returns that a constraint rules out',
@@ -429,7 +431,7 @@ testSentences([
       docker('service update -d --reserve-memory 100M g'),
       'wait 130',
     ],
-    says: /still have the spec from before the update/,
+    says: /still have the previous spec/,
     never: /Reserve less/,
   },
   {
@@ -682,7 +684,7 @@ testSentences([
       docker('service update -d --constraint-rm node.role==wroker --image nginx:typo web'),
       'wait 30',
     ],
-    says: /stays Pending.*spec from before the update.*First get the paused update going/,
+    says: /stays Pending.*previous spec.*First get the paused update going/,
   },
   {
     name: 'tasks on a dead node are among those that are scaled away',
@@ -884,5 +886,83 @@ testSentences([
     name: 'the new task of an update gets no node',
     moves: [docker('service update -d --constraint-add node.role==wroker web'), 'wait 10'],
     says: /^Updating web: 0 of 6 done\. Scheduler: no suitable node/,
+  },
+  {
+    name: 'the node of a start-first task fails while the old task runs',
+    start: 'blog',
+    moves: [docker('service update -d --image student/blog-app:typo blogstack_app'), '!power-off node3', 'wait 40'],
+    says: /node3 is marked Down/,
+    never: /the leader replaces blogstack_app/,
+  },
+  {
+    name: 'the node of a start-first task is drained while the old task runs',
+    start: 'blog',
+    moves: [
+      docker('service update -d --image student/blog-app:v2 blogstack_app'),
+      'wait 2',
+      docker('node update --availability drain node1'),
+      'wait 15',
+    ],
+    says: /blogstack_app/,
+    never: /All tasks of blogstack_app are replaced/,
+  },
+  {
+    name: 'the task of a job runs on a disconnected node',
+    moves: [LONG_JOB, 'wait 4', '!cable-cut node4', 'wait 25'],
+    says: /5 tasks are running[\s\S]*One old container still runs/,
+  },
+  {
+    name: 'the task of a job runs on a drained node',
+    moves: [LONG_JOB, 'wait 4', docker('node update --availability drain node4'), 'wait 20'],
+    says: /node4 is drained\. A drained node/,
+  },
+  {
+    name: 'a rollback has not reached a Pending task',
+    moves: [
+      docker('service update -d --constraint-add node.role==manger web'),
+      'wait 10',
+      docker('node update --availability drain node4'),
+      'wait 10',
+      docker('service rollback -d web'),
+      'wait 10',
+    ],
+    says: /still have the previous spec/,
+    never: /--update-parallelism/,
+  },
+  {
+    name: 'Pending tasks have two specs',
+    moves: [
+      docker('service create -d --name a --replicas 3 --constraint node.role==manger nginx'),
+      'wait 10',
+      docker('node update --availability drain node4'),
+      docker('service update -d --constraint-rm node.role==manger --constraint-add node.hostname==node4 a'),
+      'wait 40',
+    ],
+    says: /2 of them still have the previous spec/,
+  },
+  {
+    name: 'the only node with room is Down',
+    moves: [
+      docker('service create -d --name m --replicas 5 --reserve-cpu 2 nginx'),
+      'wait 10',
+      '!power-off node4',
+      'wait 30',
+    ],
+    says: /Make node4 available again/,
+  },
+  {
+    name: 'a database moves away from its oldest data for the second time',
+    start: 'voting-app',
+    moves: [
+      docker('node update --availability drain node3'),
+      'wait 30',
+      docker('node update --availability active node3'),
+      docker('service update -d --constraint-add node.hostname==node3 db'),
+      'wait 30',
+      docker('service update -d --constraint-rm node.hostname==node3 db'),
+      '!power-off node3',
+      'wait 60',
+    ],
+    says: /node3 has the oldest data/,
   },
 ]);
