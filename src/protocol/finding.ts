@@ -171,7 +171,7 @@ export interface FindingFigures {
   /** The node is not Down yet. `tasks` is how many the managers count as running on it. */
   'node-silent': NodeFigures & { state: NodeView['state']; tasks: number; hasLeader: boolean; isUnreachable?: true };
   /**
-   * `stillRunning` counts the task containers that run on it all the same. A watched swarm still counts its `listed` tasks as
+   * `stillRunning` counts the task containers that run on it all the same. `docker service ls` still counts its `listed` tasks as
    * running. `otherLeader` leads the separate swarm in which it works. `isVoting`: only its agent is missed, and its manager takes part in Raft.
    * `isRepaired`: nothing is known against it, and the node, a port or a link has been repaired since it was marked Down.
    */
@@ -355,6 +355,8 @@ export interface FindingFigures {
     hadOwn?: true;
     /** The service has several replicas. */
     hasSeveral?: true;
+    /** Its spec has changed since the task ran on the first node. */
+    isUpdated?: true;
   };
 
   /**

@@ -122,12 +122,15 @@ function isRunningMember(machine: MachineView, quorum: ReachabilityInput['quorum
 
 const cutsByLinks = new WeakMap<readonly LinkView[], Map<string, Set<string>>>();
 
-/** For each host, those to which its link is cut. */
+/** For each host, those with which it has a link that is cut in either direction. */
 function cutsOf(links: readonly LinkView[]): ReadonlyMap<string, ReadonlySet<string>> {
   let cuts = cutsByLinks.get(links);
   if (!cuts) {
     cuts = new Map();
-    for (const { cut, from, to } of links) if (cut) cuts.set(from, (cuts.get(from) ?? new Set<string>()).add(to));
+    for (const { from, to } of links.filter(({ cut }) => cut)) {
+      cuts.set(from, (cuts.get(from) ?? new Set<string>()).add(to));
+      cuts.set(to, (cuts.get(to) ?? new Set<string>()).add(from));
+    }
     cutsByLinks.set(links, cuts);
   }
   return cuts;
@@ -136,7 +139,5 @@ function cutsOf(links: readonly LinkView[]): ReadonlyMap<string, ReadonlySet<str
 function areConnected(a: MachineView, b: MachineView, links: ReachabilityInput['links']): boolean {
   if (a === b) return true;
   if (!a.cable || !b.cable) return false;
-  if (!links) return true;
-  const cuts = cutsOf(links);
-  return !cuts.get(a.name)?.has(b.name) && !cuts.get(b.name)?.has(a.name);
+  return !links || !cutsOf(links).get(a.name)?.has(b.name);
 }

@@ -47,6 +47,7 @@ async function expectNoDifference(lesson: Lesson, way: 'solution' | 'alternative
 test.each([
   ['figure-8', 46, 'a manager leaves while it is still starting'],
   ['pre-vote', 3049, 'the learner does a step early, and later undoes it'],
+  ['test-raft', 50, 'a goal that holds at first is lost by the solution'],
 ])('%s has no dead end with seed %i, in which %s', (id, seed) =>
   playWithMischief(lessons.find((lesson) => lesson.id === id)!, seed),
 );

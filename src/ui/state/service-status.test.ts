@@ -17,6 +17,10 @@ test("gives both counts while the managers' count is out of date", () => {
   });
 });
 
+test('calls an old container on a node that is Down extra', () => {
+  expect(statusOf(web, 7).note).toBe('1 extra');
+});
+
 test.each<[Partial<ServiceView>, string]>([
   [{}, ''],
   [{ running: 4 }, '2 starting'],

@@ -42,6 +42,12 @@ export function serviceStatus(service: ServiceView, counts: TaskCounts, trouble?
     const summary = t`${name}: ${running} of ${desired} running, Docker counts ${counted}`;
     return { count: running, note: t`Docker: ${counted}/${desired}`, summary, isFailing: isShort || isStuck };
   }
+  // `docker service ls` also counts the old tasks on a node that is Down.
+  if (running > counted && running > desired) {
+    const extra = running - desired;
+    const summary = t`${name}: ${running} of ${desired} running, ${extra} of them extra`;
+    return { count: running, note: t`${extra} extra`, summary, isFailing: false };
+  }
   if (running !== counted) {
     const summary = t`${name}: ${running} of ${desired} running, the managers still count ${counted}`;
     return {

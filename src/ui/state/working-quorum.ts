@@ -47,6 +47,16 @@ function corrected(topology: Topology, quorum: QuorumView): WorkingQuorum {
 export const isCountdownVoid = (node: NodeView | undefined, { findings = [] }: Snapshot): boolean =>
   node?.silence !== undefined && findings.some(({ code }) => code === 'no-leader' || code === 'quorum-lost');
 
+/** Returns true if the countdown will probably not run out: it is void, or the node works and is looking for another manager. */
+export function isCountdownIdle(node: NodeView | undefined, snapshot: Snapshot): boolean {
+  if (!node?.silence) return false;
+  const { findings = [] } = snapshot;
+  const absent = findings.filter(({ code }) => code === 'node-silent' || code === 'node-left');
+  return (
+    isCountdownVoid(node, snapshot) || (absent.length > 0 && !absent.some(({ subject }) => subject.id === node.id))
+  );
+}
+
 /** Returns true if managers exist but none runs, so that no node, service or task is listed. */
 export const hasOnlyStoppedManagers = ({ quorum, machines }: Topology): boolean =>
   !quorum && machines.some(({ role, known }) => role === 'manager' && known !== 'node');

@@ -109,7 +109,10 @@ export const clusterWords: WordsTable<
     remedy:
       cause?.code === 'disk-slow'
         ? ''
-        : t`An election usually takes less than half a minute. If it takes longer, check that the managers reach each other on port 2377.`,
+        : sentences(
+            t`An election usually takes less than half a minute. If it takes longer, check that the managers reach each other on port 2377.`,
+            severity === 'problem' && t`After a long outage, TCP can take two minutes to retry a connection.`,
+          ),
   }),
 };
 

@@ -207,8 +207,8 @@ export const nodeWords: WordsTable<Code> = {
 
 export const stillRunningText = (count: number): string =>
   plural(count, {
-    one: 'One old container still runs there, unknown to the managers.',
-    other: '# old containers still run there, unknown to the managers.',
+    one: 'One old container still runs there, out of the managers’ reach.',
+    other: '# old containers still run there, out of the managers’ reach.',
   });
 
 function removal(entry: string, role: NodeFigures['role'], isDown: boolean): string {

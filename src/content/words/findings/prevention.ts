@@ -23,8 +23,13 @@ const secondNode = (): Prevention => ({
 export function preventionOf(finding: Finding, isUpdate: boolean): Prevention | null {
   switch (finding.code) {
     case 'quorum-lost':
-    case 'no-manager':
-      return { remedy: t`Run three managers, so that a majority is left when one fails.`, setting: null };
+    case 'no-manager': {
+      const hasThree = finding.code === 'quorum-lost' && (finding.figures.quorum?.total ?? 0) >= 3;
+      const remedy = hasThree
+        ? t`Bring back or replace the managers that were already missing, so that a majority is left when one more fails.`
+        : t`Run three managers, so that a majority is left when one fails.`;
+      return { remedy, setting: null };
+    }
     case 'unschedulable':
       return roomFor(finding.figures.filters, isUpdate);
     case 'no-eligible-node':

@@ -192,6 +192,7 @@ export const serviceWords: WordsTable<Code> = {
       host: first,
       remedy: sentences(
         also.length > 0 && t`Each of these nodes has only what was written there, and ${first} has the oldest data.`,
+        figures.isUpdated && t`If the image has changed, first make sure that it can read the old data.`,
         figures.hasSeveral
           ? t`The replicas of a service cannot each be tied to a node. Run a service for each, with a constraint, or use storage that all nodes share.`
           : pinRemedy(service, first, isConstrained),

@@ -10,7 +10,9 @@ export const nodeDown: Rule<'node-down'> = {
     failedNodes(situation, found).flatMap((absent) => {
       const { id, name, role, node, machine, outage } = absent;
       if (node?.state !== 'down') return [];
-      const listed = situation.isWatched ? situation.tasks.on(id).filter(({ state }) => state === 'running').length : 0;
+      const listed = situation.tasks
+        .on(id)
+        .filter(({ state, serviceId }) => state === 'running' && situation.serviceWithId(serviceId ?? '')).length;
       const { down, givenUp } = situation.history.nodes.nodes.get(id) ?? {};
       const several = found.get(CLUSTER.id, 'several-swarms');
       const leader = situation.machineNamed(machine?.sessionWith ?? '')?.raft?.leaderMachine;

@@ -57,6 +57,7 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (
         ...(also.length > 0 && { also }),
         ...(isLost && { isLost }),
         ...(hadOwn && { hadOwn }),
+        ...(isAfter(history?.specChanged, before.running) && { isUpdated: true }),
         ...(service.desired > 1 && { hasSeveral: true }),
         ...(service.isConstrained && { isConstrained: true }),
       },

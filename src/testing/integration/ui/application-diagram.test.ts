@@ -50,7 +50,7 @@ describe('arrows', () => {
 
   test.each([
     ['db', 'db', 'The name db was not found, because the two share no network.'],
-    ['api:81', 'api', 'The connection was refused: nothing was listening on port 81.'],
+    ['api:81', 'api', 'The connection was refused: nothing was listening on the target port.'],
     ['typo', 'address:typo', 'No service or container is named typo.'],
   ])('to %s fail, and say why', async (url, to, why) => {
     const { world, ask } = await threeServices();
@@ -75,7 +75,7 @@ describe('arrows', () => {
     const { world, ask } = await threeServices();
     world.cluster.fault({ kind: 'power-off', machine: 'node2' });
     await ask('api');
-    expect(said(world, 'web', 'api')).toMatch(/a node on its way was down or disconnected\.$/);
+    expect(said(world, 'web', 'api')).toMatch(/a node on its way was down or could not be reached\.$/);
     expect(diagram(world).shown.find(({ name }) => name === 'api')).toMatchObject({ running: 0, nodes: [] });
   });
 

@@ -293,7 +293,7 @@ test.each([
   {
     name: 'a node that is Down, named once',
     moves: ['!power-off node4', 'wait 40', docker('node update --label-add a=b node5'), 'wait 1'],
-    told: [/^node4 is marked Down\. It is powered off\.$/],
+    told: [/^node4 is marked Down\. It is powered off\. docker service ls still counts its task as running\.$/],
   },
   {
     name: 'a split brain that heals',
@@ -435,7 +435,7 @@ test('in a split brain, the nodes of the other swarm are not called cut off from
   const { findings } = reader.verdict;
   const said = findings.map((finding) => Object.values(wordsOf(finding, findings)).join(' ')).join('\n');
   expect(said).toContain('node4 is marked Down. It works in the other swarm, which node1 leads.');
-  expect(said).not.toMatch(/has cut off|unknown to the managers/);
+  expect(said).not.toMatch(/has cut off|out of the managers/);
   const verdicts = cutsOf(reader.player.world.snapshot()).partitions.map(({ verdict }) => verdict);
   expect(verdicts).toEqual(['2 of 3 managers: keeps leader node1', 'the only manager: keeps leader node3']);
 });

@@ -91,12 +91,12 @@ export function explainFailure(
   if (reason === 'connection refused') {
     if (isStopped) return t`The connection was refused, because ${name} has no running task.`;
     return drop === 'connection refused'
-      ? t`The connection was refused: nothing was listening on port ${port}.`
+      ? t`The connection was refused: nothing was listening on the target port.`
       : t`The connection was refused: the node knew no running task for port ${port}.`;
   }
   switch (drop) {
     case 'node unreachable':
-      return t`The request timed out, because a node on its way was down or disconnected.`;
+      return t`The request timed out, because a node on its way was down or could not be reached.`;
     case 'port closed':
       return t`The request timed out, because a firewall dropped its packets.`;
     case 'lost on the way':

@@ -7,7 +7,7 @@ import { isLaptop } from '../../../protocol/start.ts';
 import { spanText } from '../../narration/time-text.ts';
 import { hasLeft, isStranger, isUnreachable } from '../../state/actual-state.ts';
 import { isNearlyFull, percentText, reservationsOf, reservedName, shareText } from '../../state/reservations.ts';
-import { isCountdownVoid, workingQuorum } from '../../state/working-quorum.ts';
+import { isCountdownIdle, workingQuorum } from '../../state/working-quorum.ts';
 
 export type NodeTone = 'leader' | 'candidate' | 'member' | 'failed' | 'unreachable' | 'outside' | 'laptop';
 
@@ -66,7 +66,7 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sna
       ...(isStale && !isSucceeded ? [staleLeaderNote()] : []),
       ...membershipNotes(
         machine,
-        node && isCountdownVoid(node, snapshot) ? { ...node, silence: undefined } : node,
+        node && isCountdownIdle(node, snapshot) ? { ...node, silence: undefined } : node,
         snapshot,
       ),
       ...(role.tone === 'laptop' && !snapshot.quorum ? [laptopNote()] : []),

@@ -645,4 +645,14 @@ testSentences([
     says: /leader/,
     never: /has unseated[\s\S]*The election for term[\s\S]*has unseated/,
   },
+  {
+    name: 'the leader cannot send to one follower, and loses the other',
+    moves: ['!link-cut node1 node2', 'wait 60', '!power-off node3', 'wait 2'],
+    says: /^Without node2 and node3, the quorum is lost/,
+  },
+  {
+    name: 'docker service ls counts the tasks of a dead node',
+    moves: ['!power-off node4', 'wait 30'],
+    says: /docker service ls still counts its task as running/,
+  },
 ]);

@@ -9,7 +9,7 @@ import { allTasksOf } from '../../../../state/filter.ts';
 import type { Box } from '../../../../state/geometry.ts';
 import { isNearlyFull, reservationsOf } from '../../../../state/reservations.ts';
 import { nodeWithId, taskWithId } from '../../../../state/rows.ts';
-import { isCountdownVoid } from '../../../../state/working-quorum.ts';
+import { isCountdownIdle } from '../../../../state/working-quorum.ts';
 import { type GroupedTasks, groupTasks } from './grouped-tasks.ts';
 import { monogramsOf } from './monograms.ts';
 import { type NodeInfo, nodeInfo } from './node-info.ts';
@@ -151,7 +151,7 @@ const isOldLeader = ({ name, isLeader, raft }: MachineView, { quorum }: Snapshot
 function infoOf(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): NodeInfo {
   const stranger = isStranger(machine, node, snapshot);
   const isFull = reservationsOf(machine, allTasksOf(snapshot)).some(isNearlyFull);
-  const isVoid = isCountdownVoid(node, snapshot);
+  const isVoid = isCountdownIdle(node, snapshot);
   const isOld = isOldLeader(machine, snapshot);
   const flags = [stranger, isFull, isVoid, isOld].join();
   const known = infoCache.get(machine);
