@@ -45,7 +45,9 @@ test('an election lists its votes, and an update its slots @long', async ({ swar
   const leader = await swarm.leader();
   await swarm.clickOn(`machine:${leader}`);
   const votes = inspector.getByRole('region', { name: /^Election in term/ });
-  await expect(votes.getByRole('row', { name: /^node1/ })).toContainText('No reply. node1 is powered off.');
+  await expect(votes.getByRole('row', { name: /^node1/ })).toContainText(
+    'No reply. At that time: node1 is powered off.',
+  );
   await expect(votes).toContainText(`A majority is 2 of 3 votes. ${leader} won.`);
   await expect(inspector.getByRole('link', { name: /^Source: / })).toHaveAttribute('href', /^https:/);
 

@@ -248,6 +248,8 @@ export interface FindingFigures {
     reason: DropReason | CallFailure;
     detail: DropDetail | null;
     refusal?: ContainerRefusal;
+    /** The name is that of a running service on a network of the caller, and is not found all the same. */
+    isUnlearned?: true;
     /** The target waits for a request of its own, which the cause makes fail. */
     isPassedOn?: true;
   };
@@ -260,6 +262,8 @@ export interface FindingFigures {
     waitsFor: 'leader' | 'node' | 'start' | 'health' | null;
     /** Tasks run that the managers have never heard of, because their store is older than the last leader's. */
     isOutdated?: true;
+    /** Without a leader: the tasks whose containers run, and which the managers do not count yet. */
+    unreported?: number;
     /** A task that is being replaced still runs. */
     isStopping?: true;
     limit?: 'global' | 'never' | 'limited';
@@ -336,8 +340,13 @@ export interface FindingFigures {
   /** A global service has no task, because no node is eligible. A job looks for nodes only when it starts. */
   'no-eligible-node': { isJob?: true };
   'scaled-to-zero': Record<never, never>;
-  /** `awaits` is a new task that the updater waits for, on a node that is not heard. */
-  'update-running': { isRollback: boolean; hasLeader: boolean; awaits: { task: string; node: string } | null };
+  /** `awaits` is a new task that the updater waits for, on a node that is not heard. `isUnreported`: a repeated command has cleared its status. */
+  'update-running': {
+    isRollback: boolean;
+    hasLeader: boolean;
+    isUnreported?: true;
+    awaits: { task: string; node: string } | null;
+  };
   /** `error` is that of the task that failed, or empty if it is not known. */
   'update-paused': { isRollback: boolean; error: string; end?: QuietEnd; similar?: string };
   /** `awaits` is an unfinished task on a node that is Down. */

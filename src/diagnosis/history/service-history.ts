@@ -42,7 +42,7 @@ export interface Update extends EventRef {
   stateSet: EventRef;
   /** Its duration by Docker's own clock, once a watched swarm has completed it. */
   took?: Micros | undefined;
-  /** The paused update to the same template that it continues. */
+  /** The unfinished update or rollback to the same template that it continues. */
   resumes?: EventRef | undefined;
   /** The first failure of a task that it created. */
   failure: Failure | null;
@@ -376,7 +376,10 @@ function beginUpdate(service: ServiceRecord, ref: EventRef): void {
     changes: change.changes ?? {},
     isManualRollback: false,
     resumes:
-      update?.state === 'paused' && !isAfter(specChanged, update) && !isAfter(service.published, update)
+      update &&
+      !update.state.endsWith('completed') &&
+      !isAfter(specChanged, update) &&
+      !isAfter(service.published, update)
         ? (update.resumes ?? refOf(update))
         : undefined,
     state: 'updating',

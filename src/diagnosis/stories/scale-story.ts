@@ -128,17 +128,20 @@ function starting(rollout: Rollout, situation: Situation, found: Found): Moving 
   const { group, trigger, pending, starting, started, isHandedOver } = rollout;
   if (isHandedOver) return null;
   const [unplaced] = sorted(pending);
+  const createdAt = (task: TaskView): number => situation.recordOf(task)?.created?.at ?? 0;
+  const isFellow = (task: TaskView): boolean => createdAt(task) >= createdAt(unplaced ?? task) - SECOND;
   if (unplaced)
     return {
       step: 'created',
       cause: unplaced.lastEvent,
-      phase: { is: 'created', tasks: sorted(pending, starting, started).map(nameOf) },
+      phase: { is: 'created', tasks: sorted(pending, [...starting, ...started].filter(isFellow)).map(nameOf) },
       pacing: scheduling(`created ${trigger.id}`, 2400, 0.05),
     };
   const [placed] = sorted(starting);
   if (!placed || group.some(({ record }) => found.get(record.id, 'unhealthy'))) return null;
   const checking = healthWait(starting, 'started', trigger.id, situation);
-  if (checking) return checking;
+  // A health check can take minutes, during which a task that is stuck matters more.
+  if (checking) return rollout.obstacle ? null : checking;
   return {
     step: 'scheduled',
     cause: placed.lastEvent,
@@ -188,6 +191,10 @@ function ending(rollout: Rollout, situation: Situation, found: Found): Moving | 
   }
   const isUnfinished = rollout.isAwaited || rollout.isInterrupted || pending.length + starting.length > 0;
   if (isUnfinished || group.some(({ record }) => hasTrouble(record.id, found))) return null;
+  // The task of a global service on a node that has been Down since belongs to the story of its return.
+  const isLate = (task: TaskView): boolean =>
+    task.slot === 0 && isAfter(situation.history.nodes.nodes.get(task.nodeId ?? '')?.down, action);
+  if (started.some(isLate)) return null;
   const ended = latest([action, lastStart, ...removed.map((record) => endOf(record, situation))]) ?? action;
   if (!lastStart || services[0]?.from !== null) return { ended, outcome };
   // A new service may run a program that exits at once.

@@ -191,11 +191,16 @@ function refusalText(refusal: ContainerRefusal): string {
   });
 }
 
-function failureRemedy(service: string, { reason, detail, refusal }: FindingFigures['requests-failing']): string {
+function failureRemedy(
+  service: string,
+  { reason, detail, refusal, isUnlearned }: FindingFigures['requests-failing'],
+): string {
   if (refusal?.is === 'other-port')
     return t`Check that the target port is the one on which the program listens, and that the image is the right one.`;
   if (refusal)
     return t`Check the command and the log of the service that is called. Its program may still be starting.`;
+  if (isUnlearned)
+    return t`Gossip carries that news, which can take a minute. If it lasts, check port 7946 between the nodes.`;
   if (reason === 'name not found')
     return t`Check that a service has that name and a running task, and that both are on the same overlay network.`;
   return detail?.code === 'server-silent'
@@ -204,7 +209,7 @@ function failureRemedy(service: string, { reason, detail, refusal }: FindingFigu
 }
 
 function failureCause(
-  { reason, detail, refusal }: FindingFigures['requests-failing'],
+  { reason, detail, refusal, isUnlearned }: FindingFigures['requests-failing'],
   cause: Finding | undefined,
 ): string {
   if (refusal && cause?.code === 'update-running') {
@@ -214,6 +219,8 @@ function failureCause(
   if (refusal) return refusalText(refusal);
   const result = dropReasonText(reason);
   const seen = detail ? dropDetailText(detail) : t`Result: ${result}.`;
+  if (!cause && isUnlearned)
+    return t`The service runs on a shared network, but the caller's node has not learned of its tasks.`;
   if (!cause && reason === 'name not found') return t`That name is unknown on the caller's networks.`;
   if (!cause) return sentences(seen, t`The cause is unknown.`);
   const { name: service } = cause.subject;

@@ -40,13 +40,18 @@ export const servicePs = (service: string): string => `docker service ps --no-tr
 
 export const serviceWords: WordsTable<Code> = {
   'tasks-missing': ({ subject: { name: service }, figures }, cause) => {
-    const { running, counted, desired } = figures;
+    const { running, counted, desired, unreported = 0 } = figures;
     return {
       symptom: figures.isOutdated
         ? t`Only ${running} of the tasks of ${service} that the remaining managers know are running.`
         : t`${service} has ${running} of ${desired} tasks running.`,
       cause: sentences(
         figures.isStopping && t`Old tasks that are still stopping are not counted.`,
+        unreported > 0 &&
+          plural(unreported, {
+            one: 'One more has started, but cannot report it.',
+            other: '# more have started, but cannot report it.',
+          }),
         counted > running && t`The managers still count ${counted}.`,
         shortageCause(figures, cause),
       ),
@@ -122,9 +127,20 @@ export const serviceWords: WordsTable<Code> = {
     command: servicePs(service),
     remedy: t`For work that ends, use --mode replicated-job.`,
   }),
-  'update-running': ({ subject: { name: service }, figures: { isRollback, hasLeader, awaits }, severity }) => {
+  'update-running': ({
+    subject: { name: service },
+    figures: { isRollback, hasLeader, awaits, isUnreported },
+    severity,
+  }) => {
     const { task = '', node = '' } = awaits ?? {};
     const isStuck = severity === 'problem';
+    if (isUnreported && !isStuck)
+      return {
+        symptom: t`The update of ${service} is unfinished.`,
+        cause: t`A repeated command has cleared its status, so Docker reports neither its end nor a pause.`,
+        command: servicePs(service),
+        remedy: t`If no more tasks are replaced, start over with docker service update --force ${service}.`,
+      };
     const going = isRollback ? t`${service} is being rolled back.` : t`${service} is being updated, slot by slot.`;
     return {
       symptom: isStuck
@@ -210,7 +226,9 @@ function pausedRemedy(
   if (end === 'killed') return t`To start over, run docker service update --force ${service}.`;
   if (end === 'disk-full')
     return t`Free space there. If nothing else is wrong with the update, docker service update --force ${service} starts over.`;
-  const restart = !cause && t`If all its tasks run now, docker service update --force ${service} starts over.`;
+  const restart =
+    !cause &&
+    t`If all its tasks run now and the new version works, docker service update --force ${service} starts over.`;
   return sentences(
     restart,
     isRollback

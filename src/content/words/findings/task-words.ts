@@ -192,7 +192,7 @@ function loopExplanation(figures: FindingFigures['crash-loop']): Explanation {
     cause: sentences(cause, t`Its request to ${target} had just failed.`),
     remedy: isReached
       ? mayStayUp(target)
-      : t`First find out why it cannot reach ${target}. If it still exits after that, read its whole log.`,
+      : t`First find out why it cannot reach ${target}, and whether the other services that it uses run. If it still exits after that, read its whole log.`,
   };
 }
 

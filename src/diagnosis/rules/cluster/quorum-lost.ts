@@ -55,8 +55,16 @@ function withoutMembers({ snapshot, history, quorum }: Situation): Report<'quoru
 
 /** The quorum went with the manager that was one too many. */
 function lostSince(missing: readonly Missing[], { reach, history }: Situation): EventRef | null {
-  const losses = missing.map(({ since }) => since).sort((a, b) => Number(isAfter(a, b)) - Number(isAfter(b, a)));
-  const loss = losses[reach.total - reach.needed] ?? latest(losses);
+  const oneTooMany = (refs: (EventRef | null)[]): EventRef | null =>
+    refs.toSorted((a, b) => Number(isAfter(a, b)) - Number(isAfter(b, a)))[reach.total - reach.needed] ?? latest(refs);
+  const losses = missing.map(({ since }) => since);
+  const last = oneTooMany(losses);
+  // A manager that has returned since then was missing too.
+  const earlier = reach.group.flatMap(({ name }) => {
+    const { failed, repaired } = history.nodes.machines.get(name) ?? {};
+    return failed && last && isAfter(last, failed) && isAfter(repaired, last) ? failed : [];
+  });
+  const loss = oneTooMany([...losses, ...earlier]);
   // An election since then proves that there was a quorum, until a later fault or a change of the members.
   const elected = history.raft.leaderships.at(-1);
   return isAfter(elected, loss)

@@ -40,10 +40,11 @@ export function targetOf({ from, to, target }: ConnectionView, situation: Situat
     return services.find(({ ports }) =>
       ports.some(({ published, protocol }) => published === target.port && protocol === target.protocol),
     );
-  const isNamed = ({ name, networks = [] }: ServiceView): boolean =>
-    name === target.host || networks.some(({ aliases }) => aliases.includes(target.host));
-  return situation.serviceWithId(to?.id ?? '') ?? services.find(isNamed);
+  return situation.serviceWithId(to?.id ?? '') ?? services.find((service) => isNamed(service, target.host));
 }
+
+export const isNamed = ({ name, networks = [] }: ServiceView, host: string): boolean =>
+  name === host || networks.some(({ aliases }) => aliases.includes(host));
 
 function causeOf(
   run: FailureRun,
@@ -113,6 +114,7 @@ function causeOf(
   return (
     empty ??
     (isFrozen ? found.absenceOf(idOf(via ?? '')) : undefined) ??
+    (isEmpty && found.get(service.id, 'update-running') ? lostHost(service, situation, found) : undefined) ??
     found.get(isUnknown ? undefined : service?.id, ...taskTroublesBehind(run)) ??
     (service && onlyHost(service, situation, found)) ??
     null
@@ -129,7 +131,7 @@ function afterLoss(service: ServiceView, situation: Situation, found: Found): En
 function taskTroublesBehind({ drop, detail }: FailureRun): FindingCode[] {
   if (drop === 'does not answer') return ['task-paused'];
   if (drop === 'not on this network' || detail?.code === 'overlay-address') return [];
-  return ['crash-loop', 'unhealthy', 'task-failed', 'update-running', 'tasks-missing'];
+  return ['crash-loop', 'unhealthy', 'task-failed', 'tasks-missing', 'update-running'];
 }
 
 /** A program that has had time to start does not listen on the port. No fault and no other task explains that. */
@@ -164,6 +166,14 @@ function causeBehind(
 function onlyHost({ id, running }: ServiceView, { absent, tasks }: Situation, found: Found): Entry | undefined {
   const hosts = absent.flatMap((node) => tasks.runningOn(node.id).filter(({ serviceId }) => serviceId === id));
   return hosts.length >= running ? found.absenceOf(hosts[0]?.nodeId) : undefined;
+}
+
+/** Returns the absence of a node with a task that was last known to run. An update does not stop what has failed already. */
+function lostHost({ id }: ServiceView, { absent, tasks }: Situation, found: Found): Entry | undefined {
+  const host = absent.find((node) =>
+    tasks.on(node.id).some(({ serviceId, state }) => serviceId === id && state === 'running'),
+  );
+  return found.get(host?.id, 'node-silent');
 }
 
 /** The request failed because its node does not know the service's tasks. */

@@ -9,6 +9,7 @@ import { type Entry, type Found, type Rule, serviceSubject } from '../rule.ts';
 import {
   explain,
   type Failing,
+  isNamed,
   isRefusedByProgram,
   isSilent,
   RECENT,
@@ -56,6 +57,8 @@ export const requestsFailing: Rule<'requests-failing'> = {
             isUnexplained(run, connection, service, restart, situation);
         return isCurrent ? failing : [];
       });
+      const shouldResolve =
+        caller && service?.running && isNamed(service, target.host) && shareNetwork(caller, service);
       return toReport(current).map(({ run, cause, isPassedOn }) => ({
         severity: severityOf(cause, situation),
         // Nothing is known against the target, so the caller may have the wrong name, network or port.
@@ -71,6 +74,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
           reason: run.drop ?? run.reason,
           detail: run.detail,
           ...(run.refusal && { refusal: run.refusal }),
+          ...(shouldResolve && run.reason === 'name not found' ? { isUnlearned: true } : {}),
           ...(isPassedOn && { isPassedOn }),
         },
       }));

@@ -24,7 +24,8 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
   const running = counted - dead.length;
   if (isJob(service) || running >= desired) return null;
   const lost = dead.filter(({ task }) => !situation.recordOf(task)?.failure);
-  const isExpected = desired - running <= accountedFor(service, situation, found) || found.get(id, 'update-running');
+  const isUpdating = (found.get(id, 'update-running')?.severity ?? 'note') !== 'note';
+  const isExpected = desired - running <= accountedFor(service, situation, found) || isUpdating;
   if (isExpected && lost.length === 0) return null;
 
   const waiting = situation.tasks.waiting(id).slice(0, SAMPLE);
@@ -39,6 +40,7 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
   const step = waiting.every(situation.awaitsCheck) ? 'health' : 'start';
   const waitsFor = !situation.hasLeader ? 'leader' : needsNode ? 'node' : isStarting ? step : null;
   const isStopping = waiting.some((task) => isBehindRunning(task, situation, found));
+  const unreported = situation.hasLeader ? 0 : waiting.filter((task) => situation.hasContainer(task)).length;
   const isOverdue = since && situation.now - Math.max(since.at, lastEvent?.at ?? 0) > STARTS_WITHIN;
   // Each task keeps the restart policy of its own spec.
   const isMixed = service.restarts && service.updateStatus?.state.endsWith('completed') === false;
@@ -54,6 +56,7 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
       waitsFor,
       ...(isStopping && { isStopping }),
       ...(!situation.reach.hasQuorum && situation.withUnknownTasks.has(service.name) && { isOutdated: true }),
+      ...(unreported > 0 && { unreported }),
       ...(limit && { limit }),
     },
   };

@@ -1,16 +1,22 @@
 /** A rolling update or a rollback is under way. It is stuck if it waits for a new task on a node that is Down. */
+import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
-import { isAfter } from '../../history/event-ref.ts';
+import { isAfter, latest, SECOND } from '../../history/event-ref.ts';
+import { isOfSpec, type TaskRecord } from '../../history/task-record.ts';
+import type { Situation } from '../../situation/situation.ts';
 import { isJob } from '../../situation/slot-failures.ts';
-import { hasEnded } from '../../situation/task-index.ts';
+import { hasEnded, isWanted } from '../../situation/task-index.ts';
 import { serviceRule } from '../rule.ts';
 
 export const updateRunning = serviceRule<'update-running'>('api', (service, situation, found) => {
   // No updater runs for a job, so the status of its rollback never changes.
   if (isJob(service)) return null;
-  const state = service.updateStatus?.state;
+  const { update: since, changed } = situation.historyOf(service) ?? {};
+  const isUnreported = hasLostStatus(service, situation);
+  const state = isUnreported ? since?.state : service.updateStatus?.state;
   if (state !== 'updating' && state !== 'rollback_started') return null;
-  const since = situation.historyOf(service)?.update;
+  // A new leader and any change of the spec start the updater again, which forgets the task that it waited for.
+  const started = latest([since, situation.history.raft.leaderships.at(-1), isUnreported ? null : changed]);
   const awaited = situation.absent
     .filter(({ id }) => found.absenceOf(id))
     .flatMap(({ id, name, node }) =>
@@ -23,16 +29,34 @@ export const updateRunning = serviceRule<'update-running'>('api', (service, situ
           : task.serviceId === service.id
             ? situation.recordOf(task)
             : undefined;
-      return record?.isOfUpdate && isAfter(record.created, since) && !record.running && !hasEnded(task);
+      return record?.isOfUpdate && isAfter(record.created, started) && !record.running && !hasEnded(task);
     });
   return {
-    severity: awaited?.isDown ? 'problem' : 'progress',
+    severity: awaited?.isDown ? 'problem' : isUnreported ? 'note' : 'progress',
     since,
     causes: [since],
     figures: {
       isRollback: state === 'rollback_started',
       hasLeader: situation.hasLeader,
+      ...(isUnreported && { isUnreported }),
       awaits: awaited ? { task: nameOf(awaited.task), node: awaited.node } : null,
     },
   };
 });
+
+/** A command that repeats the spec of a running update clears its status for good, while the updater goes on. */
+function hasLostStatus(service: ServiceView, situation: Situation): boolean {
+  const { update, changed, specChanged = null, slots } = situation.historyOf(service) ?? {};
+  const isOpen = update?.state === 'updating' || update?.state === 'rollback_started';
+  if (service.updateStatus || !isOpen || !changed || !isAfter(changed, update) || isAfter(specChanged, update))
+    return false;
+  // The status is also empty for a moment before the updater starts again.
+  if (situation.now - changed.at < SECOND || !situation.hasLeader) return false;
+  // A new constraint leaves the tasks that meet it alone.
+  const isOld = (record: TaskRecord | undefined): boolean => {
+    const task = situation.tasks.get(record?.id ?? '');
+    if (!record || !task || !isWanted(task) || isOfSpec(record, specChanged)) return false;
+    return task.image !== service.image || !service.isConstrained;
+  };
+  return [...(slots?.values() ?? [])].some((slot) => isOld(slot.at(-1)));
+}

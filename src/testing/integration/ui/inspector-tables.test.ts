@@ -88,7 +88,7 @@ describe('an election', () => {
     const { leader } = world.snapshot().quorum!;
     expect(election).toMatchObject({ term: 3, winner: leader, needed: 2, candidates: [leader] });
     const answers = Object.fromEntries(election.ballots.map(({ voter, answer, reason }) => [voter, [answer, reason]]));
-    expect(answers.node1).toEqual(['none', 'node1 is powered off.']);
+    expect(answers.node1).toEqual(['none', 'At that time: node1 is powered off.']);
     expect(answers[leader!]).toEqual(['yes', 'A candidate votes for itself.']);
     expect(answers[leader === 'node2' ? 'node3' : 'node2']![0]).toBe('yes');
   });

@@ -1,4 +1,5 @@
 /** With several things wrong at once, the inspector and the views stay true, and agree with the findings. */
+
 import { describe, expect, test } from 'vitest';
 import { moveOf } from '../../../content/lessons/move.ts';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
@@ -15,6 +16,7 @@ import { partitionsOf } from '../../../ui/views/canvas/tools/partitions.ts';
 import { routeModel } from '../../../ui/views/network/route-model.ts';
 import { diagnose } from '../../../worker/playback/world-diagnosis.ts';
 import { LessonPlayer } from '../../fixtures/lesson-player.ts';
+import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 
 /** Plays moves on three managers and two workers with six tasks of `web`. node1 leads. */
@@ -221,4 +223,19 @@ test('a host that is off or has left shows nothing of its earlier state', { tags
   expect.soft(page.network()[4]).toMatchObject({ isOffOverlay: true });
   for (const node of ['node4', 'node5'])
     expect.soft(await page.why(`machine:${node}`, /Down/)).not.toContain('You cut');
+});
+
+test('a lost quorum keeps its beginning while the managers take turns', async () => {
+  const moves = [
+    '!power-off node2',
+    '!power-off node3',
+    'wait 40',
+    '!power-off node1',
+    'wait 3',
+    '!power-on node2',
+    'wait 8',
+  ];
+  const { verdict, player } = await CaptionReader.of(scenarioNamed('first-swarm')!, ...moves);
+  const loss = verdict.findings.find(({ code }) => code === 'quorum-lost')!;
+  expect(Math.round((player.world.now - loss.since) / 1e6)).toBe(51);
 });

@@ -35,7 +35,9 @@ describe('Why', () => {
     const [first] = findingsAbout({ kind: 'service', service }, snapshot.findings);
     const { symptom, cause, remedy } = wordsOf(first, snapshot.findings);
     expect([symptom, cause, remedy].join(' ')).toMatch(answer);
-    expect(answers({ kind: 'service', service }, `service:${service.id}`)[0]).toMatch(/tasks of s fail|still Pending/);
+    expect(answers({ kind: 'service', service }, `service:${service.id}`)[0]).toMatch(
+      /latest failure of s|still Pending/,
+    );
   });
 
   it('keeps the remedy for a task apart from the facts, so that a challenge can hide it', async () => {

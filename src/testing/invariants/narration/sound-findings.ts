@@ -342,12 +342,13 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
   'no-eligible-node': ({ subject }, { truth }) => ({
     'it wants no task': !truth.tasksOf(truth.service(subject.id)).some(isWanted),
   }),
-  'update-running': ({ subject, figures: { isRollback, hasLeader, awaits } }, { truth }) => ({
+  'update-running': ({ subject, figures: { isRollback, hasLeader, awaits, isUnreported } }, { truth }) => ({
     'there is a leader exactly if it says so': hasLeader === (truth.leader !== undefined),
     'that task has not started':
       !awaits || truth.tasksNamed(awaits.task, awaits.node).some(({ status }) => status.state < TaskState.running),
-    'it is under way':
-      truth.service(subject.id)?.updateStatus?.state === (isRollback ? 'rollback_started' : 'updating'),
+    'it is under way, or its status was cleared':
+      truth.service(subject.id)?.updateStatus?.state ===
+      (isUnreported ? undefined : isRollback ? 'rollback_started' : 'updating'),
   }),
   'update-paused': ({ subject, figures: { isRollback } }, { truth }) => ({
     'it is paused': truth.service(subject.id)?.updateStatus?.state === (isRollback ? 'rollback_paused' : 'paused'),

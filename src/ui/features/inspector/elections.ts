@@ -57,7 +57,8 @@ export function electionOf(event: ElectionEvent, all: readonly TraceEvent[], { q
     const loss = lost.find(
       ({ machine: from, data: { to } }) => (from === candidate && to === voter) || (from === voter && to === candidate),
     );
-    return { answer: 'none', reason: loss ? linkFailureText(loss.data.reasonCode) : '' };
+    const failure = loss && linkFailureText(loss.data.reasonCode);
+    return { answer: 'none', reason: failure ? t`At that time: ${failure}` : '' };
   };
   return {
     term,

@@ -286,4 +286,24 @@ testSentences([
     ],
     says: /worker to redis:6379 fail\. That name is unknown/,
   },
+  {
+    name: 'a restarted node has not learned a name again',
+    start: 'microservices',
+    moves: ['!daemon-stop node1', 'wait 8', '!daemon-start node1', 'wait 25'],
+    says: /to webapp:80 fail\. The service runs on a shared network/,
+  },
+  {
+    name: 'a database is updated just after its node has failed',
+    start: 'blog',
+    moves: [
+      docker('service update -d --force blogstack_app'),
+      'wait 50',
+      '!power-off node2',
+      'wait 3',
+      docker('service update -d --force blogstack_db'),
+      'wait 6',
+    ],
+    says: /to db:3306 fail/,
+    never: /db:3306 fail\. An update/,
+  },
 ]);

@@ -1,6 +1,7 @@
 /** Sentences about services and their tasks that are true of one fault and false beside a second. */
 import { docker, reboot, testSentences, WEB } from '../../../fixtures/ui/sentence-cases.ts';
 
+const UPDATE = docker('service update -d --image nginx:1.27 web');
 const LONG_JOB = docker('service create -d --name j --mode replicated-job --replicas 5 alpine sleep 60');
 
 testSentences([
@@ -964,5 +965,82 @@ testSentences([
       'wait 60',
     ],
     says: /node3 has the oldest data/,
+  },
+  {
+    name: 'an update is repeated while it runs',
+    moves: [docker('service update -d --update-delay 10s --image nginx:1.27 web'), 'wait 6', UPDATE, 'wait 30'],
+    says: /The update of web is unfinished\. A repeated command has cleared its status/,
+    never: /No task had to be replaced/,
+  },
+  {
+    name: 'a stuck update is repeated',
+    moves: ['!power-off node4', UPDATE, 'wait 40', UPDATE, 'wait 30'],
+    says: /The update of web is stuck/,
+  },
+  {
+    name: 'scaling starts a stuck update again',
+    moves: ['!power-off node4', UPDATE, 'wait 40', docker('service scale -d web=8'), 'wait 5'],
+    says: /^Updating web/,
+  },
+  {
+    name: 'a service is scaled during its rollback',
+    moves: [
+      UPDATE,
+      'wait 35',
+      docker('service rollback -d web'),
+      'wait 5',
+      docker('service scale -d web=8'),
+      'wait 20',
+    ],
+    says: /web/,
+    never: /0 of 8 done/,
+  },
+  {
+    name: 'one task of a scaled service is created again',
+    moves: [
+      '!power-off node4',
+      docker('service scale -d web=12'),
+      'wait 3',
+      docker('service scale -d web=12'),
+      'wait 30',
+    ],
+    says: /node4/,
+    never: /^ *1\d\.\d {2}The orchestrator creates web\.7, web\.8/m,
+  },
+  {
+    name: 'a stack waits for a health check that needs a Pending task',
+    moves: ['node1: cd examples/blog; docker stack deploy -c compose.yaml blog', 'wait 20'],
+    says: /^blog_db\.1 stays Pending/,
+  },
+  {
+    name: 'a deployment changes one service of several',
+    start: 'microservices',
+    moves: [
+      docker('service scale -d demo_customers=10'),
+      'wait 5',
+      docker('service update -d --image embair/swarm-demo:customers-v2 demo_customers'),
+      'wait 5',
+      'node1: cd examples/microservices; docker stack deploy -c docker-compose.yml demo',
+      'wait 20',
+    ],
+    says: /demo_customers|9 services/,
+    never: /The update of demo_webapp is stored/,
+  },
+  {
+    name: 'a node returns long after a global service was created',
+    moves: [
+      '!power-off node4',
+      docker('service create -d --name g --mode global nginx'),
+      'wait 100',
+      '!power-on node4',
+      'wait 20',
+    ],
+    says: /node4/,
+    never: /deployed in 10\d/,
+  },
+  {
+    name: 'new tasks start as the quorum is lost',
+    moves: [docker('service scale -d web=10'), 'wait 0.3', '!power-off node1', '!power-off node2', 'wait 30'],
+    says: /3 more have started, but cannot report it/,
   },
 ]);

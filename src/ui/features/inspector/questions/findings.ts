@@ -102,7 +102,7 @@ function serviceQuestion(finding: Finding): string {
     case 'crash-loop':
     case 'task-rejected':
     case 'unhealthy':
-      return t`Why do tasks of ${service} fail?`;
+      return t`What came before the latest failure of ${service}?`;
     case 'not-restarted':
     case 'service-finished':
       return t`Why is a task of ${service} not restarted?`;
