@@ -84,6 +84,9 @@ function holds(story: Outline & Ended, { now, history, isWatched }: Situation, f
   const own = new Set(findingsOf(story, found));
   const others = found.all.filter((entry) => entry.severity === 'problem' && !own.has(entry));
   if (others.length === 0 || story.stuck?.finding.severity === 'problem') return true;
+  // The end of the task may have paused its service's update.
+  const hasPaused = ({ code, since }: Entry): boolean => code === 'update-paused' && since.at >= story.trigger.at;
+  if (story.outcome.is === 'container' && others.some(hasPaused)) return false;
   return (
     story.action !== null && age < OUTRANKS_PROBLEMS_FOR && others.every(({ origin }) => origin.at <= story.ended.at)
   );

@@ -262,6 +262,10 @@ export interface FindingFigures {
     waitsFor: 'leader' | 'node' | 'start' | 'health' | null;
     /** Tasks run that the managers have never heard of, because their store is older than the last leader's. */
     isOutdated?: true;
+    /** `docker service ls` may count more than `counted`. */
+    hasStaleCount?: true;
+    /** Another finding accounts for some of the missing tasks. */
+    hasOtherReason?: true;
     /** Without a leader: the tasks whose containers run, and which the managers do not count yet. */
     unreported?: number;
     /** A task that is being replaced still runs. */
@@ -316,7 +320,8 @@ export interface FindingFigures {
   'task-failed': ExitFigures;
   /** `slots` of the service are in such a loop, and `others` in one with another exit code. Tasks of the `regained` services had ended just before the latest exit, and the running task reaches those services. */
   'crash-loop': ExitFigures & Unreached & { slots: number; others?: number; regained?: string[]; isJob?: true };
-  'task-paused': { task: string; node: string; container: string };
+  /** `others` of its tasks are paused too. */
+  'task-paused': { task: string; node: string; container: string; others: number };
   /** `stopped` tasks in a row were stopped as unhealthy, and some in `others` slots. `output` is the check's; it is empty on a watched swarm. */
   unhealthy: Unreached & {
     task: string;

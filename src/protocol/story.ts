@@ -110,7 +110,15 @@ export type StoryPhase =
   | { is: 'majority'; leader: string; term: number; votes: number; total: number }
   | { is: 'unknown-nodes'; leader: string; isForced?: true }
   /** `running` containers really run, while the managers count `counted`. `seconds` is null until the leader has a deadline. */
-  | { is: 'heartbeats'; node: string; hasLeft: boolean; seconds: number | null; running: number; counted: number }
+  | {
+      is: 'heartbeats';
+      node: string;
+      hasLeft: boolean;
+      seconds: number | null;
+      running: number;
+      counted: number;
+      hasStaleCount?: true;
+    }
   /** A watched swarm does not show when the node failed, so `seconds` is null. */
   | { is: 'down'; node: string; hasLeft: boolean; isCutOff: boolean; seconds: number | null; tasks: string[] }
   /** `isDelayed`: the new tasks wait for the restart delay. `awaitsStop`: after a drain, they wait only for the old ones to stop. */
@@ -192,6 +200,8 @@ export type StoryOutcome =
       returned: ReturnedNode[];
       /** The whole swarm has no task that could be rebalanced. */
       hasNoTasks?: true;
+      /** Tasks are still listed on the lost nodes, even if an earlier drain had them replaced. */
+      hadTasks?: true;
       /** The nodes that were marked Down with tasks during the story, and are Ready again. */
       interrupted?: string[];
     }

@@ -145,6 +145,11 @@ export class Situation {
     return machines.reduce((sum, { power, containers }) => sum + (power ? containers.filter(isOld).length : 0), 0);
   }
 
+  /** `docker service ls` also counts the unwanted tasks that an absent node last reported as running. */
+  get hasStaleCount(): boolean {
+    return this.absent.some(({ id }) => this.tasks.on(id).some((task) => task.state === 'running' && !isWanted(task)));
+  }
+
   /** Returns true if the task's container is known to run. */
   hasContainer({ id, machine: name }: TaskView): boolean {
     const machine = this.machineNamed(name ?? '');

@@ -192,6 +192,7 @@ function heartbeats({ nodes }: Loss, action: EventRef, hasElection: boolean, sit
       seconds,
       running: counted - dead.length,
       counted,
+      ...(situation.hasStaleCount && { hasStaleCount: true }),
     },
     pacing: {
       ...(seconds === null
@@ -250,6 +251,7 @@ function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
       unseated: null,
       moved: placementsOf(sorted(tasks.started)),
       ...(tasks.lastStart && isAfter(down, tasks.lastStart) && { hasMovedEarlier: true }),
+      ...(nodes.some(({ id }) => situation.tasks.countOn(id) > 0) && { hadTasks: true }),
       globalTasks: tasks.globalTasks,
       ...(tasks.jobTasks > 0 && { jobTasks: tasks.jobTasks }),
       problem: problemOf(obstacle),

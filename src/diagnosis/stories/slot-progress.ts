@@ -127,7 +127,13 @@ export function placedTogether({ starting, started }: SlotProgress, situation: S
   const records = starting.map((task) => situation.recordOf(task));
   const round = records.some((record) => record?.unfit) ? null : earliest(records.map((record) => record?.created));
   const own = started.filter((task) => round && (situation.recordOf(task)?.created?.at ?? 0) >= round.at - SECOND);
-  return placementsOf(sorted(starting, own));
+  const isLate = (task: TaskView): boolean => Boolean(situation.recordOf(task)?.unfit);
+  return placementsOf(
+    sorted(
+      starting.some(isLate) ? starting.filter((task) => isLate(task) || !situation.awaitsCheck(task)) : starting,
+      own,
+    ),
+  );
 }
 
 export const sorted = (...lists: readonly TaskView[][]): TaskView[] => lists.flat().sort(byName);

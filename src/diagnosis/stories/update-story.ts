@@ -42,9 +42,9 @@ function changeStory(
     return null;
   const toldAt = changed.at + (situation.isWatched ? SEEN_WITHIN : UPDATES_WITHIN);
   if (situation.now < toldAt || isAfter(update?.stateSet, changed) || hasTrouble(row.id, found)) return null;
-  // The command has repeated a running update, or is part of a deployment that changed another service.
+  // The command has repeated a running update, or is part of a deployment that is about other services too.
   if (update?.state === 'updating' || update?.state === 'rollback_started') return null;
-  if (isEmpty(changed.changes) && isBesideChange(changed, situation, found)) return null;
+  if (isEmpty(changed.changes) && isInDeployment(changed, situation)) return null;
   const follows = (ref: EventRef | null): boolean => ref !== null && isAfter(ref, changed) && ref.at <= toldAt;
   const last = row.mode === 'global' ? [...slots.values()].flatMap((slot) => slot.slice(-1)) : [];
   const stopped = last.filter((task) => follows(task.stopped) && !task.failure).length;
@@ -59,14 +59,11 @@ function changeStory(
   return { trigger: changed, action: changed, steps: ['stored'], findings: [], ended: changed, toldAt, outcome };
 }
 
-const isEmpty = (changes: SpecChanges | null): boolean => changes !== null && !Object.values(changes).some(Boolean);
+const isEmpty = (changes: SpecChanges): boolean => !Object.values(changes).some(Boolean);
 
-function isBesideChange({ at }: EventRef, { history }: Situation, found: Found): boolean {
+function isInDeployment({ id, at }: EventRef, { history }: Situation): boolean {
   return [...history.services.services.values()].some(
-    ({ id, changed }) =>
-      changed &&
-      Math.abs(changed.at - at) < UPDATES_WITHIN &&
-      (!isEmpty(changed.changes) || found.get(id, 'update-running')),
+    ({ changed }) => changed && changed.id !== id && Math.abs(changed.at - at) < UPDATES_WITHIN,
   );
 }
 

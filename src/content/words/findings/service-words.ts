@@ -52,7 +52,8 @@ export const serviceWords: WordsTable<Code> = {
             one: 'One more has started, but cannot report it.',
             other: '# more have started, but cannot report it.',
           }),
-        counted > running && t`The managers still count ${counted}.`,
+        figures.hasOtherReason && t`Some are missing for another reason in this list.`,
+        counted > running && !figures.hasStaleCount && t`The managers still count ${counted}.`,
         shortageCause(figures, cause),
       ),
       command: servicePs(service),
@@ -165,7 +166,10 @@ export const serviceWords: WordsTable<Code> = {
     const { similar } = figures;
     return {
       symptom: figures.isRollback ? t`The rollback of ${service} is paused.` : t`The update of ${service} is paused.`,
-      cause: sentences(failure || t`A new task failed or ended early.`, similar && t`Did you mean ${similar}?`),
+      cause: sentences(
+        failure || t`A new task failed or ended early. That includes one whose node was lost.`,
+        similar && t`Did you mean ${similar}?`,
+      ),
       command: `docker service inspect --pretty ${service}`,
       remedy: pausedRemedy(service, figures, cause),
     };
@@ -233,7 +237,7 @@ function pausedRemedy(
     restart,
     isRollback
       ? t`If its tasks keep failing, update ${service} to a version that works.`
-      : t`If the update is at fault, correct it with another one. docker service rollback ${service} undoes only the latest change, so it helps if nothing else has changed since, not even the number of replicas.`,
+      : t`If the update is at fault, correct it with another one. docker service rollback ${service} undoes only the latest command, so it helps if no other has followed, not even a repetition or a change of replicas.`,
   );
 }
 

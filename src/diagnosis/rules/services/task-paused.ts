@@ -3,7 +3,7 @@ import { nameOf } from '../../../protocol/task-slot.ts';
 import { serviceRule } from '../rule.ts';
 
 export const taskPaused = serviceRule<'task-paused'>('simulator', (service, situation) => {
-  const paused = situation.pausedTasks.find(({ task }) => task.serviceId === service.id);
+  const [paused, ...others] = situation.pausedTasks.filter(({ task }) => task.serviceId === service.id);
   if (!paused) return null;
   const { task, container } = paused;
   const since = situation.history.nodes.machines.get(task.machine ?? '')?.faults.get('container-pause');
@@ -11,6 +11,6 @@ export const taskPaused = serviceRule<'task-paused'>('simulator', (service, situ
     severity: 'problem',
     since,
     causes: [since],
-    figures: { task: nameOf(task), node: task.machine ?? '', container: container.name },
+    figures: { task: nameOf(task), node: task.machine ?? '', container: container.name, others: others.length },
   };
 });

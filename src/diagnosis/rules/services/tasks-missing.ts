@@ -25,7 +25,8 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
   if (isJob(service) || running >= desired) return null;
   const lost = dead.filter(({ task }) => !situation.recordOf(task)?.failure);
   const isUpdating = (found.get(id, 'update-running')?.severity ?? 'note') !== 'note';
-  const isExpected = desired - running <= accountedFor(service, situation, found) || isUpdating;
+  const accounted = accountedFor(service, situation, found);
+  const isExpected = desired - running <= accounted || isUpdating;
   if (isExpected && lost.length === 0) return null;
 
   const waiting = situation.tasks.waiting(id).slice(0, SAMPLE);
@@ -56,6 +57,8 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
       waitsFor,
       ...(isStopping && { isStopping }),
       ...(!situation.reach.hasQuorum && situation.withUnknownTasks.has(service.name) && { isOutdated: true }),
+      ...(situation.hasStaleCount && { hasStaleCount: true }),
+      ...(accounted > 0 && { hasOtherReason: true }),
       ...(unreported > 0 && { unreported }),
       ...(limit && { limit }),
     },

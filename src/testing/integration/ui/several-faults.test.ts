@@ -239,3 +239,10 @@ test('a lost quorum keeps its beginning while the managers take turns', async ()
   const loss = verdict.findings.find(({ code }) => code === 'quorum-lost')!;
   expect(Math.round((player.world.now - loss.since) / 1e6)).toBe(51);
 });
+
+test('the inspector counts the running tasks of a job', async () => {
+  const job = 'node1: docker service create -d --name j --mode replicated-job --replicas 3 alpine sleep 60';
+  const { snapshot, status } = await play(job, 'wait 4');
+  const { id } = snapshot.services.find(({ name }) => name === 'j')!;
+  expect(status(`service:${id}`)).toBe('Completed: 0 of 3. Running: 3.');
+});

@@ -279,7 +279,7 @@ test.each([
   {
     name: 'a rollback of a scaling',
     moves: [docker('service scale -d web=8'), 'wait 10', docker('service rollback -d web'), 'wait 15'],
-    told: [/^web was rolled back in .* replicas 8 to 6/],
+    told: [/^web was rolled back\. Changes: replicas 8 to 6/],
   },
   {
     name: 'a leader whose disk is full',

@@ -125,7 +125,7 @@ describe.each<[string, Step]>([
 ])('when a worker %s', (_, step) => {
   test.each([
     [6, 6, 'running', '6 of 6 running'],
-    [70, 7, 'ailing', '7 of 6 running. The managers still count 6.'],
+    [70, 7, 'ailing', '7 of 6 running'],
   ])('every view shows that its task still runs after %i s', async (seconds, running, look, summary) => {
     const snapshot = await play([step], seconds);
     expect(cardOf(snapshot, 'node4').tiles).toMatchObject([{ look }]);

@@ -119,7 +119,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
           : skips && seconds === null
             ? t`Skipping ahead: the leader waits before it gives up on ${node}.`
             : t`The leader waits before it gives up on ${node}.`,
-        countMismatchText(running, counted) ||
+        (!phase.hasStaleCount && countMismatchText(running, counted)) ||
           (phase.hasLeft
             ? t`A node that leaves does not tell the managers.`
             : t`Its heartbeats are missing, but it may come back.`),

@@ -143,7 +143,7 @@ function describeElection({ leader, rounds, seconds }: Election, followsReturn: 
 }
 
 function describeLoss(
-  { moved, hasMovedEarlier, globalTasks, jobTasks = 0, stillRunning }: Outcome<'nodes'>,
+  { moved, hasMovedEarlier, globalTasks, jobTasks = 0, stillRunning, hadTasks }: Outcome<'nodes'>,
   down: NonNullable<Outcome<'nodes'>['down']>,
   time: string,
 ): string[] {
@@ -171,7 +171,7 @@ function describeLoss(
         : t`After ${time}, new tasks were running: ${placements}.`,
     globalTasks > 0 ? t`Tasks of global services are not replaced elsewhere.` : '',
     jobTasks > 0 ? t`Tasks of jobs are not replaced elsewhere.` : '',
-    moved.length + globalTasks + jobTasks + stillRunning === 0 ? t`No task was left to reschedule.` : '',
+    moved.length + globalTasks + jobTasks + stillRunning === 0 && !hadTasks ? t`No task was left to reschedule.` : '',
   ];
 }
 
@@ -239,6 +239,9 @@ function describeUpdate(outcome: Outcome<'update'>, time: string): string[] {
         ];
       if (!keepsImage) return [t`${service} was rolled back to ${image} in ${time}.`, cause];
       const summary = changePhrases(changes).join(', ');
+      // Docker completes such a rollback at once, before any added task runs.
+      if (replaced === 0 && !cause)
+        return [t`${service} was rolled back.`, summary && t`Changes: ${summary}.`, t`No task had to be replaced.`];
       return [
         t`${service} was rolled back in ${time}.`,
         cause,

@@ -187,20 +187,20 @@ export function taskStatus(task: TaskView, host: MachineView | undefined, assign
 function serviceStatus(service: ServiceView, counts: TaskCounts): Status {
   const { running: counted, desired, completed, live } = service;
   const { running, unconfirmed, finished } = counts;
-  if (completed !== undefined) return fine(t`Completed: ${completed} of ${desired}. Running: ${counted}.`);
+  if (completed !== undefined) return fine(t`Completed: ${completed} of ${desired}. Running: ${running}.`);
   if (unconfirmed > 0) return failing(t`${running} of ${desired} running. On unreachable nodes: ${unconfirmed}.`);
   if (live !== undefined && live < counted)
     return {
       status: t`${running} of ${desired} running. Docker counts ${counted}, including tasks on lost nodes.`,
       isFailing: missingTasks(service, counts) > 0,
     };
-  if (running !== counted)
+  if (running !== counted && running <= desired)
     return {
       status: t`${running} of ${desired} running. The managers still count ${counted}.`,
       isFailing: running < counted,
     };
   const status =
-    finished > 0 ? t`${counted} of ${desired} running. Completed: ${finished}.` : t`${counted} of ${desired} running`;
+    finished > 0 ? t`${running} of ${desired} running. Completed: ${finished}.` : t`${running} of ${desired} running`;
   return { status, isFailing: missingTasks(service, counts) > 0 };
 }
 

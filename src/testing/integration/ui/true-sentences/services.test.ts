@@ -1043,4 +1043,53 @@ testSentences([
     moves: [docker('service scale -d web=10'), 'wait 0.3', '!power-off node1', '!power-off node2', 'wait 30'],
     says: /3 more have started, but cannot report it/,
   },
+  {
+    name: 'a second node fails while docker service ls still counts the first one’s task',
+    moves: ['!power-off node4', 'wait 25', '!power-off node5', 'wait 4'],
+    says: /gives up on node5/,
+    never: /gives up on node5\. .*still count 6|tasks running\. The managers still count 6/,
+  },
+  {
+    name: 'a node fails beside a mistyped global service',
+    moves: [
+      docker('service create -d --name g --mode global nginx:1.26'),
+      'wait 6',
+      docker('service update -d --image nginx:typo g'),
+      'wait 4',
+      '!power-off node1',
+      'wait 22',
+    ],
+    says: /g has 0 of 5 tasks running\. Some are missing for another reason/,
+  },
+  {
+    name: 'a rollback finds the same spec',
+    moves: [UPDATE, 'wait 30', UPDATE, 'wait 3', docker('service rollback -d web'), 'wait 5'],
+    says: /^web was rolled back\. No task had to be replaced\./,
+  },
+  {
+    name: 'a node fails just after its drain',
+    moves: [docker('node update --availability drain node4'), '!power-off node4', 'wait 20'],
+    says: /node4 was marked Down/,
+    never: /No task was left/,
+  },
+  {
+    name: 'a Pending task gets a node while another waits for its health check',
+    moves: [
+      'node1: cd examples/blog; docker stack deploy -c compose.yaml b',
+      'wait 20',
+      docker('node update --label-add storage=fast node4'),
+      'wait 0.4',
+    ],
+    says: /^The scheduler places b_db\.1 on node4\./,
+  },
+  {
+    name: 'a killed task has paused the update',
+    moves: [UPDATE, 'wait 5', docker('kill $(docker ps -q)', 2), 'wait 8'],
+    says: /^The update of web is paused/,
+  },
+  {
+    name: 'two tasks are paused',
+    moves: [docker('pause $(docker ps -q)'), 'wait 1'],
+    says: /One more task of the service is paused/,
+  },
 ]);
