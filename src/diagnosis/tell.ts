@@ -32,6 +32,8 @@ const TELLERS: readonly Teller[] = [
 
 /** A recap is shown for this long before an older problem takes the caption back. */
 const OUTRANKS_PROBLEMS_FOR = 10 * SECOND;
+/** The restart delay and a start fit into this time. */
+const REPLACED_WITHIN = 10 * SECOND;
 /** A watched swarm knows no commands that would overtake a recap, so there it expires. */
 const WATCHED_RECAP = 15 * SECOND;
 
@@ -111,12 +113,13 @@ function viewOf(story: Outline, found: Found): Omit<StoryView, 'step' | 'phase' 
   };
 }
 
-/** The requests of all clients are counted, which says nothing about a service without a published port, or beside another problem. */
+/** The requests of all clients are counted, which says nothing about a service without a published port, or beside another problem, command or fault. */
 function hasOwnRequests(
-  { outcome, trigger }: Outline & Ended,
+  { outcome, trigger, action }: Outline & Ended,
   { snapshot, history }: Situation,
   found: Found,
 ): boolean {
+  if (isAfter(history.lastInput, action ?? trigger)) return false;
   const names =
     'service' in outcome
       ? [outcome.service]
@@ -132,7 +135,13 @@ function hasOwnRequests(
     names.includes(name) &&
     ports.length > 0 &&
     !(outcome.is === 'update' && isAfter(history.services.services.get(id)?.published, trigger));
-  return !found.all.some(isOther) && snapshot.services.some(hasClients);
+  // The recap of one task would get the blame for all that ended with it.
+  const hasFellows = ({ id }: ServiceView): boolean =>
+    outcome.is === 'container' &&
+    [...(history.services.services.get(id)?.troubled ?? [])].some((slot) =>
+      slot.some(({ failure }) => failure && failure.id !== trigger.id && trigger.at - failure.at < REPLACED_WITHIN),
+    );
+  return !found.all.some(isOther) && snapshot.services.some((service) => hasClients(service) && !hasFellows(service));
 }
 
 /** A leader that was out of contact can give up on nodes to which nothing has happened. */

@@ -119,6 +119,7 @@ export type Refusal =
   | 'no-secret'
   | 'no-config'
   | 'no-container'
+  | 'service-as-container'
   | 'no-volume'
   | 'no-image'
   | 'unknown-network'
@@ -163,8 +164,8 @@ export interface FindingFigures {
   'no-manager': { workers: number; last: { node: string; outage: 'left' | 'state-lost' } | null };
   /** Each of these managers leads a swarm of its own. The snapshot is of `shown`'s. `forced` split from the others' swarm. `isLeaderless`: the last of them is only a manager of its swarm, which has no leader now. */
   'several-swarms': { leaders: string[]; shown: string | null; forced: string | null; isLeaderless?: true };
-  /** `staleLeader` has lost its majority, and has not stepped down yet. */
-  'no-leader': { quorum: QuorumFigures; containers: number | null; staleLeader?: string };
+  /** `staleLeader` has lost its majority, and has not stepped down yet. `isAfterRepair`: it is timed from a repair, and not from the leader's loss. */
+  'no-leader': { quorum: QuorumFigures; containers: number | null; staleLeader?: string; isAfterRepair?: true };
   /** The node runs, but its manager does not. */
   'manager-stopped': { error: string };
 
@@ -317,7 +318,8 @@ export interface FindingFigures {
     /** The well-known image that a missing one may be a typo of. */
     similar?: string;
   };
-  'task-failed': ExitFigures;
+  /** `others` slots of the service have lost a task too. */
+  'task-failed': ExitFigures & { others?: number };
   /** `slots` of the service are in such a loop, and `others` in one with another exit code. Tasks of the `regained` services had ended just before the latest exit, and the running task reaches those services. */
   'crash-loop': ExitFigures & Unreached & { slots: number; others?: number; regained?: string[]; isJob?: true };
   /** `others` of its tasks are paused too. */

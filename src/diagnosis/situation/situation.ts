@@ -133,6 +133,11 @@ export class Situation {
     return this.#dead;
   }
 
+  /** Counts a service's tasks that the managers count as running, and that do. */
+  runningOf({ id, live, running }: ServiceView): number {
+    return (live ?? running) - this.deadTasks.filter(({ task }) => task.serviceId === id).length;
+  }
+
   /** Returns true if the managers count the task as running, and nothing shows that they are wrong. */
   readonly runs = (task: TaskView): boolean => isRunning(task) && !this.deadTasks.some((dead) => dead.task === task);
 

@@ -17,8 +17,8 @@ test("gives both counts while the managers' count is out of date", () => {
   });
 });
 
-test('calls an old container on a node that is Down extra', () => {
-  expect(statusOf(web, 7).note).toBe('1 extra');
+test('calls an old container on a node that is Down unconfirmed', () => {
+  expect(statusOf(web, 7).note).toBe('1 unconfirmed');
 });
 
 test.each<[Partial<ServiceView>, string]>([

@@ -25,7 +25,7 @@ export const missingTasks = ({ desired, mode }: ServiceView, { running, finished
   Math.max(0, desired - running - (mode === 'global' ? 0 : finished));
 
 export function serviceStatus(service: ServiceView, counts: TaskCounts, trouble?: TaskTrouble): ServiceStatus {
-  const { running, unconfirmed, finished } = counts;
+  const { running, finished } = counts;
   const { name, desired, completed, running: counted, unfit = 0, left = 0, failed = 0 } = service;
   const isPaused = service.live !== undefined && service.updateStatus?.state.endsWith('paused') === true;
   const isStuck = unfit > 0 || left > finished || isPaused;
@@ -34,19 +34,15 @@ export function serviceStatus(service: ServiceView, counts: TaskCounts, trouble?
     const summary = t`${name}: ${completed} of ${desired} completed`;
     return { count: completed, note: jobNote(service, counts, trouble), summary, isFailing: isStuck };
   }
+  // A container can run on a node that the managers have given up on.
+  const unconfirmed = counts.unconfirmed || (service.live === undefined ? running - counted : 0);
   if (unconfirmed > 0) {
     const summary = t`${name}: ${running} of ${desired} running, ${unconfirmed} of them unconfirmed`;
-    return { count: running, note: t`${unconfirmed} unconfirmed`, summary, isFailing: true };
+    return { count: running, note: t`${unconfirmed} unconfirmed`, summary, isFailing: counts.unconfirmed > 0 };
   }
   if (service.live !== undefined && running !== counted) {
     const summary = t`${name}: ${running} of ${desired} running, Docker counts ${counted}`;
     return { count: running, note: t`Docker: ${counted}/${desired}`, summary, isFailing: isShort || isStuck };
-  }
-  // `docker service ls` also counts the old tasks on a node that is Down.
-  if (running > counted && running > desired) {
-    const extra = running - desired;
-    const summary = t`${name}: ${running} of ${desired} running, ${extra} of them extra`;
-    return { count: running, note: t`${extra} extra`, summary, isFailing: false };
   }
   if (running !== counted) {
     const summary = t`${name}: ${running} of ${desired} running, the managers still count ${counted}`;
@@ -55,7 +51,7 @@ export function serviceStatus(service: ServiceView, counts: TaskCounts, trouble?
       note: t`${counted} reported`,
       longNote: t`managers see ${counted}`,
       summary,
-      isFailing: running < counted,
+      isFailing: true,
     };
   }
   const summary =

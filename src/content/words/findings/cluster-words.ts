@@ -95,8 +95,12 @@ export const clusterWords: WordsTable<
       ),
     };
   },
-  'no-leader': ({ figures: { containers, staleLeader: leader }, severity }, cause) => ({
-    symptom: leader ? t`${leader} still acts as leader, but cannot commit anything.` : t`The swarm has no leader.`,
+  'no-leader': ({ figures: { containers, staleLeader: leader, isAfterRepair }, severity }, cause) => ({
+    symptom: leader
+      ? t`${leader} still acts as leader, but cannot commit anything.`
+      : isAfterRepair
+        ? t`The managers have not elected a leader since the last repair.`
+        : t`The swarm has no leader.`,
     cause: sentences(
       severity === 'problem'
         ? t`Enough managers are running, but their elections fail.`

@@ -130,7 +130,7 @@ export function explainRefusal(
     case 'network-name':
       return explain(
         t`${node} already had a network named ${name}.`,
-        t`Use that network, remove it with docker network rm, or choose another name.`,
+        t`If it has the driver that you need, use it. Otherwise remove it with docker network rm, or choose another name.`,
         'docker network ls',
         node,
       );
@@ -240,6 +240,12 @@ export function explainRefusal(
         t`Use a name or an ID that docker ps shows on that node. The name of a task's container ends with the task's ID.`,
         'docker ps -a',
         node,
+      );
+    case 'service-as-container':
+      return explain(
+        t`${name} is a service, not a container. The containers of its tasks have longer names.`,
+        t`Use a docker service command, such as docker service logs ${name}, or a name that docker ps shows on the task's node.`,
+        `docker service ps ${name}`,
       );
     case 'no-volume':
       return explain(

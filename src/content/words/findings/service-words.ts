@@ -53,7 +53,9 @@ export const serviceWords: WordsTable<Code> = {
             other: '# more have started, but cannot report it.',
           }),
         figures.hasOtherReason && t`Some are missing for another reason in this list.`,
-        counted > running && !figures.hasStaleCount && t`The managers still count ${counted}.`,
+        figures.hasStaleCount
+          ? t`Old tasks on nodes that do not answer are not counted.`
+          : counted > running && t`The managers still count ${counted}.`,
         shortageCause(figures, cause),
       ),
       command: servicePs(service),
@@ -250,7 +252,7 @@ const pinRemedy = (service: string, from: string, isConstrained = false): string
 /** Returns an empty string if no task of the update is known to have failed. */
 export function newTaskFailure({ error: message, end }: { error: string; end?: QuietEnd }): string {
   if (end === 'disk-full') return t`A new task failed on a node whose disk was full.`;
-  if (end === 'killed') return t`A new task was ended from outside, which counts as a failure.`;
+  if (end === 'killed') return t`A new task was ended from outside.`;
   const error = errorText(message);
   if (error) return t`A new task failed: ${error}.`;
   if (!end) return '';

@@ -31,6 +31,7 @@ export const taskWords: WordsTable<
     cause: sentences(
       figures.reason.is !== 'finished' && exitExplanation(figures).cause,
       t`Replacing it takes a leader and the restart delay.`,
+      othersEnded(figures.others),
     ),
     command: servicePs(service),
     remedy: '',
@@ -120,6 +121,9 @@ export const taskWords: WordsTable<
     };
   },
 };
+
+const othersEnded = (others = 0): string =>
+  others > 0 ? plural(others, { one: 'One more task has ended too.', other: '# more tasks have ended too.' }) : '';
 
 const mayStayUp = (service: string): string => t`It reaches ${service} again, so it may stay up now.`;
 

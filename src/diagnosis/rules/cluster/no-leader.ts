@@ -19,9 +19,9 @@ export const noLeader: Rule<'no-leader'> = {
     const returns = situation.returned
       .filter(({ machine }) => machine.role === 'manager')
       .map(({ repaired }) => repaired);
+    const lost = latest([last, earliest([gone?.since, last?.ended]) ?? lostMajority(last?.leader, situation)]);
     const since = latest([
-      last,
-      earliest([gone?.since, last?.ended]) ?? lostMajority(last?.leader, situation),
+      lost,
       ...returns,
       ...[...members].map((name) => history.nodes.machines.get(name)?.portOpened),
     ]);
@@ -42,6 +42,7 @@ export const noLeader: Rule<'no-leader'> = {
         figures: {
           quorum: situation.quorum,
           containers: isWatched ? null : runningContainers(snapshot),
+          ...(since !== lost && { isAfterRepair: true }),
           ...(reach.staleLeader && { staleLeader: reach.staleLeader }),
         },
       },

@@ -57,7 +57,10 @@ function withoutMembers({ snapshot, history, quorum }: Situation): Report<'quoru
 function lostSince(missing: readonly Missing[], { reach, history }: Situation): EventRef | null {
   const oneTooMany = (refs: (EventRef | null)[]): EventRef | null =>
     refs.toSorted((a, b) => Number(isAfter(a, b)) - Number(isAfter(b, a)))[reach.total - reach.needed] ?? latest(refs);
-  const losses = missing.map(({ since }) => since);
+  // A manager that counts as in contact may itself be disconnected.
+  const [alone] = reach.total > 1 && reach.group[0]?.cable === false ? reach.group : [];
+  const cable = alone && history.nodes.machines.get(alone.name)?.conditions.cable;
+  const losses = [...missing.map(({ since }) => since), ...(cable ? [cable] : [])];
   const last = oneTooMany(losses);
   // A manager that has returned since then was missing too.
   const earlier = reach.group.flatMap(({ name }) => {

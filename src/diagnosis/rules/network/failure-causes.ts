@@ -89,7 +89,7 @@ function causeOf(
   }
   const booted = drop === 'network not here' && situation.returned.find((one) => isWithoutNetworks(one, situation));
   if (booted) return found.get(booted.machine.nodeId, 'node-rejoining');
-  const isEmpty = service !== undefined && (service.live ?? service.running) === 0;
+  const isEmpty = service !== undefined && situation.runningOf(service) <= 0;
   const empty = isEmpty
     ? found.get(
         service.id,
@@ -115,7 +115,7 @@ function causeOf(
     empty ??
     (isFrozen ? found.absenceOf(idOf(via ?? '')) : undefined) ??
     (isEmpty && found.get(service.id, 'update-running') ? lostHost(service, situation, found) : undefined) ??
-    found.get(isUnknown ? undefined : service?.id, ...taskTroublesBehind(run)) ??
+    found.get(isUnknown ? undefined : service?.id, ...taskTroublesBehind(run, isEmpty)) ??
     (service && onlyHost(service, situation, found)) ??
     null
   );
@@ -128,7 +128,9 @@ function afterLoss(service: ServiceView, situation: Situation, found: Found): En
 }
 
 /** The troubles of the target's tasks that can make a request fail in this way. */
-function taskTroublesBehind({ drop, detail }: FailureRun): FindingCode[] {
+function taskTroublesBehind({ drop, detail }: FailureRun, isEmpty: boolean): FindingCode[] {
+  // One running task is enough for a load balancer.
+  if (drop === 'no backend' && !isEmpty) return ['crash-loop', 'unhealthy', 'task-failed'];
   if (drop === 'does not answer') return ['task-paused'];
   if (drop === 'not on this network' || detail?.code === 'overlay-address') return [];
   return ['crash-loop', 'unhealthy', 'task-failed', 'tasks-missing', 'update-running'];

@@ -58,7 +58,11 @@ export const requestsFailing: Rule<'requests-failing'> = {
         return isCurrent ? failing : [];
       });
       const shouldResolve =
-        caller && service?.running && isNamed(service, target.host) && shareNetwork(caller, service);
+        caller &&
+        service &&
+        situation.runningOf(service) > 0 &&
+        isNamed(service, target.host) &&
+        shareNetwork(caller, service);
       return toReport(current).map(({ run, cause, isPassedOn }) => ({
         severity: severityOf(cause, situation),
         // Nothing is known against the target, so the caller may have the wrong name, network or port.

@@ -1,6 +1,8 @@
 /** The leader has given up on a node that is still a member of the swarm. */
+import type { TaskView } from '../../../protocol/snapshot.ts';
 import { isAfter, latest } from '../../history/event-ref.ts';
 import { REJOINS_WITHIN } from '../../situation/returned-nodes.ts';
+import type { Situation } from '../../situation/situation.ts';
 import { CLUSTER, nodeSubject, type Rule } from '../rule.ts';
 import { agentOf, alsoOf, causesOf, failedNodes } from './absence.ts';
 
@@ -10,9 +12,9 @@ export const nodeDown: Rule<'node-down'> = {
     failedNodes(situation, found).flatMap((absent) => {
       const { id, name, role, node, machine, outage } = absent;
       if (node?.state !== 'down') return [];
-      const listed = situation.tasks
-        .on(id)
-        .filter(({ state, serviceId }) => state === 'running' && situation.serviceWithId(serviceId ?? '')).length;
+      const listed = situation.hasLeader
+        ? situation.tasks.on(id).filter((task) => isListed(task, situation)).length
+        : 0;
       const { down, givenUp } = situation.history.nodes.nodes.get(id) ?? {};
       const several = found.get(CLUSTER.id, 'several-swarms');
       const leader = situation.machineNamed(machine?.sessionWith ?? '')?.raft?.leaderMachine;
@@ -44,3 +46,9 @@ export const nodeDown: Rule<'node-down'> = {
       };
     }),
 };
+
+/** Of a job, `docker service ls` counts only the latest run. */
+function isListed({ state, serviceId, jobIteration }: TaskView, situation: Situation): boolean {
+  const service = situation.serviceWithId(serviceId ?? '');
+  return state === 'running' && service !== undefined && service.jobIteration === jobIteration;
+}

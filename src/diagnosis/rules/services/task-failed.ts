@@ -6,15 +6,15 @@ import { exitCauses } from './exit-causes.ts';
 
 export const taskFailed = serviceRule<'task-failed'>('api', (service, situation, found) => {
   if (found.get(service.id, 'crash-loop')) return null;
-  const first = situation
+  const [first, ...others] = situation
     .failuresOf(service)
-    .find(({ failure }) => failure.kind === 'exited' || failure.kind === 'killed');
+    .filter(({ failure }) => failure.kind === 'exited' || failure.kind === 'killed');
   if (!first) return null;
   const { record, failure, current } = first;
   return {
     severity: 'progress',
     since: failure,
     causes: exitCauses(service, failure, situation, found),
-    figures: exitFigures(record, failure, nameOf(current)),
+    figures: { ...exitFigures(record, failure, nameOf(current)), ...(others.length > 0 && { others: others.length }) },
   };
 });

@@ -23,13 +23,20 @@ export const commandRefused: Rule<'command-refused'> = {
     const names = refusal.names.map(
       (name) => situation.nodeWithId(name)?.machine ?? snapshot.networks?.find(({ id }) => id === name)?.name ?? name,
     );
+    const isService = reason === 'no-container' && snapshot.services.some(({ name }) => name === names[0]);
     const similar = similarName(reason, names[0] ?? '', machine, snapshot);
     return [
       {
         severity: 'note',
         subject: machineSubject(machine),
         since: { id: 0, at },
-        figures: { command, reason, names, user: refusal.user, ...(similar && { similar }) },
+        figures: {
+          command,
+          reason: isService ? 'service-as-container' : reason,
+          names,
+          user: refusal.user,
+          ...(similar && { similar }),
+        },
       },
     ];
   },

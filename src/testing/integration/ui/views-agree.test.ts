@@ -125,7 +125,7 @@ describe.each<[string, Step]>([
 ])('when a worker %s', (_, step) => {
   test.each([
     [6, 6, 'running', '6 of 6 running'],
-    [70, 7, 'ailing', '7 of 6 running'],
+    [70, 7, 'ailing', '7 of 6 running, 1 of them unconfirmed.'],
   ])('every view shows that its task still runs after %i s', async (seconds, running, look, summary) => {
     const snapshot = await play([step], seconds);
     expect(cardOf(snapshot, 'node4').tiles).toMatchObject([{ look }]);
@@ -160,7 +160,7 @@ test('every view shows a container that runs before the managers know it', async
   expect(mapOf(snapshot).byName.get('node4')!.tasks).toMatchObject([{ look: { kind: 'running' } }]);
   expect(sidebarCount(snapshot)).toBe(6);
   expect(serviceSummary(snapshot, 'web')).toMatchObject({
-    status: '6 of 6 running. The managers still count 5.',
+    status: '6 of 6 running, 1 of them unconfirmed.',
     isFailing: false,
   });
 });

@@ -194,11 +194,9 @@ function serviceStatus(service: ServiceView, counts: TaskCounts): Status {
       status: t`${running} of ${desired} running. Docker counts ${counted}, including tasks on lost nodes.`,
       isFailing: missingTasks(service, counts) > 0,
     };
-  if (running !== counted && running <= desired)
-    return {
-      status: t`${running} of ${desired} running. The managers still count ${counted}.`,
-      isFailing: running < counted,
-    };
+  if (running < counted) return failing(t`${running} of ${desired} running. The managers still count ${counted}.`);
+  const uncounted = running - counted;
+  if (uncounted > 0) return fine(t`${running} of ${desired} running, ${uncounted} of them unconfirmed.`);
   const status =
     finished > 0 ? t`${running} of ${desired} running. Completed: ${finished}.` : t`${running} of ${desired} running`;
   return { status, isFailing: missingTasks(service, counts) > 0 };

@@ -22,7 +22,7 @@ testSentences([
   {
     name: 'the firewall opens after a long loss of the quorum',
     moves: ['!port-close node3 2377/tcp', '!power-off node2', 'wait 120', '!port-open node3 2377/tcp', 'wait 0.2'],
-    says: /has no leader/,
+    says: /have not elected a leader/,
     never: /elections fail/,
   },
   {
@@ -305,5 +305,26 @@ testSentences([
     ],
     says: /to db:3306 fail/,
     never: /db:3306 fail\. An update/,
+  },
+  {
+    name: 'requests were refused before the first of a new service’s tasks ran',
+    moves: [
+      docker('service rm web'),
+      'wait 3',
+      '!cable-cut node5',
+      docker(
+        'service create -d --name web -p 80:80 --replicas 5 nginx; for i in $(seq 25); do curl -sm1 node1 node2; sleep 0.05; done; true',
+      ),
+      'wait 1',
+    ],
+    says: /web has 4 of 5 tasks running/,
+    never: /Result: No running task/,
+  },
+  {
+    name: 'a database is killed while there is no leader',
+    start: 'voting-app',
+    moves: ['!power-off node2', '!power-off node1', 'wait 20', docker('kill $(docker ps -q -f name=db)', 3), 'wait 20'],
+    says: /result to db:5432 fail\. db has fewer working tasks/,
+    never: /has not learned/,
   },
 ]);

@@ -655,4 +655,32 @@ testSentences([
     moves: ['!power-off node4', 'wait 30'],
     says: /docker service ls still counts its task as running/,
   },
+  {
+    name: 'a majority is back, and has not elected a leader',
+    moves: ['!partition node1 node4', 'wait 60', '!power-off node2', 'wait 30', '!links-mend node1 node4', 'wait 3'],
+    says: /have not elected a leader since the last repair/,
+  },
+  {
+    name: 'docker service ls cannot answer',
+    moves: ['!power-off node4', 'wait 30', '!power-off node2', '!power-off node3', 'wait 30'],
+    says: /node4 is marked Down\. It is powered off\. Power on/,
+  },
+  {
+    name: 'a dead node has a task of a job’s earlier run',
+    moves: [
+      docker('service create -d --name j --mode replicated-job --replicas 5 alpine sleep 20'),
+      'wait 3',
+      '!power-off node4',
+      'wait 50',
+      docker('service update -d --force j'),
+      'wait 5',
+    ],
+    says: /docker service ls still counts its task as running/,
+  },
+  {
+    name: 'the last connected manager fails long after the quorum was lost',
+    moves: ['!cable-cut node1', '!cable-cut node2', 'wait 35', '!power-off node3', 'wait 3'],
+    says: /node3 is powered off/,
+    never: /Without node2 and node3/,
+  },
 ]);

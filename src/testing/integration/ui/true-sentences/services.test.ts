@@ -1092,4 +1092,43 @@ testSentences([
     moves: [docker('pause $(docker ps -q)'), 'wait 1'],
     says: /One more task of the service is paused/,
   },
+  {
+    name: 'the name of a service is taken for that of a container',
+    moves: [docker('logs web; true')],
+    says: /web is a service, not a container/,
+  },
+  {
+    name: 'a new task is killed after its monitor period',
+    moves: [
+      docker('service update -d --update-delay 30s --image nginx:1.27 web'),
+      'wait 10',
+      docker('kill $(docker ps -q)', 2),
+      'wait 8',
+    ],
+    says: /^Updating web.*ended from outside/,
+    never: /counts as a failure/,
+  },
+  {
+    name: 'all containers are killed',
+    moves: [...[1, 2, 3, 4, 5].map((node) => docker('kill $(docker ps -q)', node)), 'wait 1'],
+    says: /5 more tasks have ended too/,
+  },
+  {
+    name: 'all killed containers are replaced',
+    moves: [...[1, 2, 3, 4, 5].map((node) => docker('kill $(docker ps -q)', node)), 'wait 9'],
+    says: /is running again/,
+    never: /is running again.*client requests failed/,
+  },
+  {
+    name: 'the database is killed during an update of the app',
+    start: 'blog',
+    moves: [
+      docker('service update -d --image student/blog-app:v2 blogstack_app'),
+      'wait 2',
+      docker('kill $(docker ps -q -f name=db)', 2),
+      'wait 40',
+    ],
+    says: /blogstack_app was updated/,
+    never: /was updated.*client requests failed/,
+  },
 ]);
