@@ -33,7 +33,6 @@ const constraintRemedy = (constraints = ''): string =>
     t`One node has to meet all constraints. Compare them with each node's role, name and labels, and change one or the other.`,
     (constraints === '' || constraints.includes('node.labels.')) &&
       t`docker node update --label-add gives a node a label.`,
-    t`--constraint-rm needs the spelling that docker service inspect shows.`,
   );
 
 export const servicePs = (service: string): string => `docker service ps --no-trunc ${service}`;

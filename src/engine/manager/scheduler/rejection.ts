@@ -89,8 +89,8 @@ export function requirementsOf(task: Task): TaskRequirement[] {
   const all: TaskRequirement[] = [];
   if (reservations.memoryBytes > 0) all.push({ code: 'memory', bytes: reservations.memoryBytes });
   if (reservations.nanoCpus > 0) all.push({ code: 'cpus', nanoCpus: reservations.nanoCpus });
-  for (const { key, operator, value } of acceptedConstraints(placement.constraints))
-    all.push({ code: 'constraint', expression: `${key}${operator}${value}` });
+  if (acceptedConstraints(placement.constraints).length > 0)
+    for (const expression of placement.constraints) all.push({ code: 'constraint', expression });
   for (const port of hostPorts(task)) all.push({ code: 'host-port', port: port.split('/')[1] ?? '' });
   if (placement.maxReplicas > 0) all.push({ code: 'max-replicas', limit: placement.maxReplicas });
   for (const descriptor of placement.preferences) all.push({ code: 'spread', descriptor });

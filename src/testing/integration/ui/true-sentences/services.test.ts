@@ -1131,4 +1131,10 @@ testSentences([
     says: /blogstack_app was updated/,
     never: /was updated.*client requests failed/,
   },
+  {
+    name: 'a constraint is written with spaces, which --constraint-rm needs too',
+    start: 'blog',
+    moves: ['!power-off node2', 'wait 30'],
+    says: /Required: node\.role == worker and node\.labels\.storage == fast\./,
+  },
 ]);
