@@ -107,7 +107,8 @@ function rejoinedAt(
   const { firstSession = null, managerFailed } = history.nodes.machines.get(machine.name) ?? {};
   const { ready = null } = history.nodes.nodes.get(machine.nodeId ?? '') ?? {};
   const after = (ref: EventRef | null | undefined): EventRef | null => (ref && isAfter(ref, repaired) ? ref : null);
-  const moment = latest([{ id: repaired.id, at: repaired.at + BOOT }, after(firstSession), after(ready)]);
+  // A registration that was on its way can make a node Ready long before its agent has a session.
+  const moment = latest([{ id: repaired.id, at: repaired.at + BOOT }, after(ready) ?? after(firstSession)]);
   // No manager runs any more, so only the history tells.
   if (!node) return after(firstSession) && moment;
   // A session is all that a worker needs. A manager may still cause an election, but not one that follows a later input.

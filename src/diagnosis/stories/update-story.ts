@@ -128,7 +128,8 @@ function read(
   const hasShrunk = [...record.slots.values()].some(
     (slot) => slot.at(-1)?.stopped?.isRemoved && isAfter(slot.at(-1)?.stopped, update),
   );
-  const added = hasShrunk ? 0 : Math.min(done, started.filter(isAdded).length);
+  const hasGrown = row.mode === 'global' || !isAfter(update, record.scaled?.extended ?? null);
+  const added = hasShrunk || !hasGrown ? 0 : Math.min(done, started.filter(isAdded).length);
   const error = update.failure?.error ?? '';
   const end = quietEndOf(update.failure);
   const finish = (

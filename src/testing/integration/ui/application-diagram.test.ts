@@ -1,9 +1,12 @@
 /** Tests the Application view's arrows and texts against real runs of the engine. */
+
 import { describe, expect, test } from 'vitest';
+import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { diagramOf, linksOf, worstPort } from '../../../ui/views/application/diagram.ts';
 import { explainHop } from '../../../ui/views/application/explain-hop.ts';
 import { explainLink } from '../../../ui/views/application/explain-link.ts';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
+import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 
 const diagram = (world: ShellWorld, filter = '') => diagramOf(world.cluster.snapshot(), filter);
 
@@ -121,4 +124,13 @@ test('a followed request to a service without tasks ends with the reason', async
     exchange: 'GET /',
     failure: 'The connection was refused, because web has no running task.',
   });
+});
+
+test('a vote that is sent to a disconnected worker is not said to be taken', async () => {
+  const moves = ['wait 10', '!cable-cut node2', 'node1: curl -s -d vote=a node1', 'wait 3'];
+  const { player } = await CaptionReader.of(scenarioNamed('voting-app'), ...moves);
+  const { hops } = player.world.snapshot().network!.traces.at(-1)!;
+  expect(explainHop(hops, hops.length - 1, true, undefined).sentence).toBe(
+    'redis.1 sends it to the waiting worker.1 on node2, where it has not arrived.',
+  );
 });

@@ -68,9 +68,10 @@ export class TrueState {
   /** Managers that the Raft group has dropped speak for the swarm only if they are a majority of their old group, or have led it since. */
   private areAllDropped(managers: readonly Machine[]): boolean {
     const leader = this.trace.last('raft.leader')?.machine;
-    const old = managers[0]?.swarm.manager?.raftNode.raft.state.configuration.members.size ?? 0;
+    const old = managers[0]?.swarm.manager?.raftNode.raft.state.configuration.members;
+    const voters = managers.filter(({ swarm }) => old?.has(swarm.manager?.raftNode.state.raftId ?? ''));
     return (
-      managers.length <= old / 2 &&
+      voters.length <= (old?.size ?? 0) / 2 &&
       managers.every((one) => this.isDropped(one)) &&
       !this.machines.some((one) => one.name === leader && this.isDropped(one))
     );

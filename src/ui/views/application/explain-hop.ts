@@ -53,6 +53,8 @@ function sentenceOf(hop: RequestHop, sent: string, isVote: boolean, isTaken: boo
       ? t`A client sends its vote to port ${port} on ${host}. It reaches ${to} on ${node}.`
       : t`A client calls port ${port} on ${host}. It reaches ${to} on ${node}.`;
   const caller = hop.from.machine;
+  if (hop.kind === 'handover' && !hop.outcome)
+    return t`${to} sends it to the waiting ${from} on ${caller}, where it has not arrived.`;
   if (hop.kind === 'handover')
     return isVote
       ? t`${from} on ${caller} was waiting for a vote, and takes it from ${to}.`

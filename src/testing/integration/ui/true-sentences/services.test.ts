@@ -1137,4 +1137,22 @@ testSentences([
     moves: ['!power-off node2', 'wait 30'],
     says: /Required: node\.role == worker and node\.labels\.storage == fast\./,
   },
+  {
+    name: 'a forced update fills the slots that were not restarted',
+    moves: [
+      docker('service update -d --restart-condition none web'),
+      'wait 40',
+      docker('kill $(docker ps -q)', 4),
+      'wait 10',
+      '!power-off node5',
+      'wait 30',
+      docker('service scale -d web=7'),
+      'wait 20',
+      '!power-on node5',
+      'wait 30',
+      docker('service update -d --force web'),
+      'wait 40',
+    ],
+    says: /web was updated.* 7 tasks were replaced/,
+  },
 ]);
