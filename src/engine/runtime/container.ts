@@ -6,6 +6,7 @@
 import type * as api from '../../protocol/engine-api.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { FileNode, FileTree, MountedFile } from './container-files.ts';
+import type { ProcessMessage } from './program.ts';
 
 export type ContainerStateName = 'created' | 'running' | 'paused' | 'restarting' | 'removing' | 'exited' | 'dead';
 
@@ -167,6 +168,8 @@ export interface Container {
   state: ContainerStateName;
   /** The timers of its processes that have run out while it is paused. */
   heldTimers?: string[];
+  /** The same for the network's messages. */
+  heldMessages?: ProcessMessage[];
   exitCode: number;
   /** Docker's `State.Error`. */
   error: string;

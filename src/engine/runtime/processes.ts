@@ -83,6 +83,10 @@ export class Processes {
   deliver(id: string, message: ProcessMessage): void {
     const container = this.host.find(id);
     if (!container) return;
+    if (container.state === 'paused') {
+      container.heldMessages = [...(container.heldMessages ?? []), message];
+      return;
+    }
     if (message.kind === 'request') return this.request(container, message.incoming);
     if (message.kind === 'addressed')
       return this.run(container, container.processes[0], (program, context, state) =>
@@ -161,10 +165,13 @@ export class Processes {
     );
   }
 
-  /** Time has passed for a paused container too, so its timers that have run out fire at once. */
+  /** Time has passed for a paused container too, so its timers that have run out fire at once, and it reads what has arrived. */
   resume(container: Container): void {
     for (const kind of container.heldTimers ?? []) this.setTimer(container, kind, 0);
+    const { heldMessages = [] } = container;
     delete container.heldTimers;
+    delete container.heldMessages;
+    for (const message of heldMessages) this.deliver(container.id, message);
   }
 
   private setTimer({ id, run }: Container, kind: string, delay: Micros): void {

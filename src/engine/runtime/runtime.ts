@@ -577,6 +577,8 @@ export class Runtime {
       container.state = 'exited';
       container.exitCode = 255;
       container.finishedAt = at;
+      delete container.heldTimers;
+      delete container.heldMessages;
       container.processes = [];
       container.listening = [];
       container.pid = 0;
@@ -716,6 +718,7 @@ export class Runtime {
   private ended(container: Container, code: number): void {
     container.state = 'exited';
     delete container.heldTimers;
+    delete container.heldMessages;
     container.exitCode = code;
     container.finishedAt = this.kernel.now;
     container.pid = 0;

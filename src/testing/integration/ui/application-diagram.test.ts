@@ -134,3 +134,16 @@ test('a vote that is sent to a disconnected worker is not said to be taken', asy
     'redis.1 sends it to the waiting worker.1 on node2, where it has not arrived.',
   );
 });
+
+test('a paused database answers on its open connections only after it is resumed', async () => {
+  const db = '$(docker ps -q -f name=db)';
+  const vote = ['wait 10', `node3: docker pause ${db}`, 'node1: curl -s -d vote=a node1', 'wait 3'];
+  const reader = await CaptionReader.of(scenarioNamed('voting-app'), ...vote);
+  const answered = () =>
+    reader.player.world
+      .snapshot()
+      .network!.connections.find(({ from, to }) => from?.name === 'worker' && to?.name === 'db')!.succeeded;
+  const before = answered();
+  await reader.play(`node3: docker unpause ${db}`, 'wait 0.1');
+  expect(answered()).toBeGreaterThan(before);
+});

@@ -67,7 +67,7 @@ function sentenceOf(hop: RequestHop, sent: string, isVote: boolean, isTaken: boo
     if (!isVote) return t`${from} adds an item to a queue in ${to} on ${node}.`;
     return isTaken
       ? t`${from} puts the vote into a queue in ${to} on ${node}.`
-      : t`${from} puts the vote into a queue in ${to} on ${node}. No worker takes it from there.`;
+      : t`${from} puts the vote into a queue in ${to} on ${node}. No worker has received it.`;
   }
   if (/^(INSERT|UPDATE) /i.test(sent))
     return isVote ? t`${from} stores the vote in ${to} on ${node}.` : t`${from} writes to ${to} on ${node}.`;
