@@ -119,7 +119,10 @@ function hasOwnRequests(
   { snapshot, history }: Situation,
   found: Found,
 ): boolean {
-  if (isAfter(history.lastInput, action ?? trigger)) return false;
+  const wasFailing = found.withCode('requests-failing').some(({ since }) => since.at < trigger.at);
+  if (wasFailing || isAfter(history.lastInput, action ?? trigger)) return false;
+  if (outcome.is === 'update' && outcome.result === 'rolled-back' && outcome.done === 0 && !outcome.isAutomatic)
+    return false;
   const names =
     'service' in outcome
       ? [outcome.service]

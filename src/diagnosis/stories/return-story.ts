@@ -77,7 +77,7 @@ function wasUnseated(
 
 /** Returns true if the last leader was gone at the time of the return, or is itself returning and has lost its office. */
 function wasLeaderless(
-  { leader, ended }: Leadership,
+  { leader, ended, hasFailed }: Leadership,
   trigger: EventRef,
   managers: ReadonlySet<string>,
   { absent }: Situation,
@@ -85,7 +85,7 @@ function wasLeaderless(
   if (ended && isAfter(trigger, ended)) return true;
   const gone = absent.find(({ name, outage }) => name === leader && outage);
   if (gone) return gone.since !== null && isAfter(trigger, gone.since);
-  return managers.has(leader) && ended !== null && ended.at - trigger.at < REJOINS_WITHIN;
+  return managers.has(leader) && ended !== null && !hasFailed && ended.at - trigger.at < REJOINS_WITHIN;
 }
 
 function tell(story: Return, situation: Situation, found: Found): Telling | null {

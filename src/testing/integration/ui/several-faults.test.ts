@@ -14,6 +14,7 @@ import { sentenceText } from '../../../ui/narration/sentences.ts';
 import { layoutScene } from '../../../ui/views/canvas/map/scene/layout.ts';
 import { partitionsOf } from '../../../ui/views/canvas/tools/partitions.ts';
 import { routeModel } from '../../../ui/views/network/route-model.ts';
+import { dropText } from '../../../ui/views/network/route-text.ts';
 import { diagnose } from '../../../worker/playback/world-diagnosis.ts';
 import { LessonPlayer } from '../../fixtures/lesson-player.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
@@ -245,4 +246,12 @@ test('the inspector counts the running tasks of a job', async () => {
   const { snapshot, status } = await play(job, 'wait 4');
   const { id } = snapshot.services.find(({ name }) => name === 'j')!;
   expect(status(`service:${id}`)).toBe('Completed: 0 of 3. Running: 3.');
+});
+
+test('a host that has left is said to be outside the routing mesh', async () => {
+  const { snapshot } = await play('node4: docker swarm leave');
+  const hop = { reason: 'port not published', machine: 'node4', before: { dst: '192.168.99.104:80' } };
+  expect(dropText(snapshot, { flow: { target: { host: 'node4', port: 80 } } }, hop)).toBe(
+    'node4 is not in the swarm, so the routing mesh does not publish port 80 there.',
+  );
 });

@@ -103,9 +103,11 @@ export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: 
   }
 }
 
-function unpublishedText({ services }: Snapshot, node: string, port: string): string {
+function unpublishedText({ services, machines }: Snapshot, node: string, port: string): string {
   const owner = services.find(({ ports }) => ports.some(({ published }) => String(published) === port));
   if (!owner) return t`Nothing on ${node} listens on port ${port}, and no service publishes it.`;
+  if (machines.some(({ name, swarm }) => name === node && swarm === 'inactive'))
+    return t`${node} is not in the swarm, so the routing mesh does not publish port ${port} there.`;
   const service = owner.name;
   return owner.ports.some(({ published, mode }) => String(published) === port && mode === 'host')
     ? t`${service} publishes port ${port} in host mode, and ${node} runs none of its tasks.`

@@ -20,6 +20,22 @@ describe('a scheduling decision', () => {
     expect(rankText(place([['a', 0, 1, 3], second]), 'web')).toBe(text);
   });
 
+  it('names the failures of an empty node that is ranked behind a tie', () => {
+    const ranking = [
+      ['a', 0, 1, 1],
+      ['b', 0, 1, 1],
+      ['c', 5, 0, 0],
+    ];
+    expect(rankText(place(ranking), 'web')).toBe('Fewest recent failures wins');
+  });
+
+  it('names the preference that leaves one of several nodes', () => {
+    const requirements = [{ code: 'spread', descriptor: 'node.labels.dc' }];
+    expect(rankText(place([['a', 0, 1, 1]], { candidates: 5, requirements }), 'web')).toBe(
+      'The placement preference comes first',
+    );
+  });
+
   it('counts the rejected nodes and says why', () => {
     const refused = [['b', 'ready', '', [], [{ code: 'availability', availability: 'drain' }]]];
     const placement = place([['a', 0, 0, 0]], { refused });

@@ -87,19 +87,19 @@ export function placementOf(event: Decision, snapshot: Snapshot | null, service:
     allTasks,
   }));
   const hasPreference = requirements.some(({ code }) => code === 'spread');
-  const decidedBy = decidingCriterion(ranked, chosen, hasPreference);
+  const decidedBy = hasPreference && candidates > 1 ? 'preference' : decidingCriterion(ranked, chosen);
   return { ...common, eligible: candidates, ranked, decidedBy, chosen, error: '' };
 }
 
-function decidingCriterion(
-  [first, second]: readonly RankedNode[],
-  chosen: string,
-  hasPreference: boolean,
-): Placement['decidedBy'] {
+function decidingCriterion(ranked: readonly RankedNode[], chosen: string): Placement['decidedBy'] {
+  const [first, second] = ranked;
   if (!first || !second) return 'only';
-  if (hasPreference) return 'preference';
   if (first.node !== chosen) return 'batch';
-  if (first.failures !== second.failures && second.failures >= MAX_FAILURES) return 'failures';
+  const isPassedOver = (node: RankedNode): boolean =>
+    node.failures >= MAX_FAILURES &&
+    node.failures !== first.failures &&
+    (node === second || node.serviceTasks < first.serviceTasks);
+  if (ranked.some(isPassedOver)) return 'failures';
   if (first.serviceTasks !== second.serviceTasks) return 'serviceTasks';
   return first.allTasks === second.allTasks ? 'tie' : 'allTasks';
 }
