@@ -39,6 +39,7 @@ export class Situation {
   #returned?: ReturnedMachine[];
   #dead?: DeadTask[];
   #withUnknownTasks?: Set<string>;
+  #hasStaleCount?: boolean;
   #paused?: PausedTask[];
   #failingChecks?: FailingCheck[];
   readonly #failures = new Map<string, SlotFailure[]>();
@@ -152,7 +153,10 @@ export class Situation {
 
   /** `docker service ls` also counts the unwanted tasks that an absent node last reported as running. */
   get hasStaleCount(): boolean {
-    return this.absent.some(({ id }) => this.tasks.on(id).some((task) => task.state === 'running' && !isWanted(task)));
+    this.#hasStaleCount ??= this.absent.some(({ id }) =>
+      this.tasks.on(id).some((task) => task.state === 'running' && !isWanted(task)),
+    );
+    return this.#hasStaleCount;
   }
 
   /** Returns true if the task's container is known to run. */

@@ -155,8 +155,7 @@ function isUnexplained(
   // Other requests go on failing for a while after their fault has been repaired.
   const isNew = lastSuccessAt === null && !isSilent(run);
   const repair = isNew || isLasting ? null : latest([history.lastRepair, ...returned.map(({ repaired }) => repaired)]);
-  const isSettled = run.at > Math.max((change?.at ?? 0) + GOSSIP, repair ? repair.at + RECENT : 0);
-  return isSettled;
+  return run.at > Math.max((change?.at ?? 0) + GOSSIP, repair ? repair.at + RECENT : 0);
 }
 
 /** Requests that were on their way to a node fail for a while after it has been marked Down. */

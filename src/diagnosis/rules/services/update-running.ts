@@ -23,12 +23,8 @@ export const updateRunning = serviceRule<'update-running'>('api', (service, situ
       situation.tasks.on(id).map((task) => ({ task, node: name, isDown: node?.state === 'down' })),
     )
     .find(({ task }) => {
-      const record =
-        task.id === since?.outlived?.id
-          ? since.outlived
-          : task.serviceId === service.id
-            ? situation.recordOf(task)
-            : undefined;
+      if (task.serviceId !== service.id) return false;
+      const record = task.id === since?.outlived?.id ? since.outlived : situation.recordOf(task);
       return record?.isOfUpdate && isAfter(record.created, started) && !record.running && !hasEnded(task);
     });
   return {
