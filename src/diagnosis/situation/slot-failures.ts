@@ -42,6 +42,9 @@ export function slotFailures(
     const isNewSpec = !isOfSpec(record, history?.specChanged ?? null) && failure.id < (history?.specChanged?.id ?? 0);
     if (!current || isNewSpec || later.some(({ stopped }) => stopped?.isRemoved)) continue;
     if (isJob(service) && current.state === 'complete' && current.id !== record.id) continue;
+    // No event reports a start that one leader wrote and only its successor committed.
+    if (current.state === 'running' && later.slice(1).some(({ id, running }) => id === current.id && !running))
+      continue;
     const isRepeating = failure.streak >= (failure.lifetime <= SHORT_LIFE || failure.kind === 'unhealthy' ? 2 : 3);
     const needed = timeToRecover(failure, isRepeating);
     const hasRecovered = later

@@ -46,7 +46,9 @@ export class StabilityChecker {
     else this.captions = [...this.captions.slice(-3), { caption, seenAt: truth.now }];
     const [a, b, c, d] = this.captions;
     if (!a || !d || a.caption !== c?.caption || b?.caption !== d.caption) return;
-    if (a.seenAt > Math.max(trace.lastInputAt + INPUT_SHOWS_WITHIN, truth.now - FLICKER_WITHIN))
+    // An election interrupts a story, which then resumes. A loop ends with its last attempt, and another may follow it.
+    const hasTurned = trace.has(a.seenAt, 'raft.leader') || trace.has(a.seenAt, 'task.left');
+    if (!hasTurned && a.seenAt > Math.max(trace.lastInputAt + INPUT_SHOWS_WITHIN, truth.now - FLICKER_WITHIN))
       throw new Violation(INVARIANT, `the caption alternates: ${JSON.stringify(this.captions)}`);
   }
 }
