@@ -102,7 +102,7 @@ test('ingress answers on every node, host mode only where a task runs @long', as
   await expect.poll(async () => (await both(swarm)).map((side) => side.services[0]!.desired)).toEqual([6, 6]);
   await swarm.advance(20);
   await expect(line(swarm, 'web')).toHaveText(['6 of 6 running', '5 of 6 running']);
-  await expect(line(swarm, 'Failed requests').last()).toContainText('(Port not published)');
+  await expect(line(swarm, 'Failed requests').last()).toContainText('(Port not open)');
   await expect(line(swarm, 'Failed requests').first()).toContainText(/^0 of/);
 });
 

@@ -292,7 +292,7 @@ test('the table of networks shows load, failures and the gossip gap, and honours
   const network = await Network.open(swarm);
   await network.showNetworks();
   await expect(network.networks).toContainText('ingress10.0.0.0/24, VNI 4096');
-  await expect(network.networks).toContainText('All 5 nodes consider each other alive.');
+  await expect(network.networks).toContainText('5 nodes take part, and none suspects another.');
   await load.getByRole('spinbutton', { name: 'Requests per second' }).fill('60');
   await load.getByRole('button', { name: 'Start load' }).click();
   await expect(load.getByRole('button', { name: 'Stop' })).toBeVisible();
@@ -301,7 +301,7 @@ test('the table of networks shows load, failures and the gossip gap, and honours
   await expect(network.networks.getByRole('button', { name: /^web\.1 / })).toContainText(/1\d\/s/);
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node4'));
   await swarm.advance(1);
-  await expect(network.networks).toContainText(/4 nodes still send requests to web\.\d, which is gone\./);
+  await expect(network.networks).toContainText(/4 nodes still send requests to a container of web\.\d that is gone\./);
   await swarm.advance(7);
   await expect(load).toContainText('node4 is powered off.');
   await expect(network.networks.getByRole('row', { name: 'node1' })).toContainText(/\d+ requests failed/);

@@ -237,7 +237,7 @@ export function dropDetailText(detail: DropDetail): string {
 
 const dropReasons: Record<LoadFailure['reason'], string> = {
   'name not found': t`Name not found`,
-  'port not published': t`Port not published`,
+  'port not published': t`Port not open`,
   'no backend': t`No running task`,
   'connection refused': t`Connection refused`,
   'timed out': t`Timed out`,

@@ -107,7 +107,7 @@ export function hopRuleText(rule: HopRule): string {
       return `${t`The packet follows the established connection.`} ${hopRuleText(rule.rule)}`;
     case 'port-unpublished': {
       const { protocol, port } = rule;
-      return t`Port ${port}/${protocol} is not published, and no process listens on it.`;
+      return t`No rule on this node forwards port ${port}/${protocol}, and no process listens on it.`;
     }
     case 'icc-disabled': {
       const { bridge } = rule;

@@ -250,8 +250,8 @@ test('the inspector counts the running tasks of a job', async () => {
 
 test('a host that has left is said to be outside the routing mesh', async () => {
   const { snapshot } = await play('node4: docker swarm leave');
-  const hop = { reason: 'port not published', machine: 'node4', before: { dst: '192.168.99.104:80' } };
-  expect(dropText(snapshot, { flow: { target: { host: 'node4', port: 80 } } }, hop)).toBe(
-    'node4 is not in the swarm, so the routing mesh does not publish port 80 there.',
+  const hop = { reason: 'port not published', machine: 'node4', ruleCode: {}, before: { dst: '192.168.99.104:80' } };
+  expect(dropText(snapshot, { flow: { target: { host: 'node4', port: 80, protocol: 'tcp' } } }, hop)).toBe(
+    'node4 is not in the swarm of web, so the routing mesh does not publish port 80 there.',
   );
 });

@@ -79,6 +79,8 @@ test('two hosts with the same second address need --advertise-addr, and the righ
   const world = createCluster(scenarioNamed('blank')!);
   for (const machine of ['node1', 'node2'])
     world.fault({ kind: 'address-add', machine, address: '10.0.2.15/24', device: 'eth1' });
+  post(world, 'node1', '/swarm/init', { AdvertiseAddr: 'eth9' });
+  expect(why(world, 'machine:node1')).not.toMatch(/does not guess/);
   post(world, 'node1', '/swarm/init', {});
   expect(why(world, 'machine:node1')).toMatch(
     /^Why could node1 not create a swarm\?.*192.168.99.101 and 10.0.2.15.*--advertise-addr 192.168.99.101/,

@@ -45,7 +45,7 @@ export function RequestInspector(): JSX.Element | null {
           <b>{text.lead}</b> {text.explanation}
         </p>
       ) : (
-        <p className="text-t2">{t`This request is no longer stored. Only the most recent requests are kept.`}</p>
+        <p className="text-t2">{t`This request is not among the most recent ones at this point in time.`}</p>
       )}
       {flow && !isInView && (
         <Button className="self-start" onClick={() => world.setView('network')}>

@@ -2,8 +2,11 @@
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { Fault } from '../../../protocol/faults.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
+import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { nodeOfMachine } from '../../state/rows.ts';
+import { nodeProblems } from './node-problems.ts';
+import { openPorts } from './published-ports.ts';
 
 /** A command for a node's terminal, or a fault. */
 export type ExampleStep = { readonly text: string } & (
@@ -25,27 +28,34 @@ useCluster.subscribe((state, before) => {
   if (state.sessionNumber !== before.sessionNumber) useExample.setState({ example: null });
 });
 
-/** Fits the examples to the cluster's running nodes and published ports. Services are created without `-d`, so each step waits for its tasks. */
+/** Fits the examples to the cluster's healthy nodes and open ports. Services are created without `-d`, so each step waits for its tasks. */
 export function examplesFor(snapshot: Snapshot): Example[] {
   const members = snapshot.machines.filter(({ nodeId, power }) => nodeId !== null && power);
-  const manager = (members.find(({ isLeader }) => isLeader) ?? members.find(({ role }) => role === 'manager'))?.name;
+  const takesTasks = (machine: MachineView): boolean =>
+    nodeProblems(snapshot, machine).length === 0 && nodeOfMachine(snapshot, machine.name)?.availability === 'active';
+  const managers = members.filter(({ role }) => role === 'manager').sort((a, b) => +b.isLeader - +a.isLeader);
+  const manager = (managers.find(takesTasks) ?? managers[0])?.name;
   if (!manager) return [];
-  const others = members.map(({ name }) => name).filter((name) => name !== manager);
+  const others = members.filter((one) => one.name !== manager && takesTasks(one)).map(({ name }) => name);
   const [other, last] = [others[0] ?? manager, others.at(-1) ?? manager];
   const run = (text: string, command: string, host = manager): ExampleStep => ({ text, command, host });
   const exec = (service: string, command: string) => `docker exec $(docker ps -q -f name=${service}) ${command}`;
   const create = (options: string) => `docker service create -q ${options}`;
   const pinned = `--constraint node.hostname==${manager}`;
   const vxlanPort = { machine: last, port: 4789, protocol: 'udp' } as const;
-  const port = snapshot.services.flatMap(({ ports }) => ports).find(({ mode }) => mode === 'ingress')?.published;
+  const port = openPorts(snapshot.network)
+    .get(manager)
+    ?.find(({ mode, protocol }) => mode === 'ingress' && protocol === 'tcp')?.port;
   return [
     {
       title: t`Routing mesh`,
       conclusion: t`Every node accepts the published port, even without a task, and balances the requests by itself.`,
       steps: [
-        ...(port === undefined ? [run(t`Publish a service.`, create('--name web --replicas 3 -p 80:80 nginx'))] : []),
+        ...(port === undefined
+          ? [run(t`Publish a service.`, create('--name site --replicas 3 -p 8060:80 nginx'))]
+          : []),
         ...[...new Set([manager, other, last])].map((node) =>
-          run(t`Send a request to ${node}.`, `curl localhost:${port ?? 80}`, node),
+          run(t`Send a request to ${node}.`, `curl localhost:${port ?? 8060}`, node),
         ),
       ],
     },

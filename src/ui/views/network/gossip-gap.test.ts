@@ -34,7 +34,6 @@ const balancer = (machine: string, tasks: Record<string, number>): BalancerView 
 const snapshotOf = (balancers: BalancerView[], endpoints: EndpointView[], off: string[] = []): Snapshot =>
   ({
     machines: ['node1', 'node2', 'node3'].map((name) => ({ name, power: !off.includes(name) })),
-    tasks: ['1', '2', '3'].map((id) => ({ id, serviceName: 'web', slot: Number(id) })),
     network: { balancers, endpoints },
   }) as unknown as Snapshot;
 
@@ -46,17 +45,17 @@ describe("a load balancer's knowledge", () => {
     [
       'is stale for a task that is gone',
       snapshotOf([balancer('node1', { 1: 1, 2: 1, 3: 1 }), balancer('node2', { 1: 1, 2: 1 })], both),
-      ['node1 still sends requests to web.3, which is gone.'],
+      ['node1 still sends requests to a container of web.3 that is gone.'],
     ],
     [
       'is stale on all other nodes when one is powered off',
       snapshotOf([balancer('node1', { 1: 1, 2: 1 }), balancer('node3', { 1: 1, 2: 1 })], both, ['node2']),
-      ['2 nodes still send requests to web.2, which is gone.'],
+      ['2 nodes still send requests to a container of web.2 that is gone.'],
     ],
     [
       'lacks a task that gossip has not announced',
       snapshotOf([balancer('node1', { 1: 1 })], both),
-      ['node1 has not learned about web.2 yet.'],
+      ['node1 does not know web.2 on node2.'],
     ],
     ['ignores destinations with weight 0', snapshotOf([balancer('node1', { 1: 1, 2: 1, 3: 0 })], both), []],
     [

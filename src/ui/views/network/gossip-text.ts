@@ -2,7 +2,6 @@
 import { plural, t } from '@lingui/core/macro';
 import type { GossipView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { taskName, taskWithId } from '../../state/rows.ts';
 import { gapsOf } from './gossip-gap.ts';
 import { withoutIds } from './names.ts';
 
@@ -21,28 +20,34 @@ export function gapSentences(snapshot: Snapshot): string[] {
       .filter(({ endpoint }) => stale.has(endpoint))
       .map(({ name }) => [withoutIds(name), balancer.machine] as const),
   );
+  // Behind a partition, two tasks of one slot can run, so each is named with its node.
+  const endpoints = new Map(gaps.length > 0 ? snapshot.network?.endpoints.map((one) => [one.task, one]) : []);
   const missing = gaps.flatMap(({ balancer, missing }) =>
-    missing.flatMap((id) => taskWithId(snapshot, id) ?? []).map((task) => [taskName(task), balancer.machine] as const),
+    missing.map((id) => {
+      const { name, machine: host } = endpoints.get(id)!;
+      const task = withoutIds(name);
+      return [t`${task} on ${host}`, balancer.machine] as const;
+    }),
   );
   return [
     ...group(stale).map(([task, [node, ...others]]) => {
       const count = others.length + 1;
       return plural(count, {
-        one: `${node} still sends requests to ${task}, which is gone.`,
-        other: `# nodes still send requests to ${task}, which is gone.`,
+        one: `${node} still sends requests to a container of ${task} that is gone.`,
+        other: `# nodes still send requests to a container of ${task} that is gone.`,
       });
     }),
     ...group(missing).map(([task, [node, ...others]]) => {
       const count = others.length + 1;
       return plural(count, {
-        one: `${node} has not learned about ${task} yet.`,
-        other: `# nodes have not learned about ${task} yet.`,
+        one: `${node} does not know ${task}.`,
+        other: `# nodes do not know ${task}.`,
       });
     }),
   ];
 }
 
-/** One sentence for each node that another node does not consider alive, or one that says that all is well. */
+/** One sentence for each node that another node does not consider alive, or one that says that there is none. */
 export function membershipSentences(gossip: readonly GossipView[]): string[] {
   const about = (state: GossipView['doubts'][number]['state']) =>
     group(
@@ -62,10 +67,17 @@ export function membershipSentences(gossip: readonly GossipView[]): string[] {
         other: `# nodes suspect that ${peer} has failed.`,
       });
     }),
-    ...about('left').map(([peer]) => t`${peer} has left.`),
+    ...about('left').map(([peer, [node, ...others]]) => {
+      const count = others.length + 1;
+      return plural(count, {
+        one: `${node} saw ${peer} leave the gossip cluster.`,
+        other: `# nodes saw ${peer} leave the gossip cluster.`,
+      });
+    }),
   ];
   if (sentences.length > 0) return sentences;
   const count = gossip.length;
-  if (count === 0) return [t`No node is in a swarm.`];
-  return [plural(count, { one: 'The swarm has only one node.', other: 'All # nodes consider each other alive.' })];
+  if (count === 0) return [t`No node takes part.`];
+  // Nodes that have never met have no doubts about each other either.
+  return [plural(count, { one: 'Only one node takes part.', other: '# nodes take part, and none suspects another.' })];
 }

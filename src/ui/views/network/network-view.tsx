@@ -18,15 +18,15 @@ import { useGuide } from '../../state/guide.ts';
 import { isComparisonFrame } from '../../state/is-comparison-frame.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { send } from '../../state/worker-client.ts';
-import { hasOnlyStoppedManagers } from '../../state/working-quorum.ts';
 import { isCompactView } from '../canvas/compact-view.ts';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import { useElementSize } from '../canvas/element-size.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
 import { ExampleBar } from './example-bar.tsx';
 import { HopTable } from './hop-table.tsx';
+import { invitation } from './invitation.ts';
 import { NetworksTable } from './networks-table.tsx';
-import { nodeProblems } from './node-problems.ts';
+
 import { type PublishedPort, publishedPorts } from './published-ports.ts';
 import { ExamplesMenu, RequestPicker, SendControls } from './request-controls.tsx';
 import { type Route, routeOf } from './route.ts';
@@ -228,29 +228,6 @@ function Summary({ snapshot, route, port, canSend, isTraced, isCompact, children
       {children}
     </div>
   );
-}
-
-function invitation(
-  snapshot: Snapshot,
-  published: PublishedPort | undefined,
-  isFiltered: boolean,
-  canSend: boolean,
-): RouteText {
-  if (!published && hasOnlyStoppedManagers(snapshot))
-    return { lead: t`No manager is running.`, explanation: t`Without one, the services are not known.` };
-  if (!published)
-    return isFiltered
-      ? { lead: t`No service that matches the filter publishes a port.`, explanation: '' }
-      : { lead: t`No port is published yet.`, explanation: t`Clients reach a service through a published port.` };
-  const { port, name, mode } = published;
-  const isWhole = snapshot.machines.every((one) => one.role === null || nodeProblems(snapshot, one).length === 0);
-  const ofMesh = isWhole
-    ? t`Every node accepts port ${port} for ${name}.`
-    : t`The routing mesh publishes port ${port} for ${name}.`;
-  return {
-    lead: mode === 'ingress' ? ofMesh : t`Only the nodes that run ${name} accept port ${port}.`,
-    explanation: canSend ? t`Send a request to see where it goes.` : '',
-  };
 }
 
 function publishService(): void {

@@ -70,7 +70,7 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
               {networks.map((overlay) => (
                 <NetworkHeading key={overlay.network} overlay={overlay} color={colorOf(overlay.name)} />
               ))}
-              {networks.length === 0 && <td className="text-t2">{t`There is no overlay network yet.`}</td>}
+              {networks.length === 0 && <td className="text-t2">{t`No node has an overlay network.`}</td>}
             </tr>
           </thead>
           <tbody>

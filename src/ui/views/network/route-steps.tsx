@@ -145,7 +145,7 @@ function lookupStep(snapshot: Snapshot, { flow, lookup, attempt, via }: Route): 
       ...step,
       figure: <Translation from={host} to={[t`not found`]} isError />,
       text: isInContainer
-        ? t`Docker's DNS server (127.0.0.11) knows only the names on the container's own networks.`
+        ? t`Docker's DNS server (127.0.0.11) had no such name on the container's own networks.`
         : t`Docker's DNS server answers only inside containers.`,
     };
   const addresses = lookup?.answer ?? [addressOf(attempt[0]?.after.dst ?? '')];
@@ -161,6 +161,8 @@ function lookupStep(snapshot: Snapshot, { flow, lookup, attempt, via }: Route): 
     : { ...step, figure, text: t`Docker's DNS server (127.0.0.11) returned the containers' own addresses.` };
 }
 
+const isRefusal = ({ reason }: Hop): boolean => reason === 'port not published' || reason === 'connection refused';
+
 function entryStep(route: Route): Step | null {
   const { flow, via, entry: node, attempt, drop } = route;
   const [client] = attempt;
@@ -173,7 +175,7 @@ function entryStep(route: Route): Step | null {
       where: t`on the client`,
       hops: attempt,
       figure: <Translation from={address} to={[drop ? t`no route` : t`default route`]} isError={drop !== null} />,
-      text: t`The address is on none of the client's networks.`,
+      text: t`The address is no node's, and on none of the client's Docker networks.`,
     };
   const where = t`on ${node}`;
   const service = route.service?.name ?? flow.target.host;
@@ -200,9 +202,9 @@ function entryStep(route: Route): Step | null {
     return {
       ...step,
       figure: <Translation from={from} to={[nat?.after.dst ?? '']} />,
-      text: t`Every node accepts port ${port} and redirects it to its own load balancer. This path needs no virtual IP (VIP).`,
+      text: t`The routing mesh redirects port ${port} to this node's own load balancer. This path needs no virtual IP (VIP).`,
     };
-  const result = !drop ? node : drop.segment === 'to-entry' ? t`no reply` : t`refused`;
+  const result = !drop ? node : isRefusal(drop.hop) ? t`refused` : t`no reply`;
   return {
     ...step,
     figure: <Translation from={from} to={[result]} isError={drop !== null} />,
@@ -222,7 +224,7 @@ function balancingStep(snapshot: Snapshot, route: Route, limit: number): Step | 
     figure: balancing?.candidates ? (
       <Candidates candidates={balancing.candidates} choice={balancing.choice} stale={gap?.stale} limit={limit} />
     ) : (
-      <p className="text-center font-bold text-danger">{t`No healthy task`}</p>
+      <p className="text-center font-bold text-danger">{t`No task to choose`}</p>
     ),
     text: gap?.stale.size
       ? t`This node still lists a task that is gone, until gossip reports the loss.`
@@ -243,7 +245,7 @@ function overlayStep(route: Route): Step | null {
       figure: <PacketHeaders hop={hops[0]!} />,
       text:
         hops[0]!.result === 'dropped'
-          ? t`No container on this network has that address.`
+          ? t`This node knew no container with that address.`
           : t`The container is on the same node, so the packet needs no VXLAN tunnel.`,
     };
   const { network, outerDst } = tunnel.encapsulation;

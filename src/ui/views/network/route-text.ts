@@ -1,10 +1,14 @@
 /** Says in a sentence where a request went, or why it failed. */
 import { t } from '@lingui/core/macro';
 import { dropDetailText, dropReasonText } from '../../../content/words/reasons.ts';
+import type { DropDetail } from '../../../protocol/hop-rules.ts';
 import type { FlowView, Hop } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { hopRuleText } from '../../narration/hop-rule.ts';
+import { machineNamed } from '../../state/rows.ts';
+import { closedPortText, unknownNameText } from './absent-target.ts';
 import { addressOf, containerName, nodeName, portOf, targetName } from './names.ts';
-import { connectionError, type Route, serviceNamed } from './route.ts';
+import { connectionError, type Route } from './route.ts';
 
 export interface RouteText {
   /** The outcome in a few words. */
@@ -42,7 +46,10 @@ function pathText(snapshot: Snapshot, { flow, via, entry, task }: Route): string
       : t`${entry} received the request on port ${port}, and the routing mesh forwarded it to ${node}.`;
   if (via === 'host-port')
     return t`Port ${port} of ${entry} leads straight to that container, without the routing mesh.`;
-  if (via === 'port') return t`The node handled the request itself; no container was involved.`;
+  if (via === 'port')
+    return task
+      ? t`That container uses the network of ${node} itself, so it needs no published port.`
+      : t`The node handled the request itself; no container was involved.`;
   if (via === 'direct') return t`${client} connected to it directly, without a load balancer.`;
   return task
     ? t`${client} called ${host}, and the load balancer on ${entry} chose this task.`
@@ -50,9 +57,17 @@ function pathText(snapshot: Snapshot, { flow, via, entry, task }: Route): string
 }
 
 /** Explains a failure in which no packet was dropped. */
-function silentFailureText({ flow, task }: Route): string {
+function silentFailureText({ flow, task, delivery }: Route): string {
   const server = task?.name ?? flow.target.host;
-  if (flow.outcome === 'timed out') return t`${server} did not answer in time.`;
+  const last = flow.hops.at(-1);
+  if (flow.outcome === 'timed out') {
+    if (delivery && last?.way === 'back' && last.room !== 'client')
+      return t`${server} answered, but the reply did not arrive in time.`;
+    const rule = last?.ruleCode;
+    if (rule?.code !== 'wire' && rule?.code !== 'tunnel') return t`${server} did not answer in time.`;
+    const [from, to] = [rule.from || t`outside`, rule.to || t`outside`];
+    return t`The client gave up while the packet was still on its way from ${from} to ${to}.`;
+  }
   if (flow.outcome === 'connection reset') return t`${server} closed the connection before it answered.`;
   if (flow.outcome === 'connection refused') return t`${server} refused the connection.`;
   return t`The connection ended before ${server} answered.`;
@@ -63,25 +78,30 @@ export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: 
   const port = portOf(hop.before.dst) || String(flow.target.port);
   const address = addressOf(hop.before.dst);
   const node = nodeName(hop);
-  const cause = hop.detailCode ? dropDetailText(hop.detailCode) : '';
+  const cause = hop.detailCode ? causeText(snapshot, hop.detailCode) : '';
+  const { code } = hop.ruleCode;
   const server = task?.name ?? address;
   const { host } = flow.target;
   switch (hop.reason) {
     case 'name not found':
       return unknownNameText(snapshot, flow);
     case 'port not published':
-      return unpublishedText(snapshot, node, port);
+      return closedPortText(snapshot, node, flow.target);
     case 'no backend':
-      return t`The load balancer on ${node} knows no healthy task of this service.`;
+      return t`The load balancer on ${node} knew no task that accepted new connections.`;
     case 'connection refused':
-      if (hop.room === 'app') return t`It reached the container, but no process there listens on port ${port}.`;
-      return cause || t`${node} refused the connection.`;
+      if (code === 'not-listening') return t`It reached the container, but no process there listened on port ${port}.`;
+      if (code === 'no-ingress-port') return t`${server} was started before port ${port} was published, so it refused.`;
+      return cause || t`A firewall on ${node} rejected the connection.`;
     case 'not on this network':
-      return t`The client shares no network with ${host}.`;
+      if (code === 'icc-disabled' || (code === 'unroutable' && !cause)) return hopRuleText(hop.ruleCode);
+      return t`The client shared no network with ${host}.`;
     case 'no such address':
-      return t`No container has the address ${address}. If its task just stopped, gossip has not reached every node yet.`;
+      return code === 'address-gone' || code === 'container-gone'
+        ? t`It reached ${node}, but no container there had the address ${address} any more.`
+        : t`${node} knew no container with the address ${address}. Nodes learn such addresses through gossip.`;
     case 'network not here':
-      return cause || t`${node} is no longer attached to this overlay network.`;
+      return cause || t`It reached ${node}, which was not attached to this overlay network.`;
     case 'not decrypted':
     case 'too large':
     case 'idle too long':
@@ -90,12 +110,12 @@ export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: 
     case 'node unreachable':
     case 'port closed':
       if (hop.encapsulation && entry && hop.way === 'out')
-        return `${t`${entry} forwarded it to ${server}, but it never arrived.`} ${cause}`;
+        return `${t`${entry} forwarded it to ${server}, but it did not arrive.`} ${cause}`;
       return cause || t`A firewall silently dropped the packet for port ${port}.`;
     case 'lost on the way':
       return t`The packet was lost on an unreliable link.`;
     case 'does not answer':
-      return t`${server} accepted the connection but does not answer.`;
+      return t`${server} was paused, so it accepted the connection but did not answer.`;
     case 'timed out':
     case 'connection reset':
     case undefined:
@@ -103,34 +123,28 @@ export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: 
   }
 }
 
-function unpublishedText({ services, machines }: Snapshot, node: string, port: string): string {
-  const owner = services.find(({ ports }) => ports.some(({ published }) => String(published) === port));
-  if (!owner) return t`Nothing on ${node} listens on port ${port}, and no service publishes it.`;
-  if (machines.some(({ name, swarm }) => name === node && swarm === 'inactive'))
-    return t`${node} is not in the swarm, so the routing mesh does not publish port ${port} there.`;
-  const service = owner.name;
-  return owner.ports.some(({ published, mode }) => String(published) === port && mode === 'host')
-    ? t`${service} publishes port ${port} in host mode, and ${node} runs none of its tasks.`
-    : t`${service} publishes port ${port}, but ${node} knows no running task of it, so the port is closed.`;
+/** A request stays on the page after its fault is repaired, so a fault that is not known to last is dated. */
+function causeText(snapshot: Snapshot, detail: DropDetail): string {
+  const failure = dropDetailText(detail);
+  return stillHolds(snapshot, detail) ? failure : t`At that time: ${failure}`;
 }
 
-function unknownNameText(snapshot: Snapshot, { origin, target: { host } }: FlowView): string {
-  if (origin.kind !== 'container')
-    return t`The name ${host} was not found. Service names resolve only in containers on the same network.`;
-  const endpoints = snapshot.network?.endpoints ?? [];
-  const networksOf = (members: typeof endpoints): string => {
-    const overlays = members.flatMap(({ interfaces }) => interfaces).filter(({ kind }) => kind === 'overlay');
-    return [...new Set(overlays.map(({ networkName }) => networkName))].filter((name) => name !== 'ingress').join(', ');
-  };
-  const client = containerName(snapshot, origin.container);
-  const owner = serviceNamed(snapshot, host);
-  const clientNetworks = networksOf(endpoints.filter(({ container }) => container === origin.container));
-  const serviceNetworks = networksOf(endpoints.filter(({ service }) => service === owner?.id));
-  if (!owner || serviceNetworks === '') return t`Nothing is called ${host} on the networks of ${client}.`;
-  const service = owner.name;
-  return clientNetworks === ''
-    ? t`${service} is on ${serviceNetworks}, but ${client} is on no overlay network. Names resolve only within a shared network.`
-    : t`${service} is on ${serviceNetworks}, but ${client} is on ${clientNetworks}. Names resolve only within a shared network.`;
+function stillHolds(snapshot: Snapshot, detail: DropDetail): boolean {
+  const machine = 'node' in detail ? machineNamed(snapshot, detail.node) : undefined;
+  switch (detail.code) {
+    case 'powered-off':
+      return machine?.power === false;
+    case 'disconnected':
+      return machine?.cable === false;
+    case 'daemon-down':
+      return machine?.daemon !== 'running';
+    case 'port-closed':
+      return machine?.closedPorts.some((one) => one.port === detail.port && one.protocol === detail.protocol) ?? false;
+    case 'link-cut':
+      return snapshot.links?.some(({ from, to, cut }) => cut && from === detail.from && to === detail.to) ?? false;
+    default:
+      return false;
+  }
 }
 
 /** Names a request by its target and its client. */

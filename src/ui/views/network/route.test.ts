@@ -61,18 +61,23 @@ describe('the sentence about a request', () => {
       80,
       'api.1 on node2 answered. job.1 connected to it directly, without a load balancer.',
     ],
-    [shell, 'localhost', 81, 'The request failed. Nothing on node1 listens on port 81, and no service publishes it.'],
+    [
+      shell,
+      'localhost',
+      81,
+      'The request failed. Nothing on node1 listened on port 81, and no service publishes 81/tcp.',
+    ],
     [
       outside,
       'node1',
       9000,
-      'The request failed. near publishes port 9000 in host mode, and node1 runs none of its tasks.',
+      'The request failed. near publishes port 9000 in host mode, and node1 runs no task with that port.',
     ],
     [
       world.within('job'),
       'api',
       81,
-      'The request failed. It reached the container, but no process there listens on port 81.',
+      'The request failed. It reached the container, but no process there listened on port 81.',
     ],
     [
       shell,
@@ -84,7 +89,7 @@ describe('the sentence about a request', () => {
       world.within('web'),
       'api',
       80,
-      'The request failed. api is on back, but web.1 is on no overlay network. Names resolve only within a shared network.',
+      'The request failed. api is on back, but web.1 is on no overlay network with DNS names. Names resolve only within a shared network.',
     ],
   ])('%j to %s:%d', (origin, host, port, text) => expect(ask(world, origin, host, port).text).toBe(text));
 
@@ -93,7 +98,7 @@ describe('the sentence about a request', () => {
     blocked.cluster.fault({ kind: 'port-close', machine: 'node3', port: 4789, protocol: 'udp' });
     const { text, route } = ask(blocked, shell, 'localhost', 8080);
     expect(text).toBe(
-      'The request failed. node1 forwarded it to web.1, but it never arrived. A firewall blocks port 4789/udp on node3.',
+      'The request failed. node1 forwarded it to web.1, but it did not arrive. A firewall blocks port 4789/udp on node3.',
     );
     expect(route.drop?.segment).toBe('overlay');
     expect(route.flow.hops.map(hopTitle)).toContain('Retransmitted');
@@ -111,7 +116,7 @@ describe('the sentence about a request', () => {
     const empty = cluster();
     empty.scale('web', 0);
     empty.run(15);
-    expect(ask(empty, shell, 'localhost', 8080).text).toContain('node1 knows no running task of it');
+    expect(ask(empty, shell, 'localhost', 8080).text).toContain('node1 knows no running task with that port');
   });
 });
 

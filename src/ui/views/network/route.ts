@@ -52,7 +52,10 @@ export function routeOf(snapshot: Snapshot, flow: FlowView): Route {
   const tunnel = attempt.find((hop) => hop.encapsulation !== undefined);
   const task = taskOf(snapshot, attempt, balancing, tunnel);
   const dropped = unrecoveredDrop(flow);
-  const hasReturned = flow.hops.some(({ way, room }) => way === 'back' && room === 'client');
+  const delivery = attempt.find(({ result }) => result === 'delivered');
+  const hasReturned = flow.hops.some(
+    ({ way, room, step }) => way === 'back' && room === 'client' && delivery && step > delivery.step,
+  );
   // A connection that was held open ends in the state `failed` when either side closes it, although it was answered.
   const wasClosed = flow.state === 'failed' && hasReturned && !dropped && !connectionError(flow);
   const isAnswered = flow.state === 'done' || flow.state === 'held' || wasClosed;
@@ -67,7 +70,7 @@ export function routeOf(snapshot: Snapshot, flow: FlowView): Route {
     lookup: flow.hops.findLast(({ room }) => room === 'resolver'),
     balancing,
     tunnel,
-    delivery: attempt.find(({ result }) => result === 'delivered'),
+    delivery,
     drop: dropped && !isAnswered ? { hop: dropped, segment: segmentOf(dropped, entry) } : null,
   };
 }
@@ -140,24 +143,30 @@ function taskOf(snapshot: Snapshot, attempt: readonly Hop[], balancing?: Hop, tu
   return { ref, name: withoutIds(endpoint.name), machine: peer };
 }
 
-function serviceOf(
-  snapshot: Snapshot,
-  { target }: FlowView,
-  task: RouteTask | null,
-  via: Via,
-): ServiceView | undefined {
+function serviceOf(snapshot: Snapshot, flow: FlowView, task: RouteTask | null, via: Via): ServiceView | undefined {
   if (task?.ref.startsWith('container:')) return undefined;
   const owner = task && taskWithId(snapshot, task.ref.slice('task:'.length))?.serviceId;
   if (owner) return serviceWithId(snapshot, owner);
   if (via === 'mesh' || via === 'host-port' || via === 'port')
-    return snapshot.services.find(({ ports }) => ports.some(({ published }) => published === target.port));
-  return serviceNamed(snapshot, target.host);
+    return snapshot.services.find(({ ports }) => ports.some(({ published }) => published === flow.target.port));
+  return serviceNamed(snapshot, flow);
 }
 
-/** Finds the service that a host name stands for, with or without the prefix of its stack. */
-export function serviceNamed({ services }: Snapshot, host: string): ServiceView | undefined {
-  const wanted = host.replace(/^tasks\./, '');
-  return services.find(({ name }) => name === wanted) ?? services.find(({ name }) => name.endsWith(`_${wanted}`));
+/** Finds the service that a request calls by its name or an alias. Stacks share aliases, so one on the client's networks comes first. */
+export function serviceNamed({ services, network }: Snapshot, { origin, target }: FlowView): ServiceView | undefined {
+  const wanted = target.host.toLowerCase().replace(/^tasks\./, '');
+  const isWanted = (name: string): boolean => name.toLowerCase() === wanted;
+  const client = network?.endpoints.find(
+    ({ container }) => origin.kind === 'container' && container === origin.container,
+  );
+  const isShared = (id: string): boolean => client?.interfaces.some((one) => one.network === id) ?? false;
+  return (
+    services.find(({ name, networks }) =>
+      networks?.some(({ id, aliases }) => isShared(id) && [name, ...aliases].some(isWanted)),
+    ) ??
+    services.find(({ name }) => isWanted(name)) ??
+    services.find(({ networks }) => networks?.some(({ aliases }) => aliases.some(isWanted)))
+  );
 }
 
 function segmentOf(hop: Hop, entry: string | null): Segment {

@@ -26,7 +26,8 @@ export function addressQuestions(machine: MachineView, known: Known): Question[]
 
 function refusedInit(machine: MachineView, known: Known): Question[] {
   const refusal = known.own.findLast(isKind('request.refused'));
-  if (!machine.extraAddresses || !refusal || !/advertise|more than one IPv4/.test(refusal.data.message)) return [];
+  if (!machine.extraAddresses || !refusal?.data.path.endsWith('/swarm/init')) return [];
+  if (!/multiple addresses|more than one IPv4/.test(refusal.data.message)) return [];
   const { name: node, address } = machine;
   const addresses = listed(addressesOf(machine).map(withoutPrefix));
   return fixable(

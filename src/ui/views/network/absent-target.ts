@@ -1,0 +1,71 @@
+/**
+ * Explains a closed port or an unknown name. A request records only that its target was absent, so these sentences describe the present
+ * state, and name no cause once that state has changed.
+ */
+import { t } from '@lingui/core/macro';
+import { dropDetailText } from '../../../content/words/reasons.ts';
+import type { EndpointView, FlowView } from '../../../protocol/network-view.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { machineNamed, nodeWithId } from '../../state/rows.ts';
+import { withoutIds } from './names.ts';
+import { openPorts } from './published-ports.ts';
+import { serviceNamed } from './route.ts';
+
+export function closedPortText(snapshot: Snapshot, node: string, { port, protocol }: FlowView['target']): string {
+  const machine = machineNamed(snapshot, node);
+  const unexplained = t`Nothing on ${node} listened on port ${port} at that time.`;
+  const open = openPorts(snapshot.network).get(node);
+  if (!machine?.power || open?.some((one) => one.port === port && one.protocol === protocol)) return unexplained;
+  const published = snapshot.services
+    .flatMap(({ name, ports }) => ports.map((one) => ({ ...one, service: name })))
+    .find((one) => one.published === port && one.protocol === protocol);
+  const isMember = nodeWithId(snapshot, machine.nodeId) !== undefined;
+  if (!published && (isMember || (machine.swarm === 'inactive' && snapshot.nodes.length > 0)))
+    return t`Nothing on ${node} listened on port ${port}, and no service publishes ${port}/${protocol}.`;
+  if (machine.daemon !== 'running') return dropDetailText({ code: 'daemon-down', node });
+  if (machine.swarm === 'locked') return t`${node} is locked, so it publishes no port of a service.`;
+  const service = published?.service ?? '';
+  if (published?.mode === 'host')
+    return t`${service} publishes port ${port} in host mode, and ${node} runs no task with that port.`;
+  if (published && !isMember)
+    return t`${node} is not in the swarm of ${service}, so the routing mesh does not publish port ${port} there.`;
+  const hasIngress = snapshot.network?.overlays.some((one) => one.machine === node && one.ingress);
+  if (!hasIngress && machine.swarm !== 'inactive')
+    return t`${node} has not joined the ingress network, so the routing mesh publishes no port there.`;
+  return published
+    ? t`${service} publishes port ${port}, but ${node} knows no running task with that port, so it is closed.`
+    : unexplained;
+}
+
+export function unknownNameText(snapshot: Snapshot, flow: FlowView): string {
+  const { origin } = flow;
+  const { host } = flow.target;
+  if (origin.kind !== 'container')
+    return t`The name ${host} was not found. Service names resolve only in containers on the same network.`;
+  const endpoints = snapshot.network?.endpoints ?? [];
+  const sender = endpoints.find(({ container }) => container === origin.container);
+  const owner = serviceNamed(snapshot, flow);
+  if (!sender || !owner)
+    return t`The name ${host} was not found. A service's name resolves only on a shared network, and while one of its tasks runs.`;
+  const [client, service, node] = [withoutIds(sender.name), owner.name, origin.machine];
+  const servers = endpoints.filter((one) => one.service === owner.id);
+  if (servers.length === 0) return t`No container of ${service} is running, and without one it has no DNS name.`;
+  const [own, theirs] = [overlaysOf(snapshot, [sender]), overlaysOf(snapshot, servers)];
+  const network = own.find((name) => theirs.includes(name));
+  if (network)
+    return t`${client} and ${service} share ${network}, but ${host} was not found. It resolves only while ${node} knows a running task through gossip.`;
+  const [clientNetworks, serviceNetworks] = [own.join(', '), theirs.join(', ')];
+  if (theirs.length === 0) return t`The tasks of ${service} are on no network on which ${client} could look them up.`;
+  return own.length === 0
+    ? t`${service} is on ${serviceNetworks}, but ${client} is on no overlay network with DNS names. Names resolve only within a shared network.`
+    : t`${service} is on ${serviceNetworks}, but ${client} is on ${clientNetworks}. Names resolve only within a shared network.`;
+}
+
+/** Leaves out the ingress network, which has no DNS names. */
+function overlaysOf({ networks }: Snapshot, endpoints: readonly EndpointView[]): string[] {
+  const ingress = networks?.find((one) => one.ingress)?.id;
+  const devices = endpoints
+    .flatMap(({ interfaces }) => interfaces)
+    .filter(({ kind, network }) => kind === 'overlay' && network !== ingress);
+  return [...new Set(devices.map(({ networkName }) => networkName))];
+}

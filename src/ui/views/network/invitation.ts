@@ -1,0 +1,36 @@
+/** Says where a request could be sent, while the view has none to show. */
+import { t } from '@lingui/core/macro';
+import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
+import { nodeProblems } from './node-problems.ts';
+import { openPorts, type PublishedPort } from './published-ports.ts';
+import type { RouteText } from './route-text.ts';
+
+export function invitation(
+  snapshot: Snapshot,
+  published: PublishedPort | undefined,
+  isFiltered: boolean,
+  canSend: boolean,
+): RouteText {
+  if (!published) return withoutPort(snapshot, isFiltered);
+  const { port, name, mode } = published;
+  const open = openPorts(snapshot.network);
+  const accepts = (machine: MachineView): boolean =>
+    nodeProblems(snapshot, machine).length === 0 && open.get(machine.name)?.some((one) => one.port === port) === true;
+  const isWhole = snapshot.machines.every((one) => one.role === null || accepts(one));
+  const ofMesh = isWhole
+    ? t`Every node accepts port ${port} for ${name}.`
+    : t`The routing mesh publishes port ${port} for ${name}.`;
+  return {
+    lead: mode === 'ingress' ? ofMesh : t`Only the nodes that run ${name} accept port ${port}.`,
+    explanation: canSend ? t`Send a request to see where it goes.` : '',
+  };
+}
+
+function withoutPort({ quorum, machines, services }: Snapshot, isFiltered: boolean): RouteText {
+  if (!quorum && machines.some(({ role, known }) => role !== null && known !== 'node'))
+    return { lead: t`No manager is running.`, explanation: t`Without one, the services are not known.` };
+  if (isFiltered) return { lead: t`No service that matches the filter publishes a TCP port.`, explanation: '' };
+  return services.some(({ ports }) => ports.length > 0)
+    ? { lead: t`No fixed TCP port is published.`, explanation: t`This view sends its requests to such a port.` }
+    : { lead: t`No port is published yet.`, explanation: t`Clients reach a service through a published port.` };
+}
