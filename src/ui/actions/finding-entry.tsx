@@ -1,7 +1,7 @@
 /** One finding in the words of the table, for the problem list and for Why: symptom, age, cause, command and remedy. */
 
 import { t } from '@lingui/core/macro';
-import { type JSX, useEffect, useState } from 'react';
+import { type JSX, type ReactNode, useEffect, useState } from 'react';
 import { subjectOf, wordsOf } from '../../content/words/findings/finding-words.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Finding, FindingCode, Severity } from '../../protocol/finding.ts';
@@ -79,10 +79,23 @@ export function FindingEntry({ finding, findings, hasWhy = false }: FindingEntry
 function Remedy({ text, code }: { text: string; code: FindingCode }): JSX.Element {
   return (
     <p ref={bringIntoView} className="mt-1 scroll-mb-2 rounded-control bg-accent-soft px-2 py-1">
-      {text} <ManualLink page={`findings.html#${code}`}>{t`Manual`}</ManualLink>
+      {withWholeFlags(text)} <ManualLink page={`findings.html#${code}`}>{t`Manual`}</ManualLink>
     </p>
   );
 }
+
+/** A line may break after any dash, and a flag that is broken after its dashes reads as another one. */
+const withWholeFlags = (text: string): ReactNode[] =>
+  text.split(/(?<= )(--?[a-z][\w-]*)/).map((piece, index) =>
+    index % 2 === 0 ? (
+      piece
+    ) : (
+      // biome-ignore lint/suspicious/noArrayIndexKey: a flag can occur twice, and the pieces never move.
+      <span key={index} className="whitespace-nowrap">
+        {piece}
+      </span>
+    ),
+  );
 
 function bringIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: 'nearest' });

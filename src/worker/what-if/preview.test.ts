@@ -49,8 +49,10 @@ describe('a preview', () => {
   test.each<[command: string, ...verdicts: string[]]>([
     ['docker service rm web', '! The service web would be removed, with its 6 tasks.'],
     ['docker service scale web=2', 'web would have 2/2 replicas.'],
-    ['docker service ls', 'Nothing would change within 30 s.'],
+    ['docker service ls', 'No node, service or volume would be lost within 30 s.'],
     ['docker service rm nosuch', '! The command would fail: Error response from daemon: service nosuch not found'],
+    ['docker service rm --forse web', '! The command would fail: unknown flag: --forse'],
+    ['docker service update --image ngnix web', '! The command would fail: service update paused'],
     [
       'docker node demote node2',
       '! The swarm could not tolerate another manager failure (2 of 2 reachable).',
@@ -97,6 +99,64 @@ describe('a preview', () => {
   test('prompts are answered with yes', async () => {
     await runner.run('node1', 'docker volume create store', 100, 10);
     expect(words(await preview('docker volume prune -a'))).toEqual(['The volume store on node1 would be removed.']);
+  });
+});
+
+describe('a preview beside other faults', () => {
+  const NO_QUORUM = 'docker-machine kill node2 node3';
+
+  test('stopped managers keep the swarm and its services', async () => {
+    expect(words(await preview('docker-machine kill node1 node2 node3', 'node4'))).toEqual([
+      '! No manager would be running. The swarm would accept no changes, and replace no task.',
+    ]);
+  });
+
+  test('the last manager takes the swarm with it, but removes no container elsewhere', async () => {
+    const found = await preview('docker swarm leave --force', 'node1', 'docker node demote node2 node3; sleep 5');
+    expect(words(found)).toEqual(['! The swarm would no longer exist, and its services would be lost.']);
+    expect(found.goes).toHaveLength(1);
+  });
+
+  test('a quorum is lost only once, and tasks that stop without one are counted', async () => {
+    const found = await preview('docker rm -f $(docker ps -q)', 'node4', NO_QUORUM);
+    expect(words(found)).toEqual(['! web would have only 2/6 replicas after 30 s.']);
+    expect(found.goes).toHaveLength(2);
+  });
+
+  test('a forced cluster brings a quorum back', async () => {
+    expect(words(await preview('docker swarm init --force-new-cluster', 'node1', NO_QUORUM))).toContain(
+      'The swarm would have a quorum again.',
+    );
+  });
+
+  test('a command is not blamed for what happens anyway', async () => {
+    const found = await preview('docker volume prune', 'node1', 'docker-machine kill node4');
+    expect(words(found)).toEqual(['No node, service or volume would be lost within 30 s.']);
+    expect([found.goes, found.comes]).toEqual([[], []]);
+  });
+
+  test('a dead leader’s task is missing, although the managers still count it', async () => {
+    expect(words(await preview('docker-machine kill node1'))).toContain(
+      '! web would have only 5/6 replicas after 30 s.',
+    );
+  });
+
+  test('an update that fails has stopped a task by then', async () => {
+    const found = await preview('docker service update --image alpine web');
+    expect(words(found)).toEqual([
+      expect.stringMatching(/^! The command would fail: service update paused/),
+      expect.stringMatching(/^! web would have only [45]\/6 replicas/),
+    ]);
+    expect(found.goes).toHaveLength(1);
+  });
+
+  test('a paused container does not stop', async () => {
+    const found = await preview('docker pause $(docker ps -q)', 'node1', 'docker run -d --name own nginx');
+    expect(words(found).sort()).toEqual([
+      'The container own on node1 would be paused.',
+      expect.stringMatching(/^The container web\.\d\.\w+ on node1 would be paused\.$/),
+    ]);
+    expect(found.goes).toEqual([]);
   });
 });
 

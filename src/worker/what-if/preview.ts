@@ -9,15 +9,15 @@ import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import { CancelSource } from '../../shell/os/cancel.ts';
 import type { InputStream } from '../../shell/process.ts';
 import { Screen } from '../../shell/text/screen.ts';
+import { diagnose } from '../playback/world-diagnosis.ts';
 import type { World, WorldCheckpoint } from '../simulation/world.ts';
 import { WorldDriver } from '../simulation/world-driver.ts';
 import type { CommandRunner, TypedCommand } from '../terminals/command-runner.ts';
-import { failureVerdict, verdictsOf } from './preview-verdicts.ts';
+import { failureVerdict, harmlessVerdict, verdictsOf } from './preview-verdicts.ts';
+import { Trial, tasksWithContainer } from './trial.ts';
 
 /** An election takes up to twenty seconds, and a dead node is detected after fifteen. */
 const HORIZON_SECONDS = 30;
-/** The interval at which running tasks are counted. */
-const SAMPLE = 250_000;
 /** The wall-time limit. A large cluster's preview is cut short, because the user is waiting. */
 const MOST_WALL_MS = 2500;
 const COLUMNS = 400;
@@ -36,46 +36,63 @@ export async function previewCommand(
   platform: PreviewPlatform,
 ): Promise<Preview> {
   const before = world.snapshot();
-  const copy = platform.restoreWorld(world.checkpoint());
-  const driver = new WorldDriver(copy, {
-    turn: () => platform.turn(),
-    loadPrograms: () => platform.loadPrograms?.() ?? null,
-  });
-  const trial = runner.fork(driver).createShell(host, shell);
-  if (!trial) throw new Error(`no host is named ${host}`);
+  const checkpoint = world.checkpoint();
+  const begin = (): Trial => {
+    const copy = platform.restoreWorld(checkpoint);
+    const loadPrograms = (): Promise<unknown> | null => platform.loadPrograms?.() ?? null;
+    return new Trial(before, copy, new WorldDriver(copy, { turn: () => platform.turn(), loadPrograms }));
+  };
+  const trial = begin();
+  // A cluster that is not at rest changes without the command too, which a second copy shows.
+  const control = diagnose(world, before).findings.some(({ severity }) => severity !== 'note') ? begin() : null;
+  const { driver } = trial;
+  const ownShell = runner.fork(driver).createShell(host, shell);
+  if (!ownShell) throw new Error(`no host is named ${host}`);
   const screen = new Screen(COLUMNS);
-  const output = { closed: false, terminal: null, write: (text: string) => screen.write(text) };
+  const stderr = { closed: false, terminal: null, write: (text: string) => screen.write(text) };
   const cancel = new CancelSource();
-  let exit: number | null = null;
+  let hasFailed = false;
   // Every prompt is answered with yes.
-  const io = { stdin: alwaysYes(), stdout: output, stderr: output, signal: cancel.signal };
-  const ended = trial.execute(command, io).then((status) => {
-    exit = status;
+  const io = { stdin: alwaysYes(), stdout: { ...stderr, write: () => undefined }, stderr, signal: cancel.signal };
+  const ended = ownShell.execute(command, io).then((status) => {
+    hasFailed = status !== 0 && !cancelled(status);
   });
   driver.touch();
-  const least = new LeastRunning(before);
-  const from = copy.now;
-  const end = from + HORIZON_SECONDS * 1_000_000;
+  const end = before.now + HORIZON_SECONDS * 1_000_000;
   const deadline = platform.wallNow() + MOST_WALL_MS;
-  while (copy.now < end && platform.wallNow() < deadline && !(exit !== null && exit !== 0)) {
-    await driver.advance(Math.min(end, copy.now + SAMPLE));
-    least.note(copy.snapshot());
+  while (trial.after.now < end && platform.wallNow() < deadline && !hasFailed) {
+    await trial.step();
+    await control?.step();
   }
-  const after = copy.snapshot();
-  const seconds = Math.round((copy.now - from) / 1e6);
   cancel.abort();
   driver.touch();
-  await driver.settle(ended, copy.now + 1_000_000);
-  const tried = { host, command, at: before.now, seconds };
-  if (exit !== null && exit !== 0 && !cancelled(exit))
-    return { ...tried, verdicts: [failureVerdict(screen.lines())], goes: [], comes: [], lost: [] };
+  await driver.settle(ended, trial.after.now + 1_000_000);
+  const { seconds } = trial;
+  const verdicts = [
+    ...(hasFailed ? [failureVerdict(screen.lines())] : []),
+    ...onlyIn(trial, control, verdictsOf, ({ text }) => text),
+  ];
   return {
-    ...tried,
-    verdicts: verdictsOf(before, after, { seconds, least: least.byService }),
-    goes: goingTasks(before, after),
-    comes: comingTasks(before, after),
-    lost: lostMachines(before, after),
+    host,
+    command,
+    at: before.now,
+    seconds,
+    verdicts: verdicts.length > 0 ? verdicts : [harmlessVerdict(seconds)],
+    goes: onlyIn(trial, control, goingTasks, String),
+    comes: onlyIn(trial, control, comingTasks, ({ serviceId, slot, nodeId }) => `${serviceId} ${slot || nodeId}`),
+    lost: onlyIn(trial, control, lostMachines, String),
   };
+}
+
+/** Returns the results of the trial that the control does not have. */
+function onlyIn<Result>(
+  trial: Trial,
+  control: Trial | null,
+  resultsOf: (trial: Trial) => Result[],
+  keyOf: (result: Result) => string,
+): Result[] {
+  const anyway = new Set(control ? resultsOf(control).map(keyOf) : []);
+  return resultsOf(trial).filter((result) => !anyway.has(keyOf(result)));
 }
 
 /** Yields a finite number of lines, because some programs read to the end. */
@@ -87,42 +104,15 @@ function alwaysYes(): InputStream {
 /** Returns true if the exit status comes from the preview's own Ctrl-C. */
 const cancelled = (exit: number): boolean => exit === 130;
 
-/** The fewest tasks of each service that ran at once, and for how long none did. */
-class LeastRunning {
-  readonly byService = new Map<string, { running: number; noneFor: number }>();
-
-  constructor({ services }: Snapshot) {
-    for (const { id, running } of services) this.byService.set(id, { running, noneFor: 0 });
-  }
-
-  note({ services }: Snapshot): void {
-    const now = new Map(services.map(({ id, running }) => [id, running]));
-    for (const [id, one] of this.byService) {
-      const running = now.get(id);
-      // A removed service gets a verdict of its own.
-      if (running === undefined) continue;
-      one.running = Math.min(one.running, running);
-      if (running === 0) one.noneFor += SAMPLE / 1e6;
-    }
-  }
-}
-
-const isUp = ({ state, desiredState }: TaskView): boolean => state === 'running' && desiredState === 'running';
-
-function upOn(snapshot: Snapshot): Map<string, TaskView> {
-  const down = new Set(snapshot.machines.filter(({ power }) => !power).map(({ name }) => name));
-  return new Map(
-    snapshot.tasks.filter((task) => isUp(task) && !down.has(task.machine ?? '')).map((task) => [task.id, task]),
-  );
-}
-
-function goingTasks(before: Snapshot, after: Snapshot): string[] {
-  const left = upOn(after);
-  return [...upOn(before).keys()].filter((id) => !left.has(id));
+function goingTasks({ before, after }: Trial): string[] {
+  const left = tasksWithContainer(after);
+  return [...tasksWithContainer(before)].filter((id) => !left.has(id));
 }
 
 /** Includes tasks that are still pending. */
-function comingTasks(before: Snapshot, after: Snapshot): TaskView[] {
+function comingTasks({ before, after }: Trial): TaskView[] {
+  // While no manager runs, the snapshot lacks the tasks that exist.
+  if (!before.quorum) return [];
   const known = new Set(before.tasks.map(({ id }) => id));
   const ends = new Set(['complete', 'shutdown', 'failed', 'rejected', 'remove', 'orphaned']);
   return after.tasks.filter(
@@ -131,7 +121,7 @@ function comingTasks(before: Snapshot, after: Snapshot): TaskView[] {
   );
 }
 
-function lostMachines(before: Snapshot, after: Snapshot): string[] {
+function lostMachines({ before, after }: Trial): string[] {
   const isIn = (snapshot: Snapshot): Set<string> =>
     new Set(snapshot.machines.filter(({ power, swarm }) => power && swarm === 'active').map(({ name }) => name));
   const left = isIn(after);

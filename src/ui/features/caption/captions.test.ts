@@ -47,6 +47,28 @@ describe('at rest', () => {
     expect(read(describeCluster(healthy, view, true))).toMatch(text);
   });
 
+  test('a port is called open only if its service has a task', () => {
+    const empty = { ...healthy.services[0], running: 0, desired: 0 };
+    const other = { ...healthy.services[0], name: 'api', ports: [{ ...empty.ports[0], published: 81 }] };
+    const textOf = (...services) => read(describeCluster({ ...healthy, services }, 'network', true));
+    expect(textOf(empty)).toBe(
+      'web publishes port 80, but has no running task. No node accepts that port until one runs.',
+    );
+    expect(textOf(empty, other)).toMatch(/^Every node accepts port 81\./);
+  });
+
+  test('two managers have not had a failure before the one that costs the quorum', () => {
+    const pair = createCluster(scenarioNamed('2+1')).snapshot();
+    expect(describeCluster(pair, 'raft', true).rest).toMatch(/ The swarm tolerates no manager failure\.$/);
+  });
+
+  test('a swarm whose nodes are all drained has none to filter', () => {
+    const nodes = healthy.nodes.map((node) => ({ ...node, availability: 'drain' }));
+    expect(describeCluster({ ...healthy, nodes }, 'orchestration', true).rest).toBe(
+      'No node is available for new tasks.',
+    );
+  });
+
   test('the session decides whether arrows are called connections', () => {
     const masked = { ...healthy, machines: healthy.machines.map((machine) => ({ ...machine, known: 'node' })) };
     expect(describeCluster(masked, 'application', true).rest).toMatch(/^Each arrow is a connection/);

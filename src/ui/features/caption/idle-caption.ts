@@ -60,7 +60,10 @@ function describeRaft({ quorum }: Cluster, reach: Reachability): CaptionText {
 function tolerance({ group, needed, total }: Reachability): string {
   if (total === 1) return t`With one manager, nobody can take over.`;
   const spare = group.length - needed;
-  if (spare === 0) return t`One more manager failure would cost the quorum.`;
+  if (spare === 0)
+    return group.length < total
+      ? t`One more manager failure would cost the quorum.`
+      : t`The swarm tolerates no manager failure.`;
   return plural(spare, {
     one: 'The swarm tolerates one manager failure.',
     other: 'The swarm tolerates # manager failures.',
@@ -86,15 +89,17 @@ function describeView({ services, nodes }: Cluster, view: ViewId): CaptionText |
         other: '# tasks are running, and none is pending.',
       }),
       plural(eligible, {
+        0: 'No node is available for new tasks.',
         one: 'One node is available for new tasks.',
         other: 'For a new task, the scheduler filters the # available nodes and picks the least loaded.',
       }),
     );
   }
   if (view !== 'network') return null;
-  const published = services.flatMap(({ name, ports }) =>
-    ports.filter(({ mode }) => mode === 'ingress').map((port) => ({ name, port })),
-  )[0];
+  const inMesh = services.flatMap(({ name, ports, running }) =>
+    ports.filter(({ mode }) => mode === 'ingress').map((port) => ({ name, port, running })),
+  );
+  const published = inMesh.find(({ running }) => running > 0) ?? inMesh[0];
   if (!published && services.some(({ networks = [] }) => networks.length > 0))
     return say(
       t`Containers on the same overlay network can call each other by name.`,
@@ -103,6 +108,11 @@ function describeView({ services, nodes }: Cluster, view: ViewId): CaptionText |
   if (!published)
     return say(t`No service uses the routing mesh.`, t`Publish a port, and every node accepts requests for it.`);
   const [service, port] = [published.name, String(published.port.published)];
+  if (published.running === 0)
+    return say(
+      t`${service} publishes port ${port}, but has no running task.`,
+      t`No node accepts that port until one runs.`,
+    );
   return say(
     t`Every node accepts port ${port}.`,
     t`The routing mesh forwards each request to a task of ${service}, on whichever node it runs.`,
