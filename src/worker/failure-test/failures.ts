@@ -1,12 +1,13 @@
 /** Says why an experiment has failed. The run gives the symptoms, and the diagnosis their causes and remedies. */
 import { plural, t } from '@lingui/core/macro';
-import { wordsOf } from '../../content/words/findings/finding-words.ts';
+import { causeOf, wordsOf } from '../../content/words/findings/finding-words.ts';
 import { type Prevention, preventionOf, shareStorage } from '../../content/words/findings/prevention.ts';
 import { sentences } from '../../content/words/findings/words.ts';
 import { listOf } from '../../content/words/wording.ts';
 import type { ConnectionView } from '../../protocol/connection-view.ts';
 import type { Failure } from '../../protocol/failure-test.ts';
 import type { Finding, FindingCode } from '../../protocol/finding.ts';
+import type { DropReason } from '../../protocol/network-view.ts';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import type { LostMarker, Marker } from './data-markers.ts';
 import type { Plan } from './experiments.ts';
@@ -36,6 +37,7 @@ const SHORTAGES: readonly FindingCode[] = [
   'unallocated',
   'task-rejected',
   'not-restarted',
+  'task-paused',
   'unhealthy',
   'crash-loop',
   'no-eligible-node',
@@ -132,8 +134,17 @@ function lossyUpdate(service: ServiceView, evidence: Evidence): Failure {
   const name = places.nameOf(service.name);
   const finding = findingAbout(service, ['update-drops-requests'], evidence);
   const prevention = finding && preventionOf(finding, true);
+  const symptom = plural(lostRequests, { one: '# request fails.', other: '# requests fail.' });
+  if (hasNetworkDropped(evidence))
+    return failure('requests-lost', service, evidence, {
+      symptom,
+      finding: null,
+      cause: t`A fault in the network, which was there before the test, dropped requests during the update.`,
+      remedy: t`Repair the network, and run the test again.`,
+      setting: null,
+    });
   return failure('requests-lost', service, evidence, {
-    symptom: plural(lostRequests, { one: '# request fails.', other: '# requests fail.' }),
+    symptom,
     ...(prevention
       ? {
           ...prevention,
@@ -147,6 +158,20 @@ function lossyUpdate(service: ServiceView, evidence: Evidence): Failure {
           setting: ['deploy', 'update_config'],
         }),
   });
+}
+
+/** No update makes the network drop a packet in one of these ways. */
+const NETWORK_FAULTS: readonly (DropReason | null)[] = [
+  'node unreachable',
+  'port closed',
+  'lost on the way',
+  'too large',
+];
+
+function hasNetworkDropped({ snapshot, loads }: Evidence): boolean {
+  const since = Math.min(...loads.flatMap(({ failedBetween }) => failedBetween?.from ?? []));
+  const runs = (snapshot.network?.connections ?? []).flatMap(({ failures = [] }) => failures);
+  return runs.some(({ at, drop }) => at >= since && NETWORK_FAULTS.includes(drop));
 }
 
 function lostData({ serviceId, kind, source, target, node: from, to }: LostMarker, evidence: Evidence): Failure {
@@ -198,7 +223,11 @@ function findingAbout({ id }: ServiceView, codes: readonly FindingCode[], { find
 
 function explain(finding: Finding | undefined, { findings, plan }: Evidence, isUpdate = false): Explanation | null {
   if (!finding) return null;
-  const { symptom, cause, remedy } = wordsOf(finding, findings());
+  const all = findings();
+  const { symptom, cause, remedy: own } = wordsOf(finding, all);
+  // An effect leaves the remedy to its cause.
+  const behind = causeOf(finding, all);
+  const remedy = own || (behind ? wordsOf(behind, all).remedy : '');
   // Before anything has failed, there is nothing to prevent.
   const prevention = preventionOf(finding, isUpdate);
   return {

@@ -2,6 +2,7 @@
 import type { Micros } from '../../protocol/events.ts';
 import type { Finding, FindingCode } from '../../protocol/finding.ts';
 import type { LoadView } from '../../protocol/network-view.ts';
+import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { diagnose } from '../playback/world-diagnosis.ts';
 import type { Plan } from './experiments.ts';
@@ -51,6 +52,7 @@ const DEAD_ENDS: ReadonlySet<FindingCode> = new Set([
   'not-restarted',
   'no-eligible-node',
   'update-paused',
+  'task-paused',
 ]);
 
 export async function observe(trial: Trial, watch: Watch): Promise<Observation> {
@@ -110,12 +112,20 @@ function isShort(standing: Standing, { plan }: Watch, before: ReadonlySet<string
   return live.length < Math.max(least, wanted - lost.length);
 }
 
-/** Returns false while the swarm has yet to notice what was done to it. */
-function hasTakenEffect({ plan: { kind, subject } }: Watch, { nodes, quorum }: Snapshot): boolean {
+/** Returns false while the swarm has yet to notice what was done to it, by the experiment or before the test. */
+function hasTakenEffect({ plan: { kind, subject } }: Watch, snapshot: Snapshot): boolean {
+  if (kind === 'start') return !isInFlux(snapshot);
+  const { nodes, quorum } = snapshot;
   if (kind !== 'node' && kind !== 'leader') return true;
   const isDown = nodes.some(({ machine, state }) => machine === subject && state === 'down');
   const members = quorum?.members.filter(({ machine, reachable }) => reachable && machine !== subject) ?? [];
   return isDown || members.length < (quorum?.needed ?? 1);
+}
+
+/** Returns true while a leader is to be elected, or has yet to decide whether a node is Down. */
+function isInFlux(snapshot: Snapshot): boolean {
+  const { hasQuorum, leader } = reachabilityOf(snapshot);
+  return hasQuorum && (leader === null || snapshot.nodes.some(({ state, silence }) => state === 'unknown' || silence));
 }
 
 function isStuck(serviceId: string, findings: readonly Finding[], now: Micros): boolean {

@@ -43,7 +43,7 @@ export function verdictOf(name: string, experiments: readonly Experiment[]): Pic
   const worst = experiments.reduce((a, b) => (weight(b) > weight(a) ? b : a));
   const [title, symptom] = [worst.title, worst.failures[0]?.symptom];
   if (symptom === undefined) return { headline: t`${name} survives all ${total} failures.`, lead: '' };
-  if (worst.kind === 'start') return { headline: t`${name} does not work before anything fails.`, lead: symptom };
+  if (worst.kind === 'start') return { headline: t`${name} has a problem before any experiment.`, lead: symptom };
   return {
     headline: t`${name} survives ${passed} of ${total} failures.`,
     lead: t`Result of the experiment "${title}": ${symptom}`,

@@ -26,6 +26,7 @@ type Address = Pick<Route, 'host' | 'path'>;
 
 const ROOT: Address = { host: 'localhost', path: '/' };
 const MOST_ADDRESSES = 60;
+const MOST_NODES_TRIED = 3;
 /** Each route is a load generator, of which saved work holds a limited number. */
 const MOST_ROUTES = 24;
 export const REQUEST_TIMEOUT_MS = 3000;
@@ -53,7 +54,13 @@ export async function findRoutes(trial: Trial, files: readonly string[]): Promis
     for (const { published: port, protocol } of service.ports) {
       if (protocol !== 'tcp' || port === 0) continue;
       const entry = { serviceId: service.id, port, node: first.machine };
-      const plain = await probe(trial, { ...entry, ...ROOT, tls: false });
+      let plain = await probe(trial, { ...entry, ...ROOT, tls: false });
+      // A fault on one node's way says nothing about the port.
+      for (const node of [...new Set(live.map(({ machine }) => machine))].slice(1, MOST_NODES_TRIED)) {
+        if (plain.status !== null || plain.isRefused) break;
+        entry.node = node;
+        plain = await probe(trial, { ...entry, ...ROOT, tls: false });
+      }
       const secure = works(plain) && plain.status !== 400 ? null : await probe(trial, { ...entry, ...ROOT, tls: true });
       const found = [secure && works(secure) ? secure : plain];
       // A stand-in answers every path alike.

@@ -1,0 +1,47 @@
+/** The failure test on a cluster that has a fault already. */
+import { expect, test } from 'vitest';
+import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
+import { openLocalSession } from '../../node/library/local-session.ts';
+import type { FailureReport } from '../../protocol/failure-test.ts';
+import type { Fault } from '../../protocol/faults.ts';
+import { createScripting } from '../../scripting/scripting.ts';
+
+const LONG = { timeout: 120_000, tags: ['long'] };
+
+/** A string is a command on node4. */
+async function reportAfter(fault: Fault | string, seconds = 0): Promise<FailureReport> {
+  const port = await openLocalSession(scenarioNamed('first-swarm')!);
+  const swarm = createScripting(port);
+  await (typeof fault === 'string' ? swarm.run('node4', fault) : port.call({ call: 'fault', fault }));
+  if (seconds > 0) await swarm.time.advance(seconds);
+  return (await port.call<'failure-test'>({ call: 'failure-test' })).report!;
+}
+
+const failuresIn = ({ experiments }: FailureReport) => experiments.flatMap(({ failures }) => failures);
+
+test('names a paused container', LONG, async () => {
+  const report = await reportAfter('docker pause $(docker ps -q)');
+  expect(report.headline).toBe('A first swarm has a problem before any experiment.');
+  expect(failuresIn(report)).toMatchObject([{ finding: 'task-paused', remedy: expect.stringContaining('unpause') }]);
+});
+
+test('waits until the swarm has dealt with a lost leader', LONG, async () => {
+  const { experiments } = await reportAfter({ kind: 'cable-cut', machine: 'node1' });
+  expect(experiments.filter(({ kind }) => kind === 'node' || kind === 'leader')).toHaveLength(4);
+});
+
+test('finds a port that only one node blocks', LONG, async () => {
+  const { assumptions } = await reportAfter({ kind: 'port-close', machine: 'node1', port: 80, protocol: 'tcp' });
+  expect(assumptions).toContainEqual(expect.stringMatching(/^Clients send requests to :80/));
+});
+
+test('gives the remedy for a firewall that drops requests', LONG, async () => {
+  const report = await reportAfter({ kind: 'port-close', machine: 'node4', port: 4789, protocol: 'udp' });
+  expect(failuresIn(report)[0]!.remedy).toContain('4789');
+});
+
+test('does not blame an update for the requests that a cut link loses', LONG, async () => {
+  const report = await reportAfter({ kind: 'link-cut', from: 'node1', to: 'node2' }, 60);
+  const lost = failuresIn(report).filter(({ is }) => is === 'requests-lost');
+  expect(lost).toMatchObject([{ cause: expect.stringMatching(/network/), place: null }]);
+});
