@@ -1,7 +1,8 @@
 /** Describes how far a service is from its desired state. */
 import { t } from '@lingui/core/macro';
-import type { ServiceView } from '../../protocol/snapshot.ts';
-import type { TaskCounts } from './running-count.ts';
+import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
+import { nodeWithId } from './rows.ts';
+import { type TaskCounts, taskCounts } from './running-count.ts';
 
 export interface ServiceStatus {
   /** Tasks that really run; for a job, tasks that have completed. */
@@ -16,15 +17,67 @@ export interface ServiceStatus {
   isFailing: boolean;
 }
 
-/** The findings by which a service's missing tasks are not simply starting. */
-export const TASK_TROUBLES = ['crash-loop', 'task-rejected'] as const;
-type TaskTrouble = (typeof TASK_TROUBLES)[number];
+/** Why a service's missing tasks are not simply starting. `stalled`: they wait for a leader, an address or an absent node. */
+type TaskTrouble = 'crash-loop' | 'task-rejected' | 'stalled';
+
+/** The managers' record of a service, where it differs from what runs. */
+interface Recorded {
+  /** The tasks that `docker service ls` counts, which include those on nodes that are Down. */
+  listed: number;
+  /** The tasks that run, and that the managers rely on. */
+  confirmed: number;
+}
+
+export function statusIn(snapshot: Snapshot, service: ServiceView): ServiceStatus {
+  const counts = taskCounts(snapshot, service);
+  const differs = service.live === undefined && counts.running !== service.running;
+  const trouble = missingTasks(service, counts) > 0 ? troubleOf(snapshot, service) : undefined;
+  return serviceStatus(service, counts, trouble, differs ? recordsOf(snapshot).get(service.id) : undefined);
+}
+
+function troubleOf({ findings = [], tasks }: Snapshot, { id }: ServiceView): TaskTrouble | undefined {
+  const waitsOn = (node: string): boolean =>
+    tasks.some(({ serviceId, nodeId, containerId }) => serviceId === id && nodeId === node && containerId === null);
+  const has = (wanted: string): boolean => findings.some(({ code, subject }) => code === wanted && subject.id === id);
+  const isStalled = findings.some(
+    ({ code, subject }) =>
+      code === 'quorum-lost' ||
+      code === 'no-leader' ||
+      ((code === 'node-silent' || code === 'node-left') && waitsOn(subject.id)),
+  );
+  return isStalled || has('unallocated') ? 'stalled' : (['crash-loop', 'task-rejected'] as const).find(has);
+}
+
+const recordsBySnapshot = new WeakMap<Snapshot, Map<string | null, Recorded>>();
+
+function recordsOf(snapshot: Snapshot): ReadonlyMap<string | null, Recorded> {
+  let records = recordsBySnapshot.get(snapshot);
+  if (records) return records;
+  recordsBySnapshot.set(snapshot, (records = new Map()));
+  const running = new Set<string | null>();
+  for (const { power, containers } of snapshot.machines)
+    for (const { state, taskId } of containers) if (power && state === 'running') running.add(taskId);
+  for (const { id, serviceId, nodeId, state, desiredState } of snapshot.tasks) {
+    if (state !== 'running') continue;
+    const record = records.get(serviceId) ?? { listed: 0, confirmed: 0 };
+    records.set(serviceId, record);
+    record.listed++;
+    if (running.has(id) && desiredState === 'running' && nodeWithId(snapshot, nodeId)?.state !== 'down')
+      record.confirmed++;
+  }
+  return records;
+}
 
 /** Returns how many more tasks should run. Finished ones are not missed, and a global service no longer counts them as desired. */
 export const missingTasks = ({ desired, mode }: ServiceView, { running, finished }: TaskCounts): number =>
   Math.max(0, desired - running - (mode === 'global' ? 0 : finished));
 
-export function serviceStatus(service: ServiceView, counts: TaskCounts, trouble?: TaskTrouble): ServiceStatus {
+export function serviceStatus(
+  service: ServiceView,
+  counts: TaskCounts,
+  trouble?: TaskTrouble,
+  recorded?: Recorded,
+): ServiceStatus {
   const { running, finished } = counts;
   const { name, desired, completed, running: counted, unfit = 0, left = 0, failed = 0 } = service;
   const isPaused = service.live !== undefined && service.updateStatus?.state.endsWith('paused') === true;
@@ -35,14 +88,15 @@ export function serviceStatus(service: ServiceView, counts: TaskCounts, trouble?
     return { count: completed, note: jobNote(service, counts, trouble), summary, isFailing: isStuck };
   }
   // A container can run on a node that the managers have given up on.
-  const unconfirmed = counts.unconfirmed || (service.live === undefined ? running - counted : 0);
+  const { listed = counted, confirmed = counted } = recorded ?? {};
+  const unconfirmed = counts.unconfirmed || (service.live === undefined && running > counted ? running - confirmed : 0);
   if (unconfirmed > 0) {
     const summary = t`${name}: ${running} of ${desired} running, ${unconfirmed} of them unconfirmed`;
     return { count: running, note: t`${unconfirmed} unconfirmed`, summary, isFailing: counts.unconfirmed > 0 };
   }
-  if (service.live !== undefined && running !== counted) {
-    const summary = t`${name}: ${running} of ${desired} running, Docker counts ${counted}`;
-    return { count: running, note: t`Docker: ${counted}/${desired}`, summary, isFailing: isShort || isStuck };
+  if (running !== counted && (service.live !== undefined || listed !== counted)) {
+    const summary = t`${name}: ${running} of ${desired} running, Docker counts ${listed}`;
+    return { count: running, note: t`Docker: ${listed}/${desired}`, summary, isFailing: isShort || isStuck };
   }
   if (running !== counted) {
     const summary = t`${name}: ${running} of ${desired} running, the managers still count ${counted}`;
@@ -95,6 +149,7 @@ function progressNote(
   }
   if (unfit > 0) return t`${unfit} pending`;
   if (left > 0) return t`${left} not restarted`;
+  if (starting > 0 && trouble === 'stalled') return t`${starting} missing`;
   if (starting > 0 && trouble === 'task-rejected') return t`${starting} cannot start`;
   if (starting > 0) return trouble ? t`${starting} restarting` : t`${starting} starting`;
   if (finished > 0) return running > 0 ? t`${finished} completed` : t`completed`;

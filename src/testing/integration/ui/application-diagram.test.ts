@@ -52,13 +52,17 @@ describe('arrows', () => {
   });
 
   test.each([
-    ['db', 'db', 'The name db was not found, because the two share no network.'],
-    ['api:81', 'api', 'The connection was refused: nothing was listening on the target port.'],
-    ['typo', 'address:typo', 'No service or container is named typo.'],
+    ['db', 'db', 'web cannot reach db. The name db was not found, because the two share no network.'],
+    [
+      'api:81',
+      'api',
+      'The last request from web to api failed. The connection was refused: nothing was listening on the target port.',
+    ],
+    ['typo', 'address:typo', 'web cannot reach typo. No service or running container is named typo.'],
   ])('to %s fail, and say why', async (url, to, why) => {
     const { world, ask } = await threeServices();
     await ask(url);
-    expect(said(world, 'web', to)).toBe(`failing: web cannot reach ${to.replace('address:', '')}. ${why}`);
+    expect(said(world, 'web', to)).toBe(`failing: ${why}`);
   });
 
   test('name a stopped service, and no longer blame it once it runs again', async () => {

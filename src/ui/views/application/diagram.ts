@@ -74,6 +74,14 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
   );
   const builder = new GroupBuilder(shown);
   const connections = snapshot.network?.connections ?? [];
+  const statusBetween = (
+    from: WorkloadInfo | null,
+    to: WorkloadInfo | null,
+    connection: ConnectionView,
+  ): LinkStatus => {
+    const judged = statusOf(connection, snapshot.now);
+    return judged === 'ok' && (from?.running === 0 || to?.running === 0) ? 'idle' : judged;
+  };
   for (const workload of shown)
     for (const { published: port, protocol } of workload.ports) {
       if (protocol === 'sctp') continue;
@@ -81,13 +89,9 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
         ({ from, target, to }) =>
           from === null && target.port === port && target.protocol === protocol && isServedBy(to, workload, all),
       );
-      const status = connection ? statusOf(connection, snapshot.now) : 'unused';
+      const status = connection ? statusBetween(null, workload, connection) : 'unused';
       builder.link(null, workload, { target: { port, protocol }, connection: connection ?? null, status });
     }
-  const statusBetween = (from: WorkloadInfo, to: WorkloadInfo | null, connection: ConnectionView): LinkStatus => {
-    const judged = statusOf(connection, snapshot.now);
-    return judged === 'ok' && (from.running === 0 || to?.running === 0) ? 'idle' : judged;
-  };
   // Inferred calls are linked first and keep their connections, so that traffic neither adds an arrow nor moves one.
   const seen = new Set(connections);
   for (const inferred of snapshot.inferredCalls ?? []) {

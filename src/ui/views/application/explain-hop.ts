@@ -21,8 +21,7 @@ export function explainHop(
 ): HopExplanation {
   const hop = hops[index]!;
   const { outcome, target } = hop;
-  // The first line of a database request holds the credentials.
-  const sent = hop.request.replace(/^startup .*\n/, '').replaceAll('\\"', '"');
+  const sent = commandOf(hop);
   if (outcome && !outcome.ok) {
     const { host, port } = target;
     const from = hop.from && taskOf(hop.from);
@@ -31,18 +30,27 @@ export function explainHop(
       : t`A client calls port ${port} on ${host}, and fails.`;
     return { sentence, exchange: sent, failure: explainFailure(outcome.failure, target, link) };
   }
-  const isTaken = hops
-    .slice(index + 1)
-    .some(({ kind, to }) => kind === 'handover' && to?.container === hop.to?.container);
   const answer = outcome ? gistOf(outcome) : '';
   return {
-    sentence: sentenceOf(hop, sent, isVote, isTaken),
+    sentence: sentenceOf(hops, index, isVote),
     exchange: answer ? `${sent} → ${answer}` : sent,
     failure: null,
   };
 }
 
-function sentenceOf(hop: RequestHop, sent: string, isVote: boolean, isTaken: boolean): string {
+const WRITE = /^(INSERT|UPDATE) /i;
+
+/** Returns true if Redis or a database has answered with an error. */
+const isRejected = ({ outcome }: RequestHop): boolean =>
+  outcome?.ok === true && outcome.status === 0 && /^(-|\{"ok":false)/.test(outcome.answer);
+
+const isCarriedOut = (hop: RequestHop): boolean => hop.outcome?.ok === true && !isRejected(hop);
+
+/** The first line of a database request holds the credentials. */
+const commandOf = ({ request }: RequestHop): string => request.replace(/^startup .*\n/, '').replaceAll('\\"', '"');
+
+function sentenceOf(hops: readonly RequestHop[], index: number, isVote: boolean): string {
+  const hop = hops[index]!;
   const { host, port } = hop.target;
   const from = hop.from && taskOf(hop.from);
   if (!hop.to) return from ? t`${from} calls ${host} on port ${port}.` : t`A client calls port ${port} on ${host}.`;
@@ -55,21 +63,24 @@ function sentenceOf(hop: RequestHop, sent: string, isVote: boolean, isTaken: boo
   const caller = hop.from.machine;
   if (hop.kind === 'handover' && !hop.outcome)
     return t`${to} sends it to the waiting ${from} on ${caller}, where it has not arrived.`;
+  if (!hop.outcome) return t`${from} calls ${to} on ${node}, and has no answer yet.`;
+  if (isRejected(hop)) return t`${from} calls ${to} on ${node}, which answers with an error.`;
+  const atSameServer = hops.filter((other) => other.to?.container === hop.to?.container);
   if (hop.kind === 'handover')
     return isVote
       ? t`${from} on ${caller} was waiting for a vote, and takes it from ${to}.`
       : t`${from} on ${caller} was waiting, and now gets its answer from ${to}.`;
   if (hop.kind === 'poll')
-    return isVote
+    return isVote && atSameServer.some((other) => WRITE.test(commandOf(other)) && isCarriedOut(other))
       ? t`${from} on ${caller} keeps asking ${to} for the totals. They now include the vote.`
       : t`${from} on ${caller} repeats its query to ${to}, and gets a new answer.`;
-  if (/^[LR]PUSH /i.test(sent)) {
+  if (/^[LR]PUSH /i.test(commandOf(hop))) {
     if (!isVote) return t`${from} adds an item to a queue in ${to} on ${node}.`;
-    return isTaken
+    return atSameServer.some(({ kind }) => kind === 'handover')
       ? t`${from} puts the vote into a queue in ${to} on ${node}.`
-      : t`${from} puts the vote into a queue in ${to} on ${node}. No worker has received it.`;
+      : t`${from} puts the vote into a queue in ${to} on ${node}. No worker was waiting for it.`;
   }
-  if (/^(INSERT|UPDATE) /i.test(sent))
+  if (WRITE.test(commandOf(hop)))
     return isVote ? t`${from} stores the vote in ${to} on ${node}.` : t`${from} writes to ${to} on ${node}.`;
   return t`${from} calls ${host} on port ${port}. It reaches ${to} on ${node}.`;
 }
@@ -81,9 +92,11 @@ function taskOf({ workload, container }: HopEnd): string {
   return slot === undefined ? workload.name : `${workload.name}.${slot}`;
 }
 
-/** The status of an HTTP answer, the rows of a query, or the value that Redis returned. */
+/** The status of an HTTP answer, the rows or the error of a query, or the value that Redis returned. */
 function gistOf({ status, answer }: { status: number; answer: string }): string {
   if (status > 0) return String(status);
+  if (answer.startsWith('{"ok":false'))
+    return /"message":"((?:\\.|[^"])*)/.exec(answer)?.[1]?.replaceAll('\\"', '"') ?? '';
   if (answer.startsWith('{')) return /"rows":\[(\[.*\])\]/.exec(answer)?.[1] ?? '';
   return answer
     .trim()

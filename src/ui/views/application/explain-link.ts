@@ -2,6 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { describeSource } from '../../../content/words/inferred-calls.ts';
 import type { ConnectionFailure, ConnectionView } from '../../../protocol/connection-view.ts';
+import type { Micros } from '../../../protocol/events.ts';
 import type { FlowGoal } from '../../../protocol/network-view.ts';
 import { inferredCallsOf, type Link, shareNetwork, worstPort } from './diagram.ts';
 import { isProblem } from './link-status.ts';
@@ -34,21 +35,45 @@ function explainTraffic(link: Link): Explanation {
   const to = link.to?.name ?? connection?.target.host ?? '';
   const from = link.from?.name ?? null;
   if (!connection) return { headline: t`${to} publishes port ${port}.`, detail: t`No request to it has been seen.` };
-  if (!isProblem(status)) return { headline: routeSentence(from, to, connection), detail: countSentences(connection) };
   const { lastFailure, lastSuccessAt, lastStatus } = connection;
-  if (!lastFailure || (lastStatus >= 500 && (lastSuccessAt ?? 0) > lastFailure.at))
+  const hasFailedLast = lastFailure !== null && lastFailure.at >= (lastSuccessAt ?? 0);
+  if (!hasFailedLast && lastStatus >= 500)
     return {
-      headline: t`${to} answers with the error ${lastStatus}.`,
-      detail: t`The connection works, but the program cannot handle the request.`,
+      headline: t`${to} answered the last request with the error ${lastStatus}.`,
+      detail: t`The connection worked, but the program could not handle the request.`,
     };
-  const detail = explainFailure(lastFailure, connection.target, link);
-  if (status === 'flaky')
+  if (lastFailure && (hasFailedLast || status === 'flaky'))
     return {
-      headline:
-        from === null ? t`Some client requests to ${to} failed.` : t`Some requests from ${from} to ${to} failed.`,
-      detail,
+      headline: failureHeadline(from, to, status === 'flaky', isBarred(lastFailure, lastSuccessAt, link)),
+      detail: explainFailure(lastFailure, connection.target, link),
     };
-  return { headline: from === null ? t`Clients cannot reach ${to}.` : t`${from} cannot reach ${to}.`, detail };
+  const detail = countSentences(connection);
+  if (link.from?.running !== 0 && link.to?.running !== 0)
+    return { headline: routeSentence(from, to, connection), detail };
+  const headline =
+    from === null
+      ? t`The last client request to ${to} was answered.`
+      : t`The last request from ${from} to ${to} was answered.`;
+  return { headline, detail };
+}
+
+/** One failed request does not show that the next will fail: it may take another way, or the fault may be over. */
+function failureHeadline(from: string | null, to: string, isFlaky: boolean, isCertain: boolean): string {
+  if (isFlaky)
+    return from === null ? t`Some client requests to ${to} failed.` : t`Some requests from ${from} to ${to} failed.`;
+  if (isCertain) return from === null ? t`Clients cannot reach ${to}.` : t`${from} cannot reach ${to}.`;
+  return from === null
+    ? t`The last client request to ${to} failed.`
+    : t`The last request from ${from} to ${to} failed.`;
+}
+
+/** The time without an answer that rules out a cut-off node, which can still serve a task that the managers have deleted. */
+const QUIET: Micros = 10_000_000;
+
+/** Returns true if the picture itself shows why the next request will fail too. */
+function isBarred({ reason, at }: ConnectionFailure, lastSuccessAt: Micros | null, { from, to }: Link): boolean {
+  if (reason === 'name not found' && (!to || (from !== null && !shareNetwork(from, to)))) return true;
+  return to?.running === 0 && (lastSuccessAt === null || at - lastSuccessAt > QUIET);
 }
 
 function routeSentence(
@@ -71,32 +96,42 @@ function countSentences({ succeeded, failed }: ConnectionView): string {
 
 /** A cause is named only while it still holds: the networks may have been changed since the last attempt. */
 export function explainFailure(
-  { reason, drop }: ConnectionFailure,
+  { reason, drop, at }: ConnectionFailure,
   { host, port }: FlowGoal,
-  ends: Pick<Link, 'from' | 'to'> | undefined,
+  link: Link | undefined,
 ): string {
-  const { from, to } = ends ?? {};
+  const { from, to, ports = [] } = link ?? {};
   const name = to?.name ?? host;
-  const isApart = from && to && !shareNetwork(from, to);
   const isStopped = to?.running === 0;
   if (reason === 'name not found') {
-    if (isApart) return t`The name ${host} was not found, because the two share no network.`;
+    if (from && to && !shareNetwork(from, to))
+      return from.networks.length + to.networks.length > 0
+        ? t`The name ${host} was not found, because the two share no network.`
+        : t`The name ${host} was not found, because neither is on a user-defined network.`;
     if (isStopped) return t`The name ${host} was not found, because ${name} has no running task.`;
-    return to ? t`The name ${host} was not found at the last attempt.` : t`No service or container is named ${host}.`;
+    return link && !to
+      ? t`No service or running container is named ${host}.`
+      : t`The name ${host} was not found at the last attempt.`;
   }
   if (drop === 'too large') return t`The request timed out, because its packets were larger than a node's MTU.`;
   if (drop === 'idle too long') return t`The load balancer forgot the connection after 900 s without traffic.`;
   if (drop === 'subnets overlap') return t`The request failed, because a network's subnet overlaps that of the hosts.`;
-  if (reason === 'connection reset') return t`The connection was reset: ${name} stopped before it answered.`;
+  if (reason === 'connection reset') return t`The connection was reset before ${name} answered.`;
+  if (drop === 'connection refused') {
+    const runs = ports.flatMap(({ connection }) => connection?.failures ?? []);
+    return runs.some((run) => run.refusal?.is === 'old-task' && run.since <= at && at <= run.at)
+      ? t`The connection was refused by a task that was started before port ${port} was published.`
+      : t`The connection was refused: nothing was listening on the target port.`;
+  }
   if (reason === 'connection refused') {
     if (isStopped) return t`The connection was refused, because ${name} has no running task.`;
-    return drop === 'connection refused'
-      ? t`The connection was refused: nothing was listening on the target port.`
-      : t`The connection was refused: the node knew no running task for port ${port}.`;
+    return drop === 'no backend'
+      ? t`The connection was refused: the node knew no running task for port ${port}.`
+      : t`The connection was refused: port ${port} was not open on the node that was called.`;
   }
   switch (drop) {
     case 'node unreachable':
-      return t`The request timed out, because a node on its way was down or could not be reached.`;
+      return t`The request failed, because a node on its way was down or could not be reached.`;
     case 'port closed':
       return t`The request timed out, because a firewall dropped its packets.`;
     case 'lost on the way':
@@ -104,12 +139,12 @@ export function explainFailure(
     case 'not decrypted':
       return t`The request timed out, because two nodes had different encryption keys.`;
     case 'does not answer':
-      return t`The request timed out: ${name} received it but did not answer.`;
+      return t`The request timed out: ${name} did not answer.`;
     case 'not on this network':
       return t`The address ${host} is on none of the caller's networks.`;
     case 'no such address':
     case 'network not here':
-      return t`The request went to an address at which no task was running.`;
+      return t`The request went to an address at which the network knew no task.`;
     default:
       return reason === 'timed out' ? t`The request timed out.` : t`There is no route to ${host}.`;
   }

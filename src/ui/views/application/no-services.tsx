@@ -4,13 +4,20 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { Button } from '../../components/button.tsx';
 import { useCapability } from '../../state/capabilities.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { openDialog } from '../../state/dialog.ts';
 import { useFilter } from '../../state/filter.ts';
 import { useGuide } from '../../state/guide.ts';
+import { hasOnlyStoppedManagers } from '../../state/working-quorum.ts';
 
 export function NoServices({ isFiltered }: { isFiltered: boolean }): JSX.Element {
   const hasScenarios = useCapability('scenarios');
   const hasLesson = useGuide((state) => state.lesson !== null);
+  const isUnlisted = useCluster(({ snapshot }) => snapshot !== null && hasOnlyStoppedManagers(snapshot));
+  if (isUnlisted)
+    return (
+      <p className="m-auto px-6 text-center text-t2">{t`No manager is running, so the services cannot be listed.`}</p>
+    );
   return (
     <div className="grid flex-1 place-content-center justify-items-center gap-2 px-6 text-center">
       <p className="text-heading font-bold">{isFiltered ? t`No service matches the filter` : t`No services yet`}</p>

@@ -5,7 +5,7 @@ import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
 import { machineNamed } from '../../state/rows.ts';
 import { hostsRunning, taskCounts } from '../../state/running-count.ts';
-import { missingTasks, serviceStatus } from '../../state/service-status.ts';
+import { missingTasks, statusIn } from '../../state/service-status.ts';
 
 /** A service or a standalone container. */
 export interface WorkloadInfo {
@@ -61,7 +61,7 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
     const { id, name, image, hueIndex, desired, completed, ports, networks: attached = [], mounts = [] } = service;
     const counts = taskCounts(snapshot, service);
     const { running, unconfirmed, finished } = counts;
-    const status = serviceStatus(service, counts);
+    const status = statusIn(snapshot, service);
     const isJob = completed !== undefined;
     const isShort = !isJob && (missingTasks(service, counts) > 0 || unconfirmed > 0);
     const hasNote = !isJob && (running < service.running || unconfirmed > 0 || (finished > 0 && running === 0));

@@ -2,8 +2,7 @@
 import { useShallow } from 'zustand/react/shallow';
 import type { Finding } from '../../../protocol/finding.ts';
 import { type ClusterState, useCluster } from '../../state/cluster-store.ts';
-import { taskCounts } from '../../state/running-count.ts';
-import { serviceStatus } from '../../state/service-status.ts';
+import { statusIn } from '../../state/service-status.ts';
 
 /** Returns the ids of the services that have lost tasks or have a problem, such as a crash loop. */
 export const useFailingServices = (): string[] => useCluster(useShallow(failingServices));
@@ -14,7 +13,7 @@ function failingServices({ snapshot, withheld }: ClusterState): string[] {
   const findings = withheld ? [] : (snapshot.findings ?? []);
   const withProblem = new Set(findings.filter(blamesSubject).map(({ subject }) => subject.id));
   return snapshot.services
-    .filter((service) => withProblem.has(service.id) || serviceStatus(service, taskCounts(snapshot, service)).isFailing)
+    .filter((service) => withProblem.has(service.id) || statusIn(snapshot, service).isFailing)
     .map(({ id }) => id);
 }
 

@@ -10,10 +10,10 @@ import { isUnreachable } from '../../state/actual-state.ts';
 import { openHostPorts } from '../../state/host-ports.ts';
 import { machineNamed, nodeOfMachine, nodeWithId, serviceWithId, taskWithId } from '../../state/rows.ts';
 import { hasOnlyStoppedManagers, workingQuorum } from '../../state/working-quorum.ts';
-import { GHOST_MICROS, hasEnded, isVisible, isWantedDown } from '../canvas/map/scene/task-look.ts';
+import { GHOST_MICROS, hasEnded, isVisible, isWantedDown, replacementHost } from '../canvas/map/scene/task-look.ts';
 import { shortNames, withoutSharedPrefix } from '../canvas/short-names.ts';
 import { cutsOf, type OddLink } from '../canvas/tools/cuts.ts';
-import { isAlive, type NodeStatus, type Note, nodeStatus } from './node-status.ts';
+import { isAlive, isOutOfContact, type NodeStatus, type Note, nodeStatus } from './node-status.ts';
 import { containerTile, type ServiceLook, slotOf, type Tile, taskTile } from './tiles.ts';
 
 export interface NodeModel extends NodeStatus {
@@ -26,6 +26,8 @@ export interface NodeModel extends NodeStatus {
   power: boolean;
   /** Clients can reach it. */
   isReachable: boolean;
+  /** Its overlay traffic can reach other nodes. */
+  isConnected: boolean;
   /** Letter of its side of a network partition. */
   partition: string | null;
   tiles: Tile[];
@@ -104,6 +106,8 @@ export function overviewModel(
         isManager: snapshot.quorum ? members.has(name) : machine.role === 'manager',
         power,
         isReachable: isAlive(machine) && machine.cable,
+        isConnected:
+          machine.cable && !machine.closedPorts.some(({ port, protocol }) => port === 4789 && protocol === 'udp'),
         partition,
         tiles: tiles.get(name) ?? [],
         ...portsOf(machine, snapshot),
@@ -136,7 +140,7 @@ function tilesByMachine(
     const machine = machineNamed(snapshot, task.machine);
     // A task on a node that was deleted is neither on a card nor waiting for one.
     if (!machine && (task.nodeId !== null || isWantedDown(task))) continue;
-    const replacedOn = taskWithId(snapshot, task.successor)?.machine ?? null;
+    const replacedOn = replacementHost(snapshot, task);
     const node = nodeWithId(snapshot, task.nodeId);
     const tile = taskTile(task, {
       service: serviceWithId(snapshot, task.serviceId),
@@ -144,6 +148,7 @@ function tilesByMachine(
       machine,
       nodeIsDown: node?.state === 'down',
       nodeIsUnreachable: isUnreachable(machine, node),
+      isOutOfContact: machine !== undefined && isOutOfContact(machine, snapshot),
       replacedOn: replacedOn === task.machine ? null : replacedOn,
       showsImage: updating.has(task.serviceId),
       ingress: snapshot.networks?.find(({ ingress }) => ingress)?.id,

@@ -29,10 +29,16 @@ export function NetworkLine({ layout, network }: NetworkProps): JSX.Element {
   const start = heights.length > 1 ? trunkOf(layout, id) : layout.left - 6;
   const lines = heights.map((y) => `M${start} ${y}H${layout.right + 3}`).join('');
   const trunk = heights.length > 1 ? `M${start} ${heights[0]}V${heights.at(-1)}` : '';
-  const wires = cards.flatMap((card) =>
-    card.tiles.flatMap((placed) => [wireOf(layout, card, placed, id)].filter((wire) => wire !== null)),
-  );
-  const stubs = position === 'ingress' ? cards.filter(({ node }) => node.hasMeshPort && node.power) : [];
+  const wiresOf = (card: Card) =>
+    card.tiles.flatMap((placed) => [wireOf(layout, card, placed, id)].filter((wire) => wire !== null));
+  const stubOf = ({ node, port, row }: Card): string =>
+    position === 'ingress' && node.hasMeshPort && node.power ? `M${port.x} ${port.y}V${row.lines.get(id)}` : '';
+  const connected = cards.filter(({ node }) => node.isConnected);
+  const wires = connected.flatMap(wiresOf);
+  const broken = cards
+    .filter(({ node }) => !node.isConnected)
+    .map((card) => wiresOf(card).map(pathOf).join('') + stubOf(card))
+    .join('');
   const joints = new Map(wires.map((wire) => [pathOf(wire.slice(-1)), wire.at(-1)!]));
   return (
     <g data-layer="network" stroke={colour} data-network-line={network.name}>
@@ -43,13 +49,8 @@ export function NetworkLine({ layout, network }: NetworkProps): JSX.Element {
         opacity={highlight ? 0.35 : 0.14}
       />
       <path d={lines + trunk} strokeWidth={2} />
-      <path
-        d={
-          wires.map(pathOf).join('') +
-          stubs.map(({ port, row }) => `M${port.x} ${port.y}V${row.lines.get(id)}`).join('')
-        }
-        strokeWidth={highlight ? 2.5 : 1.5}
-      />
+      <path d={wires.map(pathOf).join('') + connected.map(stubOf).join('')} strokeWidth={highlight ? 2.5 : 1.5} />
+      {broken && <path d={broken} strokeWidth={1.5} stroke="var(--danger)" strokeDasharray="3 3" />}
       {[...joints].map(([key, { x, y }]) => (
         <circle key={key} cx={x} cy={y} r={Math.min(3.5, layout.pitch / 3)} strokeWidth={2} fill="var(--stage)" />
       ))}
@@ -71,7 +72,7 @@ export function NetworkNames({ layout, row, measure }: { layout: Layout; row: Ro
             key={id}
             content={
               !isIngress &&
-              t`Overlay network ${name}. The containers on this line can reach each other by name, whichever node they run on.`
+              t`Overlay network ${name}. The containers on this line can reach each other by name, as long as their nodes can reach each other.`
             }
           >
             <span data-layer="network" data-ref={`network:${id}`} className="overview-network" style={style}>

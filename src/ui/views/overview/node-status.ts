@@ -2,6 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { nodeStateText } from '../../../content/words/docker-terms.ts';
 import type { Micros } from '../../../protocol/events.ts';
+import { outageOf, reachabilityOf } from '../../../protocol/reachability.ts';
 import type { MachineView, NodeView, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
 import { spanText } from '../../narration/time-text.ts';
@@ -47,6 +48,22 @@ const VOLUMES_NAMED = 2;
 const LABEL_LINES = 2;
 
 export const isAlive = ({ power, daemon }: MachineView): boolean => power && daemon === 'running';
+
+/** Returns true if the host's agent cannot talk to a leader. */
+export const isOutOfContact = (machine: MachineView, snapshot: Snapshot): boolean =>
+  outOfContact(snapshot).has(machine.name);
+
+const outOfContactBySnapshot = new WeakMap<Snapshot, ReadonlySet<string>>();
+
+function outOfContact(snapshot: Snapshot): ReadonlySet<string> {
+  let names = outOfContactBySnapshot.get(snapshot);
+  if (names) return names;
+  const reachability = reachabilityOf(snapshot);
+  const isOut = (machine: MachineView): boolean =>
+    machine.known !== 'node' && (!reachability.hasQuorum || outageOf(machine, reachability, snapshot.links) !== null);
+  outOfContactBySnapshot.set(snapshot, (names = new Set(snapshot.machines.filter(isOut).map(({ name }) => name))));
+  return names;
+}
 
 /** `node` is the host's own node or, if the managers know none, the one that it was before it left. */
 export function nodeStatus(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): NodeStatus {
@@ -152,9 +169,17 @@ function membershipNotes(machine: MachineView, node: NodeView | undefined, snaps
     notes.push({ text: t`Rejoined with a new ID`, tone: 'plain', hint });
   }
   if (node.availability === 'drain')
-    notes.push({ text: 'Drain', tone: 'accent', hint: t`It gets no new tasks, and its tasks are replaced elsewhere.` });
+    notes.push({
+      text: 'Drain',
+      tone: 'accent',
+      hint: t`It gets no new tasks, and its tasks are shut down. Replicas are replaced on other nodes, if any is suitable.`,
+    });
   if (node.availability === 'pause')
     notes.push({ text: 'Pause', tone: 'accent', hint: t`It keeps its tasks, but gets no new ones.` });
+  if (!node.becomes && !node.manager && machine.role === 'manager' && node.role === 'manager') {
+    const hint = t`It has a manager's certificate but no vote, so docker node ls shows no manager status for it.`;
+    notes.push({ text: t`Not in the Raft group`, tone: 'plain', hint });
+  }
   if (node.becomes)
     notes.push({ text: node.becomes === 'manager' ? t`Being promoted` : t`Being demoted`, tone: 'accent' });
   return notes;
@@ -174,7 +199,7 @@ function downCountdown(): Note {
   return { text: countdownText('down', 30_000_000), tone: 'danger', countdown: 'down', hint };
 }
 
-function livenessNotes(machine: MachineView, node: NodeView, { links = [] }: Snapshot): Note[] {
+function livenessNotes(machine: MachineView, node: NodeView, snapshot: Snapshot): Note[] {
   if (node.state === 'down')
     return [{ text: t`Marked Down`, tone: 'danger', hint: t`The leader got no heartbeat from it in time.` }];
   if (machine.isLeader) return [];
@@ -183,9 +208,12 @@ function livenessNotes(machine: MachineView, node: NodeView, { links = [] }: Sna
     const hint = t`The leader has no contact with it, so its tasks may have stopped. After an election, this is normal for a few seconds.`;
     return [{ text, tone: 'danger', hint }];
   }
-  const isCutOff = !machine.cable || links.some(({ from, cut }) => cut && from === machine.name);
   // A new leader sets every node to Unknown until it registers again, which a healthy node does within seconds.
-  if ((node.state === 'unknown' || node.state === 'disconnected') && isAlive(machine) && !isCutOff) {
+  if (
+    (node.state === 'unknown' || node.state === 'disconnected') &&
+    isAlive(machine) &&
+    !isOutOfContact(machine, snapshot)
+  ) {
     const hint = t`Every node must register with a new leader. Until then, docker node ls lists it as Unknown.`;
     return [{ text: t`Unknown: reconnecting`, tone: 'plain', hint }];
   }

@@ -70,6 +70,8 @@ export interface TaskContext {
   /** The managers have marked the task's node as Down. */
   nodeIsDown: boolean;
   nodeIsUnreachable: boolean;
+  /** No decision of the managers reaches the node. */
+  isOutOfContact: boolean;
   /** Node of the task that replaced this one. */
   replacedOn: string | null;
   /** The service's tasks differ in their images, so each names its own. */
@@ -137,7 +139,10 @@ function taskState(task: TaskView, container: ContainerView | undefined, context
   if (cause === 'container-ended' && isWantedDown(task) && !nodeIsDown)
     return { look: 'ended', states: [...replaced, t`Stopped`] };
   if (cause && (container || task.state === 'running')) return { look: 'failed', states: [...replaced, t`Stopped`] };
-  if (nodeIsDown && container?.state === 'running') return { look: 'ailing', states: [t`Still running`, t`Running`] };
+  const isUntold = context.isOutOfContact && isWantedDown(task) && !container?.stopping;
+  if ((nodeIsDown || isUntold) && container?.state === 'running')
+    return { look: 'ailing', states: [t`Still running`, t`Running`] };
+  if (nodeIsDown && container?.state === 'paused') return { look: 'ailing', states: [t`Paused`] };
   if (nodeIsDown || cause) return { look: 'failed', states: [...replaced, t`Lost`] };
   if (nodeIsUnreachable) return { look: 'unconfirmed', states: [t`Unconfirmed`] };
   if (isWantedDown(task)) return { look: 'starting', states: [t`Stopping`] };

@@ -6,13 +6,11 @@ import { plural, t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, memo, useEffect, useMemo, useRef, useState } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { taskWithId } from '../../../state/rows.ts';
-import { taskCounts } from '../../../state/running-count.ts';
-import { serviceStatus } from '../../../state/service-status.ts';
+import { statusIn } from '../../../state/service-status.ts';
 import type { Scene } from './scene/layout.ts';
 import type { MachineMark, TaskMark } from './scene/scene.ts';
 import { isStandalone } from './scene/standalone-containers.ts';
-import { taskSentence } from './scene/task-look.ts';
+import { replacementHost, taskSentence } from './scene/task-look.ts';
 
 interface OutlineProps {
   scene: Scene | null;
@@ -223,7 +221,7 @@ export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>, unfiltered =
         ref: `service:${service.id}`,
         parent: SERVICES,
         level: 2,
-        label: `${serviceStatus(service, taskCounts(unfiltered, service)).summary}, ${service.mode}, ${service.image}`,
+        label: `${statusIn(unfiltered, service).summary}, ${service.mode}, ${service.image}`,
         expanded: null,
         position: index + 1,
         of: scene.from.services.length,
@@ -255,7 +253,7 @@ function machineLabel(mark: MachineMark): string {
 function addTasks(lines: Line[], tasks: TaskMark[], parent: ObjectRef, scene: Scene, level: 2 | 3 = 3): void {
   tasks.forEach((mark, index) => {
     const { task } = mark;
-    const successorMachine = taskWithId(scene.from, task.successor)?.machine ?? null;
+    const successorMachine = isStandalone(task) ? null : replacementHost(scene.from, task);
     lines.push({
       ref: mark.ref,
       parent,

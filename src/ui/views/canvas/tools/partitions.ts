@@ -26,6 +26,11 @@ export function partitionsOf(snapshot: Topology, alsoCut: AlsoCut = () => false)
   const disconnected = new Set(snapshot.machines.filter(({ cable }) => !cable).map(({ name }) => name));
   const apart = (a: string, b: string): boolean =>
     disconnected.has(a) || disconnected.has(b) || isCut(a, b) || alsoCut(a, b);
+  const blocked = new Set(
+    (snapshot.links ?? []).filter(({ cut, clogged }) => cut || clogged).map(({ from, to }) => `${from} ${to}`),
+  );
+  const areLinked = (a: string, b: string): boolean =>
+    a === b || !(blocked.has(`${a} ${b}`) || blocked.has(`${b} ${a}`) || alsoCut(a, b));
   const left = new Set(snapshot.machines.filter(({ power }) => power).map(({ name }) => name));
   const partitions: Set<string>[] = [];
   for (const first of left) {
@@ -43,7 +48,7 @@ export function partitionsOf(snapshot: Topology, alsoCut: AlsoCut = () => false)
   return partitions.map((partition, index) => ({
     letter: String.fromCharCode(65 + (index % 26)),
     machines: snapshot.machines.map(({ name }) => name).filter((name) => partition.has(name)),
-    ...verdictOf(snapshot, partition),
+    ...verdictOf(snapshot, partition, areLinked),
   }));
 }
 
@@ -56,6 +61,7 @@ function cutPairs(links: readonly LinkView[]): AlsoCut {
 function verdictOf(
   { machines, quorum }: Topology,
   partition: ReadonlySet<string>,
+  areLinked: (a: string, b: string) => boolean,
 ): Pick<Partition, 'verdict' | 'hasQuorum'> {
   const noManager = { verdict: t`no manager: containers keep running, nothing can change`, hasQuorum: false };
   if (!quorum || quorum.members.length === 0)
@@ -75,10 +81,12 @@ function verdictOf(
   const present = running.filter(({ name }) => members.includes(name));
   if (present.length === 0) return noManager;
   const open = total === 1 ? present : present.filter((manager) => !dropsRaft(manager));
-  const here = Math.max(1, open.length);
+  // Raft is not relayed, so a manager counts only those that it reaches itself.
+  const reachOf = (manager: string): number => open.filter(({ name }) => areLinked(manager, name)).length;
+  const isKept = leader !== null && open.some(({ name }) => name === leader) && reachOf(leader) >= needed;
+  const here = isKept ? reachOf(leader) : Math.max(1, ...open.map(({ name }) => reachOf(name)));
   if (here < needed) return { verdict: t`${here} of ${total} managers: no quorum`, hasQuorum: false };
-  if (leader === null || !open.some(({ name }) => name === leader))
-    return { verdict: t`${here} of ${total} managers: elects a new leader`, hasQuorum: true };
+  if (!isKept) return { verdict: t`${here} of ${total} managers: elects a new leader`, hasQuorum: true };
   const verdict = plural(total, {
     one: `the only manager: keeps leader ${leader}`,
     other: `${here} of # managers: keeps leader ${leader}`,

@@ -8,7 +8,7 @@ import { isStranger } from '../../../../state/actual-state.ts';
 import { allTasksOf } from '../../../../state/filter.ts';
 import type { Box } from '../../../../state/geometry.ts';
 import { isNearlyFull, reservationsOf } from '../../../../state/reservations.ts';
-import { nodeWithId, taskWithId } from '../../../../state/rows.ts';
+import { nodeWithId } from '../../../../state/rows.ts';
 import { isCountdownIdle } from '../../../../state/working-quorum.ts';
 import { type GroupedTasks, groupTasks } from './grouped-tasks.ts';
 import { monogramsOf } from './monograms.ts';
@@ -17,7 +17,7 @@ import { labelOf, layoutNode, type VisibleTask } from './node-layout.ts';
 import { type NodePositions, positionNodes } from './node-positions.ts';
 import type { MachineMark, ServiceMark, TaskMark, TrayMark } from './scene.ts';
 import { refOf, standaloneContainersOn } from './standalone-containers.ts';
-import { ghostUntil, isVisible, isWantedDown, taskLook } from './task-look.ts';
+import { ghostUntil, isVisible, isWantedDown, replacementHost, taskLook } from './task-look.ts';
 
 /** Width of a text in pixels. The page measures with its canvas; tests use an estimate. */
 export type Measure = (text: string, size: number, weight: number) => number;
@@ -224,7 +224,7 @@ function visibleOn(tasks: readonly TaskView[], { machine, node, services, now, s
   const visible: Seen[] = [];
   for (const task of tasks) {
     if (!isVisible(task, now)) continue;
-    const successor = taskWithId(snapshot, task.successor)?.machine ?? null;
+    const successor = replacementHost(snapshot, task);
     const service = services.get(task.serviceId ?? '') ?? unknownService(task);
     // A host that has joined again still shows the tasks of its former node.
     const assigned = task.nodeId === node?.id ? node : nodeWithId(snapshot, task.nodeId);

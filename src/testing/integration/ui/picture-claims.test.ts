@@ -1,0 +1,95 @@
+/** The texts of the Application view and the Overview claim no more than is true, also under several faults. */
+import { describe, expect, test } from 'vitest';
+import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { statusIn } from '../../../ui/state/service-status.ts';
+import { diagramOf, linksOf } from '../../../ui/views/application/diagram.ts';
+import { explainHop } from '../../../ui/views/application/explain-hop.ts';
+import { explainLink } from '../../../ui/views/application/explain-link.ts';
+import { cutsOf } from '../../../ui/views/canvas/tools/cuts.ts';
+import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
+import { modelOf } from '../../fixtures/ui/overview.ts';
+
+/** Plays the moves, which are separated by semicolons. A number lets that many seconds pass. */
+async function after(scenario: string, moves: string): Promise<Snapshot> {
+  const reader = await CaptionReader.of(scenarioNamed(scenario));
+  for (const move of moves.split('; ')) await (Number(move) ? reader.player.pass(Number(move)) : reader.play(move));
+  return { ...reader.player.world.snapshot(), ...reader.verdict };
+}
+
+const VOTE = 'node1: curl -s -d vote=a node1; 3';
+const DB = '$(docker ps -q -f name=db)';
+
+describe('a followed vote', () => {
+  test.each([
+    ['!power-off node3', /worker\.1 calls db\.1 on node3, and has no answer yet\.$/],
+    [`node3: docker pause ${DB}`, /has no answer yet\.$/],
+    [`node3: docker exec ${DB} psql -U postgres -c 'drop table votes'`, /db\.1 on node3, which answers with an error/],
+    ['node1: docker service scale -d worker=0; 20', /No worker was waiting for it\.$/],
+  ])('is not stored after %s', async (fault, expected) => {
+    const { hops } = (await after('voting-app', `10; ${fault}; ${VOTE}`)).network!.traces.at(-1)!;
+    const told = hops.map((_, index) => explainHop(hops, index, true, undefined).sentence).join(' ');
+    expect(told).toMatch(expected);
+    expect(told).not.toMatch(/stores the vote|include the vote/);
+  });
+});
+
+describe('the arrow from the clients', () => {
+  const create = 'node1: docker service create -d --name web -p 80:80 --replicas 5 nginx; 20';
+  const ask = (node: string): string => `node1: curl -s -m 1 ${node} || true`;
+  test.each([
+    [`!power-off node4; ${ask('node4')}`, /^The last client request to web failed\./],
+    [`!power-off node4; ${ask('node4')}; 100`, /^The last client request to web failed\./],
+    [`node4: docker swarm leave; 40; ${ask('node4')}`, /port 80 was not open on the node that was called\.$/],
+    [`${ask('node4')}; node1: docker service scale -d web=0; 20`, /^The last client request to web was answered\./],
+  ])('after %s', async (moves, expected) => {
+    const { headline, detail } = explainLink(linksOf(diagramOf(await after('3+2', `${create}; ${moves}`), ''))[0]!);
+    expect(`${headline} ${detail}`).toMatch(expected);
+  });
+});
+
+describe('the Services column', () => {
+  test.each([
+    ['!power-off node4; 30; !power-off node5; 2', 'Docker: 7/6'],
+    ['!partition node1 node4; 60; !power-off node2; 5', '3 unconfirmed'],
+    [
+      'node1: docker service scale -d web=1; 20; !power-off node4; node1: docker service scale -d web=5; 5',
+      '1 missing',
+    ],
+  ])('after %s notes "%s"', async (moves, note) => {
+    const snapshot = await after('first-swarm', moves);
+    expect(statusIn(snapshot, snapshot.services[0]!).note).toBe(note);
+  });
+});
+
+describe('the card of node4', () => {
+  const cardAfter = async (moves: string) =>
+    modelOf(await after('first-swarm', moves)).nodes.find(({ name }) => name === 'node4')!;
+
+  test('does not call a frozen daemon reconnecting', async () => {
+    const { notes } = await cardAfter('!daemon-pause node4; !power-off node1; 22');
+    expect(notes.map(({ text }) => text)).not.toContain('Unknown: reconnecting');
+  });
+
+  test('stops no task of which the node cannot know', async () => {
+    const card = await cardAfter('!cable-cut node4; node1: docker service scale -d web=0; 3');
+    expect(card).toMatchObject({ isConnected: false, tiles: [{ states: ['Still running', 'Running'] }] });
+  });
+
+  test("does not take another node's task of a global job for a replacement", async () => {
+    const job = 'node1: docker service create -d --name job --mode global-job alpine sleep 99';
+    const { tiles } = await cardAfter(`${job}; 10; !power-off node4; 30`);
+    expect(tiles.find(({ label }) => label === 'job')!.states).toEqual(['Stopped']);
+  });
+});
+
+test('a manager that a new cluster has left out says so', async () => {
+  const moves = '!power-off node2; 5; node1: docker swarm init --force-new-cluster; 30; !power-on node2; 40';
+  const { notes } = modelOf(await after('first-swarm', moves)).nodes.find(({ name }) => name === 'node2')!;
+  expect(notes.map(({ text }) => text)).toEqual(['Not in the Raft group']);
+});
+
+test('managers that reach each other only through a worker have no quorum', async () => {
+  const snapshot = await after('first-swarm', '!partition node3; !link-cut node1 node2; 1');
+  expect(cutsOf(snapshot).partitions.map(({ hasQuorum }) => hasQuorum)).toEqual([false, false]);
+});
