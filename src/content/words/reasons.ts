@@ -24,6 +24,8 @@ export function dockerErrorText(message: string): string {
   return error && t`Error: ${error}`;
 }
 
+const NODE_DELETED = 'Task belonged to a node that has been deleted';
+
 export function taskReasonText(reason: TaskReason): string {
   switch (reason.code) {
     case 'replica-missing':
@@ -38,7 +40,7 @@ export function taskReasonText(reason: TaskReason): string {
     case 'marked-for-removal':
       return t`Its desired state was Remove.`;
     case 'node-unavailable':
-      return t`Its node is Down or drained.`;
+      return t`Its node is Down, drained or removed.`;
     case 'node-ineligible':
     case 'constraints-unmet':
       return t`Its node no longer satisfies the constraints.`;
@@ -73,7 +75,8 @@ export function taskReasonText(reason: TaskReason): string {
     case 'task-error':
       return dockerErrorText(reason.error);
     case 'task-stopped':
-      return t`The task stopped.`;
+      // The tasks of a removed node become Orphaned, although their containers may still run.
+      return reason.message === NODE_DELETED ? lostNodeText('node-removed', undefined) : t`The task stopped.`;
     case 'history-limit': {
       const { limit } = reason;
       return plural(limit, {

@@ -3,7 +3,6 @@
 import { shortId } from '../../content/words/docker-terms.ts';
 import type { EventKind, EventOf, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { hasSlot } from '../../protocol/task-slot.ts';
 import { nodeWithId, serviceWithId, splitRef, taskName, taskWithId } from '../state/rows.ts';
 import type { Sentence } from './sentence.ts';
 
@@ -21,8 +20,8 @@ export function namesOf(snapshot: Snapshot | null): Names {
   return {
     task: (id) => {
       const task = taskWithId(snapshot, id);
-      // Sentences name the node themselves, so a global task goes by its service's name.
-      return task && (!hasSlot(task) && task.serviceName ? task.serviceName : taskName(task));
+      // Sentences name the node themselves, so a task without a number goes by its service's name.
+      return task && (task.slot === 0 && task.serviceName ? task.serviceName : taskName(task));
     },
     service: (id) => serviceWithId(snapshot, id)?.name,
     node: (id) => nodeWithId(snapshot, id)?.machine,

@@ -1,9 +1,10 @@
 /** Prepares one decision of the scheduler for display: the task's requirements, the rejected nodes, and the ranking of the rest. */
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import { rejectionText, requirementText } from '../../content/words/reasons.ts';
-import type { RankedNode, RejectedNode } from '../../protocol/event-payloads.ts';
+import type { RejectedNode } from '../../protocol/event-payloads.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { SchedulerFilter } from '../../protocol/reasons.ts';
+import { type DecidingRule, decidingRule, nodeCounts } from './decision-figures.ts';
 
 /** A rejected node: the first filter that rejected it, the reason as a sentence, and the filters that it would also fail. */
 export interface RejectedRow {
@@ -21,8 +22,6 @@ export interface DecisionText {
   columns: string[];
   /** The eligible nodes, best first, with a cell per column. */
   rows: string[][];
-  /** The column that separates the first row from the second; null if they are tied. */
-  decidedBy: number | null;
   /** Says why the chosen node won. */
   note: string;
   /** Null if no node is eligible. */
@@ -36,14 +35,6 @@ export interface DecisionText {
   error: string;
 }
 
-/** The scheduler ignores fewer recent failures than this. `swarmkit: manager/scheduler/scheduler.go maxFailures` */
-const MANY_FAILURES = 5;
-
-/** Returns the figures of a row that the scheduler compares. */
-function comparedOf([, failures, ...tasks]: RankedNode): number[] {
-  return [failures < MANY_FAILURES ? 0 : failures, ...tasks];
-}
-
 /** Returns null for other kinds of event, and for a decision whose details were not traced. */
 export function readDecision(event: TraceEvent, service?: string): DecisionText | null {
   if (event.kind !== 'scheduler.unfit' && (event.kind !== 'scheduler.decision' || !event.data.ranking)) return null;
@@ -51,16 +42,13 @@ export function readDecision(event: TraceEvent, service?: string): DecisionText 
   const { refused = [], requirements = [], gates = [] } = event.data;
   const ranking = decision?.ranking ?? [];
   const refusals = Object.entries(decision?.filters ?? {}) as [SchedulerFilter, number][];
-  const eligible = decision?.candidates ?? 0;
-  const rejected = decision ? refusals.reduce((sum, [, count]) => sum + count, 0) : refused.length;
-  const decidedBy = decidingColumn(ranking);
+  const { eligible, filled, rejected } = nodeCounts(event);
   return {
     summary: rejected > 0 ? t`Eligible nodes: ${eligible}. Rejected: ${rejected}.` : t`Eligible nodes: ${eligible}.`,
     rejections: refusals,
     columns: [t`Node`, t`Recent failures`, service ? t`Tasks of ${service}` : t`Tasks of the service`, t`All tasks`],
     rows: ranking.map((row) => row.map(String)),
-    decidedBy,
-    note: decision && ranking.length > 1 ? verdict(decision.node, ranking, decidedBy) : '',
+    note: decision ? `${verdict(decision.node, decidingRule(decision))} ${filledText(filled)}`.trim() : '',
     chosen: decision?.node ?? null,
     tie: decision?.tie ?? false,
     demands: requirements.map(requirementText),
@@ -70,21 +58,32 @@ export function readDecision(event: TraceEvent, service?: string): DecisionText 
   };
 }
 
-function decidingColumn([first, second]: readonly RankedNode[]): number | null {
-  if (!first || !second) return null;
-  const others = comparedOf(second);
-  return comparedOf(first).findIndex((figure, index) => figure !== others[index]) + 1 || null;
+function verdict(node: string, rule: DecidingRule): string {
+  switch (rule) {
+    case 'only':
+      return '';
+    case 'preference':
+      return t`The placement preference chose a group of nodes first, and only that group is ranked.`;
+    case 'batch':
+      return t`${node} was next in turn for this batch of tasks.`;
+    case 'failures':
+      return t`A node with 5 or more recent failures ranks lower.`;
+    case 'serviceTasks':
+      return t`${node} had the fewest tasks of this service.`;
+    case 'allTasks':
+      return t`Of the nodes with the fewest tasks of this service, ${node} had the fewest tasks in total.`;
+    case 'tie':
+      return t`The best nodes were tied, and ${node} was picked at random.`;
+  }
 }
 
-function verdict(node: string, ranking: readonly RankedNode[], decidedBy: number | null): string {
-  if (ranking[0]?.[0] !== node)
-    return t`The scheduler chose ${node} to spread the tasks evenly over the whole batch or placement preference.`;
-  if (decidedBy === 1) return t`${node} had the fewest recent failures.`;
-  if (decidedBy === 2) return t`${node} had the fewest tasks of this service.`;
-  return decidedBy === 3
-    ? t`${node} had the fewest tasks in total.`
-    : t`The best nodes were tied, and ${node} was picked at random.`;
-}
+export const filledText = (filled: number): string =>
+  filled === 0
+    ? ''
+    : plural(filled, {
+        one: 'Earlier tasks of this batch had filled # other node.',
+        other: 'Earlier tasks of this batch had filled # other nodes.',
+      });
 
 function rejectedRow([node, filter, , also, [rejection]]: RejectedNode): RejectedRow {
   return { node, filter, words: rejection ? rejectionText(rejection) : '', also: also.map(([name]) => name) };

@@ -3,53 +3,23 @@
 import { describe, expect, test } from 'vitest';
 import { moveOf } from '../../../content/lessons/move.ts';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import type { ObjectRef } from '../../../protocol/events.ts';
-import { detailRowsOf } from '../../../ui/features/inspector/detail-rows.ts';
-import { questionsOf } from '../../../ui/features/inspector/questions.ts';
-import { findingsAbout, inspect, objectsOf } from '../../../ui/features/inspector/subject.ts';
-import { summaryOf } from '../../../ui/features/inspector/summary.ts';
-import { mergeChains, walkCauses } from '../../../ui/features/inspector/why-chain.ts';
-import { namesOf } from '../../../ui/narration/event-subjects.ts';
-import { sentenceText } from '../../../ui/narration/sentences.ts';
 import { layoutScene } from '../../../ui/views/canvas/map/scene/layout.ts';
 import { partitionsOf } from '../../../ui/views/canvas/tools/partitions.ts';
 import { routeModel } from '../../../ui/views/network/route-model.ts';
 import { dropText } from '../../../ui/views/network/route-text.ts';
-import { diagnose } from '../../../worker/playback/world-diagnosis.ts';
 import { LessonPlayer } from '../../fixtures/lesson-player.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
+import { readInspector } from '../../fixtures/ui/inspector-reader.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 
 /** Plays moves on three managers and two workers with six tasks of `web`. node1 leads. */
 async function play(...moves: string[]) {
   const player = await LessonPlayer.begin({ start: scenarioNamed('first-swarm') });
   for (const move of moves) await player.play(moveOf(move));
-  const { world } = player;
-  const snapshot = { ...world.snapshot(), ...diagnose(world, world.snapshot()) };
-  const events = [...world.events()];
-  const questions = (ref: ObjectRef) => {
-    const inspected = inspect(snapshot, events, ref);
-    const own = events.filter(({ objects }) => objects.some((one) => objectsOf(inspected).includes(one)));
-    return questionsOf(inspected, { snapshot, events, own });
-  };
+  const reader = readInspector(player.world);
+  const { snapshot } = reader;
   return {
-    snapshot,
-    status: (ref: ObjectRef) => summaryOf(snapshot, inspect(snapshot, events, ref)).status,
-    codes: (ref: ObjectRef) => findingsAbout(inspect(snapshot, events, ref), snapshot.findings).map(({ code }) => code),
-    details(ref: ObjectRef): string {
-      const { main, more } = detailRowsOf(snapshot, inspect(snapshot, events, ref));
-      return [...main, ...more].map(({ name, values }) => `${name}: ${values.map(({ text }) => text)}`).join('\n');
-    },
-    asks: (ref: ObjectRef) => questions(ref).map(({ question }) => question),
-    /** Returns the first question that matches, with its facts and its chain of causes. */
-    async why(ref: ObjectRef, wanted = /./): Promise<string> {
-      const { question, facts, event, also } = questions(ref).find((one) => wanted.test(one.question))!;
-      const walks = [event, ...also].map((end) => walkCauses(end, async (id) => world.event(id) ?? null));
-      const chain = mergeChains(await Promise.all(walks)).map((step) => sentenceText(step, namesOf(snapshot)));
-      return [question, ...facts, ...chain].join(' ');
-    },
-    task: (service: string, node: string): ObjectRef =>
-      `task:${snapshot.tasks.findLast(({ serviceName, machine }) => serviceName === service && machine === node)!.id}`,
+    ...reader,
     card(name: string): string[] {
       const { role, notes } = modelOf(snapshot).nodes.find((node) => node.name === name)!;
       return [role, ...notes.map(({ text, countdown }) => countdown ?? text)];

@@ -131,7 +131,7 @@ describe('why', () => {
       'You powered off node4.',
       'node4 lost power.',
       expect.stringMatching(
-        /^No heartbeat from node4 for 1[3-6](\.\d)? s\. The leader waits 3 heartbeat periods of about 5\.0 s\.$/,
+        /^No heartbeat from node4 for 1[3-6](\.\d)? s\. As leader, node1 waits 3 heartbeat periods of about 5\.0 s\.$/,
       ),
       'The leader marked node4 as Down. Status message: heartbeat failure.',
     ];
@@ -364,7 +364,7 @@ describe('why', () => {
     expect(told).toContain('You disconnected node3 from the network.');
     expect(told.some((line) => line.startsWith('A message from node1 to node3 was lost'))).toBe(true);
     expect(told.at(-2)).toMatch(/^The commit index of node3 is \d+, and the leader's is \d+\.$/);
-    expect(told.at(-1)).toMatch(/^It will receive the \d+ missing entries/);
+    expect(told.at(-1)).toMatch(/^It will catch up when/);
   });
 
   test('a rejected change is an event, and a read is not', async () => {

@@ -2,7 +2,7 @@
  * Finds the events behind a precondition. A message is lost because a link was cut earlier, and a vote is refused because of an
  * earlier vote, but neither is the event's direct cause.
  */
-import type { EventId, EventOf, TraceEvent } from '../../../protocol/events.ts';
+import { type EventId, type EventOf, isKind, type Micros, type TraceEvent } from '../../../protocol/events.ts';
 import type { Fault, FaultKind } from '../../../protocol/faults.ts';
 import type { DropDetail } from '../../../protocol/hop-rules.ts';
 import { objectId } from '../../narration/event-subjects.ts';
@@ -16,7 +16,7 @@ const endedBy: Partial<Record<FaultKind, readonly FaultKind[]>> = {
   'machine-remove': ['machine-create'],
   'daemon-stop': ['daemon-start', 'daemon-restart', 'power-on'],
   'daemon-restart': [],
-  'daemon-pause': ['daemon-resume', 'power-on'],
+  'daemon-pause': ['daemon-resume', 'daemon-restart', 'daemon-start', 'power-on'],
   'cable-cut': ['cable-mend'],
   'link-cut': ['link-mend', 'links-mend'],
   'link-clog': ['link-unclog', 'links-mend'],
@@ -38,7 +38,8 @@ type FaultTest = (fault: Fault) => boolean;
 const hindersRaft: FaultTest = (fault) => fault.kind !== 'port-close' || fault.port === MANAGER_PORT;
 
 /** An agent needs neither its disk nor a port of its own. */
-const silencesAgent: FaultTest = ({ kind }) => kind !== 'port-close' && kind !== 'disk-slow' && kind !== 'disk-full';
+export const silencesAgent: FaultTest = ({ kind }) =>
+  kind !== 'port-close' && kind !== 'disk-slow' && kind !== 'disk-full';
 
 const faultsOfDrop: Partial<Record<DropDetail['code'], readonly FaultKind[]>> = {
   disconnected: ['cable-cut'],
@@ -75,12 +76,13 @@ function ends(repair: Fault, fault: Fault): boolean {
   return hostsOf(repair).join() === hostsOf(fault).join();
 }
 
-/** Returns the newest fault of these nodes that `matters` and was still in force before an event. */
+/** Returns the newest fault of these nodes that `matters` and was still in force before an event, or at any time from `since` on. */
 export function faultBehind(
   events: Events,
   nodes: readonly string[],
   before: Pick<TraceEvent, 'id' | 'at'>,
   matters: FaultTest = hindersRaft,
+  since: Micros = before.at,
 ): TraceEvent | undefined {
   const later: Fault[] = [];
   return events.findLast((event) => {
@@ -88,7 +90,7 @@ export function faultBehind(
     const fault = event.data;
     const repairs = endedBy[fault.kind];
     const isOver = repairs?.length ? later.some((repair) => ends(repair, fault)) : before.at - event.at > PASSES_WITHIN;
-    later.push(fault);
+    if (event.at <= since) later.push(fault);
     return repairs !== undefined && !isOver && matters(fault) && affects(fault, nodes);
   });
 }
@@ -96,7 +98,7 @@ export function faultBehind(
 /** Whatever follows from a missed heartbeat also has the fault that silenced the node as a condition. */
 export function conditionsOf(event: TraceEvent, events: Events): TraceEvent[] {
   const silence = silenceBehind(event, events);
-  return [...candidates(event, events), ...(silence ? candidates(silence, events) : [])].filter(
+  return [...candidates(event, events), ...(silence ? silenceConditions(silence, events) : [])].filter(
     (one) => one !== undefined,
   );
 }
@@ -104,11 +106,49 @@ export function conditionsOf(event: TraceEvent, events: Events): TraceEvent[] {
 /** A replacement runs this many steps after the missed heartbeat, at most. */
 const SILENCE_WITHIN = 24;
 
-function silenceBehind(event: TraceEvent, events: Events): TraceEvent | undefined {
-  let step = eventWithId(events, event.cause);
-  for (let left = SILENCE_WITHIN; step && left > 0; left--, step = eventWithId(events, step.cause))
+function silenceBehind(event: TraceEvent, events: Events): EventOf<'node.silent'> | undefined {
+  let step: TraceEvent | undefined = event;
+  for (let left = SILENCE_WITHIN; step && left > 0; left--, step = eventWithId(events, step.cause)) {
     if (step.kind === 'node.silent') return step;
+    // A new leader gives up the tasks of a node that an earlier one found silent.
+    const node = nodeFoundDown(step);
+    if (node && eventWithId(events, step.cause)?.kind === 'manager.leader.started')
+      return events.filter(isKind('node.silent')).findLast(({ id, data }) => id < event.id && data.hostname === node);
+  }
   return undefined;
+}
+
+function nodeFoundDown({ kind, data }: TraceEvent): string | undefined {
+  const given = kind === 'task.desired' || kind === 'task.created' ? data.reasonCode : undefined;
+  const reason = given?.code === 'replaces' ? given.because : given;
+  return reason?.code === 'node-down' ? reason.node : undefined;
+}
+
+/** A connection takes a while to recover, so a fault that was repaired during the silence still explains it. */
+function silenceConditions(event: EventOf<'node.silent'>, events: Events): (TraceEvent | undefined)[] {
+  const {
+    id,
+    at,
+    machine: leader = '',
+    data: { hostname, waited },
+  } = event;
+  const membership = events.findLast(
+    (one) =>
+      one.id < id &&
+      one.machine === hostname &&
+      (one.kind === 'swarm.leave' || (one.kind === 'swarm.join' && one.at < at - waited)),
+  );
+  if (membership?.kind === 'swarm.leave') return [membership];
+  // An agent whose link to the leader works needs no other.
+  const silences: FaultTest = (fault) =>
+    silencesAgent(fault) && (!('from' in fault) || hostsOf(fault).includes(leader));
+  return [
+    faultBehind(events, [hostname], event, silences) ??
+      faultBehind(events, [hostname], event, silences, at - waited) ??
+      faultBehind(events, [leader], event, (fault) => hindersRaft(fault) && !('from' in fault), at - waited) ??
+      // A manager's agent reports to its own manager, which needs its port.
+      faultBehind(events, [hostname], event, (fault) => fault.kind === 'port-close' && hindersRaft(fault)),
+  ];
 }
 
 function candidates(event: TraceEvent, events: Events): (TraceEvent | undefined)[] {
@@ -137,12 +177,6 @@ function candidates(event: TraceEvent, events: Events): (TraceEvent | undefined)
       ];
     case 'manager.failed':
       return [faultBehind(events, [objectId(event.objects, 'machine')], event, ({ kind }) => kind.startsWith('disk-'))];
-    case 'node.silent': {
-      // An agent whose link to the leader works needs no other.
-      const silences: FaultTest = (fault) =>
-        silencesAgent(fault) && (!('from' in fault) || hostsOf(fault).includes(machine));
-      return [faultBehind(events, [event.data.hostname], event, silences)];
-    }
     default:
       return [];
   }

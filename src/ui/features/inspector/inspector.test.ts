@@ -152,16 +152,14 @@ describe("the scheduler's decision", () => {
   it('says how many nodes were rejected and what decided between the rest', () => {
     expect(decided({ filters: { constraints: 2, ready: 1 }, ranking: ranking(0, 4) })).toMatchObject({
       summary: 'Eligible nodes: 2. Rejected: 3.',
-      decidedBy: 3,
-      note: 'node2 had the fewest tasks in total.',
+      note: 'Of the nodes with the fewest tasks of this service, node2 had the fewest tasks in total.',
     });
   });
   it('ignores fewer than five failures, and says that a tie is broken at random', () => {
     expect(decided({ ranking: ranking(4, 3) })).toMatchObject({
-      decidedBy: null,
       note: expect.stringContaining('at random'),
     });
-    expect(decided({ ranking: ranking(5, 3) }).decidedBy).toBe(1);
+    expect(decided({ ranking: ranking(5, 3) }).note).toContain('recent failures');
   });
   it('has nothing to show without a ranking', () => {
     expect(decided({})).toBeNull();

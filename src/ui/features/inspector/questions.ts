@@ -6,6 +6,7 @@ import { dropRemedy } from '../../../content/words/network-remedies.ts';
 import { isKind, type TraceEvent } from '../../../protocol/events.ts';
 import type { FlowView } from '../../../protocol/network-view.ts';
 import type { SwarmNetworkView } from '../../../protocol/snapshot.ts';
+import { isOwnNodeUnfit } from '../../narration/decision-figures.ts';
 import { allocationQuestion } from './questions/allocation.ts';
 import { underlayQuestions } from './questions/host-network.ts';
 import { nodeQuestions } from './questions/nodes.ts';
@@ -71,7 +72,7 @@ function remedyOf(event: TraceEvent): string[] {
 function eventQuestion(event: TraceEvent): string {
   if (event.kind === 'raft.vote' && !event.data.granted) return refusalQuestion(event);
   if (event.kind === 'packet.failed') return t`Why did this request fail?`;
-  if (event.kind === 'scheduler.unfit') return t`Why is no node eligible?`;
+  if (event.kind === 'scheduler.unfit' && !isOwnNodeUnfit(event.data)) return t`Why is no node eligible?`;
   return event.kind === 'net.dropped' ? t`Why was this message lost?` : t`Why did this happen?`;
 }
 

@@ -84,12 +84,16 @@ export function summaryOf(snapshot: Snapshot, inspected: Inspected): Summary {
     }
     case 'gone': {
       const { kind, id } = splitRef(inspected.ref);
-      if (kind === 'swarm' && snapshot.machines.some(({ role, known }) => role && known !== 'node'))
+      const isUnlisted = snapshot.machines.some(({ role, known }) => role && known !== 'node') && !snapshot.quorum;
+      if (kind === 'swarm' && isUnlisted)
         return { type: t`Swarm`, title: t`Quorum and settings`, ...failing(t`No manager is running.`) };
+      const title = `${kind} ${shortId(id)}`;
+      if (isUnlisted && ['node', 'service', 'task', 'network'].includes(kind))
+        return { type: t`Not found`, title, ...failing(t`No manager is running.`) };
       const isEvent = kind === 'event';
       return {
         type: isEvent ? t`Event` : t`Not found`,
-        title: `${kind} ${shortId(id)}`,
+        title,
         ...fine(isEvent ? t`This event is no longer in the log.` : t`It does not exist at this time.`),
       };
     }

@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { useState } from 'react';
 import { dockerErrorText, rejectionText } from '../../../content/words/reasons.ts';
 import type { Fit, TriedChange } from '../../../protocol/fit.ts';
+import { hasSlot } from '../../../protocol/task-slot.ts';
 import { perform } from '../../actions/effects.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
@@ -10,16 +11,22 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { useRemedies } from '../../state/findings.ts';
 import { taskWithId } from '../../state/rows.ts';
 import { call } from '../../state/worker-client.ts';
+import { workingQuorum } from '../../state/working-quorum.ts';
 
 export function WhyNot({ task }: { task: string }) {
   /** The result, or a status message. */
   const [outcome, setOutcome] = useState<Fit | string>('');
   const hidesRemedies = useRemedies((state) => state.areHidden);
   const { snapshot } = useCluster.getState();
-  const here = taskWithId(snapshot, task)?.machine;
+  const row = taskWithId(snapshot, task);
+  const here = row?.machine;
   const others = [...new Set(snapshot?.nodes.map(({ machine }) => machine))].filter((name) => name !== here);
-  if (others.length === 0 || hidesRemedies) return null;
+  // A global service's task is created for one node, and no change would bring it to another.
+  if (!row || !hasSlot(row) || others.length === 0 || hidesRemedies) return null;
   const test = (machine: string) => {
+    const current = useCluster.getState().snapshot;
+    if (!current || !workingQuorum(current)?.leader)
+      return setOutcome(t`Without a working leader, the scheduler assigns no task to any node.`);
     setOutcome(t`Testing changes on a copy of the cluster…`);
     call<'make-fit'>({ call: 'make-fit', task, machine }).then(
       ({ fit }) => setOutcome(fit ?? t`The task or the node no longer exists.`),
@@ -44,10 +51,13 @@ function FitResult({ fit }: { fit: Fit }) {
   const { rejections, changes, machine: node, task, isHere } = fit;
   if (isHere) return <p>{t`${task} is already on ${node}.`}</p>;
   const isEligible = rejections.length === 0;
+  // Only a node's status is read anew. The other reasons come from the trace, and a label or the spec may have changed since.
+  const isCurrent = rejections.every(({ code }) => code === 'availability' || code === 'not-ready');
+  const refusal = isCurrent ? t`${node} is not eligible.` : t`When the scheduler last rejected ${node}:`;
   return (
     <>
       <p>
-        <b className="font-[650]">{isEligible ? t`${node} is eligible.` : t`${node} is not eligible.`}</b>{' '}
+        <b className="font-[650]">{isEligible ? t`${node} is eligible.` : refusal}</b>{' '}
         {isEligible
           ? t`The scheduler places a task only once, and does not move it afterwards.`
           : rejections.map(rejectionText).join(' ')}

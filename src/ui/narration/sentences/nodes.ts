@@ -9,9 +9,9 @@ import { say } from '../sentence.ts';
 import { spanText } from '../time-text.ts';
 
 const availabilityEffects = {
-  active: t`The scheduler can assign tasks to it again.`,
+  active: t`It can get new tasks whenever its status is Ready.`,
   pause: t`It keeps its tasks but gets no new ones.`,
-  drain: t`Its tasks are rescheduled on other nodes.`,
+  drain: t`The leader orders its tasks to shut down, and gives it no new ones.`,
 };
 
 export const nodeSentences: SentenceTable<NodePayloads> = {
@@ -67,7 +67,7 @@ export const nodeSentences: SentenceTable<NodePayloads> = {
     const availability = nodeStateText(change.availability);
     return say(t`The availability of ${node} is now ${availability}.`, availabilityEffects[change.availability]);
   },
-  'node.silent': ({ periods, period, waited, afterElection }, { node }) => {
+  'node.silent': ({ periods, period, waited, afterElection }, { node, host }) => {
     const [total, each] = [spanText(waited), spanText(period)];
     return afterElection
       ? say(
@@ -76,7 +76,7 @@ export const nodeSentences: SentenceTable<NodePayloads> = {
         )
       : say(
           t`No heartbeat from ${node} for ${total}.`,
-          t`The leader waits ${periods} heartbeat periods of about ${each}.`,
+          t`As leader, ${host} waits ${periods} heartbeat periods of about ${each}.`,
         );
   },
   'node.role': ({ to }, { node }) =>

@@ -86,6 +86,6 @@ export const raftSentences: SentenceTable<RaftPayloads> = {
     say(t`${host} is no longer the leader.`, t`Its scheduler and orchestrators have stopped.`),
   'manager.started': (_, { host }) => say(t`The manager on ${host} started.`),
   'manager.stopped': (_, { host }) => say(t`The manager on ${host} stopped.`),
-  'manager.removed': (_, { host }) => say(t`${host} is no longer a manager.`),
+  'manager.removed': (_, { host }) => say(t`${host} stopped its manager, because it was removed from the Raft group.`),
   'manager.failed': ({ error }, { host }) => say(t`The manager on ${host} failed.`, dockerErrorText(error)),
 };

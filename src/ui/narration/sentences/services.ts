@@ -8,7 +8,7 @@ import { imageChange } from '../image-change.ts';
 import { listed, say } from '../sentence.ts';
 
 function specChanges(payload: SpecChanges): string[] {
-  const { replicas, forced } = payload;
+  const { replicas, forced, rollback } = payload;
   const image = imageChange(payload);
   const changes: string[] = [];
   if (replicas) {
@@ -21,7 +21,7 @@ function specChanges(payload: SpecChanges): string[] {
   }
   const summary = payload.settings?.map(settingPhrase).join(', ');
   if (summary) changes.push(t`Changes: ${summary}.`);
-  if (forced) changes.push(t`A forced update replaces every task.`);
+  if (forced && !rollback) changes.push(t`A forced update replaces every task.`);
   return changes;
 }
 
@@ -34,7 +34,7 @@ export const serviceSentences: SentenceTable<ServicePayloads> = {
       ...specChanges(changes),
     ),
   'service.rolled-back': ({ name, ...changes }) =>
-    say(t`The service ${name} returned to its previous spec.`, ...specChanges(changes)),
+    say(t`The service ${name} returned to its previous spec.`, ...specChanges({ ...changes, rollback: true })),
   'service.removed': ({ name }) => say(t`The service ${name} was removed.`),
   'service.allocated': ({ name, ...endpoint }) => {
     const [addresses, ports] = [listed(endpoint.addresses.map(withoutPrefixLength)), listed(endpoint.ports)];

@@ -3,6 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import { taskStateText, withoutPrefixLength } from '../../../content/words/docker-terms.ts';
 import { allocationFailureText, dockerErrorText, taskReasonText } from '../../../content/words/reasons.ts';
 import type { TaskPayloads } from '../../../protocol/event-payloads.ts';
+import { eligibleNodes, isOwnNodeUnfit } from '../decision-figures.ts';
 import type { SentenceTable } from '../event-subjects.ts';
 import { listed, say } from '../sentence.ts';
 
@@ -24,16 +25,17 @@ export const taskSentences: SentenceTable<TaskPayloads> = {
   },
   'task.rejected': ({ why }, { task }) => say(t`The constraint enforcer rejected ${task}.`, dockerErrorText(why)),
   'task.left': ({ state, condition, maxAttempts }, { task }) => {
-    const isCondition =
-      condition === 'none' || (condition === 'on-failure' && state === 'complete') || maxAttempts === 0;
+    const lead = t`${task} will not be restarted.`;
+    if (condition === 'none' || (condition === 'on-failure' && state === 'complete'))
+      return say(lead, t`Its restart condition is ${condition}.`);
+    // With unlimited attempts, it belongs to a job that is done or has been started again.
+    if (maxAttempts === 0) return say(lead);
     return say(
-      t`${task} will not be restarted.`,
-      isCondition
-        ? t`Its restart condition is ${condition}.`
-        : plural(maxAttempts, {
-            one: 'It has used its only restart attempt.',
-            other: 'It has used all # restart attempts.',
-          }),
+      lead,
+      plural(maxAttempts, {
+        one: 'It has used its only restart attempt.',
+        other: 'It has used all # restart attempts.',
+      }),
     );
   },
   'task.reaped': ({ reasonCode }, { task }) =>
@@ -65,17 +67,24 @@ export const taskSentences: SentenceTable<TaskPayloads> = {
       why,
     );
   },
-  'scheduler.decision': ({ node, candidates, preassigned, tie }, { task }) => {
+  'scheduler.decision': (decision, { task }) => {
+    const { node, preassigned, tie, ranking } = decision;
+    const candidates = eligibleNodes(decision);
     const lead = t`The scheduler assigned ${task} to ${node}.`;
     if (preassigned)
       return say(lead, t`The task was created for this node, so the scheduler only applied its filters.`);
     return say(
       lead,
       plural(candidates, { one: '# node was eligible.', other: '# nodes were eligible.' }),
-      tie ? t`Several ranked equally, so it picked one at random.` : '',
+      tie && (ranking?.[0]?.[0] ?? node) === node ? t`Several ranked equally, so it picked one at random.` : '',
     );
   },
-  'scheduler.unfit': ({ explanation }, { task }) =>
-    say(t`No node is eligible for ${task}.`, dockerErrorText(explanation)),
+  'scheduler.unfit': (unfit, { task }) =>
+    say(
+      isOwnNodeUnfit(unfit)
+        ? t`A task of ${task} cannot run on the node that it was created for.`
+        : t`No node is eligible for ${task}.`,
+      dockerErrorText(unfit.explanation),
+    ),
   'scheduler.dropped': (_, { task }) => say(t`The scheduler gave up on ${task}.`, t`The task is no longer needed.`),
 };

@@ -18,6 +18,8 @@ function statusLabel(status: ManagerStatus): string {
       return t`Powered off`;
     case 'stopped':
       return t`Stopped`;
+    case 'left':
+      return t({ message: 'Left', context: 'manager that left the swarm' });
     case 'locked':
       return t`Locked`;
     case 'paused':

@@ -26,7 +26,7 @@ const COLUMNS = { least: 10, most: 12, width: 44 };
 export function LogTable({ managers, now, width }: Props): JSX.Element {
   const logs = managers.flatMap(({ log }) => log ?? []);
   const last = Math.max(1, ...logs.map(({ lastIndex }) => lastIndex));
-  const commit = Math.max(0, ...logs.map(({ commitIndex }) => commitIndex));
+  const commit = Math.max(0, ...managers.map(({ log, isMember }) => (isMember ? (log?.commitIndex ?? 0) : 0)));
   const progressWidth = width < NARROW.below ? NARROW.progressWidth : PROGRESS_WIDTH;
   const fitting = Math.floor((width - 24 - NAME_WIDTH - progressWidth) / COLUMNS.width);
   const count = Math.min(last, COLUMNS.most, Math.max(COLUMNS.least, fitting));
@@ -160,8 +160,8 @@ function Entry({ log, index }: { log: RaftLogView | null; index: number }): JSX.
 }
 
 function Progress({ manager, leader, now }: { manager: Manager; leader: RaftView | null; now: Micros }): JSX.Element {
-  const peer = leader?.peers.find(({ machine }) => machine === manager.name);
-  if (!peer || manager.raft === leader) return <b>{roleLabel(manager)}</b>;
+  const peer = leader?.peers.findLast(({ machine }) => machine === manager.name);
+  if (!peer || !manager.isMember || manager.raft === leader) return <b>{roleLabel(manager)}</b>;
   const next = peer.nextIndex;
   const { restored, firstIndex } = manager.raft ?? {};
   const index = restored?.index;

@@ -4,12 +4,14 @@ import type { Micros } from '../../../protocol/events.ts';
 import type { LinkView, MachineView, RaftLogView, RaftRole, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
 
 /** A manager's Raft role, or the reason why it runs no Raft. */
-export type ManagerStatus = RaftRole | 'off' | 'stopped' | 'locked' | 'paused' | 'starting';
+export type ManagerStatus = RaftRole | 'off' | 'stopped' | 'locked' | 'paused' | 'starting' | 'left';
 
 export interface Manager {
   name: string;
   status: ManagerStatus;
   connected: boolean;
+  /** False for a manager that was removed from the Raft group, or that belongs to another swarm. */
+  isMember: boolean;
   raft: RaftView | null;
   /** Its log, which is read from its disk while it is not running. */
   log: RaftLogView | null;
@@ -23,6 +25,12 @@ export interface Tally {
   quorum: number;
 }
 
+/** A host gets a new Raft id whenever it joins or initialises a swarm. While no manager runs, there is no list to be missing from. */
+export const isMemberOf = (quorum: Snapshot['quorum'], { name, raft }: MachineView): boolean =>
+  quorum?.members.some(
+    ({ machine, raftId }) => machine === name && (!raft || (raftId ?? raft.raftId) === raft.raftId),
+  ) ?? true;
+
 /** Returns the managers and any other members of the Raft configuration, in the order of their creation. */
 export function managersOf({ machines, quorum }: Pick<Snapshot, 'machines' | 'quorum'>): Manager[] {
   const members = new Set(quorum?.members.map(({ machine }) => machine));
@@ -35,35 +43,42 @@ export function managersOf({ machines, quorum }: Pick<Snapshot, 'machines' | 'qu
       name: machine.name,
       status: statusOf(machine),
       connected: machine.cable,
+      isMember: isMemberOf(quorum, machine),
       raft: machine.raft,
       log: logOf(machine),
     }))
     .filter((manager) => !hasLeft(manager));
 }
 
-function statusOf({ power, daemon, swarm, troubles, raft }: MachineView): ManagerStatus {
+function statusOf({ power, daemon, swarm, role, troubles, raft }: MachineView): ManagerStatus {
   if (!power) return 'off';
   if (daemon === 'starting') return 'starting';
   if (swarm === 'locked') return 'locked';
   if (troubles?.paused) return 'paused';
   if (daemon === 'running' && raft) return raft.role;
-  return daemon === 'running' && swarm === 'pending' ? 'starting' : 'stopped';
+  if (daemon !== 'running') return 'stopped';
+  if (swarm === 'inactive' || role === 'worker') return 'left';
+  return swarm === 'pending' ? 'starting' : 'stopped';
 }
 
 export const isRunning = ({ status }: Manager): boolean =>
   status === 'leader' || status === 'candidate' || status === 'follower';
 
-/** Returns the manager with this role in the highest term. A partition can leave a stale one in a lower term. */
+/** Returns the member with this role in the highest term. A partition can leave a stale one in a lower term. */
 export function newestWithRole(managers: readonly Manager[], role: RaftRole): (Manager & { raft: RaftView }) | null {
   let newest: (Manager & { raft: RaftView }) | null = null;
   for (const manager of managers) {
-    const { status, raft } = manager;
-    if (status === role && raft && raft.term > (newest?.raft.term ?? -1)) newest = { ...manager, raft };
+    const { status, raft, isMember } = manager;
+    if (isMember && status === role && raft && raft.term > (newest?.raft.term ?? -1)) newest = { ...manager, raft };
   }
   return newest;
 }
 
 export const quorumOf = (members: number): number => Math.floor(members / 2) + 1;
+
+/** A host can be a member twice, so each of `others` takes one name away. */
+export const without = (names: readonly string[], others: readonly string[]): readonly string[] =>
+  others.reduce((rest, name) => (rest.includes(name) ? rest.toSpliced(rest.indexOf(name), 1) : rest), names);
 
 export function voteTally({ votesGranted, votesRejected, members }: RaftView): Tally {
   return { yes: votesGranted, no: votesRejected, members, quorum: quorumOf(members.length) };
@@ -90,12 +105,12 @@ export function contactTally(
     managers.some((manager) => manager.name === name && manager.connected && isRunning(manager)) &&
     !isBlocked(leader.name, name) &&
     !isBlocked(name, leader.name);
-  const wasHeard = (name: string): boolean =>
-    peers.some(({ machine, lastHeard }) => machine === name && now - lastHeard <= SILENCE);
-  const answers = (name: string): boolean => name === leader.name || (canAnswer(name) && wasHeard(name));
+  // A host that left and joined again is listed twice, and only its new member answers.
+  const answers = ({ machine, lastHeard }: RaftView['peers'][number]): boolean =>
+    canAnswer(machine) && now - lastHeard <= SILENCE;
   return {
-    yes: members.filter(answers),
-    no: members.filter((name) => !answers(name)),
+    yes: [leader.name, ...peers.filter(answers).map(({ machine }) => machine)],
+    no: peers.filter((peer) => !answers(peer)).map(({ machine }) => machine),
     members,
     quorum: quorumOf(members.length),
   };

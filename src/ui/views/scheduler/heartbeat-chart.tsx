@@ -59,7 +59,7 @@ export function HeartbeatChart({ nodes, width }: { nodes: ReadonlySet<string>; w
         ))}
         {rows.length === 0 && (
           <p className="relative bg-stage px-4 py-2 text-t2">
-            {t`No node is missing heartbeats. Filter the nodes to see up to seven of them here.`}
+            {t`No node is Down or counting down to it. Filter the nodes to see up to seven of them here.`}
           </p>
         )}
       </TimeChart>

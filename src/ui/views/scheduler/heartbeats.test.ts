@@ -45,6 +45,12 @@ it('lists only the silent nodes of a large cluster', () => {
   expect(heartbeatRows(swarm(50, 'node17'), [], 0).map(({ machine }) => machine)).toEqual(['node17']);
 });
 
+it('lists the nodes of a large cluster that are Down once their countdown has ended', () => {
+  const large = swarm(50, '');
+  const nodes = large.nodes.map((node, index) => (index === 16 ? { ...node, state: 'down' as const } : node));
+  expect(heartbeatRows({ ...large, nodes }, [], 0).map(({ machine }) => machine)).toEqual(['node17']);
+});
+
 it('shows no countdown that a leader without a majority runs', () => {
   const snapshot = { ...swarm(3, 'node2'), findings: [{ code: 'quorum-lost' }] } as unknown as Snapshot;
   expect(heartbeatRows(snapshot, [], 0).map((row) => statusText(row, snapshot.now))).toEqual(['', '', '']);

@@ -5,11 +5,11 @@
 
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
+import type { NodeView, Snapshot } from '../../../protocol/snapshot.ts';
 import type { Heartbeat } from '../../state/activity.ts';
 import { isCountdownVoid } from '../../state/working-quorum.ts';
 
-/** In a cluster with more nodes than this, only those that miss heartbeats are shown. */
+/** In a cluster with more nodes than this, only those that miss heartbeats are shown, or else those that are Down. */
 const MOST = 7;
 
 export interface HeartbeatRow {
@@ -25,7 +25,9 @@ export interface HeartbeatRow {
 /** Returns one row per node, in the order of their creation. */
 export function heartbeatRows(snapshot: Snapshot, beats: readonly Heartbeat[], from: Micros): HeartbeatRow[] {
   const { nodes, machines, now } = snapshot;
-  const isShown = nodes.length <= MOST ? () => true : ({ silence }: Snapshot['nodes'][number]) => silence !== undefined;
+  const isAnySilent = nodes.some(({ silence }) => silence);
+  const isShown = ({ silence, state }: NodeView): boolean =>
+    nodes.length <= MOST || (isAnySilent ? silence !== undefined : state === 'down');
   const byMachine = new Map<string, { at: Micros; isLost: boolean }[]>();
   for (const { at, from: machine, isRaft, lost } of beats) {
     if (isRaft || at < from || at > now) continue;
@@ -54,10 +56,7 @@ export function heartbeatRows(snapshot: Snapshot, beats: readonly Heartbeat[], f
     .slice(0, MOST);
 }
 
-function missedHeartbeats(
-  { heardAt, downAt, periods }: NonNullable<Snapshot['nodes'][number]['silence']>,
-  now: Micros,
-): Micros[] {
+function missedHeartbeats({ heardAt, downAt, periods }: NonNullable<NodeView['silence']>, now: Micros): Micros[] {
   const period = (downAt - heardAt) / periods;
   return Array.from({ length: periods }, (_, index) => heardAt + period * (index + 1)).filter((at) => at <= now);
 }

@@ -3,8 +3,10 @@ import { plural, t } from '@lingui/core/macro';
 import { Check, X } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Identity } from '../../look/identity.ts';
+import type { Criterion } from '../../narration/decision-figures.ts';
+import { filledText } from '../../narration/read-decision.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
-import type { Criterion, Placement, RankedNode, RejectedNode } from './placement.ts';
+import type { Placement, RankedNode, RejectedNode } from './placement.ts';
 
 interface Props {
   placement: Placement;
@@ -20,7 +22,7 @@ const MAX_SQUARES = 6;
 const LONGEST_COMPACT_NAME = 8;
 
 export function NodeTable({ placement, service, nodes, look, isCompact }: Props): JSX.Element {
-  const { ranked, rejected, eligible, chosen, task, decidedBy } = placement;
+  const { ranked, rejected, eligible, filled, chosen, task, decidedBy } = placement;
   const hasName = !isCompact || service.length <= LONGEST_COMPACT_NAME;
   const columns: { criterion: Criterion; title: string }[] = [
     ...(ranked.some(({ failures }) => failures > 0) ? [{ criterion: 'failures', title: t`Failures` } as const] : []),
@@ -106,6 +108,7 @@ export function NodeTable({ placement, service, nodes, look, isCompact }: Props)
       <p className="border-t border-line px-2 pt-1 text-caption text-t2 in-data-compact:col-span-full in-data-compact:border-0 in-data-compact:px-0 in-data-compact:pt-0.5 in-data-compact:leading-3.5">
         {unlisted > 0 &&
           `${plural(unlisted, { one: '# more node is eligible.', other: '# more nodes are eligible.' })} `}
+        {filled > 0 && `${filledText(filled)} `}
         {t`Filters applied: ${filters}. Counts are from just before the decision.`}
       </p>
     </div>

@@ -7,13 +7,15 @@ import type { EventId } from '../../../protocol/events.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
+import { objectId } from '../../narration/event-subjects.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { eventsShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
+import { taskWithId } from '../../state/rows.ts';
 import { useShortNames } from '../canvas/task-names.ts';
 import { NodeTable } from './node-table.tsx';
-import { decisionsOf, filterText, type Placement, placementOf, rankText } from './placement.ts';
+import { decisionsOf, filterText, headingText, type Placement, placementOf, rankText } from './placement.ts';
 
 const REFRESH_MS = 250;
 
@@ -37,6 +39,8 @@ export function PlacementPanel({ service, nodes, isCompact, className }: Props):
   const event = decisions[index] ?? decisions[0];
   const found = useMemo(() => event && placementOf(event, useCluster.getState().snapshot, name), [event, name]);
   const placement = found && { ...found, task: shorten(found.task) };
+  const taskId = event ? objectId(event.objects, 'task') : null;
+  const isPending = useCluster(({ snapshot }) => taskWithId(snapshot, taskId)?.state === 'pending');
   const hasInternals = useCapability('internals');
   const look = serviceIdentity(
     service.hueIndex,
@@ -54,7 +58,6 @@ export function PlacementPanel({ service, nodes, isCompact, className }: Props):
       </section>
     );
   }
-  const { task, chosen } = placement;
   const [number, total] = [Math.max(0, index) + 1, decisions.length];
   const go = (to: number): void => setPinned(to >= total - 1 ? null : (decisions[to]?.id ?? null));
   const time = timeText(placement.event.at, 0);
@@ -62,7 +65,7 @@ export function PlacementPanel({ service, nodes, isCompact, className }: Props):
     <section aria-label={label} className={`@container flex min-w-0 flex-col ${className}`}>
       <div className="flex min-h-8 flex-none flex-wrap items-center gap-x-2 px-4 in-data-compact:min-h-7 in-data-compact:gap-x-1">
         <h2 className="mr-auto text-large font-semibold wrap-anywhere in-data-compact:flex-1 in-data-compact:text-body/3.5 phone:mt-2 phone:w-full">
-          {chosen === null ? t`Why ${task} has no node` : t`Why ${task} went to ${chosen}`}
+          {headingText(placement, isPending)}
         </h2>
         <span className="text-small text-t2 in-data-compact:text-caption phone:mr-auto">{t`Decision ${number} of ${total}, at ${time}`}</span>
         <Button
@@ -88,15 +91,15 @@ export function PlacementPanel({ service, nodes, isCompact, className }: Props):
         tabIndex={0}
         className="relative min-h-0 flex-1 overflow-y-auto px-4 pb-2 in-data-compact:grid in-data-compact:grid-cols-[2fr_3fr] in-data-compact:content-start in-data-compact:items-start in-data-compact:gap-x-2 in-data-compact:pb-0"
       >
-        <Stages placement={placement} service={name} isCompact={isCompact} />
+        <Stages placement={placement} service={name} isPending={isPending} isCompact={isCompact} />
         <NodeTable placement={placement} service={name} nodes={nodes} look={look} isCompact={isCompact} />
       </div>
     </section>
   );
 }
 
-function Stages(props: { placement: Placement; service: string; isCompact: boolean }): JSX.Element {
-  const { placement, service, isCompact } = props;
+function Stages(props: { placement: Placement; service: string; isPending: boolean; isCompact: boolean }): JSX.Element {
+  const { placement, service, isPending, isCompact } = props;
   const { task, requirements, chosen, error } = placement;
   const list = requirements.join(', ');
   return (
@@ -112,7 +115,11 @@ function Stages(props: { placement: Placement; service: string; isCompact: boole
           {rankText(placement, service)}
         </Stage>
         <Stage number={4} title={t`Assign`} tone={chosen === null ? undefined : 'accent'}>
-          {chosen === null ? t`${task} stays Pending` : t`${task} is assigned to ${chosen}`}
+          {chosen !== null
+            ? t`${task} is assigned to ${chosen}`
+            : isPending
+              ? t`${task} stays Pending`
+              : t`${task} had to wait`}
         </Stage>
       </ol>
       {chosen === null && <p className="py-1 font-mono text-caption text-danger">{error}</p>}

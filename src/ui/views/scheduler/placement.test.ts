@@ -12,8 +12,8 @@ const place = (ranking, rest = {}) =>
 describe('a scheduling decision', () => {
   it.each([
     ['Fewest web tasks wins', ['b', 0, 2, 2]],
-    ['Fewest tasks in total wins', ['b', 0, 1, 4]],
-    ['Fewest recent failures wins', ['b', 5, 0, 0]],
+    ['Equal in web tasks; fewest in total wins', ['b', 0, 1, 4]],
+    ['5 or more recent failures rank a node lower', ['b', 5, 0, 0]],
     // Fewer than five failures do not count.
     ['Fewest tasks wins; the tie was broken at random', ['b', 4, 1, 3]],
   ])('names what decided: %s', (text, second) => {
@@ -26,7 +26,7 @@ describe('a scheduling decision', () => {
       ['b', 0, 1, 1],
       ['c', 5, 0, 0],
     ];
-    expect(rankText(place(ranking), 'web')).toBe('Fewest recent failures wins');
+    expect(rankText(place(ranking), 'web')).toBe('5 or more recent failures rank a node lower');
   });
 
   it('names the preference that leaves one of several nodes', () => {

@@ -1,11 +1,16 @@
 /** Reads a scheduling decision as its four stages: pending, filter, rank and assign. */
 import { t } from '@lingui/core/macro';
 import { filterName, rejectionText, requirementText } from '../../../content/words/reasons.ts';
-import type { EventOf, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
+import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
+import {
+  type DecidingRule,
+  type Decision,
+  decidingRule,
+  isOwnNodeUnfit,
+  nodeCounts,
+} from '../../narration/decision-figures.ts';
 import { splitRef, taskName, taskWithId } from '../../state/rows.ts';
-
-export type Decision = EventOf<'scheduler.decision' | 'scheduler.unfit'>;
 
 export interface RankedNode {
   node: string;
@@ -23,21 +28,23 @@ export interface RejectedNode {
   otherFilters: readonly string[];
 }
 
-export type Criterion = 'failures' | 'serviceTasks' | 'allTasks';
-
 export interface Placement {
   event: Decision;
   task: string;
-  /** The task's constraints, reservations and preferences. */
+  /** The task's constraints and reservations. A preference rules out no node, so it is not one of them. */
   requirements: readonly string[];
   /** The filters that apply to the task, in the scheduler's order. */
   filters: readonly string[];
   eligible: number;
+  /** The nodes that earlier tasks of the same batch had filled. */
+  filled: number;
+  /** The nodes that were checked; 0 if the trace does not tell. */
+  total: number;
   /** The best eligible nodes, in order. The trace keeps eight at most. */
   ranked: readonly RankedNode[];
   rejected: readonly RejectedNode[];
   /** Why the chosen node came first. */
-  decidedBy: Criterion | 'only' | 'tie' | 'preference' | 'batch';
+  decidedBy: DecidingRule;
   chosen: string | null;
   /** Docker's error, if no node is eligible. */
   error: string;
@@ -45,9 +52,6 @@ export interface Placement {
 
 /** The view can step back through this many decisions. */
 const MAX_DECISIONS = 60;
-
-/** SwarmKit holds recent failures against a node only from this number on (`maxFailures` in scheduler.go). */
-const MAX_FAILURES = 5;
 
 const hasDetails = (event: TraceEvent): event is Decision =>
   event.kind === 'scheduler.unfit' || (event.kind === 'scheduler.decision' && event.data.ranking !== undefined);
@@ -65,10 +69,14 @@ export function placementOf(event: Decision, snapshot: Snapshot | null, service:
   const taskId = event.objects.map(splitRef).find(({ kind }) => kind === 'task')?.id ?? null;
   const task = taskWithId(snapshot, taskId);
   const { requirements = [], gates = [], refused = [] } = event.data;
+  const { eligible, filled, rejected } = nodeCounts(event);
   const common = {
     event,
+    eligible,
+    filled,
+    total: eligible + filled + rejected,
     task: task ? taskName(task) : service,
-    requirements: requirements.map(requirementText),
+    requirements: requirements.filter(({ code }) => code !== 'spread').map(requirementText),
     filters: gates.map(filterName),
     rejected: refused.map(([node, filter, text, also, [code]]) => ({
       node,
@@ -78,36 +86,28 @@ export function placementOf(event: Decision, snapshot: Snapshot | null, service:
     })),
   };
   if (event.kind === 'scheduler.unfit')
-    return { ...common, eligible: 0, ranked: [], decidedBy: 'only', chosen: null, error: event.data.explanation };
-  const { ranking = [], candidates, node: chosen } = event.data;
+    return { ...common, ranked: [], decidedBy: 'only', chosen: null, error: event.data.explanation };
+  const { ranking = [], node: chosen } = event.data;
   const ranked = ranking.map(([node, failures, serviceTasks, allTasks]) => ({
     node,
     failures,
     serviceTasks,
     allTasks,
   }));
-  const hasPreference = requirements.some(({ code }) => code === 'spread');
-  const decidedBy = hasPreference && candidates > 1 ? 'preference' : decidingCriterion(ranked, chosen);
-  return { ...common, eligible: candidates, ranked, decidedBy, chosen, error: '' };
+  return { ...common, ranked, decidedBy: decidingRule(event.data), chosen, error: '' };
 }
 
-function decidingCriterion(ranked: readonly RankedNode[], chosen: string): Placement['decidedBy'] {
-  const [first, second] = ranked;
-  if (!first || !second) return 'only';
-  if (first.node !== chosen) return 'batch';
-  const isPassedOver = (node: RankedNode): boolean =>
-    node.failures >= MAX_FAILURES &&
-    node.failures !== first.failures &&
-    (node === second || node.serviceTasks < first.serviceTasks);
-  if (ranked.some(isPassedOver)) return 'failures';
-  if (first.serviceTasks !== second.serviceTasks) return 'serviceTasks';
-  return first.allTasks === second.allTasks ? 'tie' : 'allTasks';
+/** A task for which the scheduler found no node may since have found one, or have been removed. */
+export function headingText({ event, task, chosen }: Placement, isPending: boolean): string {
+  if (chosen !== null) return t`Why ${task} went to ${chosen}`;
+  if (!isPending) return t`Why ${task} had to wait`;
+  return event.kind === 'scheduler.unfit' && isOwnNodeUnfit(event.data)
+    ? t`Why ${task} is Pending`
+    : t`Why ${task} has no node`;
 }
 
-export function filterText({ eligible, rejected }: Placement): string {
-  const total = eligible + rejected.length;
-  return t`Eligible nodes: ${eligible} of ${total}`;
-}
+export const filterText = ({ eligible, total }: Placement): string =>
+  total > 0 ? t`Eligible nodes: ${eligible} of ${total}` : t`Eligible nodes: ${eligible}`;
 
 export function rankText({ decidedBy, chosen }: Placement, service: string): string {
   if (chosen === null) return t`No node to rank`;
@@ -115,11 +115,11 @@ export function rankText({ decidedBy, chosen }: Placement, service: string): str
     case 'only':
       return t`Only ${chosen} is left`;
     case 'failures':
-      return t`Fewest recent failures wins`;
+      return t`5 or more recent failures rank a node lower`;
     case 'serviceTasks':
       return t`Fewest ${service} tasks wins`;
     case 'allTasks':
-      return t`Fewest tasks in total wins`;
+      return t`Equal in ${service} tasks; fewest in total wins`;
     case 'tie':
       return t`Fewest tasks wins; the tie was broken at random`;
     case 'preference':

@@ -9,6 +9,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { useFiltered } from '../../state/filter.ts';
 import { reservedByNode } from '../../state/reservations.ts';
 import { splitRef, taskWithId } from '../../state/rows.ts';
+import { hasOnlyStoppedManagers } from '../../state/working-quorum.ts';
 import { isCompactView } from '../canvas/compact-view.ts';
 import { CommandButton } from '../canvas/controls/command-button.tsx';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
@@ -34,6 +35,7 @@ export default function SchedulerView(): JSX.Element {
   const services = useFiltered((snapshot) => snapshot?.services) ?? [];
   const machines = useFiltered((snapshot) => snapshot?.machines);
   const hasServices = useCluster((state) => (state.snapshot?.services.length ?? 0) > 0);
+  const isUnknown = useCluster(({ snapshot }) => snapshot !== null && hasOnlyStoppedManagers(snapshot));
   const allNodes = useCluster((state) => state.snapshot?.machines.length === machines?.length);
   const nodes = useMemo(() => new Set(machines?.map(({ name }) => name)), [machines]);
   const [chosen, setChosen] = useChosenService();
@@ -93,9 +95,14 @@ export default function SchedulerView(): JSX.Element {
           className={`grid ${isWide ? 'min-h-0' : 'min-h-56'} flex-1 place-content-center justify-items-center gap-3 px-5 text-center`}
         >
           <p className="text-large font-semibold">
-            {hasServices ? t`No service matches the filter.` : t`There are no services yet.`}
+            {hasServices
+              ? t`No service matches the filter.`
+              : isUnknown
+                ? t`No manager is running.`
+                : t`There are no services yet.`}
           </p>
-          {!hasServices && (
+          {isUnknown && <p className="text-t2">{t`Without one, the services are not known.`}</p>}
+          {!hasServices && !isUnknown && (
             <>
               <p className="text-t2">{t`Create one to see how the scheduler assigns its tasks to nodes.`}</p>
               <CommandButton command="docker service create --name web --replicas 4 nginx" />

@@ -25,7 +25,7 @@ export interface Stretch {
 export interface Bar {
   task: string;
   machine: string | null;
-  /** It was created after the last change of the service's image or a forced update. */
+  /** No change of the service's image and no forced update lies between its spec and the current one. */
   isNew: boolean;
   stretches: Stretch[];
   /** How it ended. */
@@ -110,12 +110,12 @@ export function slotLanes(
     if (task.serviceId === service.id && isWanted(task)) histories.set(task.id, ofRow(task));
   const ref = `service:${service.id}`;
   const marks: Mark[] = [];
-  let changedAt = Number.NEGATIVE_INFINITY;
+  const versions = new Versions();
   for (const event of events) {
     if (!event.objects.some((object) => object === ref)) continue;
     const mark = markOf(event);
     if (mark) marks.push(mark);
-    if (event.kind === 'service.updated' && (imageChange(event.data) || event.data.forced)) changedAt = event.at;
+    versions.apply(event);
     applyEvent(histories, event);
   }
   const global = service.mode.startsWith('global');
@@ -125,7 +125,7 @@ export function slotLanes(
     if (end && end.at < from) continue;
     const key = global ? (history.machine ?? t`No node yet`) : String(history.slot);
     const lane = lanes.get(key) ?? { key, label: global ? key : `${service.name}.${key}`, bars: [], isChanging: false };
-    lane.bars.push(barOf(history, end, history.createdAt >= changedAt, lane.bars));
+    lane.bars.push(barOf(history, end, versions.isCurrentAt(history.createdAt), lane.bars));
     lanes.set(key, lane);
   }
   for (const lane of lanes.values()) lane.isChanging = isChanging(lane);
@@ -133,6 +133,28 @@ export function slotLanes(
     lanes: [...lanes.values()].sort((a, b) => compareKeys(a.key, b.key)),
     marks: marks.filter(({ at }) => at >= from),
   };
+}
+
+/** Follows the version of a service's tasks over time. A new image or a forced update begins one, and a rollback returns to one. */
+class Versions {
+  readonly #changes: { at: Micros; version: number }[] = [];
+  #current = 0;
+  /** The version of the previous spec, if the events tell it. */
+  #previous: number | undefined;
+
+  apply({ id, at, kind, data }: TraceEvent): void {
+    if (kind === 'service.update.rolled-back') this.#current = this.#previous ??= id;
+    else if (kind === 'service.updated' || kind === 'service.rolled-back') {
+      const restored = kind === 'service.rolled-back' || data.rollback ? this.#previous : undefined;
+      this.#previous = this.#current;
+      if (imageChange(data) || data.forced) this.#current = restored ?? id;
+    } else return;
+    this.#changes.push({ at, version: this.#current });
+  }
+
+  isCurrentAt(time: Micros): boolean {
+    return (this.#changes.findLast(({ at }) => at <= time)?.version ?? 0) === this.#current;
+  }
 }
 
 const compareKeys = new Intl.Collator('en', { numeric: true }).compare;

@@ -7,10 +7,12 @@ import type { MachineView, NodeView } from '../../../../protocol/snapshot.ts';
 import { laneOf } from '../../../narration/lanes.ts';
 import { hasLeft } from '../../../state/actual-state.ts';
 import { workingQuorum } from '../../../state/working-quorum.ts';
+import { isMemberOf } from '../../../views/raft/managers.ts';
+import { faultBehind, silencesAgent } from '../conditions.ts';
 import { availabilityQuestion, findingQuestions, firewallQuestion } from './findings.ts';
 import { addressQuestions } from './host-network.ts';
 import { backupPuzzle, immutablePuzzle } from './puzzles.ts';
-import { asked, type Known, newestOwn, problem, type Question } from './question.ts';
+import { asked, type Known, newestOwn, now, problem, type Question } from './question.ts';
 import { behind, leadership, noLeader, refusedVote } from './raft.ts';
 
 /** Tasks and networks have questions of their own. */
@@ -24,17 +26,27 @@ export function nodeQuestions(machine: MachineView, row: NodeView | undefined, k
     const same = found.find(({ question }) => question === one.question);
     return same ? { ...one, also: [...one.also, ...same.also] } : one;
   });
-  const abnormal = [...found.map((one) => state.find(({ question }) => question === one.question) ?? one), ...state];
   const isMember = machine.nodeId !== null && (row ? !hasLeft(machine, row.id) : known.snapshot.nodes.length === 0);
+  // The fault that silenced a node may be repaired while a later one keeps it Down.
+  const lasting =
+    machine.sessionWith || !isMember ? undefined : faultBehind(known.events, [node], now(known), silencesAgent);
+  const abnormal = [
+    ...found.map((one) => state.find(({ question }) => question === one.question) ?? one),
+    ...state,
+  ].map((one) =>
+    lasting && one.question === t`Why is ${node} Down?` ? { ...one, also: [...one.also, lasting] } : one,
+  );
+  const leaderless =
+    machine.role === 'manager' && machine.power && isMemberOf(known.snapshot.quorum, machine) ? noLeader(known) : [];
   const attached = isMember ? known.own.findLast(isKind('node.attached')) : undefined;
   const address = withoutPrefixLength(attached?.data.addresses[0] ?? '');
   const backup = backupPuzzle(machine, known);
   const questions = [
     ...backup.filter(({ isProblem }) => isProblem),
-    ...(machine.role === 'manager' && machine.power && found.length === 0 ? noLeader(known) : []),
+    ...(found.length === 0 ? leaderless : []),
     ...addressQuestions(machine, known),
     ...abnormal,
-    ...(machine.role === 'manager' && machine.power && found.length > 0 ? noLeader(known) : []),
+    ...(found.length > 0 ? leaderless : []),
     ...closedPortQuestions(machine, known),
     ...behind(machine, known),
     ...(abnormal.length > 0
@@ -85,7 +97,7 @@ function stateQuestions(machine: MachineView, row: NodeView | undefined, known: 
     row?.state === 'unknown' ? problem(known, t`Why is the status of ${node} Unknown?`, statusChange) : [],
     machine.swarm === 'locked' ? problem(known, t`Why is ${node} locked?`, here('swarm.locked')) : [],
     machine.swarm === 'error' ? problem(known, t`Why can ${node} not rejoin?`, here('swarm.expired')) : [],
-    machine.isLeader && workingQuorum(known.snapshot)?.staleLeader !== node ? leadership(node, known) : [],
+    workingQuorum(known.snapshot)?.leader === node ? leadership(node, known) : [],
     machine.raft?.role === 'candidate' && !machine.raft.preCandidate
       ? problem(known, t`Why is ${node} a candidate?`, here('raft.election.started'))
       : [],

@@ -9,6 +9,7 @@ import {
   wrongPlatformAdvice,
 } from '../../../../content/words/container-remedies.ts';
 import { isKind, type TraceEvent } from '../../../../protocol/events.ts';
+import { reachabilityOf } from '../../../../protocol/reachability.ts';
 import type { MachineView, TaskView } from '../../../../protocol/snapshot.ts';
 import { advised, asked, fixable, type Known, type Question } from './question.ts';
 
@@ -73,7 +74,10 @@ export function backupPuzzle({ name: node, swarm, raft }: MachineView, known: Kn
       t`Stop the daemon and restore a backup of that directory, or join the swarm as a new node.`,
     );
   if (event?.kind !== 'disk.swarm-restored') return [];
-  if (raft && !raft.leader && raft.memberIds.length > 1)
+  const hasRejoined = known.own.some(
+    ({ id, kind, machine }) => id > event.id && kind === 'agent.session' && machine === node,
+  );
+  if (raft && !raft.leader && raft.memberIds.length > 1 && !hasRejoined && !reachabilityOf(known.snapshot).hasQuorum)
     return fixable(
       known,
       t`Why has the restore not brought the swarm back?`,

@@ -25,6 +25,12 @@ export interface Known {
   own: readonly TraceEvent[];
 }
 
+/** A position after all events. */
+export const now = ({ snapshot }: Known): Pick<TraceEvent, 'id' | 'at'> => ({
+  id: Number.POSITIVE_INFINITY,
+  at: snapshot.now,
+});
+
 /** Returns the question if there is an event that answers it. */
 export function asked(
   { events }: Pick<Known, 'events'>,

@@ -1,23 +1,26 @@
 /** Questions about leadership, votes and replication. */
-import { plural, t } from '@lingui/core/macro';
+import { t } from '@lingui/core/macro';
 import { type EventOf, isKind } from '../../../../protocol/events.ts';
 import type { MachineView } from '../../../../protocol/snapshot.ts';
 import { machineNamed } from '../../../state/rows.ts';
 import { workingQuorum } from '../../../state/working-quorum.ts';
+import { isMemberOf } from '../../../views/raft/managers.ts';
 import { conditionsOf, faultBehind } from '../conditions.ts';
 import { absenceOf, rootsOf } from './findings.ts';
-import { asked, type Known, type Question } from './question.ts';
-
-const now = ({ snapshot }: Known) => ({ id: Number.POSITIVE_INFINITY, at: snapshot.now });
+import { asked, type Known, now, type Question } from './question.ts';
 
 /** A lost message explains a follower's lag for this long. */
 const RECENT = 30_000_000;
 
 /** Explains what happened to the last leader, and why the others have not elected one. The finding gives the counts. */
 export function noLeader(known: Known): Question[] {
-  const { snapshot, events } = known;
+  const { snapshot } = known;
   const quorum = workingQuorum(snapshot);
   if (!quorum || quorum.leader !== null) return [];
+  const strangers = snapshot.machines.filter((one) => one.raft && !isMemberOf(quorum, one)).map(({ name }) => name);
+  const events = known.events.filter(
+    ({ kind, machine = '' }) => kind === 'input.fault' || !strangers.includes(machine),
+  );
   const lastLeader = events.findLast(isKind('manager.leader.started'));
   // Older elections belong to a term that already had its leader.
   const since = events.filter(({ id }) => id > (lastLeader?.id ?? 0));
@@ -66,14 +69,8 @@ export function behind(machine: MachineView, known: Known): Question[] {
   const event = lost ?? faultBehind(events, [node], now(known));
   if (!event) return [];
   const [index, leaderIndex] = [raft.commitIndex, leading.raft.commitIndex];
-  const missing = leaderIndex - index;
-  const facts = [
-    t`The commit index of ${node} is ${index}, and the leader's is ${leaderIndex}.`,
-    plural(missing, {
-      one: 'It will receive the missing entry when the leader reaches it again.',
-      other: 'It will receive the # missing entries when the leader reaches it again.',
-    }),
-  ];
+  const facts = [t`The commit index of ${node} is ${index}, and the leader's is ${leaderIndex}.`];
+  if (lost) facts.push(t`It will catch up when the leader reaches it again.`);
   const also = [...conditionsOf(event, events), ...absenceOf(node, known)];
   return [{ question: t`Why is the Raft log of ${node} behind?`, event, also, facts }];
 }

@@ -41,8 +41,12 @@ function stateQuestions(row: TaskView, task: string, known: Known): Question[] {
     state === 'new' ? allocationQuestion(known, t`Why is ${task} still New?`, `task:${id}`, serviceId) : [];
   if (waiting.length > 0) return waiting;
   // Details already shows the scheduler's error, so the answer needs no preview.
-  if (!node)
-    return advised(known, t`Why is ${task} not assigned to a node?`, latest, ...(latest ? adviceFor(latest) : []));
+  const unfit = state === 'pending' ? known.own.findLast(isKind('scheduler.unfit')) : undefined;
+  const wait = unfit ?? latest;
+  if (!node || unfit) {
+    const question = node ? t`Why is ${task} still Pending?` : t`Why is ${task} not assigned to a node?`;
+    return advised(known, question, wait, ...(wait ? adviceFor(wait) : []));
+  }
   const progress = newestOwn(
     known,
     ({ kind, data }) =>
@@ -72,7 +76,8 @@ function endQuestion(row: TaskView, task: string, latest: TraceEvent | undefined
     return first.data.state === 'complete'
       ? asked(known, t`Why did ${task} end?`, event)
       : problem(known, t`Why did ${task} fail?`, event);
-  const stillRuns = liveContainer(row, machineNamed(known.snapshot, row.machine));
+  // The task of a removed node names no host, but may still have a container on one.
+  const stillRuns = known.snapshot.machines.some((machine) => liveContainer(row, machine));
   return problem(known, stillRuns ? t`Why should ${task} shut down?` : t`Why was ${task} shut down?`, event);
 }
 

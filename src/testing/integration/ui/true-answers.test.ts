@@ -1,0 +1,209 @@
+/** With several things wrong at once, the inspector and the Scheduler and Raft views name the true state and the true cause. */
+import { describe, expect, test } from 'vitest';
+import { moveOf } from '../../../content/lessons/move.ts';
+import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { readDecision } from '../../../ui/narration/read-decision.ts';
+import { roleLabel } from '../../../ui/views/raft/labels.ts';
+import { managersOf } from '../../../ui/views/raft/managers.ts';
+import { raftStatus } from '../../../ui/views/raft/status-text.ts';
+import { decisionsOf, filterText, headingText, placementOf } from '../../../ui/views/scheduler/placement.ts';
+import { slotLanes } from '../../../ui/views/scheduler/slot-lanes.ts';
+import { LessonPlayer } from '../../fixtures/lesson-player.ts';
+import { readInspector } from '../../fixtures/ui/inspector-reader.ts';
+
+/** Plays moves on three managers and two workers with six tasks of `web`. node1 leads. */
+async function play(...moves: string[]) {
+  const player = await LessonPlayer.begin({ start: scenarioNamed('first-swarm') });
+  for (const move of moves) await player.play(moveOf(move));
+  const reader = readInspector(player.world);
+  const { snapshot, events } = reader;
+  return {
+    ...reader,
+    log: (kind: string) => events.filter((event) => event.kind === kind).map(reader.sentence),
+    decision: (service: string) =>
+      decisionsOf(events, snapshot.services.find(({ name }) => name === service)!.id).at(-1)!,
+    raft(): string {
+      const { title, detail } = raftStatus(managersOf(snapshot), snapshot, snapshot.now);
+      return `${title}: ${detail}`;
+    },
+  };
+}
+
+const service = (command: string): string => `node1: docker service ${command}`;
+const LEAVES = 'node3: docker swarm leave --force';
+
+describe('a task', () => {
+  test('that is Pending after its restart delay is explained by the scheduler', async () => {
+    const { why, task } = await play(
+      service('create -d --name db --constraint node.hostname==node4 nginx'),
+      'wait 5',
+      '!power-off node4',
+      'wait 30',
+    );
+    expect(await why(task('db', null), /not assigned/)).toMatch(/You powered off node4.*No node is eligible/);
+  });
+
+  test('of a global service waits for its own node, whatever the others offer', async () => {
+    const { why, task, log } = await play(
+      service('create -d --name big --constraint node.hostname==node4 --reserve-cpu 1.5 nginx'),
+      'wait 5',
+      service('create -d --name agent --mode global --reserve-cpu 1 nginx'),
+      'wait 5',
+    );
+    expect(log('scheduler.unfit').join()).not.toContain('No node is eligible');
+    expect(await why(task('agent', 'node4'))).toMatch(/^Why is agent still Pending\?.*insufficient resources/);
+  });
+
+  test('has not stopped while its container runs on a removed node', async () => {
+    const { why, task } = await play('!cable-cut node4', 'node1: docker node rm -f node4', 'wait 10');
+    expect(await why(task('web', null))).toMatch(
+      /^Why should web\.\d shut down\?.*Its node was removed from the swarm\.$/,
+    );
+  });
+
+  test.each<[string, string, string[]]>([
+    [
+      'You blocked port 2377/tcp on node1',
+      'node1',
+      ['!port-close node1 2377/tcp', '!port-close node2 2377/tcp', 'wait 70', '!port-open node2 2377/tcp', 'wait 60'],
+    ],
+    ['node4 was asked to leave', 'node4', ['node4: docker swarm leave', 'wait 20']],
+    [
+      'You disconnected node1',
+      'node3',
+      ['!power-off node5', 'wait 25', '!cable-cut node1', 'wait 7', '!cable-mend node1', 'wait 12'],
+    ],
+    [
+      'You powered off node3',
+      'node3',
+      ['!power-off node2', '!power-off node3', 'wait 41', '!power-on node2', 'wait 20'],
+    ],
+  ])('that was given up with its node goes back to "%s"', async (cause, node, moves) => {
+    const { why, task } = await play(...moves);
+    expect(await why(task('web', node), /shut down/)).toContain(cause);
+  });
+
+  test('is not said to be gone when no manager can list it', async () => {
+    const { task } = await play();
+    const { status } = await play('!power-off node1', '!power-off node2', '!power-off node3');
+    expect(status(task('web', 'node4'))).toBe('No manager is running.');
+  });
+
+  test('in slot 0 of a job names its node once', async () => {
+    const { log } = await play(service('create -d --name job --mode replicated-job alpine true'), 'wait 5');
+    expect(log('task.state').at(-1)).toMatch(/^job is Complete on node\d\./);
+  });
+});
+
+describe('a node', () => {
+  test('stays Down for the fault that is still in force', async () => {
+    const { why } = await play('!power-off node4', 'wait 20', '!cable-cut node4', '!power-on node4', 'wait 20');
+    expect(await why('machine:node4', /Down/)).toContain('You disconnected node4');
+  });
+
+  test('promises no rescheduling when it is drained, and no tasks while it is Down', async () => {
+    const availability = (to: string) => `node1: docker node update --availability ${to} node4`;
+    const { log } = await play(availability('drain'), '!power-off node4', 'wait 20', availability('active'), 'wait 1');
+    expect(log('node.availability').join()).not.toMatch(/are rescheduled|can assign tasks to it again/);
+  });
+
+  test('is not told that its restore failed when the quorum is lost later', async () => {
+    const restore =
+      'systemctl stop docker; cd /var/lib/docker; tar czf /tmp/b.tgz swarm; rm -rf swarm; tar xzf /tmp/b.tgz; systemctl start docker';
+    const { asks } = await play(`node3: ${restore}`, 'wait 20', '!power-off node1', '!power-off node2', 'wait 25');
+    expect(asks('machine:node3').filter((question) => question.includes('restore'))).toEqual([
+      'What did the restore on node3 bring back?',
+    ]);
+  });
+
+  test('is found silent by a named leader, which may itself be cut off', async () => {
+    const { log } = await play('!cable-cut node1', 'wait 15');
+    expect(log('node.silent')[0]).toContain('node1');
+  });
+
+  test('that leads a swarm of its own is not asked about as the leader', async () => {
+    const { asks } = await play(LEAVES, 'node3: docker swarm init', 'wait 10');
+    expect(asks('machine:node3').join()).not.toContain('leader');
+  });
+});
+
+test('the rollback of a forced update does not claim to replace every task', async () => {
+  const { log } = await play(service('update -d --force web'), 'wait 3', service('rollback -d web'));
+  expect(log('service.rolled-back')).toEqual(['The service web returned to its previous spec.']);
+});
+
+describe('the Raft view', () => {
+  test('counts a host that has joined again once', async () => {
+    const { raft } = await play(LEAVES, 'node3: docker swarm join --token {{manager-token}} node1:2377', 'wait 10');
+    expect(raft()).toBe('node1 leads term 2: 3 of 4 in contact, quorum is 3');
+  });
+
+  test('does not follow the campaign of a manager that was removed', async () => {
+    const { raft } = await play(
+      '!power-off node3',
+      'wait 25',
+      'node1: docker node demote node3',
+      'wait 5',
+      'node1: docker node rm node3',
+      '!power-on node3',
+      'wait 40',
+      '!power-off node1',
+      'wait 2',
+    );
+    expect(raft()).toBe('No leader: 1 of 2 running, quorum is 2');
+  });
+
+  test('does not call a manager that has left stopped', async () => {
+    const { snapshot } = await play(LEAVES);
+    expect(managersOf(snapshot).map(roleLabel)).toEqual(['Leader', 'Follower', 'Left']);
+  });
+});
+
+describe('the scheduler', () => {
+  test('does not require a preference', async () => {
+    const { decision, snapshot } = await play(
+      'node1: docker node update --label-add dc=a node1',
+      service('create -d --name api --placement-pref spread=node.labels.dc nginx'),
+      'wait 2',
+    );
+    expect(placementOf(decision('api'), snapshot, 'api').requirements).toEqual([]);
+    expect(readDecision(decision('api'))!.note).toContain('preference');
+  });
+
+  test('names the failures of the empty node that it passes over', async () => {
+    const kill = ['node4: docker kill $(docker ps -q)', 'wait 7'];
+    const { decision } = await play(...kill, ...kill, ...kill, ...kill, ...kill);
+    expect(readDecision(decision('web'))!.note).toContain('recent failures');
+  });
+
+  test('does not count the nodes that the same batch has filled as eligible', async () => {
+    const { decision, snapshot, sentence } = await play(
+      service('create -d --name api --replicas 5 --replicas-max-per-node 1 nginx'),
+      'wait 2',
+    );
+    expect(sentence(decision('api'))).toContain('1 node was eligible');
+    expect(filterText(placementOf(decision('api'), snapshot, 'api'))).toBe('Eligible nodes: 1 of 5');
+  });
+
+  test('speaks of an earlier wait in the past', async () => {
+    const { decision, snapshot } = await play(
+      service('create -d --name api --constraint node.role==none nginx'),
+      'wait 2',
+    );
+    const placement = placementOf(decision('api'), snapshot, 'api');
+    expect([true, false].map((isPending) => headingText(placement, isPending))).toEqual([
+      'Why api.1 has no node',
+      'Why api.1 had to wait',
+    ]);
+  });
+
+  test.each([
+    ['by hand', [service('update -d --image ngnix web'), 'wait 10', service('rollback -d web')]],
+    ['automatically', [service('update -d --update-failure-action rollback --image ngnix web')]],
+  ])('draws the tasks that run after a rollback %s as the current version', async (_, moves) => {
+    const { snapshot, events } = await play(...moves, 'wait 30');
+    const bars = slotLanes(snapshot, snapshot.services[0]!, events, 0).lanes.flatMap((lane) => lane.bars);
+    expect(bars.filter(({ end }) => !end).map(({ isNew }) => isNew)).toEqual(Array(6).fill(true));
+    expect(bars.find(({ end }) => end?.state === 'rejected')!.isNew).toBe(false);
+  });
+});

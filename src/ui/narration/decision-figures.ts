@@ -1,0 +1,51 @@
+/** Works out from a traced decision of the scheduler how many nodes could take the task, and which rule chose among them. */
+import type { RankedNode } from '../../protocol/event-payloads.ts';
+import type { EventOf } from '../../protocol/events.ts';
+
+export type Decision = EventOf<'scheduler.decision' | 'scheduler.unfit'>;
+type Assignment = EventOf<'scheduler.decision'>['data'];
+
+export type Criterion = 'failures' | 'serviceTasks' | 'allTasks';
+export type DecidingRule = Criterion | 'only' | 'tie' | 'preference' | 'batch';
+
+/** SwarmKit holds recent failures against a node only from this number on (`maxFailures` in scheduler.go). */
+const MAX_FAILURES = 5;
+/** The trace cuts its lists of nodes off at these lengths. */
+const TRACED = { ranked: 8, rejected: 64 };
+
+const hasPreference = ({ requirements = [] }: Assignment): boolean =>
+  requirements.some(({ code }) => code === 'spread');
+
+/**
+ * `candidates` is counted once for a batch of tasks, and the ranking omits the nodes that the batch has filled since. With a
+ * preference, the ranking holds one group of nodes only.
+ */
+export const eligibleNodes = (data: Assignment): number =>
+  data.ranking && data.ranking.length < TRACED.ranked && !hasPreference(data) ? data.ranking.length : data.candidates;
+
+/** `rejected` is 0 if the trace does not tell. */
+export function nodeCounts({ kind, data }: Decision): { eligible: number; filled: number; rejected: number } {
+  const listed = data.refused?.length ?? 0;
+  if (kind === 'scheduler.unfit') return { eligible: 0, filled: 0, rejected: listed < TRACED.rejected ? listed : 0 };
+  const eligible = eligibleNodes(data);
+  const counted = Object.values(data.filters ?? {}).reduce((sum, count) => sum + count, 0);
+  return { eligible, filled: data.candidates - eligible, rejected: Math.max(listed, counted) };
+}
+
+export function decidingRule(data: Assignment): DecidingRule {
+  const { ranking = [], node: chosen, candidates } = data;
+  if (hasPreference(data) && candidates > 1) return 'preference';
+  const [first, second] = ranking;
+  if (!first || !second) return 'only';
+  const [name, ownFailures, ownTasks, ownTotal] = first;
+  if (name !== chosen) return 'batch';
+  const isPassedOver = ([, failures, tasks, total]: RankedNode, index: number): boolean =>
+    failures >= MAX_FAILURES && failures > ownFailures && (index === 1 || (tasks - ownTasks || total - ownTotal) < 0);
+  if (ranking.some(isPassedOver)) return 'failures';
+  if (second[2] !== ownTasks) return 'serviceTasks';
+  return second[3] === ownTotal ? 'tie' : 'allTasks';
+}
+
+/** Returns true if the scheduler checked only the node that the task was created for, as for a global service. */
+export const isOwnNodeUnfit = ({ explanation }: EventOf<'scheduler.unfit'>['data']): boolean =>
+  !explanation.startsWith('no suitable node');
