@@ -251,6 +251,8 @@ export interface FindingFigures {
     refusal?: ContainerRefusal;
     /** The name is that of a running service on a network of the caller, and is not found all the same. */
     isUnlearned?: true;
+    /** The caller dialled the service's name, and not a host. */
+    isByName?: true;
     /** The target waits for a request of its own, which the cause makes fail. */
     isPassedOn?: true;
   };
@@ -294,7 +296,13 @@ export interface FindingFigures {
     /** Another service that publishes one of its host-mode ports. */
     portRival?: string;
   };
-  unallocated: { task: string; taskId: string; count: number; reason: AllocationFailure | null };
+  unallocated: {
+    task: string;
+    taskId: string;
+    count: number;
+    reason: AllocationFailure | null;
+    ofNetwork?: AllocationFailure;
+  };
   /** `isJob`: its attempts move between slots, so `task` is only the latest. */
   'task-rejected': {
     isJob?: true;
@@ -352,6 +360,8 @@ export interface FindingFigures {
     isRollback: boolean;
     hasLeader: boolean;
     isUnreported?: true;
+    /** A global service had no task when its rollback began, so no updater ends it. */
+    isIdle?: true;
     awaits: { task: string; node: string } | null;
   };
   /** `error` is that of the task that failed, or empty if it is not known. */

@@ -47,6 +47,7 @@ export type AllocationFailure =
   | { code: 'network-pending'; network: string }
   | {
       code:
+        | 'network-removed'
         | 'service-pending'
         | 'port-in-use'
         | 'ingress-missing'

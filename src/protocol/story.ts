@@ -164,12 +164,14 @@ export type StoryPhase =
       isDelayed: boolean;
       /** Why the scheduler finds no node for a new task. */
       unplaced?: string;
+      /** A new task waits for the end of an old one that never had a node. */
+      awaitsUnplaced?: true;
       error: string;
       end?: QuietEnd;
     }
   | { is: 'monitoring'; service: string }
   /** `error` is empty if the rollback was asked for. */
-  | { is: 'rolling-back'; service: string; error: string; end?: QuietEnd; done: number };
+  | { is: 'rolling-back'; service: string; error: string; end?: QuietEnd; done: number; awaitsUnplaced?: true };
 
 export interface Election {
   leader: string;

@@ -111,6 +111,8 @@ export function allocationFailureText(failure: AllocationFailure): string {
       const { network } = failure;
       return t`The network ${network} has no subnet yet.`;
     }
+    case 'network-removed':
+      return t`Its spec names a network that has been removed.`;
     case 'service-pending':
       return t`Its service is still waiting for a virtual IP or a published port.`;
     case 'port-in-use':

@@ -2,8 +2,10 @@
  * The recent history that a snapshot lacks: when things began, and why. It is a fold over the events and nothing else, so it
  * is the same however time was sliced. Its size is bounded by the number of machines and slots.
  */
+
 import type { EventId, TraceEvent } from '../../protocol/events.ts';
 import type { Fault } from '../../protocol/faults.ts';
+import type { AllocationFailure } from '../../protocol/reasons.ts';
 import type { TaskView } from '../../protocol/snapshot.ts';
 import { append, type EventRef, objectId, refOf } from './event-ref.ts';
 import { LinkHistory, SLOW_FROM_MS } from './link-history.ts';
@@ -26,8 +28,8 @@ export class History {
   readonly links = new LinkHistory();
   readonly raft = new RaftHistory();
   readonly services = new ServiceHistory(this.nodes);
-  /** When each network was created, by id. */
-  readonly networks = new Map<string, EventRef>();
+  /** When each network was created, by id, and why the allocator could not give it a subnet. */
+  readonly networks = new Map<string, EventRef & { unallocated?: AllocationFailure }>();
   /** The first event that it has seen. */
   first: EventRef = { id: 0, at: 0 };
   lastId: EventId = 0;
@@ -56,6 +58,8 @@ export class History {
     this.links.note(event);
     if (event.kind === 'network.created') this.networks.set(objectId(event, 'network') ?? '', refOf(event));
     if (event.kind === 'network.removed') this.networks.delete(objectId(event, 'network') ?? '');
+    const waiting = event.kind === 'allocator.waiting' && this.networks.get(objectId(event, 'network') ?? '');
+    if (waiting) waiting.unallocated = event.data.reasonCode;
     this.raft.note(event);
     this.services.note(event, input !== undefined);
   }

@@ -6,7 +6,7 @@ import type { StoryOutcome, StoryStep } from '../../protocol/story.ts';
 import { nameOf } from '../../protocol/task-slot.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../history/event-ref.ts';
 import type { ServiceRecord, Update } from '../history/service-history.ts';
-import { quietEndOf, type TaskRecord } from '../history/task-record.ts';
+import { predecessorOf, quietEndOf, type TaskRecord } from '../history/task-record.ts';
 import type { Entry, Found } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
 import { isJob } from '../situation/slot-failures.ts';
@@ -170,17 +170,22 @@ function read(
   );
   const obstacle = isUnfit ? found.get(row.id, 'unschedulable') : undefined;
   if (obstacle) return finish('blocked', { at: 'slots', finding: obstacle }, obstacle.figures.error);
+  const unallocated = found.get(row.id, 'unallocated');
+  if (unallocated && renewed.some(({ id }) => situation.tasks.get(id)?.state === 'new'))
+    return finish('blocked', { at: 'slots', finding: unallocated });
   const running = found.get(row.id, 'update-running');
+  if (running?.figures.isIdle) return null;
   // A node that is rejoining answers soon, so the story keeps the caption meanwhile.
   const absence = found.absenceOf(situation.machineNamed(running?.figures.awaits?.node ?? '')?.nodeId);
   if (running?.figures.awaits && (!absence || (hasFailed(absence) && absence.code !== 'node-rejoining'))) return null;
   // A change that was not committed has started nothing.
   if (!running && situation.now - stateSet.at > SEEN_WITHIN) return null;
+  const wait = starting.some((task) => awaitsUnplaced(task, situation)) && { awaitsUnplaced: true as const };
   if (isRollback)
     return {
       step: isManualRollback ? 'slots' : 'rolled-back',
       cause: stateSet.id,
-      phase: { is: 'rolling-back', service, error, ...end, done: done - added },
+      phase: { is: 'rolling-back', service, error, ...end, done: done - added, ...wait },
       pacing: scheduling(`rolling-back ${update.id}`, 5000, 5, true),
     };
   const underWay = sorted(pending, starting);
@@ -230,11 +235,19 @@ function read(
       changes,
       isDelayed,
       ...(unplaced && { unplaced }),
+      ...wait,
       error,
       ...end,
     },
     pacing: scheduling(`slot ${Math.min(done, 6)} ${update.id}`, isFirst ? 3000 : 2000, isFirst ? 0.9 : 3.5, true),
   };
+}
+
+/** No node reports the end of a task that never had one, so its successor waits until the updater's timeout. */
+function awaitsUnplaced(task: TaskView, situation: Situation): boolean {
+  const record = situation.recordOf(task);
+  const old = situation.tasks.get((record && predecessorOf(record))?.id ?? '');
+  return task.desiredState === 'ready' && old?.state === 'pending' && old.nodeId === null;
 }
 
 /** Counts the slots that the update had reached before it was paused. */

@@ -98,7 +98,7 @@ export const networkWords: WordsTable<Code> = {
     };
   },
   'address-unreachable': ({ subject: { name: node }, figures: { address } }) => ({
-    symptom: t`${node} advertises ${address}, to which no other host has a route.`,
+    symptom: t`${node} advertises ${address}, at which no other host reaches it.`,
     cause: t`Other nodes use the advertised address to reach a manager, so they cannot join there.`,
     command: 'docker swarm join-token worker',
     remedy: t`The address cannot be changed. Leave the swarm on ${node}, and create or join it again with another --advertise-addr.`,
@@ -193,8 +193,10 @@ function refusalText(refusal: ContainerRefusal): string {
 
 function failureRemedy(
   service: string,
-  { reason, detail, refusal, isUnlearned }: FindingFigures['requests-failing'],
+  { reason, detail, refusal, isUnlearned, isByName }: FindingFigures['requests-failing'],
 ): string {
+  if (refusal?.is === 'other-port' && isByName)
+    return t`A published port does not apply to a call by service name. Call the port on which the program listens, and check that the image is the right one.`;
   if (refusal?.is === 'other-port')
     return t`Check that the target port is the one on which the program listens, and that the image is the right one.`;
   if (refusal)

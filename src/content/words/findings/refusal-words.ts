@@ -130,7 +130,9 @@ export function explainRefusal(
     case 'network-name':
       return explain(
         t`${node} already had a network named ${name}.`,
-        t`If it has the driver that you need, use it. Otherwise remove it with docker network rm, or choose another name.`,
+        command === 'docker stack deploy'
+          ? t`A stack uses an existing network only if its file declares it as external. Do that, or remove the network with docker network rm.`
+          : t`If it has the driver that you need, use it. Otherwise remove it with docker network rm, or choose another name.`,
         'docker network ls',
         node,
       );
@@ -146,7 +148,7 @@ export function explainRefusal(
       );
     case 'host-port':
       return explain(
-        t`Port ${name} was taken on ${node}. A host port has one owner: a container, a program or the routing mesh.`,
+        t`Port ${name} was taken on ${node}. A container, another program or the routing mesh already used it.`,
         t`Publish another port, or stop what uses this one.`,
         'ss -ltn',
         node,

@@ -83,18 +83,17 @@ export const serviceWords: WordsTable<Code> = {
       remedy: reasons.remedy,
     };
   },
-  unallocated: ({ subject: { name: service }, figures: { task, count, reason } }) => ({
-    symptom: plural(count, {
-      one: `${task} stays New, waiting for a network address.`,
-      other: `# tasks of ${service} stay New, waiting for a network address.`,
-    }),
-    cause: reason ? allocationFailureText(reason) : t`Only the leader's log tells why.`,
-    command: servicePs(service),
-    remedy:
-      reason?.code === 'subnet-full'
-        ? t`Run fewer tasks on that network, or move the service to one with a larger subnet.`
-        : t`Check the service's networks and published ports.`,
-  }),
+  unallocated: ({ subject: { name: service }, figures }) => {
+    const { task, count } = figures;
+    return {
+      symptom: plural(count, {
+        one: `${task} stays New, waiting for a network address.`,
+        other: `# tasks of ${service} stay New, waiting for a network address.`,
+      }),
+      ...allocationObstacle(figures),
+      command: servicePs(service),
+    };
+  },
   'no-eligible-node': ({ subject: { name: service }, figures: { isJob } }, cause) => {
     const node = cause?.subject.name;
     return {
@@ -131,11 +130,18 @@ export const serviceWords: WordsTable<Code> = {
   }),
   'update-running': ({
     subject: { name: service },
-    figures: { isRollback, hasLeader, awaits, isUnreported },
+    figures: { isRollback, hasLeader, awaits, isUnreported, isIdle },
     severity,
   }) => {
     const { task = '', node = '' } = awaits ?? {};
     const isStuck = severity === 'problem';
+    if (isIdle)
+      return {
+        symptom: t`The rollback of ${service} has no task to replace.`,
+        cause: t`Its tasks were created with the restored spec. No updater had to run, so Docker does not report the rollback as completed.`,
+        command: servicePs(service),
+        remedy: '',
+      };
     if (isUnreported && !isStuck)
       return {
         symptom: t`The update of ${service} is unfinished.`,
@@ -221,6 +227,25 @@ export const serviceWords: WordsTable<Code> = {
     };
   },
 };
+
+function allocationObstacle({ reason, ofNetwork }: FindingFigures['unallocated']): { cause: string; remedy: string } {
+  if (reason?.code === 'network-pending' && ofNetwork) {
+    const { network } = reason;
+    return {
+      cause: sentences(t`The network ${network} cannot be set up.`, allocationFailureText(ofNetwork)),
+      remedy: t`Remove the services on ${network}, and then the network. Create it again with a --subnet that no other network uses.`,
+    };
+  }
+  return {
+    cause: reason ? allocationFailureText(reason) : t`Only the leader's log tells why.`,
+    remedy:
+      reason?.code === 'subnet-full'
+        ? t`Run fewer tasks on that network, or move the service to one with a larger subnet.`
+        : reason?.code === 'network-removed'
+          ? t`Remove the service, and create it again. A new network of the same name would have another ID.`
+          : t`Check the service's networks and published ports.`,
+  };
+}
 
 /** `cause` is a failure that goes on. */
 function pausedRemedy(

@@ -1,4 +1,4 @@
-/** A manager advertises one of its further addresses, to which no other host has a route. */
+/** A manager advertises an address that is not its own, or a further one to which no other host has a route. */
 import { subnetsOverlap, withoutPrefix } from '../../../lib/subnets.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { machineSubject, type Rule } from '../rule.ts';
@@ -7,10 +7,11 @@ export const addressUnreachable: Rule<'address-unreachable'> = {
   needs: 'simulator',
   find: ({ snapshot: { machines }, history, nodeWithId }) =>
     machines.flatMap((machine) => {
-      if (!machine.extraAddresses || machines.length < 2) return [];
+      if (machine.role !== 'manager' || machines.length < 2) return [];
       const address = nodeWithId(machine.nodeId ?? '')?.manager?.address.replace(/:\d+$/, '') ?? '';
-      if (!machine.extraAddresses.some((extra) => withoutPrefix(extra.address) === address)) return [];
-      if (machines.some((other) => other !== machine && hasRoute(other, address))) return [];
+      if (address === '' || address === machine.address) return [];
+      const isOwn = machine.extraAddresses?.some((extra) => withoutPrefix(extra.address) === address);
+      if (isOwn && machines.some((other) => other !== machine && hasRoute(other, address))) return [];
       const since = history.nodes.nodes.get(machine.nodeId ?? '')?.ready;
       return { severity: 'problem', subject: machineSubject(machine), since, figures: { address } };
     }),

@@ -124,7 +124,9 @@ function causeOf(
 /** Returns the shortage of a service that has run before. A new one is merely starting. */
 function afterLoss(service: ServiceView, situation: Situation, found: Found): Entry | undefined {
   const slots = [...(situation.historyOf(service)?.slots.values() ?? [])];
-  return slots.some((slot) => slot.length > 1) ? found.get(service.id, 'task-failed', 'tasks-missing') : undefined;
+  return slots.some((slot) => slot.length > 1)
+    ? found.get(service.id, 'task-failed', 'tasks-missing', 'update-running')
+    : undefined;
 }
 
 /** The troubles of the target's tasks that can make a request fail in this way. */

@@ -79,6 +79,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
           detail: run.detail,
           ...(run.refusal && { refusal: run.refusal }),
           ...(shouldResolve && run.reason === 'name not found' ? { isUnlearned: true } : {}),
+          ...(run.refusal && service && isNamed(service, target.host) && { isByName: true as const }),
           ...(isPassedOn && { isPassedOn }),
         },
       }));

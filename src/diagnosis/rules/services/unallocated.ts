@@ -19,10 +19,13 @@ export const unallocated = serviceRule<'unallocated'>('api', (service, situation
   const reason = (own?.code === 'service-pending' ? (ofService ?? own) : own) ?? ofService ?? null;
   // Without the allocator's word, the task may only be waiting for a leader.
   if (!reason && !situation.isWatched) return null;
+  const network =
+    reason?.code === 'network-pending' && situation.snapshot.networks?.find(({ name }) => name === reason.network);
+  const ofNetwork = network && situation.history.networks.get(network.id)?.unallocated;
   return {
     severity: 'problem',
     since: record?.created ?? situation.historyOf(service)?.changed,
     event: record?.unallocated?.id,
-    figures: { task: nameOf(task), taskId: task.id, count: stuck.length, reason },
+    figures: { task: nameOf(task), taskId: task.id, count: stuck.length, reason, ...(ofNetwork && { ofNetwork }) },
   };
 });

@@ -27,18 +27,30 @@ export const updateRunning = serviceRule<'update-running'>('api', (service, situ
       const record = task.id === since?.outlived?.id ? since.outlived : situation.recordOf(task);
       return record?.isOfUpdate && isAfter(record.created, started) && !record.running && !hasEnded(task);
     });
+  const isIdle = state === 'rollback_started' && hasNothingToReplace(service, situation);
   return {
-    severity: awaited?.isDown ? 'problem' : isUnreported ? 'note' : 'progress',
+    severity: awaited?.isDown ? 'problem' : isUnreported || isIdle ? 'note' : 'progress',
     since,
     causes: [since],
     figures: {
       isRollback: state === 'rollback_started',
       hasLeader: situation.hasLeader,
       ...(isUnreported && { isUnreported }),
+      ...(isIdle && { isIdle }),
       awaits: awaited ? { task: nameOf(awaited.task), node: awaited.node } : null,
     },
   };
 });
+
+/** The global orchestrator starts no updater for a service without tasks, and creates its new tasks itself. */
+function hasNothingToReplace(service: ServiceView, situation: Situation): boolean {
+  const { update, slots } = situation.historyOf(service) ?? {};
+  if (service.mode !== 'global' || !update?.isManualRollback || situation.now - update.at < SECOND) return false;
+  const lastTasks = [...(slots?.values() ?? [])].map((slot) =>
+    slot.findLast(({ created }) => !isAfter(created, update)),
+  );
+  return service.desired > 0 && lastTasks.every((task) => !task || (task.stopped && !isAfter(task.stopped, update)));
+}
 
 /** A command that repeats the spec of a running update clears its status for good, while the updater goes on. */
 function hasLostStatus(service: ServiceView, situation: Situation): boolean {

@@ -8,6 +8,7 @@ import { similarImage } from '../similar-image.ts';
 /** Besides a misspelling, it recognises a task's name for its service's, and a name without its stack's prefix. */
 export function similarName(reason: Refusal, name: string, host: MachineView, snapshot: Snapshot): string | undefined {
   if (reason === 'no-image') return similarImage(name);
+  if (reason === 'no-node' && snapshot.machines.some((machine) => machine.name === name)) return undefined;
   const names = knownNames(reason, host, snapshot).filter((known) => known !== name);
   const isMeant = (known: string): boolean =>
     known.toLowerCase() === name.toLowerCase() ||

@@ -14,6 +14,6 @@ export function subnetFull(why: string, reader: StoreReader, networkId: string):
 }
 
 export function networkPending(why: string, reader: StoreReader, networkId: string): Blocked {
-  const network = reader.get('network', networkId)?.spec.annotations.name ?? networkId;
-  return blocked(why, { code: 'network-pending', network });
+  const network = reader.get('network', networkId)?.spec.annotations.name;
+  return blocked(why, network === undefined ? { code: 'network-removed' } : { code: 'network-pending', network });
 }

@@ -310,6 +310,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
         newTaskFailure(phase),
         error ? t`Scheduler: ${error}.` : '',
         tasks ? t`Now replacing ${tasks}.` : phase.isDelayed ? t`The next slot follows after the update delay.` : '',
+        unplacedWaitText(phase),
       );
     }
     case 'monitoring': {
@@ -325,6 +326,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       return say(
         t`${service} is rolling back to its previous version.`,
         newTaskFailure(phase) || t`Tasks replaced so far: ${done}.`,
+        unplacedWaitText(phase),
       );
     }
   }
@@ -344,6 +346,9 @@ function taskList(tasks: readonly string[], isFirst = false): string {
     ),
   );
 }
+
+const unplacedWaitText = ({ awaitsUnplaced }: Phase<'updating' | 'rolling-back'>): string =>
+  awaitsUnplaced ? t`A new task waits up to a minute for the Pending one to end, which no node can report.` : '';
 
 function startText(isDelayed: boolean, skips: boolean): string {
   if (!isDelayed) return t`Each node pulls the image if needed and starts the container.`;

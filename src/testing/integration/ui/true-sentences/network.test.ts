@@ -327,4 +327,18 @@ testSentences([
     says: /result to db:5432 fail\. db has fewer working tasks/,
     never: /has not learned/,
   },
+  {
+    name: 'a service calls the published port of another',
+    start: '1+2',
+    moves: [
+      docker('network create -d overlay n1'),
+      docker('service create -d --name db --network n1 -p 8080:80 nginx'),
+      docker(
+        `service create -d --name c --network n1 alpine sh -c 'while true; do wget -qO- -T2 db:8080; sleep 1; done'`,
+      ),
+      'wait 20',
+    ],
+    says: /A published port does not apply/,
+    never: /Check that the target port/,
+  },
 ]);

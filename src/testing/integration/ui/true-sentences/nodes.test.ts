@@ -708,4 +708,17 @@ testSentences([
     says: /node4 was marked Down/,
     never: /27 client requests failed/,
   },
+  {
+    name: 'a manager advertises the address of another host',
+    start: 'blank',
+    moves: [docker('swarm init --advertise-addr 192.168.99.102'), 'wait 5'],
+    says: /node1 advertises 192\.168\.99\.102, at which no other host reaches it/,
+  },
+  {
+    name: 'a removed node is no misspelling of another',
+    start: '1+1',
+    moves: [docker('node rm -f node2'), 'wait 5', docker('node promote node2; true')],
+    says: /The swarm has no node named node2\./,
+    never: /similar name/,
+  },
 ]);
