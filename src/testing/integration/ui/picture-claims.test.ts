@@ -42,6 +42,7 @@ describe('the arrow from the clients', () => {
     [`!power-off node4; ${ask('node4')}; 100`, /^The last client request to web failed\./],
     [`node4: docker swarm leave; 40; ${ask('node4')}`, /port 80 was not open on the node that was called\.$/],
     [`${ask('node4')}; node1: docker service scale -d web=0; 20`, /^The last client request to web was answered\./],
+    [`${ask('node4')}; node1: docker service rm web; 9; ${create.replace('web', 'api')}`, /^api publishes port 80\./],
   ])('after %s', async (moves, expected) => {
     const { headline, detail } = explainLink(linksOf(diagramOf(await after('3+2', `${create}; ${moves}`), ''))[0]!);
     expect(`${headline} ${detail}`).toMatch(expected);
@@ -71,6 +72,11 @@ describe('the card of node4', () => {
     expect(notes.map(({ text }) => text)).not.toContain('Unknown: reconnecting');
   });
 
+  test('shows no published port once the node is removed', async () => {
+    const card = await cardAfter('!power-off node4; 30; node1: docker node rm node4; !power-on node4; 20');
+    expect(card).toMatchObject({ notes: [{ text: 'Not in this swarm' }], ports: [] });
+  });
+
   test('stops no task of which the node cannot know', async () => {
     const card = await cardAfter('!cable-cut node4; node1: docker service scale -d web=0; 3');
     expect(card).toMatchObject({ isConnected: false, tiles: [{ states: ['Still running', 'Running'] }] });
@@ -92,4 +98,9 @@ test('a manager that a new cluster has left out says so', async () => {
 test('managers that reach each other only through a worker have no quorum', async () => {
   const snapshot = await after('first-swarm', '!partition node3; !link-cut node1 node2; 1');
   expect(cutsOf(snapshot).partitions.map(({ hasQuorum }) => hasQuorum)).toEqual([false, false]);
+});
+
+test('a partition without a daemon keeps no container running', async () => {
+  const snapshot = await after('first-swarm', '!partition node3; !daemon-stop node3; 1');
+  expect(cutsOf(snapshot).partitions[1]!.verdict).toBe('no daemon is running');
 });

@@ -86,8 +86,11 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
     for (const { published: port, protocol } of workload.ports) {
       if (protocol === 'sctp') continue;
       const connection = connections.find(
-        ({ from, target, to }) =>
-          from === null && target.port === port && target.protocol === protocol && isServedBy(to, workload, all),
+        (one) =>
+          one.from === null &&
+          one.target.port === port &&
+          one.target.protocol === protocol &&
+          isServedBy(one, workload, all),
       );
       const status = connection ? statusBetween(null, workload, connection) : 'unused';
       builder.link(null, workload, { target: { port, protocol }, connection: connection ?? null, status });
@@ -124,9 +127,17 @@ function find(all: readonly WorkloadInfo[], { kind, id }: Pick<Workload, 'kind' 
   return all.find(({ ref }) => ref === `${kind}:${id}`);
 }
 
-/** Containers on different nodes can publish the same port; the requests count for the one that answered last. */
-function isServedBy(to: Workload | null, workload: WorkloadInfo, all: readonly WorkloadInfo[]): boolean {
-  return ((to && find(all, to)) ?? workload) === workload;
+/**
+ * Containers on different nodes can publish the same port; the requests count for the one that answered last. If that is gone,
+ * only a later failure concerns the port's new owner.
+ */
+function isServedBy(
+  { to, lastFailure, lastSuccessAt }: ConnectionView,
+  workload: WorkloadInfo,
+  all: readonly WorkloadInfo[],
+): boolean {
+  const reached = to && find(all, to);
+  return reached ? reached === workload : !to || (lastFailure?.at ?? -1) >= (lastSuccessAt ?? 0);
 }
 
 /** Returns the workload that was reached, or else the one that the caller most likely means by the name. */

@@ -225,7 +225,8 @@ function portsOf(machine: MachineView, snapshot: Snapshot): Pick<NodeModel, 'por
   // Whether a real node that is Down still listens is unknown.
   if (isReported && nodeWithId(snapshot, machine.nodeId)?.state === 'down')
     return { ports: [], hostPorts: [], hasMeshPort: false };
-  const isMember = machine.role !== null;
+  const isMember =
+    machine.swarm !== 'locked' && machine.role !== null && nodeWithId(snapshot, machine.nodeId) !== undefined;
   const isHere = (row: { machine: string }): boolean => row.machine === machine.name;
   const mesh = [
     ...(isMember ? services.flatMap(({ ports }) => ports.filter(({ mode }) => mode === 'ingress')) : []),

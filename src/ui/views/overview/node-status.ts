@@ -161,7 +161,11 @@ function membershipNotes(machine: MachineView, node: NodeView | undefined, snaps
     return [{ text: machine.address, tone: 'plain', hint: t`Its IP address` }];
   if (!node) {
     const hint = t`The managers of the swarm that is shown have no record of this node.`;
-    return isStranger(machine, node, snapshot) ? [{ text: t`Not in this swarm`, tone: 'plain', hint }] : [];
+    // A removed node that has restarted keeps its certificate, and never gets a session.
+    const isRefused = machine.swarm === 'pending' && machine.role !== null && snapshot.nodes.length > 0;
+    return isRefused || isStranger(machine, node, snapshot)
+      ? [{ text: t`Not in this swarm`, tone: 'plain', hint }]
+      : [];
   }
   const notes = livenessNotes(machine, node, snapshot);
   if (snapshot.nodes.some((other) => other.machine === machine.name && other.id !== node.id)) {

@@ -30,8 +30,8 @@ const cache = new WeakMap<readonly LinkView[], { key: string; cuts: Cuts }>();
 export function cutsOf(snapshot: Snapshot | null): Cuts {
   if (!snapshot?.links?.length) return none;
   const { links, machines, quorum } = snapshot;
-  const states = machines.map(({ power, cable, raft, isLeader, troubles, closedPorts }) =>
-    [power, cable, isLeader, troubles?.paused, raft?.members.length, dropsRaft({ closedPorts })].join(),
+  const states = machines.map(({ power, cable, daemon, raft, isLeader, troubles, closedPorts }) =>
+    [power, cable, daemon, isLeader, troubles?.paused, raft?.members.length, dropsRaft({ closedPorts })].join(),
   );
   const key = `${states.join(' ')} ${quorum?.leader} ${quorum?.members.length}`;
   const cached = cache.get(links);

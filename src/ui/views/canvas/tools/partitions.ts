@@ -63,6 +63,8 @@ function verdictOf(
   partition: ReadonlySet<string>,
   areLinked: (a: string, b: string) => boolean,
 ): Pick<Partition, 'verdict' | 'hasQuorum'> {
+  if (machines.every(({ name, daemon }) => !partition.has(name) || daemon === 'stopped'))
+    return { verdict: t`no daemon is running`, hasQuorum: false };
   const noManager = { verdict: t`no manager: containers keep running, nothing can change`, hasQuorum: false };
   if (!quorum || quorum.members.length === 0)
     return machines.some(({ role }) => role) ? noManager : { verdict: t`no swarm yet`, hasQuorum: false };
