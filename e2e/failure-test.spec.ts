@@ -128,7 +128,7 @@ test('a long stack name fits the caption beside the report, and a huge reservati
   await swarm.view('Application').click();
   await swarm.chooseLayout('Work');
   const panel = await startTest(swarm);
-  await expect(panel).toContainText(`${name} does not work`);
+  await expect(panel).toContainText(`${name} has a problem`);
   await expect(swarm.caption).toContainText(`${name}_api.1 stays Pending`);
   const overflow = (): Promise<number[]> =>
     swarm.caption.evaluate((box) => [box.scrollWidth - box.clientWidth, box.scrollHeight - box.clientHeight]);
