@@ -13,6 +13,7 @@ import type { Fault, FaultResult } from '../protocol/faults.ts';
 import type { HostFileChange, HostFilesView, SwarmFile } from '../protocol/host-files.ts';
 import type { Inventory } from '../protocol/inventory.ts';
 import type { CallOrigin, HostNetworkInfo, LoadOrder, NetworkCall, WorldReply } from '../protocol/network-call.ts';
+import type { NodeRejection } from '../protocol/reasons.ts';
 import type { Decisions, DirectoryEntry } from '../protocol/replay.ts';
 import type { MessageView, Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
@@ -40,6 +41,7 @@ import { initialKernel, Kernel, type KernelState } from './kernel/kernel.ts';
 import { milliseconds, SIMULATION_EPOCH_MS } from './kernel/time.ts';
 import { findEvent, retainedEvents } from './kernel/trace.ts';
 import { initialMachine, Machine, type MachineEvent, type MachineState } from './machine.ts';
+import { judgeNode } from './manager/scheduler/judge-node.ts';
 import { ATTACH_TIMER } from './network/attachments.ts';
 import { Fabric } from './network/flows/fabric.ts';
 import { type FabricState, initialFabric } from './network/flows/flow-state.ts';
@@ -50,7 +52,7 @@ import { registerContainerReplies } from './network/process-sockets.ts';
 import { peek } from './peek.ts';
 import { sharedEndpointsOf } from './prebuilt-gossip.ts';
 import { complete, type Progress } from './progress.ts';
-import { referenceManager } from './reference-manager.ts';
+import { bestInformedManager, referenceManager } from './reference-manager.ts';
 import type { ImageLibrary } from './runtime/image-library.ts';
 import { initialOutsideTrees, OutsideStorage, type OutsideTrees } from './runtime/outside-storage.ts';
 import { familiarName, imageOf, initialRegistry, parseReference } from './runtime/registry.ts';
@@ -457,6 +459,11 @@ export class Cluster {
   /** Lists the settings of the swarm and its hosts, without changing anything. */
   inventory(): Inventory {
     return inventoryOf(this);
+  }
+
+  judgeNode(taskId: string, nodeId: string): readonly NodeRejection[] | null {
+    const manager = bestInformedManager(this.machines);
+    return manager && judgeNode(manager.store, taskId, nodeId);
   }
 
   swarmFiles(host: string): SwarmFile[] {

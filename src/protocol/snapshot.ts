@@ -214,7 +214,7 @@ export interface ServiceView {
   labels?: Readonly<Record<string, string>>;
   /** The stack that it was deployed with, if any. */
   stack?: string;
-  /** Tasks wanted and running, as `docker service ls` counts them. */
+  /** Tasks wanted, and tasks that the managers rely on. `docker service ls` also counts those that are stopping or on a Down node. */
   desired: number;
   running: number;
   /**

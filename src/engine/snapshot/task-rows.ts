@@ -165,7 +165,7 @@ export class TaskRows {
     // The attachment task of a standalone container is shown as that container.
     if (task.spec.attachment) return;
     const machine = this.hosts.get(task.nodeId) ?? null;
-    const successor = this.successorOf(task);
+    const successor = this.successorOf(task, store);
     const lastEvent = this.lastEvents.get(task.id) ?? 0;
     if (row.shown === task && view?.machine === machine && view.successor === successor && view.lastEvent === lastEvent)
       return;
@@ -178,11 +178,14 @@ export class TaskRows {
   }
 
   /** Returns the id of the slot's newest task, if that replaces this one. */
-  private successorOf(task: Task): string | null {
+  private successorOf(task: Task, store: Store): string | null {
     if (task.desiredState <= TaskState.running) return null;
+    // All tasks of a global job have slot 0.
+    const isByNode =
+      task.jobIteration !== null && store.get('service', task.serviceId)?.spec.mode.kind === 'global-job';
     let newest = task;
     for (const { task: other } of this.tasksOf(task).slots.get(slotKey(task))!)
-      if (other.meta.createdAt >= newest.meta.createdAt) newest = other;
+      if (other.meta.createdAt >= newest.meta.createdAt && (!isByNode || other.nodeId === task.nodeId)) newest = other;
     return newest === task ? null : newest.id;
   }
 

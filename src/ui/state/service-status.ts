@@ -30,9 +30,13 @@ interface Recorded {
 
 export function statusIn(snapshot: Snapshot, service: ServiceView): ServiceStatus {
   const counts = taskCounts(snapshot, service);
-  const differs = service.live === undefined && counts.running !== service.running;
   const trouble = missingTasks(service, counts) > 0 ? troubleOf(snapshot, service) : undefined;
-  return serviceStatus(service, counts, trouble, differs ? recordsOf(snapshot).get(service.id) : undefined);
+  return serviceStatus(service, counts, trouble, recordedIn(snapshot, service, counts));
+}
+
+/** Returns undefined while the managers' count is right, and for a watched swarm. */
+export function recordedIn(snapshot: Snapshot, service: ServiceView, { running }: TaskCounts): Recorded | undefined {
+  return service.live === undefined && running !== service.running ? recordsOf(snapshot).get(service.id) : undefined;
 }
 
 function troubleOf({ findings = [], tasks }: Snapshot, { id }: ServiceView): TaskTrouble | undefined {

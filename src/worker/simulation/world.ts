@@ -7,6 +7,7 @@ import type { Fault, FaultResult } from '../../protocol/faults.ts';
 import type { HostFileChange, HostFilesView, SwarmFile } from '../../protocol/host-files.ts';
 import type { Inventory } from '../../protocol/inventory.ts';
 import type { CallOrigin, HostNetworkInfo, LoadOrder, NetworkCall, WorldReply } from '../../protocol/network-call.ts';
+import type { NodeRejection } from '../../protocol/reasons.ts';
 import type { Decisions, DirectoryEntry } from '../../protocol/replay.ts';
 import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
@@ -54,6 +55,8 @@ export interface World {
   snapshot(): Snapshot;
   /** Only a simulated cluster can list its settings. */
   inventory?(): Inventory;
+  /** Returns why the scheduler's filters would reject a node for a task now. Only a simulated cluster can. */
+  judgeNode?(taskId: string, nodeId: string): readonly NodeRejection[] | null;
   /** Messages that have arrived since the last call (the newest ones, if there were very many). */
   takePassedMessages(): MessageView[];
   /** Fingerprint of everything that has happened. */

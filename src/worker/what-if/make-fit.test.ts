@@ -142,3 +142,16 @@ test('a task that is elsewhere by preference is brought over by a constraint, an
   expect(fit.changes[0]).toMatchObject({ words: `Constrain web to ${other}.`, result: 'here', machine: other });
   expect(await ground.fit('web', task.machine!)).toMatchObject({ isHere: true, changes: [] });
 });
+
+test('a node is judged by the labels that it has now', async () => {
+  const ground = new Ground();
+  await ground.type(
+    'docker node update --label-add z=b node5',
+    'docker node update --label-add z=b node3',
+    'docker service create -d --name db --constraint node.labels.z==b nginx:1.26',
+  );
+  const spare = ground.task('db').machine === 'node5' ? 'node3' : 'node5';
+  await ground.type('docker node update --label-add z=b node4', `docker node update --label-rm z ${spare}`);
+  expect((await ground.fit('db', 'node4'))!.rejections).toEqual([]);
+  expect((await ground.fit('db', spare))!.rejections).toMatchObject([{ code: 'constraint', actual: '' }]);
+});

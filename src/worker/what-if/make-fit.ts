@@ -5,7 +5,6 @@
 
 import type { EventOf } from '../../protocol/events.ts';
 import type { Fit, TriedChange } from '../../protocol/fit.ts';
-import type { NodeRejection } from '../../protocol/reasons.ts';
 import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import { nameOf } from '../../protocol/task-slot.ts';
 import type { World, WorldCheckpoint } from '../simulation/world.ts';
@@ -37,7 +36,12 @@ export async function makeFit(
   const host = snapshot.machines.find(({ name }) => name === machine);
   if (!task?.serviceName || !host) return null;
   const isHere = task.machine === machine;
-  const rejections = isHere ? [] : rejectionsOf(world, task, machine);
+  // A host that has joined again has several entries, and one that has left has only its old one.
+  const entries = snapshot.nodes.filter((node) => node.machine === machine);
+  const node = entries.find(({ id }) => id === host.nodeId) ?? entries[0];
+  const judged = node && world.judgeNode?.(task.id, node.id);
+  if (!judged) return null;
+  const rejections = isHere ? [] : [...judged];
   const wanted = isHere ? [] : changesFor(snapshot, task, host, rejections);
   const changes: TriedChange[] = [];
   for (const change of wanted) {
@@ -47,23 +51,6 @@ export async function makeFit(
   }
   const name = nameOf(task);
   return { service: task.serviceName, task: name, machine, rejections, isHere, changes };
-}
-
-/** Combines the node's current status with the scheduler's newest verdict on it for this service. */
-function rejectionsOf(world: World, task: TaskView, machine: string): NodeRejection[] {
-  let traced: readonly NodeRejection[] = [];
-  for (const { id, kind, data, objects } of world.events()) {
-    if (id > world.lastEventId) break;
-    if ((kind !== 'scheduler.unfit' && kind !== 'scheduler.decision') || !data.refused) continue;
-    if (objects.includes(`task:${task.id}`) || objects.includes(`service:${task.serviceId}`))
-      traced = data.refused.find(([name]) => name === machine)?.[4] ?? [];
-  }
-  const others = traced.filter(({ code }) => code !== 'not-ready' && code !== 'availability');
-  const node = world.snapshot().nodes.find((one) => one.machine === machine);
-  if (node && node.state !== 'ready') return [{ code: 'not-ready', state: node.state }, ...others];
-  return node && node.availability !== 'active'
-    ? [{ code: 'availability', availability: node.availability }, ...others]
-    : others;
 }
 
 /** Makes the change on a copy and reports where the copy's scheduler assigns the task. */

@@ -16,7 +16,7 @@ import { taskOf, withNode } from '../../fixtures/ui/snapshots.ts';
 import { watchedSwarm } from '../../fixtures/ui/watched.ts';
 import { connect } from '../../saved-work/page-calls.ts';
 
-type Step = Fault | [host: string, command: string];
+type Step = number | Fault | [host: string, command: string];
 
 /** Plays the steps on three managers and two workers with six tasks of `web`. node1 leads. */
 async function play(steps: Step[], seconds: number): Promise<Snapshot> {
@@ -26,6 +26,7 @@ async function play(steps: Step[], seconds: number): Promise<Snapshot> {
   const token = (await run('node1', 'docker swarm join-token -q worker')).trim();
   for (const step of steps) {
     if (Array.isArray(step)) await run(step[0], step[1].replace('TOKEN', token));
+    else if (typeof step === 'number') await call({ call: 'advance', seconds: step });
     else await call({ call: 'fault', fault: step });
   }
   await call({ call: 'advance', seconds });
@@ -137,6 +138,22 @@ describe.each<[string, Step]>([
     expect(sidebarCount(snapshot)).toBe(running);
     expect(serviceSummary(snapshot, 'web').status).toBe(summary);
   });
+});
+
+test('the inspector and the Services column quote the count of docker service ls', async () => {
+  const snapshot = await play(
+    [{ kind: 'power-off', machine: 'node4' }, 30, { kind: 'power-off', machine: 'node5' }],
+    2,
+  );
+  expect(serviceSummary(snapshot, 'web').status).toMatch(/^[45] of 6 running\. Docker counts 7, /);
+});
+
+test('a global job’s task on another node replaces none', async () => {
+  const job = 'docker service create -d --name job --mode global-job alpine sleep 60';
+  const { tasks } = await play([['node1', job], 10, { kind: 'power-off', machine: 'node4' }], 30);
+  expect(tasks.filter(({ serviceName }) => serviceName === 'job').map(({ successor }) => successor)).toEqual(
+    Array(5).fill(null),
+  );
 });
 
 test('no view shows a paused container as running', async () => {

@@ -7,8 +7,8 @@ import { sentenceOf } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { hasLeft, isUnreachable, liveContainer, type StopCause, stopCause } from '../../state/actual-state.ts';
 import { machineNamed, nodeWithId, splitRef, taskName } from '../../state/rows.ts';
-import { type TaskCounts, taskCounts } from '../../state/running-count.ts';
-import { missingTasks } from '../../state/service-status.ts';
+import { taskCounts } from '../../state/running-count.ts';
+import { missingTasks, recordedIn } from '../../state/service-status.ts';
 import { type WorkingQuorum, workingQuorum } from '../../state/working-quorum.ts';
 import type { Inspected } from './subject.ts';
 
@@ -47,7 +47,7 @@ export function summaryOf(snapshot: Snapshot, inspected: Inspected): Summary {
       return {
         type: t`Service`,
         title: inspected.service.name,
-        ...serviceStatus(inspected.service, taskCounts(snapshot, inspected.service)),
+        ...serviceStatus(snapshot, inspected.service),
       };
     case 'container': {
       const { name: node, power } = inspected.machine;
@@ -188,19 +188,21 @@ export function taskStatus(task: TaskView, host: MachineView | undefined, assign
   return { status: node ? t`${state} on ${node}` : state, isFailing };
 }
 
-function serviceStatus(service: ServiceView, counts: TaskCounts): Status {
-  const { running: counted, desired, completed, live } = service;
+function serviceStatus(snapshot: Snapshot, service: ServiceView): Status {
+  const { running: believed, desired, completed, live } = service;
+  const counts = taskCounts(snapshot, service);
+  const { listed: counted = believed, confirmed = believed } = recordedIn(snapshot, service, counts) ?? {};
   const { running, unconfirmed, finished } = counts;
   if (completed !== undefined) return fine(t`Completed: ${completed} of ${desired}. Running: ${running}.`);
   if (unconfirmed > 0) return failing(t`${running} of ${desired} running. On unreachable nodes: ${unconfirmed}.`);
-  if (live !== undefined && live < counted)
+  const uncounted = live === undefined && running > believed ? running - confirmed : 0;
+  if (uncounted > 0) return fine(t`${running} of ${desired} running, ${uncounted} of them unconfirmed.`);
+  if ((live ?? believed) < counted)
     return {
       status: t`${running} of ${desired} running. Docker counts ${counted}, including tasks on lost nodes.`,
       isFailing: missingTasks(service, counts) > 0,
     };
   if (running < counted) return failing(t`${running} of ${desired} running. The managers still count ${counted}.`);
-  const uncounted = running - counted;
-  if (uncounted > 0) return fine(t`${running} of ${desired} running, ${uncounted} of them unconfirmed.`);
   const status =
     finished > 0 ? t`${running} of ${desired} running. Completed: ${finished}.` : t`${running} of ${desired} running`;
   return { status, isFailing: missingTasks(service, counts) > 0 };

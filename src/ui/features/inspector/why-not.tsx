@@ -51,13 +51,10 @@ function FitResult({ fit }: { fit: Fit }) {
   const { rejections, changes, machine: node, task, isHere } = fit;
   if (isHere) return <p>{t`${task} is already on ${node}.`}</p>;
   const isEligible = rejections.length === 0;
-  // Only a node's status is read anew. The other reasons come from the trace, and a label or the spec may have changed since.
-  const isCurrent = rejections.every(({ code }) => code === 'availability' || code === 'not-ready');
-  const refusal = isCurrent ? t`${node} is not eligible.` : t`When the scheduler last rejected ${node}:`;
   return (
     <>
       <p>
-        <b className="font-[650]">{isEligible ? t`${node} is eligible.` : refusal}</b>{' '}
+        <b className="font-[650]">{isEligible ? t`${node} is eligible.` : t`${node} is not eligible.`}</b>{' '}
         {isEligible
           ? t`The scheduler places a task only once, and does not move it afterwards.`
           : rejections.map(rejectionText).join(' ')}

@@ -20,6 +20,7 @@ import { useSettings } from '../../../state/settings.ts';
 import { throttled } from '../../../state/throttle.ts';
 import { useTools, wholeView } from '../../../state/tools.ts';
 import { virtualNow } from '../../../state/virtual-now.ts';
+import { workingQuorum } from '../../../state/working-quorum.ts';
 import { measureIn } from '../objects/object-boxes.ts';
 import { type ObjectShape, registerShapes } from '../objects/view-shapes.ts';
 import { MapPainter } from './map-painter.ts';
@@ -140,7 +141,7 @@ function inStage(shapes: ObjectShape[] | null, map: HTMLElement | null): ObjectS
 
 /** Describes the canvas briefly; the outline has the details. */
 function summaryOf({ from, machines }: Scene): string {
-  const leader = from.quorum?.leader;
+  const leader = workingQuorum(from)?.leader;
   const count = machines.length;
   const down = machines.filter(({ info }) => info.down || !info.power).length;
   return [

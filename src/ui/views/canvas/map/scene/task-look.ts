@@ -6,7 +6,7 @@
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../../../protocol/events.ts';
 import type { MachineView, NodeView, Snapshot, TaskStateName, TaskView } from '../../../../../protocol/snapshot.ts';
-import { hasSlot, nameOf } from '../../../../../protocol/task-slot.ts';
+import { nameOf } from '../../../../../protocol/task-slot.ts';
 import { isUnreachable, liveContainer, stopCause } from '../../../../state/actual-state.ts';
 import { taskWithId } from '../../../../state/rows.ts';
 import { shortMachineName } from './node-info.ts';
@@ -111,8 +111,7 @@ export function isVisible(task: TaskView, now: Micros): boolean {
 
 /** Returns the host of the task's replacement. A task without a slot belongs to its node, and is replaced nowhere else. */
 export function replacementHost(snapshot: Snapshot, task: TaskView): string | null {
-  const successor = taskWithId(snapshot, task.successor);
-  return successor && (hasSlot(task) || successor.nodeId === task.nodeId) ? successor.machine : null;
+  return taskWithId(snapshot, task.successor)?.machine ?? null;
 }
 
 /** Returns how a task is drawn. `node` is the one that it was assigned to, and `successorMachine` is the host of its replacement. */
