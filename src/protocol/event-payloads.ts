@@ -107,7 +107,8 @@ export interface NodePayloads {
   /** The node itself took the new role. */
   'node.role.changed': { role: NodeRole };
   'agent.session': { manager: string };
-  'agent.session.closed': { manager: string; reason: string; reasonCode: SessionEnd };
+  /** `isAttempt`: the manager had not opened the session. */
+  'agent.session.closed': { manager: string; reason: string; reasonCode: SessionEnd; isAttempt?: true };
 }
 
 export type SwarmCredential = 'worker token' | 'manager token' | 'unlock key';

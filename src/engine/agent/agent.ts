@@ -374,7 +374,12 @@ export class Agent {
       'agent.session.closed',
       this.machine,
       [`machine:${this.machine}`],
-      { manager: session.with, reason: sessionEndText(reason), reasonCode: reason },
+      {
+        manager: session.with,
+        reason: sessionEndText(reason),
+        reasonCode: reason,
+        ...(session.id === '' && { isAttempt: true }),
+      },
       why,
     );
   }

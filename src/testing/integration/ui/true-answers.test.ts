@@ -207,3 +207,41 @@ describe('the scheduler', () => {
     expect(bars.find(({ end }) => end?.state === 'rejected')!.isNew).toBe(false);
   });
 });
+
+describe('a chain of causes', () => {
+  test('does not pass to another task that waited for the same image', async () => {
+    const { why, snapshot } = await play(service('create -d --name typo --replicas 8 ngnix'), 'wait 3');
+    const rejected = snapshot.tasks.filter(({ state }) => state === 'rejected');
+    expect(rejected.length).toBeGreaterThan(5);
+    for (const task of rejected)
+      expect(new Set((await why(`task:${task.id}`, /fail/)).match(/typo\.\d/g))).toEqual(
+        new Set([`typo.${task.slot}`]),
+      );
+  });
+
+  test('leads from a node that is Ready again to its own start', async () => {
+    const { why } = await play('!power-off node2', '!power-off node3', 'wait 41', '!power-on node2', 'wait 48');
+    const answer = await why('machine:node2', /most recently/);
+    expect(answer).toContain('You powered on node2');
+    expect(answer).not.toMatch(/powered off node3|lost its session/);
+  });
+
+  test('names a node’s own demotion, when one command demotes two', async () => {
+    const { why } = await play('node1: docker node demote node2 node3', 'wait 10');
+    expect(await why('machine:node2')).toContain('demotion of node2');
+    expect(await why('machine:node2')).not.toContain('demotion of node3');
+  });
+
+  test('begins with the creation of a task that has never had a node', async () => {
+    const { why, snapshot } = await play(
+      service('create -d --name api --replicas 3 --constraint node.role==worker --replicas-max-per-node 1 nginx'),
+      'wait 10',
+      '!power-off node4',
+      'wait 30',
+    );
+    const first = snapshot.tasks
+      .filter(({ state }) => state === 'pending')
+      .sort((a, b) => a.createdAt - b.createdAt)[0];
+    expect(await why(`task:${first.id}`, /not assigned/)).toMatch(/^[^.]*\.\d[^.]*\? A new service was requested/);
+  });
+});

@@ -55,7 +55,9 @@ async function why(world: Cluster, ref: `${string}:${string}`, wanted = /./): Pr
 
 async function answer(world: Cluster, question: Question, own: readonly TraceEvent[] = []): Promise<string[]> {
   const ends = [question.event, ...question.also];
-  const walks = await Promise.all(ends.map((end) => walkCauses(end, async (id) => world.event(id) ?? null)));
+  const walks = await Promise.all(
+    ends.map((end) => walkCauses(end, async (id) => world.event(id) ?? null, [...world.events()])),
+  );
   const chain = mergeChains(walks.map((walk, index) => (index === 0 ? withDecision(walk, own) : walk)));
   const told = withoutSmallSteps(chain, (event) => ends.includes(event) || isKeyEvent(event));
   const names = namesOf(world.snapshot());

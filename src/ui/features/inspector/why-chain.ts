@@ -1,23 +1,56 @@
 /** Walks the causes of an event back to an input or to the start of the simulation. */
-import type { EventId, TraceEvent } from '../../../protocol/events.ts';
+import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 
 const LONGEST_WALK = 200;
 
-/** Returns the chain that ends in `last`, oldest first. `find` returns null for an event that has left the log. */
+/** Returns the chain that ends in `last`, oldest first. `find` returns null for an event that has left the `log`. */
 export async function walkCauses(
   last: TraceEvent,
   find: (id: EventId) => Promise<TraceEvent | null>,
+  log: readonly TraceEvent[] = [],
 ): Promise<TraceEvent[]> {
   const chain = [last];
-  let cause = last.cause;
-  while (cause > 0 && chain.length < LONGEST_WALK) {
-    const event = await find(cause);
+  for (let effect = last; effect.cause > 0 && chain.length < LONGEST_WALK; ) {
+    const recorded = await find(effect.cause);
     // A cause precedes its effect; anything else would be a cycle.
-    if (!event || event.id >= (chain.at(-1) as TraceEvent).id) break;
-    chain.push(event);
-    cause = event.cause;
+    const cause = recorded && recorded.id < effect.id && ownCause(effect, recorded, log);
+    if (!cause) break;
+    chain.push(cause);
+    effect = cause;
   }
   return chain.reverse();
+}
+
+const taskOf = ({ objects }: TraceEvent): ObjectRef | undefined => objects.find((object) => object.startsWith('task:'));
+
+/** The trace records what woke a node up, which is not always why it acted. */
+function ownCause(effect: TraceEvent, recorded: TraceEvent, log: readonly TraceEvent[]): TraceEvent | undefined {
+  const before = (test: (event: TraceEvent) => boolean): TraceEvent | undefined =>
+    log.findLast((event) => event.id < effect.id && test(event));
+  const [task, other] = [taskOf(effect), taskOf(recorded)];
+  // The tasks of one node share a message or a pull, and go on together.
+  if (task && other && task !== other && /^(agent|container|image)\./.test(effect.kind))
+    return before(({ objects }) => objects.includes(task));
+  switch (effect.kind) {
+    case 'agent.session.closed': {
+      // An agent that has just started tries a manager that failed long ago.
+      const start = before(({ kind, machine }) => kind === 'daemon.started' && machine === effect.machine);
+      return start && start.id > recorded.id ? start : recorded;
+    }
+    case 'scheduler.unfit':
+      // Any change of a node makes the scheduler try a Pending task again.
+      return before((event) => event.kind === 'scheduler.unfit' && taskOf(event) === task) ?? recorded;
+    case 'manager.removed':
+    case 'node.role': {
+      // One pass of the leader changes the roles of several nodes.
+      const host = effect.kind === 'node.role' ? effect.data.hostname : effect.machine;
+      const isOwn = (event: TraceEvent): boolean =>
+        event.kind === 'node.updated' && event.data.hostname === host && event.data.role !== undefined;
+      return (recorded.kind === 'node.updated' && before(isOwn)) || recorded;
+    }
+    default:
+      return recorded;
+  }
 }
 
 /** Drops routine steps, but keeps the first and the last event. */

@@ -133,7 +133,8 @@ function useChain(own: readonly TraceEvent[], { event, also }: Question): TraceE
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` identifies the events that the chains end in.
   useEffect(() => {
     let isCurrent = true;
-    void Promise.all([event, ...also].map((end) => walkCauses(end, findEvent))).then(([main = [], ...others]) => {
+    const log = useCluster.getState().events.list;
+    void Promise.all([event, ...also].map((end) => walkCauses(end, findEvent, log))).then(([main = [], ...others]) => {
       if (isCurrent) setChain(mergeChains([withDecision(main, own), ...others]));
     });
     return () => {

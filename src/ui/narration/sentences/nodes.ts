@@ -84,6 +84,9 @@ export const nodeSentences: SentenceTable<NodePayloads> = {
   'node.role.changed': ({ role }, { host }) =>
     say(role === 'manager' ? t`${host} now runs as a manager.` : t`${host} now runs as a worker.`),
   'agent.session': ({ manager }, { host }) => say(t`${host} opened a session with ${manager}.`),
-  'agent.session.closed': ({ manager, reasonCode }, { host }) =>
-    say(t`${host} lost its session with ${manager}.`, sessionEndText(reasonCode)),
+  'agent.session.closed': ({ manager, reasonCode, isAttempt }, { host }) =>
+    say(
+      isAttempt ? t`${host} could not open a session with ${manager}.` : t`${host} lost its session with ${manager}.`,
+      sessionEndText(reasonCode),
+    ),
 };
