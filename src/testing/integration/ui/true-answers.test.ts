@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { moveOf } from '../../../content/lessons/move.ts';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import type { ObjectRef } from '../../../protocol/events.ts';
 import { readDecision } from '../../../ui/narration/read-decision.ts';
 import { roleLabel } from '../../../ui/views/raft/labels.ts';
 import { managersOf } from '../../../ui/views/raft/managers.ts';
@@ -243,5 +244,144 @@ describe('a chain of causes', () => {
       .filter(({ state }) => state === 'pending')
       .sort((a, b) => a.createdAt - b.createdAt)[0];
     expect(await why(`task:${first.id}`, /not assigned/)).toMatch(/^[^.]*\.\d[^.]*\? A new service was requested/);
+  });
+
+  test.each<[string, string[], string, RegExp, RegExp, RegExp]>([
+    [
+      'a node that is Ready again to the repair',
+      ['!cable-cut node4', 'wait 20', '!cable-mend node4', 'wait 30', service('scale -d web=12'), 'wait 5'],
+      'machine:node4',
+      /most recently/,
+      /You reconnected node4.*node4 is Ready/,
+      /disconnected/,
+    ],
+    [
+      'a node that is Ready after an election to the new leader',
+      ['!power-off node1', 'wait 40'],
+      'machine:node4',
+      /most recently/,
+      /is the leader.*node4 is Unknown.*node4 is Ready/,
+      /session/,
+    ],
+    [
+      'a silent node to no fault that it had already got over',
+      ['!power-off node1', 'wait 45', '!power-on node1', 'wait 5', 'node5: docker swarm leave', 'wait 20'],
+      'machine:node5',
+      /Down/,
+      /node5 left the swarm/,
+      /powered off/,
+    ],
+    [
+      'a failed manager to its disk, not to the write that it tried',
+      ['!disk-full node2', service('create -d --name api nginx'), 'wait 5'],
+      'machine:node2',
+      /manager on node2 stopped/,
+      /You filled the disk of node2/,
+      /api/,
+    ],
+    [
+      'a lost message to the fault, not to its content',
+      ['!cable-cut node2', service('create -d --name api nginx'), 'wait 0.5'],
+      'machine:node2',
+      /behind/,
+      /You disconnected node2/,
+      /api/,
+    ],
+    [
+      'a leader that steps down to no start of its own',
+      [
+        'node1: docker swarm init --force-new-cluster',
+        'wait 5',
+        'node1: docker node promote node4',
+        'wait 15',
+        '!power-off node4',
+        'wait 25',
+      ],
+      'swarm:swarm',
+      /no leader/,
+      /You powered off node4/,
+      /forced/,
+    ],
+    [
+      'a restart to its command, not to the last container that stopped',
+      [
+        'node1: docker swarm update --autolock=true',
+        '!partition node5',
+        'wait 30',
+        '!links-mend node5',
+        'wait 20',
+        '!daemon-restart node1',
+        'wait 15',
+      ],
+      'machine:node1',
+      /locked/,
+      /You restarted the Docker daemon on node1/,
+      /container|gossip/,
+    ],
+  ])('leads from %s', async (_, moves, ref, question, cause, other) => {
+    const answer = await (await play(...moves)).why(ref as ObjectRef, question);
+    expect(answer).toMatch(cause);
+    expect(answer).not.toMatch(other);
+  });
+
+  test('does not blame the loss of the leader for a mistyped image', async () => {
+    const { chainOf, events } = await play(
+      service('update -d --image ngnix web'),
+      'wait 15',
+      service('scale -d web=10'),
+      'wait 0.8',
+      '!power-off node1',
+      'wait 45',
+    );
+    const rejections = events.filter(({ kind, data }) => kind === 'task.state' && data.state === 'rejected');
+    expect(rejections.length).toBeGreaterThan(10);
+    for (const event of rejections) expect(await chainOf(event)).not.toContain('session');
+  });
+
+  test('blames the power cut, not the start, for a task that is found Failed', async () => {
+    const { why, snapshot } = await play('!power-off node4', 'wait 1', '!power-on node4', 'wait 12');
+    const failed = snapshot.tasks.find(({ state }) => state === 'failed')!;
+    expect(await why(`task:${failed.id}`, /fail/)).toContain('You powered off node4');
+  });
+
+  test('blames the order, not the reconnection, for a container that is stopped late', async () => {
+    const { chainOf, events } = await play('!cable-cut node4', 'wait 25', '!cable-mend node4', 'wait 40');
+    const exit = events.findLast(({ kind, machine }) => kind === 'container.exited' && machine === 'node4')!;
+    expect(await chainOf(exit)).toMatch(/marked node4 as Down.*is now Shutdown.*exited on node4/);
+  });
+
+  test('stays in its slot when several delays end, or several records are deleted, at once', async () => {
+    const { chainOf, events } = await play(
+      service('create -d --name loop --replicas 4 alpine'),
+      'node1: docker swarm update --task-history-limit 2',
+      'wait 12',
+      '!power-off node1',
+      'wait 35',
+    );
+    const ends = events.filter(({ kind }) => kind === 'task.removed' || kind === 'task.desired').slice(-40);
+    expect(ends).toHaveLength(40);
+    for (const end of ends) expect(new Set((await chainOf(end)).match(/\b(loop|web)\.\d/g)).size).toBe(1);
+  });
+
+  test('leads from a paused update to the task that failed', async () => {
+    const { why, snapshot } = await play(
+      service('update -d --force web'),
+      'wait 19',
+      'node5: docker stop $(docker ps -q | head -1)',
+      'wait 10',
+    );
+    expect(await why(`service:${snapshot.services[0]!.id}`, /paused/)).toMatch(/asked to stop a container.*is paused/);
+  });
+
+  test('leads from the task of a job that was given up to its own node', async () => {
+    const { why, task } = await play(
+      '!power-off node5',
+      'wait 2',
+      service('create -d --name job --mode global-job alpine sleep 15'),
+      'wait 40',
+    );
+    const answer = await why(task('job', 'node5'), /shut down/);
+    expect(answer).toContain('You powered off node5');
+    expect(answer).not.toContain('Complete');
   });
 });

@@ -1,12 +1,11 @@
 /** Checks the inspector's Why answers against the events of real runs. */
 
-import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { wordsOf } from '../../../content/words/findings/finding-words.ts';
 import type { Cluster } from '../../../engine/cluster.ts';
 import { createCluster } from '../../../images/clusters.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
-import { faultBehind } from '../../../ui/features/inspector/conditions.ts';
+import { conditionsOf, faultBehind } from '../../../ui/features/inspector/conditions.ts';
 import { type Question, questionsOf, requestQuestion } from '../../../ui/features/inspector/questions.ts';
 import { findingsAbout, inspect, objectsOf } from '../../../ui/features/inspector/subject.ts';
 import {
@@ -452,10 +451,12 @@ describe('why', () => {
     world.advance(world.now + 20 * SECOND);
     world.fault({ kind: 'power-off', machine: 'node5' });
     world.advance(world.now + 30 * SECOND);
-    for (const event of world.events()) {
+    const events = [...world.events()];
+    for (const event of events) {
       if (event.cause > 0) expect(event.cause).toBeLessThan(event.id);
-      const [root] = await walkCauses(event, async (id) => world.event(id) ?? null);
-      expect(root!.cause).toBe(0);
+      const [root] = await walkCauses(event, async (id) => world.event(id) ?? null, events);
+      const [first] = root!.cause === 0 ? [root] : conditionsOf(root!, events);
+      expect(first?.cause, root!.kind).toBe(0);
     }
   });
 });

@@ -7,6 +7,7 @@ import type { Fault, FaultKind } from '../../../protocol/faults.ts';
 import type { DropDetail } from '../../../protocol/hop-rules.ts';
 import { objectId } from '../../narration/event-subjects.ts';
 import { eventWithId } from '../../state/event-log.ts';
+import { ownCause } from './own-cause.ts';
 
 type Events = readonly TraceEvent[];
 
@@ -106,9 +107,14 @@ export function conditionsOf(event: TraceEvent, events: Events): TraceEvent[] {
 /** A replacement runs this many steps after the missed heartbeat, at most. */
 const SILENCE_WITHIN = 24;
 
+function causeIn(events: Events, effect: TraceEvent): TraceEvent | undefined {
+  const recorded = eventWithId(events, effect.cause);
+  return recorded && ownCause(effect, recorded, events);
+}
+
 function silenceBehind(event: TraceEvent, events: Events): EventOf<'node.silent'> | undefined {
   let step: TraceEvent | undefined = event;
-  for (let left = SILENCE_WITHIN; step && left > 0; left--, step = eventWithId(events, step.cause)) {
+  for (let left = SILENCE_WITHIN; step && left > 0; left--, step = causeIn(events, step)) {
     if (step.kind === 'node.silent') return step;
     // A new leader gives up the tasks of a node that an earlier one found silent.
     const node = nodeFoundDown(step);

@@ -1,5 +1,6 @@
 /** Walks the causes of an event back to an input or to the start of the simulation. */
-import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
+import type { EventId, TraceEvent } from '../../../protocol/events.ts';
+import { ownCause } from './own-cause.ts';
 
 const LONGEST_WALK = 200;
 
@@ -19,38 +20,6 @@ export async function walkCauses(
     effect = cause;
   }
   return chain.reverse();
-}
-
-const taskOf = ({ objects }: TraceEvent): ObjectRef | undefined => objects.find((object) => object.startsWith('task:'));
-
-/** The trace records what woke a node up, which is not always why it acted. */
-function ownCause(effect: TraceEvent, recorded: TraceEvent, log: readonly TraceEvent[]): TraceEvent | undefined {
-  const before = (test: (event: TraceEvent) => boolean): TraceEvent | undefined =>
-    log.findLast((event) => event.id < effect.id && test(event));
-  const [task, other] = [taskOf(effect), taskOf(recorded)];
-  // The tasks of one node share a message or a pull, and go on together.
-  if (task && other && task !== other && /^(agent|container|image)\./.test(effect.kind))
-    return before(({ objects }) => objects.includes(task));
-  switch (effect.kind) {
-    case 'agent.session.closed': {
-      // An agent that has just started tries a manager that failed long ago.
-      const start = before(({ kind, machine }) => kind === 'daemon.started' && machine === effect.machine);
-      return start && start.id > recorded.id ? start : recorded;
-    }
-    case 'scheduler.unfit':
-      // Any change of a node makes the scheduler try a Pending task again.
-      return before((event) => event.kind === 'scheduler.unfit' && taskOf(event) === task) ?? recorded;
-    case 'manager.removed':
-    case 'node.role': {
-      // One pass of the leader changes the roles of several nodes.
-      const host = effect.kind === 'node.role' ? effect.data.hostname : effect.machine;
-      const isOwn = (event: TraceEvent): boolean =>
-        event.kind === 'node.updated' && event.data.hostname === host && event.data.role !== undefined;
-      return (recorded.kind === 'node.updated' && before(isOwn)) || recorded;
-    }
-    default:
-      return recorded;
-  }
 }
 
 /** Drops routine steps, but keeps the first and the last event. */

@@ -1,0 +1,169 @@
+/**
+ * Corrects recorded causes. The trace records what woke a node up, which is not always why it acted: a report waits for a
+ * session, several objects share a write, and a timer keeps the cause with which it was set.
+ */
+import type { EventKind, EventOf, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
+import type { FaultKind } from '../../../protocol/faults.ts';
+
+type Cause = TraceEvent | undefined;
+
+/** Searches the events before an effect, newest first. */
+interface Past {
+  find(test: (event: TraceEvent) => boolean): Cause;
+  on(host: string | null | undefined, ...kinds: EventKind[]): Cause;
+  of(task: ObjectRef | undefined, ...kinds: EventKind[]): Cause;
+}
+
+const taskOf = ({ objects }: TraceEvent): ObjectRef | undefined => objects.find((object) => object.startsWith('task:'));
+
+const isAfter = (event: Cause, other: Cause): event is TraceEvent => (event?.id ?? 0) > (other?.id ?? 0);
+
+function pastOf(effect: TraceEvent, log: readonly TraceEvent[]): Past {
+  const find: Past['find'] = (test) => log.findLast((event) => event.id < effect.id && test(event));
+  return {
+    find,
+    on: (host, ...kinds) => find(({ kind, machine }) => machine === host && kinds.includes(kind)),
+    of: (task, ...kinds) => task && find(({ kind, objects }) => kinds.includes(kind) && objects.includes(task)),
+  };
+}
+
+/** Returns the event that made `effect` happen, or undefined if no single event did. `conditionsOf` then finds the fault. */
+export function ownCause(effect: TraceEvent, recorded: TraceEvent, log: readonly TraceEvent[]): Cause {
+  const past = pastOf(effect, log);
+  const { machine } = effect;
+  const task = taskOf(effect);
+  if (task && /^(agent|container|image)\./.test(effect.kind)) return causeOnNode(effect, recorded, past);
+  switch (effect.kind) {
+    case 'net.dropped':
+    case 'manager.failed':
+      // Any other message would have been lost too, and any other write would have failed.
+      return undefined;
+    case 'daemon.started':
+      // A restart waits for the last container to stop.
+      return (recorded.kind === 'container.exited' && past.on(machine, 'daemon.stopped')) || recorded;
+    case 'agent.session.closed': {
+      const start = past.on(machine, 'daemon.started', 'agent.session');
+      // An agent that has just started tries a manager that failed long ago.
+      if (isAfter(start, recorded)) return start.kind === 'daemon.started' ? start : undefined;
+      return taskOf(recorded) ? undefined : recorded;
+    }
+    case 'node.silent':
+      return isAfter(past.on(effect.data.hostname, 'agent.session'), recorded) ? undefined : recorded;
+    case 'node.state':
+      return effect.data.state === 'ready' ? causeOfReturn(effect, recorded, past) : recorded;
+    case 'raft.election.started':
+      return recorded.kind === 'manager.started' && effect.data.lastLeader ? undefined : recorded;
+    case 'raft.stepped-down':
+      return isAfter(past.on(machine, 'raft.leader'), recorded) ? undefined : recorded;
+    case 'manager.removed':
+    case 'node.role': {
+      // One pass of the leader changes the roles of several nodes.
+      const host = effect.kind === 'node.role' ? effect.data.hostname : machine;
+      const isOwn = (event: TraceEvent): boolean =>
+        event.kind === 'node.updated' && event.data.hostname === host && event.data.role !== undefined;
+      return (recorded.kind === 'node.updated' && past.find(isOwn)) || recorded;
+    }
+    case 'node.role.changed': {
+      const change = past.find(({ kind, data }) => kind === 'node.role' && data.hostname === machine);
+      return isAfter(change, past.on(machine, 'node.role.changed', 'swarm.join', 'swarm.init')) ? change : recorded;
+    }
+    case 'scheduler.unfit':
+      // Any change of a node makes the scheduler try a Pending task again.
+      return past.of(task, 'scheduler.unfit') ?? recorded;
+    case 'service.update-status':
+      // The updater learns of a failure while it waits for other tasks.
+      return (effect.data.failedTask && past.of(`task:${effect.data.failedTask}`, 'task.state')) || recorded;
+    case 'task.state': {
+      const report = taskOf(recorded) === task ? undefined : past.of(task, 'agent.task');
+      return report?.kind === 'agent.task' && report.data.state === effect.data.state ? report : recorded;
+    }
+    case 'task.created':
+    case 'task.desired':
+      return causeOfOrder(effect, recorded, past) ?? recorded;
+    case 'task.reaped':
+      // The reaper deletes the records of many slots in one pass.
+      return taskOf(recorded) === task || !taskOf(recorded) ? recorded : undefined;
+    case 'task.removed':
+      return past.of(task, 'task.reaped') ?? recorded;
+    default:
+      return recorded;
+  }
+}
+
+const STOPS: readonly EventKind[] = ['machine.power-off', 'daemon.stopped', 'swarm.leave'];
+const STARTS: readonly EventKind[] = ['daemon.started', 'swarm.join', 'swarm.init'];
+
+/** A step of a task on its node follows from the task's own past, or from something that was done to that node. */
+function causeOnNode(effect: TraceEvent, recorded: TraceEvent, past: Past): Cause {
+  const { machine } = effect;
+  const task = taskOf(effect);
+  const isOwn = taskOf(recorded)
+    ? taskOf(recorded) === task && !recorded.kind.startsWith('gossip.')
+    : recorded.machine === machine &&
+      (/^(input|container|image)\./.test(recorded.kind) || STOPS.includes(recorded.kind));
+  if (effect.kind === 'container.exited') {
+    const cause = isOwn
+      ? recorded
+      : past.of(task, 'task.desired', 'task.rejected', 'task.removed', 'container.started');
+    const stop = past.on(machine, ...STOPS, ...STARTS);
+    return isAfter(stop, cause) && STOPS.includes(stop.kind) ? stop : cause;
+  }
+  if (isOwn) return recorded;
+  if (effect.kind === 'agent.task' && effect.data.state === 'failed') {
+    // An agent that starts again finds that its containers have ended.
+    const [step, stop] = [past.of(task, 'agent.task', 'container.exited'), past.on(machine, ...STOPS)];
+    return isAfter(stop, step) ? stop : step;
+  }
+  return past.of(
+    task,
+    'task.created',
+    'scheduler.decision',
+    'task.desired',
+    'agent.task',
+    'container.started',
+    'container.exited',
+    'image.pulling',
+    'image.pulled',
+    'image.refused',
+  );
+}
+
+const REPAIRS: readonly FaultKind[] = ['cable-mend', 'links-mend', 'link-mend', 'link-unclog'];
+
+/** A node registers at the end of a series of retries, whose recorded cause is the fault that began them. */
+function causeOfReturn({ data: { hostname, from } }: EventOf<'node.state'>, recorded: TraceEvent, past: Past): Cause {
+  const absence = past.find(({ kind, data }) => kind === 'node.state' && data.hostname === hostname);
+  if (!absence || !hostname) return recorded;
+  const session = past.find(
+    ({ id, kind, machine }) => id < absence.id && kind === 'agent.session' && machine === hostname,
+  );
+  const start = past.on(hostname, ...STARTS, 'daemon.resumed', 'swarm.unlock');
+  const repair = past.find(
+    ({ kind, data, objects }) =>
+      kind === 'input.fault' && REPAIRS.includes(data.kind) && objects.includes(`machine:${hostname}`),
+  );
+  if (isAfter(repair, absence) && isAfter(repair, start)) return repair;
+  if (isAfter(start, session)) return start;
+  return from === 'unknown' ? absence : undefined;
+}
+
+/** An orchestrator looks at a slot when a delay ends or another task changes, and may then find an older reason to act. */
+function causeOfOrder(effect: EventOf<'task.created' | 'task.desired'>, recorded: TraceEvent, past: Past): Cause {
+  const given = effect.data.reasonCode;
+  const reason = given?.code === 'replaces' ? given.because : given;
+  const task: ObjectRef | undefined = given?.code === 'replaces' ? `task:${given.task}` : taskOf(effect);
+  if (reason?.code === 'failed-during-delay') return past.of(task, 'task.state');
+  // Delays that end together share one write.
+  if (reason?.code === 'delay-over' && recorded.kind === 'task.desired' && recorded.data.to === 'running')
+    return past.of(task, 'task.created');
+  if (!reason || !/^node-(down|drained|removed|unavailable)$/.test(reason.code) || !taskOf(recorded)) return undefined;
+  const placement = past.of(task, 'scheduler.decision');
+  if (placement?.kind !== 'scheduler.decision') return undefined;
+  return past.find(
+    ({ kind, data }) =>
+      ((kind === 'node.state' && data.state === 'down') ||
+        (kind === 'node.availability' && data.availability === 'drain') ||
+        kind === 'node.removed') &&
+      data.hostname === placement.data.node,
+  );
+}
