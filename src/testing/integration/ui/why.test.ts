@@ -1,5 +1,6 @@
 /** Checks the inspector's Why answers against the events of real runs. */
 
+import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { wordsOf } from '../../../content/words/findings/finding-words.ts';
 import type { Cluster } from '../../../engine/cluster.ts';
