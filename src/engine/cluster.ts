@@ -52,7 +52,7 @@ import { registerContainerReplies } from './network/process-sockets.ts';
 import { peek } from './peek.ts';
 import { sharedEndpointsOf } from './prebuilt-gossip.ts';
 import { complete, type Progress } from './progress.ts';
-import { bestInformedManager, referenceManager } from './reference-manager.ts';
+import { referenceManager, shownManager } from './reference-manager.ts';
 import type { ImageLibrary } from './runtime/image-library.ts';
 import { initialOutsideTrees, OutsideStorage, type OutsideTrees } from './runtime/outside-storage.ts';
 import { familiarName, imageOf, initialRegistry, parseReference } from './runtime/registry.ts';
@@ -462,7 +462,7 @@ export class Cluster {
   }
 
   judgeNode(taskId: string, nodeId: string): readonly NodeRejection[] | null {
-    const manager = bestInformedManager(this.machines);
+    const manager = shownManager(this.machines);
     return manager && judgeNode(manager.store, taskId, nodeId);
   }
 

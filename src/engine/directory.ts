@@ -4,7 +4,7 @@ import { BASE36, HEX, letters } from './kernel/ids.ts';
 import type { KernelState } from './kernel/kernel.ts';
 import { drawn, streamAt } from './kernel/random.ts';
 import type { Machine } from './machine.ts';
-import { referenceManager } from './reference-manager.ts';
+import { referenceManager, swarmOf } from './reference-manager.ts';
 
 /** Uses the store of the swarm that `host` manages, or else the one that stands for the cluster. */
 export function directoryOf(machines: readonly Machine[], host: string): DirectoryEntry[] {
@@ -12,8 +12,6 @@ export function directoryOf(machines: readonly Machine[], host: string): Directo
   for (const { name: machine, runtime } of machines)
     for (const { id, config } of runtime.state.containers.values())
       entries.push({ kind: 'container', id, name: config.name, machine });
-  const swarmOf = (machine?: Machine): string | undefined =>
-    [...(machine?.swarm.manager?.store.all('cluster') ?? [])][0]?.id;
   const swarm = swarmOf(machines.find(({ name }) => name === host));
   const store = referenceManager(swarm ? machines.filter((machine) => swarmOf(machine) === swarm) : machines)?.store;
   if (!store) return entries;

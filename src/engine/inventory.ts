@@ -7,7 +7,7 @@ import type { HostFilesView } from '../protocol/host-files.ts';
 import type { Inventory, InventoryItem } from '../protocol/inventory.ts';
 import { closedPortsOf } from './host-firewall.ts';
 import type { Machine } from './machine.ts';
-import { bestInformedManager } from './reference-manager.ts';
+import { shownManager } from './reference-manager.ts';
 import { volumeViews } from './snapshot/container-rows.ts';
 import type { Labels, ServiceSpec } from './store/objects.ts';
 import type { StoreReader } from './store/store.ts';
@@ -21,7 +21,7 @@ interface ListedCluster {
 
 export function inventoryOf(cluster: ListedCluster): Inventory {
   const { now, lastEventId, machines } = cluster;
-  const store = bestInformedManager(machines)?.store;
+  const store = shownManager(machines)?.store;
   const hosts = machines.flatMap((machine) => hostItems(machine, cluster.hostFiles(machine.name)));
   return { now, eventCount: lastEventId, items: [...hosts, ...(store ? swarmItems(store, machines) : [])] };
 }

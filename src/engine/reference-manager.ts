@@ -22,6 +22,23 @@ export function bestInformedManager(machines: readonly Machine[]): Manager | nul
   });
 }
 
+/** Returns the best informed manager of the swarm with the most nodes, so that an election does not hand the page to a stray swarm. */
+export function shownManager(machines: readonly Machine[]): Manager | null {
+  const running = machines.filter(({ swarm, answers }) => swarm.manager && answers);
+  const swarms = new Set(running.map(swarmOf).filter(Boolean));
+  if (swarms.size < 2) return bestInformedManager(running);
+  const sizeOf = (id: string | undefined): number => {
+    const manager = bestInformedManager(running.filter((machine) => swarmOf(machine) === id));
+    return [...(manager?.store.all('node') ?? [])].length;
+  };
+  const most = Math.max(...[...swarms].map(sizeOf));
+  return bestInformedManager(running.filter((machine) => sizeOf(swarmOf(machine)) === most));
+}
+
+/** Returns the id of the swarm that the machine manages. */
+export const swarmOf = (machine?: Machine): string | undefined =>
+  [...(machine?.swarm.manager?.store.all('cluster') ?? [])][0]?.id;
+
 function highest(machines: readonly Machine[], rank: (manager: Manager) => number): Manager | null {
   let best: Manager | null = null;
   for (const { swarm, answers } of machines) {

@@ -19,7 +19,7 @@ import type { Manager } from './manager/manager.ts';
 import type { Fabric } from './network/flows/fabric.ts';
 import type { NodeNetwork } from './network/node-network.ts';
 import { NetworkViewBuilder } from './network/view-builder.ts';
-import { bestInformedManager } from './reference-manager.ts';
+import { shownManager } from './reference-manager.ts';
 import { clusterView, networkViews } from './snapshot/cluster-rows.ts';
 import { MachineRows } from './snapshot/machine-rows.ts';
 import { linkViews, messageViews } from './snapshot/message-rows.ts';
@@ -86,7 +86,7 @@ export class SnapshotBuilder {
     const { kernel, hardware, fabric, epochMs } = this.source;
     const { present, networks: nodeNetworks } = this.takeRoll();
     const managers = present.filter(({ swarm }) => swarm.manager !== null);
-    const manager = bestInformedManager(managers);
+    const manager = shownManager(managers);
     // A snapshot may be the first since long before, as after a rewind.
     const leaderlessSince = (): Micros =>
       (this.leaderlessSince ??= endOfLeadership(retainedEvents(kernel.state.trace)) ?? kernel.now);

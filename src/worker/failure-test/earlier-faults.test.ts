@@ -8,11 +8,16 @@ import { createScripting } from '../../scripting/scripting.ts';
 
 const LONG = { timeout: 120_000, tags: ['long'] };
 
-/** A string is a command on node4. */
-async function reportAfter(fault: Fault | string, seconds = 0): Promise<FailureReport> {
-  const port = await openLocalSession(scenarioNamed('first-swarm')!);
+/** A string is a command on `host`. */
+async function reportAfter(
+  fault: Fault | string,
+  seconds = 0,
+  start = 'first-swarm',
+  host = 'node4',
+): Promise<FailureReport> {
+  const port = await openLocalSession(scenarioNamed(start)!);
   const swarm = createScripting(port);
-  await (typeof fault === 'string' ? swarm.run('node4', fault) : port.call({ call: 'fault', fault }));
+  await (typeof fault === 'string' ? swarm.run(host, fault) : port.call({ call: 'fault', fault }));
   if (seconds > 0) await swarm.time.advance(seconds);
   return (await port.call<'failure-test'>({ call: 'failure-test' })).report!;
 }
@@ -44,4 +49,10 @@ test('does not blame an update for the requests that a cut link loses', LONG, as
   const report = await reportAfter({ kind: 'link-cut', from: 'node1', to: 'node2' }, 60);
   const lost = failuresIn(report).filter(({ is }) => is === 'requests-lost');
   expect(lost).toMatchObject([{ cause: expect.stringMatching(/network/), place: null }]);
+});
+
+test('does not blame an experiment for a slow crash loop', LONG, async () => {
+  const report = await reportAfter('docker service rm db', 60, 'voting-app', 'node1');
+  expect(report.headline).toMatch(/has a problem before any experiment/);
+  expect(failuresIn(report)).toContainEqual(expect.objectContaining({ finding: 'crash-loop' }));
 });

@@ -84,7 +84,12 @@ export async function observe(trial: Trial, watch: Watch): Promise<Observation> 
     if (short.length > 0) recoveredAt = now + STEP;
     if (short.length > 0 || !hasTakenEffect(watch, snapshot)) unsettledAt = now;
     const observation = { snapshot, short, failing, loads, recoveredAt };
-    if (now - unsettledAt >= (failing.length > 0 ? REQUEST_PATIENCE : quiet)) return observation;
+    if (now - unsettledAt >= (failing.length > 0 ? REQUEST_PATIENCE : quiet)) {
+      // The tasks of a slow crash loop outlive the quiet time.
+      if (watch.plan.kind !== 'start' || !isLooping(standings, diagnose(world, world.snapshot()).findings))
+        return observation;
+      unsettledAt += DIAGNOSE_EVERY;
+    }
     if (now - progressAt >= TASK_PATIENCE) return observation;
     if (short.length === 0 || now - began < STUCK_FOR || now - diagnosedAt < DIAGNOSE_EVERY) continue;
     diagnosedAt = now;
@@ -127,6 +132,11 @@ function isInFlux(snapshot: Snapshot): boolean {
   const { hasQuorum, leader } = reachabilityOf(snapshot);
   return hasQuorum && (leader === null || snapshot.nodes.some(({ state, silence }) => state === 'unknown' || silence));
 }
+
+const isLooping = (standings: readonly Standing[], findings: readonly Finding[]): boolean =>
+  findings.some(
+    ({ code, subject }) => code === 'crash-loop' && standings.some(({ service }) => service.id === subject.id),
+  );
 
 function isStuck(serviceId: string, findings: readonly Finding[], now: Micros): boolean {
   return findings.some(

@@ -721,4 +721,10 @@ testSentences([
     says: /The swarm has no node named node2\./,
     never: /similar name/,
   },
+  {
+    name: 'the leader dies beside a stray swarm of one node',
+    moves: [docker('swarm leave', 5), docker('swarm init', 5), 'wait 20', '!power-off node1', 'wait 3'],
+    says: /node1 is powered off[\s\S]*web has \d of 6/,
+    never: /only the swarm of node5/,
+  },
 ]);

@@ -1,4 +1,5 @@
 /** The Browser tab: an address bar, the page that a container returned, which container that was, and the load generator. */
+
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { ArrowLeft, ArrowRight, RotateCw, X } from 'lucide-react';
@@ -8,6 +9,7 @@ import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { Button } from '../../../components/button.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { taskName } from '../../../state/rows.ts';
+import { hasOnlyStoppedManagers } from '../../../state/working-quorum.ts';
 import { routeOf } from '../../../views/network/route.ts';
 import { dropText } from '../../../views/network/route-text.ts';
 import { useNetworkView } from '../../../views/network/shown-request.ts';
@@ -102,6 +104,9 @@ function PublishedLinks() {
       : '',
   );
   const { setAddress, go } = useBrowser.getState();
+  const isUnlisted = useCluster(({ snapshot }) => snapshot !== null && hasOnlyStoppedManagers(snapshot));
+  if (offers === '' && isUnlisted)
+    return <p className="text-t2">{t`No manager is running, so the services cannot be listed.`}</p>;
   if (offers === '')
     return (
       <p className="text-t2">

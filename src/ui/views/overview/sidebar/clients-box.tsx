@@ -1,8 +1,10 @@
 /** The clients outside the swarm: how many requests they send, and how many of those succeeded. */
+
 import { t } from '@lingui/core/macro';
 import { type JSX, memo } from 'react';
 import { useCanFault } from '../../../actions/quick-actions.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
+import { hasOnlyStoppedManagers } from '../../../state/working-quorum.ts';
 import { ClientRateMenu } from '../../canvas/controls/client-rate-menu.tsx';
 
 const forms = {
@@ -40,7 +42,9 @@ function Counters(): JSX.Element {
   const answered = useCluster(total('answered'));
   const failed = useCluster(total('failed'));
   const hasPorts = useCluster(({ snapshot }) => snapshot?.services.some(({ ports }) => ports.length > 0) ?? false);
-  if (!hasPorts && answered + failed === 0) return <p className="text-small text-t2">{t`No service has a port`}</p>;
+  const isUnlisted = useCluster(({ snapshot }) => snapshot !== null && hasOnlyStoppedManagers(snapshot));
+  if (!hasPorts && !isUnlisted && answered + failed === 0)
+    return <p className="text-small text-t2">{t`No service has a port`}</p>;
   return (
     <p className="text-small whitespace-nowrap text-t2 tabular-nums">
       {t`${answered} OK`}, <span className={failed > 0 ? 'font-bold text-danger' : ''}>{t`${failed} failed`}</span>
