@@ -117,6 +117,13 @@ describe('a node', () => {
     ]);
   });
 
+  test('that is Down is not said to be marked Unknown by a new leader', async () => {
+    const { log } = await play('!power-off node5', 'wait 20', '!power-off node1', 'wait 25');
+    const unknown = log('node.state').filter((text) => text.includes('is Unknown'));
+    expect(unknown).toHaveLength(4);
+    expect(unknown[0]).toContain('every node that is not Down');
+  });
+
   test('is found silent by a named leader, which may itself be cut off', async () => {
     const { log } = await play('!cable-cut node1', 'wait 15');
     expect(log('node.silent')[0]).toContain('node1');

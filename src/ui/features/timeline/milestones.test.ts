@@ -45,7 +45,7 @@ it('drops labels, then dots, where they would overlap', () => {
 
 it('marks the start of an update or rollback, which may still be under way', () => {
   const events = [
-    event(1, 'service.updated', 'node1', { name: 'web' }),
+    event(1, 'service.updated', 'node1', { name: 'web', forced: true, newTemplate: true }),
     event(30, 'service.rolled-back', 'node1', { name: 'web' }),
   ];
   expect(milestonesOf(events).map(({ label }) => label)).toEqual(['web update started', 'web rollback started']);
@@ -70,4 +70,14 @@ it('says what an update changed, and who was elected on a watched swarm', () => 
     'web update paused',
     'web rollback started',
   ]);
+});
+
+it('claims no rolling update for a change that may replace no task, and no repair beyond the restored links', () => {
+  const events = [
+    event(1, 'service.updated', 'node1', { name: 'web' }),
+    // A constraint that every task meets.
+    event(10, 'service.updated', 'node1', { name: 'web', newTemplate: true }),
+    event(20, 'input.fault', 'node2', { kind: 'links-mend', machines: ['node2'] }),
+  ];
+  expect(milestonesOf(events).map(({ label }) => label)).toEqual(['web changed', 'web changed', 'Links restored']);
 });

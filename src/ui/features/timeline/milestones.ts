@@ -37,7 +37,7 @@ function describeFault(kind: string, node: string): Description {
     case 'partition':
       return failure(t`Network partitioned`);
     case 'links-mend':
-      return step(t`Network restored`);
+      return step(t`Links restored`);
     case 'container-crash':
       return failure(t`Container crashed`);
     default:
@@ -77,7 +77,8 @@ function serviceLabel(event: EventOf<`service.${'created' | 'updated' | 'rolled-
   if (event.kind === 'service.rolled-back' || event.data.rollback) return t`${service} rollback started`;
   const [change] = mainChanges(event.data);
   if (change) return `${service}: ${change}`;
-  return event.data.settings && !event.data.newTemplate ? t`${service} changed` : t`${service} update started`;
+  // A new label, or a constraint that every task meets, replaces no task.
+  return event.data.forced ? t`${service} update started` : t`${service} changed`;
 }
 
 /** Events this close together can belong to one command. */

@@ -59,7 +59,7 @@ export const nodeSentences: SentenceTable<NodePayloads> = {
     if (state === 'unknown')
       return say(
         t`The status of ${node} is Unknown.`,
-        t`A new leader marks every node Unknown until the node registers with it.`,
+        t`A new leader marks every node that is not Down as Unknown, until the node registers with it.`,
       );
     return say(t`${node} is ${status}.`);
   },
