@@ -212,7 +212,7 @@ export type StoryOutcome =
   | { is: 'drain'; node: string; moved: Placement[]; globalTasks: number; problem: TaskProblem | null }
   /** `unfinished` are the nodes on which the task of a global job ended without completing. */
   | { is: 'job'; service: string; completed: number; problem: TaskProblem | null; unfinished?: string[] }
-  /** The spec changed, and no task had to be replaced. */
+  /** The spec changed, and no task was replaced. */
   /** New constraints give a global service tasks on `added` more nodes, and end those on `stopped` others. */
   | { is: 'changed'; service: string; changes: SpecChanges; stopped?: number; added?: number }
   /** `isFinal`: too few of the missing managers can return. */

@@ -84,11 +84,11 @@ function outageSince(
   const record = history.nodes.machines.get(name);
   if (isSame && !isStopped && !outage && !record?.hasDeparted) return null;
   const failed = earliest(Object.values(record?.conditions ?? {}));
-  if (!machine) return { outage: 'machine-removed', since: failed };
   // A locked host does not tell its id, which is that of its newest entry.
   const joined = (nodeId: string): EventRef | null | undefined => history.nodes.nodes.get(nodeId)?.joined;
   const isSuperseded = (): boolean =>
     nodes.some((other) => other.machine === name && isAfter(joined(other.id), joined(id)));
+  if (!machine && !isSuperseded()) return { outage: 'machine-removed', since: failed };
   if (record?.hasDeparted || (!isSame && (!isStopped || isSuperseded()))) {
     // A host can leave several times, and each time leaves a node behind.
     const down = node?.state === 'down' ? history.nodes.nodes.get(id)?.down : null;

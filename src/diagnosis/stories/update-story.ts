@@ -31,7 +31,7 @@ export const updateStories: Teller = (situation, found) =>
     return [updateStory(row, record, situation, found) ?? [], changeStory(row, record, situation, found) ?? []].flat();
   });
 
-/** The spec has changed, and no task had to be replaced. */
+/** The spec has changed, and no task was replaced. */
 function changeStory(
   row: ServiceView,
   { changed, update, slots }: ServiceRecord,

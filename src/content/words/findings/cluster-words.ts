@@ -67,7 +67,7 @@ export const clusterWords: WordsTable<
     symptom: t`The workers have no manager.`,
     cause: sentences(
       last && outageText(last.node, last.outage),
-      t`Their containers keep running, but nothing is changed or replaced.`,
+      t`Running containers go on, but nothing is changed or replaced.`,
     ),
     command: 'docker info',
     ...(last && { host: last.node }),

@@ -59,10 +59,12 @@ function withoutNode(words: FindingWords, finding: Finding, findings: readonly F
 }
 
 function withoutQuorum(words: FindingWords, { code }: Finding, { figures }: FindingOf<'quorum-lost'>): FindingWords {
+  const demotes = words.remedy.includes('docker node demote');
+  if (words.remedy === quorumRemedy() || (demotes && code === 'command-refused'))
+    return { ...words, remedy: t`Restore the quorum first.` };
   // A forced cluster has dropped the other managers from Raft, after which they cannot be demoted.
-  if (words.remedy.includes('docker node demote') && figures.quorum && isLostForGood(figures.quorum, figures.missing))
+  if (demotes && figures.quorum && isLostForGood(figures.quorum, figures.missing))
     return { ...words, remedy: t`After a new cluster has been forced, remove its entry with docker node rm.` };
-  if (words.remedy === quorumRemedy()) return { ...words, remedy: t`Restore the quorum first.` };
   const isHalted = REPEATING.has(code);
   const isBlocked = words.remedy !== '' && (isHalted || NEEDS_QUORUM.test(words.remedy));
   return {

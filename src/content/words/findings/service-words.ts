@@ -149,7 +149,7 @@ export const serviceWords: WordsTable<Code> = {
         command: servicePs(service),
         remedy: t`If no more tasks are replaced, start over with docker service update --force ${service}.`,
       };
-    const going = isRollback ? t`${service} is being rolled back.` : t`${service} is being updated, slot by slot.`;
+    const going = isRollback ? t`${service} is being rolled back.` : t`${service} is being updated.`;
     return {
       symptom: isStuck
         ? isRollback

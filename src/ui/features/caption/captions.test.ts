@@ -150,7 +150,7 @@ test.each([
   ],
   [
     { is: 'service', services: [{ name: 'web', from: 2, to: 0 }], started: 0, nodes: 0, problem: null },
-    'web was scaled from 2 to 0 replicas in 2 s. The service still exists, but runs no tasks.',
+    'web was scaled from 2 to 0 replicas in 2 s. The service still exists, but wants no tasks.',
   ],
   [
     { is: 'quorum', quorum: { reachable: 1, total: 3, needed: 2 }, containers: 0 },
@@ -162,6 +162,11 @@ test.each([
   ],
 ])('a recap claims nothing that did not happen: %j', (outcome, text) => {
   expect(read(describeRecap({ is: 'recap', outcome, seconds: 2, requests: null }))).toMatch(text);
+});
+
+test('a manager that forces a new cluster may never have led before', () => {
+  const phase = { is: 'majority', leader: 'node2', term: 5, votes: 1, total: 1 };
+  expect(describePhase(phase, false).lead).toBe('node2 is the leader.');
 });
 
 test('the age of a stale picture counts from the last answer, not from when it was noticed', () => {

@@ -93,8 +93,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
     }
     case 'majority': {
       const { leader, votes, total } = phase;
-      if (total === 1)
-        return say(t`${leader} is the leader again.`, t`As the only manager, it needs only its own vote.`);
+      if (total === 1) return say(t`${leader} is the leader.`, t`As the only manager, it needs only its own vote.`);
       return say(
         t`${leader} is the new leader.`,
         t`It has the ${votes} votes it needs, a majority of the ${total} managers.`,
@@ -122,7 +121,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
         (!phase.hasStaleCount && countMismatchText(running, counted)) ||
           (phase.hasLeft
             ? t`A node that leaves does not tell the managers.`
-            : t`Its heartbeats are missing, but it may come back.`),
+            : t`Missing heartbeats do not show whether a node will come back.`),
       );
     }
     case 'down': {
@@ -271,8 +270,8 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       return say(
         t`The orchestrator creates ${tasks}.`,
         plural(phase.tasks.length, {
-          one: 'The task is Pending until it has a node.',
-          other: 'The tasks are Pending until they have a node.',
+          one: 'The task is Pending until the scheduler has assigned it.',
+          other: 'The tasks are Pending until the scheduler has assigned them.',
         }),
       );
     }
@@ -297,7 +296,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       const { service, image } = phase;
       return say(
         t`A rolling update of ${service} begins.`,
-        t`New tasks with ${image} replace the old ones, slot by slot.`,
+        t`New tasks with ${image} replace the old ones.`,
         settingsText(phase.changes),
       );
     }

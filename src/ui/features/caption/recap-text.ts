@@ -27,7 +27,7 @@ function describeOutcome(outcome: StoryOutcome, time: string): string[] {
       const { leader } = outcome;
       return [
         t`${leader} now leads as the only manager.`,
-        t`It has kept the services and dropped the other managers from Raft. Add managers to tolerate a failure again.`,
+        t`It has kept the services and dropped any other managers from Raft. Add managers to tolerate a failure.`,
       ];
     }
     case 'drain': {
@@ -64,7 +64,7 @@ function describeOutcome(outcome: StoryOutcome, time: string): string[] {
             })
           : '',
         added > 0 ? addedText(added) : '',
-        stopped + added === 0 ? t`No task had to be replaced.` : '',
+        stopped + added === 0 ? t`No task was replaced.` : '',
       ];
     }
     case 'nodes':
@@ -210,7 +210,7 @@ function describeService({ services: changes, started, nodes }: Outcome<'service
         other: `${services} were deployed in ${time}.`,
       });
   if (started > 0) return [lead, startedTasks];
-  if (isScaled && to === 0) return [lead, t`The service still exists, but runs no tasks.`];
+  if (isScaled && to === 0) return [lead, t`The service still exists, but wants no tasks.`];
   return [lead, isScaled && to < from ? t`Scaling down restarts no other task.` : t`No task had to be started.`];
 }
 
@@ -241,7 +241,7 @@ function describeUpdate(outcome: Outcome<'update'>, time: string): string[] {
       const summary = changePhrases(changes).join(', ');
       // Docker completes such a rollback at once, before any added task runs.
       if (replaced === 0 && !cause)
-        return [t`${service} was rolled back.`, summary && t`Changes: ${summary}.`, t`No task had to be replaced.`];
+        return [t`${service} was rolled back.`, summary && t`Changes: ${summary}.`, t`No task was replaced.`];
       return [
         t`${service} was rolled back in ${time}.`,
         cause,

@@ -727,4 +727,36 @@ testSentences([
     says: /node1 is powered off[\s\S]*web has \d of 6/,
     never: /only the swarm of node5/,
   },
+  {
+    name: 'a host is removed while the managers’ count of tasks is in doubt',
+    moves: ['!power-off node4', 'wait 20', 'node1: docker-machine rm -y node5', 'wait 5'],
+    says: /waits before it gives up on node5/,
+    never: /may come back/,
+  },
+  {
+    name: 'a host with two entries is removed',
+    moves: [docker('swarm leave', 4), join('worker', 4), 'wait 20', 'node1: docker-machine rm -y node4', 'wait 20'],
+    says: /node4 has left the swarm.*docker node rm \w{12}\./,
+    never: /docker node rm node4/,
+  },
+  {
+    name: 'the last manager of a swarm without a quorum wants to leave',
+    start: '2+1',
+    moves: [docker('swarm leave -f', 2), 'wait 30', `${docker('swarm leave')} || true`],
+    says: /docker swarm leave failed on node1.*never answers\. Restore the quorum first\.$/,
+  },
+  {
+    name: 'a new cluster is forced on the only manager',
+    start: '1+2',
+    moves: [docker('swarm init --force-new-cluster'), 'wait 8'],
+    says: /node1 now leads as the only manager/,
+    never: /the other managers|failure again/,
+  },
+  {
+    name: 'the only manager leaves workers that run nothing',
+    start: '1+2',
+    moves: [docker('swarm leave -f'), 'wait 1'],
+    says: /The workers have no manager/,
+    never: /Their containers/,
+  },
 ]);

@@ -295,7 +295,7 @@ testSentences([
       'wait 8',
     ],
     says: /desired state of 2 tasks is now Shutdown/,
-    never: /No task had to be replaced/,
+    never: /No task was replaced/,
   },
   {
     name: 'an unhealthy task exits with code 0 and is not restarted',
@@ -970,7 +970,7 @@ testSentences([
     name: 'an update is repeated while it runs',
     moves: [docker('service update -d --update-delay 10s --image nginx:1.27 web'), 'wait 6', UPDATE, 'wait 30'],
     says: /The update of web is unfinished\. A repeated command has cleared its status/,
-    never: /No task had to be replaced/,
+    never: /No task was replaced/,
   },
   {
     name: 'a stuck update is repeated',
@@ -1064,7 +1064,7 @@ testSentences([
   {
     name: 'a rollback finds the same spec',
     moves: [UPDATE, 'wait 30', UPDATE, 'wait 3', docker('service rollback -d web'), 'wait 5'],
-    says: /^web was rolled back\. No task had to be replaced\./,
+    says: /^web was rolled back\. No task was replaced\./,
   },
   {
     name: 'a node fails just after its drain',
@@ -1216,5 +1216,33 @@ testSentences([
       "node1: printf 'services:\\n  web:\\n    image: nginx\\n' > s.yml; docker stack deploy -c s.yml app; true",
     ],
     says: /declares it as external/,
+  },
+  {
+    name: 'a service is scaled to 0 while a disconnected node runs its task',
+    moves: ['!cable-cut node4', 'wait 20', docker('service scale -d web=0'), 'wait 5'],
+    says: /web was scaled from 6 to 0 replicas/,
+    never: /runs no tasks/,
+  },
+  {
+    name: 'the only task of an updated global service is on a paused node',
+    moves: [
+      docker('service create --name agent --mode global --constraint node.hostname==node4 nginx'),
+      docker('node update --availability pause node4'),
+      docker('service update -d --image httpd agent'),
+      'wait 2',
+    ],
+    says: /agent changed: .* No task was replaced\./,
+  },
+  {
+    name: 'an update replaces all tasks at once',
+    moves: [docker('service update -d --update-parallelism 0 --image httpd web'), 'wait 1'],
+    says: /web is being updated/,
+    never: /slot by slot/,
+  },
+  {
+    name: 'the tasks of a global service are created with their nodes',
+    moves: ['node1: (sleep 0.2; docker service create -d --name agent --mode global nginx) &', 'wait 0.14'],
+    says: /The orchestrator creates 5 tasks of agent/,
+    never: /until they have a node/,
   },
 ]);
