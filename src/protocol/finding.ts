@@ -295,6 +295,8 @@ export interface FindingFigures {
     isBehindOld?: true;
     /** Another service that publishes one of its host-mode ports. */
     portRival?: string;
+    /** Each task was created for one node, and can go to no other. */
+    isGlobal?: true;
   };
   unallocated: {
     task: string;

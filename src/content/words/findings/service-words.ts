@@ -66,10 +66,15 @@ export const serviceWords: WordsTable<Code> = {
     const task = taskName(figures.task, null);
     const reasons = updateObstacle(service, figures) ?? refusals(figures);
     return {
-      symptom: plural(count, {
-        one: `${task} stays Pending, because no node suits it.`,
-        other: `# tasks of ${service} stay Pending, because no node suits them.`,
-      }),
+      symptom: figures.isGlobal
+        ? plural(count, {
+            one: `${task} stays Pending, because its node does not suit it.`,
+            other: `# tasks of ${service} stay Pending, because their nodes do not suit them.`,
+          })
+        : plural(count, {
+            one: `${task} stays Pending, because no node suits it.`,
+            other: `# tasks of ${service} stay Pending, because no node suits them.`,
+          }),
       cause: sentences(
         reasons.cause,
         t`Scheduler: ${error}.`,
@@ -334,6 +339,7 @@ function updateObstacle(
 
 /** Docker's message counts the nodes that each filter refused. These sentences add what the task asks for. */
 function refusals({
+  isGlobal,
   filters,
   requirements,
   unavailable,
@@ -362,7 +368,9 @@ function refusals({
       node && isDown && t`Bring ${node} back.`,
       node && isClosed && t`Run docker node update --availability active ${node}.`,
     ),
-    resources: t`Reserve less, or add a node with more room.`,
+    resources: isGlobal
+      ? t`Reserve less. A global task cannot move to a node with more room.`
+      : t`Reserve less, or add a node with more room.`,
     plugins: t`Install the plugin on a node, or use another driver.`,
     constraints: hasCandidate
       ? ''

@@ -71,6 +71,7 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
       ...(isOutdated && update.endsWith('paused') && { isPaused: true }),
       ...(waitsForOwnPlace(task, filters, situation) && { isBehindOld: true }),
       ...(rival && { portRival: rival.name }),
+      ...(service.mode.startsWith('global') && { isGlobal: true }),
     },
   };
 });

@@ -1245,4 +1245,19 @@ testSentences([
     says: /The orchestrator creates 5 tasks of agent/,
     never: /until they have a node/,
   },
+  {
+    name: 'one node has no room for the task of a global service',
+    moves: [
+      docker('service create --name big --constraint node.hostname==node4 --reserve-cpu 1.5 nginx'),
+      docker('service create -d --name agent --mode global --reserve-cpu 1 nginx'),
+      'wait 3',
+    ],
+    says: /A task of agent stays Pending, because its node does not suit it/,
+    never: /no node suits|add a node/,
+  },
+  {
+    name: 'no node has room for the only task of a replicated job',
+    moves: [docker('service create -d --name job --mode replicated-job --reserve-cpu 100 alpine true'), 'wait 3'],
+    says: /because no node suits it.*add a node/,
+  },
 ]);
