@@ -325,6 +325,53 @@ describe('a chain of causes', () => {
       /You restarted the Docker daemon on node1/,
       /container|gossip/,
     ],
+    [
+      'a node that is Down to its power cut, not to a later fault of its clock or of one link',
+      [
+        '!power-off node4',
+        'wait 2',
+        '!clock-rate node4 0.2',
+        '!link-quality node4 node1 loss=0.3',
+        'wait 16',
+        '!link-cut node5 node4',
+      ],
+      'machine:node4',
+      /Down/,
+      /You powered off node4/,
+      /clock|link/,
+    ],
+    [
+      'a wiped host that is Down to no fault a minute later',
+      ['!disk-lost node4 everything', 'wait 62', '!link-cut node5 node4'],
+      'machine:node4',
+      /Down/,
+      /You wiped/,
+      /link/,
+    ],
+    [
+      'a candidate to its own disconnection, not to the disk of the leader',
+      ['!cable-cut node3', '!disk-slow node1 200', 'wait 22'],
+      'machine:node3',
+      /candidate/,
+      /You disconnected node3/,
+      /disk/,
+    ],
+    [
+      'a candidate to no clock that is only a little fast',
+      ['!clock-rate node1 2', '!partition node2 node3', 'wait 35'],
+      'machine:node1',
+      /candidate/,
+      /is a candidate/,
+      /clock/,
+    ],
+    [
+      'a new leader to the full disk of the old one',
+      ['!disk-full node1', 'node2: timeout 1 docker service scale -d web=7; true', 'wait 25'],
+      'swarm:swarm',
+      /the leader/,
+      /You filled the disk of node1.*is the leader/,
+      /web/,
+    ],
   ])('leads from %s', async (_, moves, ref, question, cause, other) => {
     const answer = await (await play(...moves)).why(ref as ObjectRef, question);
     expect(answer).toMatch(cause);
@@ -368,6 +415,27 @@ describe('a chain of causes', () => {
     const ends = events.filter(({ kind }) => kind === 'task.removed' || kind === 'task.desired').slice(-40);
     expect(ends).toHaveLength(40);
     for (const end of ends) expect(new Set((await chainOf(end)).match(/\b(loop|web)\.\d/g)).size).toBe(1);
+  });
+
+  test('leads from a rejection to the new constraint, not to the change that woke the enforcer', async () => {
+    const { chainOf, events } = await play(
+      service('update -d --constraint-add node.labels.x==1 web'),
+      'wait 2',
+      '!power-off node1',
+      'wait 35',
+    );
+    const answer = await chainOf(events.findLast(({ kind }) => kind === 'task.rejected')!);
+    expect(answer).toContain('The service web has a new spec');
+    expect(answer).not.toContain('powered off');
+  });
+
+  test('does not lead to the first join of a node that a cut-off leader had marked Down', async () => {
+    const player = await LessonPlayer.begin({ start: scenarioNamed('2+1') });
+    for (const move of ['!cable-cut node1', 'wait 15', '!cable-mend node1', 'wait 30']) await player.play(moveOf(move));
+    const { chainOf, events } = readInspector(player.world);
+    const ready = events.findLast(({ kind, data }) => kind === 'node.state' && data.hostname === 'node3')!;
+    expect(ready.data).toMatchObject({ from: 'down', state: 'ready' });
+    expect(await chainOf(ready)).not.toContain('join');
   });
 
   test('leads from a paused update to the task that failed', async () => {

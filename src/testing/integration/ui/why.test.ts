@@ -6,7 +6,7 @@ import { wordsOf } from '../../../content/words/findings/finding-words.ts';
 import type { Cluster } from '../../../engine/cluster.ts';
 import { createCluster } from '../../../images/clusters.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
-import { conditionsOf, faultBehind } from '../../../ui/features/inspector/conditions.ts';
+import { faultBehind } from '../../../ui/features/inspector/conditions.ts';
 import { type Question, questionsOf, requestQuestion } from '../../../ui/features/inspector/questions.ts';
 import { findingsAbout, inspect, objectsOf } from '../../../ui/features/inspector/subject.ts';
 import {
@@ -456,8 +456,7 @@ describe('why', () => {
     for (const event of events) {
       if (event.cause > 0) expect(event.cause).toBeLessThan(event.id);
       const [root] = await walkCauses(event, async (id) => world.event(id) ?? null, events);
-      const [first] = root!.cause === 0 ? [root] : conditionsOf(root!, events);
-      expect(first?.cause, root!.kind).toBe(0);
+      expect(root!.cause, root!.kind).toBe(0);
     }
   });
 });

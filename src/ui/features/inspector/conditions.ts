@@ -27,8 +27,25 @@ const endedBy: Partial<Record<FaultKind, readonly FaultKind[]>> = {
   'clock-rate': ['clock-mend'],
   'disk-slow': ['disk-mend'],
   'disk-full': ['disk-mend'],
-  'disk-lost': [],
+  'disk-lost': ['power-on'],
 };
+
+/** A host with one of these faults is silent, whatever else is wrong with it. */
+const TOTAL: readonly FaultKind[] = [
+  'power-off',
+  'machine-remove',
+  'disk-lost',
+  'daemon-stop',
+  'daemon-pause',
+  'cable-cut',
+];
+/** These may be harmless, so they explain only what nothing else does. */
+const GRADUAL: readonly FaultKind[] = ['link-quality', 'disk-slow', 'clock-rate'];
+/** No default timeout is shorter than three of the periods that it watches, so a clock must be this far off to matter. */
+const HARMFUL_DRIFT = 3;
+
+const isHarmless = (fault: Fault): boolean =>
+  fault.kind === 'clock-rate' && Math.max(fault.rate, 1 / fault.rate) < HARMFUL_DRIFT;
 
 /** A fault that no input ends is over after this long. */
 const PASSES_WITHIN = 60_000_000;
@@ -39,8 +56,13 @@ type FaultTest = (fault: Fault) => boolean;
 const hindersRaft: FaultTest = (fault) => fault.kind !== 'port-close' || fault.port === MANAGER_PORT;
 
 /** An agent needs neither its disk nor a port of its own. */
-export const silencesAgent: FaultTest = ({ kind }) =>
-  kind !== 'port-close' && kind !== 'disk-slow' && kind !== 'disk-full';
+const silencesAgent: FaultTest = ({ kind }) => kind !== 'port-close' && kind !== 'disk-slow' && kind !== 'disk-full';
+
+/** An agent whose link to the leader works needs no other. */
+export const partsAgentFrom =
+  (leader: string): FaultTest =>
+  (fault) =>
+    silencesAgent(fault) && (!('from' in fault) || hostsOf(fault).includes(leader));
 
 const faultsOfDrop: Partial<Record<DropDetail['code'], readonly FaultKind[]>> = {
   disconnected: ['cable-cut'],
@@ -63,10 +85,11 @@ const dropsFor =
 const hostsOf = (fault: Fault): readonly string[] =>
   'machines' in fault ? fault.machines : 'from' in fault ? [fault.from, fault.to] : [fault.machine];
 
-/** With two nodes given, a link fault counts only if it lies between them. */
+/** With two nodes given, a link fault or a partition counts only if it lies between them. */
 function affects(fault: Fault, nodes: readonly string[]): boolean {
-  const isNamed = (host: string): boolean => nodes.includes(host);
-  return 'from' in fault && nodes.length > 1 ? hostsOf(fault).every(isNamed) : hostsOf(fault).some(isNamed);
+  const named = nodes.filter((node) => hostsOf(fault).includes(node)).length;
+  if (new Set(nodes).size < 2) return named > 0;
+  return 'from' in fault ? named === 2 : fault.kind === 'partition' ? named === 1 : named > 0;
 }
 
 function ends(repair: Fault, fault: Fault): boolean {
@@ -77,7 +100,10 @@ function ends(repair: Fault, fault: Fault): boolean {
   return hostsOf(repair).join() === hostsOf(fault).join();
 }
 
-/** Returns the newest fault of these nodes that `matters` and was still in force before an event, or at any time from `since` on. */
+/**
+ * Returns the gravest fault of these nodes that `matters` and was still in force before an event, or at any time from `since` on.
+ * Among equals it is the newest.
+ */
 export function faultBehind(
   events: Events,
   nodes: readonly string[],
@@ -86,14 +112,21 @@ export function faultBehind(
   since: Micros = before.at,
 ): TraceEvent | undefined {
   const later: Fault[] = [];
-  return events.findLast((event) => {
-    if (event.id >= before.id || event.kind !== 'input.fault') return false;
-    const fault = event.data;
-    const repairs = endedBy[fault.kind];
-    const isOver = repairs?.length ? later.some((repair) => ends(repair, fault)) : before.at - event.at > PASSES_WITHIN;
-    if (event.at <= since) later.push(fault);
-    return repairs !== undefined && !isOver && matters(fault) && affects(fault, nodes);
-  });
+  const inForce = events
+    .filter(isKind('input.fault'))
+    .reverse()
+    .filter(({ id, at, data: fault }) => {
+      if (id >= before.id) return false;
+      const repairs = endedBy[fault.kind];
+      const isOver = repairs?.length ? later.some((repair) => ends(repair, fault)) : before.at - at > PASSES_WITHIN;
+      if (at <= since) later.push(fault);
+      return repairs !== undefined && !isOver && !isHarmless(fault) && matters(fault) && affects(fault, nodes);
+    });
+  return (
+    inForce.find(({ data }) => TOTAL.includes(data.kind)) ??
+    inForce.find(({ data }) => !GRADUAL.includes(data.kind)) ??
+    inForce[0]
+  );
 }
 
 /** Whatever follows from a missed heartbeat also has the fault that silenced the node as a condition. */
@@ -145,9 +178,7 @@ function silenceConditions(event: EventOf<'node.silent'>, events: Events): (Trac
       (one.kind === 'swarm.leave' || (one.kind === 'swarm.join' && one.at < at - waited)),
   );
   if (membership?.kind === 'swarm.leave') return [membership];
-  // An agent whose link to the leader works needs no other.
-  const silences: FaultTest = (fault) =>
-    silencesAgent(fault) && (!('from' in fault) || hostsOf(fault).includes(leader));
+  const silences = partsAgentFrom(leader);
   return [
     faultBehind(events, [hostname], event, silences) ??
       faultBehind(events, [hostname], event, silences, at - waited) ??
@@ -166,7 +197,7 @@ function candidates(event: TraceEvent, events: Events): (TraceEvent | undefined)
       return refusalConditions(event, events);
     case 'raft.election.started': {
       const { lastLeader } = event.data;
-      return lastLeader ? [faultBehind(events, [lastLeader], event) ?? faultBehind(events, [machine], event)] : [];
+      return lastLeader ? [faultBehind(events, [lastLeader, machine], event)] : [];
     }
     case 'node.state':
       // The wait for an Unknown node begins with the new leader's election.

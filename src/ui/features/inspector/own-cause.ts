@@ -80,6 +80,17 @@ export function ownCause(effect: TraceEvent, recorded: TraceEvent, log: readonly
     case 'task.created':
     case 'task.desired':
       return causeOfOrder(effect, recorded, past) ?? recorded;
+    case 'task.rejected': {
+      // Any change of a node makes the constraint enforcer check its tasks.
+      const update = past.find(
+        ({ kind, data, objects }) =>
+          (kind === 'service.updated' || kind === 'service.rolled-back') &&
+          data.newTemplate === true &&
+          objects.some((one) => effect.objects.includes(one)),
+      );
+      const isOfSpec = recorded.kind === 'node.updated' || recorded.kind === 'node.role';
+      return !isOfSpec && isAfter(update, past.of(task, 'task.created')) ? update : recorded;
+    }
     case 'task.reaped':
       // The reaper deletes the records of many slots in one pass.
       return taskOf(recorded) === task || !taskOf(recorded) ? recorded : undefined;
@@ -131,20 +142,18 @@ function causeOnNode(effect: TraceEvent, recorded: TraceEvent, past: Past): Caus
 const REPAIRS: readonly FaultKind[] = ['cable-mend', 'links-mend', 'link-mend', 'link-unclog'];
 
 /** A node registers at the end of a series of retries, whose recorded cause is the fault that began them. */
-function causeOfReturn({ data: { hostname, from } }: EventOf<'node.state'>, recorded: TraceEvent, past: Past): Cause {
+function causeOfReturn({ data: { hostname } }: EventOf<'node.state'>, recorded: TraceEvent, past: Past): Cause {
   const absence = past.find(({ kind, data }) => kind === 'node.state' && data.hostname === hostname);
   if (!absence || !hostname) return recorded;
-  const session = past.find(
-    ({ id, kind, machine }) => id < absence.id && kind === 'agent.session' && machine === hostname,
-  );
+  const session = past.on(hostname, 'agent.session');
   const start = past.on(hostname, ...STARTS, 'daemon.resumed', 'swarm.unlock');
   const repair = past.find(
     ({ kind, data, objects }) =>
       kind === 'input.fault' && REPAIRS.includes(data.kind) && objects.includes(`machine:${hostname}`),
   );
-  if (isAfter(repair, absence) && isAfter(repair, start)) return repair;
+  if ([absence, session, start].every((other) => isAfter(repair, other))) return repair;
   if (isAfter(start, session)) return start;
-  return from === 'unknown' ? absence : undefined;
+  return absence.kind === 'node.state' && absence.data.state === 'unknown' ? absence : undefined;
 }
 
 /** An orchestrator looks at a slot when a delay ends or another task changes, and may then find an older reason to act. */

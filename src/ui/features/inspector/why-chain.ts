@@ -1,8 +1,10 @@
 /** Walks the causes of an event back to an input or to the start of the simulation. */
 import type { EventId, TraceEvent } from '../../../protocol/events.ts';
+import { conditionsOf } from './conditions.ts';
 import { ownCause } from './own-cause.ts';
 
-const LONGEST_WALK = 200;
+/** Each round of a crash loop adds about ten events. */
+const LONGEST_WALK = 1000;
 
 /** Returns the chain that ends in `last`, oldest first. `find` returns null for an event that has left the `log`. */
 export async function walkCauses(
@@ -14,7 +16,8 @@ export async function walkCauses(
   for (let effect = last; effect.cause > 0 && chain.length < LONGEST_WALK; ) {
     const recorded = await find(effect.cause);
     // A cause precedes its effect; anything else would be a cycle.
-    const cause = recorded && recorded.id < effect.id && ownCause(effect, recorded, log);
+    const cause =
+      recorded && recorded.id < effect.id && (ownCause(effect, recorded, log) ?? conditionsOf(effect, log)[0]);
     if (!cause) break;
     chain.push(cause);
     effect = cause;

@@ -8,7 +8,7 @@ import { laneOf } from '../../../narration/lanes.ts';
 import { hasLeft } from '../../../state/actual-state.ts';
 import { workingQuorum } from '../../../state/working-quorum.ts';
 import { isMemberOf } from '../../../views/raft/managers.ts';
-import { faultBehind, silencesAgent } from '../conditions.ts';
+import { faultBehind, partsAgentFrom } from '../conditions.ts';
 import { availabilityQuestion, findingQuestions, firewallQuestion } from './findings.ts';
 import { addressQuestions } from './host-network.ts';
 import { backupPuzzle, immutablePuzzle } from './puzzles.ts';
@@ -27,9 +27,12 @@ export function nodeQuestions(machine: MachineView, row: NodeView | undefined, k
     return same ? { ...one, also: [...one.also, ...same.also] } : one;
   });
   const isMember = machine.nodeId !== null && (row ? !hasLeft(machine, row.id) : known.snapshot.nodes.length === 0);
+  const leader = workingQuorum(known.snapshot)?.leader ?? '';
   // The fault that silenced a node may be repaired while a later one keeps it Down.
   const lasting =
-    machine.sessionWith || !isMember ? undefined : faultBehind(known.events, [node], now(known), silencesAgent);
+    machine.sessionWith || !isMember
+      ? undefined
+      : faultBehind(known.events, [node], now(known), partsAgentFrom(leader));
   const abnormal = [
     ...found.map((one) => state.find(({ question }) => question === one.question) ?? one),
     ...state,
