@@ -90,7 +90,7 @@ describe('sentences', () => {
       }),
     ],
     [
-      'The update of web is paused. web.6 failed or exited early.',
+      'The update of web is paused. web.6 failed or ended early.',
       event('service.update-status', { service: 'web', state: 'paused', failedTask: 't1' }),
     ],
     [

@@ -84,6 +84,17 @@ describe('a task', () => {
     expect(await why(task('web', node), /shut down/)).toContain(cause);
   });
 
+  test('that pauses an update as an orphan is not said to have exited', async () => {
+    const { log } = await play(
+      '!cable-cut node4',
+      service('update -d --force --update-parallelism 0 web'),
+      'wait 2',
+      'node1: docker node rm -f node4',
+      'wait 10',
+    );
+    expect(log('service.update-status').at(-1)).toMatch(/is paused\..*ended early/);
+  });
+
   test('is not said to be gone when no manager can list it', async () => {
     const { task } = await play();
     const { status } = await play('!power-off node1', '!power-off node2', '!power-off node3');
@@ -436,6 +447,37 @@ describe('a chain of causes', () => {
     const ready = events.findLast(({ kind, data }) => kind === 'node.state' && data.hostname === 'node3')!;
     expect(ready.data).toMatchObject({ from: 'down', state: 'ready' });
     expect(await chainOf(ready)).not.toContain('join');
+  });
+
+  test.each<[string, string[], RegExp]>([
+    ['a crash loop', [service('create -d --name api --replicas 3 alpine'), 'wait 3'], /is Complete/],
+    ['a mistyped image', [service('create -d --name api --replicas 3 ngnix'), 'wait 3'], /is Rejected/],
+  ])('does not blame an election for %s', async (_, moves, end) => {
+    const { chainOf, events, sentence } = await play(...moves, '!daemon-restart node1', 'wait 35');
+    const ends = events.filter((event) => event.kind === 'task.state' && end.test(sentence(event))).slice(-3);
+    expect(ends).toHaveLength(3);
+    for (const event of ends) expect(await chainOf(event)).toMatch(/^A new service was requested/);
+  });
+
+  test('does not blame an election for an update that the new leader continues', async () => {
+    const { chainOf, events } = await play(
+      service('update -d --force web'),
+      'wait 5',
+      'node2: docker node demote node1',
+      'wait 30',
+    );
+    const order = events.findLast(({ kind, data }) => kind === 'task.created' && data.reasonCode?.code === 'update')!;
+    expect(await chainOf(order)).toMatch(/^The swarm was asked to update the service web/);
+  });
+
+  test.each<[string, string[], string]>([
+    ['the spec', [service('update -d --image ngnix web'), 'wait 6', '!power-off node4'], 'nginx:1.26 → ngnix'],
+    ['the full disk', ['!power-off node4', '!disk-full node5', service('scale -d web=10')], 'You filled the disk'],
+  ])('names %s for which the replacement of a lost task is rejected', async (_, moves, cause) => {
+    const { why, snapshot } = await play(...moves, 'wait 25');
+    const rejected = snapshot.tasks.filter(({ state }) => state === 'rejected');
+    expect(rejected.length).toBeGreaterThan(0);
+    for (const { id } of rejected) expect(await why(`task:${id}`, /fail/)).toContain(cause);
   });
 
   test('leads from a paused update to the task that failed', async () => {

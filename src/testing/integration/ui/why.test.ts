@@ -298,7 +298,7 @@ describe('why', () => {
     expect(told[0]).toBe('Why is the update of web paused?');
     expect(told[1]).toBe('The swarm was asked to update the service web.');
     expect(told.some((line) => /is Rejected on node\d\. Error: No such image: nosuch:1/.test(line))).toBe(true);
-    expect(told.at(-1)).toMatch(/^The update of web is paused\. .* failed or exited early/);
+    expect(told.at(-1)).toMatch(/^The update of web is paused\. .* failed or ended early/);
   });
 
   test('a node and a service have their addresses', async () => {

@@ -7,7 +7,7 @@ import type { Fault, FaultKind } from '../../../protocol/faults.ts';
 import type { DropDetail } from '../../../protocol/hop-rules.ts';
 import { objectId } from '../../narration/event-subjects.ts';
 import { eventWithId } from '../../state/event-log.ts';
-import { ownCause } from './own-cause.ts';
+import { isTemplateOf, ownCause } from './own-cause.ts';
 
 type Events = readonly TraceEvent[];
 
@@ -149,18 +149,8 @@ function silenceBehind(event: TraceEvent, events: Events): EventOf<'node.silent'
   let step: TraceEvent | undefined = event;
   for (let left = SILENCE_WITHIN; step && left > 0; left--, step = causeIn(events, step)) {
     if (step.kind === 'node.silent') return step;
-    // A new leader gives up the tasks of a node that an earlier one found silent.
-    const node = nodeFoundDown(step);
-    if (node && eventWithId(events, step.cause)?.kind === 'manager.leader.started')
-      return events.filter(isKind('node.silent')).findLast(({ id, data }) => id < event.id && data.hostname === node);
   }
   return undefined;
-}
-
-function nodeFoundDown({ kind, data }: TraceEvent): string | undefined {
-  const given = kind === 'task.desired' || kind === 'task.created' ? data.reasonCode : undefined;
-  const reason = given?.code === 'replaces' ? given.because : given;
-  return reason?.code === 'node-down' ? reason.node : undefined;
 }
 
 /** A connection takes a while to recover, so a fault that was repaired during the silence still explains it. */
@@ -204,6 +194,8 @@ function candidates(event: TraceEvent, events: Events): (TraceEvent | undefined)
       return event.data.from === 'unknown' && event.data.state === 'down'
         ? [events.findLast((one) => one.id < id && one.kind === 'manager.leader.started')]
         : [];
+    case 'task.state':
+      return event.data.state === 'rejected' ? [rejectionCondition(event, events)] : [];
     case 'packet.failed':
       return [packetCondition(event, events)];
     case 'swarm.locked':
@@ -241,6 +233,16 @@ function refusalConditions({ id, at, data }: EventOf<'raft.vote'>, events: Event
           affects(one.data, [candidate]),
       ),
   ];
+}
+
+/** A task may have been created because a node was lost, but it is rejected for its spec, or for the disk of its own node. */
+function rejectionCondition(event: EventOf<'task.state'>, events: Events): TraceEvent | undefined {
+  const { err, hostname } = event.data;
+  if (err.includes('no space left'))
+    return faultBehind(events, [hostname ?? ''], event, ({ kind }) => kind === 'disk-full');
+  const task = `task:${objectId(event.objects, 'task')}` as const;
+  const created = events.findLast(({ kind, objects }) => kind === 'task.created' && objects.includes(task));
+  return created && events.findLast((one) => one.id < created.id && isTemplateOf(event, one));
 }
 
 const nodesIn = (detail: DropDetail | undefined): string[] =>

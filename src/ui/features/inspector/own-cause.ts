@@ -67,6 +67,13 @@ export function ownCause(effect: TraceEvent, recorded: TraceEvent, log: readonly
       const change = past.find(({ kind, data }) => kind === 'node.role' && data.hostname === machine);
       return isAfter(change, past.on(machine, 'node.role.changed', 'swarm.join', 'swarm.init')) ? change : recorded;
     }
+    case 'scheduler.decision': {
+      // An election only postpones a placement.
+      const isPostponed =
+        recorded.kind === 'manager.leader.started' ||
+        (recorded.kind === 'node.state' && recorded.data.from === 'unknown');
+      return (isPostponed && past.of(task, 'task.created')) || recorded;
+    }
     case 'scheduler.unfit':
       // Any change of a node makes the scheduler try a Pending task again.
       return past.of(task, 'scheduler.unfit') ?? recorded;
@@ -82,12 +89,7 @@ export function ownCause(effect: TraceEvent, recorded: TraceEvent, log: readonly
       return causeOfOrder(effect, recorded, past) ?? recorded;
     case 'task.rejected': {
       // Any change of a node makes the constraint enforcer check its tasks.
-      const update = past.find(
-        ({ kind, data, objects }) =>
-          (kind === 'service.updated' || kind === 'service.rolled-back') &&
-          data.newTemplate === true &&
-          objects.some((one) => effect.objects.includes(one)),
-      );
+      const update = past.find((event) => isTemplateOf(effect, event));
       const isOfSpec = recorded.kind === 'node.updated' || recorded.kind === 'node.role';
       return !isOfSpec && isAfter(update, past.of(task, 'task.created')) ? update : recorded;
     }
@@ -156,23 +158,57 @@ function causeOfReturn({ data: { hostname } }: EventOf<'node.state'>, recorded: 
   return absence.kind === 'node.state' && absence.data.state === 'unknown' ? absence : undefined;
 }
 
-/** An orchestrator looks at a slot when a delay ends or another task changes, and may then find an older reason to act. */
+/**
+ * An orchestrator looks at a slot when it starts on a new leader, when a delay ends or when another task changes, and may then
+ * find an older reason to act.
+ */
 function causeOfOrder(effect: EventOf<'task.created' | 'task.desired'>, recorded: TraceEvent, past: Past): Cause {
   const given = effect.data.reasonCode;
-  const reason = given?.code === 'replaces' ? given.because : given;
+  const reason = given && 'because' in given ? given.because : given;
   const task: ObjectRef | undefined = given?.code === 'replaces' ? `task:${given.task}` : taskOf(effect);
-  if (reason?.code === 'failed-during-delay') return past.of(task, 'task.state');
-  // Delays that end together share one write.
-  if (reason?.code === 'delay-over' && recorded.kind === 'task.desired' && recorded.data.to === 'running')
-    return past.of(task, 'task.created');
-  if (!reason || !/^node-(down|drained|removed|unavailable)$/.test(reason.code) || !taskOf(recorded)) return undefined;
+  const isResumed = recorded.kind === 'manager.leader.started';
+  switch (reason?.code) {
+    case 'failed-during-delay':
+      return past.of(task, 'task.state');
+    case 'failed':
+    case 'task-error':
+    case 'task-stopped':
+      return isResumed ? past.of(task, 'task.state') : undefined;
+    case 'delay-over':
+      // Delays that end together share one write.
+      return isResumed || (recorded.kind === 'task.desired' && recorded.data.to === 'running')
+        ? past.of(task, 'task.created')
+        : undefined;
+    case 'update':
+    case 'rollback':
+      return isResumed ? past.find((event) => isTemplateOf(effect, event)) : undefined;
+    case 'node-down':
+    case 'node-drained':
+    case 'node-removed':
+    case 'node-unavailable':
+      return isResumed || taskOf(recorded) ? lossOfNode(task, past) : undefined;
+    default:
+      return undefined;
+  }
+}
+
+function lossOfNode(task: ObjectRef | undefined, past: Past): Cause {
   const placement = past.of(task, 'scheduler.decision');
   if (placement?.kind !== 'scheduler.decision') return undefined;
+  // If only a later leader commits the mark, the trace has just the silence.
   return past.find(
     ({ kind, data }) =>
       ((kind === 'node.state' && data.state === 'down') ||
         (kind === 'node.availability' && data.availability === 'drain') ||
+        kind === 'node.silent' ||
         kind === 'node.removed') &&
       data.hostname === placement.data.node,
   );
 }
+
+/** Returns true if `event` set the task template of the service that `subject` is about. */
+export const isTemplateOf = (subject: TraceEvent, { kind, data, objects }: TraceEvent): boolean =>
+  (kind === 'service.created' ||
+    kind === 'service.rolled-back' ||
+    (kind === 'service.updated' && data.newTemplate === true)) &&
+  objects.some((object) => object.startsWith('service:') && subject.objects.includes(object));

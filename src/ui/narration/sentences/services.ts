@@ -47,9 +47,9 @@ export const serviceSentences: SentenceTable<ServicePayloads> = {
   'service.update-status': ({ service, state, failedTask }, { names }) => {
     const task = failedTask && names.task(failedTask);
     const failure = task
-      ? t`${task} failed or exited early.`
+      ? t`${task} failed or ended early.`
       : failedTask
-        ? t`One of its new tasks failed or exited early.`
+        ? t`One of its new tasks failed or ended early.`
         : '';
     switch (state) {
       case 'updating':
