@@ -8,7 +8,7 @@ import { type Move, moveOf, withRoles } from '../../content/lessons/move.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { ImpossibleMove } from '../../worker/lessons/move-player.ts';
 import { rehearse } from '../../worker/lessons/rehearsal.ts';
-import { diagnose } from '../../worker/playback/world-diagnosis.ts';
+import { diagnose } from '../../worker/simulation/world-diagnosis.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
 
 const STEP_TIMEOUT_SECONDS = 90;

@@ -9,7 +9,7 @@ import { causeOf, wordsOf } from '../../content/words/findings/finding-words.ts'
 import { Random, seedStream } from '../../engine/kernel/random.ts';
 import type { Finding } from '../../protocol/finding.ts';
 import { ImpossibleMove } from '../../worker/lessons/move-player.ts';
-import { diagnose } from '../../worker/playback/world-diagnosis.ts';
+import { diagnose } from '../../worker/simulation/world-diagnosis.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
 import { nextMischief, pick } from './mischief.ts';
 import { remedyMoves } from './remedy-moves.ts';

@@ -12,6 +12,7 @@ import { type Position, type RecordedInput, Replayer } from '../history/recordin
 import type { TimeTravel } from '../history/time-travel.ts';
 import { CallError, type SessionPlatform } from '../platform.ts';
 import type { AdvanceOptions, World } from '../simulation/world.ts';
+import { concernsStories, diagnose, noteEvents } from '../simulation/world-diagnosis.ts';
 import { Breakpoints } from './breakpoints.ts';
 import { FrameSnapshot } from './frame-snapshot.ts';
 import { isNotable, waitedFor } from './idle-wait.ts';
@@ -22,7 +23,6 @@ import type { PageView } from './page-view.ts';
 import { PublishThrottle } from './publish-throttle.ts';
 import { noteOutages } from './sample-outages.ts';
 import { holdsNow } from './stop-conditions.ts';
-import { concernsStories, diagnose, noteEvents } from './world-diagnosis.ts';
 
 /** The parts of the session that a playback uses. They outlive it when another cluster is loaded. */
 export interface PlaybackHost {

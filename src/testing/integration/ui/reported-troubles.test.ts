@@ -8,7 +8,7 @@ import { createCluster, restoreCluster } from '../../../images/clusters.ts';
 import type { FindingCode } from '../../../protocol/finding.ts';
 import { replaySession, SessionRecording, type SessionText } from '../../../worker/history/recording.ts';
 import { inputSchema } from '../../../worker/persistence/session-schema.ts';
-import { diagnose } from '../../../worker/playback/world-diagnosis.ts';
+import { diagnose } from '../../../worker/simulation/world-diagnosis.ts';
 import { WorldDriver } from '../../../worker/simulation/world-driver.ts';
 import { CommandRunner } from '../../../worker/terminals/command-runner.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';

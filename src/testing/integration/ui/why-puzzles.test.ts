@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { wordsOf } from '../../../content/words/findings/finding-words.ts';
 import { questionsOf } from '../../../ui/features/inspector/questions.ts';
 import { findingsAbout } from '../../../ui/features/inspector/subject.ts';
-import { diagnose } from '../../../worker/playback/world-diagnosis.ts';
+import { diagnose } from '../../../worker/simulation/world-diagnosis.ts';
 import { swarmOf } from '../../fixtures/cli-user.ts';
 
 async function whyAfter(...commands) {

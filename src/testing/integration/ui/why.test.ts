@@ -20,7 +20,7 @@ import { namesOf } from '../../../ui/narration/event-subjects.ts';
 import { isKeyEvent } from '../../../ui/narration/key-events.ts';
 import { sentenceText } from '../../../ui/narration/sentences.ts';
 import { Replayer } from '../../../worker/history/recording.ts';
-import { diagnose } from '../../../worker/playback/world-diagnosis.ts';
+import { diagnose } from '../../../worker/simulation/world-diagnosis.ts';
 import { optionsOfSeed, PROFILES, simulate } from '../../simulation/simulation.ts';
 
 const SECOND = 1_000_000;

@@ -2,7 +2,7 @@
 import { Diagnosis, type Verdict } from '../../diagnosis/diagnosis.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import type { World } from '../simulation/world.ts';
+import type { World } from './world.ts';
 
 type Source = Pick<World, 'lastEventId' | 'formedAt' | 'requestsBetween' | 'event' | 'events'>;
 
