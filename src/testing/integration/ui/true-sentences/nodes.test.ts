@@ -759,4 +759,32 @@ testSentences([
     says: /The workers have no manager/,
     never: /Their containers/,
   },
+  {
+    name: 'the only manager is killed after a second swarm was given up',
+    start: 'blank',
+    moves: [
+      docker('swarm init'),
+      docker('swarm init', 2),
+      'wait 3',
+      docker('swarm leave --force', 2),
+      'wait 3',
+      '!power-off node1',
+      'wait 20',
+    ],
+    says: /node1 is powered off[\s\S]*Power on node1/,
+    never: /Restore a backup|workers have no manager/,
+  },
+  {
+    name: 'all managers are killed after a worker has tried a swarm of its own',
+    moves: [
+      docker('swarm leave; docker swarm init; docker swarm leave --force', 5),
+      'wait 20',
+      '!power-off node1',
+      '!power-off node2',
+      '!power-off node3',
+      'wait 20',
+    ],
+    says: /Missing: node1, node2 and node3\./,
+    never: /Restore a backup|workers have no manager/,
+  },
 ]);
