@@ -42,6 +42,7 @@ test('finds a port that only one node blocks', LONG, async () => {
 
 test('gives the remedy for a firewall that drops requests', LONG, async () => {
   const report = await reportAfter({ kind: 'port-close', machine: 'node4', port: 4789, protocol: 'udp' });
+  expect(report.headline).toMatch(/has a problem before any experiment/);
   expect(failuresIn(report)[0]!.remedy).toContain('4789');
 });
 

@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../protocol/events.ts';
 import type { Experiment, FailureReport, FailureTestProgress } from '../../protocol/failure-test.ts';
+import type { FindingCode } from '../../protocol/finding.ts';
 import type { Start } from '../../protocol/start.ts';
 import { fieldsOf, text } from '../../protocol/untrusted.ts';
 import type { FileSystem } from '../../shell/process.ts';
@@ -56,6 +57,8 @@ interface Baseline {
 const RATE = 2;
 const UPDATE_RATE = 5;
 
+const NETWORK_TROUBLES: ReadonlySet<FindingCode> = new Set(['vxlan-blocked', 'partition', 'link-degraded']);
+
 /** Returns null if it was cancelled. Throws `CallError` if the cluster cannot be tested. */
 export async function runFailureTest(order: TestOrder): Promise<TestResult | null> {
   try {
@@ -94,7 +97,10 @@ async function runAll({ world, start, disk, platform, onProgress, isCancelled }:
     services: new Set(sound.map(({ service }) => service.id)),
     places,
   };
-  const atStart: Baseline = { ...baseline, services: null, routes: routes.filter(isBroken) };
+  // A fault in the network can spare a probe and fail the requests after it.
+  const isFaulty = diagnose(trial.world, snapshot).findings.some(({ code }) => NETWORK_TROUBLES.has(code));
+  const suspect = routes.filter((route) => isBroken(route) || (isFaulty && works(route)));
+  const atStart: Baseline = { ...baseline, services: null, routes: suspect };
   const plans = [first, ...(sound.length > 0 ? plansFor(snapshot, sound, places.nameOf) : [])];
   const experiments: Experiment[] = [];
   const scripts = new Map<string, Script>();
