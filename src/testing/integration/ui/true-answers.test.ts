@@ -13,8 +13,10 @@ import { LessonPlayer } from '../../fixtures/lesson-player.ts';
 import { readInspector } from '../../fixtures/ui/inspector-reader.ts';
 
 /** Plays moves on three managers and two workers with six tasks of `web`. node1 leads. */
-async function play(...moves: string[]) {
-  const player = await LessonPlayer.begin({ start: scenarioNamed('first-swarm') });
+const play = (...moves: string[]) => playOn('first-swarm', ...moves);
+
+async function playOn(scenario: string, ...moves: string[]) {
+  const player = await LessonPlayer.begin({ start: scenarioNamed(scenario) });
   for (const move of moves) await player.play(moveOf(move));
   const reader = readInspector(player.world);
   const { snapshot, events } = reader;
@@ -441,9 +443,7 @@ describe('a chain of causes', () => {
   });
 
   test('does not lead to the first join of a node that a cut-off leader had marked Down', async () => {
-    const player = await LessonPlayer.begin({ start: scenarioNamed('2+1') });
-    for (const move of ['!cable-cut node1', 'wait 15', '!cable-mend node1', 'wait 30']) await player.play(moveOf(move));
-    const { chainOf, events } = readInspector(player.world);
+    const { chainOf, events } = await playOn('2+1', '!cable-cut node1', 'wait 15', '!cable-mend node1', 'wait 30');
     const ready = events.findLast(({ kind, data }) => kind === 'node.state' && data.hostname === 'node3')!;
     expect(ready.data).toMatchObject({ from: 'down', state: 'ready' });
     expect(await chainOf(ready)).not.toContain('join');
@@ -478,6 +478,29 @@ describe('a chain of causes', () => {
     const rejected = snapshot.tasks.filter(({ state }) => state === 'rejected');
     expect(rejected.length).toBeGreaterThan(0);
     for (const { id } of rejected) expect(await why(`task:${id}`, /fail/)).toContain(cause);
+  });
+
+  test('does not blame a restart after which the node was heard again', async () => {
+    const { chainOf, events } = await play('!daemon-restart node5', 'wait 15', '!partition node1 node4', 'wait 15');
+    const silence = events.findLast(({ kind, data }) => kind === 'node.silent' && data.hostname === 'node5')!;
+    expect(await chainOf(silence)).toMatch(/^You partitioned/);
+  });
+
+  test('does not lead from an order to shut down to the start of a container', async () => {
+    const { chainOf, events } = await playOn(
+      '2+1',
+      service('create -d --name web --replicas 3 -p 80:80 nginx:1.26'),
+      'wait 12',
+      service('scale -d web=10'),
+      'wait 0.4',
+      '!power-off node3',
+      'wait 47',
+      '!power-on node3',
+      'wait 5',
+    );
+    const start = events.findLast(({ kind, machine }) => kind === 'container.started' && machine === 'node3')!;
+    expect(start.at).toBeGreaterThan(47e6);
+    expect(await chainOf(start)).not.toContain('Shutdown');
   });
 
   test('leads from a paused update to the task that failed', async () => {

@@ -47,7 +47,7 @@ const HARMFUL_DRIFT = 3;
 const isHarmless = (fault: Fault): boolean =>
   fault.kind === 'clock-rate' && Math.max(fault.rate, 1 / fault.rate) < HARMFUL_DRIFT;
 
-/** A fault that no input ends is over after this long. */
+/** A restart, which no input ends, is over after this long at the latest. */
 const PASSES_WITHIN = 60_000_000;
 const MANAGER_PORT = 2377;
 
@@ -100,6 +100,13 @@ function ends(repair: Fault, fault: Fault): boolean {
   return hostsOf(repair).join() === hostsOf(fault).join();
 }
 
+const hasPassed = (restart: TraceEvent, before: Pick<TraceEvent, 'id' | 'at'>, events: Events): boolean =>
+  before.at - restart.at > PASSES_WITHIN ||
+  events.some(
+    ({ id, kind, machine }) =>
+      id > restart.id && id < before.id && kind === 'agent.session' && machine === restart.machine,
+  );
+
 /**
  * Returns the gravest fault of these nodes that `matters` and was still in force before an event, or at any time from `since` on.
  * Among equals it is the newest.
@@ -115,10 +122,14 @@ export function faultBehind(
   const inForce = events
     .filter(isKind('input.fault'))
     .reverse()
-    .filter(({ id, at, data: fault }) => {
+    .filter((event) => {
+      const { id, at, data: fault } = event;
       if (id >= before.id) return false;
       const repairs = endedBy[fault.kind];
-      const isOver = repairs?.length ? later.some((repair) => ends(repair, fault)) : before.at - at > PASSES_WITHIN;
+      const isOver =
+        fault.kind === 'daemon-restart'
+          ? hasPassed(event, before, events)
+          : later.some((repair) => ends(repair, fault));
       if (at <= since) later.push(fault);
       return repairs !== undefined && !isOver && !isHarmless(fault) && matters(fault) && affects(fault, nodes);
     });

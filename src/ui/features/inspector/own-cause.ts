@@ -105,6 +105,7 @@ export function ownCause(effect: TraceEvent, recorded: TraceEvent, log: readonly
 
 const STOPS: readonly EventKind[] = ['machine.power-off', 'daemon.stopped', 'swarm.leave'];
 const STARTS: readonly EventKind[] = ['daemon.started', 'swarm.join', 'swarm.init'];
+const STEPS = /^(task\.created|scheduler\.decision|agent\.task|container\.(started|exited)|image\.)/;
 
 /** A step of a task on its node follows from the task's own past, or from something that was done to that node. */
 function causeOnNode(effect: TraceEvent, recorded: TraceEvent, past: Past): Cause {
@@ -127,17 +128,11 @@ function causeOnNode(effect: TraceEvent, recorded: TraceEvent, past: Past): Caus
     const [step, stop] = [past.of(task, 'agent.task', 'container.exited'), past.on(machine, ...STOPS)];
     return isAfter(stop, step) ? stop : step;
   }
-  return past.of(
-    task,
-    'task.created',
-    'scheduler.decision',
-    'task.desired',
-    'agent.task',
-    'container.started',
-    'container.exited',
-    'image.pulling',
-    'image.pulled',
-    'image.refused',
+  const isShutdown = effect.kind === 'agent.task' && effect.data.state === 'shutdown';
+  return past.find(
+    (event) =>
+      taskOf(event) === task &&
+      (event.kind === 'task.desired' ? isShutdown || event.data.to === 'running' : STEPS.test(event.kind)),
   );
 }
 
