@@ -525,3 +525,17 @@ describe('a chain of causes', () => {
     expect(answer).not.toContain('Complete');
   });
 });
+
+describe('a repair is not the whole cause', () => {
+  test('of a node without tasks', async () => {
+    const { why } = await play('!cable-cut node5', 'wait 25', '!cable-mend node5', 'wait 30');
+    expect(await why('machine:node5', /no task/)).toMatch(
+      /does not rebalance.*You disconnected node5.*You reconnected/,
+    );
+  });
+
+  test('of requests that fail at a node that has not rejoined', async () => {
+    const { why, snapshot } = await play('!power-off node1', 'wait 2', '!power-on node1', 'wait 6');
+    expect(await why(`service:${snapshot.services[0].id}`, /requests fail/)).toContain('You powered off node1');
+  });
+});

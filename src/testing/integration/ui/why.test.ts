@@ -169,7 +169,7 @@ describe('why', () => {
       `Why is ${leader} the leader?`,
       'You powered off node1.',
       'node1 lost power.',
-      `${leader} is a candidate in term 3. Its election timer ran out, N s after it last heard from another manager. It needs 2 of 3 votes.`,
+      `${leader} is a candidate in term 3. Its election timer ran out. It had last heard from another manager N s before. It needs 2 of 3 votes.`,
       `${other} voted for ${leader} in term 3.`,
       `${leader} won the election in term 3. It got 2 of 3 votes, from ${leader} and ${other}.`,
       `${leader} is the leader in term 3. It now runs the scheduler and the orchestrators.`,
@@ -272,7 +272,7 @@ describe('why', () => {
     expect(told).toContain('You powered off node1.');
     expect(told).toContain('You powered off node2.');
     expect(told.find((line) => line.startsWith('node3 is a candidate'))).toMatch(
-      /Its election timer ran out, [\d.]+ s after/,
+      /Its election timer ran out\. It had last heard from another manager [\d.]+ s before/,
     );
     expect(findingCodes(world, 'machine:node3')).toEqual(['quorum-lost']);
     expect(await why(world, 'machine:node3')).toEqual(told);

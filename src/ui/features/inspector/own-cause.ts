@@ -103,7 +103,7 @@ export function ownCause(effect: TraceEvent, recorded: TraceEvent, log: readonly
   }
 }
 
-const STOPS: readonly EventKind[] = ['machine.power-off', 'daemon.stopped', 'swarm.leave'];
+export const STOPS: readonly EventKind[] = ['machine.power-off', 'daemon.stopped', 'swarm.leave'];
 const STARTS: readonly EventKind[] = ['daemon.started', 'swarm.join', 'swarm.init'];
 const STEPS = /^(task\.created|scheduler\.decision|agent\.task|container\.(started|exited)|image\.)/;
 

@@ -22,7 +22,7 @@ export const raftSentences: SentenceTable<RaftPayloads> = {
     // Election timeouts are whole seconds. A shorter silence means that the leader handed over, or that this manager just started.
     return say(
       lead,
-      silentFor >= 1 ? t`Its election timer ran out, ${silence} after it last heard from another manager.` : '',
+      silentFor >= 1 ? t`Its election timer ran out. It had last heard from another manager ${silence} before.` : '',
       t`It needs ${needed} of ${members} votes.`,
     );
   },

@@ -1,9 +1,11 @@
 /** The questions that trace findings back to their causes. */
+
 import { plural, t } from '@lingui/core/macro';
 import { causeOf, subjectOf } from '../../../../content/words/findings/finding-words.ts';
 import type { EventId, ObjectRef, TraceEvent } from '../../../../protocol/events.ts';
 import type { Finding } from '../../../../protocol/finding.ts';
 import { eventWithId } from '../../../state/event-log.ts';
+import { STOPS } from '../own-cause.ts';
 import { asked, type Known, type Question } from './question.ts';
 
 const eventOf = ({ own, events }: Known, id: EventId): TraceEvent | undefined =>
@@ -16,10 +18,24 @@ export const findingsOf = ({ snapshot }: Known, ref: ObjectRef): Finding[] =>
 export function rootsOf(findings: readonly Finding[], known: Known): TraceEvent[] {
   return findings.flatMap((finding) => {
     const { cause } = finding;
-    if (cause && 'event' in cause) return eventOf(known, cause.event) ?? [];
+    if (cause && 'event' in cause)
+      return [...beforeReturn(finding, known), ...[eventOf(known, cause.event) ?? []].flat()];
     const earlier = causeOf(finding, known.snapshot.findings ?? []);
     return earlier ? rootsOf([earlier], known) : [];
   });
+}
+
+/** These findings begin with a node's return, which explains them only together with what the node had lost. */
+function beforeReturn({ code, subject }: Finding, { events }: Known): TraceEvent[] {
+  const loss =
+    code === 'node-rejoining'
+      ? events.findLast(({ kind, machine }) => machine === subject.name && STOPS.includes(kind))
+      : code === 'node-idle' &&
+        events.findLast(
+          ({ kind, data, objects }) =>
+            kind === 'task.desired' && data.to === 'shutdown' && objects.includes(`node:${subject.id}`),
+        );
+  return loss ? [loss] : [];
 }
 
 /** Returns the roots of the findings that keep a node from being heard. */
@@ -34,7 +50,8 @@ export function findingQuestions(ref: ObjectRef, known: Known): Question[] {
   const questions = new Map<string, Question>();
   for (const finding of findingsOf(known, ref)) {
     const text = finding.subject.kind === 'node' ? nodeQuestion(finding) : serviceQuestion(finding);
-    const [own] = text ? asked(known, text, eventOf(known, finding.event)) : [];
+    const facts = finding.code === 'node-idle' ? [t`Swarm does not rebalance, so only new tasks go there.`] : [];
+    const [own] = text ? asked(known, text, eventOf(known, finding.event), ...facts) : [];
     if (!own) continue;
     const first = questions.get(own.question);
     const also = [...(first ? [...first.also, own.event] : []), ...own.also, ...rootsOf([finding], known)];
