@@ -81,7 +81,11 @@ function isSteady(service: Service, truth: TrueState): boolean {
   const isUpdated = service.updateStatus?.state.endsWith('completed') ?? true;
   if (service.spec.mode.kind.startsWith('global') && truth.desiredOf(service) === 0) return false;
   if (service.spec.mode.kind.endsWith('job'))
-    return tasks.filter(({ status }) => status.state === TaskState.complete).length >= truth.desiredOf(service);
+    return (
+      tasks.filter(({ status }) => status.state === TaskState.complete).length >= truth.desiredOf(service) &&
+      // A task that completed on a node that was given up counts, although the total leaves it out.
+      !tasks.some((task) => isWanted(task) && truth.runs(task))
+    );
   const isDone = tasks.every((task) => (isWanted(task) ? truth.runs(task) : task.status.state > TaskState.running));
   const passesChecks = truth.containers().every(({ health }) => health.failingStreak === 0);
   // A global service wants a task on each node where one has ended for good.
