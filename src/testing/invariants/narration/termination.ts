@@ -84,7 +84,7 @@ function isSteady(service: Service, truth: TrueState): boolean {
     return (
       tasks.filter(({ status }) => status.state === TaskState.complete).length >= truth.desiredOf(service) &&
       // A task that completed on a node that was given up counts, although the total leaves it out.
-      !tasks.some((task) => isWanted(task) && truth.runs(task))
+      !tasks.some((task) => task.desiredState === TaskState.complete && task.status.state === TaskState.running)
     );
   const isDone = tasks.every((task) => (isWanted(task) ? truth.runs(task) : task.status.state > TaskState.running));
   const passesChecks = truth.containers().every(({ health }) => health.failingStreak === 0);
