@@ -193,7 +193,7 @@ export interface FindingFigures {
     isOff?: true;
   };
   /** The machine believes that it is in the swarm, which has no such node. `isManager`: it has missed its demotion too. */
-  'node-removed': { isManager: boolean; stillRunning: number };
+  'node-removed': { isManager: boolean; stillRunning: number; isFrozen?: true };
   'node-orphaned': Record<never, never>;
   'node-rejoining': { role: NodeView['role'] };
   /** `tasks` have yet to stop. */

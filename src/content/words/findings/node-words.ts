@@ -96,7 +96,7 @@ export const nodeWords: WordsTable<Code> = {
       remedy: removal(entry, role, isDown),
     };
   },
-  'node-removed': ({ subject: { name: node }, figures: { isManager, stillRunning } }) => ({
+  'node-removed': ({ subject: { name: node }, figures: { isManager, stillRunning, isFrozen } }) => ({
     symptom: t`${node} was removed from the swarm, but has not left it.`,
     cause: sentences(
       t`Removing a node only deletes its entry. The managers now refuse its agent.`,
@@ -104,9 +104,12 @@ export const nodeWords: WordsTable<Code> = {
     ),
     command: 'docker info',
     host: node,
-    remedy: isManager
-      ? t`Run docker swarm leave --force on ${node}. After that it can join again.`
-      : t`Run docker swarm leave on ${node}. After that it can join again.`,
+    remedy: sentences(
+      isFrozen && outageRemedy(node, 'paused'),
+      isManager
+        ? t`Run docker swarm leave --force on ${node}. After that it can join again.`
+        : t`Run docker swarm leave on ${node}. After that it can join again.`,
+    ),
   }),
   'node-orphaned': ({ subject: { name: node } }) => ({
     symptom: t`${node} still belongs to a swarm that no longer exists.`,

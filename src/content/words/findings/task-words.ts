@@ -30,7 +30,7 @@ export const taskWords: WordsTable<
     symptom: exitText(figures),
     cause: sentences(
       figures.reason.is !== 'finished' && exitExplanation(figures).cause,
-      t`Replacing it takes a leader and the restart delay.`,
+      t`Replacing it takes a leader, the restart delay and a suitable node.`,
       othersEnded(figures.others),
     ),
     command: servicePs(service),
@@ -195,14 +195,15 @@ function loopExplanation(figures: FindingFigures['crash-loop']): Explanation {
         regained.length > 1
           ? t`Tasks of ${service}, which it uses, had just ended.`
           : t`A task of ${service}, which it uses, had just ended.`,
+        mayStayUp(service),
       ),
-      remedy: mayStayUp(service),
+      remedy: '',
     };
   if (!target || reason.is !== 'error') return { cause, remedy };
   return {
-    cause: sentences(cause, t`Its request to ${target} had just failed.`),
+    cause: sentences(cause, t`Its request to ${target} had just failed.`, isReached && mayStayUp(target)),
     remedy: isReached
-      ? mayStayUp(target)
+      ? ''
       : t`First find out why it cannot reach ${target}, and whether the other services that it uses run. If it still exits after that, read its whole log.`,
   };
 }

@@ -20,6 +20,7 @@ export const nodeRemoved: Rule<'node-removed'> = {
         figures: {
           isManager: machine.role === 'manager',
           stillRunning: machine.sessionWith ? 0 : runningContainers({ machines: [machine] }),
+          ...(machine.troubles?.paused && { isFrozen: true as const }),
         },
       };
     }),

@@ -1,4 +1,5 @@
 /** The texts of the Application view and the Overview claim no more than is true, also under several faults. */
+
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -7,6 +8,7 @@ import { diagramOf, linksOf } from '../../../ui/views/application/diagram.ts';
 import { explainHop } from '../../../ui/views/application/explain-hop.ts';
 import { explainLink } from '../../../ui/views/application/explain-link.ts';
 import { cutsOf } from '../../../ui/views/canvas/tools/cuts.ts';
+import { nodeProblems } from '../../../ui/views/network/node-problems.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 
@@ -103,4 +105,22 @@ test('managers that reach each other only through a worker have no quorum', asyn
 test('a partition without a daemon keeps no container running', async () => {
   const snapshot = await after('first-swarm', '!partition node3; !daemon-stop node3; 1');
   expect(cutsOf(snapshot).partitions[1]!.verdict).toBe('no daemon is running');
+});
+
+test('the side of a partition that has the quorum is not called cut off, even if it is the smaller one', async () => {
+  const snapshot = await after('first-swarm', '!partition node1 node2; 40');
+  const isCut = snapshot.machines.map((machine) => nodeProblems(snapshot, machine).includes('Cut off'));
+  expect(isCut).toEqual([false, false, true, true, true]);
+});
+
+test.each([
+  ['node2: curl -s localhost || true; 5; node1: docker run -d --name mine -p 80:80 nginx; 3', /^mine publishes/],
+  [
+    'node1: docker run -d --name mine -p 80:80 nginx; 3; node1: curl -s node1; node1: curl -s node2 || true; 1',
+    /^Clients? /,
+  ],
+])('a container is not blamed for a request to another host: %s', async (moves, headline) => {
+  const [link] = linksOf(diagramOf(await after('blank', moves), ''));
+  expect(explainLink(link).headline).toMatch(headline);
+  expect(explainLink(link).headline).not.toContain('failed');
 });

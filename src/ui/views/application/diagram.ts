@@ -85,13 +85,14 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
   for (const workload of shown)
     for (const { published: port, protocol } of workload.ports) {
       if (protocol === 'sctp') continue;
-      const connection = connections.find(
+      const toPort = connections.find(
         (one) =>
           one.from === null &&
           one.target.port === port &&
           one.target.protocol === protocol &&
           isServedBy(one, workload, all),
       );
+      const connection = toPort && (workload.replicas ? toPort : atOwnHost(toPort, workload));
       const status = connection ? statusBetween(null, workload, connection) : 'unused';
       builder.link(null, workload, { target: { port, protocol }, connection: connection ?? null, status });
     }
@@ -138,6 +139,13 @@ function isServedBy(
 ): boolean {
   const reached = to && find(all, to);
   return reached ? reached === workload : !to || (lastFailure?.at ?? -1) >= (lastSuccessAt ?? 0);
+}
+
+/** A connection holds the requests to one port of all hosts, but a container publishes it on its own. */
+function atOwnHost(connection: ConnectionView, { nodes }: WorkloadInfo): ConnectionView | undefined {
+  const { to, failures = [] } = connection;
+  if (failures.length === 0 || failures.some(({ via }) => !via || nodes.includes(via))) return connection;
+  return to ? { ...connection, failed: 0, lastFailure: null, failures: [] } : undefined;
 }
 
 /** Returns the workload that was reached, or else the one that the caller most likely means by the name. */

@@ -1,5 +1,7 @@
 /** Says why a node may not pass traffic, or may have tasks that the swarm has given up. */
+
 import { t } from '@lingui/core/macro';
+import { outageOf, reachabilityOf } from '../../../protocol/reachability.ts';
 import type { LinkView, MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { hasLeft } from '../../state/actual-state.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
@@ -39,10 +41,16 @@ export function isOffOverlay(snapshot: Snapshot, machine: MachineView): boolean 
   );
 }
 
-const isCutOff = (snapshot: Snapshot, name: string): boolean => {
-  const { size } = cutPeers(snapshot.links, name);
-  return size > 1 ? size > (snapshot.machines.length - 1) / 2 : size === 1 && snapshot.machines.length === 2;
-};
+/** Of two sides, the one without the quorum is cut off, or else the smaller one. */
+function isCutOff(snapshot: Snapshot, name: string): boolean {
+  const { machines, links } = snapshot;
+  const peers = cutPeers(links, name);
+  if (peers.size === 0) return false;
+  const reach = reachabilityOf(snapshot);
+  if (!reach.hasQuorum) return peers.size > 1 ? peers.size > (machines.length - 1) / 2 : machines.length === 2;
+  const side = machines.filter((one) => outageOf(one, reach, links) === null).map((one) => one.name);
+  return !side.includes(name) && side.filter((one) => peers.has(one)).length > side.length / 2;
+}
 
 /** Leaves out the peers that are cut off, because they say so themselves. */
 function cutLinksText(snapshot: Snapshot, name: string): string {

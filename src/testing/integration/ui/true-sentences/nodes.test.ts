@@ -787,4 +787,9 @@ testSentences([
     says: /Missing: node1, node2 and node3\./,
     never: /Restore a backup|workers have no manager/,
   },
+  {
+    name: 'a frozen node is removed',
+    moves: ['!daemon-pause node4', 'wait 30', docker('node rm node4'), 'wait 5'],
+    says: /Resume the daemon on node4\. Run docker swarm leave on node4/,
+  },
 ]);
