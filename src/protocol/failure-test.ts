@@ -42,6 +42,8 @@ export interface Experiment {
   /** Virtual seconds from the first lost request to the last. */
   interruptionSeconds: number;
   requests: { sent: number; lost: number };
+  /** The swarm has no leader afterwards, although its services may run. */
+  isLeaderless?: true;
   /** The figures in a few words: "back in 19 s, 12 requests lost in 14 s". */
   summary: string;
 }

@@ -58,6 +58,7 @@ export function returnedMachines(input: Input): ReturnedMachine[] {
     const machine = input.machineNamed(name);
     const node = input.nodeWithId(machine?.nodeId ?? '');
     if (!machine?.nodeId || out.has(machine.nodeId) || (input.hasNodes && !node)) return [];
+    if (history.nodes.nodes.get(machine.nodeId)?.removed) return [];
     const { departures = [], refused } = history.nodes.machines.get(name) ?? {};
     if (refused || departures.some((departure) => isAfter(departure, repair.repaired))) return [];
     return { machine, node, ...repair, rejoined: rejoinedAt(machine, node, repair.repaired, input) };

@@ -137,11 +137,13 @@ function returning({ nodes, action }: Return, { reach, history, snapshot }: Situ
     ({ machine: { role, name }, node }) =>
       role === 'manager' && node?.manager !== null && !history.nodes.machines.get(name)?.logLost,
   );
+  const isReconnected = ({ machine, repaired, isHealed }: ReturnedMachine): boolean =>
+    isHealed || repaired === history.nodes.machines.get(machine.name)?.reconnected;
   const isPartial = pairsOf(snapshot.links).cut.some(({ from, to }) => names.includes(from) || names.includes(to));
   return {
     cause: action.id,
     phase:
-      ahead || nodes.every(({ isHealed }) => isHealed)
+      (ahead && nodes.some(isReconnected)) || nodes.every(({ isHealed }) => isHealed)
         ? { is: 'healed', nodes: names, ahead, ...(isPartial && { isPartial }) }
         : { is: 'returning', nodes: names, isManager, ...(isManager && reach.total === 1 && { isOnlyManager: true }) },
     pacing: {

@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import type { Micros } from '../../protocol/events.ts';
 import type { Experiment, FailureReport, FailureTestProgress } from '../../protocol/failure-test.ts';
 import type { FindingCode } from '../../protocol/finding.ts';
+import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { Start } from '../../protocol/start.ts';
 import { fieldsOf, text } from '../../protocol/untrusted.ts';
 import type { FileSystem } from '../../shell/process.ts';
@@ -148,9 +149,21 @@ async function runExperiment(plan: Plan, baseline: Baseline): Promise<{ experime
     places,
   });
   const passed = failures.length === 0;
-  const summary = kind === 'start' ? '' : summaryOf(figures, Boolean(observation.snapshot.quorum?.leader));
+  const hasLeader = reachabilityOf(observation.snapshot).leader !== null;
+  const summary = kind === 'start' ? '' : summaryOf(figures, hasLeader);
+  const leadership = hasLeader ? {} : { isLeaderless: true as const };
   return {
-    experiment: { id: `${kind}:${subject}`, kind, subject, title, passed, failures, ...figures, summary },
+    experiment: {
+      id: `${kind}:${subject}`,
+      kind,
+      subject,
+      title,
+      passed,
+      failures,
+      ...figures,
+      ...leadership,
+      summary,
+    },
     script: { inputs: trial.inputs, until: began },
   };
 }

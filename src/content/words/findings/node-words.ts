@@ -60,7 +60,7 @@ export const nodeWords: WordsTable<Code> = {
             outage
               ? outageReason(outage)
               : isRepaired
-                ? t`The fault has been repaired, and it is Ready again once a leader has heard from it.`
+                ? t`A fault has been repaired. Unless another remains, it is Ready again once a leader has heard from it.`
                 : silenceCause(cause, agent) ||
                   (agent
                     ? t`Its daemon runs, and its agent keeps trying the managers that it knows.`

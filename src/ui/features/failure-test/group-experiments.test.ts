@@ -64,3 +64,8 @@ test('passed experiments of one kind are summed up by their longest recovery and
     ['2 nodes fail in turn', 'back within 19\u00a0s, 7 requests lost in all'],
   ]);
 });
+
+test('a group says if one of its experiments leaves no leader', () => {
+  const [group] = passedGroupsOf([experiment('node', 'node3', { isLeaderless: true }), experiment('node', 'node4')]);
+  expect(group.summary).toBe('back within 5\u00a0s, no request lost, no leader is left after node3');
+});

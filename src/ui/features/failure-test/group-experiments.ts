@@ -1,6 +1,6 @@
 /** Arranges the experiments of a report so that nothing has to be read twice. */
 import { plural, t } from '@lingui/core/macro';
-import { duration } from '../../../content/words/wording.ts';
+import { duration, listOf } from '../../../content/words/wording.ts';
 import type { Experiment, ExperimentKind, Failure } from '../../../protocol/failure-test.ts';
 
 export interface FailedExperiment {
@@ -71,7 +71,13 @@ function groupTitle(kind: ExperimentKind, count: number): string | null {
 function worstFigures(experiments: readonly Experiment[]): string {
   const longest = duration(Math.ceil(Math.max(...experiments.map(({ recoverySeconds }) => recoverySeconds ?? 0))));
   const lost = experiments.reduce((sum, { requests }) => sum + requests.lost, 0);
-  const back = t`back within ${longest}`;
-  if (experiments.every(({ requests }) => requests.sent === 0)) return back;
-  return `${back}, ${plural(lost, { 0: 'no request lost', one: '# request lost in all', other: '# requests lost in all' })}`;
+  const nodes = listOf(experiments.filter(({ isLeaderless }) => isLeaderless).map(({ subject }) => subject));
+  return [
+    t`back within ${longest}`,
+    experiments.some(({ requests }) => requests.sent > 0) &&
+      plural(lost, { 0: 'no request lost', one: '# request lost in all', other: '# requests lost in all' }),
+    nodes && t`no leader is left after ${nodes}`,
+  ]
+    .filter(Boolean)
+    .join(', ');
 }

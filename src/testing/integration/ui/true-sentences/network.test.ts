@@ -127,7 +127,7 @@ testSentences([
   {
     name: 'a firewall opens for a node that is Down',
     moves: ['!port-close node1 2377/tcp', 'wait 90', '!port-open node1 2377/tcp'],
-    says: /node1 is marked Down\. The fault has been repaired/,
+    says: /node1 is marked Down\. A fault has been repaired/,
     never: /managers cannot see/,
   },
   {

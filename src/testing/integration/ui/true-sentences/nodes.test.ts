@@ -166,7 +166,7 @@ testSentences([
   {
     name: 'a manager is reconnected after a long time',
     moves: ['!cable-cut node1', 'wait 300', '!cable-mend node1', 'wait 125'],
-    says: /node1 is marked Down\. The fault has been repaired/,
+    says: /node1 is marked Down\. A fault has been repaired/,
     never: /it was alone/,
   },
   ...[['!disk-lost node2 everything', '!power-on node2'], [docker('swarm leave -f', 2)], ['!machine-remove node2']].map(
@@ -791,5 +791,20 @@ testSentences([
     name: 'a frozen node is removed',
     moves: ['!daemon-pause node4', 'wait 30', docker('node rm node4'), 'wait 5'],
     says: /Resume the daemon on node4\. Run docker swarm leave on node4/,
+  },
+  {
+    name: 'a restarted manager is ahead in its term behind a link that stays cut',
+    moves: [
+      '!daemon-restart node2',
+      'wait 13',
+      '!link-cut node1 node2',
+      'wait 37',
+      '!power-off node3',
+      'wait 4',
+      '!power-on node3',
+      'wait 12',
+    ],
+    says: /node1 to node2 is cut/,
+    never: /Restored links/,
   },
 ]);
