@@ -82,14 +82,16 @@ function outageSince(
   // Nothing has happened to a node whose only manager is disconnected.
   const outage = found === 'partition' && disconnectedManager(reach) ? null : found;
   const record = history.nodes.machines.get(name);
-  if (isSame && !isStopped && !outage && !record?.hasDeparted) return null;
+  // A power cut can undo a departure that had not reached the disk.
+  const isGone = record?.hasDeparted && !(isSame && isAfter(record.started, record.departures.at(-1)));
+  if (isSame && !isStopped && !outage && !isGone) return null;
   const failed = earliest(Object.values(record?.conditions ?? {}));
   // A locked host does not tell its id, which is that of its newest entry.
   const joined = (nodeId: string): EventRef | null | undefined => history.nodes.nodes.get(nodeId)?.joined;
   const isSuperseded = (): boolean =>
     nodes.some((other) => other.machine === name && isAfter(joined(other.id), joined(id)));
   if (!machine && !isSuperseded()) return { outage: 'machine-removed', since: failed };
-  if (record?.hasDeparted || (!isSame && (!isStopped || isSuperseded()))) {
+  if (isGone || (!isSame && (!isStopped || isSuperseded()))) {
     // A host can leave several times, and each time leaves a node behind.
     const down = node?.state === 'down' ? history.nodes.nodes.get(id)?.down : null;
     const departure = record?.departures.findLast((one) => !down || one.id < down.id) ?? record?.departures[0];
