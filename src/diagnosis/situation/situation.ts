@@ -39,7 +39,7 @@ export class Situation {
   #returned?: ReturnedMachine[];
   #dead?: DeadTask[];
   #withUnknownTasks?: Set<string>;
-  #hasStaleCount?: boolean;
+  #withStaleCount?: Set<string | null>;
   #paused?: PausedTask[];
   #failingChecks?: FailingCheck[];
   readonly #failures = new Map<string, SlotFailure[]>();
@@ -151,12 +151,14 @@ export class Situation {
     return machines.reduce((sum, { power, containers }) => sum + (power ? containers.filter(isOld).length : 0), 0);
   }
 
-  /** `docker service ls` also counts the unwanted tasks that an absent node last reported as running. */
-  get hasStaleCount(): boolean {
-    this.#hasStaleCount ??= this.absent.some(({ id }) =>
-      this.tasks.on(id).some((task) => task.state === 'running' && !isWanted(task)),
+  /** The ids of the services for which `docker service ls` also counts unwanted tasks that an absent node last reported as running. */
+  get withStaleCount(): ReadonlySet<string | null> {
+    this.#withStaleCount ??= new Set(
+      this.absent.flatMap(({ id }) =>
+        this.tasks.on(id).flatMap((task) => (task.state === 'running' && !isWanted(task) ? task.serviceId : [])),
+      ),
     );
-    return this.#hasStaleCount;
+    return this.#withStaleCount;
   }
 
   /** Returns true if the task's container is known to run. */

@@ -192,7 +192,7 @@ function heartbeats({ nodes }: Loss, action: EventRef, hasElection: boolean, sit
       seconds,
       running: counted - dead.length,
       counted,
-      ...(situation.hasStaleCount && { hasStaleCount: true }),
+      ...(situation.withStaleCount.size > 0 && { hasStaleCount: true }),
     },
     pacing: {
       ...(seconds === null

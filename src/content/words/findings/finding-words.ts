@@ -85,7 +85,7 @@ export function describeFinding(finding: Finding, findings: readonly Finding[]):
     (other) => other.cause && 'finding' in other.cause && other.cause.finding === finding.id,
   );
   const named = (code: FindingCode): string =>
-    listOf([...new Set(effects.filter((one) => one.code === code).map(({ subject }) => subject.name))]);
+    listOf([...new Set(effects.filter((one) => one.code === code).map(affectedName))]);
   const [paused, services] = [named('update-paused'), named('requests-failing')];
   const text = say(
     symptom,
@@ -96,6 +96,10 @@ export function describeFinding(finding: Finding, findings: readonly Finding[]):
   );
   return { ...text, why: subjectOf(finding), isAlarming: finding.severity === 'problem' };
 }
+
+/** Requests to a service that no longer exists have their caller as the subject. */
+const affectedName = ({ code, subject, figures }: Finding): string =>
+  code === 'requests-failing' && figures.from === subject.name ? figures.target : subject.name;
 
 /** The object whose page in the inspector explains the finding. */
 export function subjectOf({ code, subject, event }: Finding): ObjectRef {

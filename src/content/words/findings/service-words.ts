@@ -54,7 +54,7 @@ export const serviceWords: WordsTable<Code> = {
         figures.hasOtherReason && t`Some are missing for another reason in this list.`,
         figures.hasStaleCount
           ? t`Old tasks on nodes that do not answer are not counted.`
-          : counted > running && t`The managers still count ${counted}.`,
+          : counted > running && !figures.isStopping && t`The managers still count ${counted}.`,
         shortageCause(figures, cause),
       ),
       command: servicePs(service),

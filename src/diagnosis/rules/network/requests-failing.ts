@@ -57,6 +57,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
             isUnexplained(run, connection, service, restart, situation);
         return isCurrent ? failing : [];
       });
+      const loopSince = restart?.loopSince && Math.max(restart.loopSince, removalOf(target.host, situation));
       const shouldResolve =
         caller &&
         service &&
@@ -68,7 +69,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
         // Nothing is known against the target, so the caller may have the wrong name, network or port.
         subject: serviceSubject(cause ? subject : (caller ?? subject)),
         key: cause?.subject.id === subject.id ? key : `${key}:${cause ? keyOf(cause) : 'own'}`,
-        since: { id: 0, at: Math.max(Math.min(run.since, restart?.loopSince ?? run.since), cause?.origin.at ?? 0) },
+        since: { id: 0, at: Math.max(Math.min(run.since, loopSince ?? run.since), cause?.origin.at ?? 0) },
         causes: [cause],
         figures: {
           from: from?.name ?? null,
@@ -85,6 +86,13 @@ export const requestsFailing: Rule<'requests-failing'> = {
       }));
     }),
 };
+
+/** Returns when a service of this name was last removed, or 0. In a stack, the name lacks its prefix. */
+function removalOf(host: string, { history }: Situation): Micros {
+  const isMeant = (name = ''): boolean => name === host || name.endsWith(`_${host}`);
+  const records = [...history.services.services.values()].filter(({ scaled }) => isMeant(scaled?.name));
+  return latest(records.map(({ removed }) => removed))?.at ?? 0;
+}
 
 /** A server may be waiting for a request of its own, which shows its cause only when it times out. */
 const mayWaitForNetwork = (run: FailureRun, found: Found, { now }: Situation): boolean =>

@@ -57,7 +57,7 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
       waitsFor,
       ...(isStopping && { isStopping }),
       ...(!situation.reach.hasQuorum && situation.withUnknownTasks.has(service.name) && { isOutdated: true }),
-      ...(situation.hasStaleCount && { hasStaleCount: true }),
+      ...(situation.withStaleCount.has(id) && { hasStaleCount: true }),
       ...(accounted > 0 && { hasOtherReason: true }),
       ...(unreported > 0 && { unreported }),
       ...(limit && { limit }),

@@ -225,3 +225,13 @@ test('a host that has left is said to be outside the routing mesh', async () => 
     'node4 is not in the swarm of web, so the routing mesh does not publish port 80 there.',
   );
 });
+
+test('requests to a removed service have not failed for as long as their caller’s crash loop has lasted', async () => {
+  const player = await LessonPlayer.begin({ start: scenarioNamed('voting-app') });
+  const moves = ['service scale -d db=0', 90, 'service scale -d db=1', 'service rm redis', 45];
+  for (const move of moves)
+    await player.play(moveOf(typeof move === 'number' ? `wait ${move}` : `node1: docker ${move}`));
+  const { findings, now } = readInspector(player.world).snapshot;
+  const { since } = findings.find(({ code, figures }) => code === 'requests-failing' && figures.target === 'redis');
+  expect((now - since) / 1e6).toBeLessThan(46);
+});

@@ -341,4 +341,11 @@ testSentences([
     says: /A published port does not apply/,
     never: /Check that the target port/,
   },
+  {
+    name: 'a service is removed whose node has died',
+    start: 'voting-app',
+    moves: ['!power-off node4', 'wait 30', docker('service rm redis'), 'wait 10'],
+    says: /Requests from worker to redis/,
+    never: /Requests to worker/,
+  },
 ]);

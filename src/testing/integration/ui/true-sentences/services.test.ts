@@ -1260,4 +1260,22 @@ testSentences([
     moves: [docker('service create -d --name job --mode replicated-job --reserve-cpu 100 alpine true'), 'wait 3'],
     says: /because no node suits it.*add a node/,
   },
+  {
+    name: 'a service starts beside a dead node that never ran it',
+    start: 'voting-app',
+    moves: [
+      '!power-off node4',
+      'wait 60',
+      docker('service scale -d db=0'),
+      'wait 15',
+      docker('service scale -d db=1'),
+      'wait 0.2',
+    ],
+    says: /db has 0 of 1 tasks running\. New tasks/,
+  },
+  {
+    name: 'a node is drained just after another has died',
+    moves: ['!power-off node4', 'wait 3', docker('node update --availability drain node5'), 'wait 1'],
+    says: /web has 4 of 6 tasks running\. Old tasks that are still stopping are not counted\. (?!The managers still count 5)/,
+  },
 ]);
