@@ -539,3 +539,14 @@ describe('a repair is not the whole cause', () => {
     expect(await why(`service:${snapshot.services[0].id}`, /requests fail/)).toContain('You powered off node1');
   });
 });
+
+test('a service’s Pending tasks are not all blamed on the node that one of them has lost', async () => {
+  const { why, snapshot } = await play(
+    service('create -d --name api -p mode=host,published=81,target=80 --replicas 7 nginx'),
+    'wait 15',
+    '!power-off node5',
+    'wait 30',
+  );
+  const { id } = snapshot.services.find(({ name }) => name === 'api');
+  expect(await why(`service:${id}`, /still Pending/)).toMatch(/The service api was created.*You powered off node5/);
+});

@@ -54,7 +54,12 @@ export function findingQuestions(ref: ObjectRef, known: Known): Question[] {
     const [own] = text ? asked(known, text, eventOf(known, finding.event), ...facts) : [];
     if (!own) continue;
     const first = questions.get(own.question);
-    const also = [...(first ? [...first.also, own.event] : []), ...own.also, ...rootsOf([finding], known)];
+    const also = [
+      ...(first ? [...first.also, own.event] : []),
+      ...own.also,
+      ...longestWait(finding, known),
+      ...rootsOf([finding], known),
+    ];
     questions.set(own.question, {
       ...(first ?? own),
       also,
@@ -62,6 +67,18 @@ export function findingQuestions(ref: ObjectRef, known: Known): Question[] {
     });
   }
   return [...questions.values()];
+}
+
+/** Some of a service's tasks may have been Pending before the one that the finding names. */
+function longestWait({ code, subject }: Finding, { snapshot, own }: Known): TraceEvent[] {
+  if (code !== 'unschedulable') return [];
+  const waiting = snapshot.tasks.filter(
+    ({ serviceId, state, desiredState }) =>
+      serviceId === subject.id && state === 'pending' && desiredState === 'running',
+  );
+  const refs = new Set<string>(waiting.map(({ id }) => `task:${id}`));
+  const first = own.find(({ kind, objects }) => kind === 'scheduler.unfit' && objects.some((ref) => refs.has(ref)));
+  return first ? [first] : [];
 }
 
 /** Returns null if a question about the node's state already answers it. */
