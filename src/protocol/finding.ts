@@ -251,6 +251,8 @@ export interface FindingFigures {
     refusal?: ContainerRefusal;
     /** The name is that of a running service on a network of the caller, and is not found all the same. */
     isUnlearned?: true;
+    /** A service of the dialled name has been removed, and none has taken its place. */
+    isRemoved?: true;
     /** The caller dialled the service's name, and not a host. */
     isByName?: true;
     /** The target waits for a request of its own, which the cause makes fail. */

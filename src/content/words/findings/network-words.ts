@@ -211,9 +211,10 @@ function failureRemedy(
 }
 
 function failureCause(
-  { reason, detail, refusal, isUnlearned }: FindingFigures['requests-failing'],
+  { reason, detail, refusal, isUnlearned, isRemoved }: FindingFigures['requests-failing'],
   cause: Finding | undefined,
 ): string {
+  if (isRemoved && !cause) return t`A service of that name has been removed.`;
   if (refusal && cause?.code === 'update-running') {
     const service = cause.subject.name;
     return sentences(refusalText(refusal), t`An update of ${service} is unfinished.`);

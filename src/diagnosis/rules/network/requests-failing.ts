@@ -81,6 +81,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
           ...(run.refusal && { refusal: run.refusal }),
           ...(shouldResolve && run.reason === 'name not found' ? { isUnlearned: true } : {}),
           ...(run.refusal && service && isNamed(service, target.host) && { isByName: true as const }),
+          ...(!service && removalOf(target.host, situation) > 0 && { isRemoved: true as const }),
           ...(isPassedOn && { isPassedOn }),
         },
       }));

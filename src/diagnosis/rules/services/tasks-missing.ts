@@ -1,7 +1,7 @@
 /** A service runs fewer tasks than it wants, beyond those that another finding accounts for. */
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { type EventRef, earliest, isAfter, SECOND } from '../../history/event-ref.ts';
-import { predecessorOf } from '../../history/task-record.ts';
+import { predecessorOf, type TaskRecord } from '../../history/task-record.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { isJob } from '../../situation/slot-failures.ts';
 import { hasEnded } from '../../situation/task-index.ts';
@@ -83,11 +83,21 @@ function isBehindRunning(task: TaskView, situation: Situation, found: Found): bo
   );
 }
 
+/** With `start-first`, an old task holds its slot beyond the failure of newer ones. */
+function lastHolder(record: TaskRecord): TaskRecord | undefined {
+  const before = predecessorOf(record);
+  const end = before?.failure ?? before?.stopped;
+  const older = record.slot.slice(0, Math.max(0, record.slot.indexOf(record) - 1));
+  const outlasts = ({ running, stopped, exited }: TaskRecord): boolean =>
+    Boolean(running && end && isAfter(earliest([stopped, exited]), end));
+  return older.findLast(outlasts) ?? before;
+}
+
 /** A slot is empty from the end of its previous container, or else from its new task's creation. */
 function gapBefore(task: TaskView, situation: Situation, found: Found): Gap {
   const record = situation.recordOf(task);
   if (!record) return { since: null, cause: undefined };
-  const before = hasEnded(task) ? record : record.opensSlot ? undefined : predecessorOf(record);
+  const before = hasEnded(task) ? record : record.opensSlot ? undefined : lastHolder(record);
   if (!before) return { since: record.created, cause: undefined };
   const cause = found.absenceOf(before.nodeId) ?? found.get(before.nodeId, 'node-drained');
   const halted = situation.history.nodes.machines.get(before.node ?? '')?.halted;

@@ -235,3 +235,20 @@ test('requests to a removed service have not failed for as long as their callerâ
   const { since } = findings.find(({ code, figures }) => code === 'requests-failing' && figures.target === 'redis');
   expect((now - since) / 1e6).toBeLessThan(46);
 });
+
+test('an update that was rolled back long ago is not the beginning of a later shortage', async () => {
+  const player = await LessonPlayer.begin({ start: scenarioNamed('blog') });
+  const moves = [
+    'node1: docker service update -d --image nope:1 blogstack_app',
+    'wait 120',
+    '!cable-cut node2',
+    'wait 26',
+  ];
+  for (const move of moves) await player.play(moveOf(move));
+  const { snapshot, why } = readInspector(player.world);
+  const { since, subject } = snapshot.findings.find(
+    ({ code, subject }) => code === 'tasks-missing' && subject.name === 'blogstack_app',
+  );
+  expect((snapshot.now - since) / 1e6).toBeLessThan(27);
+  expect(await why(`service:${subject.id}`, /lack tasks/)).toContain('You disconnected node2');
+});

@@ -87,10 +87,13 @@ function electionClaims(
 }
 
 function movedClaims(moved: readonly Placement[], { truth, trace }: Observation, { startedAt, endedAt }: Span): Claims {
-  const tasks = moved.map(({ task, node }) => truth.tasksNamed(task, node).find(truth.runs));
-  const starts = tasks.map((task) => trace.ofTask(task?.id ?? '', 'container.started')?.at ?? Number.NaN);
+  // An older task of the slot may still run on the same node.
+  const tasks = moved.map(({ task, node }) => truth.tasksNamed(task, node).filter(truth.runs));
+  const starts = tasks.map((all) =>
+    Math.max(...all.map(({ id }) => trace.ofTask(id, 'container.started')?.at ?? Number.NaN)),
+  );
   return {
-    'the new tasks run there': !tasks.includes(undefined),
+    'the new tasks run there': tasks.every((all) => all.length > 0),
     'they started in that time': starts.every((at) => at >= startedAt && at <= endedAt),
   };
 }

@@ -348,4 +348,18 @@ testSentences([
     says: /Requests from worker to redis/,
     never: /Requests to worker/,
   },
+  {
+    name: 'a service is removed while its callers are connected',
+    start: 'voting-app',
+    moves: [
+      docker('service scale -d worker=3'),
+      'wait 60',
+      docker('node update --availability drain node4'),
+      'wait 3',
+      docker('service rm redis'),
+      'wait 9',
+    ],
+    says: /to redis:6379 fail/,
+    never: /cause is unknown/,
+  },
 ]);
