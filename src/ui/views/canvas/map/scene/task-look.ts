@@ -109,7 +109,7 @@ export function isVisible(task: TaskView, now: Micros): boolean {
   return until === null || now < until;
 }
 
-/** Returns the host of the task's replacement. A task without a slot belongs to its node, and is replaced nowhere else. */
+/** Returns the host of the task's replacement. */
 export function replacementHost(snapshot: Snapshot, task: TaskView): string | null {
   return taskWithId(snapshot, task.successor)?.machine ?? null;
 }
