@@ -57,7 +57,8 @@ export const requestsFailing: Rule<'requests-failing'> = {
             isUnexplained(run, connection, service, restart, situation);
         return isCurrent ? failing : [];
       });
-      const loopSince = restart?.loopSince && Math.max(restart.loopSince, removalOf(target.host, situation));
+      const removedAt = restart || !service ? removalOf(connection, caller, situation) : 0;
+      const loopSince = restart?.loopSince && Math.max(restart.loopSince, removedAt);
       const shouldResolve =
         caller &&
         service &&
@@ -81,17 +82,22 @@ export const requestsFailing: Rule<'requests-failing'> = {
           ...(run.refusal && { refusal: run.refusal }),
           ...(shouldResolve && run.reason === 'name not found' ? { isUnlearned: true } : {}),
           ...(run.refusal && service && isNamed(service, target.host) && { isByName: true as const }),
-          ...(!service && removalOf(target.host, situation) > 0 && { isRemoved: true as const }),
+          ...(!service && removedAt > 0 && { isRemoved: true as const }),
           ...(isPassedOn && { isPassedOn }),
         },
       }));
     }),
 };
 
-/** Returns when a service of this name was last removed, or 0. In a stack, the name lacks its prefix. */
-function removalOf(host: string, { history }: Situation): Micros {
-  const isMeant = (name = ''): boolean => name === host || name.endsWith(`_${host}`);
-  const records = [...history.services.services.values()].filter(({ scaled }) => isMeant(scaled?.name));
+/** Returns when a service of the dialled name was last removed, or 0. Within its stack, the name needs no prefix. */
+function removalOf(
+  { to, target: { host } }: ConnectionView,
+  caller: ServiceView | undefined,
+  { history }: Situation,
+): Micros {
+  if (to?.kind === 'container') return 0;
+  const names = caller?.stack ? [host, `${caller.stack}_${host}`] : [host];
+  const records = [...history.services.services.values()].filter(({ scaled }) => names.includes(scaled?.name ?? ''));
   return latest(records.map(({ removed }) => removed))?.at ?? 0;
 }
 

@@ -362,4 +362,16 @@ testSentences([
     says: /to redis:6379 fail/,
     never: /cause is unknown/,
   },
+  {
+    name: 'a removed service had another stack’s prefix',
+    start: '1+2',
+    moves: [
+      docker('network create -d overlay n1'),
+      docker('service create -d --name shop_db nginx'),
+      docker('service rm shop_db'),
+      docker(`service create -d --name c --network n1 alpine sh -c 'while true; do wget -qO- -T2 db; sleep 1; done'`),
+      'wait 20',
+    ],
+    says: /from c to db:80 fail\. That name is unknown/,
+  },
 ]);
