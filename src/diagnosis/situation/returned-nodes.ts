@@ -49,7 +49,8 @@ export function returnedMachines(input: Input): ReturnedMachine[] {
   for (const [name, { repaired, reconnected }] of history.nodes.machines) {
     if (!repaired || !isRelevant(repaired)) continue;
     // The only manager has led all along without its cable, so it is the others that return.
-    const hasLed = repaired === reconnected && input.managers.length === 1 && input.managers[0] === name;
+    const [only, second] = repaired === reconnected ? managersAt(repaired, input) : [];
+    const hasLed = only === name && second === undefined;
     if (!hasLed) add(name, repaired, false);
     else for (const other of input.machines) if (other.name !== name) add(other.name, repaired, true);
   }
@@ -77,13 +78,15 @@ function readyAgain({ history, now, machineNamed, nodeWithId }: Input): Returned
   });
 }
 
+/** Leaves out the managers that were admitted after this event. */
+const managersAt = (event: EventRef, { managers, history, machineNamed }: Input): string[] =>
+  managers.filter((name) => !isAfter(history.raft.admitted.get(machineNamed(name)?.nodeId ?? ''), event));
+
 /** Returns the machines that were cut off from the largest group of managers before this event, and are not now. */
 function healedBy(restored: EventRef, input: Input): string[] {
-  const { history, machines, machineNamed } = input;
-  const { links, raft } = history;
-  const managers = input.managers.filter(
-    (name) => !isAfter(raft.admitted.get(machineNamed(name)?.nodeId ?? ''), restored),
-  );
+  const { machines } = input;
+  const { links } = input.history;
+  const managers = managersAt(restored, input);
   const cutOffBefore = (event: number): Set<string> => {
     const talks = (a: string, b: string): boolean => a === b || !links.cutSince(a, b, event);
     const groups = managers
