@@ -38,7 +38,9 @@ export function chooseCaption(story: StoryView | null, findings: readonly Findin
     const { blockedBy } = story.phase;
     const blocker = findings.find(({ id }) => id === blockedBy);
     if (blocker) return { is: 'finding', finding: blocker, story };
-    const note = notes.find(({ code, since }) => since >= story.startedAt && !TOLD_BY_RECAPS.has(code));
+    const note = notes.find(
+      (one) => one.since >= story.startedAt && !TOLD_BY_RECAPS.has(one.code) && !isOfOtherNode(one, story),
+    );
     return { is: 'story', story, note: note ?? null };
   }
   const finding =
@@ -47,3 +49,6 @@ export function chooseCaption(story: StoryView | null, findings: readonly Findin
     notes[0];
   return finding ? { is: 'finding', finding, story: null } : { is: 'healthy' };
 }
+
+const isOfOtherNode = ({ code, figures }: Finding, { nodes }: StoryView): boolean =>
+  code === 'volume-left-behind' && nodes.length > 0 && !nodes.includes(figures.from);

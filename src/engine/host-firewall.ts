@@ -4,7 +4,7 @@ import { deepEqual } from '../lib/deep-equal.ts';
 import { blockOf, closingRule, type FilteredPacket, replyTo, ruleText } from '../lib/firewall.ts';
 import { type ClosedPort, type Firewall, NO_FIREWALL } from '../protocol/firewall.ts';
 import { hostNetworkInfo } from './client-connections.ts';
-import { CLIENT_PORT } from './hardware/input-filter.ts';
+import { CLIENT_PORT, incomingPacket } from './hardware/input-filter.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import type { Machine } from './machine.ts';
 import { outsideAddress } from './network/flows/routing.ts';
@@ -51,4 +51,13 @@ export function closedPortsOf(machine: Machine): ClosedPort[] {
     closed.push({ port, protocol, by: forward ? 'DOCKER-USER' : isUfw ? 'ufw' : 'INPUT' });
   }
   return closed;
+}
+
+/** Returns true if no other host's TCP reply passes the `INPUT` chain. */
+export function dropsReplies({ hardwareState: { firewall, address }, network }: Machine): boolean {
+  if (!firewall) return false;
+  const others = network.otherAddresses();
+  const isDropped = (src: string): boolean =>
+    blockOf(firewall, 'INPUT', incomingPacket(src, address, 0, 'tcp')) !== null;
+  return others.length > 0 && others.every(isDropped);
 }

@@ -61,7 +61,7 @@ export interface NodeFigures {
   /** These would keep it out after its outage has been repaired. */
   also?: ('cable' | 'partition')[];
   /** Without an outage, in the simulator: its daemon runs. `error` is why the managers refuse its certificate, if they do. */
-  agent?: { error: string | null };
+  agent?: { error: string | null; dropsReplies?: true };
 }
 
 /** The latest task that ended by itself. `count` tasks in a row have ended so in its slot. */
@@ -158,6 +158,8 @@ export interface FindingFigures {
     disconnected?: string;
     /** The same, if its firewall drops the managers' port. */
     firewalled?: string;
+    /** A new cluster has been forced on this manager, which has not started it yet. */
+    forcing?: string;
     containers: number | null;
   };
   /** No machine is a manager any more. `last` is the one that was, if that is known. */
@@ -371,7 +373,13 @@ export interface FindingFigures {
   /** `error` is that of the task that failed, or empty if it is not known. */
   'update-paused': { isRollback: boolean; error: string; end?: QuietEnd; similar?: string };
   /** `awaits` is an unfinished task on a node that is Down. */
-  'job-running': { completed: number; running: number; total: number; awaits: { task: string; node: string } | null };
+  /** The node of the awaited task is null if it has been removed from the swarm. */
+  'job-running': {
+    completed: number;
+    running: number;
+    total: number;
+    awaits: { task: string; node: string | null } | null;
+  };
   /** `also` are further nodes of its slot whose volume has data, the oldest first. `isLost`: the first volume was destroyed with its disk or its host. */
   'volume-left-behind': {
     task: string;

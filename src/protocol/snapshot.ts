@@ -96,6 +96,8 @@ export interface MachineView {
   /** True if the machine is connected to the network. */
   cable: boolean;
   closedPorts: ClosedPort[];
+  /** Its firewall also drops the replies to the connections that it opens to other hosts. */
+  dropsReplies?: true;
   /** Absent if it has only its main address. */
   extraAddresses?: readonly ExtraAddress[];
   /** The MTU of `eth0`. Absent if it is 1500. */

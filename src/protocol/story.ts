@@ -230,6 +230,8 @@ export type StoryOutcome =
       done: number;
       /** Those of the `done` tasks that fill a new slot. Absent: none. */
       added?: number;
+      /** The paused nodes whose task a global service's update has skipped. */
+      skipped?: string[];
       /** The update's failure action has rolled it back. */
       isAutomatic?: true;
       total: number;

@@ -111,6 +111,11 @@ export class RaftHistory {
     }
   }
 
+  /** The `--force-new-cluster` that no election has followed yet. */
+  get forcing(): (EventRef & { machine: string }) | null {
+    return this.#forced;
+  }
+
   /** The ids of the nodes that are members of the Raft group, as far as the events tell. */
   get members(): string[] {
     return this.#current.map(([nodeId]) => nodeId);

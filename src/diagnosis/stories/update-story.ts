@@ -130,6 +130,7 @@ function read(
   );
   const hasGrown = row.mode === 'global' || !isAfter(update, record.scaled?.extended ?? null);
   const added = hasShrunk || !hasGrown ? 0 : Math.min(done, started.filter(isAdded).length);
+  const skipped = row.mode === 'global' ? skippedNodes(record, from, situation) : [];
   const error = update.failure?.error ?? '';
   const end = quietEndOf(update.failure);
   const finish = (
@@ -149,6 +150,7 @@ function read(
       result,
       done,
       ...(added > 0 && { added }),
+      ...(skipped.length > 0 && { skipped }),
       ...(isRollback && !isManualRollback && !situation.isWatched && { isAutomatic: true }),
       total,
       error: why,
@@ -241,6 +243,18 @@ function read(
     },
     pacing: scheduling(`slot ${Math.min(done, 6)} ${update.id}`, isFirst ? 3000 : 2000, isFirst ? 0.9 : 3.5, true),
   };
+}
+
+/** The updater of a global service leaves paused nodes alone. */
+function skippedNodes({ slots }: ServiceRecord, from: EventRef, { tasks, nodeWithId }: Situation): string[] {
+  return [...slots.values()]
+    .flatMap((slot) => {
+      const last = slot.at(-1);
+      const task = last && !isAfter(last.created, from) ? tasks.get(last.id) : undefined;
+      const node = task && isWanted(task) ? nodeWithId(task.nodeId ?? '') : undefined;
+      return node?.availability === 'pause' ? node.machine : [];
+    })
+    .sort();
 }
 
 /** No node reports the end of a task that never had one, so its successor waits until the updater's timeout. */

@@ -12,6 +12,16 @@ import type { MachineHardware } from './hardware.ts';
 export const CLIENT_PORT = 49_152;
 
 /** Port 0 marks a reply. */
+export const incomingPacket = (src: string, dst: string, port: number, protocol: 'tcp' | 'udp'): FilteredPacket => ({
+  protocol,
+  src,
+  srcPort: CLIENT_PORT,
+  dst,
+  dstPort: port || CLIENT_PORT,
+  in: 'eth0',
+  isReply: port === 0,
+});
+
 export function inputFailure(
   sender: MachineHardware,
   { name: node, address: dst, firewall }: MachineHardware,
@@ -20,15 +30,7 @@ export function inputFailure(
   ipsec: boolean,
 ): LinkFailure | null {
   if (!firewall) return null;
-  const packet: FilteredPacket = {
-    protocol,
-    src: sender.address,
-    srcPort: CLIENT_PORT,
-    dst,
-    dstPort: port || CLIENT_PORT,
-    in: 'eth0',
-    isReply: port === 0,
-  };
+  const packet = incomingPacket(sender.address, dst, port, protocol);
   // An encrypted packet passes the chain twice: as ESP, then decrypted.
   if (ipsec && blockOf(firewall, 'INPUT', { ...packet, protocol: 'esp' }))
     return { code: 'firewall', node, traffic: 'esp' };

@@ -4,7 +4,7 @@ import { keep, keepList } from '../../lib/keep-rows.ts';
 import type { MachineView } from '../../protocol/snapshot.ts';
 import { wallTime } from '../hardware/clock.ts';
 import { SYNC_TIME } from '../hardware/disk.ts';
-import { closedPortsOf } from '../host-firewall.ts';
+import { closedPortsOf, dropsReplies } from '../host-firewall.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Machine } from '../machine.ts';
 import type { Config, Secret } from '../store/objects.ts';
@@ -63,6 +63,7 @@ export class MachineRows {
       daemon: machine.state.daemon,
       cable: hardware.cable,
       closedPorts: closedPortsOf(machine),
+      ...(dropsReplies(machine) && { dropsReplies: true }),
       ...this.activeFaults(machine),
       ...(hardware.extraAddresses && { extraAddresses: hardware.extraAddresses }),
       ...(hardware.mtu && { mtu: hardware.mtu }),

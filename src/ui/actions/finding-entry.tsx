@@ -47,7 +47,8 @@ export function FindingEntry({ finding, findings, hasWhy = false }: FindingEntry
           <Icon size={14} role="img" aria-label={severityNames[severity]} className="mr-1 inline align-[-2px]" />
           {symptom}
         </b>{' '}
-        <Age since={since} />
+        {/* Its age is that of one kind of failure, which can be much less than the outage's. */}
+        {finding.code !== 'requests-failing' && <Age since={since} />}
       </p>
       {cause && <p>{cause}</p>}
       <div className="mt-1 flex flex-wrap items-center gap-x-1 gap-y-0.5">

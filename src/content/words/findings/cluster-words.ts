@@ -24,7 +24,7 @@ export const clusterWords: WordsTable<
     remedy: t`Check the manager and the connection to it. The picture resumes by itself.`,
   }),
   'quorum-lost': ({ figures, severity }) => {
-    const { quorum, missing, containers, disconnected, firewalled } = figures;
+    const { quorum, missing, containers, disconnected, firewalled, forcing } = figures;
     const names = listOf([...new Set(missing.map(({ node }) => node))]);
     const [only] = missing;
     const locked = missing.filter(({ outage }) => outage === 'locked').map(({ node }) => node);
@@ -41,6 +41,13 @@ export const clusterWords: WordsTable<
           t`Bring back enough managers for a majority.`,
           t`If they are gone for good, run ${command} on a manager that is left.`,
         ),
+      };
+    if (forcing)
+      return {
+        symptom: t`The swarm has no quorum, so it accepts no changes.`,
+        cause: t`${forcing} is forcing a new cluster, which begins with a restart of its manager.`,
+        command: 'docker node ls',
+        remedy: '',
       };
     const { reachable, total, needed } = quorum;
     const counts =

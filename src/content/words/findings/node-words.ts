@@ -236,6 +236,8 @@ function absenceRemedy(
 ): string {
   if (outage === 'machine-removed') return removal(node, role, isDown);
   if (outage === 'error' && cause) return '';
+  if (agent?.dropsReplies)
+    return t`Accept replies on ${node}: sudo iptables -I INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT.`;
   if (agent?.error && !cause)
     return t`If the clocks are right, run docker swarm leave --force on ${node}, and join it again.`;
   // The finding that silences a working node has the remedy.
@@ -244,6 +246,7 @@ function absenceRemedy(
 }
 
 function silenceCause(cause: Finding | undefined, agent?: NodeFigures['agent']): string {
+  if (agent?.dropsReplies) return t`Its firewall drops the managers’ replies.`;
   if (agent?.error) {
     const [error, node] = [agent.error, cause?.subject.name];
     return sentences(t`Its agent is refused: ${error}.`, node && t`The clock of ${node} is wrong.`);

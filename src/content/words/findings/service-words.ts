@@ -197,9 +197,13 @@ export const serviceWords: WordsTable<Code> = {
     const { task, node } = awaits;
     return {
       symptom: t`The job ${service} is stuck at ${completed} of ${total} tasks.`,
-      cause: t`It waits for ${task} on ${node}, which does not answer, and has no time limit.`,
+      cause: node
+        ? t`It waits for ${task} on ${node}, which does not answer, and has no time limit.`
+        : t`It waits for a task on a node that has been removed, and has no time limit.`,
       command: servicePs(service),
-      remedy: t`The task ends if ${node} returns without having left the swarm. Otherwise, once an available node suits the job, run all of it again with docker service update --force ${service}.`,
+      remedy: !node
+        ? t`Run all of it again with docker service update --force ${service}.`
+        : t`The task ends if ${node} returns without having left the swarm. Otherwise, once an available node suits the job, run all of it again with docker service update --force ${service}.`,
     };
   },
   'volume-left-behind': ({ subject: { name: service }, figures }) => {

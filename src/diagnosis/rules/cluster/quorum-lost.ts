@@ -34,16 +34,27 @@ export const quorumLost: Rule<'quorum-lost'> = {
     if (isNew && isReturning && missing.every(({ since }) => since === null)) return [];
     const since = lostSince(missing, situation);
     const fault = latest(missing.map((manager) => (isAfter(manager.since, since) ? null : manager.since)));
+    const forcing = forcingHost(situation);
     const figures = {
       quorum: situation.quorum,
       missing: missing.map(({ since: _, isStarting: __, ...manager }) => manager),
       ...(reach.group[0]?.cable === false && { disconnected: reach.group[0].name }),
       ...(reach.group[0] && dropsRaft(reach.group[0]) && { firewalled: reach.group[0].name }),
+      ...(forcing && { forcing }),
       containers: isWatched ? null : runningContainers(snapshot),
     };
     return [{ severity: isReturning ? 'progress' : 'problem', subject: CLUSTER, since, causes: [fault], figures }];
   },
 };
+
+/** A manager stops before it starts the cluster that was forced on it. */
+function forcingHost({ history, machineNamed }: Situation): string | undefined {
+  const { forcing } = history.raft;
+  const machine = machineNamed(forcing?.machine ?? '');
+  const { failed, managerFailed } = history.nodes.machines.get(machine?.name ?? '') ?? {};
+  const isInterrupted = isAfter(latest([failed, managerFailed]), forcing);
+  return machine?.role === 'manager' && !isInterrupted ? machine.name : undefined;
+}
 
 /** The only managers that run were added to the Raft group and never received its log, so they know of no member. */
 function withoutMembers({ snapshot, history, quorum }: Situation): Report<'quorum-lost'>[] {

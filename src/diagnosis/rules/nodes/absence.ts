@@ -20,8 +20,13 @@ export function failedNodes(situation: Situation, found: Found): AbsentNode[] {
 }
 
 /** Returns the figure that tells of the agent of a node that runs and is not heard. */
-export function agentOf({ name, outage }: AbsentNode, { history, isWatched }: Situation): Pick<NodeFigures, 'agent'> {
-  return outage || isWatched ? {} : { agent: { error: history.nodes.machines.get(name)?.refused?.error ?? null } };
+export function agentOf(
+  { name, machine, outage }: AbsentNode,
+  { history, isWatched }: Situation,
+): Pick<NodeFigures, 'agent'> {
+  if (outage || isWatched) return {};
+  const error = history.nodes.machines.get(name)?.refused?.error ?? null;
+  return { agent: { error, ...(machine?.dropsReplies && { dropsReplies: true }) } };
 }
 
 /** Returns the figure that names a node's further faults. */

@@ -1,6 +1,8 @@
-/** A job has tasks left to complete. It is stuck once all that are under way are on nodes that are Down, because nothing replaces them. */
+/** A job has tasks left to complete. It is stuck once all that are under way are on nodes that are Down or removed, because nothing replaces them. */
+
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
+import type { EventRef } from '../../history/event-ref.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { isJob } from '../../situation/slot-failures.ts';
 import { serviceRule } from '../rule.ts';
@@ -24,11 +26,16 @@ export const jobRunning = serviceRule<'job-running'>('api', (service, situation,
   const running = open.filter((task) => situation.runs(task) && (isUp(task) || situation.hasContainer(task))).length;
   const figures = { completed, running, total };
   const [task] = open;
-  const isDown = ({ nodeId }: TaskView): boolean => situation.nodeWithId(nodeId ?? '')?.state === 'down';
-  const down = open.every(isDown) && found.get(task?.nodeId, 'node-down', 'node-left');
-  if (task && down) {
-    const awaits = { task: nameOf(task), node: down.subject.name };
-    return { severity: 'problem', since: down.since, figures: { ...figures, awaits } };
+  // A global job's task is bound to its node, even after that has been removed.
+  const removalOf = ({ nodeId, state }: TaskView): EventRef | undefined =>
+    (state === 'pending' && situation.history.nodes.nodes.get(nodeId ?? '')?.removed) || undefined;
+  const isLost = (one: TaskView): boolean =>
+    situation.nodeWithId(one.nodeId ?? '')?.state === 'down' || removalOf(one) !== undefined;
+  if (task && open.every(isLost)) {
+    const removed = removalOf(task);
+    const down = removed ? undefined : found.get(task.nodeId, 'node-down', 'node-left');
+    const awaits = { task: nameOf(task), node: down?.subject.name ?? null };
+    if (down || removed) return { severity: 'problem', since: down?.since ?? removed, figures: { ...figures, awaits } };
   }
   return { severity: 'progress', since, causes: [since], figures: { ...figures, awaits: null } };
 });

@@ -178,13 +178,19 @@ const CLAIMS: { [Name in StoryOutcome['is']]?: ClaimsOf<Name> } = {
       'that many new tasks run': started <= added.length && nodes <= new Set(added.map(({ nodeId }) => nodeId)).size,
     };
   },
-  update: ({ service, image, result, done }, { truth, trace }, { startedAt }) => {
+  update: ({ service, image, result, done, skipped = [] }, { truth, trace }, { startedAt }) => {
     const stored = truth.serviceNamed(service);
     const running = truth.tasksOf(stored).filter(truth.runs);
     const renewed = running.filter(({ id }) => (trace.ofTask(id, 'task.created')?.at ?? 0) >= startedAt);
     return {
       'it ended so': stored?.updateStatus?.state === (result === 'completed' ? 'completed' : 'rollback_completed'),
       'it has that image': stored?.spec.task.container.image.startsWith(image) === true,
+      'its tasks have it, unless they are named as skipped': running.every(
+        (task) =>
+          !isWanted(task) ||
+          task.spec.container.image.startsWith(image) ||
+          skipped.includes(truth.node(task.nodeId)?.description?.hostname ?? ''),
+      ),
       'all its tasks run': hasAllTasks(service, truth),
       'that many tasks were replaced':
         done <= new Set(renewed.map((task) => `${truth.nameOf(task)} ${task.nodeId}`)).size,

@@ -363,7 +363,7 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
           (task) =>
             !isWanted(task) ||
             task.status.state > TaskState.running ||
-            observation.truth.node(task.nodeId)?.status.state === 'down',
+            (task.nodeId && (observation.truth.node(task.nodeId)?.status.state ?? 'down') === 'down'),
         ),
     'tasks are left': figures.completed < figures.total,
   }),

@@ -90,7 +90,7 @@ function describeOutcome(outcome: StoryOutcome, time: string): string[] {
     case 'service':
       return describeService(outcome, time);
     case 'update':
-      return describeUpdate(outcome, time);
+      return [...describeUpdate(outcome, time), skippedText(outcome.skipped)];
   }
 }
 
@@ -254,6 +254,17 @@ function describeUpdate(outcome: Outcome<'update'>, time: string): string[] {
     case 'blocked':
       return [t`The update of ${service} is stuck at ${done} of ${total}.`, t`Scheduler: ${error}.`];
   }
+}
+
+function skippedText(names: readonly string[] = []): string {
+  const nodes = listOf(names);
+  return (
+    nodes &&
+    plural(names.length, {
+      one: `The task on ${nodes} was not replaced, because that node is paused.`,
+      other: `The tasks on ${nodes} were not replaced, because those nodes are paused.`,
+    })
+  );
 }
 
 const addedText = (added: number): string => plural(added, { one: '# task was added.', other: '# tasks were added.' });

@@ -30,7 +30,7 @@ function labelOf(step: StoryStep, nodes: readonly string[]): string {
     started: t`Tasks started`,
     stopped: t`Tasks stopped`,
     'update-starts': t`Update starts`,
-    slots: t`Slot by slot`,
+    slots: t`Replacing tasks`,
     completed: t`Update completed`,
     paused: t`Update paused`,
     'rolled-back': t`Rolled back`,

@@ -807,4 +807,22 @@ testSentences([
     says: /node1 to node2 is cut/,
     never: /Restored links/,
   },
+  {
+    name: 'a firewall drops the replies to an agent',
+    moves: ['node4: sudo iptables -A INPUT -j DROP', 'wait 40'],
+    says: /Its firewall drops the managers’ replies.*--ctstate ESTABLISHED -j ACCEPT/,
+    never: /keeps trying the managers/,
+  },
+  {
+    name: 'a new cluster is being forced',
+    moves: [
+      '!power-off node1',
+      '!power-off node2',
+      'wait 30',
+      'node3: docker swarm init --force-new-cluster &',
+      'wait 3',
+    ],
+    says: /node3 is forcing a new cluster/,
+    never: /Missing: node1, node2 and node3/,
+  },
 ]);

@@ -1278,4 +1278,36 @@ testSentences([
     moves: ['!power-off node4', 'wait 3', docker('node update --availability drain node5'), 'wait 1'],
     says: /web has 4 of 6 tasks running\. Old tasks that are still stopping are not counted\. (?!The managers still count 5)/,
   },
+  {
+    name: 'a global service is rolled back beside a paused node',
+    moves: [
+      docker('service create -d --name agent --mode global nginx:1.26'),
+      'wait 10',
+      docker('service update -d --image nginx:1.27 agent'),
+      'wait 30',
+      docker('node update --availability pause node4'),
+      docker('service rollback -d agent'),
+      'wait 20',
+    ],
+    says: /rolled back to nginx:1\.26 in \d+ s\. The task on node4 was not replaced/,
+  },
+  {
+    name: 'a global job waits for a node that has been removed',
+    moves: [
+      docker('service create -d --name once --mode global-job alpine sleep 40'),
+      'wait 8',
+      '!power-off node4',
+      'wait 30',
+      docker('node rm node4'),
+      'wait 20',
+    ],
+    says: /stuck at 4 of 5 tasks.*removed.*docker service update --force once/,
+  },
+  {
+    name: 'a task leaves its volume on one node while another is lost',
+    start: 'voting-app',
+    moves: ['!cable-cut node3', 'wait 8', '!power-off node5', 'wait 20'],
+    says: /node5 was marked Down.*vote\.2 on node2/,
+    never: /node5 was marked Down after 10 s\. db\.1/,
+  },
 ]);
