@@ -2,7 +2,7 @@
  * Tracks what one page has received. Snapshots are sent as deltas, and only after the page has drawn the previous one.
  * A slow page gets fewer snapshots and never holds up another page.
  */
-import type { TraceEvent } from '../../protocol/events.ts';
+import type { EventId, TraceEvent } from '../../protocol/events.ts';
 import { NO_OUTAGES, type OutageSpan } from '../../protocol/outage-span.ts';
 import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
 import type { TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
@@ -61,6 +61,12 @@ export class PageView {
   note(events: readonly TraceEvent[]): void {
     this.#events.push(...events);
     if (this.#events.length > MAX_EVENTS) this.#events.splice(0, this.#events.length - MAX_EVENTS);
+  }
+
+  /** Drops the queued events, which are of a branch that was left. Returns the id up to which the page's own remain valid. */
+  leaveBranch(lastCommon: EventId): EventId {
+    const [unsent] = this.#events.splice(0);
+    return unsent ? Math.min(lastCommon, unsent.id - 1) : lastCommon;
   }
 
   /** Queues delivered messages for the next snapshot. */

@@ -363,7 +363,7 @@ export class Playback {
     terminals?.powerMayHaveChanged();
     if (isAnnounced) terminals?.noteAll(t`rewound to ${(world.now / 1e6).toFixed(1)} s; this is now branch ${id}`);
     this.#movedInTime();
-    this.#host.post(branches(travel, lastEventId));
+    this.#showBranch(lastEventId);
   }
 
   /** Shows the live end of another branch. Throws `CallError` if there is no such branch. */
@@ -378,7 +378,7 @@ export class Playback {
     terminals?.noteAll(t`back on branch ${id}, at ${(branch.world.now / 1e6).toFixed(1)} s`);
     this.#host.pacer.playing = false;
     this.#movedInTime();
-    this.#host.post(branches(travel, travel.lastCommonEvent(before, branch)));
+    this.#showBranch(travel.lastCommonEvent(before, branch));
   }
 
   /** Begins a branch at a position of another, applies recorded inputs up to `until`, and plays on from there. */
@@ -393,8 +393,12 @@ export class Playback {
     terminals?.powerMayHaveChanged();
     this.#host.pacer.playing = true;
     this.#movedInTime();
-    this.#host.post(branches(travel, travel.lastCommonEvent(before, branch)));
+    this.#showBranch(travel.lastCommonEvent(before, branch));
     this.publish();
+  }
+
+  #showBranch(lastCommon: EventId): void {
+    for (const page of this.#host.pages) page.post(branches(this.loaded.travel, page.leaveBranch(lastCommon)));
   }
 
   #movedInTime(): void {

@@ -200,6 +200,21 @@ describe('comparing two scenarios', () => {
   });
 });
 
+test('a page that lags behind gets no event of the branch that it has left', async () => {
+  const pages = await Pages.of(start(3));
+  await pages.call(advance(10));
+  await pages.call(powerOff('node4'));
+  const { eventCount } = await pages.call({ call: 'moment' });
+  await pages.call(powerOff('node5'));
+  await pages.call(advance(30));
+  const seen = pages.received.length;
+  await pages.call({ call: 'look', target: { before: eventCount + 1 }, startsOver: true });
+  pages.left.receive({ type: 'drawn', sequence: Number.MAX_SAFE_INTEGER });
+  await pages.wall(20);
+  const events = pages.received.slice(seen).flatMap((message) => ('events' in message ? message.events : []));
+  expect(events.filter(({ kind }) => kind === 'machine.power-off').map(({ machine }) => machine)).toEqual(['node4']);
+});
+
 describe('comparing two branches', () => {
   test('the sides show the same time, advance together, and can be swapped', async () => {
     const pages = await Pages.of(start(3));
