@@ -41,13 +41,14 @@ export default function ComparisonFrame() {
 }
 
 const MARK_MS = 200;
-const readOwn = () => useCluster.getState().snapshot;
+const readRight = () => useCluster.getState().snapshot;
+const readLeft = () => window.parent.swarmscopeBeside?.left.getState().snapshot;
+const subscribeToLeft = (listener: () => void) =>
+  window.parent.swarmscopeBeside?.left.subscribe(listener) ?? (() => {});
 
 function Marks() {
-  const own = useThrottled(useCluster.subscribe, readOwn, MARK_MS);
-  const refs = useMemo(() => {
-    const other = window.parent.swarmscopeBeside?.left.getState().snapshot;
-    return own && other ? marked(differences(other, own), 'right') : new Set<never>();
-  }, [own]);
+  const right = useThrottled(useCluster.subscribe, readRight, MARK_MS);
+  const left = useThrottled(subscribeToLeft, readLeft, MARK_MS);
+  const refs = useMemo(() => marked(left && right ? differences(left, right) : [], 'right'), [left, right]);
   return <DifferenceMarks refs={refs} />;
 }

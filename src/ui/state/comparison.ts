@@ -7,7 +7,7 @@ import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { useCluster } from './cluster-store.ts';
+import { type ClusterState, isPast, useCluster } from './cluster-store.ts';
 import type { Comparison, Move } from './comparison-plan.ts';
 import { splitRef } from './rows.ts';
 import { call, causeFault, hasOwnWorker, onCompare, openComparisonPort } from './worker-client.ts';
@@ -38,14 +38,16 @@ export interface Repeated {
 
 export interface ComparisonState {
   /** Null while nothing is compared. */
-  active: Pick<Comparison, 'title' | 'about' | 'left' | 'right' | 'moves'> | null;
+  active: Omit<Comparison, 'id'> | null;
+  /** Counts the comparisons that were started. */
+  count: number;
   /** True while the two clusters are being prepared. */
   isPreparing: boolean;
   failure: string;
   /** Actions apply to both sides. */
   both: boolean;
-  /** The other side's latest snapshot. */
-  right: Snapshot | null;
+  /** Recent snapshots of both sides, read together. Null until the other side has one. */
+  snapshots: { left: Snapshot; right: Snapshot } | null;
   /** The other side's store. */
   rightStore: typeof useCluster | null;
   repeated: Repeated | null;
@@ -56,10 +58,11 @@ export interface ComparisonState {
 
 export const useComparison = create<ComparisonState>()((set) => ({
   active: null,
+  count: 0,
   isPreparing: false,
   failure: '',
   both: true,
-  right: null,
+  snapshots: null,
   rightStore: null,
   repeated: null,
   shownSide: 'left',
@@ -83,8 +86,8 @@ export async function compare(wanted: Omit<Comparison, 'id'>): Promise<boolean> 
       if (message.type === 'compare-over') forget();
       else set({ repeated: message });
     });
-    const { title, about, left, right, moves } = wanted;
-    set({ active: { title, about, left, right, moves }, both: true, right: null, repeated: null, shownSide: 'left' });
+    const count = useComparison.getState().count + 1;
+    set({ active: wanted, count, both: true, snapshots: null, repeated: null, shownSide: 'left' });
     if (useCluster.getState().branches.length > 1 && 'branch' in wanted.with) await setBoth(false);
     return true;
   } catch (error) {
@@ -97,15 +100,18 @@ export async function compare(wanted: Omit<Comparison, 'id'>): Promise<boolean> 
 
 /** Compares the branch shown with another one. */
 export function compareBranch(id: number): Promise<boolean> {
-  const { branch } = useCluster.getState();
-  return compare({
+  return compare(ofBranches(useCluster.getState().branch, id));
+}
+
+function ofBranches(branch: number, id: number): Omit<Comparison, 'id'> {
+  return {
     title: t`Branch ${branch} vs. branch ${id}`,
     about: t`Two branches of the same cluster at the same time.`,
     left: t`Branch ${branch}`,
     right: t`Branch ${id}`,
     with: { branch: id },
     moves: [],
-  });
+  };
 }
 
 /** Ends the comparison; the left cluster stays. */
@@ -116,7 +122,7 @@ export async function endComparison(): Promise<void> {
 
 function forget(): void {
   delete window.swarmscopeBeside;
-  useComparison.getState().set({ active: null, right: null, rightStore: null, repeated: null });
+  useComparison.getState().set({ active: null, snapshots: null, rightStore: null, repeated: null });
 }
 
 /** Sets whether later commands, faults and load apply to both sides. */
@@ -139,19 +145,34 @@ export function selectBoth(refs: { left: ObjectRef | null; right: ObjectRef | nu
   if (world && refs.right) world.getState().select(refs.right);
 }
 
-/** Snapshots of the other side arrive at display rate; the list of differences needs fewer. */
+/** Snapshots arrive at display rate; the list of differences needs fewer. */
 const READ_MS = 200;
+
+/** Compared branches are named anew, because a side can switch to another branch or begin one. */
+function readSides(world: typeof useCluster): void {
+  const [left, right] = [useCluster.getState(), world.getState()];
+  const { active, set } = useComparison.getState();
+  if (!active || !left.snapshot || !right.snapshot) return;
+  set({
+    snapshots: { left: left.snapshot, right: right.snapshot },
+    active: 'branch' in active.with ? ofBranches(left.branch, right.branch) : active,
+  });
+}
 
 function attach(world: typeof useCluster): () => void {
   const { set } = useComparison.getState();
-  set({ rightStore: world, right: world.getState().snapshot });
+  set({ rightStore: world });
+  readSides(world);
   let timer: ReturnType<typeof setTimeout> | undefined;
+  const onChange = (state: ClusterState, before: ClusterState): void => {
+    if (state.snapshot === before.snapshot && state.branch === before.branch) return;
+    timer ??= setTimeout(() => {
+      timer = undefined;
+      readSides(world);
+    }, READ_MS);
+  };
   const stopPictures = world.subscribe((state, before) => {
-    if (state.snapshot !== before.snapshot && timer === undefined)
-      timer = setTimeout(() => {
-        timer = undefined;
-        set({ right: world.getState().snapshot });
-      }, READ_MS);
+    onChange(state, before);
     if (state.view !== before.view) useCluster.getState().setView(state.view);
   });
   const follow = (state = useCluster.getState()) => {
@@ -162,6 +183,8 @@ function attach(world: typeof useCluster): () => void {
   follow();
   const stopFollowing = useCluster.subscribe((state, before) => {
     follow(state);
+    onChange(state, before);
+    if (isPast(state) && !isPast(before)) set({ repeated: null });
     // A machine is the same on both sides; tasks and services have ids of their own.
     if (state.selection === before.selection || state.selection === null) return;
     if (splitRef(state.selection).kind === 'machine') world.getState().select(state.selection);

@@ -97,6 +97,35 @@ describe('the differences', () => {
   });
 });
 
+describe('the differences under several faults', () => {
+  const calm = pictureAfter(1);
+  const faulted = (seconds: number, kind: 'power-off' | 'cable-cut', ...machines: string[]): Snapshot =>
+    pictureAfter(seconds, (world) => {
+      for (const machine of machines) world.fault({ kind, machine });
+    });
+  const rightSide = (right: Snapshot) => Object.fromEntries(rows(calm, right).map(([what, , text]) => [what, text]));
+
+  it('count no task on a dead node as running, although no leader can record its end', () => {
+    const lost = calm.tasks.filter(({ machine }) => machine === 'node1' || machine === 'node2');
+    const said = rightSide(faulted(60, 'power-off', 'node1', 'node2'));
+    expect(said.web).toBe(`${calm.tasks.length - lost.length} of ${calm.tasks.length} running`);
+    expect(said[`web.${lost[0]!.slot}`]).toBe(`stopped on ${lost[0]!.machine}`);
+  });
+
+  it('name no leader that is cut off', () => {
+    expect(rightSide(faulted(1, 'cable-cut', 'node1'))).toMatchObject({
+      Quorum: '2 of 3 managers, 2 needed',
+      Leader: 'none',
+    });
+  });
+
+  it('call nothing absent only because no manager runs', () => {
+    const said = rightSide(faulted(5, 'power-off', 'node1', 'node2', 'node3'));
+    expect(said).toMatchObject({ Quorum: 'no manager is running', node1: 'manager, powered off' });
+    expect(Object.values(said).join()).not.toMatch(/absent|not in the swarm/);
+  });
+});
+
 describe('a setting', () => {
   it.each([
     [{ seed: 7 }, 'seed 41', 'seed 7'],

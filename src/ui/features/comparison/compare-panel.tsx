@@ -4,7 +4,6 @@ import { X } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { Button } from '../../components/button.tsx';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
-import { useCluster } from '../../state/cluster-store.ts';
 import { endComparison, makeMove, selectBoth, setBoth, useComparison } from '../../state/comparison.ts';
 import { type Difference, differences } from './differences.ts';
 
@@ -88,11 +87,9 @@ function Repeated() {
 }
 
 function DifferenceList({ left, right }: { left: string; right: string }) {
-  const other = useComparison((state) => state.right);
-  const found = useMemo(() => {
-    const own = useCluster.getState().snapshot;
-    return own && other ? differences(own, other) : [];
-  }, [other]);
+  const snapshots = useComparison((state) => state.snapshots);
+  const found = useMemo(() => snapshots && differences(snapshots.left, snapshots.right), [snapshots]);
+  if (!found) return null;
   const count = found.length;
   const hidden = count - SHOWN;
   return (

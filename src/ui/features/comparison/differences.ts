@@ -6,7 +6,10 @@ import type { ObjectRef } from '../../../protocol/events.ts';
 import type { LoadFailure, LoadView } from '../../../protocol/network-view.ts';
 import type { MachineView, RaftView, ServiceView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
-import { nodeOfMachine } from '../../state/rows.ts';
+import { hasLeft, stopCause } from '../../state/actual-state.ts';
+import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
+import { taskCounts } from '../../state/running-count.ts';
+import { hasOnlyStoppedManagers, workingQuorum } from '../../state/working-quorum.ts';
 import { networkDifferences } from './network-differences.ts';
 import { paired } from './paired.ts';
 
@@ -30,14 +33,16 @@ export interface Difference {
 
 /** Returns all differences, the most important first. */
 export function differences(left: Snapshot, right: Snapshot): Difference[] {
+  // Without a running manager, a snapshot lists no service and no task, although they exist.
+  const isListed = !hasOnlyStoppedManagers(left) && !hasOnlyStoppedManagers(right);
   return [
     ...ofSwarm(left, right),
     ...ofLogs(left, right),
     ...ofRequests(left, right),
-    ...ofServices(left, right),
+    ...(isListed ? ofServices(left, right) : []),
     ...networkDifferences(left, right),
     ...ofMachines(left, right),
-    ...ofTasks(left, right),
+    ...(isListed ? ofTasks(left, right) : []),
   ].filter((one) => one.left !== one.right);
 }
 
@@ -58,15 +63,18 @@ function ofSwarm(left: Snapshot, right: Snapshot): Difference[] {
   return [
     row(t`Quorum`, quorumText),
     {
-      ...row(t`Leader`, ({ quorum }) => quorum?.leader ?? t`none`),
-      refs: { left: machineRef(left.quorum?.leader), right: machineRef(right.quorum?.leader) },
+      ...row(t`Leader`, (side) => leaderOf(side) ?? t`none`),
+      refs: { left: machineRef(leaderOf(left)), right: machineRef(leaderOf(right)) },
     },
     row(t`Term`, ({ quorum }) => String(quorum?.term ?? '')),
   ];
 }
 
-function quorumText({ quorum }: Snapshot): string {
-  if (!quorum) return t`no swarm`;
+const leaderOf = (side: Snapshot): string | null => workingQuorum(side)?.leader ?? null;
+
+function quorumText(side: Snapshot): string {
+  const quorum = workingQuorum(side);
+  if (!quorum) return hasOnlyStoppedManagers(side) ? t`no manager is running` : t`no swarm`;
   const { members, needed } = quorum;
   const [reachable, managers] = [members.filter((member) => member.reachable).length, members.length];
   return t`${reachable} of ${managers} managers, ${needed} needed`;
@@ -87,7 +95,7 @@ function ofLogs(left: Snapshot, right: Snapshot): Difference[] {
   const words = (raft: RaftView) => {
     const entry = committed(raft).find(({ index }) => index === from);
     const index = raft.commitIndex;
-    return entry ? `${from}: ${entry.note}` : t`ends at entry ${index}`;
+    return entry ? `${from}: ${entry.note}` : t`committed up to entry ${index}`;
   };
   const parts: Marked[] = [`log:${from}`];
   return [{ what: t`Raft log`, left: words(a), right: words(b), refs: nothing, parts: { left: parts, right: parts } }];
@@ -143,20 +151,18 @@ function failureText({ sent, failed, why: reason }: Sum): string {
 function ofServices(left: Snapshot, right: Snapshot): Difference[] {
   return paired(left.services, right.services, ({ name }) => name).flatMap(([name, a, b]) => {
     const refs = { left: serviceRef(a), right: serviceRef(b) };
-    const row = (what: string, words: (service: ServiceView) => string): Difference => ({
+    const row = (what: string, words: (service: ServiceView, side: Snapshot) => string): Difference => ({
       what,
-      left: a ? words(a) : t`absent`,
-      right: b ? words(b) : t`absent`,
+      left: a ? words(a, left) : t`absent`,
+      right: b ? words(b, right) : t`absent`,
       refs,
     });
     return [
-      row(name, ({ running, desired }) => t`${running} of ${desired} running`),
+      row(name, runningText),
       ...(a && b
         ? [
             row(t`Update of ${name}`, ({ updateStatus }) => updateStatus?.state.replaceAll('_', ' ') ?? t`none`),
-            ...(a.updateStatus || b.updateStatus
-              ? [row(t`Updated tasks of ${name}`, (service) => newTasks(service, service === a ? left : right))]
-              : []),
+            ...(a.updateStatus || b.updateStatus ? [row(t`Tasks of ${name} with its current image`, newTasks)] : []),
             row(t`Image of ${name}`, ({ image }) => image),
           ]
         : []),
@@ -166,14 +172,24 @@ function ofServices(left: Snapshot, right: Snapshot): Difference[] {
 
 const serviceRef = (service: ServiceView | undefined): ObjectRef | null => (service ? `service:${service.id}` : null);
 
+function runningText(service: ServiceView, side: Snapshot): string {
+  const [running, desired] = [taskCounts(side, service).running, service.desired];
+  return t`${running} of ${desired} running`;
+}
+
+/** The managers go on listing a task as running until they learn of its end. */
+const isOnlyListed = (task: TaskView, side: Snapshot): boolean =>
+  task.state === 'running' && stopCause(task, machineNamed(side, task.machine)) !== null;
+
 /** Counts the running tasks that have the service's current image. */
-function newTasks(service: ServiceView, { tasks }: Snapshot): string {
-  const done = tasks.filter(
+function newTasks(service: ServiceView, side: Snapshot): string {
+  const done = side.tasks.filter(
     (task) =>
       task.serviceId === service.id &&
       task.image === service.image &&
       task.state === 'running' &&
-      task.desiredState === 'running',
+      task.desiredState === 'running' &&
+      !isOnlyListed(task, side),
   );
   const [updated, desired] = [done.length, service.desired];
   return t`${updated} of ${desired}`;
@@ -197,8 +213,9 @@ function ofMachines(left: Snapshot, right: Snapshot): Difference[] {
 }
 
 function machineText(side: Snapshot, machine: MachineView): string {
-  const node = nodeOfMachine(side, machine.name);
-  const words = [node ? node.role : t`not in the swarm`];
+  const listed = nodeOfMachine(side, machine.name);
+  const node = listed && machine.power && hasLeft(machine, listed.id) ? undefined : listed;
+  const words = [(side.quorum ? node?.role : machine.role) ?? t`not in the swarm`];
   if (!machine.power) words.push(t`powered off`);
   else if (machine.daemon !== 'running')
     words.push(machine.daemon === 'starting' ? t`daemon starting` : t`daemon stopped`);
@@ -214,8 +231,8 @@ function ofTasks(left: Snapshot, right: Snapshot): Difference[] {
   const here = (side: Snapshot) => slotsOf(side).filter(({ serviceName }) => common.has(serviceName));
   return paired(here(left), here(right), slotName).map(([name, a, b]) => ({
     what: name,
-    left: a ? taskText(a) : t`absent`,
-    right: b ? taskText(b) : t`absent`,
+    left: a ? taskText(a, left) : t`absent`,
+    right: b ? taskText(b, right) : t`absent`,
     refs: { left: a ? `task:${a.id}` : null, right: b ? `task:${b.id}` : null },
   }));
 }
@@ -239,7 +256,7 @@ function slotsOf({ tasks }: Snapshot): TaskView[] {
   return [...newest.values()].filter(({ desiredState }) => desiredState !== 'remove');
 }
 
-function taskText(task: TaskView): string {
-  const { state, machine: node } = task;
+function taskText(task: TaskView, side: Snapshot): string {
+  const [state, node] = [isOnlyListed(task, side) ? t`stopped` : task.state, task.machine];
   return node && task.slot > 0 ? t`${state} on ${node}` : state;
 }

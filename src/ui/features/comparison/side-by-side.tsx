@@ -3,17 +3,20 @@
 import { t } from '@lingui/core/macro';
 import { type ReactNode, useMemo } from 'react';
 import { useIsPhone } from '../../state/breakpoints.ts';
-import { useCluster } from '../../state/cluster-store.ts';
 import { useComparison } from '../../state/comparison.ts';
 import { DifferenceMarks } from './difference-marks.tsx';
 import { differences, marked } from './differences.ts';
 
 export default function SideBySide({ children }: { children: ReactNode }) {
   const active = useComparison((state) => state.active);
-  const right = useComparison((state) => state.right);
+  const count = useComparison((state) => state.count);
+  const snapshots = useComparison((state) => state.snapshots);
   const shownSide = useComparison((state) => state.shownSide);
   const isNarrow = useIsPhone();
-  const leftMarks = useMarks('left');
+  const leftMarks = useMemo(
+    () => marked(snapshots ? differences(snapshots.left, snapshots.right) : [], 'left'),
+    [snapshots],
+  );
   if (!active) return children;
   const { left: leftName, right: rightName } = active;
   const sides = [
@@ -58,12 +61,12 @@ export default function SideBySide({ children }: { children: ReactNode }) {
           {!isNarrow && <SideName name={active.right} />}
           {/* Each comparison needs a new iframe, because its page keeps the port it was given. */}
           <iframe
-            key={active.title}
+            key={count}
             title={t`The other side: ${rightName}`}
             src={`${location.pathname}?beside`}
             className="min-h-0 w-full flex-1"
           />
-          {!right && <p className="absolute inset-x-0 top-16 text-center text-t2">{t`Loading…`}</p>}
+          {!snapshots && <p className="absolute inset-x-0 top-16 text-center text-t2">{t`Loading…`}</p>}
         </section>
       </div>
     </div>
@@ -74,14 +77,4 @@ function SideName({ name }: { name: string }) {
   return (
     <h2 className="flex-none truncate border-b border-line bg-chrome px-5 text-lens leading-8 font-[650]">{name}</h2>
   );
-}
-
-const noMarks: ReadonlySet<never> = new Set();
-
-function useMarks(side: 'left' | 'right') {
-  const right = useComparison((state) => state.right);
-  return useMemo(() => {
-    const left = useCluster.getState().snapshot;
-    return left && right ? marked(differences(left, right), side) : noMarks;
-  }, [right, side]);
 }
