@@ -130,6 +130,25 @@ test('the speaker can take over the cluster, and Page Down returns to the scene 
   expect((await swarm.machine('node2')).power).toBe(true);
 });
 
+test('the answer and the notes of a scene go while an earlier moment is shown @long', async ({ swarm, context }) => {
+  const { page } = swarm;
+  const presenter = new PresenterBar(page);
+  await swarm.openRunning('./?scene=leader-isolated');
+  await presenter.expectAt(1);
+  const opening = context.waitForEvent('page');
+  await presenter.bar.getByRole('button', { name: 'Speaker notes' }).click();
+  const answer = (await opening).getByText('A command on the isolated manager fails.');
+  await page.bringToFront();
+  for (const index of [1, 2, 3, 4, 5]) await presenter.stepTo(talkOf('leader-isolated'), index);
+  await expect(answer).toBeVisible();
+  await page.getByRole('region', { name: 'Time' }).getByRole('slider').press('Home');
+  await expect(presenter.band).toContainText('Page Down returns to the scene.');
+  await expect(answer).toBeHidden();
+  await swarm.blur();
+  await page.keyboard.press('PageDown');
+  await expect(answer).toBeVisible();
+});
+
 test('with Step by step, the arrow keys move through the captions of a step @long', async ({ swarm }) => {
   const { page } = swarm;
   const presenter = new PresenterBar(page);

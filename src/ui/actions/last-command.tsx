@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { create } from 'zustand';
-import { useCluster } from '../state/cluster-store.ts';
+import { isPast, useCluster } from '../state/cluster-store.ts';
 import { onCommandRun, onFaultCaused, onTerminalOutput } from '../state/worker-client.ts';
 import { shownTerminal } from './effects.ts';
 import { faultCommand } from './fault-command.ts';
@@ -21,13 +21,21 @@ const MAX_OUTPUT = 2000;
 
 const show = (last: LastCommand | null): void => useLastCommand.setState({ last });
 
-onCommandRun((host, command) => show({ host, command, output: '' }));
+/** The last event before the command. */
+let ranAfter = 0;
+
+function begin(last: LastCommand): void {
+  ranAfter = useCluster.getState().snapshot?.eventCount ?? 0;
+  show(last);
+}
+
+onCommandRun((host, command) => begin({ host, command, output: '' }));
 
 onFaultCaused((fault) => {
   const { snapshot } = useCluster.getState();
   const host = shownTerminal();
   const command = snapshot && faultCommand(fault, snapshot, host);
-  if (command) show({ host, command });
+  if (command) begin({ host, command });
 });
 
 onTerminalOutput((host, text) => {
@@ -36,7 +44,12 @@ onTerminalOutput((host, text) => {
     show({ ...last, output: (last.output + text).slice(-MAX_OUTPUT) });
 });
 
-useCluster.subscribe((state, before) => state.sessionNumber !== before.sessionNumber && show(null));
+useCluster.subscribe((state, before) => {
+  const isEarlier = isPast(state) && state.snapshot !== before.snapshot && state.snapshot!.eventCount <= ranAfter;
+  // A command in the past begins a branch itself.
+  const isSwitched = state.branch !== before.branch && state.branches.length === before.branches.length;
+  if (isEarlier || isSwitched || state.sessionNumber !== before.sessionNumber) show(null);
+});
 
 export function CommandLine({ host, command }: LastCommand): JSX.Element {
   return (

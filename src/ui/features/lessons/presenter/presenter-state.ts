@@ -8,7 +8,7 @@ import { type Direction, onClicker } from '../../../actions/clicker.ts';
 import { type LastCommand, useLastCommand } from '../../../actions/last-command.tsx';
 import { playNextCaption, showPreviousCaption } from '../../../actions/step-by-step.ts';
 import { setPlaying } from '../../../actions/time-control.ts';
-import { useCluster } from '../../../state/cluster-store.ts';
+import { isPast, useCluster } from '../../../state/cluster-store.ts';
 import { closeDialog } from '../../../state/dialog.ts';
 import { useGuide } from '../../../state/guide.ts';
 import { useRaftPanel } from '../../../state/raft-panel.ts';
@@ -80,7 +80,8 @@ export function startPresenting(): void {
     }),
     useCluster.subscribe((state, before) => {
       const isReplaced = state.sessionNumber !== before.sessionNumber;
-      if (isReplaced || (state.time.playing && !before.time.playing && get().status === 'waiting')) improvise();
+      const hasMoved = (state.time.playing && !before.time.playing) || (isPast(state) && !isPast(before));
+      if (isReplaced || (hasMoved && get().status === 'waiting')) improvise();
     }),
   ];
 }

@@ -30,12 +30,19 @@ export interface Take {
 let reached: { scene: Scene; steps: number; state: string } | null = null;
 
 const ownFaults = new WeakSet<Fault>();
-const ownCommands = new Set<string>();
+/** The scene's commands that have yet to start. The speaker may type one of them again later. */
+const ownCommands: string[] = [];
+
+function takeOwn(command: string): boolean {
+  const index = ownCommands.indexOf(command);
+  if (index >= 0) ownCommands.splice(index, 1);
+  return index >= 0;
+}
 
 /** Listens for commands and faults that are not a scene's. Returns a function that unsubscribes. */
 export function onOtherAction(listener: () => void): () => void {
   const stops = [
-    onCommandRun((_host, command) => ownCommands.has(command) || listener()),
+    onCommandRun((_host, command) => takeOwn(command) || listener()),
     onFaultCaused((fault) => ownFaults.has(fault) || listener()),
   ];
   return () => {
@@ -54,7 +61,7 @@ async function clusterState(): Promise<string> {
 export async function reachStep(scene: Scene, steps: number, take: Take): Promise<void> {
   if (reached?.scene === scene && reached.steps === steps && reached.state === (await clusterState())) return;
   reached = null;
-  ownCommands.clear();
+  ownCommands.length = 0;
   if (scene.moment === undefined) await call<'load'>({ call: 'load', start: scene.start, paused: true });
   else if (!(await openSession({ link: scene.moment }))) throw new Error(t`The saved cluster could not be opened.`);
   send({ type: 'time', playing: false });
@@ -90,7 +97,7 @@ async function perform(move: Move, take: Take): Promise<void> {
     return;
   }
   const command = await withTokens(move.command);
-  ownCommands.add(command);
+  ownCommands.push(command);
   useDock.getState().set({ terminalHost: move.host });
   typeCommand(move.host, command);
   // The command starts before the next action, and before any time passes.

@@ -65,7 +65,10 @@ export function SpeakerNotes(): JSX.Element {
 
 function CurrentNotes({ talk, position, next }: { talk: Talk; position: Position; next?: Position }): JSX.Element {
   const { title, minutes } = talk.stops[position.stop]!;
-  const predict = questionAt(talk, position);
+  // The notes and the answer are about the scene's own cluster.
+  const isImprovising = usePresenter(({ status }) => status === 'improvising');
+  const predict = !isImprovising && questionAt(talk, position);
+  const notes = isImprovising ? [] : notesAt(talk, position);
   return (
     <div className="mb-5 space-y-3">
       <h1 className="text-heading font-[650]">{title}</h1>
@@ -80,10 +83,10 @@ function CurrentNotes({ talk, position, next }: { talk: Talk; position: Position
           <RightAnswer predict={predict} />
         </>
       )}
-      {[...notesAt(talk, position).entries()].map(([index, note]) => (
+      {[...notes.entries()].map(([index, note]) => (
         <p key={index}>{note}</p>
       ))}
-      <p className="text-t2">{nextText(talk, position, next)}</p>
+      <p className="text-t2">{isImprovising ? t`Page Down returns to the scene.` : nextText(talk, position, next)}</p>
       <p className="flex gap-3">
         <Button size="large" disabled={!hasStep('back')} onClick={() => click('back')}>{t`Back`}</Button>
         <Button size="large" disabled={!hasStep('next')} onClick={() => click('next')}>{t`Next step`}</Button>
