@@ -74,7 +74,9 @@ test('Restart helps when the damage is older than the step @long', async ({ swar
 
 test('the notice goes when the learner repairs the damage, and harmless damage stays @long', async ({ swarm }) => {
   const lesson = await openKillStep(swarm);
+  await expect(lesson.region).not.toContainText('this text may not match');
   await powerOff(swarm, 'node5');
+  await expect(lesson.region).toContainText('this text may not match');
   await powerOff(swarm, 'node2');
   await expect(restoreButton(lesson)).toBeVisible();
   await swarm.page.evaluate(() => window.swarmscope.fault('power-on', 'node2'));

@@ -17,7 +17,8 @@ export function stateVerdict(check: StateCheck, snapshot: Snapshot): Verdict {
   const aspects = aspectsOf(check, snapshot).filter((aspect) => aspect !== false);
   // If all hold, the last is the most specific, which is what a `not` around the check objects to.
   const [holds, saw] = aspects.find(([isMet]) => !isMet) ?? aspects.at(-1)!;
-  return { holds, saw: saw() };
+  const isUnlisted = !snapshot.quorum && ['node', 'nodes', 'managers'].some((field) => field in check);
+  return { holds, saw: isUnlisted ? t`No manager is running.` : saw() };
 }
 
 function aspectsOf(check: Exclude<StateCheck, LogCheck>, snapshot: Snapshot): Aspect[] {
@@ -58,9 +59,8 @@ function isImage(wanted: string, image: string): boolean {
 }
 
 /** Without a manager, a snapshot has no services, although they exist. */
-export function missingServiceText(name: string, { machines }: Snapshot): string {
-  const hasManager = machines.some(({ power, role }) => power && role === 'manager');
-  return hasManager ? t`There is no service named ${name}.` : t`No manager is running.`;
+export function missingServiceText(name: string, { quorum }: Snapshot): string {
+  return quorum ? t`There is no service named ${name}.` : t`No manager is running.`;
 }
 
 function serviceAspects(check: With<'service'>, snapshot: Snapshot): Aspect[] {
@@ -70,7 +70,7 @@ function serviceAspects(check: With<'service'>, snapshot: Snapshot): Aspect[] {
   const { running, desired, mode, stack, completed = 0 } = service;
   const [image, wanted, update] = [withoutDigest(service.image), check.image, service.updateStatus?.state];
   const hasImage = wanted !== undefined && isImage(wanted, service.image);
-  const replicas = (): string => t`${name} has ${running} of ${desired} tasks running.`;
+  const replicas = (): string => t`The managers count ${running} of ${desired} tasks of ${name} as running.`;
   return [
     [true, () => t`The service ${name} exists.`],
     check.stack !== undefined && [
@@ -158,7 +158,7 @@ function placesText(name: string, snapshot: Snapshot): string {
   const list = listOf(
     [...new Set(machines)].sort().map((machine) => `${machine} (${machines.filter((one) => one === machine).length})`),
   );
-  return t`${name} has tasks running on ${list}.`;
+  return t`The managers list running tasks of ${name} on ${list}.`;
 }
 
 function nodeAspects(check: With<'node'>, { nodes }: Snapshot): Aspect[] {

@@ -279,12 +279,22 @@ describe('checks that a wrong solution must not meet', () => {
     expect(watchOf({ service: 'web', image }).state.done).toBe(holds);
   });
 
+  it.each<Check>([{ service: 'web' }, { node: 'node1' }, { nodes: 3 }, { managers: 3 }])(
+    'calls nothing missing for %o while no manager runs',
+    (check) => {
+      const machines = [{ name: 'node1', power: true, daemon: 'stopped', role: 'manager' }] as Snapshot['machines'];
+      const snapshot = picture(0, { machines, quorum: null, nodes: [], services: [], tasks: [] });
+      const { seen } = new StepWatch({ title: '', text: [], goals: [{ say: '', check }] }, snapshot).state;
+      expect(seen).toEqual(['No manager is running.']);
+    },
+  );
+
   it('says what it saw', () => {
     expect(watchOf({ service: 'web', image: 'httpd' }).state.seen).toEqual([
       'The image of web is nginx:1.26, not httpd.',
     ]);
     expect(watchOf({ all: [{ leader: 'node1' }, { spread: 'web', machines: 3 }] }).state.seen).toEqual([
-      'web has tasks running on node1 (1) and node2 (1).',
+      'The managers list running tasks of web on node1 (1) and node2 (1).',
     ]);
   });
 

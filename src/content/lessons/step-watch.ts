@@ -63,12 +63,16 @@ export class StepWatch {
   #snapshot: Snapshot;
   #state: StepState;
 
-  constructor(step: Step, snapshot: Snapshot) {
+  /** `earlier` is the part of the step that precedes `snapshot`. Its failed requests and gaps in availability count. */
+  constructor(step: Step, snapshot: Snapshot, earlier?: { start: Snapshot; events: readonly TraceEvent[] }) {
     this.#step = step;
     this.since = snapshot.eventCount;
     this.#snapshot = snapshot;
     this.#trials = new TrialSchedule(snapshot.now);
-    for (const check of this.#checks()) this.#remember(check);
+    for (const check of this.#checks()) this.#remember(check, earlier?.start ?? snapshot);
+    for (const [check, memory] of this.#memories)
+      if (memory.kind === 'available')
+        for (const event of earlier?.events ?? []) noteTask(check as AvailableCheck, memory, event);
     for (const [check, memory] of this.#memories) this.#keep(check, memory);
     this.#state = this.#look();
   }
@@ -155,8 +159,8 @@ export class StepWatch {
     };
   }
 
-  #remember(check: Check): void {
-    for (const part of operandsOf(check)) this.#remember(part);
+  #remember(check: Check, start: Snapshot): void {
+    for (const part of operandsOf(check)) this.#remember(part, start);
     if (isTrial(check)) this.#hasTrials = true;
     else if ('happened' in check || 'asked' in check || 'answerers' in check || 'typed' in check)
       this.#memories.set(check, { kind: 'events', count: 0, seen: new Set(), flows: new Set() });
@@ -165,12 +169,12 @@ export class StepWatch {
     else if ('failedRequests' in check)
       this.#memories.set(check, {
         kind: 'failures',
-        counted: clientFailures(this.#snapshot),
+        counted: clientFailures(start),
         count: 0,
         missedChange: false,
       });
     else if ('available' in check) {
-      const running = this.#snapshot.tasks.filter((task) => task.serviceName === check.available && isUp(task.state));
+      const running = start.tasks.filter((task) => task.serviceName === check.available && isUp(task.state));
       this.#memories.set(check, { kind: 'available', running: new Set(running.map(({ id }) => id)), broken: false });
     } else if ('held' in check) this.#memories.set(check, { kind: 'held', since: null });
     else if ('ever' in check) this.#memories.set(check, { kind: 'ever', was: false });

@@ -4,9 +4,10 @@ import { goalFlags } from '../../../content/lessons/goal-flags.ts';
 import { isIncident } from '../../../content/lessons/incidents/incident.ts';
 import type { Step } from '../../../content/lessons/lesson.ts';
 import { StepWatch } from '../../../content/lessons/step-watch.ts';
+import type { Micros } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { useCluster } from '../../state/cluster-store.ts';
-import { eventsAfter } from '../../state/event-log.ts';
+import { isPast, useCluster } from '../../state/cluster-store.ts';
+import { eventsAfter, eventsUpTo, eventWithId } from '../../state/event-log.ts';
 import { useRemedies } from '../../state/findings.ts';
 import { setGoalFlags } from '../../state/goal-flags.ts';
 import { onCommandRun, onTerminalOutput } from '../../state/worker-client.ts';
@@ -16,24 +17,70 @@ import { PromptFilter } from './prompt-filter.ts';
 import { hidesRemedies } from './remedy-rule.ts';
 import { startTrials } from './trial-runner.ts';
 
-let watching: { step: Step; watch: StepWatch; lastEvent: number } | null = null;
+/** A moment of one branch. Event ids repeat between branches, so the time of its last event tells them apart. */
+interface Moment {
+  snapshot: Snapshot;
+  branch: number;
+  lastEventAt: Micros | undefined;
+}
+
+interface Watching {
+  step: Step;
+  watch: StepWatch;
+  start: Moment;
+  shown: Moment;
+  lastEvent: number;
+}
+
+let watching: Watching | null = null;
+/** The watch of the newest moment, which is set aside while an earlier one is shown. */
+let parked: Watching | null = null;
+
+function momentOf(snapshot: Snapshot): Moment {
+  const { branch, events } = useCluster.getState();
+  return { snapshot, branch, lastEventAt: eventWithId(events.list, snapshot.eventCount)?.at };
+}
+
+function precedes({ snapshot, branch, lastEventAt }: Moment, later: Moment): boolean {
+  if (later.snapshot.eventCount < snapshot.eventCount || later.snapshot.now < snapshot.now) return false;
+  return branch === later.branch || momentOf(snapshot).lastEventAt === lastEventAt;
+}
 
 export function watchGoals(step: Step, snapshot: Snapshot): void {
-  watching = { step, watch: new StepWatch(step, snapshot), lastEvent: snapshot.eventCount };
+  const start = momentOf(snapshot);
+  watching = { step, watch: new StepWatch(step, snapshot), start, shown: start, lastEvent: snapshot.eventCount };
+  parked = null;
   useLesson.setState({ watched: watching.watch.state });
 }
 
 export function stopWatchingGoals(): void {
-  watching = null;
+  [watching, parked] = [null, null];
   forgetVerdict();
 }
 
+/** Returns the watch for a newly shown snapshot. That is another one if the learner has moved in time. */
+function watchingAt(current: Watching, snapshot: Snapshot): Watching {
+  const cluster = useCluster.getState();
+  const { step, start } = current;
+  const shown = momentOf(snapshot);
+  const resumed = !isPast(cluster) && parked?.shown.branch === shown.branch ? parked : current;
+  parked = isPast(cluster) ? (parked ?? current) : null;
+  const isInStep = precedes(start, shown);
+  // A branch from before the step's start begins the step anew.
+  const moments = { shown, start: isInStep || parked ? start : shown };
+  const entersStep = parked !== null && isInStep && !precedes(start, resumed.shown);
+  if (precedes(resumed.shown, shown) && !entersStep) return { ...resumed, ...moments };
+  const events = eventsUpTo(eventsAfter(cluster.events.list, start.snapshot.eventCount), snapshot.eventCount);
+  const watch = new StepWatch(step, snapshot, isInStep ? { start: start.snapshot, events } : undefined);
+  return { step, watch, ...moments, lastEvent: snapshot.eventCount };
+}
+
 function observe(): void {
-  const { snapshot, events } = useCluster.getState();
+  const cluster = useCluster.getState();
+  const { snapshot, events } = cluster;
   if (!watching || !snapshot) return;
+  if (snapshot !== watching.shown.snapshot) watching = watchingAt(watching, snapshot);
   const { step, watch, lastEvent } = watching;
-  // The learner has gone back in time.
-  if (snapshot.eventCount < lastEvent) return watchGoals(step, snapshot);
   const fresh = eventsAfter(events.list, lastEvent).filter(({ id }) => id <= snapshot.eventCount);
   watching.lastEvent = fresh.at(-1)?.id ?? lastEvent;
   const watched = watch.observe(snapshot, fresh);
@@ -41,7 +88,7 @@ function observe(): void {
   if (JSON.stringify(watched) !== JSON.stringify(state.watched)) useLesson.setState({ watched });
   const graded = step.goals && openChallenge(state);
   if (graded) confirmGoals(graded, watched.done, snapshot.now, observe);
-  else if (step.goals && watched.done && !visitOf(state, state.reached).isDone)
+  else if (step.goals && watched.done && !isPast(cluster) && !visitOf(state, state.reached).isDone)
     updateVisit(state.reached, { isDone: true });
   if (!visitOf(useLesson.getState(), state.reached).isDone) startTrials(watch, observe);
 }
@@ -58,8 +105,11 @@ function publishGoalFlags(): void {
   setGoalFlags(goalFlags(open, snapshot));
 }
 
+/** A command in the past that begins no branch, such as `cat`, counts for the newest moment too. */
+const watches = (): Set<StepWatch> => new Set([watching, parked].flatMap((one) => one?.watch ?? []));
+
 onCommandRun((host, command) => {
-  watching?.watch.noteCommand(host, command);
+  for (const watch of watches()) watch.noteCommand(host, command);
   observe();
 });
 
@@ -67,7 +117,7 @@ const prompts = new PromptFilter();
 
 onTerminalOutput((host, output) => {
   const printed = prompts.filter(host, output);
-  watching?.watch.noteOutput(host, printed);
+  for (const watch of watches()) watch.noteOutput(host, printed);
   observe();
 });
 

@@ -11,6 +11,7 @@ import { hidesRemedies } from './remedy-rule.ts';
 
 export function ObstacleNotice({ className }: { className: string }): JSX.Element {
   const obstacle = useObstacle((state) => state.obstacle);
+  const differs = useObstacle((state) => state.differs);
   const restored = useObstacle((state) => state.restored);
   const isCurrent = useLesson((state) => state.stepIndex === state.reached);
   const isStale = useLesson((state) => restored !== 'solution' && state.busy === null && visitOf(state).isDone);
@@ -18,6 +19,9 @@ export function ObstacleNotice({ className }: { className: string }): JSX.Elemen
   return (
     <div role="status" className={`flex-none text-small wrap-anywhere ${className}`}>
       {isCurrent && obstacle && <Warning obstacle={obstacle} />}
+      {isCurrent && !obstacle && differs && (
+        <p className="mt-1.5 text-t2">{t`Your cluster differs from the lesson's, so this text may not match it.`}</p>
+      )}
       {isCurrent && !obstacle && restored && !isStale && (
         <p className="mt-1.5 rounded-control bg-accent-soft px-2.5 py-1.5">
           {reasonText(restored)}{' '}

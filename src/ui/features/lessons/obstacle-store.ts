@@ -8,10 +8,17 @@ export type RestoreReason = 'asked' | 'solution' | 'restart';
 
 export interface ObstacleState {
   obstacle: Obstacle | null;
+  /** The cluster has changes that the lesson did not ask for, even if the step can still be solved. */
+  differs: boolean;
   /** Set from when the cluster is being restored until the learner goes on or restarts the step. */
   restored: RestoreReason | null;
   /** The drift at the start of each step that was opened. It is saved with the lesson. */
   drifts: Readonly<Record<number, Drift>>;
 }
 
-export const useObstacle = create<ObstacleState>()(() => ({ obstacle: null, restored: null, drifts: {} }));
+export const useObstacle = create<ObstacleState>()(() => ({
+  obstacle: null,
+  differs: false,
+  restored: null,
+  drifts: {},
+}));

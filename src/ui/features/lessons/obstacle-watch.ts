@@ -31,7 +31,7 @@ const REHEARSAL_PAUSE_MS = 1000;
 /** Forgets the cluster, because the lesson ends or loads another one. */
 export function stopWatchingObstacles(): void {
   watching = null;
-  useObstacle.setState({ obstacle: null, restored: null, drifts: {} });
+  useObstacle.setState({ obstacle: null, differs: false, restored: null, drifts: {} });
 }
 
 /** A step that begins again takes up the drift that it first began with. */
@@ -63,7 +63,10 @@ function observe(): void {
 
 function publish(): void {
   const obstacle = currentObstacle();
-  if (JSON.stringify(obstacle) !== JSON.stringify(useObstacle.getState().obstacle)) useObstacle.setState({ obstacle });
+  const known = useObstacle.getState();
+  if (JSON.stringify(obstacle) !== JSON.stringify(known.obstacle)) useObstacle.setState({ obstacle });
+  const differs = watching?.step.kind !== 'challenge' && !isPast(useCluster.getState()) && hasDrifted();
+  if (differs !== known.differs) useObstacle.setState({ differs });
 }
 
 /** Also starts a rehearsal if the latest is out of date. Its verdict holds until the next has one. */
