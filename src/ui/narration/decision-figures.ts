@@ -1,17 +1,13 @@
 /** Works out from a traced decision of the scheduler how many nodes could take the task, and which rule chose among them. */
 import type { RankedNode } from '../../protocol/event-payloads.ts';
 import type { EventOf } from '../../protocol/events.ts';
+import { MAX_FAILURES, TRACED_NODES, TRACED_REJECTIONS } from '../../protocol/scheduler-limits.ts';
 
 export type Decision = EventOf<'scheduler.decision' | 'scheduler.unfit'>;
 type Assignment = EventOf<'scheduler.decision'>['data'];
 
 export type Criterion = 'failures' | 'serviceTasks' | 'allTasks';
 export type DecidingRule = Criterion | 'only' | 'tie' | 'preference' | 'batch';
-
-/** SwarmKit holds recent failures against a node only from this number on (`maxFailures` in scheduler.go). */
-const MAX_FAILURES = 5;
-/** The trace cuts its lists of nodes off at these lengths. */
-const TRACED = { ranked: 8, rejected: 64 };
 
 const hasPreference = ({ requirements = [] }: Assignment): boolean =>
   requirements.some(({ code }) => code === 'spread');
@@ -21,12 +17,12 @@ const hasPreference = ({ requirements = [] }: Assignment): boolean =>
  * preference, the ranking holds one group of nodes only.
  */
 export const eligibleNodes = (data: Assignment): number =>
-  data.ranking && data.ranking.length < TRACED.ranked && !hasPreference(data) ? data.ranking.length : data.candidates;
+  data.ranking && data.ranking.length < TRACED_NODES && !hasPreference(data) ? data.ranking.length : data.candidates;
 
 /** `rejected` is 0 if the trace does not tell. */
 export function nodeCounts({ kind, data }: Decision): { eligible: number; filled: number; rejected: number } {
   const listed = data.refused?.length ?? 0;
-  if (kind === 'scheduler.unfit') return { eligible: 0, filled: 0, rejected: listed < TRACED.rejected ? listed : 0 };
+  if (kind === 'scheduler.unfit') return { eligible: 0, filled: 0, rejected: listed < TRACED_REJECTIONS ? listed : 0 };
   const eligible = eligibleNodes(data);
   const counted = Object.values(data.filters ?? {}).reduce((sum, count) => sum + count, 0);
   return { eligible, filled: data.candidates - eligible, rejected: Math.max(listed, counted) };

@@ -11,6 +11,7 @@
 
 import type { EventPayloads, RankedNode } from '../../../protocol/event-payloads.ts';
 import type { EventId, Micros, ObjectRef } from '../../../protocol/events.ts';
+import { MAX_FAILURES, TRACED_NODES, TRACED_REJECTIONS } from '../../../protocol/scheduler-limits.ts';
 import { PLACEMENT } from '../../kernel/decisions.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
 import type { Node, Task } from '../../store/objects.ts';
@@ -30,16 +31,9 @@ type Decision = EventPayloads['scheduler.decision'];
 /** The quiet time after a commit before scheduling, and the longest that scheduling is delayed. */
 const DEBOUNCE: Micros = milliseconds(50);
 const MAX_LATENCY: Micros = seconds(1);
-/** A node with this many failures of a service within the period ranks lower. */
-const MAX_FAILURES = 5;
+/** How long a failure counts against a node. */
 const MONITOR_FAILURES: Micros = seconds(5 * 60);
-/**
- * How many nodes of a ranking are traced, and how many node comparisons per turn. Beyond that, decisions are traced
- * without detail.
- */
-const TRACED_NODES = 8;
-/** How many rejected nodes are traced. None are for services large enough to make a turn slow. */
-const TRACED_REJECTIONS = 64;
+/** How many node comparisons are traced per turn. Beyond that, decisions are traced without detail. */
 const TRACED_COMPARISONS = 20_000;
 /** The base that packs the three ranking criteria into one number. Task counts stay below it. */
 const LEVEL = 2 ** 22;
