@@ -25,7 +25,7 @@ const world = (change: Partial<Snapshot> = {}) =>
       machine('node1'),
       machine('node2', { power: false, daemon: 'stopped' }),
       machine('node3', { role: 'worker', containers: [container] as MachineView['containers'] }),
-      machine('node4', { role: null, nodeId: null }),
+      machine('node4', { role: null, nodeId: null, swarm: 'inactive' }),
     ],
     nodes: [node('node1'), node('node2', { availability: 'drain' }), node('node3', { role: 'worker' })],
     tasks: [{ id: 't1', serviceName: 'web', slot: 1, machine: 'node3', nodeId: 'id-node3' } as TaskView],

@@ -9,8 +9,8 @@ import type { Fault } from '../../protocol/faults.ts';
 import type { ContainerView, MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import { hasCapability } from '../state/capabilities.ts';
 import {
-  containerOfTask,
   containerWithId,
+  locateTask,
   machineNamed,
   nodeOfMachine,
   nodeWithId,
@@ -66,9 +66,13 @@ function daemonDown(subject: Subject): string | null {
   );
 }
 
-function notInSwarm(subject: Subject): string | null {
+function unlisted(subject: Subject): string | null {
+  if (subject.node) return null;
   const node = hostOf(subject);
-  return subject.node ? null : t`${node} is not in a swarm`;
+  if (subject.machine?.swarm === 'inactive') return t`${node} is not in a swarm`;
+  return subject.snapshot.quorum
+    ? t`The managers of the swarm that is shown have no record of this node.`
+    : t`No manager is running.`;
 }
 
 /** Docker needs the id where two nodes have the same host name. */
@@ -121,7 +125,7 @@ const nodeActions: readonly Action[] = [
     key: 'D',
     appliesTo: 'machine',
     label: ({ node }) => (!node || node.availability === 'active' ? t`Drain` : t`Activate`),
-    disabled: notInSwarm,
+    disabled: unlisted,
     effects: (subject) => {
       const availability = subject.node?.availability === 'active' ? 'drain' : 'active';
       return onManager(`docker node update --availability ${availability} ${nodeArgument(subject)}`);
@@ -132,7 +136,7 @@ const nodeActions: readonly Action[] = [
     key: 'P',
     appliesTo: 'machine',
     label: ({ node }) => (node?.role === 'manager' ? t`Demote` : t`Promote`),
-    disabled: notInSwarm,
+    disabled: unlisted,
     effects: (subject) =>
       onManager(`docker node ${subject.node?.role === 'manager' ? 'demote' : 'promote'} ${nodeArgument(subject)}`),
   },
@@ -258,7 +262,7 @@ const containerActions: readonly Action[] = [
     key: 'K',
     appliesTo: 'container',
     label: () => t`Kill container`,
-    disabled: (subject) => notRunning(subject) ?? daemonDown(subject),
+    disabled: (subject) => (subject.container?.state === 'paused' ? null : notRunning(subject)) ?? daemonDown(subject),
     effects: ({ machine, container }) => (machine && container ? [killEffect(machine, container)] : []),
   },
   {
@@ -266,7 +270,7 @@ const containerActions: readonly Action[] = [
     appliesTo: 'container',
     isRare: true,
     label: () => t`Crash with exit code 1`,
-    disabled: notRunning,
+    disabled: (subject) => notRunning(subject) ?? poweredOff(subject),
     effects: (subject) => {
       const [name, node] = [subjectName(subject), hostOf(subject)];
       return fault(
@@ -324,13 +328,7 @@ export function subjectOf(snapshot: Snapshot | null, ref: ObjectRef | null): Sub
     }
     case 'task': {
       const task = taskWithId(snapshot, id);
-      if (!task) return null;
-      return {
-        snapshot,
-        task,
-        machine: machineNamed(snapshot, task.machine),
-        container: containerOfTask(snapshot, task),
-      };
+      return task ? { snapshot, task, ...locateTask(snapshot, task) } : null;
     }
     case 'container': {
       const found = containerWithId(snapshot, id);

@@ -142,12 +142,12 @@ async function injectFault(fault: Fault, note: string | undefined): Promise<Butt
     const command = snapshot && faultCommand(fault, snapshot, host);
     ensureSession(host);
     if (command) send({ type: 'terminal-note', host, text: command, isCommand: true });
-    else if (note) printNote(host, note);
   };
   const terminal = shownTerminal();
   announce(terminal);
   const result = await causeFault(fault);
   if (!result.ok) return refuse(result.error.message);
+  if (note) printNote(terminal, note);
   if (fault.kind !== 'power-off' && fault.kind !== 'power-on') return done;
   await shown((now) => machineNamed(now, fault.machine)?.power !== (fault.kind === 'power-off'));
   // The terminal leaves a node that dies, and the command has to stay in sight.

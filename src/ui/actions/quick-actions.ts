@@ -9,7 +9,7 @@ import { type Capability, useCapability } from '../state/capabilities.ts';
 import { startLoad, stopLoad } from '../state/client-requests.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { useGuide } from '../state/guide.ts';
-import { containerOfTask, containerWithId, machineNamed, taskWithId } from '../state/rows.ts';
+import { containerWithId, locateTask, machineNamed, taskWithId } from '../state/rows.ts';
 import { hasOwnWorker } from '../state/worker-client.ts';
 import { type Effect, perform, refuse } from './effects.ts';
 
@@ -53,7 +53,7 @@ export function killEffect(machine: MachineView, container: ContainerView): Effe
 export function killContainer(id: string): void {
   const snapshot = snapshotNow();
   const found = containerWithId(snapshot, id);
-  if (found?.machine.power && found.container.state === 'running')
+  if (found?.machine.power && ['running', 'paused'].includes(found.container.state))
     void perform(killEffect(found.machine, found.container));
   else refuse(t`The container is not running.`);
 }
@@ -61,7 +61,7 @@ export function killContainer(id: string): void {
 export function killTask(taskId: string): void {
   const snapshot = snapshotNow();
   const task = taskWithId(snapshot, taskId);
-  const container = task && containerOfTask(snapshot, task);
+  const container = task && locateTask(snapshot, task).container;
   if (container) killContainer(container.id);
   else refuse(t`The task has no running container.`);
 }

@@ -70,6 +70,14 @@ describe('sentences', () => {
       ),
     ],
     [
+      'web.6 will not be restarted.',
+      event('task.left', { state: 'complete', condition: 'any', maxAttempts: 3 }, ofTask),
+    ],
+    [
+      'node2 was asked to remove a network.',
+      event('input.request', { method: 'DELETE', path: '/networks/bridge1' }, on('node2')),
+    ],
+    [
       'web.6 is Complete on node2. Exit code: 0.',
       event('task.state', { state: 'complete', hostname: 'node2', exitCode: 0 }, ofTask),
     ],

@@ -2,6 +2,7 @@
  * Compares what the managers have recorded about a node or a task with what is true on its host. The record lags: a host that dies or
  * leaves reports nothing, and nothing is recorded without a quorum.
  */
+import { outageOf, reachabilityOf } from '../../protocol/reachability.ts';
 import type { ContainerView, MachineView, NodeView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 
 /** Returns true if the host is no longer the node with this id: it is in no swarm, or has another identity by now. */
@@ -15,6 +16,22 @@ export const hasLeft = ({ swarm, nodeId }: MachineView, id: string): boolean =>
 export function isUnreachable(machine: MachineView | undefined, node: NodeView | undefined): boolean {
   if (machine?.known !== 'node' || !node || node.state === 'down' || node.manager?.leader) return false;
   return node.state !== 'ready' || node.manager?.reachability === 'unreachable';
+}
+
+/** Returns true if the host's agent cannot talk to a leader. */
+export const isOutOfContact = (machine: MachineView, snapshot: Snapshot): boolean =>
+  outOfContact(snapshot).has(machine.name);
+
+const outOfContactBySnapshot = new WeakMap<Snapshot, ReadonlySet<string>>();
+
+function outOfContact(snapshot: Snapshot): ReadonlySet<string> {
+  let names = outOfContactBySnapshot.get(snapshot);
+  if (names) return names;
+  const reachability = reachabilityOf(snapshot);
+  const isOut = (machine: MachineView): boolean =>
+    machine.known !== 'node' && (!reachability.hasQuorum || outageOf(machine, reachability, snapshot.links) !== null);
+  outOfContactBySnapshot.set(snapshot, (names = new Set(snapshot.machines.filter(isOut).map(({ name }) => name))));
+  return names;
 }
 
 /** Returns the task's container if it runs or is paused. */

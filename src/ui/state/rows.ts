@@ -31,9 +31,17 @@ export function taskWithId(snapshot: Snapshot | null, id: string | null): TaskVi
   return snapshot && id !== null ? rowWith(snapshot.tasks, idOf, id) : undefined;
 }
 
-/** Returns the container that runs a task. */
-export function containerOfTask(snapshot: Snapshot | null, task: TaskView): ContainerView | undefined {
-  return machineNamed(snapshot, task.machine)?.containers.find((container) => container.taskId === task.id);
+/** Returns a task's host and container. The task of a removed node names no host, but its container may still be there. */
+export function locateTask(
+  snapshot: Snapshot | null,
+  task: TaskView,
+): { machine?: MachineView; container?: ContainerView } {
+  const isRemoved = task.machine === null && task.nodeId !== null;
+  const isOwn = ({ taskId }: ContainerView): boolean => taskId === task.id;
+  const machine = isRemoved
+    ? snapshot?.machines.find(({ containers }) => containers.some(isOwn))
+    : machineNamed(snapshot, task.machine);
+  return { machine, container: machine?.containers.find(isOwn) };
 }
 
 /** Returns a container and its host. */
@@ -57,7 +65,7 @@ export function splitRef(ref: ObjectRef): { kind: string; id: string } {
 /** `web.3`, or `web` on a node for a global service's task. */
 export function taskName(task: Pick<TaskView, 'serviceName' | 'slot' | 'isSlotZero' | 'id' | 'machine'>): string {
   if (!task.serviceName) return task.id.slice(0, 12);
-  return task.slot > 0 ? slotName(task) : t`${task.serviceName} on ${task.machine ?? t`no node yet`}`;
+  return task.slot > 0 || task.machine === null ? slotName(task) : t`${task.serviceName} on ${task.machine}`;
 }
 
 /** Returns an object's display name. */

@@ -1,20 +1,28 @@
 /** Counts the tasks that really run. After a failure this differs from the managers' count until they notice. */
 
 import { changedRows } from '../../lib/row-changes.ts';
-import type { MachineView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
-import { isUnreachable } from './actual-state.ts';
+import { rowWith } from '../../protocol/row-positions.ts';
+import {
+  type MachineView,
+  networkKeys,
+  type ServiceView,
+  type Snapshot,
+  type TaskView,
+} from '../../protocol/snapshot.ts';
+import { isOutOfContact, isUnreachable } from './actual-state.ts';
 import { machineNamed, nodeWithId, taskWithId } from './rows.ts';
 
 type Counts = Map<string, number>;
 
 interface HostCount {
   containers: MachineView['containers'];
-  isDown: boolean;
+  /** Its node is Down or removed, or no decision of the managers reaches it. */
+  isOutOfReach: boolean;
   counts: Counts;
 }
 
 /** The counts by service for one snapshot, and each powered host's share of them. */
-interface Tally extends Pick<Snapshot, 'machines' | 'nodes' | 'tasks'> {
+interface Tally extends Pick<Snapshot, 'machines' | 'nodes' | 'tasks' | 'links'> {
   hosts: Map<string, HostCount>;
   total: Counts;
 }
@@ -88,15 +96,15 @@ function reportOf(snapshot: Snapshot): Report {
 }
 
 function tallyOf(snapshot: Snapshot): Tally {
-  const { machines, nodes, tasks } = snapshot;
-  if (latest.machines !== machines || latest.nodes !== nodes || latest.tasks !== tasks)
+  const { machines, nodes, tasks, links } = snapshot;
+  if (latest.machines !== machines || latest.nodes !== nodes || latest.tasks !== tasks || latest.links !== links)
     latest = updateTally(latest, snapshot);
   return latest;
 }
 
 /** Counts again only on the hosts whose containers, tasks or node have changed. */
 function updateTally(before: Tally, snapshot: Snapshot): Tally {
-  const { machines, nodes, tasks } = snapshot;
+  const { machines, nodes, tasks, links } = snapshot;
   const { removed, added } = changedRows(before.tasks, tasks);
   const changed = removed.concat(added);
   const touched = new Set(changed.map(({ machine }) => machine));
@@ -104,33 +112,39 @@ function updateTally(before: Tally, snapshot: Snapshot): Tally {
   const isAnywhere = changed.some(({ machine, nodeId }) => machine === null && nodeId !== null);
   const hosts = new Map<string, HostCount>();
   const total = new Map(before.total);
-  for (const { name, power, containers, nodeId } of machines) {
+  for (const machine of machines) {
+    const { name, power, containers, nodeId } = machine;
     if (!power) continue;
-    const isDown = nodeWithId(snapshot, nodeId)?.state === 'down';
+    const isOutOfReach =
+      (nodeWithId(snapshot, nodeId)?.state ?? 'down') === 'down' || isOutOfContact(machine, snapshot);
     const known = before.hosts.get(name);
-    if (known?.containers === containers && known.isDown === isDown && !isAnywhere && !touched.has(name)) {
+    if (known?.containers === containers && known.isOutOfReach === isOutOfReach && !isAnywhere && !touched.has(name)) {
       hosts.set(name, known);
       continue;
     }
-    const counts = countContainers(snapshot, containers, isDown);
-    hosts.set(name, { containers, isDown, counts });
+    const counts = countContainers(snapshot, containers, isOutOfReach);
+    hosts.set(name, { containers, isOutOfReach, counts });
     add(total, counts, 1);
   }
   for (const [name, known] of before.hosts) if (hosts.get(name) !== known) add(total, known.counts, -1);
-  return { machines, nodes, tasks, hosts, total };
+  return { machines, nodes, tasks, links, hosts, total };
 }
 
 function add(total: Counts, counts: Counts, sign: 1 | -1): void {
   for (const [service, count] of counts) total.set(service, (total.get(service) ?? 0) + sign * count);
 }
 
-/** Counts a node's running containers by service. A task that the managers are stopping on a live node no longer counts. */
-function countContainers(snapshot: Snapshot, containers: MachineView['containers'], isDown: boolean): Counts {
+/** Counts a node's running containers by service. A task that the managers are stopping no longer counts, unless its node cannot know. */
+function countContainers(snapshot: Snapshot, containers: MachineView['containers'], isOutOfReach: boolean): Counts {
   const counts: Counts = new Map();
-  for (const { state, health, taskId } of containers) {
-    const task = state === 'running' && health !== 'starting' ? taskWithId(snapshot, taskId) : undefined;
-    if (!task?.serviceId) continue;
-    if (isDown || !isStopping(task)) countOne(counts, task.serviceId);
+  const endpoints = snapshot.network?.endpoints ?? [];
+  for (const { id, state, health, taskId, stopping } of containers) {
+    if (state !== 'running' || health === 'starting' || taskId === null) continue;
+    const task = taskWithId(snapshot, taskId);
+    if ((!task || isStopping(task)) && (!isOutOfReach || stopping)) continue;
+    // A container can outlive the record of its task.
+    const service = task ? task.serviceId : rowWith(endpoints, networkKeys.endpoints, id)?.service;
+    if (service) countOne(counts, service);
   }
   return counts;
 }

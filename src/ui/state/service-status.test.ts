@@ -12,7 +12,7 @@ test("gives both counts while the managers' count is out of date", () => {
     count: 4,
     note: '6 reported',
     longNote: 'managers see 6',
-    summary: 'web: 4 of 6 running, the managers still count 6',
+    summary: '4 of 6 running, the managers still count 6',
     isFailing: true,
   });
 });

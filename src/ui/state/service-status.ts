@@ -11,7 +11,7 @@ export interface ServiceStatus {
   note: string;
   /** A clearer note for where there is more space. */
   longNote?: string;
-  /** The same as a sentence. */
+  /** The same as a sentence, without the service's name. */
   summary: string;
   /** Tasks have died, are unconfirmed or cannot be placed, or a watched service's update is paused. */
   isFailing: boolean;
@@ -35,7 +35,7 @@ export function statusIn(snapshot: Snapshot, service: ServiceView): ServiceStatu
 }
 
 /** Returns undefined while the managers' count is right, and for a watched swarm. */
-export function recordedIn(snapshot: Snapshot, service: ServiceView, { running }: TaskCounts): Recorded | undefined {
+function recordedIn(snapshot: Snapshot, service: ServiceView, { running }: TaskCounts): Recorded | undefined {
   return service.live === undefined && running !== service.running ? recordsOf(snapshot).get(service.id) : undefined;
 }
 
@@ -83,27 +83,30 @@ export function serviceStatus(
   recorded?: Recorded,
 ): ServiceStatus {
   const { running, finished } = counts;
-  const { name, desired, completed, running: counted, unfit = 0, left = 0, failed = 0 } = service;
+  const { desired, completed, running: counted, unfit = 0, left = 0, failed = 0 } = service;
   const isPaused = service.live !== undefined && service.updateStatus?.state.endsWith('paused') === true;
   const isStuck = unfit > 0 || left > finished || isPaused;
   const isShort = missingTasks(service, counts) > 0;
   if (completed !== undefined) {
-    const summary = t`${name}: ${completed} of ${desired} completed`;
+    const summary =
+      running > 0
+        ? t`${completed} of ${desired} completed, ${running} running`
+        : t`${completed} of ${desired} completed`;
     return { count: completed, note: jobNote(service, counts, trouble), summary, isFailing: isStuck };
   }
   // A container can run on a node that the managers have given up on.
   const { listed = counted, confirmed = counted } = recorded ?? {};
   const unconfirmed = counts.unconfirmed || (service.live === undefined && running > counted ? running - confirmed : 0);
   if (unconfirmed > 0) {
-    const summary = t`${name}: ${running} of ${desired} running, ${unconfirmed} of them unconfirmed`;
+    const summary = t`${running} of ${desired} running, ${unconfirmed} of them unconfirmed`;
     return { count: running, note: t`${unconfirmed} unconfirmed`, summary, isFailing: counts.unconfirmed > 0 };
   }
   if (running !== counted && (service.live !== undefined || listed !== counted)) {
-    const summary = t`${name}: ${running} of ${desired} running, Docker counts ${listed}`;
+    const summary = t`${running} of ${desired} running, Docker counts ${listed}`;
     return { count: running, note: t`Docker: ${listed}/${desired}`, summary, isFailing: isShort || isStuck };
   }
   if (running !== counted) {
-    const summary = t`${name}: ${running} of ${desired} running, the managers still count ${counted}`;
+    const summary = t`${running} of ${desired} running, the managers still count ${counted}`;
     return {
       count: running,
       note: t`${counted} reported`,
@@ -113,9 +116,7 @@ export function serviceStatus(
     };
   }
   const summary =
-    finished > 0
-      ? t`${name}: ${running} of ${desired} running, ${finished} completed`
-      : t`${name}: ${running} of ${desired} running`;
+    finished > 0 ? t`${running} of ${desired} running, ${finished} completed` : t`${running} of ${desired} running`;
   return {
     count: running,
     note: progressNote(service, counts, missingTasks(service, counts), trouble),

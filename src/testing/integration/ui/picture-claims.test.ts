@@ -1,23 +1,15 @@
 /** The texts of the Application view and the Overview claim no more than is true, also under several faults. */
 
 import { describe, expect, test } from 'vitest';
-import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { statusIn } from '../../../ui/state/service-status.ts';
 import { diagramOf, linksOf } from '../../../ui/views/application/diagram.ts';
 import { explainHop } from '../../../ui/views/application/explain-hop.ts';
 import { explainLink } from '../../../ui/views/application/explain-link.ts';
+import { nodeProblems } from '../../../ui/views/canvas/node-problems.ts';
 import { cutsOf } from '../../../ui/views/canvas/tools/cuts.ts';
-import { nodeProblems } from '../../../ui/views/network/node-problems.ts';
-import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
+import { placeTray } from '../../../ui/views/overview/tray.ts';
+import { after } from '../../fixtures/ui/after-moves.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
-
-/** Plays the moves, which are separated by semicolons. A number lets that many seconds pass. */
-async function after(scenario: string, moves: string): Promise<Snapshot> {
-  const reader = await CaptionReader.of(scenarioNamed(scenario));
-  for (const move of moves.split('; ')) await (Number(move) ? reader.player.pass(Number(move)) : reader.play(move));
-  return { ...reader.player.world.snapshot(), ...reader.verdict };
-}
 
 const VOTE = 'node1: curl -s -d vote=a node1; 3';
 const DB = '$(docker ps -q -f name=db)';
@@ -111,6 +103,23 @@ test('the side of a partition that has the quorum is not called cut off, even if
   const snapshot = await after('first-swarm', '!partition node1 node2; 40');
   const isCut = snapshot.machines.map((machine) => nodeProblems(snapshot, machine).includes('Cut off'));
   expect(isCut).toEqual([false, false, true, true, true]);
+  expect(modelOf(snapshot).nodes.map(({ isConnected }) => !isConnected)).toEqual(isCut);
+});
+
+test('the tasks without a node are titled with the states that they have', async () => {
+  const create = 'node1: docker service create -d --name';
+  const unallocated = `node1: docker network create -d overlay --subnet 10.9.0.0/29 tiny; ${create} a --network tiny --replicas 9 nginx; 9`;
+  const titleAfter = async (moves: string) =>
+    placeTray(modelOf(await after('3+2', moves)).pending, { x: 0, y: 0, w: 900, h: 40 }, (text) => text.length * 7)!
+      .title;
+  expect(await titleAfter(unallocated)).toBe('New');
+  expect(await titleAfter(`${unallocated}; ${create} b --constraint node.labels.a==b nginx; 3`)).toBe('New, Pending');
+});
+
+test('the data of a shared volume does not stay on one node', async () => {
+  const options = '--opt type=nfs --opt o=addr=192.168.99.101 --opt device=:/data';
+  const { notes } = modelOf(await after('3+2', `node1: docker volume create ${options} data`)).nodes[0]!;
+  expect(notes.find(({ text }) => text === 'data')!.hint).toBe('Its files are on storage that all nodes share.');
 });
 
 test.each([

@@ -215,7 +215,7 @@ test('the inspector counts the running tasks of a job', async () => {
   const job = 'node1: docker service create -d --name j --mode replicated-job --replicas 3 alpine sleep 60';
   const { snapshot, status } = await play(job, 'wait 4');
   const { id } = snapshot.services.find(({ name }) => name === 'j')!;
-  expect(status(`service:${id}`)).toBe('Completed: 0 of 3. Running: 3.');
+  expect(status(`service:${id}`)).toBe('0 of 3 completed, 3 running');
 });
 
 test('a host that has left is said to be outside the routing mesh', async () => {

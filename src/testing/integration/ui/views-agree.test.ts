@@ -9,7 +9,7 @@ import { serviceStatus } from '../../../ui/state/service-status.ts';
 import { workloadsOf } from '../../../ui/views/application/workloads.ts';
 import { layoutScene } from '../../../ui/views/canvas/map/scene/layout.ts';
 import { taskSentence } from '../../../ui/views/canvas/map/scene/task-look.ts';
-import { nodeProblems } from '../../../ui/views/network/node-problems.ts';
+import { nodeProblems } from '../../../ui/views/canvas/node-problems.ts';
 import { routeModel } from '../../../ui/views/network/route-model.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 import { taskOf, withNode } from '../../fixtures/ui/snapshots.ts';
@@ -126,7 +126,7 @@ describe.each<[string, Step]>([
 ])('when a worker %s', (_, step) => {
   test.each([
     [6, 6, 'running', '6 of 6 running'],
-    [70, 7, 'ailing', '7 of 6 running, 1 of them unconfirmed.'],
+    [70, 7, 'ailing', '7 of 6 running, 1 of them unconfirmed'],
   ])('every view shows that its task still runs after %i s', async (seconds, running, look, summary) => {
     const snapshot = await play([step], seconds);
     expect(cardOf(snapshot, 'node4').tiles).toMatchObject([{ look }]);
@@ -145,7 +145,7 @@ test('the inspector and the Services column quote the count of docker service ls
     [{ kind: 'power-off', machine: 'node4' }, 30, { kind: 'power-off', machine: 'node5' }],
     2,
   );
-  expect(serviceSummary(snapshot, 'web').status).toMatch(/^[45] of 6 running\. Docker counts 7, /);
+  expect(serviceSummary(snapshot, 'web').status).toMatch(/^[45] of 6 running, Docker counts 7$/);
 });
 
 test('a global job’s task on another node replaces none', async () => {
@@ -177,7 +177,7 @@ test('every view shows a container that runs before the managers know it', async
   expect(mapOf(snapshot).byName.get('node4')!.tasks).toMatchObject([{ look: { kind: 'running' } }]);
   expect(sidebarCount(snapshot)).toBe(6);
   expect(serviceSummary(snapshot, 'web')).toMatchObject({
-    status: '6 of 6 running, 1 of them unconfirmed.',
+    status: '6 of 6 running, 1 of them unconfirmed',
     isFailing: false,
   });
 });

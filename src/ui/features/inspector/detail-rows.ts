@@ -27,7 +27,7 @@ import { settingRows } from '../../narration/cluster-settings.ts';
 import { spanText, timeText } from '../../narration/time-text.ts';
 import { openHostPorts, portText } from '../../state/host-ports.ts';
 import { amountText, reservationsOf, reservedByNode, reservedName, shareText } from '../../state/reservations.ts';
-import { containerOfTask, machineNamed, nodeWithId, refName, taskName, taskWithId } from '../../state/rows.ts';
+import { locateTask, machineNamed, nodeWithId, refName, taskName, taskWithId } from '../../state/rows.ts';
 import type { Inspected } from './subject.ts';
 
 export interface DetailValue {
@@ -123,7 +123,7 @@ const onNode = ({ machine }: TaskView, port: string): string => `${machine}:${po
 
 function nodeRows(snapshot: Snapshot, machine: MachineView, node: NodeView | undefined): DetailRows {
   const { now, tasks } = snapshot;
-  const own = tasks.filter((task) => task.machine === machine.name);
+  const own = node ? tasks.filter(({ nodeId }) => nodeId === node.id) : [];
   const reservations = reservedByNode(tasks).size > 0 ? reservationsOf(machine, tasks) : [];
   const { raft, cpus } = machine;
   const memory = amountText('memory', machine.memoryBytes);
@@ -171,7 +171,8 @@ function nodeRows(snapshot: Snapshot, machine: MachineView, node: NodeView | und
 const raftRoleText = (role: string, term: number): string => t`${role}, term ${term}`;
 
 /** The rows that a watched swarm's managers cannot report. */
-function hostRows({ power, downSince, daemon, cable, swarm, containers, volumes = [] }: MachineView): DetailRow[] {
+function hostRows(machine: MachineView): DetailRow[] {
+  const { power, downSince, daemon, troubles, cable, swarm, containers, volumes = [] } = machine;
   const since = timeText(downSince ?? 0);
   const volumeTexts = volumes
     .filter(({ anonymous }) => !anonymous)
@@ -185,9 +186,9 @@ function hostRows({ power, downSince, daemon, cable, swarm, containers, volumes 
     });
   return [
     row(t`Power`, power ? t`On` : t`Off since ${since}`),
-    row(t`Docker daemon`, daemon),
-    row(t`Network`, cable ? t`Connected` : t`Disconnected`),
-    row(t`Swarm state`, swarm),
+    row(t`Docker daemon`, troubles?.paused ? t`frozen` : daemon),
+    row(t`Network`, cable ? power && t`Connected` : t`Disconnected`),
+    row(t`Swarm state`, daemon !== 'stopped' && swarm),
     row(t`All containers`, String(containers.length)),
     row(t`Local volumes`, ...volumeTexts),
   ];
@@ -210,9 +211,9 @@ function addressesRow({ network }: Snapshot, containerId: string | null): Detail
 }
 
 function taskRows(snapshot: Snapshot, task: TaskView): DetailRows {
-  const container = containerOfTask(snapshot, task);
+  const { machine, container } = locateTask(snapshot, task);
   // A host without power keeps the last state of its containers.
-  const current = machineNamed(snapshot, task.machine)?.power ? container : undefined;
+  const current = machine?.power ? container : undefined;
   const successor = taskWithId(snapshot, task.successor);
   const { nanoCpus = 0, memoryBytes = 0 } = task.reservations ?? {};
   const hasExited = task.exitCode !== null && container?.state !== 'running' && task.state !== 'running';
@@ -380,7 +381,7 @@ function quorumRows({ members, needed, leader, term, leaderlessSince }: QuorumVi
     links(t`Leader`, leader ? [nodeLink(leader)] : []),
     row(t`No leader since`, time(leaderlessSince)),
     row(t`Term`, String(term)),
-    row(t`Quorum`, plural(total, { one: `${needed} of # manager`, other: `${needed} of # managers` })),
+    row(t`Needed for quorum`, plural(total, { one: `${needed} of # manager`, other: `${needed} of # managers` })),
     links(t`Reachable`, nodes(true)),
     links(t`Unreachable`, nodes(false)),
   ];

@@ -1,6 +1,7 @@
 /** The inspector's heading: what kind of object is selected, its name, and its state in one line. */
 import { t } from '@lingui/core/macro';
 import { nodeStateText, shortContainerName, shortId, taskStateText } from '../../../content/words/docker-terms.ts';
+import type { ObjectRef } from '../../../protocol/events.ts';
 import type { MachineView, NodeView, ServiceView, Snapshot, StaleView, TaskView } from '../../../protocol/snapshot.ts';
 import { namesOf } from '../../narration/event-subjects.ts';
 import { sentenceOf } from '../../narration/sentences.ts';
@@ -8,7 +9,7 @@ import { timeText } from '../../narration/time-text.ts';
 import { hasLeft, isUnreachable, liveContainer, type StopCause, stopCause } from '../../state/actual-state.ts';
 import { machineNamed, nodeWithId, splitRef, taskName } from '../../state/rows.ts';
 import { taskCounts } from '../../state/running-count.ts';
-import { missingTasks, recordedIn } from '../../state/service-status.ts';
+import { missingTasks, statusIn } from '../../state/service-status.ts';
 import { type WorkingQuorum, workingQuorum } from '../../state/working-quorum.ts';
 import type { Inspected } from './subject.ts';
 
@@ -63,11 +64,12 @@ export function summaryOf(snapshot: Snapshot, inspected: Inspected): Summary {
       const type = driver === 'overlay' ? t`Overlay network` : t`Network`;
       if (ingress)
         return { type, title: name, ...fine(t`Carries requests from published ports to tasks (routing mesh).`) };
+      if (driver !== 'overlay') return { type, title: name, ...fine('') };
       return {
         type,
         title: name,
-        ...(subnet || driver !== 'overlay'
-          ? fine(t`Containers on it reach each other by name.`)
+        ...(subnet
+          ? fine(t`Containers on it reach each other by name, as long as their nodes can reach each other.`)
           : failing(t`Waiting for a subnet`)),
       };
     }
@@ -82,22 +84,33 @@ export function summaryOf(snapshot: Snapshot, inspected: Inspected): Summary {
       const { lead, rest } = sentenceOf(inspected.event, namesOf(snapshot));
       return { type: t`Event at ${time}`, title: lead, ...fine(rest) };
     }
-    case 'gone': {
-      const { kind, id } = splitRef(inspected.ref);
-      const isUnlisted = snapshot.machines.some(({ role, known }) => role && known !== 'node') && !snapshot.quorum;
-      if (kind === 'swarm' && isUnlisted)
-        return { type: t`Swarm`, title: t`Quorum and settings`, ...failing(t`No manager is running.`) };
-      const title = `${kind} ${shortId(id)}`;
-      if (isUnlisted && ['node', 'service', 'task', 'network'].includes(kind))
-        return { type: t`Not found`, title, ...failing(t`No manager is running.`) };
-      const isEvent = kind === 'event';
-      return {
-        type: isEvent ? t`Event` : t`Not found`,
-        title,
-        ...fine(isEvent ? t`This event is no longer in the log.` : t`It does not exist at this time.`),
-      };
-    }
+    case 'gone':
+      return unlistedSummary(snapshot, inspected.ref);
   }
+}
+
+/** An object without a row may still exist: on one host only, in another swarm, or on the disks of stopped managers. */
+function unlistedSummary(snapshot: Snapshot, ref: ObjectRef): Summary {
+  const { kind, id } = splitRef(ref);
+  const title = `${kind} ${shortId(id)}`;
+  if (kind === 'event') return { type: t`Event`, title, ...fine(t`This event is no longer in the log.`) };
+  const node = kind === 'node' && nodeWithId(snapshot, id);
+  if (node) {
+    const status = t`Its host no longer exists, but the managers still list this node.`;
+    return { type: t`Node`, title: node.machine, ...failing(status) };
+  }
+  for (const { machine: host, interfaces } of (kind === 'network' && snapshot.network?.endpoints) || []) {
+    const bridge = interfaces.find((one) => one.network === id && one.kind === 'bridge');
+    if (bridge) return { type: t`Network`, title: bridge.networkName, ...fine(t`It exists only on ${host}.`) };
+  }
+  const hasNoManager = snapshot.machines.some(({ role, known }) => role && known !== 'node') && !snapshot.quorum;
+  if (kind === 'swarm' && hasNoManager)
+    return { type: t`Swarm`, title: t`Quorum and settings`, ...failing(t`No manager is running.`) };
+  const missing = { type: t`Not found`, title };
+  if (!['node', 'service', 'task', 'network'].includes(kind))
+    return { ...missing, ...fine(t`It does not exist at this time.`) };
+  if (hasNoManager) return { ...missing, ...failing(t`No manager is running.`) };
+  return { ...missing, ...fine(t`This swarm does not list it at this time.`) };
 }
 
 /** The facts about a node that its own rows do not hold. */
@@ -189,23 +202,9 @@ export function taskStatus(task: TaskView, host: MachineView | undefined, assign
 }
 
 function serviceStatus(snapshot: Snapshot, service: ServiceView): Status {
-  const { running: believed, desired, completed, live } = service;
-  const counts = taskCounts(snapshot, service);
-  const { listed: counted = believed, confirmed = believed } = recordedIn(snapshot, service, counts) ?? {};
-  const { running, unconfirmed, finished } = counts;
-  if (completed !== undefined) return fine(t`Completed: ${completed} of ${desired}. Running: ${running}.`);
-  if (unconfirmed > 0) return failing(t`${running} of ${desired} running. On unreachable nodes: ${unconfirmed}.`);
-  const uncounted = live === undefined && running > believed ? running - confirmed : 0;
-  if (uncounted > 0) return fine(t`${running} of ${desired} running, ${uncounted} of them unconfirmed.`);
-  if ((live ?? believed) < counted)
-    return {
-      status: t`${running} of ${desired} running. Docker counts ${counted}, including tasks on lost nodes.`,
-      isFailing: missingTasks(service, counts) > 0,
-    };
-  if (running < counted) return failing(t`${running} of ${desired} running. The managers still count ${counted}.`);
-  const status =
-    finished > 0 ? t`${running} of ${desired} running. Completed: ${finished}.` : t`${running} of ${desired} running`;
-  return { status, isFailing: missingTasks(service, counts) > 0 };
+  const { summary, isFailing } = statusIn(snapshot, service);
+  const isShort = service.completed === undefined && missingTasks(service, taskCounts(snapshot, service)) > 0;
+  return { status: summary, isFailing: isFailing || isShort };
 }
 
 const staleStatus = ({ cause }: StaleView): Status =>

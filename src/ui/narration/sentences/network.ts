@@ -64,11 +64,11 @@ export const networkSentences: SentenceTable<NetworkPayloads> = {
     say(t`A standalone container on ${node} was detached from an overlay network.`),
   'endpoint.enabled': ({ name }, { host }) => {
     const task = shortContainerName(name);
-    return say(t`${task} on ${host} now accepts connections.`);
+    return say(t`${host} added ${task} to service discovery.`);
   },
   'endpoint.disabled': ({ name }, { host }) => {
     const task = shortContainerName(name);
-    return say(t`${task} on ${host} no longer accepts new connections.`);
+    return say(t`${host} removed ${task} from service discovery.`);
   },
   'gossip.member.alive': ({ machine: member }, { host }) => say(t`${host} marked ${member} as alive (gossip).`),
   'gossip.member.suspect': ({ machine: member }, { host }) =>

@@ -28,8 +28,8 @@ export const taskSentences: SentenceTable<TaskPayloads> = {
     const lead = t`${task} will not be restarted.`;
     if (condition === 'none' || (condition === 'on-failure' && state === 'complete'))
       return say(lead, t`Its restart condition is ${condition}.`);
-    // With unlimited attempts, it belongs to a job that is done or has been started again.
-    if (maxAttempts === 0) return say(lead);
+    // A job's task is not restarted once it is done or the job has been started again, whatever attempts are left.
+    if (maxAttempts === 0 || state === 'complete') return say(lead);
     return say(
       lead,
       plural(maxAttempts, {

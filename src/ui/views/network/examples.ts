@@ -5,7 +5,7 @@ import type { Fault } from '../../../protocol/faults.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
-import { nodeProblems } from './node-problems.ts';
+import { nodeProblems } from '../canvas/node-problems.ts';
 import { openPorts } from './published-ports.ts';
 
 /** A command for a node's terminal, or a fault. */

@@ -1,7 +1,7 @@
 /** Says where a request could be sent, while the view has none to show. */
 import { t } from '@lingui/core/macro';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
-import { nodeProblems } from './node-problems.ts';
+import { nodeProblems } from '../canvas/node-problems.ts';
 import { openPorts, type PublishedPort } from './published-ports.ts';
 import type { RouteText } from './route-text.ts';
 

@@ -12,6 +12,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { serviceWithId } from '../../state/rows.ts';
 import { useElementSize } from '../canvas/element-size.ts';
+import { nodeProblems } from '../canvas/node-problems.ts';
 import { useShortNames } from '../canvas/task-names.ts';
 import { Candidates } from './candidates.tsx';
 import { gapsOf } from './gossip-gap.ts';
@@ -19,7 +20,6 @@ import { gapSentences, membershipSentences } from './gossip-text.ts';
 import { LoadMeter, rateText } from './load-meter.ts';
 import { withoutIds } from './names.ts';
 import { useNetworkColour } from './network-colour.ts';
-import { nodeProblems } from './node-problems.ts';
 import { objectProps, useHighlight } from './object-props.ts';
 import { openPorts } from './published-ports.ts';
 

@@ -3,9 +3,9 @@ import type { ObjectRef } from '../../../protocol/events.ts';
 import type { EndpointView } from '../../../protocol/network-view.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
+import { isOffOverlay, nodeProblems } from '../canvas/node-problems.ts';
 import { type Shorten, shortener } from '../canvas/task-names.ts';
 import { containerName, withoutIds } from './names.ts';
-import { isOffOverlay, nodeProblems } from './node-problems.ts';
 import { openPorts } from './published-ports.ts';
 import type { Route } from './route.ts';
 

@@ -6,7 +6,6 @@
 import { plural, t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { type CSSProperties, type JSX, useLayoutEffect, useRef } from 'react';
-import { isLaptop } from '../../../protocol/start.ts';
 import { useCanFault } from '../../actions/quick-actions.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useGuide } from '../../state/guide.ts';
@@ -130,8 +129,8 @@ function PendingTray({ tray: { box, title, tiles, more, density } }: { tray: Tra
 }
 
 function NoSwarmHint({ layout: { left, rows, density, model } }: { layout: Layout }): JSX.Element | null {
-  const first = model.nodes.find((node) => !isLaptop(node));
-  // The caption says how to create the first machine.
+  const first = model.nodes.find(({ tone }) => tone === 'outside');
+  // The caption says how to create the first machine, and a host that is off or still in a swarm cannot create one.
   if (!first && model.nodes.length > 0) return null;
   const node = first?.name ?? '';
   const command = `docker swarm init --advertise-addr ${first?.address}`;

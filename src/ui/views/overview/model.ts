@@ -6,14 +6,15 @@ import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import { dropsRaft } from '../../../protocol/reachability.ts';
 import type { MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
-import { isUnreachable } from '../../state/actual-state.ts';
+import { isOutOfContact, isUnreachable } from '../../state/actual-state.ts';
 import { openHostPorts } from '../../state/host-ports.ts';
 import { machineNamed, nodeOfMachine, nodeWithId, serviceWithId, taskWithId } from '../../state/rows.ts';
 import { hasOnlyStoppedManagers, workingQuorum } from '../../state/working-quorum.ts';
 import { GHOST_MICROS, hasEnded, isVisible, isWantedDown, replacementHost } from '../canvas/map/scene/task-look.ts';
+import { isOffOverlay } from '../canvas/node-problems.ts';
 import { shortNames, withoutSharedPrefix } from '../canvas/short-names.ts';
 import { cutsOf, type OddLink } from '../canvas/tools/cuts.ts';
-import { isAlive, isOutOfContact, type NodeStatus, type Note, nodeStatus } from './node-status.ts';
+import { isAlive, type NodeStatus, type Note, nodeStatus } from './node-status.ts';
 import { containerTile, type ServiceLook, slotOf, type Tile, taskTile } from './tiles.ts';
 
 export interface NodeModel extends NodeStatus {
@@ -26,7 +27,7 @@ export interface NodeModel extends NodeStatus {
   power: boolean;
   /** Clients can reach it. */
   isReachable: boolean;
-  /** Its overlay traffic can reach other nodes. */
+  /** Its overlay traffic can reach most other nodes. */
   isConnected: boolean;
   /** Letter of its side of a network partition. */
   partition: string | null;
@@ -106,8 +107,7 @@ export function overviewModel(
         isManager: snapshot.quorum ? members.has(name) : machine.role === 'manager',
         power,
         isReachable: isAlive(machine) && machine.cable,
-        isConnected:
-          machine.cable && !machine.closedPorts.some(({ port, protocol }) => port === 4789 && protocol === 'udp'),
+        isConnected: !isOffOverlay(snapshot, machine),
         partition,
         tiles: tiles.get(name) ?? [],
         ...portsOf(machine, snapshot),

@@ -2,11 +2,10 @@
 import { plural, t } from '@lingui/core/macro';
 import { nodeStateText } from '../../../content/words/docker-terms.ts';
 import type { Micros } from '../../../protocol/events.ts';
-import { outageOf, reachabilityOf } from '../../../protocol/reachability.ts';
 import type { MachineView, NodeView, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
 import { spanText } from '../../narration/time-text.ts';
-import { hasLeft, isStranger, isUnreachable } from '../../state/actual-state.ts';
+import { hasLeft, isOutOfContact, isStranger, isUnreachable } from '../../state/actual-state.ts';
 import { isNearlyFull, percentText, reservationsOf, reservedName, shareText } from '../../state/reservations.ts';
 import { isCountdownIdle, workingQuorum } from '../../state/working-quorum.ts';
 
@@ -48,22 +47,6 @@ const VOLUMES_NAMED = 2;
 const LABEL_LINES = 2;
 
 export const isAlive = ({ power, daemon }: MachineView): boolean => power && daemon === 'running';
-
-/** Returns true if the host's agent cannot talk to a leader. */
-export const isOutOfContact = (machine: MachineView, snapshot: Snapshot): boolean =>
-  outOfContact(snapshot).has(machine.name);
-
-const outOfContactBySnapshot = new WeakMap<Snapshot, ReadonlySet<string>>();
-
-function outOfContact(snapshot: Snapshot): ReadonlySet<string> {
-  let names = outOfContactBySnapshot.get(snapshot);
-  if (names) return names;
-  const reachability = reachabilityOf(snapshot);
-  const isOut = (machine: MachineView): boolean =>
-    machine.known !== 'node' && (!reachability.hasQuorum || outageOf(machine, reachability, snapshot.links) !== null);
-  outOfContactBySnapshot.set(snapshot, (names = new Set(snapshot.machines.filter(isOut).map(({ name }) => name))));
-  return names;
-}
 
 /** `node` is the host's own node or, if the managers know none, the one that it was before it left. */
 export function nodeStatus(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): NodeStatus {
@@ -258,7 +241,10 @@ function labelNotes(node: NodeView | undefined): Note[] {
 function storageNotes({ volumes = [], secrets = [], configs = [] }: MachineView): Note[] {
   const names = volumes.filter(({ anonymous }) => !anonymous).map(({ name }) => name);
   const note = (icon: Note['icon'], text: string, hint: string): Note => ({ text, tone: 'plain', icon, hint });
-  const volumeHint = (name: string) => t`Volume ${name}. Its data stays on this node.`;
+  const volumeHint = (name: string) =>
+    volumes.some((one) => one.name === name && one.shared)
+      ? t`Its files are on storage that all nodes share.`
+      : t`Volume ${name}. Its data stays on this node.`;
   const notes =
     names.length > VOLUMES_NAMED
       ? [note('volume', plural(names.length, { one: '# volume', other: '# volumes' }), names.join(', '))]

@@ -9,7 +9,7 @@ export interface Tray {
   box: Box;
   title: string;
   tiles: PlacedTile[];
-  /** Pending tasks for which there is no room. */
+  /** Tasks for which there is no room. */
   more: number;
   density: Density;
 }
@@ -24,7 +24,8 @@ export function placeTray(pending: readonly Tile[], room: Box, measure: Measure)
   const moreAfter = (count: number): number => (count < pending.length ? MORE_WIDTH : 0);
   const explained = t`Pending: no suitable node`;
   const hasRoom = widthOf(explained) + tileWidthOf(pending[0]!, density, measure) + moreAfter(1) <= room.w;
-  const title = hasRoom && pending.some(({ unplaceable }) => unplaceable) ? explained : t`Pending`;
+  const states = [...new Set(pending.map((tile) => tile.states.at(-1)))].sort().join(', ');
+  const title = hasRoom && pending.every(({ unplaceable }) => unplaceable) ? explained : states;
   const tiles: PlacedTile[] = [];
   let used = widthOf(title);
   for (const tile of pending) {

@@ -25,7 +25,7 @@ describe('the outline', () => {
       '    api.4, node is Down, last reported as running, desired state: shutdown',
       '    thumb.1, node is Down, last reported as running, desired state: shutdown, replaced on node1',
       '  node7, worker, 4 tasks',
-      'Pending tasks, 1',
+      'Tasks without a node, 1',
       '  api.4, pending',
       'Services, 4',
       '  web: 8 of 9 running, replicated, web:1.0',

@@ -213,7 +213,7 @@ export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>, unfiltered =
       if (expanded) addTasks(lines, tasksOf(mark), mark.ref, scene);
     });
   }
-  if (waiting && branch(WAITING, `${t`Pending tasks`}, ${waiting.total}`))
+  if (waiting && branch(WAITING, `${t`Tasks without a node`}, ${waiting.total}`))
     addTasks(lines, waiting.tasks, WAITING, scene, 2);
   if (branch(SERVICES, `${t`Services`}, ${scene.from.services.length}`)) {
     scene.from.services.forEach((service, index) => {
@@ -221,7 +221,7 @@ export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>, unfiltered =
         ref: `service:${service.id}`,
         parent: SERVICES,
         level: 2,
-        label: `${statusIn(unfiltered, service).summary}, ${service.mode}, ${service.image}`,
+        label: `${service.name}: ${statusIn(unfiltered, service).summary}, ${service.mode}, ${service.image}`,
         expanded: null,
         position: index + 1,
         of: scene.from.services.length,

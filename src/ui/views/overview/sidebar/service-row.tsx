@@ -44,7 +44,8 @@ export const ServiceRow = memo(function ServiceRow({ service, label, form, isFai
   const isSelected = useCluster(({ selection, picked }) => selection === ref || picked.includes(ref));
   const isScalable = useCanChange() && (mode === 'replicated' || mode === 'replicated-job');
   const status = useServiceStatus(service);
-  const { count, longNote, summary } = status;
+  const { count, longNote } = status;
+  const summary = `${name}: ${status.summary}`;
   // An incident hides why tasks are missing.
   const note = useCluster((state) => state.withheld !== null) ? '' : status.note;
   const { select, setHover, openMenu } = useCluster.getState();

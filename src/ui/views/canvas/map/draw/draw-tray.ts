@@ -1,4 +1,4 @@
-/** Draws the tray of pending tasks. */
+/** Draws the tray of tasks without a node. */
 import { t } from '@lingui/core/macro';
 import type { TrayMark } from '../scene/scene.ts';
 import type { Emphasis } from './draw-node.ts';
@@ -37,6 +37,6 @@ export function drawTray(
   ctx.globalAlpha = 1;
   const style = { size: 12, weight: 650, color: palette.t1, align: 'center', halo: palette.stage } as const;
   // The gap between two managers has room for one word, so the number goes above it.
-  drawText(ctx, t`pending`, x + w / 2, y - 3, style);
+  drawText(ctx, t`waiting`, x + w / 2, y - 3, style);
   if (tray.more > 0) drawText(ctx, String(tray.total), x + w / 2, y - 16, style);
 }

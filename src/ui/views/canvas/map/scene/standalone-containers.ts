@@ -49,10 +49,14 @@ export function standaloneContainersOn(machine: MachineView, node: NodeView | un
 }
 
 function visibleOf(container: ContainerView, { name: machine, power }: MachineView): VisibleTask {
-  const { id, compose } = container;
+  const { id, compose, taskId } = container;
   const name = compose?.service ?? shortContainerName(container.name);
   const [state, look] = lookOf(container, power);
-  const said = [compose ? `${name}.${compose.number}` : name, t`standalone container`, state];
+  const said = [
+    compose ? `${name}.${compose.number}` : name,
+    ...(taskId === null ? [t`standalone container`] : []),
+    state,
+  ];
   return {
     task: { id, slot: compose?.number ?? 0, machine, successor: null, sentence: said.join(', ') },
     service: { serviceId: null, name, monogram: /[a-z]/i.exec(name)?.[0].toLowerCase() ?? '?', hueIndex: NO_SERVICE },

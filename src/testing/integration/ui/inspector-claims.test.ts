@@ -1,0 +1,89 @@
+/** The inspector's heading, rows and buttons claim no more than is true, also under several faults. */
+import { expect, test } from 'vitest';
+import type { ObjectRef } from '../../../protocol/events.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { actionsFor, subjectOf } from '../../../ui/actions/actions.ts';
+import { detailRowsOf } from '../../../ui/features/inspector/detail-rows.ts';
+import { inspect } from '../../../ui/features/inspector/subject.ts';
+import { summaryOf } from '../../../ui/features/inspector/summary.ts';
+import { machineNamed, taskName } from '../../../ui/state/rows.ts';
+import { statusIn } from '../../../ui/state/service-status.ts';
+import { standaloneContainersOn } from '../../../ui/views/canvas/map/scene/standalone-containers.ts';
+import { after } from '../../fixtures/ui/after-moves.ts';
+
+const statusOf = (snapshot: Snapshot, ref: ObjectRef): string => summaryOf(snapshot, inspect(snapshot, [], ref)).status;
+
+function rowsOf(snapshot: Snapshot, ref: ObjectRef): Record<string, string> {
+  const { main, more } = detailRowsOf(snapshot, inspect(snapshot, [], ref));
+  return Object.fromEntries(
+    [...main, ...more].map(({ name, values }) => [name, values.map(({ text }) => text).join()]),
+  );
+}
+
+function whyDisabled(snapshot: Snapshot, ref: ObjectRef, action: string): string | null {
+  const subject = subjectOf(snapshot, ref)!;
+  return actionsFor(subject)
+    .find(({ id }) => id === action)!
+    .disabled(subject);
+}
+
+const containerOn = (snapshot: Snapshot, host: string) => machineNamed(snapshot, host)!.containers[0]!;
+const REMOVE = '!cable-cut node4; node1: docker node rm -f node4; 20';
+
+test.each([
+  [REMOVE, '7 of 6 running, 1 of them unconfirmed'],
+  [`${REMOVE}; node1: docker service scale -d web=0; 30`, '1 of 0 running, 1 of them unconfirmed'],
+  ['!cable-cut node4; node1: docker service scale -d web=0; 6', '1 of 0 running, 1 of them unconfirmed'],
+  [`${REMOVE}; node1: docker service rm web; node1: docker service create -d --name web nginx; 20`, '1 of 1 running'],
+])('after %s, the inspector and the Services column count %s', async (moves, count) => {
+  const snapshot = await after('first-swarm', moves);
+  const web = snapshot.services[0]!;
+  expect(statusIn(snapshot, web).summary).toBe(count);
+  expect(statusOf(snapshot, `service:${web.id}`)).toBe(count);
+});
+
+test('a removed node and its task are described by what the host still does', async () => {
+  const snapshot = await after('first-swarm', REMOVE);
+  const task = snapshot.tasks.find(({ id }) => id === containerOn(snapshot, 'node4').taskId)!;
+  expect.soft(whyDisabled(snapshot, `task:${task.id}`, 'kill')).toBeNull();
+  expect.soft(rowsOf(snapshot, `task:${task.id}`)['Container state']).toBe('running');
+  expect.soft(taskName({ ...task, slot: 0 })).toBe('web');
+  expect.soft(whyDisabled(snapshot, 'machine:node4', 'drain')).toMatch(/have no record of this node/);
+  expect
+    .soft(JSON.stringify(standaloneContainersOn(machineNamed(snapshot, 'node4')!, undefined)))
+    .not.toMatch(/standalone/);
+});
+
+test('hosts without a running manager or without power', async () => {
+  const moves = '!power-off node1; !power-off node2; !daemon-stop node3; !daemon-pause node5; 1';
+  const snapshot = await after('first-swarm', moves);
+  expect.soft(whyDisabled(snapshot, 'machine:node4', 'drain')).toBe('No manager is running.');
+  expect.soft(whyDisabled(snapshot, `container:${containerOn(snapshot, 'node1').id}`, 'crash')).toMatch(/powered off/);
+  expect.soft(rowsOf(snapshot, 'machine:node1')).not.toHaveProperty('Network');
+  expect.soft(rowsOf(snapshot, 'machine:node3')).not.toHaveProperty('Swarm state');
+  expect.soft(rowsOf(snapshot, 'machine:node5')['Docker daemon']).toBe('frozen');
+});
+
+test('a paused container can be killed', async () => {
+  const snapshot = await after('first-swarm', 'node4: docker pause $(docker ps -q); 1');
+  expect(whyDisabled(snapshot, `container:${containerOn(snapshot, 'node4').id}`, 'kill')).toBeNull();
+});
+
+test('a node that joined again does not have the tasks of its earlier identity', async () => {
+  const token = '$(docker-machine ssh node1 docker swarm join-token -q worker)';
+  const moves = `node4: docker swarm leave; node4: docker swarm join --token ${token} 192.168.99.101:2377; 3`;
+  expect(rowsOf(await after('first-swarm', moves), 'machine:node4')).not.toHaveProperty('Tasks');
+});
+
+test('a node whose host was deleted is still listed', async () => {
+  const snapshot = await after('first-swarm', 'node1: docker-machine rm -y node4; 1');
+  const { id } = snapshot.nodes.find(({ machine }) => machine === 'node4')!;
+  expect(statusOf(snapshot, `node:${id}`)).toBe('Its host no longer exists, but the managers still list this node.');
+});
+
+test('a bridge network exists, although no manager lists it', async () => {
+  const moves = 'node1: docker network create mine; node1: docker run -d --network mine nginx; 3';
+  const snapshot = await after('blank', moves);
+  const { network } = snapshot.network!.endpoints[0]!.interfaces[0]!;
+  expect(statusOf(snapshot, `network:${network}`)).toBe('It exists only on node1.');
+});
