@@ -116,6 +116,18 @@ test('Watch it repeats each experiment from the tested moment, and a link opens 
   await expect.poll(() => deadNodes(swarm)).toEqual([]);
 });
 
+test('the caption does not give the result at a moment before the test @long', async ({ swarm }) => {
+  await swarm.open('./?start=3+2');
+  await swarm.run('node1', 'docker service create -d --name api nginx');
+  await swarm.advance(30);
+  await swarm.view('Application').click();
+  await startTest(swarm);
+  await expect(swarm.caption).toContainText('survives');
+  await swarm.page.getByRole('region', { name: 'Time' }).getByRole('slider').press('Home');
+  await expect.poll(async () => (await swarm.snapshot()).services).toEqual([]);
+  await expect(swarm.caption).not.toContainText('survives');
+});
+
 test('a long stack name fits the caption beside the report, and a huge reservation is in TiB @long', async ({
   swarm,
 }) => {

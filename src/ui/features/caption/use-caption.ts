@@ -43,8 +43,9 @@ export function useCaption(parts: StoryParts | null): { text: CaptionText; story
   const report = useFailureTest(({ isOpen, progress, result }) =>
     isOpen && !progress && result?.branch === branch && !result.isOutdated ? result.report : null,
   );
+  const isTested = useCluster(({ snapshot }) => report !== null && (snapshot?.now ?? 0) >= report.at);
   const isOnlyNote = choice.is === 'finding' && choice.finding.severity === 'note' && !choice.story;
-  if (report && (choice.is === 'healthy' || (isOnlyNote && choice.finding.since <= report.at)))
+  if (report && isTested && (choice.is === 'healthy' || (isOnlyNote && choice.finding.since <= report.at)))
     return { text: say(report.headline, report.lead), story: null };
   if (choice.is === 'healthy') return { text: healthy, story: null };
   if (!parts) return { text: say(t`Loading the explanation…`), story: null };
