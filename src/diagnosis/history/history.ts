@@ -4,7 +4,6 @@
  */
 
 import type { EventId, TraceEvent } from '../../protocol/events.ts';
-import type { Fault } from '../../protocol/faults.ts';
 import type { AllocationFailure } from '../../protocol/reasons.ts';
 import type { TaskView } from '../../protocol/snapshot.ts';
 import { append, type EventRef, objectId, refOf } from './event-ref.ts';
@@ -18,10 +17,13 @@ const RECENT_INPUTS = 32;
 /** Most events are of these kinds, and none of them matters here. */
 const ROUTINE = /^(gossip|packet|net|store|endpoint)\./;
 
-const isRepair = (fault: Fault): boolean =>
-  fault.kind === 'link-quality'
-    ? !fault.loss && (fault.delayMs ?? 0) < SLOW_FROM_MS
-    : ['port-open', 'link-mend', 'links-mend', 'link-unclog'].includes(fault.kind);
+function isRepair({ kind, data }: TraceEvent): boolean {
+  if (kind === 'input.request') return /\/containers\/[^/]+\/unpause/.test(data.path);
+  if (kind !== 'input.fault') return kind === 'input.firewall';
+  return data.kind === 'link-quality'
+    ? !data.loss && (data.delayMs ?? 0) < SLOW_FROM_MS
+    : ['port-open', 'link-mend', 'links-mend', 'link-unclog'].includes(data.kind);
+}
 
 export class History {
   readonly nodes = new NodeHistory();
@@ -35,7 +37,7 @@ export class History {
   lastId: EventId = 0;
   /** Events up to this one start no story: they formed the scenario, or happened while a watched swarm was out of reach. */
   quietUpTo: EventId = 0;
-  /** The latest fault that may have repaired the way between two working hosts. */
+  /** The latest input that may have repaired the way to a task on a working host. */
   lastRepair: EventRef | null = null;
   readonly #inputs: EventRef[] = [];
 
@@ -50,8 +52,7 @@ export class History {
     if (ROUTINE.test(event.kind)) return;
     if (event.kind === 'input.fault' || event.kind === 'input.request')
       append(this.#inputs, refOf(event), RECENT_INPUTS);
-    if (event.kind === 'input.firewall' || (event.kind === 'input.fault' && isRepair(event.data)))
-      this.lastRepair = refOf(event);
+    if (isRepair(event)) this.lastRepair = refOf(event);
     if (event.kind === 'watch.began' || event.kind === 'watch.returned') this.quietUpTo = event.id;
     const input = this.#inputs.findLast(({ id }) => id === event.cause);
     this.nodes.note(event, input ?? refOf(event));

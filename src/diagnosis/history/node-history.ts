@@ -1,5 +1,5 @@
 /** Remembers when machines failed and returned, and when the leader changed its view of their nodes. */
-import type { EventOf, Micros, TraceEvent } from '../../protocol/events.ts';
+import type { EventKind, EventOf, Micros, TraceEvent } from '../../protocol/events.ts';
 import { append, type EventRef, earliest, isAfter, objectId, refOf, SECOND } from './event-ref.ts';
 
 export type Condition = 'power' | 'daemon' | 'paused' | 'cable';
@@ -60,18 +60,22 @@ export interface NodeRecord {
 }
 
 const MOST_DEPARTURES = 8;
+const ENDS_SESSION: ReadonlySet<EventKind> = new Set(['agent.session.closed', 'machine.power-off', 'daemon.stopped']);
 
 export class NodeHistory {
   /** By host name. Only machines to which something has happened are listed. */
   readonly machines = new Map<string, MachineRecord>();
   /** By node id. */
   readonly nodes = new Map<string, NodeRecord>();
+  /** Since when an agent has been without a session, by host name. */
+  readonly sessionless = new Map<string, EventRef>();
   /** When a new leader last marked the nodes Unknown. */
   markedUnknown: EventRef | null = null;
 
   /** `origin` is the command or fault that directly caused the event, or else the event itself. */
   note(event: TraceEvent, origin: EventRef): void {
     const machine = (): MachineRecord => this.#machine(event.machine ?? '');
+    this.#noteSession(event);
     switch (event.kind) {
       case 'input.fault':
         return noteFault(machine(), event.data, origin);
@@ -150,6 +154,12 @@ export class NodeHistory {
       default:
         return this.#noteNode(event);
     }
+  }
+
+  #noteSession(event: TraceEvent): void {
+    const { kind, machine = '' } = event;
+    if (kind === 'agent.session') this.sessionless.delete(machine);
+    else if (ENDS_SESSION.has(kind) && !this.sessionless.has(machine)) this.sessionless.set(machine, refOf(event));
   }
 
   #noteNode(event: TraceEvent): void {

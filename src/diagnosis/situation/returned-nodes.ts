@@ -21,6 +21,9 @@ export const BOOT = 0.6 * SECOND;
 /** A node that has not rejoined by then has a problem. It covers an election and TCP's longest backoff in practice. */
 export const REJOINS_WITHIN = 120 * SECOND;
 
+/** A broken session is closed within this time: a heartbeat is due, and then times out. */
+const SESSION_PROVED_AFTER = 11 * SECOND;
+
 interface Input {
   now: number;
   history: History;
@@ -119,7 +122,9 @@ function rejoinedAt(
   const wasMember = machine.role === 'manager' && node.manager !== null && !after(history.raft.admitted.get(node.id));
   const isSettled =
     !wasMember || Boolean(managerFailed && machine.troubles?.diskFull) || isAfter(history.lastInput, moment);
-  const hasSession = Boolean(after(firstSession) || after(ready)) && node.state !== 'down';
+  // After a short outage, an agent goes on with its old session.
+  const hasKeptSession = (history.nodes.sessionless.get(machine.name)?.at ?? now) - repaired.at >= SESSION_PROVED_AFTER;
+  const hasSession = Boolean(after(firstSession) || after(ready) || hasKeptSession) && node.state !== 'down';
   if (hasSession && isSettled) return moment;
   // Its log proves that it has followed a leader since, even if a bad link makes it lose that one now and then.
   const elected = history.raft.after(repaired);

@@ -78,7 +78,11 @@ function lostSince(missing: readonly Missing[], { reach, history }: Situation): 
     const { failed, repaired } = history.nodes.machines.get(name) ?? {};
     return failed && last && isAfter(last, failed) && isAfter(repaired, last) ? failed : [];
   });
-  const loss = oneTooMany([...losses, ...earlier]);
+  // Managers that were cut off together may have had the quorum until they were parted too.
+  const apart = missing.filter(({ outage }) => outage === 'partition').map(({ node }) => node);
+  const splits =
+    apart.length < reach.needed ? [] : apart.flatMap((a) => apart.map((b) => history.links.cutSince(a, b)));
+  const loss = latest([oneTooMany([...losses, ...earlier]), ...splits]);
   // An election since then proves that there was a quorum, until a later fault or a change of the members.
   const elected = history.raft.leaderships.at(-1);
   return isAfter(elected, loss)
@@ -139,7 +143,7 @@ function missingManagers(situation: Situation): Missing[] {
     return {
       node,
       outage: null,
-      since: record?.failed ?? null,
+      since: node === forcingHost(situation) ? history.raft.forcing : (record?.failed ?? null),
       isStarting: machine?.role === 'manager' && !machine.known,
     };
   });

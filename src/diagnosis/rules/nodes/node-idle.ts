@@ -21,7 +21,8 @@ export const nodeIdle: Rule<'node-idle'> = {
       const { ready, activated } = history.nodes.nodes.get(id) ?? {};
       const since = latest([ready, activated]);
       if (!crowded.some((service) => isAfter(since, situation.historyOf(service)?.changed))) return [];
-      return { severity: 'note', subject: nodeSubject(id, machine), since, causes: [since], figures: {} };
+      const emptied = latest([since, ...history.services.on(id).map(({ ended }) => ended)]);
+      return { severity: 'note', subject: nodeSubject(id, machine), since: emptied, causes: [since], figures: {} };
     });
   },
 };

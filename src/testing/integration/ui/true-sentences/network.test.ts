@@ -374,4 +374,11 @@ testSentences([
     ],
     says: /from c to db:80 fail\. That name is unknown/,
   },
+  {
+    name: 'a paused container is resumed',
+    start: 'voting-app',
+    moves: [docker('pause $(docker ps -q)', 5), 'wait 60', docker('unpause $(docker ps -q)', 5), 'wait 20'],
+    says: /A swarm of 5 nodes/,
+    never: /cause is unknown/,
+  },
 ]);

@@ -825,4 +825,42 @@ testSentences([
     says: /node3 is forcing a new cluster/,
     never: /Missing: node1, node2 and node3/,
   },
+  {
+    name: 'the quorum goes after a cut that no session noticed',
+    moves: [
+      '!cable-cut node4',
+      'wait 0.4',
+      '!cable-mend node4',
+      'wait 40',
+      '!power-off node1',
+      '!power-off node2',
+      'wait 20',
+    ],
+    says: /has no quorum/,
+    never:
+      /node4 is back, and has not rejoined/,
+  },
+  {
+    name: 'a cluster is forced long after one manager failed',
+    moves: ['!power-off node1', 'wait 30', 'node2: docker swarm init --force-new-cluster &', 'wait 3'],
+    says: /forcing a new cluster/,
+    age: ['quorum-lost', 3],
+  },
+  {
+    name: 'a second partition splits the side that had the quorum',
+    moves: ['!partition node1 node2', 'wait 45', '!partition node1 node4', 'wait 20'],
+    says: /has no quorum/,
+    age: ['quorum-lost', 20],
+  },
+  {
+    name: 'a node is empty again after its return',
+    moves: [
+      ...reboot('node4'),
+      'wait 10',
+      docker('service create -d --name once --mode global-job alpine sleep 20'),
+      'wait 25',
+    ],
+    says: /node4 is available, but runs no task/,
+    age: ['node-idle', 4],
+  },
 ]);
