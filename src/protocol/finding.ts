@@ -353,6 +353,8 @@ export interface FindingFigures {
     count: number;
     policy: { condition: 'none' | 'on-failure' | 'any'; maxAttempts: number } | null;
     exit: ExitFigures | null;
+    /** The tasks did not all end in the same way, so no exit is given. */
+    isMixed?: true;
     /** The service has another spec by now. */
     isOutdated?: true;
   };

@@ -100,6 +100,14 @@ export function runningContainers({ machines }: Pick<Snapshot, 'machines'>): num
   return count;
 }
 
+/** Adds the standalone containers on the swarm's hosts. */
+export function allRunningContainers({ machines }: Pick<Snapshot, 'machines'>): number {
+  let count = runningContainers({ machines });
+  for (const { power, nodeId, containers } of machines)
+    if (power && nodeId) count += containers.filter(({ state, taskId }) => state === 'running' && !taskId).length;
+  return count;
+}
+
 const runningByList = new WeakMap<MachineView['containers'], number>();
 
 function runningAmong(containers: MachineView['containers']): number {

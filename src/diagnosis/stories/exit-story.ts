@@ -12,6 +12,7 @@ import { isDelayed, nameOfRecord, problemOf, slotProgress } from './slot-progres
 import { type Ended, isTold, type Moving, PATIENCE, scheduling, type Teller, type Telling } from './telling.ts';
 
 const STEPS: StoryStep[] = ['task-fails', 'restart-delay', 'new-task'];
+const UNREPLACED_STEPS: StoryStep[] = ['task-fails', 'new-task'];
 const LOOP_STEPS: StoryStep[] = ['task-fails', 'restart-delay', 'crash-loop'];
 
 interface Exit {
@@ -36,7 +37,7 @@ export const exitStories: Teller = (situation, found) =>
           trigger: failure,
           action: failure.kind === 'killed' ? failure : null,
           isResumed,
-          steps: STEPS,
+          steps: 'stuck' in reading && reading.stuck?.finding.code === 'not-restarted' ? UNREPLACED_STEPS : STEPS,
           findings,
           ...reading,
         }

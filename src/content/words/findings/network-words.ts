@@ -235,7 +235,7 @@ function failureCause(
   if (cause.code === 'node-rejoining') return t`${node} is back, but has no overlay network until it has rejoined.`;
   // The node may have failed in another way since the request.
   const outage = 'outage' in cause.figures ? cause.figures.outage : null;
-  if (outage === 'paused' && !detail)
+  if (outage === 'paused' && (!detail || detail.code === 'no-reply'))
     return sentences(outageText(node, outage), t`It has missed the gossip about where the tasks are now.`);
   if (outage) return outageText(node, outage);
   if (cause.code === 'link-degraded' && detail && ['server-silent', 'no-reply'].includes(detail.code))

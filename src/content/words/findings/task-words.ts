@@ -97,7 +97,10 @@ export const taskWords: WordsTable<
       remedy: healthRemedy(figures),
     };
   },
-  'not-restarted': ({ subject: { name: service }, figures: { task: name, count, policy, exit, isOutdated } }) => {
+  'not-restarted': ({
+    subject: { name: service },
+    figures: { task: name, count, policy, exit, isOutdated, isMixed },
+  }) => {
     const task = taskName(name, exit?.node);
     return {
       // The container of a task that was lost with its node may still run.
@@ -113,6 +116,7 @@ export const taskWords: WordsTable<
       cause: sentences(
         policyText(policy, exit?.exitCode),
         isOutdated && t`That is the spec from before the latest update.`,
+        isMixed && t`They did not all end in the same way.`,
         exit && exit.exitCode !== null && exitText(exit),
         exit && exit.reason.is !== 'finished' && exitExplanation(exit).cause,
       ),

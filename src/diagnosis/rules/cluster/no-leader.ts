@@ -1,5 +1,5 @@
 /** A majority of the managers is there, but has no leader. */
-import { runningContainers } from '../../../protocol/reachability.ts';
+import { allRunningContainers } from '../../../protocol/reachability.ts';
 import { type EventRef, earliest, latest, SECOND } from '../../history/event-ref.ts';
 import { raftPortClosed } from '../../history/node-history.ts';
 import type { Situation } from '../../situation/situation.ts';
@@ -41,7 +41,7 @@ export const noLeader: Rule<'no-leader'> = {
         causes: [...obstacles, found.absenceOf(gone?.id)],
         figures: {
           quorum: situation.quorum,
-          containers: isWatched ? null : runningContainers(snapshot),
+          containers: isWatched ? null : allRunningContainers(snapshot),
           ...(since !== lost && { isAfterRepair: true }),
           ...(reach.staleLeader && { staleLeader: reach.staleLeader }),
         },

@@ -1,7 +1,7 @@
 /** Fewer than a majority of the managers can reach each other, whether they failed, were cut off or left. */
 
 import type { MissingManager, NodeOutage } from '../../../protocol/finding.ts';
-import { dropsRaft, runningContainers } from '../../../protocol/reachability.ts';
+import { allRunningContainers, dropsRaft } from '../../../protocol/reachability.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../../history/event-ref.ts';
 import { raftPortClosed } from '../../history/node-history.ts';
@@ -41,7 +41,7 @@ export const quorumLost: Rule<'quorum-lost'> = {
       ...(reach.group[0]?.cable === false && { disconnected: reach.group[0].name }),
       ...(reach.group[0] && dropsRaft(reach.group[0]) && { firewalled: reach.group[0].name }),
       ...(forcing && { forcing }),
-      containers: isWatched ? null : runningContainers(snapshot),
+      containers: isWatched ? null : allRunningContainers(snapshot),
     };
     return [{ severity: isReturning ? 'progress' : 'problem', subject: CLUSTER, since, causes: [fault], figures }];
   },
@@ -60,7 +60,7 @@ function forcingHost({ history, machineNamed }: Situation): string | undefined {
 function withoutMembers({ snapshot, history, quorum }: Situation): Report<'quorum-lost'>[] {
   const last = history.raft.leaderships.at(-1);
   if (!snapshot.quorum || !last?.ended) return [];
-  const figures = { quorum, missing: [], containers: runningContainers(snapshot) };
+  const figures = { quorum, missing: [], containers: allRunningContainers(snapshot) };
   return [{ severity: 'problem', subject: CLUSTER, since: last.ended, figures }];
 }
 

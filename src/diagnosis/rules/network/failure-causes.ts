@@ -110,7 +110,10 @@ function causeOf(
     );
   // A name resolves as long as one task runs.
   const isUnknown = (drop ?? run.reason) === 'name not found' && !isEmpty;
-  const isFrozen = service && isUninformed(run) && situation.machineNamed(via ?? '')?.troubles?.paused;
+  const isFrozen =
+    service &&
+    (isUninformed(run) || detail?.code === 'no-reply') &&
+    situation.machineNamed(via ?? '')?.troubles?.paused;
   return (
     empty ??
     (isFrozen ? found.absenceOf(idOf(via ?? '')) : undefined) ??

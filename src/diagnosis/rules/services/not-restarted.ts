@@ -14,18 +14,22 @@ export const notRestarted = serviceRule<'not-restarted'>('api', (service, situat
   const isAlike = slots.every((one) =>
     failure ? one.record.failure : !one.record.failure && one.record.nodeId === record.nodeId,
   );
+  const isMixed = slots.some(
+    ({ record: other }) => other.failure?.kind !== failure?.kind || other.failure?.exitCode !== failure?.exitCode,
+  );
   const causes = failure
     ? exitCauses(service, failure, situation, found)
     : [found.absenceOf(record.nodeId), found.get(record.nodeId, 'node-drained')];
   return {
     severity: 'problem',
     since: left ?? failure,
-    causes: isAlike ? causes : [],
+    causes: isAlike && !isMixed ? causes : [],
     figures: {
       task,
       count: slots.length,
       policy: left && { condition: left.condition, maxAttempts: left.maxAttempts },
-      exit: failure && exitFigures(record, failure, task),
+      exit: failure && !isMixed ? exitFigures(record, failure, task) : null,
+      ...(isMixed && { isMixed }),
       ...(!isOfSpec(record, situation.historyOf(service)?.specChanged ?? null) && { isOutdated: true }),
     },
   };

@@ -478,3 +478,13 @@ test("a node that was cut off by another's failure does not owe its own to that 
   const silent = verdict.findings.find(({ code, subject }) => code === 'node-silent' && subject.name === 'node4');
   expect(silent.cause).toEqual({ finding: 'partition' });
 });
+
+test('a task that is not restarted has no step for a restart delay', async () => {
+  const reader = await play(
+    docker('service update -d --restart-condition none web'),
+    'wait 30',
+    'node4: docker kill $(docker ps -q)',
+    'wait 5',
+  );
+  expect(reader.verdict.story.steps).toEqual(['task-fails', 'new-task']);
+});

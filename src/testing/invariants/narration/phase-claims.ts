@@ -175,7 +175,7 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
   }),
   'changes-refused': (_, { truth }) => ({ 'there is no quorum': !truth.hasQuorum }),
   'still-serving': ({ containers }, { truth }) => ({
-    'that many containers run': containers === truth.containers().length,
+    'that many containers run': containers === truth.containerCount,
   }),
   returning: ({ nodes }, { truth }) => ({ 'they are back': areUp(nodes, truth) }),
   healed: ({ nodes, ahead, isPartial = false }, { truth }) => ({

@@ -164,7 +164,7 @@ const CLAIMS: { [Name in StoryOutcome['is']]?: ClaimsOf<Name> } = {
   }),
   quorum: ({ quorum, containers }, { truth }) => ({
     'so few managers are in contact': !truth.hasQuorum && truth.isQuorum(quorum),
-    'that many containers run': containers === truth.containers().length,
+    'that many containers run': containers === truth.containerCount,
   }),
   container: ({ task, node }, observation, span) => movedClaims([{ task, node: node ?? '' }], observation, span),
   service: ({ services, started, nodes }, { truth, trace }, { startedAt }) => {

@@ -97,7 +97,7 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
       'those logs are gone': missing.every(
         ({ node, obstacle }) => obstacle !== 'no-log' || !raftOf(truth.machine(node)),
       ),
-      'that many containers run': containers === truth.containers().length,
+      'that many containers run': containers === truth.containerCount,
     };
   },
   'no-manager': (_, { truth }) => ({
@@ -108,7 +108,7 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
     'that manager acts as leader': !staleLeader || raftOf(truth.machine(staleLeader))?.role === 'leader',
     'nobody leads a majority': !truth.leader,
     'a majority is in contact': truth.hasQuorum && truth.isQuorum(quorum),
-    'that many containers run': containers === truth.containers().length,
+    'that many containers run': containers === truth.containerCount,
   }),
   'manager-stopped': ({ subject: { name }, figures }, { truth, trace }) => {
     const isOwn = ({ machine }: { machine?: string }): boolean => machine === name;

@@ -207,6 +207,15 @@ export class TrueState {
     }
   }
 
+  /** Counts the containers of tasks, and the standalone ones on the swarm's hosts. */
+  get containerCount(): number {
+    const standalone = this.machines
+      .filter(({ hardwareState, swarm }) => hardwareState.power && swarm.state.identity)
+      .flatMap(({ runtime }) => [...runtime.state.containers.values()])
+      .filter(({ state, taskId }) => state === 'running' && !taskId);
+    return this.containers().length + standalone.length;
+  }
+
   /** The task containers that run on these machines. */
   containers(machines: readonly (Machine | undefined)[] = this.machines, states = ['running']): Container[] {
     return machines.flatMap((machine) =>

@@ -381,4 +381,9 @@ testSentences([
     says: /A swarm of 5 nodes/,
     never: /cause is unknown/,
   },
+  {
+    name: 'a frozen node forwards to a task that has ended',
+    moves: ['!daemon-pause node3', 'wait 0.3', '!daemon-stop node2', 'wait 33'],
+    says: /node3 is frozen\. It has missed the gossip/,
+  },
 ]);

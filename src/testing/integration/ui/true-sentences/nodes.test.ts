@@ -837,8 +837,7 @@ testSentences([
       'wait 20',
     ],
     says: /has no quorum/,
-    never:
-      /node4 is back, and has not rejoined/,
+    never: /node4 is back, and has not rejoined/,
   },
   {
     name: 'a cluster is forced long after one manager failed',
@@ -861,6 +860,11 @@ testSentences([
       'wait 25',
     ],
     says: /node4 is available, but runs no task/,
-    age: ['node-idle', 4],
+    age: ['node-idle', 3],
+  },
+  {
+    name: 'a standalone container runs on without a quorum',
+    moves: [docker('run -d --name mine nginx', 4), '!power-off node1', '!power-off node2', 'wait 5'],
+    says: /4 containers keep running/,
   },
 ]);

@@ -1310,4 +1310,17 @@ testSentences([
     says: /node5 was marked Down.*vote\.2 on node2/,
     never: /node5 was marked Down after 10 s\. db\.1/,
   },
+  {
+    name: 'tasks that are not restarted have ended in different ways',
+    moves: [
+      docker('service update -d --restart-condition none web'),
+      'wait 30',
+      docker('kill $(docker ps -q)', 4),
+      'wait 5',
+      '!power-off node5',
+      'wait 30',
+    ],
+    says: /tasks of web are not replaced\. Its restart condition is none\. They did not all end in the same way\./,
+    never: /tasks of web have ended.*ended from outside/,
+  },
 ]);
