@@ -550,3 +550,10 @@ test('a service’s Pending tasks are not all blamed on the node that one of the
   const { id } = snapshot.services.find(({ name }) => name === 'api');
   expect(await why(`service:${id}`, /still Pending/)).toMatch(/The service api was created.*You powered off node5/);
 });
+
+test('a candidate with an old log holds up the election of the other manager', async () => {
+  const { why } = await play('!power-off node2', '!cable-cut node3', 'wait 40', '!cable-mend node3', 'wait 80');
+  expect(await why('swarm:quorum', /no leader/)).toContain(
+    'Each attempt of node3 restarts the election timer of node1',
+  );
+});

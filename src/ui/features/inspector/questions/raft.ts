@@ -41,7 +41,14 @@ export function noLeader(known: Known): Question[] {
     .sort((a, b) => a.id - b.id);
   const event = ends.pop();
   const question = quorum.staleLeader ? t`Why is there no working leader?` : t`Why is there no leader?`;
-  return event ? [{ question, event, also: ends, facts: [] }] : [];
+  return event ? [{ question, event, also: ends, facts: timerFacts(refusals.findLast(isKind('raft.vote'))) }] : [];
+}
+
+/** A voter that adopts a higher term restarts its timer, even if it refuses the vote. */
+function timerFacts(refusal: EventOf<'raft.vote'> | undefined): string[] {
+  if (refusal?.data.reasonCode?.code !== 'log-behind') return [];
+  const { candidate, voter } = refusal.data;
+  return [t`Each attempt of ${candidate} restarts the election timer of ${voter}, which has the newer log.`];
 }
 
 export function leadership(node: string | null, known: Known): Question[] {
