@@ -1,6 +1,8 @@
 /** Evaluates the checks that look at one snapshot, and describes what they find. */
+
 import { plural, t } from '@lingui/core/macro';
 import { withoutDigest } from '../../lib/image-reference.ts';
+import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
 import { listOf } from '../words/wording.ts';
@@ -21,6 +23,13 @@ export function stateVerdict(check: StateCheck, snapshot: Snapshot): Verdict {
   return { holds, saw: isUnlisted ? t`No manager is running.` : saw() };
 }
 
+function leaderText(leader: string | null, snapshot: Snapshot): string {
+  if (!leader) return t`There is no leader.`;
+  return reachabilityOf(snapshot).staleLeader === leader
+    ? t`${leader} still acts as leader, but cannot commit anything.`
+    : t`${leader} is the leader.`;
+}
+
 function aspectsOf(check: Exclude<StateCheck, LogCheck>, snapshot: Snapshot): Aspect[] {
   if ('service' in check) return serviceAspects(check, snapshot);
   if ('tasks' in check) return [[fits(check.count, tasksOf(check, snapshot).length), () => tasksText(check, snapshot)]];
@@ -34,7 +43,7 @@ function aspectsOf(check: Exclude<StateCheck, LogCheck>, snapshot: Snapshot): As
   if ('leader' in check) {
     const leader = snapshot.quorum?.leader ?? null;
     const holds = check.leader === 'somebody' ? leader !== null : check.leader === (leader ?? 'nobody');
-    return [[holds, () => (leader ? t`${leader} is the leader.` : t`There is no leader.`)]];
+    return [[holds, () => leaderText(leader, snapshot)]];
   }
   if ('managers' in check) {
     const count = snapshot.quorum?.members.length ?? 0;

@@ -71,6 +71,15 @@ describe('the card of node4', () => {
     expect(card).toMatchObject({ notes: [{ text: 'Not in this swarm' }], ports: [] });
   });
 
+  test('shows a container that was started again after its task had ended', async () => {
+    const { tiles } = await cardAfter(
+      'node4: docker restart $(docker ps -q); node1: docker service scale -d web=1; 30',
+    );
+    expect(tiles.filter(({ ref }) => ref.startsWith('container:'))).toMatchObject([
+      { label: 'web.5', canBeKilled: true },
+    ]);
+  });
+
   test('stops no task of which the node cannot know', async () => {
     const card = await cardAfter('!cable-cut node4; node1: docker service scale -d web=0; 3');
     expect(card).toMatchObject({ isConnected: false, tiles: [{ states: ['Still running', 'Running'] }] });

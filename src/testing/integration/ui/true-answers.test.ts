@@ -1,6 +1,8 @@
 /** With several things wrong at once, the inspector and the Scheduler and Raft views name the true state and the true cause. */
+
 import { describe, expect, test } from 'vitest';
 import { moveOf } from '../../../content/lessons/move.ts';
+import { stateVerdict } from '../../../content/lessons/state-checks.ts';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { readDecision } from '../../../ui/narration/read-decision.ts';
@@ -555,5 +557,12 @@ test('a candidate with an old log holds up the election of the other manager', a
   const { why } = await play('!power-off node2', '!cable-cut node3', 'wait 40', '!cable-mend node3', 'wait 80');
   expect(await why('swarm:quorum', /no leader/)).toContain(
     'Each attempt of node3 restarts the election timer of node1',
+  );
+});
+
+test('a goal does not call a manager the leader that has lost its majority', async () => {
+  const { snapshot } = await play('!power-off node2', '!power-off node3', 'wait 2');
+  expect(stateVerdict({ leader: 'nobody' }, snapshot).saw).toBe(
+    'node1 still acts as leader, but cannot commit anything.',
   );
 });

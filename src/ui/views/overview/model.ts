@@ -5,7 +5,7 @@
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import { dropsRaft } from '../../../protocol/reachability.ts';
-import type { MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
+import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { isOutOfContact, isUnreachable } from '../../state/actual-state.ts';
 import { openHostPorts } from '../../state/host-ports.ts';
 import { machineNamed, nodeOfMachine, nodeWithId, serviceWithId, taskWithId } from '../../state/rows.ts';
@@ -160,11 +160,7 @@ function tilesByMachine(
   if (shown.tasks !== snapshot.tasks) return tiles;
   for (const machine of shown.machines) {
     for (const container of machine.containers) {
-      // The task of a node that was removed names no host any more.
-      const isUnaccounted =
-        container.taskId === null ||
-        (container.state === 'running' && !taskWithId(snapshot, container.taskId)?.machine);
-      if (isUnaccounted)
+      if (isUnaccounted(container, snapshot))
         add(
           machine.name,
           containerTile(container, machine, networksOf, (name) => looks.get(name)),
@@ -172,6 +168,13 @@ function tilesByMachine(
     }
   }
   return tiles;
+}
+
+/** The task of a node that was removed names no host any more, and a container can be started again after its task has ended. */
+function isUnaccounted({ taskId, state }: ContainerView, snapshot: Snapshot): boolean {
+  if (taskId === null || state !== 'running') return taskId === null;
+  const task = taskWithId(snapshot, taskId);
+  return !task?.machine || task.state === 'complete' || task.state === 'failed';
 }
 
 /** Returns the tasks worth a tile, oldest first: the live ones, and for a while the last one that ended in each slot. */

@@ -93,7 +93,7 @@ export function TaskBar(props: { bar: Bar; lane: Lane; window: TimeWindow; look:
 
 export function BarLegend({ look }: { look: Identity }): JSX.Element {
   const phases: [label: string, phase: Phase, isCurrentSpec: boolean][] = [
-    ['Pending', 'planned', true],
+    [t`Waiting`, 'planned', true],
     ['Starting', 'working', true],
     ['Running', 'running', true],
     [t`Old version`, 'running', false],
