@@ -271,6 +271,8 @@ export interface FindingFigures {
     isOutdated?: true;
     /** `docker service ls` may count more than `counted`. */
     hasStaleCount?: true;
+    /** The failed or drained nodes that had the missing tasks, if there are several. */
+    lostOn?: string[];
     /** Another finding accounts for some of the missing tasks. */
     hasOtherReason?: true;
     /** Without a leader: the tasks whose containers run, and which the managers do not count yet. */

@@ -3,7 +3,7 @@
 import type { MissingManager, NodeOutage } from '../../../protocol/finding.ts';
 import { allRunningContainers, dropsRaft } from '../../../protocol/reachability.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
-import { type EventRef, isAfter, latest, SECOND } from '../../history/event-ref.ts';
+import { type EventRef, earliest, isAfter, latest, SECOND } from '../../history/event-ref.ts';
 import { raftPortClosed } from '../../history/node-history.ts';
 import { hasDeparted, lostMembers } from '../../situation/absent-nodes.ts';
 import type { Situation } from '../../situation/situation.ts';
@@ -64,25 +64,38 @@ function withoutMembers({ snapshot, history, quorum }: Situation): Report<'quoru
   return [{ severity: 'problem', subject: CLUSTER, since: last.ended, figures }];
 }
 
-/** The quorum went with the manager that was one too many. */
+/** Stand-ins for the end of a contact that has not ended, and for one whose end is unknown. */
+const NEVER: EventRef = { id: 0, at: Number.POSITIVE_INFINITY };
+const UNKNOWN: EventRef = { id: 0, at: -1 };
+
+/** The quorum went when the last manager that reached a majority lost the contact that was one too many. */
 function lostSince(missing: readonly Missing[], { reach, history }: Situation): EventRef | null {
-  const oneTooMany = (refs: (EventRef | null)[]): EventRef | null =>
-    refs.toSorted((a, b) => Number(isAfter(a, b)) - Number(isAfter(b, a)))[reach.total - reach.needed] ?? latest(refs);
+  const lossWith = (members: readonly { node: string; out: EventRef }[]): EventRef | null => {
+    const ends = members.map((one) =>
+      members
+        .map((other) => earliest([one.out, other.out, history.links.cutSince(one.node, other.node)]) ?? NEVER)
+        .sort((a, b) => Number(isAfter(b, a)) - Number(isAfter(a, b)))
+        .at(reach.needed - 1),
+    );
+    return latest(ends.filter((end) => end !== NEVER && end !== UNKNOWN));
+  };
+  const gone = missing.map(({ node, outage, since }) => ({
+    node,
+    out: outage === 'partition' ? NEVER : (since ?? UNKNOWN),
+  }));
   // A manager that counts as in contact may itself be disconnected.
-  const [alone] = reach.total > 1 && reach.group[0]?.cable === false ? reach.group : [];
-  const cable = alone && history.nodes.machines.get(alone.name)?.conditions.cable;
-  const losses = [...missing.map(({ since }) => since), ...(cable ? [cable] : [])];
-  const last = oneTooMany(losses);
+  const present = reach.group.map(({ name, cable }) => ({
+    node: name,
+    out: (!cable && reach.total > 1 && history.nodes.machines.get(name)?.conditions.cable) || NEVER,
+  }));
+  const last = lossWith([...gone, ...present]);
   // A manager that has returned since then was missing too.
-  const earlier = reach.group.flatMap(({ name }) => {
-    const { failed, repaired } = history.nodes.machines.get(name) ?? {};
-    return failed && last && isAfter(last, failed) && isAfter(repaired, last) ? failed : [];
+  const earlier = present.map(({ node, out }) => {
+    const { failed, repaired } = history.nodes.machines.get(node) ?? {};
+    return { node, out: failed && last && isAfter(last, failed) && isAfter(repaired, last) ? failed : out };
   });
-  // Managers that were cut off together may have had the quorum until they were parted too.
-  const apart = missing.filter(({ outage }) => outage === 'partition').map(({ node }) => node);
-  const splits =
-    apart.length < reach.needed ? [] : apart.flatMap((a) => apart.map((b) => history.links.cutSince(a, b)));
-  const loss = latest([oneTooMany([...losses, ...earlier]), ...splits]);
+  const losses = missing.map(({ since }) => since);
+  const loss = lossWith([...gone, ...earlier]) ?? latest(losses);
   // An election since then proves that there was a quorum, until a later fault or a change of the members.
   const elected = history.raft.leaderships.at(-1);
   return isAfter(elected, loss)

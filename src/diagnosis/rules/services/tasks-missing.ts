@@ -34,6 +34,7 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
     ...lost.map(({ task, since }) => ({ since, cause: found.absenceOf(task.nodeId) })),
     ...(isExpected ? [] : waiting.map((task) => gapBefore(task, situation, found))),
   ];
+  const lostOn = [...new Set(gaps.flatMap(({ cause }) => cause?.subject.name ?? []))].sort();
   const lastEvent = situation.historyOf(service)?.lastEvent;
   const since = earliest(gaps.map((gap) => gap.since)) ?? lastEvent;
   const needsNode = lost.length > 0 || waiting.some(({ nodeId }) => found.absenceOf(nodeId));
@@ -55,6 +56,7 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
       counted,
       desired,
       waitsFor,
+      ...(lostOn.length > 1 && { lostOn }),
       ...(isStopping && { isStopping }),
       ...(!situation.reach.hasQuorum && situation.withUnknownTasks.has(service.name) && { isOutdated: true }),
       ...(situation.withStaleCount.has(id) && { hasStaleCount: true }),

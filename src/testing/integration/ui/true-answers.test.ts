@@ -566,3 +566,82 @@ test('a goal does not call a manager the leader that has lost its majority', asy
     'node1 still acts as leader, but cannot commit anything.',
   );
 });
+
+describe('an answer names the moves without which it would be different', () => {
+  test.each([
+    {
+      moves: ['!power-off node4', '!power-off node5', 'wait 3'],
+      question: /lack tasks/,
+      says: /You powered off node4.*You powered off node5/,
+    },
+    {
+      moves: ['!power-off node3', 'wait 15', service('scale -d web=0'), 'wait 30', '!power-on node3', 'wait 3'],
+      question: /refuse requests/,
+      says: /replicas: 6 → 0/,
+      never: /powered/,
+    },
+    {
+      moves: [
+        service('scale -d web=1'),
+        'wait 30',
+        '!cable-cut node1',
+        'wait 45',
+        '!cable-mend node1',
+        'wait 1',
+        'node1: docker node update --availability drain node2',
+        'wait 2',
+      ],
+      question: /requests fail/,
+      says: /You disconnected node1/,
+    },
+  ])('$question after $moves.0', async ({ moves, question, says, never }) => {
+    const { why, snapshot } = await play(...moves);
+    const answer = await why(`service:${snapshot.services[0].id}`, question);
+    expect(answer).toMatch(says);
+    if (never) expect(answer).not.toMatch(never);
+  });
+
+  test('a crash loop follows from the image, although a lost node has moved its task', async () => {
+    const moves = [
+      '!cable-cut node4',
+      'wait 8',
+      service('update -d --image alpine result'),
+      'wait 30',
+      '!cable-cut node3',
+      'wait 45',
+    ];
+    const { why, snapshot } = await playOn('voting-app', ...moves);
+    const { id } = snapshot.services.find(({ name }) => name === 'result');
+    const answer = await why(`service:${id}`, /requests fail/);
+    expect(answer).toContain('→ alpine');
+    expect(answer).not.toContain('disconnected');
+  });
+
+  test('a program that has run for a while does not fail because of the drain that placed it', async () => {
+    const moves = [
+      'node1: docker node update --availability drain node2',
+      'wait 60',
+      service('scale -d db=0'),
+      'wait 4',
+    ];
+    const { why, snapshot } = await playOn('voting-app', ...moves);
+    const { id } = snapshot.tasks.find(({ serviceName, state }) => serviceName === 'worker' && state === 'failed');
+    expect(await why(`task:${id}`, /fail/)).not.toContain('Drain');
+  });
+
+  test('a leader is unseated by a returning manager, and not by the write that reached it', async () => {
+    const { why } = await play(
+      '!partition node2',
+      'wait 15',
+      '!links-mend node2',
+      'wait 3',
+      '!cable-cut node5',
+      'wait 8',
+      'node1: docker node update --availability drain node3',
+      'wait 4',
+    );
+    const answer = await why('swarm:quorum', /no leader/);
+    expect(answer).toContain('You partitioned node2');
+    expect(answer).not.toContain('Drain');
+  });
+});

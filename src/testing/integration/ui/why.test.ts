@@ -106,7 +106,12 @@ describe('why', () => {
     expect(findingCodes(world, 'machine:node2')).toEqual(['node-silent']);
     expect(findingCodes(world, 'machine:node5')).toEqual([]);
     expect(findingCodes(world, web)).toEqual(['tasks-missing']);
-    expect(await why(world, web)).toEqual(['Why does web lack tasks?', 'You powered off node1.', 'node1 lost power.']);
+    expect(await why(world, web)).toEqual([
+      'Why does web lack tasks?',
+      'You powered off node1.',
+      'node1 lost power.',
+      'You powered off node2.',
+    ]);
   });
 
   test('the chain of a crash loop keeps its beginning and its end, however long it lasts', async () => {

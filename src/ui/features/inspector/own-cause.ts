@@ -53,8 +53,13 @@ export function ownCause(effect: TraceEvent, recorded: TraceEvent, log: readonly
       return effect.data.state === 'ready' ? causeOfReturn(effect, recorded, past) : recorded;
     case 'raft.election.started':
       return recorded.kind === 'manager.started' && effect.data.lastLeader ? undefined : recorded;
-    case 'raft.stepped-down':
-      return isAfter(past.on(machine, 'raft.leader'), recorded) ? undefined : recorded;
+    case 'raft.stepped-down': {
+      // Any message could have brought back the higher term of a rival's campaign.
+      const won = past.on(machine, 'raft.leader');
+      const rival = past.find(({ kind, data }) => kind === 'raft.election.started' && data.term === effect.data.term);
+      if (effect.data.was === 'leader' && isAfter(rival, won)) return rival;
+      return isAfter(won, recorded) ? undefined : recorded;
+    }
     case 'manager.removed':
     case 'node.role': {
       // One pass of the leader changes the roles of several nodes.
@@ -120,7 +125,8 @@ function causeOnNode(effect: TraceEvent, recorded: TraceEvent, past: Past): Caus
       ? recorded
       : past.of(task, 'task.desired', 'task.rejected', 'task.removed', 'container.started');
     const stop = past.on(machine, ...STOPS, ...STARTS);
-    return isAfter(stop, cause) && STOPS.includes(stop.kind) ? stop : cause;
+    if (isAfter(stop, cause) && STOPS.includes(stop.kind)) return stop;
+    return cause?.kind === 'container.started' && !followsFromStart(effect, cause, past) ? undefined : cause;
   }
   if (isOwn) return recorded;
   if (effect.kind === 'agent.task' && effect.data.state === 'failed') {
@@ -134,6 +140,16 @@ function causeOnNode(effect: TraceEvent, recorded: TraceEvent, past: Past): Caus
       taskOf(event) === task &&
       (event.kind === 'task.desired' ? isShutdown || event.data.to === 'running' : STEPS.test(event.kind)),
   );
+}
+
+const EXITS_AT_ONCE = 15_000_000;
+
+/** The reason for a task's start is not that for its program's exit, if it has run for a while or was only moved off a node. */
+function followsFromStart(exit: TraceEvent, start: TraceEvent, past: Past): boolean {
+  const created = past.of(taskOf(exit), 'task.created');
+  const reason = created?.kind === 'task.created' ? created.data.reasonCode : undefined;
+  const isMoved = reason && 'because' in reason && reason.because?.code.startsWith('node-');
+  return exit.at - start.at < EXITS_AT_ONCE && !isMoved;
 }
 
 const REPAIRS: readonly FaultKind[] = ['cable-mend', 'links-mend', 'link-mend', 'link-unclog'];
@@ -201,9 +217,12 @@ function lossOfNode(task: ObjectRef | undefined, past: Past): Cause {
   );
 }
 
+export const setsTemplate = ({ kind, data }: TraceEvent): boolean =>
+  kind === 'service.created' ||
+  kind === 'service.rolled-back' ||
+  (kind === 'service.updated' && data.newTemplate === true);
+
 /** Returns true if `event` set the task template of the service that `subject` is about. */
-export const isTemplateOf = (subject: TraceEvent, { kind, data, objects }: TraceEvent): boolean =>
-  (kind === 'service.created' ||
-    kind === 'service.rolled-back' ||
-    (kind === 'service.updated' && data.newTemplate === true)) &&
-  objects.some((object) => object.startsWith('service:') && subject.objects.includes(object));
+export const isTemplateOf = (subject: TraceEvent, event: TraceEvent): boolean =>
+  setsTemplate(event) &&
+  event.objects.some((object) => object.startsWith('service:') && subject.objects.includes(object));

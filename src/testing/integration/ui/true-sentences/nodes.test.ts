@@ -867,4 +867,10 @@ testSentences([
     moves: [docker('run -d --name mine nginx', 4), '!power-off node1', '!power-off node2', 'wait 5'],
     says: /4 containers keep running/,
   },
+  {
+    name: 'the last manager in contact is the one that was cut off first',
+    moves: ['!power-off node3', 'wait 30', '!partition node2', 'wait 15', '!daemon-stop node1', 'wait 8'],
+    says: /has no quorum/,
+    age: ['quorum-lost', 23],
+  },
 ]);

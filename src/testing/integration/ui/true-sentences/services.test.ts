@@ -1276,7 +1276,7 @@ testSentences([
   {
     name: 'a node is drained just after another has died',
     moves: ['!power-off node4', 'wait 3', docker('node update --availability drain node5'), 'wait 1'],
-    says: /web has 4 of 6 tasks running\. Old tasks that are still stopping are not counted\. (?!The managers still count 5)/,
+    says: /web has 4 of 6 tasks running\..* Old tasks that are still stopping are not counted\. (?!The managers still count 5)/,
   },
   {
     name: 'a global service is rolled back beside a paused node',

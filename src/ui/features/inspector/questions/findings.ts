@@ -3,9 +3,10 @@
 import { plural, t } from '@lingui/core/macro';
 import { causeOf, subjectOf } from '../../../../content/words/findings/finding-words.ts';
 import type { EventId, ObjectRef, TraceEvent } from '../../../../protocol/events.ts';
-import type { Finding } from '../../../../protocol/finding.ts';
+import type { FaultKind } from '../../../../protocol/faults.ts';
+import type { Finding, FindingCode } from '../../../../protocol/finding.ts';
 import { eventWithId } from '../../../state/event-log.ts';
-import { STOPS } from '../own-cause.ts';
+import { STOPS, setsTemplate } from '../own-cause.ts';
 import { asked, type Known, type Question } from './question.ts';
 
 const eventOf = ({ own, events }: Known, id: EventId): TraceEvent | undefined =>
@@ -18,32 +19,54 @@ export const findingsOf = ({ snapshot }: Known, ref: ObjectRef): Finding[] =>
 export function rootsOf(findings: readonly Finding[], known: Known): TraceEvent[] {
   return findings.flatMap((finding) => {
     const { cause } = finding;
-    if (cause && 'event' in cause)
-      return [...beforeReturn(finding, known), ...[eventOf(known, cause.event) ?? []].flat()];
+    const event = cause && 'event' in cause ? eventOf(known, cause.event) : undefined;
     const earlier = causeOf(finding, known.snapshot.findings ?? []);
-    return earlier ? rootsOf([earlier], known) : [];
+    return [...furtherRoots(finding, known), ...(earlier ? rootsOf([earlier], known) : []), ...(event ? [event] : [])];
   });
 }
 
-/** These findings begin with a node's return, which explains them only together with what the node had lost. */
-function beforeReturn({ code, subject }: Finding, { events }: Known): TraceEvent[] {
-  const loss =
-    code === 'node-rejoining'
-      ? events.findLast(({ kind, machine }) => machine === subject.name && STOPS.includes(kind))
-      : code === 'node-idle' &&
-        events.findLast(
-          ({ kind, data, objects }) =>
-            kind === 'task.desired' && data.to === 'shutdown' && objects.includes(`node:${subject.id}`),
-        );
-  return loss ? [loss] : [];
+/** A finding has one cause, which does not always explain it alone. */
+function furtherRoots({ code, subject, since, figures }: Finding, known: Known): TraceEvent[] {
+  const last = (matches: (event: TraceEvent) => boolean): TraceEvent[] => [known.events.findLast(matches) ?? []].flat();
+  switch (code) {
+    case 'node-rejoining':
+      return last((event) => event.at <= since && takesOut(event, subject.name));
+    case 'node-idle':
+      return last(
+        ({ kind, data, objects }) =>
+          kind === 'task.desired' && data.to === 'shutdown' && objects.includes(`node:${subject.id}`),
+      );
+    case 'tasks-missing':
+      return (figures.lostOn ?? []).flatMap((node) =>
+        rootsOfNode(node, [...ABSENCES, 'node-rejoining', 'node-drained'], known),
+      );
+    case 'crash-loop':
+      // Unless a request has failed, the program ends because of its own spec, wherever it runs.
+      return figures.unreached || figures.regained
+        ? []
+        : last((event) => event.at <= since && setsTemplate(event) && event.objects.includes(`service:${subject.id}`));
+    default:
+      return [];
+  }
 }
 
-/** Returns the roots of the findings that keep a node from being heard. */
-export const absenceOf = (node: string, known: Known): TraceEvent[] =>
+const CUTS: readonly FaultKind[] = ['cable-cut', 'partition', 'link-cut', 'daemon-pause'];
+
+const takesOut = ({ kind, data, machine, objects }: TraceEvent, node: string): boolean =>
+  kind === 'input.fault'
+    ? CUTS.includes(data.kind) && objects.includes(`machine:${node}`)
+    : machine === node && STOPS.includes(kind);
+
+const ABSENCES: readonly FindingCode[] = ['node-silent', 'node-down', 'node-left'];
+
+const rootsOfNode = (node: string, codes: readonly FindingCode[], known: Known): TraceEvent[] =>
   rootsOf(
-    findingsOf(known, `machine:${node}`).filter(({ code }) => ['node-silent', 'node-down', 'node-left'].includes(code)),
+    findingsOf(known, `machine:${node}`).filter(({ code }) => codes.includes(code)),
     known,
   );
+
+/** Returns the roots of the findings that keep a node from being heard. */
+export const absenceOf = (node: string, known: Known): TraceEvent[] => rootsOfNode(node, ABSENCES, known);
 
 /** A finding has said what is so. Its question adds only the chain of events, and findings with the same question share one. */
 export function findingQuestions(ref: ObjectRef, known: Known): Question[] {

@@ -5,7 +5,7 @@ import { withoutPrefixLength } from '../../../../content/words/docker-terms.ts';
 import { isKind } from '../../../../protocol/events.ts';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { lastLossOfBackend } from '../conditions.ts';
-import { findingQuestions } from './findings.ts';
+import { findingQuestions, findingsOf, rootsOf } from './findings.ts';
 import { asked, type Known, newestOwn, problem, type Question } from './question.ts';
 
 export function serviceQuestions(row: ServiceView, known: Known): Question[] {
@@ -33,7 +33,8 @@ function noBackends({ id, name: service, running }: ServiceView, address: string
   const balancers = known.snapshot.network?.balancers.filter((row) => row.service === id) ?? [];
   const hasBackend = balancers.some(({ destinations }) => destinations.some(({ weight }) => weight > 0));
   if (hasBackend || !address || running > 0) return [];
-  const event = lastLossOfBackend(known.own, Number.POSITIVE_INFINITY, id);
+  const scaledDown = findingsOf(known, `service:${id}`).filter(({ code }) => code === 'scaled-to-zero');
+  const event = rootsOf(scaledDown, known).at(-1) ?? lastLossOfBackend(known.own, Number.POSITIVE_INFINITY, id);
   return problem(
     known,
     t`Why does ${service} refuse requests?`,
