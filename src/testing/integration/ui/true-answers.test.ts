@@ -5,6 +5,7 @@ import { moveOf } from '../../../content/lessons/move.ts';
 import { stateVerdict } from '../../../content/lessons/state-checks.ts';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
+import { requestQuestion } from '../../../ui/features/inspector/questions.ts';
 import { readDecision } from '../../../ui/narration/read-decision.ts';
 import { roleLabel } from '../../../ui/views/raft/labels.ts';
 import { managersOf } from '../../../ui/views/raft/managers.ts';
@@ -644,4 +645,22 @@ describe('an answer names the moves without which it would be different', () => 
     expect(answer).toContain('You partitioned node2');
     expect(answer).not.toContain('Drain');
   });
+});
+
+test.each([
+  [80, /replicas: 6 → 0/],
+  [9999, /The request failed/],
+])('a request to the closed port %i is not blamed on another service', async (port, says) => {
+  const { snapshot, events, chainOf } = await play(
+    service('scale -d web=0'),
+    'wait 10',
+    service('create -d --name other nginx'),
+    'wait 5',
+    `node2: curl -m 2 node3:${port} || true`,
+  );
+  const flow = snapshot.network.flows.findLast(({ target }) => target.port === port);
+  const { event, also } = requestQuestion(flow, { snapshot, events });
+  const told = await chainOf(event, ...also);
+  expect(told).toMatch(says);
+  expect(told).not.toContain('service other');
 });

@@ -2,7 +2,7 @@
  * Finds the events behind a precondition. A message is lost because a link was cut earlier, and a vote is refused because of an
  * earlier vote, but neither is the event's direct cause.
  */
-import { type EventId, type EventOf, isKind, type Micros, type TraceEvent } from '../../../protocol/events.ts';
+import { type EventOf, isKind, type Micros, type TraceEvent } from '../../../protocol/events.ts';
 import type { Fault, FaultKind } from '../../../protocol/faults.ts';
 import type { DropDetail } from '../../../protocol/hop-rules.ts';
 import { objectId } from '../../narration/event-subjects.ts';
@@ -268,27 +268,8 @@ function packetCondition(
       (one) =>
         one.id < id && one.kind === 'input.fault' && one.data.kind === 'mtu' && one.data.machine === detailCode.node,
     );
-  if (why === 'idle too long' || why === 'subnets overlap') return undefined;
-  if (why === 'no backend') return lastLossOfBackend(events, id);
-  if (why === 'port not published')
-    return events.findLast(
-      (one) =>
-        one.id < id &&
-        (one.kind === 'service.created' || one.kind === 'service.updated' || one.kind === 'service.removed'),
-    );
+  // No fault of a host explains these.
+  if (['idle too long', 'subnets overlap', 'no backend', 'port not published'].includes(why ?? '')) return undefined;
   const on = (nodes: readonly string[]) => faultBehind(events, nodes, { id, at }, dropsFor(detailCode));
   return on(nodesIn(detailCode)) ?? on(where.split(' ', 1));
-}
-
-/** Returns the newest event that can have taken a running task away, of one service or of any. */
-export function lastLossOfBackend(events: Events, before: EventId, service?: string): TraceEvent | undefined {
-  return events.findLast(
-    ({ id, kind, data, objects }) =>
-      id < before &&
-      (kind === 'scheduler.unfit' ||
-        kind === 'service.updated' ||
-        kind === 'task.desired' ||
-        (kind === 'task.state' && (data.state === 'failed' || data.state === 'rejected'))) &&
-      (service === undefined || objects.includes(`service:${service}`)),
-  );
 }

@@ -13,7 +13,7 @@ import { nodeQuestions } from './questions/nodes.ts';
 import { adviceFor, containerPuzzle, immutablePuzzle } from './questions/puzzles.ts';
 import { advised, asked, type Known, newestOwn, type Question } from './questions/question.ts';
 import { leadership, noLeader, refusalQuestion } from './questions/raft.ts';
-import { serviceQuestions } from './questions/services.ts';
+import { lossOfBackends, serviceQuestions } from './questions/services.ts';
 import { taskQuestions } from './questions/tasks.ts';
 import type { Inspected } from './subject.ts';
 
@@ -58,11 +58,24 @@ export function questionsOf(inspected: Inspected, known: Known): Question[] {
 /** Explains a request that failed, or hangs for a known reason. Returns null for others, or if its events have left the log. */
 export function requestQuestion({ id }: Pick<FlowView, 'id'>, known: Omit<Known, 'own'>): Question | null {
   const event = known.events.findLast(({ kind, data }) => kind === 'packet.failed' && data.flow === id);
-  if (event) return advised(known, t`Why did this request fail?`, event, ...remedyOf(event))[0] ?? null;
+  const [failed] = event ? advised(known, t`Why did this request fail?`, event, ...remedyOf(event)) : [];
+  if (failed) return { ...failed, also: [...failed.also, ...emptiedTarget(failed.event, known)] };
   const drop = known.events.findLast(
     (one) => one.kind === 'packet.hop' && one.data.flow === id && remedyOf(one).length > 0,
   );
   return drop ? (advised(known, t`Why is there no answer?`, drop, ...remedyOf(drop))[0] ?? null) : null;
+}
+
+/** Finds what has left the dialled service without a running task. */
+function emptiedTarget({ id, kind, data }: TraceEvent, known: Omit<Known, 'own'>): TraceEvent[] {
+  if (kind !== 'packet.failed' || (data.why !== 'no backend' && data.why !== 'port not published')) return [];
+  const { services, network } = known.snapshot;
+  const { host, port } = network?.flows.find((flow) => flow.id === data.flow)?.target ?? {};
+  const service =
+    services.find(({ name }) => name === host) ??
+    services.find(({ ports }) => ports.some(({ published }) => published === port));
+  const loss = service?.running === 0 && lossOfBackends(service.id, { ...known, own: known.events }, id);
+  return loss ? [loss] : [];
 }
 
 function remedyOf(event: TraceEvent): string[] {

@@ -2,9 +2,8 @@
 
 import { t } from '@lingui/core/macro';
 import { withoutPrefixLength } from '../../../../content/words/docker-terms.ts';
-import { isKind } from '../../../../protocol/events.ts';
+import { type EventId, isKind, type TraceEvent } from '../../../../protocol/events.ts';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
-import { lastLossOfBackend } from '../conditions.ts';
 import { findingQuestions, findingsOf, rootsOf } from './findings.ts';
 import { asked, type Known, newestOwn, problem, type Question } from './question.ts';
 
@@ -33,12 +32,31 @@ function noBackends({ id, name: service, running }: ServiceView, address: string
   const balancers = known.snapshot.network?.balancers.filter((row) => row.service === id) ?? [];
   const hasBackend = balancers.some(({ destinations }) => destinations.some(({ weight }) => weight > 0));
   if (hasBackend || !address || running > 0) return [];
-  const scaledDown = findingsOf(known, `service:${id}`).filter(({ code }) => code === 'scaled-to-zero');
-  const event = rootsOf(scaledDown, known).at(-1) ?? lastLossOfBackend(known.own, Number.POSITIVE_INFINITY, id);
   return problem(
     known,
     t`Why does ${service} refuse requests?`,
-    event,
+    lossOfBackends(id, known),
     t`No task is running, so its virtual IP ${address} has no backend.`,
+  );
+}
+
+/** Returns the event that has scaled a service to zero, or else the newest that can have taken a running task away. */
+export function lossOfBackends(
+  service: string,
+  known: Known,
+  before: EventId = Number.POSITIVE_INFINITY,
+): TraceEvent | undefined {
+  const scaledDown = findingsOf(known, `service:${service}`).filter(({ code }) => code === 'scaled-to-zero');
+  return (
+    rootsOf(scaledDown, known).findLast(({ id }) => id < before) ??
+    known.own.findLast(
+      ({ id, kind, data, objects }) =>
+        id < before &&
+        objects.includes(`service:${service}`) &&
+        (kind === 'scheduler.unfit' ||
+          (kind === 'service.updated' && data.replicas !== undefined) ||
+          kind === 'task.desired' ||
+          (kind === 'task.state' && (data.state === 'failed' || data.state === 'rejected'))),
+    )
   );
 }
