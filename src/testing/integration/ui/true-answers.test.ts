@@ -630,6 +630,11 @@ describe('an answer names the moves without which it would be different', () => 
     expect(await why(`task:${id}`, /fail/)).not.toContain('Drain');
   });
 
+  test('a node is Down because of its own partition', async () => {
+    const { why } = await play('!partition node4', 'wait 30', '!partition node2', 'wait 30');
+    expect(await why('machine:node2', /Down/)).toMatch(/^Why is node2 Down\? You partitioned node2/);
+  });
+
   test('a leader is unseated by a returning manager, and not by the write that reached it', async () => {
     const { why } = await play(
       '!partition node2',

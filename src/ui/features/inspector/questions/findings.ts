@@ -6,8 +6,10 @@ import type { EventId, ObjectRef, TraceEvent } from '../../../../protocol/events
 import type { FaultKind } from '../../../../protocol/faults.ts';
 import type { Finding, FindingCode } from '../../../../protocol/finding.ts';
 import { eventWithId } from '../../../state/event-log.ts';
+import { workingQuorum } from '../../../state/working-quorum.ts';
+import { faultBehind } from '../conditions.ts';
 import { STOPS, setsTemplate } from '../own-cause.ts';
-import { asked, type Known, type Question } from './question.ts';
+import { asked, type Known, now, type Question } from './question.ts';
 
 const eventOf = ({ own, events }: Known, id: EventId): TraceEvent | undefined =>
   eventWithId(own, id) ?? eventWithId(events, id);
@@ -21,8 +23,18 @@ export function rootsOf(findings: readonly Finding[], known: Known): TraceEvent[
     const { cause } = finding;
     const event = cause && 'event' in cause ? eventOf(known, cause.event) : undefined;
     const earlier = causeOf(finding, known.snapshot.findings ?? []);
+    const cut = earlier?.code === 'partition' && ownCut(finding, known);
+    if (cut) return [cut];
     return [...furtherRoots(finding, known), ...(earlier ? rootsOf([earlier], known) : []), ...(event ? [event] : [])];
   });
+}
+
+/** All cuts are one finding, whose cause is the first of them. */
+function ownCut({ code, subject, figures }: Finding, known: Known): TraceEvent | undefined {
+  const link = code === 'requests-failing' && figures.detail?.code === 'link-cut' ? figures.detail : null;
+  const leader = workingQuorum(known.snapshot)?.leader;
+  const hosts = link ? [link.from, link.to] : subject.kind === 'node' && leader ? [subject.name, leader] : [];
+  return faultBehind(known.events, hosts, now(known), ({ kind }) => kind === 'partition' || kind === 'link-cut');
 }
 
 /** A finding has one cause, which does not always explain it alone. */
