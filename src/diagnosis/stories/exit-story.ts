@@ -37,7 +37,7 @@ export const exitStories: Teller = (situation, found) =>
           trigger: failure,
           action: failure.kind === 'killed' ? failure : null,
           isResumed,
-          steps: 'stuck' in reading && reading.stuck?.finding.code === 'not-restarted' ? UNREPLACED_STEPS : STEPS,
+          steps: 'stuck' in reading && record === record.slot.at(-1) ? UNREPLACED_STEPS : STEPS,
           findings,
           ...reading,
         }

@@ -99,6 +99,9 @@ function lastHolder(record: TaskRecord): TaskRecord | undefined {
 function gapBefore(task: TaskView, situation: Situation, found: Found): Gap {
   const record = situation.recordOf(task);
   if (!record) return { since: null, cause: undefined };
+  // The task has run, and the shown store is older than that.
+  if (record.running && !hasEnded(task))
+    return { since: record.exited ?? situation.history.lastInput, cause: found.absenceOf(record.nodeId) };
   const before = hasEnded(task) ? record : record.opensSlot ? undefined : lastHolder(record);
   if (!before) return { since: record.created, cause: undefined };
   const cause = found.absenceOf(before.nodeId) ?? found.get(before.nodeId, 'node-drained');
