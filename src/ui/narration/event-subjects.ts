@@ -5,6 +5,7 @@ import type { EventKind, EventOf, ObjectRef, TraceEvent } from '../../protocol/e
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { nodeWithId, serviceWithId, splitRef, taskName, taskWithId } from '../state/rows.ts';
 import type { Sentence } from './sentence.ts';
+import { isUncommitted } from './uncommitted.ts';
 
 /** Looks names up by id. Each returns undefined for an object that no longer exists. */
 export interface Names {
@@ -14,10 +15,13 @@ export interface Names {
   network?(id: string): string | undefined;
   /** The name of the task that a container belongs to. */
   container?(id: string): string | undefined;
+  /** Tells from the events that followed whether a proposed change has failed. */
+  isUncommitted?(event: TraceEvent): boolean;
 }
 
-export function namesOf(snapshot: Snapshot | null): Names {
+export function namesOf(snapshot: Snapshot | null, log: readonly TraceEvent[] = []): Names {
   return {
+    isUncommitted: (event) => isUncommitted(event, log, snapshot),
     task: (id) => {
       const task = taskWithId(snapshot, id);
       // Sentences name the node themselves, so a task without a number goes by its service's name.

@@ -1,8 +1,9 @@
 /** Describes every kind of event in a sentence or two. The tables in `sentences/` are exhaustive by type. */
+import { t } from '@lingui/core/macro';
 import type { EventPayloads } from '../../protocol/event-payloads.ts';
 import type { EventKind, EventOf, TraceEvent } from '../../protocol/events.ts';
 import { type Names, type SentenceTable, subjectsOf } from './event-subjects.ts';
-import type { Sentence } from './sentence.ts';
+import { type Sentence, say } from './sentence.ts';
 import { inputSentences } from './sentences/inputs.ts';
 import { networkSentences } from './sentences/network.ts';
 import { nodeSentences } from './sentences/nodes.ts';
@@ -30,11 +31,18 @@ export const eventKinds = Object.keys(sentences) as readonly EventKind[];
 
 export function sentenceOf<Kind extends EventKind>(event: TraceEvent & EventOf<Kind>, names: Names): Sentence {
   const { kind, data }: EventOf<Kind> = event;
-  return sentences[kind](data, subjectsOf(event, names));
+  const subjects = subjectsOf(event, names);
+  const sentence = sentences[kind](data, subjects);
+  if (!names.isUncommitted?.(event)) return sentence;
+  const [{ host }, change] = [subjects, plainText(sentence)];
+  return say(
+    t`${host} proposed a change, but could not commit it.`,
+    t`Proposed: “${change}”`,
+    t`It takes effect only if a leader commits it later.`,
+  );
 }
 
 /** Returns both parts of the sentence as plain text. */
-export function sentenceText(event: TraceEvent, names: Names): string {
-  const { lead, rest } = sentenceOf(event, names);
-  return rest ? `${lead} ${rest}` : lead;
-}
+export const sentenceText = (event: TraceEvent, names: Names): string => plainText(sentenceOf(event, names));
+
+const plainText = ({ lead, rest }: Sentence): string => (rest ? `${lead} ${rest}` : lead);

@@ -54,6 +54,17 @@ export function eventsAfter(list: readonly TraceEvent[], id: EventId): readonly 
   return list.slice(lowerBound(list, (event) => event.id <= id));
 }
 
+/** The first event after the one with this id that matches. */
+export function nextEvent(
+  list: readonly TraceEvent[],
+  id: EventId,
+  matches: (event: TraceEvent) => boolean,
+): TraceEvent | undefined {
+  for (let at = lowerBound(list, (event) => event.id <= id); at < list.length; at++)
+    if (matches(list[at] as TraceEvent)) return list[at];
+  return undefined;
+}
+
 function lowerBound(list: readonly TraceEvent[], isBefore: (event: TraceEvent) => boolean): number {
   let low = 0;
   let high = list.length;

@@ -133,7 +133,7 @@ export const serviceWords: WordsTable<Code> = {
     }),
     cause: t`The restart policy asks for no new task, although docker service ls shows a shortage.`,
     command: servicePs(service),
-    remedy: t`For work that ends, use --mode replicated-job.`,
+    remedy: t`For work that ends, remove the service and create it with --mode replicated-job.`,
   }),
   'update-running': ({
     subject: { name: service },

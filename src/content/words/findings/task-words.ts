@@ -171,7 +171,7 @@ function exitExplanation({ reason, log, node, error: message }: ExitFigures): Ex
     case 'finished':
       return {
         cause: t`Its command ends without an error, and a service restarts whatever ends.`,
-        remedy: t`Give it a command that keeps running. For work that ends, use --mode replicated-job.`,
+        remedy: t`Give it a command that keeps running. For work that ends, remove the service and create it with --mode replicated-job.`,
       };
     case 'killed':
       return { cause: t`It was ended from outside.`, remedy: '' };

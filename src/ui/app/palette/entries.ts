@@ -290,7 +290,7 @@ function stopping(condition: string): Entry {
 }
 
 function moments(snapshot: Snapshot, events: readonly TraceEvent[]): Entry[] {
-  const names = namesOf(snapshot);
+  const names = namesOf(snapshot, events);
   return events
     .filter((event) => weightOf(event) >= 3)
     .slice(-MOMENTS)

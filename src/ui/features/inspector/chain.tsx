@@ -54,7 +54,8 @@ function toggleText(showsAll: boolean, isShortened: boolean, hidden: number): st
 }
 
 function Step({ event, isLast }: { event: TraceEvent; isLast: boolean }) {
-  const { lead, rest } = sentenceOf(event, namesOf(useCluster.getState().snapshot));
+  const { snapshot, events } = useCluster.getState();
+  const { lead, rest } = sentenceOf(event, namesOf(snapshot, events.list));
   const time = timeText(event.at, 1);
   const isInput = event.kind.startsWith('input.');
   const mark = isInput

@@ -12,6 +12,7 @@ import { say } from '../../narration/sentence.ts';
 import { endpointNewsText } from '../../narration/sentences/network.ts';
 import { sentenceOf, sentenceText } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
+import { isUncommitted } from '../../narration/uncommitted.ts';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { eventsShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
 import { EVENT_CAP } from '../../state/event-log.ts';
@@ -91,7 +92,7 @@ export function EventList({ text = '', lane = 'all', objects }: Partial<Omit<Eve
     const isScrolled = (region.current?.scrollTop ?? 0) > 4;
     if (isScrolled && shown.current?.by === read) return shown.current.rows;
     const state = useCluster.getState();
-    const names = namesOf(state.snapshot);
+    const names = namesOf(state.snapshot, state.events.list);
     const rows = filterEvents(
       eventsShown(state),
       { text, lane, objects, showsRoutine },
@@ -102,6 +103,7 @@ export function EventList({ text = '', lane = 'all', objects }: Partial<Omit<Eve
     return rows;
   }, [text, lane, key, most, showsRoutine]);
   const rows = useThrottled(subscribeToEvents, read, REFRESH_MS);
+  const { snapshot, events } = useCluster.getState();
   const capacity = EVENT_CAP.toLocaleString(i18n.locale);
   return (
     <>
@@ -123,7 +125,12 @@ export function EventList({ text = '', lane = 'all', objects }: Partial<Omit<Eve
         {/* The list is one Tab stop; the arrow keys move between its rows. */}
         <ol data-own-arrows onKeyDown={moveFocus}>
           {rows.map(({ event, times }, index) => (
-            <Row key={event.id} event={event} times={times} isTabStop={index === 0} />
+            <Row
+              key={`${event.id} ${isUncommitted(event, events.list, snapshot)}`}
+              event={event}
+              times={times}
+              isTabStop={index === 0}
+            />
           ))}
         </ol>
         {rows.length === 0 && <p className="px-4 py-3 text-t2">{t`No matching events.`}</p>}
@@ -145,11 +152,11 @@ function moveFocus(event: KeyboardEvent<HTMLOListElement>): void {
 }
 
 const Row = memo(function Row({ event, times, isTabStop }: EventRow & { isTabStop: boolean }) {
-  const { select, setHover, snapshot } = useCluster.getState();
+  const { select, setHover, snapshot, events } = useCluster.getState();
   const news = event.kind === 'gossip.endpoint' && !event.data.own ? event.data : null;
   const { lead, rest } = news
     ? say(endpointNewsText(news, event.machine ?? '', times))
-    : sentenceOf(event, namesOf(snapshot));
+    : sentenceOf(event, namesOf(snapshot, events.list));
   const isInput = event.kind.startsWith('input.');
   const highlight = () => setHover(event.objects[0] ?? null);
   const unhighlight = () => setHover(null);

@@ -60,7 +60,7 @@ function ObjectInspector({ selection }: { selection: ObjectRef }) {
 
 /** The close button is on the left: on the right, a second click would hit "Kill the leader", which moves there. */
 function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspected }) {
-  const { type, title, status, isFailing } = summaryOf(snapshot, inspected);
+  const { type, title, status, isFailing } = summaryOf(snapshot, inspected, useCluster.getState().events.list);
   const isOverLog = useSidePanel((state) => state.eventsOpen);
   const isOverTest = useFailureTest((state) => state.isOpen);
   const back = isOverLog ? t`Back to the event log` : isOverTest ? t`Back to the failure test` : null;

@@ -1,7 +1,8 @@
 /** The inspector's heading: what kind of object is selected, its name, and its state in one line. */
+
 import { t } from '@lingui/core/macro';
 import { nodeStateText, shortContainerName, shortId, taskStateText } from '../../../content/words/docker-terms.ts';
-import type { ObjectRef } from '../../../protocol/events.ts';
+import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { MachineView, NodeView, ServiceView, Snapshot, StaleView, TaskView } from '../../../protocol/snapshot.ts';
 import { namesOf } from '../../narration/event-subjects.ts';
 import { sentenceOf } from '../../narration/sentences.ts';
@@ -26,7 +27,7 @@ export interface Summary extends Status {
 const fine = (status: string): Status => ({ status, isFailing: false });
 const failing = (status: string): Status => ({ status, isFailing: true });
 
-export function summaryOf(snapshot: Snapshot, inspected: Inspected): Summary {
+export function summaryOf(snapshot: Snapshot, inspected: Inspected, log: readonly TraceEvent[] = []): Summary {
   switch (inspected.kind) {
     case 'machine':
       return {
@@ -81,7 +82,7 @@ export function summaryOf(snapshot: Snapshot, inspected: Inspected): Summary {
       };
     case 'event': {
       const time = timeText(inspected.event.at);
-      const { lead, rest } = sentenceOf(inspected.event, namesOf(snapshot));
+      const { lead, rest } = sentenceOf(inspected.event, namesOf(snapshot, log));
       return { type: t`Event at ${time}`, title: lead, ...fine(rest) };
     }
     case 'gone':

@@ -63,7 +63,8 @@ interface QuestionListProps {
 
 export function QuestionList({ name, questions, onAsk, previewsFirst = false }: QuestionListProps) {
   if (questions.length === 0) return null;
-  const names = namesOf(useCluster.getState().snapshot);
+  const { snapshot, events } = useCluster.getState();
+  const names = namesOf(snapshot, events.list);
   return (
     <section
       aria-label={name}

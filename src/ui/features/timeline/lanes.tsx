@@ -59,8 +59,8 @@ export function Lanes() {
       setHint(null);
       return;
     }
-    const { snapshot } = useCluster.getState();
-    const text = `${timeText(found.at, 3)}  ${sentenceText(found, namesOf(snapshot))}`;
+    const { snapshot, events } = useCluster.getState();
+    const text = `${timeText(found.at, 3)}  ${sentenceText(found, namesOf(snapshot, events.list))}`;
     setHint({ x: placeOf(event).x, text });
   };
 
@@ -307,7 +307,7 @@ function viewOf(
 ): LanesView {
   const state = useCluster.getState();
   const { snapshot, theme, selection } = state;
-  const names = namesOf(snapshot);
+  const names = namesOf(snapshot, state.events.list);
   const selected = selection ? splitRef(selection) : null;
   return {
     ...size,

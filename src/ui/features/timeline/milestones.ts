@@ -1,7 +1,10 @@
 /** Picks the few events that label the scrubber, and places them so that they do not overlap. */
+
 import { plural, t } from '@lingui/core/macro';
 import type { EventId, EventOf, Micros, TraceEvent } from '../../../protocol/events.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { mainChanges } from '../../narration/main-changes.ts';
+import { isUncommitted } from '../../narration/uncommitted.ts';
 
 export interface Milestone {
   id: EventId;
@@ -84,13 +87,13 @@ function serviceLabel(event: EventOf<`service.${'created' | 'updated' | 'rolled-
 /** Events this close together can belong to one command. */
 const SAME_COMMAND: Micros = 2_000_000;
 
-export function milestonesOf(events: readonly TraceEvent[]): Milestone[] {
+export function milestonesOf(events: readonly TraceEvent[], snapshot: Snapshot | null = null): Milestone[] {
   const milestones: Milestone[] = [];
   let previous: TraceEvent | undefined;
   let services = 0;
   for (const event of events) {
     const description = describe(event);
-    if (!description) continue;
+    if (!description || isUncommitted(event, events, snapshot)) continue;
     const follows = previous && event.at - previous.at < SAME_COMMAND ? previous.kind : null;
     // The first manager's election is part of creating the swarm.
     if (event.kind === 'manager.leader.started' && follows === 'swarm.init') continue;

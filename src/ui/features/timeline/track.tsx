@@ -22,7 +22,11 @@ const CLICK_SLACK = 4;
 const shownOf = ({ snapshot }: ClusterState): Micros => snapshot?.now ?? 0;
 const endOf = (state: ClusterState): Micros => Math.max(1, state.time.newest ?? shownOf(state));
 const positionOf = (at: Micros, end: Micros): string => `${100 * Math.min(1, at / end)}%`;
-const readMilestones = (): Milestone[] => milestonesOf(useCluster.getState().events.list);
+
+function readMilestones(): Milestone[] {
+  const { events, snapshot } = useCluster.getState();
+  return milestonesOf(events.list, snapshot);
+}
 
 export function Track({ onDragging }: { onDragging: (isDragging: boolean) => void }) {
   const slider = useRef<HTMLDivElement>(null);

@@ -30,7 +30,12 @@ export const inputSentences: SentenceTable<InputPayloads> = {
       );
     return say(host ? t`You sent ${request} from ${host}.` : t`You sent ${request} from outside the cluster.`);
   },
-  'request.refused': ({ message }, { host }) => say(t`${host} rejected the request.`, dockerErrorText(message)),
+  'request.refused': ({ message, status }, { host }) =>
+    // A write whose leader was lost can still take effect.
+    say(
+      status >= 500 ? t`The request to ${host} ended with an error.` : t`${host} rejected the request.`,
+      dockerErrorText(message),
+    ),
   'start.refused': ({ name, path, message }) => {
     const object = name || path;
     return say(t`The scenario could not create ${object}.`, dockerErrorText(message));

@@ -103,6 +103,7 @@ export function slotLanes(
   events: readonly TraceEvent[],
   from: Micros,
   slots?: ReadonlySet<number>,
+  isUncommitted?: (event: TraceEvent) => boolean,
 ): SlotLanes {
   const isWanted = ({ slot }: { slot: number }): boolean => slots?.has(slot) ?? true;
   const histories = new Map<string, History>();
@@ -113,6 +114,7 @@ export function slotLanes(
   const versions = new Versions();
   for (const event of events) {
     if (!event.objects.some((object) => object === ref)) continue;
+    if (event.kind.startsWith('service.') && isUncommitted?.(event)) continue;
     const mark = markOf(event);
     if (mark) marks.push(mark);
     versions.apply(event);

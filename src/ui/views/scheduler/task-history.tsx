@@ -1,8 +1,10 @@
 /** A service's tasks over time: one row per slot, one bar per task. It is `docker service ps` as a chart. */
+
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, useMemo } from 'react';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { serviceIdentity } from '../../look/identity.ts';
+import { namesOf } from '../../narration/event-subjects.ts';
 import { eventsShown, useCluster } from '../../state/cluster-store.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import { useShortNames } from '../canvas/task-names.ts';
@@ -42,10 +44,11 @@ export function TaskHistory({ service, nodes, width, height, isCompact }: Props)
   const from = Math.floor(window.from / 1e6) * 1e6;
   const first = useMemo(() => firstSlots(tasks ?? [], service, nodes, MAX_LANES), [tasks, service, nodes]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the event log is edited in place, and `version` stands for it.
-  const { lanes, marks } = useMemo(
-    () => slotLanes({ tasks: tasks ?? [] }, service, eventsShown(useCluster.getState()), from, first?.slots),
-    [tasks, service, from, version, first],
-  );
+  const { lanes, marks } = useMemo(() => {
+    const state = useCluster.getState();
+    const { isUncommitted } = namesOf(state.snapshot, state.events.list);
+    return slotLanes({ tasks: tasks ?? [] }, service, eventsShown(state), from, first?.slots, isUncommitted);
+  }, [tasks, service, from, version, first]);
   const matching = lanes.filter(({ bars }) => !nodes || bars.some(({ machine }) => !machine || nodes.has(machine)));
   const shown = matching.slice(0, MAX_LANES);
   const hidden = (first?.total ?? matching.length) - shown.length;
