@@ -98,6 +98,7 @@ export type Refusal =
   | 'bad-token'
   | 'no-leader'
   | 'timed-out'
+  | 'lost-leadership'
   | 'out-of-contact'
   | 'out-of-sequence'
   | 'service-name'

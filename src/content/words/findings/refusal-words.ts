@@ -101,6 +101,12 @@ export function explainRefusal(
         t`Once the swarm has a leader, check the result before you repeat the command.`,
         'docker node ls',
       );
+    case 'lost-leadership':
+      return explain(
+        t`The leader stepped down before a majority had confirmed the change. A later leader can still commit it.`,
+        t`Once the swarm has a leader, check the result before you repeat the command.`,
+        'docker node ls',
+      );
     case 'out-of-contact':
       return explain(
         sentences(leaderCause(), t`${node} is out of contact with the leader.`),

@@ -13,6 +13,7 @@ const PATTERNS: readonly (readonly [Refusal, RegExp, command?: RegExp])[] = [
   ['bad-token', /A valid join token is necessary|^invalid join token/],
   ['no-leader', /The swarm does not have a leader/],
   ['timed-out', /^rpc error: code = DeadlineExceeded desc = context deadline exceeded$/],
+  ['lost-leadership', /node lost leader status/, /^(?!.* (ls|ps|inspect|logs|services)$)/],
   ['out-of-sequence', /update out of sequence$/],
   ['service-name', /name conflicts with an existing object: service (?<name>\S+) already exists/],
   ['container-name', /The container name "\/(?<name>[^"]+)" is already in use/],

@@ -873,4 +873,9 @@ testSentences([
     says: /has no quorum/,
     age: ['quorum-lost', 23],
   },
+  {
+    name: 'a write fails when its leader steps down',
+    moves: ['!power-off node2', '!power-off node3', `${docker('service scale web=10')} || true`],
+    says: /docker service scale failed on node1\. The leader stepped down.*A later leader can still commit/,
+  },
 ]);
