@@ -386,7 +386,9 @@ export function changeRole({ cluster, rng }: GeneratorContext): Command {
 function removeNode(context: GeneratorContext): Command | null {
   const { history, rng } = context;
   const stale = staleNodes(context);
-  const node = stale.length > 0 && rng.chance(0.6) ? pick(rng, stale) : pick(rng, [...history.tables.node.values()]);
+  const nodes = [...history.tables.node.values()];
+  if (nodes.length === 0) return null;
+  const node = stale.length > 0 && rng.chance(0.6) ? pick(rng, stale) : pick(rng, nodes);
   return { op: 'node rm', node: node.id, force: rng.chance(0.5) };
 }
 
