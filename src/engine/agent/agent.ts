@@ -308,6 +308,11 @@ export class Agent {
     if (this.state.session) this.closeSession({ code: 'manager-changed' });
   }
 
+  /** The host's own description, which needs no session. `moby: daemon/cluster/executor/container/executor.go Describe` */
+  describeNode(): NodeDescription {
+    return this.host.describe();
+  }
+
   /** Opens a new session immediately to report a changed node description. `swarmkit: agent/agent.go updateNode` */
   reregister(reason: SessionEnd): void {
     // A session that is still being opened has already sent the outdated description.

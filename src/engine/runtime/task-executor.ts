@@ -333,7 +333,7 @@ export class TaskExecutor implements Executor {
 
   /** Returns the container configuration with templates expanded, or an error. */
   private configOf(task: Task): ParseResult<ContainerConfig> {
-    const expanded = expandContainerSpec(task, this.agent()?.state.node?.description ?? null);
+    const expanded = expandContainerSpec(task, this.agent()?.describeNode() ?? null);
     if (!expanded.ok) return expanded;
     const container = expanded.value;
     const { limits } = task.spec;
