@@ -192,7 +192,8 @@ function read(
     };
   const underWay = sorted(pending, starting);
   const reached = Math.min(total, done + doneBefore(record, update, situation));
-  if (reached >= total && !renewed.some((task) => isReplacing(task, found)))
+  // A global service also wants an old task until that has been told to stop.
+  if (reached >= Math.max(total, row.desired) && !renewed.some((task) => isReplacing(task, found)))
     return {
       step: 'slots',
       cause: record.lastEvent.id,
