@@ -163,7 +163,9 @@ function read(
     return paused ? finish('paused', { at: 'paused', finding: paused }, paused.figures.error) : null;
   }
   if (state.endsWith('completed'))
-    return hasTrouble(row.id, found) || isAfter(record.specChanged, stateSet)
+    return hasTrouble(row.id, found) ||
+      isAfter(record.specChanged, stateSet) ||
+      (done < total && runsOtherImage(row, skipped, situation))
       ? null
       : finish(isRollback ? 'rolled-back' : 'completed');
   const isUnfit = renewed.some(
@@ -257,6 +259,17 @@ function skippedNodes({ slots }: ServiceRecord, from: EventRef, { tasks, nodeWit
     })
     .sort();
 }
+
+/** With `start-first` and the failure action `continue`, an update can complete while an old task stays. */
+const runsOtherImage = ({ id, image }: ServiceView, skipped: readonly string[], { snapshot }: Situation): boolean =>
+  snapshot.tasks.some(
+    (task) =>
+      task.serviceId === id &&
+      task.image !== image &&
+      task.state === 'running' &&
+      isWanted(task) &&
+      !skipped.includes(task.machine ?? ''),
+  );
 
 /** No node reports the end of a task that never had one, so its successor waits until the updater's timeout. */
 function awaitsUnplaced(task: TaskView, situation: Situation): boolean {
