@@ -23,6 +23,8 @@ export interface Fit {
   /** Why the scheduler rejects the node; empty if the node is eligible or already has the task. */
   rejections: readonly NodeRejection[];
   isHere: boolean;
+  /** The node is out of service, and the managers have not noticed. No change is tested then. */
+  isSilent?: true;
   /** Smallest first. */
   changes: readonly TriedChange[];
 }

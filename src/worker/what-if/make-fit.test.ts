@@ -155,3 +155,13 @@ test('a node is judged by the labels that it has now', async () => {
   expect((await ground.fit('db', 'node4'))!.rejections).toEqual([]);
   expect((await ground.fit('db', spare))!.rejections).toMatchObject([{ code: 'constraint', actual: '' }]);
 });
+
+test.each(['power-off', 'cable-cut'])(
+  'no task is sent to a node whose %s the managers have not noticed',
+  async (kind) => {
+    const ground = new Ground();
+    ground.world.fault({ kind, machine: 'node4' });
+    await ground.pass(1);
+    expect(await ground.fit('web', 'node4')).toMatchObject({ rejections: [], isSilent: true, changes: [] });
+  },
+);

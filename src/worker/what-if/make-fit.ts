@@ -5,6 +5,7 @@
 
 import type { EventOf } from '../../protocol/events.ts';
 import type { Fit, TriedChange } from '../../protocol/fit.ts';
+import { outageOf, reachabilityOf } from '../../protocol/reachability.ts';
 import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import { nameOf } from '../../protocol/task-slot.ts';
 import type { World, WorldCheckpoint } from '../simulation/world.ts';
@@ -42,7 +43,10 @@ export async function makeFit(
   const judged = node && world.judgeNode?.(task.id, node.id);
   if (!judged) return null;
   const rejections = isHere ? [] : [...judged];
-  const wanted = isHere ? [] : changesFor(snapshot, task, host, rejections);
+  const isKnown = rejections.some(({ code }) => code === 'not-ready' || code === 'availability');
+  const isSilent =
+    !isKnown && (host.nodeId !== node.id || outageOf(host, reachabilityOf(snapshot), snapshot.links) !== null);
+  const wanted = isHere || isSilent ? [] : changesFor(snapshot, task, host, rejections);
   const changes: TriedChange[] = [];
   for (const change of wanted) {
     changes.push(await tried(world, runner, task, machine, change, platform));
@@ -50,7 +54,7 @@ export async function makeFit(
     if (changes.at(-1)?.result === 'here') break;
   }
   const name = nameOf(task);
-  return { service: task.serviceName, task: name, machine, rejections, isHere, changes };
+  return { service: task.serviceName, task: name, machine, rejections, isHere, ...(isSilent && { isSilent }), changes };
 }
 
 /** Makes the change on a copy and reports where the copy's scheduler assigns the task. */

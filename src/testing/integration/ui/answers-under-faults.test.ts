@@ -41,7 +41,7 @@ function randomMove(rng: Rng, { snapshot: { machines, quorum } }: Reader): strin
   return `${shell.name}: docker ${rng.of(kind === 0 ? ON_HOST : ON_MANAGER).replace('HOST', host.name)} || true`;
 }
 
-async function falseClaims({ snapshot, status, asks, why }: Reader): Promise<string[]> {
+async function falseClaims({ snapshot, events, status, asks, why, sentence }: Reader): Promise<string[]> {
   const claims: [text: string, holds: boolean][] = [];
   const containers = snapshot.machines.flatMap((host) => (host.power ? host.containers : []));
   for (const { id, err, state } of snapshot.tasks) {
@@ -54,6 +54,11 @@ async function falseClaims({ snapshot, status, asks, why }: Reader): Promise<str
       claims.push([answer, container !== 'running']);
     if (state === 'pending' && err && /assigned|Pending| on node/.test(question))
       claims.push([answer, answer.includes(err)]);
+    const decision = events.findLast(({ kind, objects }) => kind === 'scheduler.decision' && objects.includes(ref));
+    if (decision && asks(ref).some((one) => / on node/.test(one))) {
+      const placement = await why(ref, / on node/);
+      claims.push([placement, placement.includes(sentence(decision))]);
+    }
     if (/marked \S+ as Down/.test(answer)) claims.push([answer, /You |asked to (leave|update the node)/.test(answer)]);
   }
   for (const { name, raft, power, troubles, swarm } of snapshot.machines) {

@@ -39,6 +39,17 @@ const service = (command: string): string => `node1: docker service ${command}`;
 const LEAVES = 'node3: docker swarm leave --force';
 
 describe('a task', () => {
+  test('that shares a pull with another has its own placement', async () => {
+    const { why, task } = await play(
+      service('create -d --name probe --mode global httpd'),
+      service('create -d --name api --constraint node.hostname==node4 httpd'),
+      'wait 5',
+    );
+    const answer = await why(task('api', 'node4'), /on node4/);
+    expect(answer).toContain('The scheduler assigned api.1 to node4');
+    expect(answer).not.toContain('probe');
+  });
+
   test('that is Pending after its restart delay is explained by the scheduler', async () => {
     const { why, task } = await play(
       service('create -d --name db --constraint node.hostname==node4 nginx'),
@@ -668,4 +679,9 @@ test.each([
   const told = await chainOf(event, ...also);
   expect(told).toMatch(says);
   expect(told).not.toContain('service other');
+});
+
+test('a node has its ingress address from its joining, and not from a later task', async () => {
+  const { why } = await playOn('voting-app');
+  expect(await why('machine:node5', /the address/)).not.toMatch(/vote\.\d/);
 });

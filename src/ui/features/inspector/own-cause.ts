@@ -116,8 +116,11 @@ const STEPS = /^(task\.created|scheduler\.decision|agent\.task|container\.(start
 function causeOnNode(effect: TraceEvent, recorded: TraceEvent, past: Past): Cause {
   const { machine } = effect;
   const task = taskOf(effect);
-  const isOwn = taskOf(recorded)
-    ? taskOf(recorded) === task && !recorded.kind.startsWith('gossip.')
+  // Tasks that need the same image share the pull that the first of them began.
+  const origin = (recorded.kind.startsWith('image.') && past.find(({ id }) => id === recorded.cause)) || recorded;
+  const owner = taskOf(recorded) ?? taskOf(origin);
+  const isOwn = owner
+    ? owner === task && !recorded.kind.startsWith('gossip.')
     : recorded.machine === machine &&
       (/^(input|container|image)\./.test(recorded.kind) || STOPS.includes(recorded.kind));
   if (effect.kind === 'container.exited') {

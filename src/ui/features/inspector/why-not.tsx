@@ -50,6 +50,8 @@ export function WhyNot({ task }: { task: string }) {
 function FitResult({ fit }: { fit: Fit }) {
   const { rejections, changes, machine: node, task, isHere } = fit;
   if (isHere) return <p>{t`${task} is already on ${node}.`}</p>;
+  if (fit.isSilent)
+    return <p>{t`${node} does not answer, so no task would start there. The scheduler does not know that yet.`}</p>;
   const isEligible = rejections.length === 0;
   return (
     <>

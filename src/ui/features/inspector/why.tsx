@@ -96,7 +96,9 @@ export function Answer({ question, own }: { question: Question; own: readonly Tr
   const hidesRemedy = useRemedies((state) => state.areHidden);
   const facts = question.remedy && !hidesRemedy ? [...question.facts, question.remedy] : question.facts;
   const ends = [question.event, ...question.also];
-  const decision = chain.findLast(isKind('scheduler.decision', 'scheduler.unfit'));
+  const decision = chain
+    .filter(isKind('scheduler.decision', 'scheduler.unfit'))
+    .findLast(({ id }) => own.length === 0 || eventWithId(own, id));
   const isAboutLeadership =
     question.event.kind !== 'node.state' &&
     ends.some(({ kind }) => kind.startsWith('raft.') || kind.startsWith('manager.leader.'));

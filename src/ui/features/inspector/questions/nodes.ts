@@ -41,7 +41,9 @@ export function nodeQuestions(machine: MachineView, row: NodeView | undefined, k
   );
   const leaderless =
     machine.role === 'manager' && machine.power && isMemberOf(known.snapshot.quorum, machine) ? noLeader(known) : [];
-  const attached = isMember ? known.own.findLast(isKind('node.attached')) : undefined;
+  const attachments = isMember ? known.own.filter(isKind('node.attached')) : [];
+  // Each further network repeats the addresses that the node already has.
+  const attached = attachments.find(({ data }) => data.addresses[0] === attachments.at(-1)?.data.addresses[0]);
   const address = withoutPrefixLength(attached?.data.addresses[0] ?? '');
   const backup = backupPuzzle(machine, known);
   const questions = [

@@ -54,10 +54,15 @@ function stateQuestions(row: TaskView, task: string, known: Known): Question[] {
       kind === 'task.created' ||
       (kind === 'task.state' && !OWN_ENDS.includes(data.state)),
   );
+  // A task can start for another reason than it was placed, such as the end of its predecessor.
+  const placed = known.own.filter(isKind('scheduler.decision')).slice(-1);
   const isEnded = state === 'failed' || state === 'rejected';
   return [
     ...(isEnded ? endQuestion(row, task, latest, known) : unnoticedQuestion(row, task, known)),
-    ...asked(known, t`Why is ${task} on ${node}?`, progress ?? latest),
+    ...asked(known, t`Why is ${task} on ${node}?`, progress ?? latest).map((one) => ({
+      ...one,
+      also: [...one.also, ...placed],
+    })),
   ];
 }
 
