@@ -65,3 +65,7 @@ export interface CommandsView {
 }
 
 export const NO_COMMANDS: CommandsView = { failed: null, waiting: [], deployed: [], rebuilt: [] };
+
+/** Returns true for a command, given without its arguments, that normally changes nothing. */
+export const onlyReads = (command: string): boolean =>
+  / (ls|ps|inspect|logs|services|join-token|unlock-key)$/.test(command);

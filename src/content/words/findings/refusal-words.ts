@@ -1,5 +1,7 @@
 /** Explains why Docker refused a command. Docker's own message stays in the terminal, so these sentences give the rule behind it. */
+
 import { t } from '@lingui/core/macro';
+import { onlyReads } from '../../../protocol/command-report.ts';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import { immutableAdvice } from '../container-remedies.ts';
 import { listOf } from '../wording.ts';
@@ -89,7 +91,7 @@ export function explainRefusal(
         node,
       );
     case 'timed-out':
-      if (/ (ls|ps|inspect|logs|services)$/.test(command))
+      if (onlyReads(command))
         return explain(
           sentences(leaderCause(), t`${node} got no answer from a leader in time.`),
           t`Repeat the command once the swarm has a leader.`,

@@ -1,5 +1,5 @@
 /** Recognises the commonest errors of `docker` commands by Docker's own words. */
-import type { CommandError } from '../../../protocol/command-report.ts';
+import { type CommandError, onlyReads } from '../../../protocol/command-report.ts';
 import type { Refusal } from '../../../protocol/finding.ts';
 
 /** The first match wins. `name` is what the error is about, and `user` is what holds on to it. */
@@ -13,7 +13,7 @@ const PATTERNS: readonly (readonly [Refusal, RegExp, command?: RegExp])[] = [
   ['bad-token', /A valid join token is necessary|^invalid join token/],
   ['no-leader', /The swarm does not have a leader/],
   ['timed-out', /^rpc error: code = DeadlineExceeded desc = context deadline exceeded$/],
-  ['lost-leadership', /node lost leader status/, /^(?!.* (ls|ps|inspect|logs|services)$)/],
+  ['lost-leadership', /node lost leader status/],
   ['out-of-sequence', /update out of sequence$/],
   ['service-name', /name conflicts with an existing object: service (?<name>\S+) already exists/],
   ['container-name', /The container name "\/(?<name>[^"]+)" is already in use/],
@@ -70,7 +70,7 @@ export function refusalOf(
   if (variables) return { reason: 'env-not-read', names: variables, user: '' };
   for (const [reason, pattern, commands] of PATTERNS) {
     const match = pattern.exec(message);
-    if (!match || commands?.test(command) === false) continue;
+    if (!match || commands?.test(command) === false || (reason === 'lost-leadership' && onlyReads(command))) continue;
     const { name, user = '' } = match.groups ?? {};
     return { reason, names: name ? [name] : [], user };
   }

@@ -39,6 +39,18 @@ const service = (command: string): string => `node1: docker service ${command}`;
 const LEAVES = 'node3: docker swarm leave --force';
 
 describe('a task', () => {
+  test('that a restart has given the corrected image runs because of the correction', async () => {
+    const { why, snapshot } = await play(
+      service('create -d --name api --replicas 7 ngnix'),
+      'wait 23',
+      service('update -d --image nginx api'),
+      'wait 60',
+    );
+    for (const { id, serviceName, state } of snapshot.tasks)
+      if (serviceName === 'api' && state === 'running')
+        expect(await why(`task:${id}`, / on node/)).toContain('→ nginx');
+  });
+
   test('that shares a pull with another has its own placement', async () => {
     const { why, task } = await play(
       service('create -d --name probe --mode global httpd'),

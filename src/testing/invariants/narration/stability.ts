@@ -31,8 +31,12 @@ export class StabilityChecker {
     const before = this.loops.get(finding.subject.id);
     this.loops.set(finding.subject.id, { finding, seenAt: truth.now });
     if (!before || trace.lastInputAt >= before.seenAt || truth.now - before.seenAt > SAME_LOOP_WITHIN) return;
-    // A rollback brings tasks of another template, whose loop is a new one.
-    if (trace.has(before.finding.since, 'service.update-status', ({ data }) => data.service === finding.subject.name))
+    // An update or a rollback brings tasks of another template, whose loop is a new one.
+    const { name } = finding.subject;
+    if (
+      trace.has(before.finding.since, 'service.update-status', ({ data }) => data.service === name) ||
+      trace.has(before.finding.since, 'service.updated', ({ data }) => data.name === name && data.newTemplate === true)
+    )
       return;
     const isSameSlot =
       before.finding.figures.task === finding.figures.task && before.finding.figures.node === finding.figures.node;

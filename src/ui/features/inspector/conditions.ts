@@ -206,6 +206,7 @@ function candidates(event: TraceEvent, events: Events): (TraceEvent | undefined)
         ? [events.findLast((one) => one.id < id && one.kind === 'manager.leader.started')]
         : [];
     case 'task.state':
+      if (event.data.state === 'running') return [correctionBefore(event, events)];
       return event.data.state === 'rejected' ? [rejectionCondition(event, events)] : [];
     case 'packet.failed':
       return [packetCondition(event, events)];
@@ -254,6 +255,16 @@ function rejectionCondition(event: EventOf<'task.state'>, events: Events): Trace
   const task = `task:${objectId(event.objects, 'task')}` as const;
   const created = events.findLast(({ kind, objects }) => kind === 'task.created' && objects.includes(task));
   return created && events.findLast((one) => one.id < created.id && isTemplateOf(event, one));
+}
+
+/** A task that replaces another gets the newest spec, even if no update has created it. */
+function correctionBefore(event: TraceEvent, events: Events): TraceEvent | undefined {
+  const creationOf = (task: string): TraceEvent | undefined =>
+    events.findLast(({ kind, objects }) => kind === 'task.created' && objects.includes(`task:${task}`));
+  const created = creationOf(objectId(event.objects, 'task'));
+  if (created?.kind !== 'task.created' || created.data.reasonCode?.code !== 'replaces') return undefined;
+  const before = creationOf(created.data.reasonCode.task);
+  return before && events.findLast((one) => one.id > before.id && one.id < created.id && isTemplateOf(event, one));
 }
 
 const nodesIn = (detail: DropDetail | undefined): string[] =>

@@ -878,4 +878,10 @@ testSentences([
     moves: ['!power-off node2', '!power-off node3', `${docker('service scale web=10')} || true`],
     says: /docker service scale failed on node1\. The leader stepped down.*A later leader can still commit/,
   },
+  {
+    name: 'a token cannot be read during an election',
+    moves: ['!power-off node1', 'wait 3', `${docker('swarm join-token worker', 2)} || true`],
+    says: /join-token failed on node2.*Repeat the command/s,
+    never: /may have taken effect/,
+  },
 ]);
