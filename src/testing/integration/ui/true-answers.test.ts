@@ -697,3 +697,19 @@ test('a node has its ingress address from its joining, and not from a later task
   const { why } = await playOn('voting-app');
   expect(await why('machine:node5', /the address/)).not.toMatch(/vote\.\d/);
 });
+
+describe.each(['daemon-restart', 'daemon-stop', 'power-off'])(
+  'a later %s does not hide the fault that began a silence',
+  (later) => {
+    test.each(['partition', 'cable-cut'])('of a worker after a %s', async (first) => {
+      const { why, snapshot } = await play(`!${first} node4`, 'wait 9', `!${later} node4`, 'wait 25');
+      const { id } = snapshot.tasks.findLast(({ slot, desiredState }) => slot === 5 && desiredState === 'running');
+      expect(await why(`task:${id}`, / on node/)).toMatch(/\? You (partitioned|disconnected) node4/);
+    });
+
+    test('of the leader', async () => {
+      const { why } = await play('!partition node1', 'wait 5', `!${later} node1`, 'wait 25');
+      expect(await why('swarm:quorum', /the leader/)).toContain('You partitioned node1');
+    });
+  },
+);

@@ -109,7 +109,7 @@ const hasPassed = (restart: TraceEvent, before: Pick<TraceEvent, 'id' | 'at'>, e
 
 /**
  * Returns the gravest fault of these nodes that `matters` and was still in force before an event, or at any time from `since` on.
- * Among equals it is the newest.
+ * Of those that suffice by themselves it is the oldest, and otherwise the newest.
  */
 export function faultBehind(
   events: Events,
@@ -133,8 +133,11 @@ export function faultBehind(
       if (at <= since) later.push(fault);
       return repairs !== undefined && !isOver && !isHarmless(fault) && matters(fault) && affects(fault, nodes);
     });
+  const suffices = ({ kind }: Fault): boolean =>
+    TOTAL.includes(kind) || (kind === 'partition' && new Set(nodes).size > 1);
   return (
-    inForce.find(({ data }) => TOTAL.includes(data.kind)) ??
+    inForce.findLast(({ data }) => suffices(data)) ??
+    inForce.find(({ data }) => !GRADUAL.includes(data.kind) && data.kind !== 'daemon-restart') ??
     inForce.find(({ data }) => !GRADUAL.includes(data.kind)) ??
     inForce[0]
   );
@@ -180,8 +183,11 @@ function silenceConditions(event: EventOf<'node.silent'>, events: Events): (Trac
   );
   if (membership?.kind === 'swarm.leave') return [membership];
   const silences = partsAgentFrom(leader);
+  const isTotal: FaultTest = (fault) =>
+    fault.kind === 'partition' || (TOTAL.includes(fault.kind) && hostsOf(fault).includes(hostname));
   return [
-    faultBehind(events, [hostname], event, silences) ??
+    faultBehind(events, [hostname, leader], event, isTotal) ??
+      faultBehind(events, [hostname], event, silences) ??
       faultBehind(events, [hostname], event, silences, at - waited) ??
       faultBehind(events, [leader], event, (fault) => hindersRaft(fault) && !('from' in fault), at - waited) ??
       // A manager's agent reports to its own manager, which needs its port.

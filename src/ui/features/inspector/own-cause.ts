@@ -2,7 +2,7 @@
  * Corrects recorded causes. The trace records what woke a node up, which is not always why it acted: a report waits for a
  * session, several objects share a write, and a timer keeps the cause with which it was set.
  */
-import type { EventKind, EventOf, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
+import type { EventKind, EventOf, Micros, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { FaultKind } from '../../../protocol/faults.ts';
 
 type Cause = TraceEvent | undefined;
@@ -47,12 +47,18 @@ export function ownCause(effect: TraceEvent, recorded: TraceEvent, log: readonly
       if (isAfter(start, recorded)) return start.kind === 'daemon.started' ? start : undefined;
       return taskOf(recorded) ? undefined : recorded;
     }
-    case 'node.silent':
-      return isAfter(past.on(effect.data.hostname, 'agent.session'), recorded) ? undefined : recorded;
+    case 'node.silent': {
+      const { hostname, waited, period, afterElection } = effect.data;
+      const isLate = !afterElection && isLaterFault(recorded, effect.at - waited + period);
+      return isLate || isAfter(past.on(hostname, 'agent.session'), recorded) ? undefined : recorded;
+    }
     case 'node.state':
       return effect.data.state === 'ready' ? causeOfReturn(effect, recorded, past) : recorded;
-    case 'raft.election.started':
-      return recorded.kind === 'manager.started' && effect.data.lastLeader ? undefined : recorded;
+    case 'raft.election.started': {
+      const isLate =
+        recorded.kind === 'manager.started' || isLaterFault(recorded, effect.at - effect.data.silentFor * 1e6);
+      return isLate && effect.data.lastLeader ? undefined : recorded;
+    }
     case 'raft.stepped-down': {
       // Any message could have brought back the higher term of a rival's campaign.
       const won = past.on(machine, 'raft.leader');
@@ -109,6 +115,13 @@ export function ownCause(effect: TraceEvent, recorded: TraceEvent, log: readonly
 }
 
 export const STOPS: readonly EventKind[] = ['machine.power-off', 'daemon.stopped', 'swarm.leave'];
+/** A Raft heartbeat, or the jitter of an agent's, fits into this time. */
+const HEARTBEAT_SLACK = 1_500_000;
+
+/** A fault that follows the first missed heartbeat has not begun the silence. */
+const isLaterFault = ({ kind, at }: TraceEvent, missedAt: Micros): boolean =>
+  (kind === 'input.fault' || STOPS.includes(kind)) && at > missedAt + HEARTBEAT_SLACK;
+
 const STARTS: readonly EventKind[] = ['daemon.started', 'swarm.join', 'swarm.init'];
 const STEPS = /^(task\.created|scheduler\.decision|agent\.task|container\.(started|exited)|image\.)/;
 
