@@ -12,7 +12,7 @@ import { CLUSTER, type Found } from '../rules/rule.ts';
 import { type AbsentNode, hasDeparted } from '../situation/absent-nodes.ts';
 import type { Situation } from '../situation/situation.ts';
 import { electionOf, isLatestElection, nextTimeout, REGISTRATION, takingOver, voting, waiting } from './election.ts';
-import { type Replacement, replacementOf, rescheduling } from './replacement.ts';
+import { type Replacement, replacementOf, rescheduling, staysStuck } from './replacement.ts';
 import { nameOfRecord, placementsOf, problemOf, sorted } from './slot-progress.ts';
 import {
   type Ended,
@@ -207,7 +207,8 @@ function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
   const { nodes, trigger, leaderLost, won } = loss;
   const { now, reach } = situation;
   const isMoving = now - down.at < PATIENCE;
-  if (isMoving && tasks.unfilled + tasks.pending.length > 0 && tasks.replaced.some(({ left }) => !left)) {
+  const isPlacing = tasks.unfilled > 0 || (tasks.pending.length > 0 && !staysStuck(tasks.pending, tasks, situation));
+  if (isMoving && isPlacing && tasks.replaced.some(({ left }) => !left)) {
     const replaced = tasks.replaced.filter(({ left }) => !left);
     const hosts = nodes.filter(({ id }) => replaced.some(({ nodeId }) => nodeId === id));
     const last = hosts.find((node) => node.down === down) ?? hosts.at(-1) ?? nodes[0];

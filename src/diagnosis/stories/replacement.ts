@@ -56,11 +56,15 @@ export function replacementOf(
   };
 }
 
+/** Tasks that have had to wait for a node do not set a story moving again while another of its slots is blocked. */
+export const staysStuck = (moving: readonly TaskView[], { obstacle }: Replacement, situation: Situation): boolean =>
+  obstacle !== undefined && moving.every((task) => situation.recordOf(task)?.unfit);
+
 /** Returns null unless new tasks are starting. */
 export function rescheduling(tasks: Replacement, step: StoryStep, key: number, situation: Situation): Moving | null {
   const { starting, obstacle } = tasks;
   const [first] = sorted(starting);
-  if (!first) return null;
+  if (!first || staysStuck(starting, tasks, situation)) return null;
   // A health check can take minutes, during which a task that is stuck matters more.
   const checking = healthWait(starting, step, key, situation);
   if (checking) return obstacle ? null : checking;
