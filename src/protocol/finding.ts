@@ -167,8 +167,14 @@ export interface FindingFigures {
   'no-manager': { workers: number; last: { node: string; outage: 'left' | 'state-lost' } | null };
   /** Each of these managers leads a swarm of its own. The snapshot is of `shown`'s. `forced` split from the others' swarm. `isLeaderless`: the last of them is only a manager of its swarm, which has no leader now. */
   'several-swarms': { leaders: string[]; shown: string | null; forced: string | null; isLeaderless?: true };
-  /** `staleLeader` has lost its majority, and has not stepped down yet. `isAfterRepair`: it is timed from a repair, and not from the leader's loss. */
-  'no-leader': { quorum: QuorumFigures; containers: number | null; staleLeader?: string; isAfterRepair?: true };
+  /** `staleLeader` has lost its majority, and has not stepped down yet. `isAfterRepair`: it is timed from a repair, and not from the leader's loss. `elected` has won, and has yet to take over. */
+  'no-leader': {
+    quorum: QuorumFigures;
+    containers: number | null;
+    staleLeader?: string;
+    elected?: string;
+    isAfterRepair?: true;
+  };
   /** The node runs, but its manager does not. */
   'manager-stopped': { error: string };
 

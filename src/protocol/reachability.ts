@@ -54,6 +54,14 @@ export function reachabilityOf({ machines, quorum, links }: ReachabilityInput, u
   };
 }
 
+/** Returns the winner of the newest election until it has started its control loops. */
+export function electedManager({ group, hasQuorum, leader }: Reachability): string | undefined {
+  const term = Math.max(...group.map(({ raft }) => raft?.term ?? 0));
+  return hasQuorum && !leader
+    ? group.find(({ raft, isLeader }) => raft?.role === 'leader' && raft.term === term && !isLeader)?.name
+    : undefined;
+}
+
 /** Each manager dials the others, for replies too, so one that drops its port takes no part in Raft. */
 export const dropsRaft = ({ closedPorts }: { closedPorts: readonly ClosedPort[] }): boolean =>
   closedPorts.some(({ port, protocol }) => port === 2377 && protocol === 'tcp');

@@ -11,7 +11,7 @@ import {
 import { listOf } from '../wording.ts';
 import { openPort } from './network-words.ts';
 import { lockedText, outageRemedy, outageText } from './outage-text.ts';
-import { sentences, type WordsTable } from './words.ts';
+import { type FindingWords, sentences, type WordsTable } from './words.ts';
 
 const FORCE_NEW_CLUSTER = 'docker swarm init --force-new-cluster';
 
@@ -102,30 +102,40 @@ export const clusterWords: WordsTable<
       ),
     };
   },
-  'no-leader': ({ figures: { containers, staleLeader: leader, isAfterRepair }, severity }, cause) => ({
-    symptom: leader
-      ? t`${leader} still acts as leader, but cannot commit anything.`
-      : isAfterRepair
-        ? t`The managers have not elected a leader since the last repair.`
-        : t`The swarm has no leader.`,
-    cause: sentences(
-      severity === 'problem'
-        ? t`Enough managers are running, but their elections fail.`
-        : leader
-          ? t`Unless it reaches a majority again, the other managers will elect a new one.`
-          : t`It accepts no changes until the managers elect one.`,
-      keepRunning(containers),
-    ),
-    command: 'docker node ls',
-    remedy:
-      cause?.code === 'disk-slow'
-        ? ''
-        : sentences(
-            t`An election usually takes less than half a minute. If it takes longer, check that the managers reach each other on port 2377.`,
-            severity === 'problem' && t`After a long outage, TCP can take two minutes to retry a connection.`,
+  'no-leader': ({ figures: { containers, staleLeader: leader, elected, isAfterRepair }, severity }, cause) =>
+    elected
+      ? takeoverWords(elected)
+      : {
+          symptom: leader
+            ? t`${leader} still acts as leader, but cannot commit anything.`
+            : isAfterRepair
+              ? t`The managers have not elected a leader since the last repair.`
+              : t`The swarm has no leader.`,
+          cause: sentences(
+            severity === 'problem'
+              ? t`Enough managers are running, but their elections fail.`
+              : leader
+                ? t`Unless it reaches a majority again, the other managers will elect a new one.`
+                : t`It accepts no changes until the managers elect one.`,
+            keepRunning(containers),
           ),
-  }),
+          command: 'docker node ls',
+          remedy:
+            cause?.code === 'disk-slow'
+              ? ''
+              : sentences(
+                  t`An election usually takes less than half a minute. If it takes longer, check that the managers reach each other on port 2377.`,
+                  severity === 'problem' && t`After a long outage, TCP can take two minutes to retry a connection.`,
+                ),
+        },
 };
+
+const takeoverWords = (node: string): FindingWords => ({
+  symptom: t`${node} has won the election, and is taking over.`,
+  cause: t`It accepts changes once a majority has stored its first Raft entry.`,
+  command: 'docker node ls',
+  remedy: '',
+});
 
 const restoreBackup = (): string =>
   t`Restore a backup of a manager's /var/lib/docker/swarm. Without one, create a new swarm, and have the workers leave the old one and join it.`;

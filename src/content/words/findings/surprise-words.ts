@@ -113,7 +113,7 @@ function explainWait(command: string, host: string, obstacle: Obstacle): Finding
   });
   switch (obstacle.is) {
     case 'election':
-      return forLeader(t`The managers have yet to elect one.`, quorumRemedy());
+      return forLeader(t`No leader has taken over yet.`, quorumRemedy());
     case 'quorum':
       return forMajority(t`Without a quorum, nothing is committed, and no leader can be elected.`, quorumRemedy());
     case 'cut-off':

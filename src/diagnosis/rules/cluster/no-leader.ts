@@ -1,5 +1,5 @@
 /** A majority of the managers is there, but has no leader. */
-import { allRunningContainers } from '../../../protocol/reachability.ts';
+import { allRunningContainers, electedManager } from '../../../protocol/reachability.ts';
 import { type EventRef, earliest, latest, SECOND } from '../../history/event-ref.ts';
 import { raftPortClosed } from '../../history/node-history.ts';
 import type { Situation } from '../../situation/situation.ts';
@@ -33,6 +33,7 @@ export const noLeader: Rule<'no-leader'> = {
           entry.severity === 'problem' &&
           entry.figures.nodes.some((name) => members.has(name))),
     );
+    const elected = electedManager(reach);
     return [
       {
         severity: since && now - since.at > ELECTED_WITHIN ? 'problem' : 'progress',
@@ -42,6 +43,7 @@ export const noLeader: Rule<'no-leader'> = {
         figures: {
           quorum: situation.quorum,
           containers: isWatched ? null : allRunningContainers(snapshot),
+          ...(elected && { elected }),
           ...(since !== lost && { isAfterRepair: true }),
           ...(reach.staleLeader && { staleLeader: reach.staleLeader }),
         },

@@ -31,7 +31,11 @@ export function explain(
   const direct = causeOf(run, target, situation, found);
   if (direct !== null) return { run, cause: direct, isPassedOn: false };
   const behind = target && isSilent(run) ? causeBehind(target, situation, found) : undefined;
-  return { run, cause: behind ?? blockedGossip(run, caller, target, found) ?? null, isPassedOn: behind !== undefined };
+  return {
+    run,
+    cause: behind ?? blockedGossip(run, caller, target, situation, found) ?? null,
+    isPassedOn: behind !== undefined,
+  };
 }
 
 export function targetOf({ from, to, target }: ConnectionView, situation: Situation): ServiceView | undefined {
@@ -196,12 +200,20 @@ function blockedGossip(
   run: FailureRun,
   caller: ServiceView | undefined,
   target: ServiceView | undefined,
+  { machineNamed, tasks }: Situation,
   found: Found,
 ): Entry | undefined {
   if (!isUninformed(run) || !shareNetwork(caller, target) || !target?.running) return undefined;
+  // Only the node that lacks the news, and one that has to send it, matter.
+  const hosts = (node: string, service: ServiceView): boolean =>
+    tasks.runningOn(machineNamed(node)?.nodeId ?? '').some(({ serviceId }) => serviceId === service.id);
+  const takesPart = (node: string): boolean =>
+    hosts(node, target) || (run.via ? node === run.via : !caller || hosts(node, caller));
   return (
-    found.withCode('port-blocked').findLast(({ figures }) => figures.carries === 'gossip') ??
-    found.withCode('partition').find(({ figures }) => figures.cutOff.length > 0)
+    found
+      .withCode('port-blocked')
+      .findLast(({ subject, figures }) => figures.carries === 'gossip' && takesPart(subject.name)) ??
+    found.withCode('partition').find(({ figures }) => figures.cutOff.some(takesPart))
   );
 }
 

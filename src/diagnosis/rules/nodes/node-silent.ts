@@ -2,7 +2,6 @@
 import { type EventRef, isAfter, latest, SECOND } from '../../history/event-ref.ts';
 import type { AbsentNode } from '../../situation/absent-nodes.ts';
 import type { Situation } from '../../situation/situation.ts';
-import { isRunning } from '../../situation/task-index.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
 import { agentOf, alsoOf, causesOf, failedNodes } from './absence.ts';
 
@@ -32,7 +31,7 @@ export const nodeSilent: Rule<'node-silent'> = {
           ...agentOf(absent, situation),
           ...alsoOf(absent, situation),
           state: node?.state ?? (isAfter(down, ready) ? 'down' : 'unknown'),
-          tasks: tasks.on(id).filter(isRunning).length,
+          tasks: tasks.on(id).filter(({ state }) => state === 'running').length,
           hasLeader,
           ...(isUnreachable(absent) && { isUnreachable: true }),
         },

@@ -1,6 +1,7 @@
 /** The texts of the Application view and the Overview claim no more than is true, also under several faults. */
 
 import { describe, expect, test } from 'vitest';
+import { NO_SERVICE } from '../../../ui/look/identity.ts';
 import { statusIn } from '../../../ui/state/service-status.ts';
 import { diagramOf, linksOf } from '../../../ui/views/application/diagram.ts';
 import { explainHop } from '../../../ui/views/application/explain-hop.ts';
@@ -76,7 +77,7 @@ describe('the card of node4', () => {
       'node4: docker restart $(docker ps -q); node1: docker service scale -d web=1; 30',
     );
     expect(tiles.filter(({ ref }) => ref.startsWith('container:'))).toMatchObject([
-      { label: 'web.5', canBeKilled: true },
+      { label: 'web.5', canBeKilled: true, hueIndex: NO_SERVICE },
     ]);
   });
 

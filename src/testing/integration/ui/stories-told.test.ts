@@ -488,3 +488,13 @@ test('a task that is not restarted has no step for a restart delay', async () =>
   );
   expect(reader.verdict.story.steps).toEqual(['task-fails', 'new-task']);
 });
+
+test('the list agrees with the caption at the moment of an election', async () => {
+  const reader = await play('!power-off node1', 'wait 14');
+  const { world } = reader.player;
+  for (let left = 20_000; left > 0 && !reader.caption.includes('is the new leader'); left--)
+    world.advance(world.now + 500);
+  const { findings } = reader.verdict;
+  const symptoms = findings.map((finding) => wordsOf(finding, findings).symptom);
+  expect(symptoms).toContain('node2 has won the election, and is taking over.');
+});

@@ -127,7 +127,7 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
       'it has that outage': isOutage(name, outage, observation),
       'the leader does not hear it': outage !== null || !truth.isHeard(id) || member?.reachable === false,
       'there is a leader exactly if it says so': hasLeader === (truth.leader !== undefined),
-      'the managers count that many tasks on it': tasks === counted.filter(isWanted).length,
+      'the managers count that many tasks on it': tasks === counted.length,
     };
   },
   'node-down': ({ subject: { id, name }, event, figures: { role, outage, stillRunning } }, observation) => {

@@ -160,11 +160,12 @@ function tilesByMachine(
   if (shown.tasks !== snapshot.tasks) return tiles;
   for (const machine of shown.machines) {
     for (const container of machine.containers) {
-      if (isUnaccounted(container, snapshot))
-        add(
-          machine.name,
-          containerTile(container, machine, networksOf, (name) => looks.get(name)),
-        );
+      if (!isUnaccounted(container, snapshot)) continue;
+      // A container that has outlived its task no longer belongs to the service.
+      const isStray = Boolean(taskWithId(snapshot, container.taskId)?.machine);
+      const tile = containerTile(container, machine, networksOf, (name) => (isStray ? undefined : looks.get(name)));
+      const note = t`Its task has ended. It was started again, and the swarm does not manage it.`;
+      add(machine.name, isStray ? { ...tile, states: [t`Unmanaged`], facts: [...tile.facts, note] } : tile);
     }
   }
   return tiles;

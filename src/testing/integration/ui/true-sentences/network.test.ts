@@ -386,4 +386,19 @@ testSentences([
     moves: ['!daemon-pause node3', 'wait 0.3', '!daemon-stop node2', 'wait 33'],
     says: /node3 is frozen\. It has missed the gossip/,
   },
+  {
+    name: 'gossip is blocked on a node that takes no part in a failing request',
+    start: 'voting-app',
+    moves: [
+      docker('service scale -d redis=0'),
+      'wait 9',
+      docker('service scale -d redis=1'),
+      '!port-close node4 4789/udp',
+      '!port-close node5 7946/udp',
+      '!port-close node5 7946/tcp',
+      'wait 3',
+    ],
+    says: /A firewall on node5 drops port 7946/,
+    never: /Gossip is blocked on node5/,
+  },
 ]);

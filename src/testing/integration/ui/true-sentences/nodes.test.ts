@@ -884,4 +884,14 @@ testSentences([
     says: /join-token failed on node2.*Repeat the command/s,
     never: /may have taken effect/,
   },
+  {
+    name: 'an update has told a task on a dead node to stop',
+    moves: [
+      docker('service update -d --image nginx:1.27 --update-delay 10s web'),
+      'wait 8',
+      '!power-off node1',
+      'wait 20',
+    ],
+    says: /not marked Down yet\. The managers still count its 2 tasks/,
+  },
 ]);

@@ -1,6 +1,8 @@
 /** Questions about leadership, votes and replication. */
+
 import { t } from '@lingui/core/macro';
 import { type EventOf, isKind } from '../../../../protocol/events.ts';
+import { electedManager, reachabilityOf } from '../../../../protocol/reachability.ts';
 import type { MachineView } from '../../../../protocol/snapshot.ts';
 import { machineNamed } from '../../../state/rows.ts';
 import { workingQuorum } from '../../../state/working-quorum.ts';
@@ -16,7 +18,7 @@ const RECENT = 30_000_000;
 export function noLeader(known: Known): Question[] {
   const { snapshot } = known;
   const quorum = workingQuorum(snapshot);
-  if (!quorum || quorum.leader !== null) return [];
+  if (!quorum || quorum.leader !== null || electedManager(reachabilityOf(snapshot))) return [];
   const strangers = snapshot.machines.filter((one) => one.raft && !isMemberOf(quorum, one)).map(({ name }) => name);
   const events = known.events.filter(
     ({ kind, machine = '' }) => kind === 'input.fault' || !strangers.includes(machine),
