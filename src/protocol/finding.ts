@@ -372,7 +372,7 @@ export interface FindingFigures {
   /** A global service has no task, because no node is eligible. A job looks for nodes only when it starts. */
   'no-eligible-node': { isJob?: true };
   'scaled-to-zero': Record<never, never>;
-  /** `awaits` is a new task that the updater waits for, on a node that is not heard. `isUnreported`: a repeated command has cleared its status. */
+  /** `awaits` is a new task that the updater waits for, on a node that is not heard. `isUnreported`: a later command has cleared its status. */
   'update-running': {
     isRollback: boolean;
     hasLeader: boolean;

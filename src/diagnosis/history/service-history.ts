@@ -322,7 +322,18 @@ function noteService(service: ServiceRecord, event: TraceEvent): void {
       return;
     case 'service.allocated': {
       const ports = event.data.ports.join();
-      if (ports !== service.published?.ports) service.published = { ...ref, ports };
+      if (ports === service.published?.ports) return;
+      service.published = { ...ref, ports };
+      // Other ports outdate every task, like a new template, and the allocator may report them after the updater has started.
+      const { update, changed } = service;
+      if (update?.state === 'updating' && changed && isAfter(changed, update))
+        service.update = {
+          ...update,
+          ...refOf(changed),
+          changes: changed.changes ?? {},
+          resumes: undefined,
+          failure: null,
+        };
       return;
     }
     case 'service.removed':

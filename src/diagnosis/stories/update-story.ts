@@ -131,6 +131,12 @@ function read(
   const hasGrown = row.mode === 'global' || !isAfter(update, record.scaled?.extended ?? null);
   const added = hasShrunk || !hasGrown ? 0 : Math.min(done, started.filter(isAdded).length);
   const skipped = row.mode === 'global' ? skippedNodes(record, from, situation) : [];
+  // A slot that another story has taken over meanwhile has its new task all the same.
+  const isUp = ({ id, created }: TaskRecord): boolean => {
+    const task = situation.tasks.get(id);
+    return task !== undefined && isAfter(created, from) && isWanted(task) && situation.runs(task);
+  };
+  const upToDate = (): number => [...record.slots.values()].filter((slot) => slot.some(isUp)).length;
   const error = update.failure?.error ?? '';
   const end = quietEndOf(update.failure);
   const finish = (
@@ -148,7 +154,7 @@ function read(
       keepsImage: keepsImage(changes),
       changes,
       result,
-      done,
+      done: result === 'completed' ? Math.max(done, Math.min(total, upToDate())) : done,
       ...(added > 0 && { added }),
       ...(skipped.length > 0 && { skipped }),
       ...(isRollback && !isManualRollback && !situation.isWatched && { isAutomatic: true }),

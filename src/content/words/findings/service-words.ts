@@ -152,7 +152,7 @@ export const serviceWords: WordsTable<Code> = {
     if (isUnreported && !isStuck)
       return {
         symptom: t`The update of ${service} is unfinished.`,
-        cause: t`A repeated command has cleared its status, so Docker reports neither its end nor a pause.`,
+        cause: t`A later command has cleared its status, so Docker reports neither its end nor a pause.`,
         command: servicePs(service),
         remedy: t`If no more tasks are replaced, start over with docker service update --force ${service}.`,
       };

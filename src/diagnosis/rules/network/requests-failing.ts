@@ -64,7 +64,9 @@ export const requestsFailing: Rule<'requests-failing'> = {
         service &&
         situation.runningOf(service) > 0 &&
         isNamed(service, target.host) &&
-        shareNetwork(caller, service);
+        shareNetwork(caller, service) &&
+        // A task that an update has yet to replace may lack that network.
+        !found.get(caller.id, 'update-running', 'update-paused');
       return toReport(current).map(({ run, cause, isPassedOn }) => ({
         severity: severityOf(cause, situation),
         // Nothing is known against the target, so the caller may have the wrong name, network or port.

@@ -20,6 +20,10 @@ export const noEligibleNode = serviceRule<'no-eligible-node'>('api', (service, s
       (task) =>
         task && !situation.isGone(task.nodeId ?? '') && isAfter(task.stopped, situation.historyOf(service)?.changed),
     );
-  const causes = nodes.map((task) => found.get(task?.nodeId, 'node-down', 'node-drained'));
+  const causes = nodes.map((task) => {
+    const loss = found.get(task?.nodeId, 'node-down', 'node-drained');
+    // A task that was stopped before its node was lost had another reason, such as a removed label.
+    return loss && (task?.stopped?.at ?? 0) > loss.since.at - RECONCILED_WITHIN ? loss : undefined;
+  });
   return { severity: 'note', since, causes, figures: isJob(service) ? { isJob: true } : {} };
 });

@@ -60,11 +60,11 @@ function hasLostStatus(service: ServiceView, situation: Situation): boolean {
     return false;
   // The status is also empty for a moment before the updater starts again.
   if (situation.now - changed.at < SECOND || !situation.hasLeader) return false;
-  // A new constraint leaves the tasks that meet it alone.
+  // A new constraint leaves the tasks that meet it alone, and a rollback those that the update had not reached.
   const isOld = (record: TaskRecord | undefined): boolean => {
     const task = situation.tasks.get(record?.id ?? '');
     if (!record || !task || !isWanted(task) || isOfSpec(record, specChanged)) return false;
-    return task.image !== service.image || !service.isConstrained;
+    return task.image !== service.image || (!service.isConstrained && update.state === 'updating');
   };
   return [...(slots?.values() ?? [])].some((slot) => isOld(slot.at(-1)));
 }

@@ -33,6 +33,8 @@ function blockedBy(wait: CommandWait, machine: MachineView, situation: Situation
   const isInMajority = reach.group.includes(machine);
   const reachesLeader = hasLeader && isInMajority;
   if (wait.for === 'answer') {
+    // No leader would help a node that has been demoted meanwhile.
+    if (machine.role !== 'manager') return null;
     // A manager that has stopped is not cut off, and has a finding of its own.
     if ((!machine.raft || machine.troubles?.diskFull) && reach.hasQuorum) return null;
     const is = !reach.hasQuorum ? 'quorum' : isInMajority ? 'election' : 'cut-off';

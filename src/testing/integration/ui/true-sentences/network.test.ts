@@ -401,4 +401,16 @@ testSentences([
     says: /A firewall on node5 drops port 7946/,
     never: /Gossip is blocked on node5/,
   },
+  {
+    name: 'an old task lacks the network that its service has got',
+    start: 'voting-app',
+    moves: [
+      docker('service update -d --network-rm backend --replicas 2 result'),
+      'wait 40',
+      docker('service update -d --network-add backend --update-delay 60s result'),
+      'wait 25',
+    ],
+    says: /Requests from result to db:5432 fail/,
+    never: /has not learned of its tasks/,
+  },
 ]);

@@ -969,7 +969,7 @@ testSentences([
   {
     name: 'an update is repeated while it runs',
     moves: [docker('service update -d --update-delay 10s --image nginx:1.27 web'), 'wait 6', UPDATE, 'wait 30'],
-    says: /The update of web is unfinished\. A repeated command has cleared its status/,
+    says: /The update of web is unfinished\. A later command has cleared its status/,
     never: /No task was replaced/,
   },
   {
@@ -1322,5 +1322,52 @@ testSentences([
     ],
     says: /tasks of web are not replaced\. Its restart condition is none\. They did not all end in the same way\./,
     never: /tasks of web have ended.*ended from outside/,
+  },
+  {
+    name: 'a second port is published during an update',
+    moves: [
+      docker('service update -d --publish-add 81:80 --update-delay 30s web'),
+      'wait 45',
+      docker('service update -d --publish-add 82:80 web'),
+      'wait 8',
+    ],
+    says: /Updating web: 1 of 6 done/,
+  },
+  {
+    name: 'a service is scaled while its rollback is watched',
+    moves: [
+      docker('service update -d --image nginx:1.27 web'),
+      'wait 1.5',
+      docker('service rollback -d web'),
+      'wait 4',
+      docker('service scale -d web=5'),
+      'wait 30',
+    ],
+    says: /web/,
+    never: /is unfinished/,
+  },
+  {
+    name: 'a global service loses its label before its node',
+    moves: [
+      docker('service create -d --name g --mode global --constraint node.labels.x==1 nginx'),
+      docker('node update --label-add x=1 node4'),
+      'wait 5',
+      '!cable-cut node4',
+      docker('node update --label-rm x node4'),
+      'wait 30',
+    ],
+    says: /meets its constraints/,
+    never: /no longer available/,
+  },
+  {
+    name: 'a task is killed during an update',
+    moves: [
+      docker('service update -d --image nginx:1.27 --update-order start-first web'),
+      'wait 0.3',
+      docker('node update --availability drain node2'),
+      docker('kill $(docker ps -q)', 3),
+      'wait 11',
+    ],
+    says: /6 tasks were replaced and now run nginx:1\.27/,
   },
 ]);
