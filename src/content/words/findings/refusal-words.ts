@@ -105,7 +105,7 @@ export function explainRefusal(
       );
     case 'lost-leadership':
       return explain(
-        t`The leader stepped down before a majority had confirmed the change. A later leader can still commit it.`,
+        t`The leader stepped down before a majority had confirmed the change. Whether it takes effect depends on the next leader’s log.`,
         t`Once the swarm has a leader, check the result before you repeat the command.`,
         'docker node ls',
       );

@@ -876,7 +876,7 @@ testSentences([
   {
     name: 'a write fails when its leader steps down',
     moves: ['!power-off node2', '!power-off node3', `${docker('service scale web=10')} || true`],
-    says: /docker service scale failed on node1\. The leader stepped down.*A later leader can still commit/,
+    says: /docker service scale failed on node1\. The leader stepped down.*depends on the next leader/,
   },
   {
     name: 'a token cannot be read during an election',
