@@ -2,7 +2,7 @@
 import type { Micros } from './events.ts';
 
 /** Raise this with every change that alters the event hash of existing inputs. Format 1 was written by version 1. */
-export const ENGINE_VERSION = 5;
+export const ENGINE_VERSION = 6;
 /** The first version whose event hashes this one reproduces, unless the scenario needs a mark (`markedStart`). */
 export const SAME_HASHES_VERSION = 4;
 /** The first version whose stand-ins infer their ports and calls. */

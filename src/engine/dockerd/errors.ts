@@ -13,6 +13,7 @@ export interface Failure {
 }
 
 const STATUS: Record<ControlCode, number> = {
+  Canceled: 500,
   NotFound: 404,
   InvalidArgument: 400,
   FailedPrecondition: 400,

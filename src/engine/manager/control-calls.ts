@@ -25,6 +25,8 @@ const LOST_LEADERSHIP: ControlError = {
   message: 'raft: failed to process the request: node lost leader status',
   wrapped: true,
 };
+/** The node closes its daemon's connection to a manager that stops. `swarmkit: node/node.go setControlSocket` */
+const CLOSED: ControlError = { code: 'Canceled', message: 'grpc: the client connection is closing', wrapped: true };
 
 /** Receives the result of a call that this machine's daemon made. */
 type OnDone = (token: string, result: ControlResult) => void;
@@ -139,6 +141,11 @@ export class ControlCalls {
     const answers = this.state.answerTo;
     this.state.answerTo = {};
     for (const token in answers) this.reply(token, answers[token] ?? null, { ok: false, error: LOST_LEADERSHIP });
+  }
+
+  /** Fails every call of this machine's daemon, because the manager stops and its timers with it. */
+  close(): void {
+    for (const token of Object.keys(this.state.waiting)) this.settle(token, { ok: false, error: CLOSED });
   }
 
   private settle(token: string, result: ControlResult): void {

@@ -549,6 +549,7 @@ export class SwarmNode {
   }
 
   private endManager(): void {
+    this.manager?.calls.close();
     this.manager = null;
     this.state.manager = null;
     this.state.control = 'absent';

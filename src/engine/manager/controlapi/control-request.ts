@@ -67,6 +67,7 @@ export type ControlRequest =
 
 /** gRPC status codes in use. */
 export type ControlCode =
+  | 'Canceled'
   | 'NotFound'
   | 'InvalidArgument'
   | 'FailedPrecondition'

@@ -180,3 +180,20 @@ test('demoted and promoted again before its certificate has changed, a manager c
   expect(screen).toMatch(/node3 +Ready/);
   await user.until('node3', 'docker node ls', /node1 +Ready +Active +Leader/);
 });
+
+test.each([
+  ['its node leaves', 'docker swarm leave --force'],
+  ['a new cluster is forced', 'docker swarm init --force-new-cluster'],
+])('a command that waits for a commit fails when %s', async (_, command) => {
+  const user = swarmOf(3, 0);
+  user.powerOff('node2');
+  user.powerOff('node3');
+  const waiting = user.start('node1', 'docker network create -d overlay back');
+  await user.wait(1);
+  await user.ok('node1', command);
+  await user.wait(30);
+  expect(await waiting.stop()).toEqual({
+    exit: 1,
+    screen: 'Error response from daemon: rpc error: code = Canceled desc = grpc: the client connection is closing',
+  });
+});
