@@ -52,7 +52,7 @@ test('a line partitions the network, and says beforehand what each side can do',
   const strip = page.getByRole('region', { name: 'Network faults' });
   await expect(strip).toContainText('2 of 5 managers: no quorum');
   await swarm.advance(40);
-  await expect(strip).toContainText('3 of 5 managers: keeps leader node');
+  await expect(strip).toContainText('3 of 5 managers: led by node');
   expect(['node3', 'node4', 'node5']).toContain(await swarm.leader());
 
   await strip.getByRole('button', { name: 'Restore all links' }).click();

@@ -132,3 +132,11 @@ test("the voting app's services fit with all their buttons, and can be filtered 
   await page.setViewportSize(phoneSize);
   await expectCleanLayout(services(page), 'services on a phone', { mayScroll: true, smallestTarget: 44 });
 });
+
+test('replies with status 403 are not called OK @long', async ({ swarm }) => {
+  await swarm.open();
+  await swarm.run('node1', 'docker service update -d --mount-add type=tmpfs,dst=/usr/share/nginx/html web');
+  await swarm.advance(40);
+  expect((await swarm.run('node1', 'curl -s localhost')).stdout).toContain('403 Forbidden');
+  await expect(clients(swarm.page)).toContainText(/\d\d replies, \d+ failed/);
+});

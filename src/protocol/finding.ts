@@ -99,6 +99,7 @@ export type Refusal =
   | 'no-leader'
   | 'timed-out'
   | 'lost-leadership'
+  | 'manager-stopped'
   | 'out-of-contact'
   | 'out-of-sequence'
   | 'service-name'
@@ -266,6 +267,8 @@ export interface FindingFigures {
     isByName?: true;
     /** The target waits for a request of its own, which the cause makes fail. */
     isPassedOn?: true;
+    /** Tasks run, but all were started before the port was published. */
+    hasOnlyOldTasks?: true;
   };
 
   /** `running` tasks really run, while the managers count `counted`. `limit` may keep a lost task from being replaced. */

@@ -176,6 +176,8 @@ export interface LoadView {
   readonly running: boolean;
   readonly sent: number;
   readonly answered: number;
+  /** Those of `answered` with a status from 400 to 499. Absent: none. */
+  readonly clientErrors?: number;
   readonly failed: number;
   readonly inFlight: number;
   /** Answers by container. */

@@ -53,7 +53,9 @@ export const leaderStories: Teller = (situation, found) => {
               },
         }
       : null;
-  const reading = voting(trigger, situation) ?? stepDown ?? takingOver(won, situation) ?? recap;
+  // A leader that hands over steps down only when its successor asks for its vote.
+  const handover = history.raft.campaigns.findLast(({ isHandover, term }) => isHandover && term === old?.steppedDownTo);
+  const reading = voting(handover ?? trigger, situation) ?? stepDown ?? takingOver(won, situation) ?? recap;
   return reading
     ? [
         {

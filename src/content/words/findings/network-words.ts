@@ -211,7 +211,7 @@ function failureRemedy(
 }
 
 function failureCause(
-  { reason, detail, refusal, isUnlearned, isRemoved }: FindingFigures['requests-failing'],
+  { reason, detail, refusal, isUnlearned, isRemoved, hasOnlyOldTasks }: FindingFigures['requests-failing'],
   cause: Finding | undefined,
 ): string {
   if (isRemoved && !cause) return t`A service of that name has been removed.`;
@@ -246,6 +246,8 @@ function failureCause(
   if (cause.subject.kind !== 'service') return seen;
   if (cause.code === 'task-paused') return t`A task of ${service} is paused, and does not answer.`;
   if (cause.code === 'scaled-to-zero') return t`${service} is scaled to 0 replicas.`;
+  if (hasOnlyOldTasks)
+    return t`All running tasks of ${service} were started before that port was published, so no node accepts it.`;
   if (reason === 'port not published') return t`${service} has no running task, so no node accepts its port.`;
   return sentences(
     cause.code === 'update-running'

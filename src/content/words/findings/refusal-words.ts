@@ -109,6 +109,13 @@ export function explainRefusal(
         t`Once the swarm has a leader, check the result before you repeat the command.`,
         'docker node ls',
       );
+    case 'manager-stopped':
+      return explain(
+        t`The manager on ${node} stopped while the command was waiting for its answer.`,
+        t`Check the result on a manager before you repeat the command.`,
+        'docker info',
+        node,
+      );
     case 'out-of-contact':
       return explain(
         sentences(leaderCause(), t`${node} is out of contact with the leader.`),

@@ -22,13 +22,14 @@ export interface Failing {
 
 export function explain(
   run: FailureRun,
+  port: number,
   caller: ServiceView | undefined,
   target: ServiceView | undefined,
   situation: Situation,
   found: Found,
 ): Failing {
   if (run.reason === 'name not found' && !shareNetwork(caller, target)) return { run, cause: null, isPassedOn: false };
-  const direct = causeOf(run, target, situation, found);
+  const direct = causeOf(run, port, target, situation, found);
   if (direct !== null) return { run, cause: direct, isPassedOn: false };
   const behind = target && isSilent(run) ? causeBehind(target, situation, found) : undefined;
   return {
@@ -50,14 +51,30 @@ export function targetOf({ from, to, target }: ConnectionView, situation: Situat
 export const isNamed = ({ name, networks = [] }: ServiceView, host: string): boolean =>
   name === host || networks.some(({ aliases }) => aliases.includes(host));
 
+/** Counts the containers of a service that were started with a published port, and those that were started before it. */
+function containersByPort(
+  { id }: ServiceView,
+  port: number,
+  { snapshot }: Situation,
+): { current: number; old: number } {
+  const own = (snapshot.network?.endpoints ?? []).filter(
+    ({ service, binding }) => service === id && binding !== 'none',
+  );
+  const current = own.filter(({ ports }) => ports.some(({ published }) => published === port)).length;
+  return { current, old: own.length - current };
+}
+
 function causeOf(
   run: FailureRun,
+  port: number,
   service: ServiceView | undefined,
   situation: Situation,
   found: Found,
 ): Entry | null | undefined {
   const { detail, drop, via } = run;
-  if (run.refusal?.is === 'old-task') return found.get(service?.id, 'update-running', 'update-paused');
+  const update = found.get(service?.id, 'update-running', 'update-paused');
+  const byPort = service && update && containersByPort(service, port, situation);
+  if (run.refusal?.is === 'old-task') return byPort?.old ? update : undefined;
   if (isRefusedByProgram(run)) return null;
   const idOf = (node: string): string | undefined => situation.machineNamed(node)?.nodeId ?? undefined;
   switch (detail?.code) {
@@ -106,6 +123,7 @@ function causeOf(
         'service-finished',
       )
     : undefined;
+  if (drop === 'port not published' && !isEmpty && byPort?.old && !byPort.current) return update;
   // A host outside the swarm, or without a task in host mode, is not meant to answer.
   if (drop === 'port not published')
     return (
@@ -166,7 +184,8 @@ function causeBehind(
       if (situation.now - run.at >= RECENT) continue;
       const isFurther = target && isSilent(run) && !seen.has(target.id);
       const cause =
-        causeOf(run, target, situation, found) ?? (isFurther ? causeBehind(target, situation, found, seen) : undefined);
+        causeOf(run, connection.target.port, target, situation, found) ??
+        (isFurther ? causeBehind(target, situation, found, seen) : undefined);
       if (cause && run.at >= cause.origin.at) return cause;
     }
   }

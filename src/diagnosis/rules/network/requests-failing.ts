@@ -48,7 +48,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
       const subject = service ?? caller;
       if (!subject || (from?.kind === 'service' && !caller)) return [];
       const current = failures.filter(isRecent).flatMap((run) => {
-        const failing = explain(run, caller, service, situation, found);
+        const failing = explain(run, target.port, caller, service, situation, found);
         const { cause } = failing;
         const isCurrent = cause
           ? run.at >= cause.origin.at
@@ -86,6 +86,9 @@ export const requestsFailing: Rule<'requests-failing'> = {
           ...(run.refusal && service && isNamed(service, target.host) && { isByName: true as const }),
           ...(!service && removedAt > 0 && { isRemoved: true as const }),
           ...(isPassedOn && { isPassedOn }),
+          ...(run.drop === 'port not published' &&
+            service &&
+            situation.runningOf(service) > 0 && { hasOnlyOldTasks: true as const }),
         },
       }));
     }),

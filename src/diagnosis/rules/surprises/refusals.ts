@@ -14,6 +14,7 @@ const PATTERNS: readonly (readonly [Refusal, RegExp, command?: RegExp])[] = [
   ['no-leader', /The swarm does not have a leader/],
   ['timed-out', /^rpc error: code = DeadlineExceeded desc = context deadline exceeded$/],
   ['lost-leadership', /node lost leader status/],
+  ['manager-stopped', /grpc: the client connection is closing$/],
   ['out-of-sequence', /update out of sequence$/],
   ['service-name', /name conflicts with an existing object: service (?<name>\S+) already exists/],
   ['container-name', /The container name "\/(?<name>[^"]+)" is already in use/],

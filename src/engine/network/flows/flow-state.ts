@@ -175,6 +175,8 @@ export interface Load {
   next: number;
   sent: number;
   answered: number;
+  /** The answers with a status from 400 to 499. Absent: none. */
+  clientErrors?: number;
   failed: number;
   inFlight: number;
   byContainer: Record<string, number>;

@@ -134,6 +134,7 @@ export class LoadGenerators {
     if (isSuccess) {
       load.answered++;
       load.second.answered++;
+      if (result.response.status >= 400) load.clientErrors = (load.clientErrors ?? 0) + 1;
       const by = result.servedBy?.container ?? '';
       load.byContainer[by] = (load.byContainer[by] ?? 0) + 1;
       load.latencies[load.answered % SAMPLES] = result.took;
@@ -192,6 +193,7 @@ export class LoadGenerators {
         running,
         sent,
         answered,
+        ...(load.clientErrors && { clientErrors: load.clientErrors }),
         failed,
         inFlight,
         byContainer: { ...load.byContainer },

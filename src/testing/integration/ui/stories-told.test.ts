@@ -437,7 +437,7 @@ test('in a split brain, the nodes of the other swarm are not called cut off from
   expect(said).toContain('node4 is marked Down. It works in the other swarm, which node1 leads.');
   expect(said).not.toMatch(/has cut off|out of the managers/);
   const verdicts = cutsOf(reader.player.world.snapshot()).partitions.map(({ verdict }) => verdict);
-  expect(verdicts).toEqual(['2 of 3 managers: keeps leader node1', 'the only manager: keeps leader node3']);
+  expect(verdicts).toEqual(['2 of 3 managers: led by node1', 'the only manager: led by node3']);
 });
 
 test('a manager whose daemon has stopped gives its side of a partition no vote', async () => {
@@ -497,4 +497,11 @@ test('the list agrees with the caption at the moment of an election', async () =
   const { findings } = reader.verdict;
   const symptoms = findings.map((finding) => wordsOf(finding, findings).symptom);
   expect(symptoms).toContain('node2 has won the election, and is taking over.');
+});
+
+test('a demoted leader hands over, and no timer is said to run out', async () => {
+  const reader = await play();
+  await reader.followClosely('node1', 'docker node demote node1', 10);
+  expect(reader.transcript).toMatch(/The leader has asked node\d to take over\..*\n.*is the new leader/);
+  expect(reader.transcript).not.toMatch(/timer|timed out/);
 });

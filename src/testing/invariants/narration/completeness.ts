@@ -81,9 +81,13 @@ function isServing(machine: Machine | undefined, truth: TrueState): boolean {
   return truth.isUp(machine) || (machine !== undefined && machine === truth.leader);
 }
 
-/** Returns the ids of the services whose published port a client has just failed to reach, through a fault that persists. */
-function unreachedServices({ from, target, failures = [] }: ConnectionView, truth: TrueState): string[] {
-  if (from || !failures.some((run) => truth.now - run.at <= JUST_FAILED && persists(run, truth))) return [];
+/** Returns the ids of the services whose published port a client has just failed to reach, through a fault that persists or every time. */
+function unreachedServices({ from, target, failures = [], lastSuccessAt }: ConnectionView, truth: TrueState): string[] {
+  const isTotal = ({ at, since, via }: FailureRun): boolean =>
+    via === null && truth.now - at <= SECOND && at - Math.max(since, lastSuccessAt ?? 0) >= JUST_FAILED;
+  const counts = (run: FailureRun): boolean =>
+    isTotal(run) || (truth.now - run.at <= JUST_FAILED && persists(run, truth));
+  if (from || !failures.some(counts)) return [];
   const isTarget = (port: PortConfig): boolean =>
     port.publishedPort === target.port && port.protocol === target.protocol;
   return truth.services.filter(({ endpoint }) => endpoint?.ports.some(isTarget)).map(({ id }) => id);

@@ -77,6 +77,11 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
       'raft.stepped-down',
       ({ machine, data }) => machine === leader && data.was === 'leader',
     ),
+    'no manager that it has asked to take over is still waiting for votes': !trace.has(
+      truth.now - SECOND / 500,
+      'raft.election.started',
+      ({ data }) => !by && data.lastLeader !== null && data.silentFor < 0.1,
+    ),
     'that manager had raised the term':
       !by || trace.has(0, 'raft.election.started', ({ machine, data }) => machine === by.node && data.term === by.term),
   }),

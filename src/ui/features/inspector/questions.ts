@@ -47,7 +47,12 @@ export function questionsOf(inspected: Inspected, known: Known): Question[] {
       const container = shortContainerName(inspected.container.name);
       return [
         ...containerPuzzle(container, known),
-        ...asked(known, t`What happened to ${container} most recently?`, newestOwn(known)),
+        // Pausing a container leaves no event.
+        ...asked(
+          known,
+          t`What happened to ${container} most recently?`,
+          inspected.container.state === 'paused' ? undefined : newestOwn(known),
+        ),
       ];
     }
     case 'gone':

@@ -413,4 +413,15 @@ testSentences([
     says: /Requests from result to db:5432 fail/,
     never: /has not learned of its tasks/,
   },
+  {
+    name: 'an update moves the port and fails at its first task',
+    moves: [docker('service update -d --publish-rm 80 --publish-add 8080:80 --image nginx:nope web'), 'wait 20'],
+    says: /port 8080 fail\. All running tasks of web were started before that port was published, so no node accepts it\./,
+  },
+  {
+    name: 'an update that moves the port has replaced its last task',
+    moves: [docker('service update -d --publish-rm 80 --publish-add 8080:80 web'), 'wait 24'],
+    says: /All tasks of web are replaced/,
+    never: /Some reach an old task/,
+  },
 ]);

@@ -38,7 +38,7 @@ const described = (snapshot: Snapshot, also?: AlsoCut) =>
 
 describe('partitions', () => {
   it('are one while nothing is cut', () => {
-    expect(described(world())).toEqual(['A node1+node2+node3+node4+node5+node6: 5 of 5 managers: keeps leader node1']);
+    expect(described(world())).toEqual(['A node1+node2+node3+node4+node5+node6: 5 of 5 managers: led by node1']);
   });
 
   it.each([
@@ -48,9 +48,9 @@ describe('partitions', () => {
     ],
     [
       ['node4', 'node5'],
-      ['3 of 5 managers: keeps leader node1', '2 of 5 managers: no quorum'],
+      ['3 of 5 managers: led by node1', '2 of 5 managers: no quorum'],
     ],
-    [['node6'], ['5 of 5 managers: keeps leader node1', 'no manager: containers keep running, nothing can change']],
+    [['node6'], ['5 of 5 managers: led by node1', 'no manager: containers keep running, nothing can change']],
   ])('around %j', (partition, verdicts) => {
     expect(partitionsOf(world(), around(...partition)).map(({ verdict }) => verdict)).toEqual(verdicts);
   });
@@ -68,7 +68,7 @@ describe('partitions', () => {
 
   it('leave out nodes that are off, and isolate a disconnected one', () => {
     expect(described(world({ off: ['node2'], loose: ['node3'] }))).toEqual([
-      'A node1+node4+node5+node6: 3 of 5 managers: keeps leader node1',
+      'A node1+node4+node5+node6: 3 of 5 managers: led by node1',
       'B node3: 1 of 5 managers: no quorum',
     ]);
   });

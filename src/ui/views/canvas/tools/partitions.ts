@@ -85,13 +85,13 @@ function verdictOf(
   const open = total === 1 ? present : present.filter((manager) => !dropsRaft(manager));
   // Raft is not relayed, so a manager counts only those that it reaches itself.
   const reachOf = (manager: string): number => open.filter(({ name }) => areLinked(manager, name)).length;
-  const isKept = leader !== null && open.some(({ name }) => name === leader) && reachOf(leader) >= needed;
-  const here = isKept ? reachOf(leader) : Math.max(1, ...open.map(({ name }) => reachOf(name)));
+  const isLed = leader !== null && open.some(({ name }) => name === leader) && reachOf(leader) >= needed;
+  const here = isLed ? reachOf(leader) : Math.max(1, ...open.map(({ name }) => reachOf(name)));
   if (here < needed) return { verdict: t`${here} of ${total} managers: no quorum`, hasQuorum: false };
-  if (!isKept) return { verdict: t`${here} of ${total} managers: elects a new leader`, hasQuorum: true };
+  if (!isLed) return { verdict: t`${here} of ${total} managers: elects a new leader`, hasQuorum: true };
   const verdict = plural(total, {
-    one: `the only manager: keeps leader ${leader}`,
-    other: `${here} of # managers: keeps leader ${leader}`,
+    one: `the only manager: led by ${leader}`,
+    other: `${here} of # managers: led by ${leader}`,
   });
   return { verdict, hasQuorum: true };
 }

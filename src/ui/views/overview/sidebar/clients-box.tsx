@@ -37,17 +37,19 @@ export const ClientsBox = memo(function ClientsBox({ form }: { form: keyof typeo
 
 /** Adds up the requests of every load generator, because the picture draws them all. */
 function Counters(): JSX.Element {
-  const total = (field: 'answered' | 'failed') => (state: ReturnType<typeof useCluster.getState>) =>
-    state.snapshot?.network?.loads.reduce((sum, load) => sum + load[field], 0) ?? 0;
+  const total = (field: 'answered' | 'clientErrors' | 'failed') => (state: ReturnType<typeof useCluster.getState>) =>
+    state.snapshot?.network?.loads.reduce((sum, load) => sum + (load[field] ?? 0), 0) ?? 0;
   const answered = useCluster(total('answered'));
   const failed = useCluster(total('failed'));
+  const hasClientErrors = useCluster(total('clientErrors')) > 0;
   const hasPorts = useCluster(({ snapshot }) => snapshot?.services.some(({ ports }) => ports.length > 0) ?? false);
   const isUnlisted = useCluster(({ snapshot }) => snapshot !== null && hasOnlyStoppedManagers(snapshot));
   if (!hasPorts && !isUnlisted && answered + failed === 0)
     return <p className="text-small text-t2">{t`No service has a port`}</p>;
   return (
     <p className="text-small whitespace-nowrap text-t2 tabular-nums">
-      {t`${answered} OK`}, <span className={failed > 0 ? 'font-bold text-danger' : ''}>{t`${failed} failed`}</span>
+      {hasClientErrors ? t`${answered} replies` : t`${answered} OK`},{' '}
+      <span className={failed > 0 ? 'font-bold text-danger' : ''}>{t`${failed} failed`}</span>
     </p>
   );
 }
