@@ -68,8 +68,11 @@ export interface RaftPayloads {
   'raft.member.update': RaftMemberChange;
   'raft.log-lost': Empty;
   'store.commit': { index: number; term: number; writer: string; changes: number };
-  /** A watched swarm gives `hostname` instead of `term`. */
-  'manager.leader.started': { term?: number; hostname?: string };
+  /**
+   * `inherited` are the events behind the last change in its log, which is committed now if it was not before. A watched swarm gives
+   * only `hostname`.
+   */
+  'manager.leader.started': { term?: number; inherited?: readonly number[]; hostname?: string };
   'manager.leader.stopped': Empty;
   'manager.started': Empty;
   'manager.stopped': Empty;

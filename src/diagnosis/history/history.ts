@@ -9,6 +9,7 @@ import type { TaskView } from '../../protocol/snapshot.ts';
 import { append, type EventRef, objectId, refOf } from './event-ref.ts';
 import { LinkHistory, SLOW_FROM_MS } from './link-history.ts';
 import { NodeHistory } from './node-history.ts';
+import { Proposals } from './proposals.ts';
 import { RaftHistory } from './raft-history.ts';
 import { ServiceHistory } from './service-history.ts';
 
@@ -29,7 +30,8 @@ export class History {
   readonly nodes = new NodeHistory();
   readonly links = new LinkHistory();
   readonly raft = new RaftHistory();
-  readonly services = new ServiceHistory(this.nodes);
+  readonly #proposals = new Proposals();
+  readonly services = new ServiceHistory(this.nodes, this.#proposals);
   /** When each network was created, by id, and why the allocator could not give it a subnet. */
   readonly networks = new Map<string, EventRef & { unallocated?: AllocationFailure }>();
   /** The first event that it has seen. */
@@ -49,6 +51,7 @@ export class History {
   note(event: TraceEvent): void {
     if (this.lastId === 0) this.first = refOf(event);
     this.lastId = event.id;
+    this.#proposals.note(event);
     if (ROUTINE.test(event.kind)) return;
     if (event.kind === 'input.fault' || event.kind === 'input.request')
       append(this.#inputs, refOf(event), RECENT_INPUTS);

@@ -5,6 +5,7 @@ import type { AllocationFailure } from '../../protocol/reasons.ts';
 import type { ServiceChange } from '../../protocol/story.ts';
 import { append, type EventRef, isAfter, objectId, refOf } from './event-ref.ts';
 import type { NodeHistory } from './node-history.ts';
+import type { Proposals } from './proposals.ts';
 import { type Failure, failureOf, isOfSpec, type TaskRecord } from './task-record.ts';
 
 export interface ServiceRecord {
@@ -52,6 +53,13 @@ export interface Update extends EventRef {
   outlived?: TaskRecord;
 }
 
+/** A command asks for these changes, and the leader traces them before it commits them. */
+const REQUESTED: ReadonlySet<string> = new Set([
+  'service.created',
+  'service.updated',
+  'service.rolled-back',
+  'service.removed',
+]);
 const TASKS_PER_SLOT = 6;
 /** A manager with an outdated store still lists a removed service. Its record is small once its tasks have been dropped. */
 const REMOVED_WITH_TASKS = 4;
@@ -68,8 +76,10 @@ export class ServiceHistory {
   /** Unwanted tasks that newer ones have pushed out of their slot before they ended. Their events would count as the newest task's. */
   readonly #outlived = new Set<string>();
   readonly #nodes: NodeHistory;
+  readonly #proposals: Proposals;
 
-  constructor(nodes: NodeHistory) {
+  constructor(nodes: NodeHistory, proposals: Proposals) {
+    this.#proposals = proposals;
     this.#nodes = nodes;
   }
 
@@ -88,8 +98,11 @@ export class ServiceHistory {
     if (event.kind === 'container.exited') return this.#noteExit(event, isRequested);
     const serviceId = objectId(event, 'service');
     if (event.kind === 'service.removed') this.#noteRemoval(serviceId ?? '');
-    if (serviceId !== undefined && event.kind.startsWith('service.'))
-      return noteService(this.#service(serviceId, event), event);
+    if (serviceId !== undefined && event.kind.startsWith('service.')) {
+      const service = this.#service(serviceId, event);
+      const change = (): void => noteService(service, event);
+      return REQUESTED.has(event.kind) ? this.#proposals.propose(event, service, change) : change();
+    }
     if (taskId !== undefined) return this.#noteTask(event, taskId, serviceId);
     if (event.kind === 'allocator.waiting' && serviceId)
       this.#service(serviceId, event).unallocated = event.data.reasonCode;
@@ -286,6 +299,8 @@ export class ServiceHistory {
 
   /** The event precedes its commit, which may be slow or never come. Until then the service is still there. */
   #noteRemoval(id: string): void {
+    // The request to remove one may have been lost.
+    for (const other of this.#removed) if (this.services.get(other)?.removed === null) this.#removed.delete(other);
     this.#removed.add(id);
     const ids = [...this.#removed];
     const old = this.services.get(ids.at(-1 - REMOVED_WITH_TASKS) ?? '');

@@ -179,9 +179,15 @@ export class Manager implements ManagerView {
 
   private startLeading(term: number): void {
     this.state.leading = { term, started: false, subsystems: {} };
-    this.kernel.begin('manager.leader.started', this.machine, [`machine:${this.machine}`], { term });
+    const inherited = this.causesOfLastChange();
+    this.kernel.begin('manager.leader.started', this.machine, [`machine:${this.machine}`], { term, inherited });
     if (this.store.count('cluster') > 0) this.startSubsystems();
     else this.requestWrite('bootstrap');
+  }
+
+  private causesOfLastChange(): EventId[] {
+    const last = this.raftNode.raft.state.log.entries.findLast((entry) => 'data' in entry && entry.data !== null);
+    return last && 'data' in last ? [...new Set(Object.values((last.data as StoreEntry).causes))] : [];
   }
 
   private startSubsystems(): void {

@@ -16,12 +16,15 @@ const OUTCOMES: ReadonlySet<EventKind> = new Set([
   'daemon.stopped',
 ]);
 
-/** Returns true if the leader that proposed this change has not committed it, and cannot. A later leader still may. */
+/** Returns true if the leader that proposed this change cannot commit it, and no later leader has done so. */
 export function isUncommitted(event: TraceEvent, log: readonly TraceEvent[], snapshot: Snapshot | null): boolean {
   const { id, kind, machine } = event;
   // A watched swarm shows only what has been committed.
   if (!PROPOSAL.test(kind) || !snapshot || snapshot.machines[0]?.known || !eventWithId(log, id)) return false;
   const outcome = nextEvent(log, id, (one) => one.machine === machine && OUTCOMES.has(one.kind));
-  if (outcome) return outcome.kind !== 'store.commit';
+  if (outcome?.kind === 'store.commit') return false;
+  const successor = nextEvent(log, id, (one) => one.kind === 'manager.leader.started');
+  if (successor?.kind === 'manager.leader.started') return !successor.data.inherited?.includes(id);
+  if (outcome) return true;
   return event.at <= snapshot.now && reachabilityOf(snapshot).leader !== machine;
 }

@@ -53,3 +53,11 @@ test.each(['first-swarm', 'voting-app', '20x100'])('the committed changes of %s 
   expect(log).not.toContain('could not commit');
   expect(labels).toContain('api created');
 });
+
+test('a change that its leader commits in a later term has happened', async () => {
+  const moves = ['!power-off node2', '!power-off node3', SCALE, 'wait 40', '!power-on node2', 'wait 90'];
+  const { log, labels } = await play('first-swarm', ...moves);
+  expect(log).toMatch(/web\.9/);
+  expect(log).not.toContain('could not commit it. Proposed: “The service web');
+  expect(labels.join()).toContain('6 to 9');
+});

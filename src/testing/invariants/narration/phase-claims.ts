@@ -215,6 +215,9 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
     'those tasks run': tasks.every((task) => truth.tasksNamed(task).some(truth.runs)),
   }),
   job: (phase, observation) => jobClaims(phase.service, phase, observation),
+  storing: (_, { truth, trace }, { trigger }) => ({
+    'this leader was asked for it': trace.get(trigger)?.machine === truth.leader?.name,
+  }),
   stored: ({ services }, { truth }) => ({
     'the store has it': services.every((change: ServiceChange) => storesChange(change, truth)),
   }),

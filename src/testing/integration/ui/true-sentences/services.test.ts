@@ -1370,4 +1370,10 @@ testSentences([
     ],
     says: /6 tasks were replaced and now run nginx:1\.27/,
   },
+  {
+    name: 'a leader that is cut off is asked to scale just before another is elected',
+    moves: ['!partition node1 node4', 'wait 8', 'node1: timeout 1 docker service scale -d web=10 || true', 'wait 10'],
+    says: /cut off/,
+    never: /10 replicas/,
+  },
 ]);
