@@ -21,6 +21,7 @@ const KINDS: Partial<Record<FindingCode, OutageKind>> = {
   unallocated: 'tasks',
   unhealthy: 'tasks',
   'requests-failing': 'requests',
+  'server-errors': 'requests',
 };
 
 const MOST_SPANS = 120;

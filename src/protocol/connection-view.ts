@@ -56,6 +56,8 @@ export interface ConnectionView {
   readonly lastSuccessAt: Micros | null;
   /** HTTP status of the last answer; 0 for other protocols. */
   readonly lastStatus: number;
+  /** The latest answers, if each of them had a status of 500 or more. */
+  readonly errorRun?: { readonly since: Micros; readonly count: number };
   readonly lastFailure: ConnectionFailure | null;
   /** The latest run of failures for each reason. Absent: none. */
   readonly failures?: readonly FailureRun[];

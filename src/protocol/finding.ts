@@ -251,6 +251,7 @@ export interface FindingFigures {
   /** The subject opened the connection. */
   'idle-timeout': { target: string; idleSeconds: number };
   /** `from` is the calling service, or null for clients. `target` is the name that it dialled. */
+  'server-errors': { port: number; status: number };
   'requests-failing': {
     from: string | null;
     target: string;

@@ -12,6 +12,7 @@ import { mtuMismatch } from './network/mtu-mismatch.ts';
 import { partition } from './network/partition.ts';
 import { portBlocked } from './network/port-blocked.ts';
 import { requestsFailing } from './network/requests-failing.ts';
+import { serverErrors } from './network/server-errors.ts';
 import { subnetOverlap } from './network/subnet-overlap.ts';
 import { vxlanBlocked } from './network/vxlan-blocked.ts';
 import { clockWrong } from './nodes/clock-wrong.ts';
@@ -97,6 +98,7 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'tasks-missing': tasksMissing,
   'volume-left-behind': volumeLeftBehind,
   'requests-failing': requestsFailing,
+  'server-errors': serverErrors,
   'node-idle': nodeIdle,
   'check-needs-own-name': checkNeedsOwnName,
   'env-not-read': envNotRead,

@@ -19,6 +19,7 @@ type Code =
   | 'subnet-overlap'
   | 'address-unreachable'
   | 'idle-timeout'
+  | 'server-errors'
   | 'requests-failing';
 
 const listRules = (by: BlockedBy = 'INPUT'): string =>
@@ -110,6 +111,15 @@ export const networkWords: WordsTable<Code> = {
       cause,
       command: `docker service logs ${service}`,
       remedy,
+    };
+  },
+  'server-errors': ({ subject: { name: service }, figures }) => {
+    const [port, status] = [String(figures.port), String(figures.status)];
+    return {
+      symptom: t`${service} answers clients on port ${port} with HTTP ${status}.`,
+      cause: t`Their requests arrive, and the program reports an error. Swarm does not look at the replies.`,
+      command: `docker service logs --tail 20 ${service}`,
+      remedy: t`Read the reply and the log of ${service}. Check its settings and the services that it calls.`,
     };
   },
   'requests-failing': ({ subject: { name: service }, figures }, cause) => {

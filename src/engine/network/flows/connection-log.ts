@@ -68,6 +68,9 @@ export class ConnectionLog {
     record.succeeded++;
     record.lastSuccessAt = at;
     record.lastStatus = status;
+    if (status >= 500)
+      record.errorRun = { since: record.errorRun?.since ?? at, count: (record.errorRun?.count ?? 0) + 1 };
+    else if (record.errorRun) delete record.errorRun;
     record.network = network;
   }
 

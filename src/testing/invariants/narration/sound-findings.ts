@@ -233,6 +233,13 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
     ),
     'it was closed then': beganWith(finding, 'port-close', observation),
   }),
+  'server-errors': ({ subject, figures: { port, status } }, { truth }) => ({
+    'its latest reply to a client has that status': [...truth.cluster.fabric.state.connections.values()].some(
+      ({ from, to, target, lastStatus }) =>
+        !from && to?.id === subject.id && target.port === port && lastStatus === status,
+    ),
+    'that is a server error': status >= 500,
+  }),
   'requests-failing': ({ figures: { from, port, count } }, { truth, trace }) => ({
     'such requests have just failed, or in a task that is being restarted': [
       ...truth.cluster.fabric.state.connections.values(),

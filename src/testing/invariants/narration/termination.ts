@@ -35,6 +35,8 @@ function mayLinger(finding: Finding, { truth, trace, findings }: Observation): b
     0,
     ...[...truth.cluster.fabric.state.connections.values()].map(({ lastFailure }) => lastFailure?.at ?? 0),
   );
+  // A program can report errors in a healthy cluster.
+  if (finding.code === 'server-errors') return true;
   if (finding.code === 'requests-failing')
     return (
       truth.now - lastFailure < REQUESTS_FORGOTTEN ||
