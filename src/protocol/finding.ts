@@ -205,7 +205,8 @@ export interface FindingFigures {
   /** The machine believes that it is in the swarm, which has no such node. `isManager`: it has missed its demotion too. */
   'node-removed': { isManager: boolean; stillRunning: number; isFrozen?: true };
   'node-orphaned': Record<never, never>;
-  'node-rejoining': { role: NodeView['role'] };
+  /** `isHealed`: links were restored, which need not be its own. */
+  'node-rejoining': { role: NodeView['role']; isHealed?: true };
   /** `tasks` have yet to stop. */
   'node-drained': { tasks: number };
   /** `lacks` are the global services whose task on it has ended. */

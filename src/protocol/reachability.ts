@@ -20,10 +20,10 @@ export interface Reachability {
   staleLeader: string | null;
 }
 
-type ReachabilityInput = Pick<Snapshot, 'machines' | 'quorum' | 'links'>;
+type ReachabilityInput = Pick<Snapshot, 'machines' | 'quorum' | 'links'> & Partial<Pick<Snapshot, 'nodes'>>;
 
 /** `unlisted` members of the Raft group are no machine of the snapshot. */
-export function reachabilityOf({ machines, quorum, links }: ReachabilityInput, unlisted = 0): Reachability {
+export function reachabilityOf({ machines, quorum, links, nodes }: ReachabilityInput, unlisted = 0): Reachability {
   // While no manager runs there is no member list, but stopped managers still know their role.
   const total = quorum?.members.length ?? machines.filter(({ role }) => role === 'manager').length + unlisted;
   const needed = Math.floor(total / 2) + 1;
@@ -37,12 +37,19 @@ export function reachabilityOf({ machines, quorum, links }: ReachabilityInput, u
     .filter(({ isLeader, raft }) => isLeader && (raft?.role ?? 'leader') === 'leader')
     .sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
   const leader = leaders.find((manager) => groupOf(manager).length >= needed);
-  // Between managers that are each alone, the one with its cable out or its port closed is missing, or else the one with more cut links, or that has committed less.
+  // Between managers that are each alone, the one with its cable out or its port closed is missing, or else the one that is marked Down, has more cut links, or has committed less.
   const isOpen = (manager: MachineView): number => Number(manager.cable && !dropsRaft(manager));
   const cuts = ({ name }: MachineView): number => (links && cutsOf(links).get(name)?.size) ?? 0;
-  const plugged = running.toSorted(
-    (a, b) => isOpen(b) - isOpen(a) || cuts(a) - cuts(b) || (b.raft?.commitIndex ?? 0) - (a.raft?.commitIndex ?? 0),
-  );
+  const isDown = ({ nodeId }: MachineView): number => Number(nodes?.find(({ id }) => id === nodeId)?.state === 'down');
+  const plugged = leader
+    ? []
+    : running.toSorted(
+        (a, b) =>
+          isOpen(b) - isOpen(a) ||
+          isDown(a) - isDown(b) ||
+          cuts(a) - cuts(b) ||
+          (b.raft?.commitIndex ?? 0) - (a.raft?.commitIndex ?? 0),
+      );
   const group = leader ? groupOf(leader) : (plugged.map(groupOf).sort((a, b) => b.length - a.length)[0] ?? []);
   return {
     total,

@@ -30,8 +30,8 @@ export class History {
   readonly nodes = new NodeHistory();
   readonly links = new LinkHistory();
   readonly raft = new RaftHistory();
-  readonly #proposals = new Proposals();
-  readonly services = new ServiceHistory(this.nodes, this.#proposals);
+  readonly proposals = new Proposals();
+  readonly services = new ServiceHistory(this.nodes, this.proposals);
   /** When each network was created, by id, and why the allocator could not give it a subnet. */
   readonly networks = new Map<string, EventRef & { unallocated?: AllocationFailure }>();
   /** The first event that it has seen. */
@@ -51,7 +51,7 @@ export class History {
   note(event: TraceEvent): void {
     if (this.lastId === 0) this.first = refOf(event);
     this.lastId = event.id;
-    this.#proposals.note(event);
+    this.proposals.note(event);
     if (ROUTINE.test(event.kind)) return;
     if (event.kind === 'input.fault' || event.kind === 'input.request')
       append(this.#inputs, refOf(event), RECENT_INPUTS);
@@ -65,6 +65,8 @@ export class History {
     const waiting = event.kind === 'allocator.waiting' && this.networks.get(objectId(event, 'network') ?? '');
     if (waiting) waiting.unallocated = event.data.reasonCode;
     this.raft.note(event);
+    if (event.kind === 'manager.leader.started' && this.raft.leaderships.at(-1)?.forced && event.data.inherited?.length)
+      this.services.forgetDecisionsAfter(Math.max(...event.data.inherited));
     this.services.note(event, input !== undefined);
   }
 

@@ -32,6 +32,8 @@ export interface MachineRecord {
   managerFailed: (EventRef & { error: string; isRetrying: boolean }) | null;
   /** When its Raft log was lost, if it has not run a manager since. */
   logLost: EventRef | null;
+  /** When its manager last started with an empty log in place of the lost one. */
+  logRenewed: EventRef | null;
   /** The latest input that may have opened a port. */
   portOpened: EventRef | null;
   /** The latest fault of each other kind, by kind, and for a port by `port-close PORT/PROTOCOL`. */
@@ -146,6 +148,7 @@ export class NodeHistory {
         if (!record) return;
         // A power cut can undo a departure that had not reached the disk.
         record.hasDeparted = false;
+        if (record.logLost) record.logRenewed = refOf(event);
         record.logLost = null;
         if (!record.faults.has('disk-full')) record.managerFailed = null;
         if (record.managerFailed) record.managerFailed.isRetrying = true;
@@ -217,6 +220,7 @@ export class NodeHistory {
         firstSession: null,
         managerFailed: null,
         logLost: null,
+        logRenewed: null,
         portOpened: null,
         faults: new Map(),
       };

@@ -2,7 +2,7 @@
  * A leader traces a change when it proposes it, and the history takes it in at once. This takes it back if it is never committed.
  * A leader has one write in flight at a time, and the next leader either has that entry in its log or overwrites it.
  */
-import type { TraceEvent } from '../../protocol/events.ts';
+import type { EventId, TraceEvent } from '../../protocol/events.ts';
 
 interface Proposal {
   event: TraceEvent;
@@ -27,6 +27,11 @@ export class Proposals {
       if (event.data.inherited?.includes(proposal.event.id)) proposal.onCommit?.();
       else proposal.onLoss?.();
     this.#leader = event.machine;
+  }
+
+  /** Returns true if this event's change is neither committed nor lost yet. */
+  has(id: EventId): boolean {
+    return this.#open.some(({ event }) => event.id === id);
   }
 
   /** Lets `change` edit a record, and restores the fields that it has set if the event's entry is lost. */

@@ -1,6 +1,6 @@
 /** Remembers the latest changes of each service, and the recent tasks of each of its slots. */
 import type { SpecChanges, UpdateStateName } from '../../protocol/event-payloads.ts';
-import type { EventOf, Micros, TraceEvent } from '../../protocol/events.ts';
+import type { EventId, EventOf, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { AllocationFailure } from '../../protocol/reasons.ts';
 import type { ServiceChange } from '../../protocol/story.ts';
 import { append, type EventRef, isAfter, objectId, refOf } from './event-ref.ts';
@@ -73,7 +73,7 @@ export class ServiceHistory {
   readonly tasks = new Map<string, TaskRecord>();
   readonly #byNode = new Map<string | null, Set<TaskRecord>>();
   readonly #removed = new Set<string>();
-  /** Unwanted tasks that newer ones have pushed out of their slot before they ended. Their events would count as the newest task's. */
+  /** Unwanted tasks that newer ones have pushed out of their slot before they ended, or that a forced cluster lacks. Their events would count as the newest task's. */
   readonly #outlived = new Set<string>();
   readonly #nodes: NodeHistory;
   readonly #proposals: Proposals;
@@ -106,6 +106,17 @@ export class ServiceHistory {
     if (taskId !== undefined) return this.#noteTask(event, taskId, serviceId);
     if (event.kind === 'allocator.waiting' && serviceId)
       this.#service(serviceId, event).unallocated = event.data.reasonCode;
+  }
+
+  /** A cluster was forced on a log that ends at this event, so it has none of the tasks that later leaders created or stopped. */
+  forgetDecisionsAfter(last: EventId): void {
+    for (const task of [...this.tasks.values()]) {
+      if (task.stopped && task.stopped.id > last) task.stopped = null;
+      if (!task.created || task.created.id <= last) continue;
+      task.slot.splice(task.slot.indexOf(task), 1);
+      this.#drop(task);
+      this.#outlived.add(task.id);
+    }
   }
 
   #noteTask(event: TraceEvent, id: string, serviceId: string | undefined): void {

@@ -63,7 +63,7 @@ export const STABLE_AFTER = 10 * SECOND;
 /** A task that has run for longer than this has ended its slot's streak of failures. */
 const LONGEST_IN_STREAK = 300 * SECOND;
 
-/** `specChanged` is the service's latest new template. Tasks of different templates share no streak. */
+/** `specChanged` is the service's latest new template. Tasks of different templates share no streak, and scaling a slot away ends it. */
 export function failureOf(
   task: TaskRecord,
   ref: EventRef,
@@ -72,8 +72,10 @@ export function failureOf(
 ): Failure {
   const lifetime = ref.at - (task.running ?? task.created ?? ref).at;
 
-  const before = task.slot.slice(0, task.slot.indexOf(task)).findLast((one) => one.failure || hasStayedUp(one));
-  const previous = before && isOfSpec(before, specChanged) ? before.failure : null;
+  const before = task.slot
+    .slice(0, task.slot.indexOf(task))
+    .findLast((one) => one.failure || one.stopped?.isRemoved || hasStayedUp(one));
+  const previous = before && !before.stopped?.isRemoved && isOfSpec(before, specChanged) ? before.failure : null;
   const continues =
     previous && previous.kind !== 'killed' && details.kind !== 'killed' && lifetime <= LONGEST_IN_STREAK;
   return {

@@ -118,6 +118,13 @@ function wasSilentBefore({ id, node, began, down }: LostNode, { history }: Situa
   return began.at > (overdueAt ?? Number.POSITIVE_INFINITY);
 }
 
+/** Until a cluster was forced, the node may have worked for the other managers, so its outage has no beginning to count from. */
+function isTimed(node: LostNode, situation: Situation): boolean {
+  const isForced =
+    node.wasCutOff && situation.history.raft.leaderships.some(({ forced }) => isAfter(forced, node.began));
+  return node.outage !== null && !isForced && !wasSilentBefore(node, situation);
+}
+
 function firstStep({ nodes, leaderLost }: Loss): StoryStep {
   if (nodes.every(({ outage }) => outage === 'left')) return 'node-leaves';
   if (nodes.every(({ outage }) => outage === 'partition')) return 'partition';
@@ -219,10 +226,9 @@ function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
       phase: {
         is: 'down',
         node: last.name,
-        seconds:
-          last.outage && !wasSilentBefore(last, situation) ? toSeconds((last.down ?? down).at - last.began.at) : null,
+        seconds: isTimed(last, situation) ? toSeconds((last.down ?? down).at - last.began.at) : null,
         hasLeft: last.outage === 'left',
-        isCutOff: last.outage === 'partition' || last.outage === 'cable',
+        isCutOff: last.outage === 'partition' || last.outage === 'cable' || last.wasCutOff === true,
         tasks: names,
       },
       pacing: scheduling(`down ${down.id}`, 3000, 0.055),
@@ -245,7 +251,7 @@ function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
           : null,
       down: {
         nodes: nodes.map(({ name }) => name),
-        seconds: nodes[0].outage && !wasSilentBefore(nodes[0], situation) ? toSeconds(down.at - trigger.at) : null,
+        seconds: isTimed(nodes[0], situation) ? toSeconds(down.at - trigger.at) : null,
         left: nodes.every(({ outage }) => outage === 'left'),
       },
       stillRunning: situation.oldContainers(machines),

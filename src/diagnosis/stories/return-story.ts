@@ -133,10 +133,10 @@ function returning({ nodes, action }: Return, { reach, history, snapshot }: Situ
       ? { node: name, term: raft.term, leaderTerm }
       : [],
   );
-  const isManager = nodes.every(
-    ({ machine: { role, name }, node }) =>
-      role === 'manager' && node?.manager !== null && !history.nodes.machines.get(name)?.logLost,
-  );
+  const isManager = nodes.every(({ machine: { role, name }, node, repaired }) => {
+    const { logLost, logRenewed } = history.nodes.machines.get(name) ?? {};
+    return role === 'manager' && node?.manager !== null && !logLost && !isAfter(logRenewed, repaired);
+  });
   const isReconnected = ({ machine, repaired, isHealed }: ReturnedMachine): boolean =>
     isHealed || repaired === history.nodes.machines.get(machine.name)?.reconnected;
   const isPartial = pairsOf(snapshot.links).cut.some(({ from, to }) => names.includes(from) || names.includes(to));

@@ -187,7 +187,8 @@ export class Manager implements ManagerView {
 
   private causesOfLastChange(): EventId[] {
     const last = this.raftNode.raft.state.log.entries.findLast((entry) => 'data' in entry && entry.data !== null);
-    return last && 'data' in last ? [...new Set(Object.values((last.data as StoreEntry).causes))] : [];
+    const entry = last && 'data' in last ? (last.data as StoreEntry) : null;
+    return entry ? [...new Set([entry.cause, ...Object.values(entry.causes)])] : [];
   }
 
   private startSubsystems(): void {

@@ -5,7 +5,7 @@
 import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { MachineView, NodeView, QuorumView, Snapshot } from '../../protocol/snapshot.ts';
 
-type Topology = Pick<Snapshot, 'machines' | 'quorum' | 'links'>;
+type Topology = Pick<Snapshot, 'machines' | 'quorum' | 'links'> & Partial<Pick<Snapshot, 'nodes'>>;
 
 export interface WorkingQuorum extends QuorumView {
   /** A manager that believes it leads, but can commit nothing. */
@@ -15,10 +15,14 @@ export interface WorkingQuorum extends QuorumView {
 let latest: (Topology & { result: WorkingQuorum }) | undefined;
 
 /** `snapshot` must be unfiltered. */
-export function workingQuorum({ machines, quorum, links }: Topology): WorkingQuorum | null {
+export function workingQuorum({ machines, quorum, links, nodes }: Topology): WorkingQuorum | null {
   if (!quorum) return null;
-  if (latest?.machines !== machines || latest.quorum !== quorum || latest.links !== links)
-    latest = { machines, quorum, links, result: corrected({ machines, quorum, links }, quorum) };
+  // The nodes' states matter only without a leader.
+  const isStale = latest?.result.leader === null && latest.nodes !== nodes;
+  if (latest?.machines !== machines || latest.quorum !== quorum || latest.links !== links || isStale) {
+    const topology = { machines, quorum, links, nodes };
+    latest = { ...topology, result: corrected(topology, quorum) };
+  }
   return latest.result;
 }
 

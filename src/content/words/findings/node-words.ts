@@ -118,8 +118,10 @@ export const nodeWords: WordsTable<Code> = {
     host: node,
     remedy: t`Run docker swarm leave on ${node}. After that it can join again.`,
   }),
-  'node-rejoining': ({ subject: { name: node } }) => ({
-    symptom: t`${node} is back, and has not rejoined the swarm yet.`,
+  'node-rejoining': ({ subject: { name: node }, figures }) => ({
+    symptom: figures.isHealed
+      ? t`Restored links have given ${node} a way back, and it has not rejoined the swarm yet.`
+      : t`${node} is back, and has not rejoined the swarm yet.`,
     cause: t`It has rejoined once a leader has heard from it.`,
     command: NODE_LS,
     remedy: '',

@@ -5,11 +5,11 @@ import { rejoining } from './absence.ts';
 export const nodeRejoining: Rule<'node-rejoining'> = {
   needs: 'simulator',
   find: (situation, found) =>
-    rejoining(situation, found).map(({ machine, repaired }) => ({
+    rejoining(situation, found).map(({ machine, repaired, isHealed }) => ({
       severity: 'progress',
       subject: machineSubject(machine),
       since: repaired,
       causes: [repaired],
-      figures: { role: machine.role ?? 'worker' },
+      figures: { role: machine.role ?? 'worker', ...(isHealed && { isHealed }) },
     })),
 };

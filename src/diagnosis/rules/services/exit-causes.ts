@@ -1,6 +1,6 @@
 /** Finds the network trouble that a service's own connections met just before its task exited. */
 
-import type { FailureRun } from '../../../protocol/connection-view.ts';
+import type { ConnectionView, FailureRun } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Unreached } from '../../../protocol/finding.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
@@ -31,28 +31,36 @@ export function unreachedBy(service: ServiceView, at: Micros, situation: Situati
     .filter(({ host }) => !isOwnName(host, service))
     .sort((a, b) => b.run.at - a.run.at);
   const open = calls.find(({ run, lastSuccessAt }) => lastSuccessAt <= run.at);
-  if (open) return { unreached: open.host };
+  // The end of another service's task breaks its connections without a failed request, and may be the reason instead.
+  const isRival = ({ from, to, target }: ConnectionView): boolean =>
+    from?.id === service.id &&
+    target.host !== open?.host &&
+    to !== null &&
+    to.id !== service.id &&
+    hasJustEnded(to.id, at, situation);
+  if (open) return situation.snapshot.network?.connections.some(isRival) ? {} : { unreached: open.host };
   const recovered = calls.find(({ lastSuccessAt }) => lastSuccessAt > at);
   return recovered ? { unreached: recovered.host, isReached: true } : {};
 }
 
 /** Returns the figure that names the services whose task ended just before this one's, and which this one has reached since. */
-export function regainedBy(
-  service: ServiceView,
-  at: Micros,
-  { snapshot, history }: Situation,
-): { regained?: string[] } {
-  const hasJustEnded = (id: string): boolean =>
-    [...(history.services.services.get(id)?.slots.values() ?? [])].some((slot) =>
-      slot.some(({ exited }) => exited && exited.at <= at && at - exited.at < JUST_BEFORE),
-    );
-  const names = (snapshot.network?.connections ?? []).flatMap(({ from, to, lastSuccessAt }) =>
-    from?.id === service.id && to && to.id !== service.id && (lastSuccessAt ?? 0) > at && hasJustEnded(to.id)
+export function regainedBy(service: ServiceView, at: Micros, situation: Situation): { regained?: string[] } {
+  const names = (situation.snapshot.network?.connections ?? []).flatMap(({ from, to, lastSuccessAt }) =>
+    from?.id === service.id &&
+    to &&
+    to.id !== service.id &&
+    (lastSuccessAt ?? 0) > at &&
+    hasJustEnded(to.id, at, situation)
       ? to.name
       : [],
   );
   return names.length > 0 ? { regained: [...new Set(names)].sort() } : {};
 }
+
+const hasJustEnded = (serviceId: string, at: Micros, { history }: Situation): boolean =>
+  [...(history.services.services.get(serviceId)?.slots.values() ?? [])].some((slot) =>
+    slot.some(({ exited }) => exited && exited.at <= at && at - exited.at < JUST_BEFORE),
+  );
 
 const isOwnName = (host: string, { name, networks = [] }: ServiceView): boolean =>
   [name, 'localhost', '127.0.0.1', ...networks.flatMap(({ aliases }) => aliases)].includes(host);

@@ -2,7 +2,7 @@
 
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
-import type { EventRef } from '../../history/event-ref.ts';
+import { type EventRef, latest } from '../../history/event-ref.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { isJob } from '../../situation/slot-failures.ts';
 import { serviceRule } from '../rule.ts';
@@ -35,7 +35,10 @@ export const jobRunning = serviceRule<'job-running'>('api', (service, situation,
     const removed = removalOf(task);
     const down = removed ? undefined : found.get(task.nodeId, 'node-down', 'node-left');
     const awaits = { task: nameOf(task), node: down?.subject.name ?? null };
-    if (down || removed) return { severity: 'problem', since: down?.since ?? removed, figures: { ...figures, awaits } };
+    // The job went on for as long as its other tasks did.
+    const ends = [...(situation.historyOf(service)?.slots.values() ?? [])].map((slot) => slot.at(-1)?.ended);
+    if (down || removed)
+      return { severity: 'problem', since: latest([down?.since, removed, ...ends]), figures: { ...figures, awaits } };
   }
   return { severity: 'progress', since, causes: [since], figures: { ...figures, awaits: null } };
 });

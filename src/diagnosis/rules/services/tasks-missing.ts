@@ -58,7 +58,7 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
       waitsFor,
       ...(lostOn.length > 1 && { lostOn }),
       ...(isStopping && { isStopping }),
-      ...(!situation.reach.hasQuorum && situation.withUnknownTasks.has(service.name) && { isOutdated: true }),
+      ...(!situation.reach.hasQuorum && isOutdated(service, situation) && { isOutdated: true }),
       ...(situation.withStaleCount.has(id) && { hasStaleCount: true }),
       ...(accounted > 0 && { hasOtherReason: true }),
       ...(unreported > 0 && { unreported }),
@@ -66,6 +66,17 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
     },
   };
 });
+
+/** Without a quorum, the shown store may lack the tasks or the replica count that a later leader committed. */
+function isOutdated(service: ServiceView, situation: Situation): boolean {
+  const { scaled = null } = situation.historyOf(service) ?? {};
+  const isMissed =
+    scaled !== null &&
+    scaled.to !== null &&
+    scaled.to !== service.desired &&
+    !situation.history.proposals.has(scaled.extended.id);
+  return isMissed || situation.withUnknownTasks.has(service.name);
+}
 
 const COUNTED = ['unschedulable', 'unallocated', 'not-restarted', 'service-finished'] as const;
 

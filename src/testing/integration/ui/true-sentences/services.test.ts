@@ -1376,4 +1376,40 @@ testSentences([
     says: /cut off/,
     never: /10 replicas/,
   },
+  {
+    name: 'a crash loop was scaled to 0 for a while',
+    moves: [
+      docker('service create -d --name c alpine false'),
+      'wait 30',
+      docker('service scale -d c=0'),
+      'wait 100',
+      docker('service scale -d c=1'),
+      'wait 15',
+    ],
+    says: /c\.1 keeps exiting/,
+    age: ['crash-loop', 14],
+  },
+  {
+    name: 'a job gets stuck long after its node is Down',
+    moves: [
+      docker('service create -d --name job --mode replicated-job --replicas 6 --max-concurrent 2 alpine sleep 15'),
+      'wait 8',
+      '!power-off node3',
+      'wait 75',
+    ],
+    says: /stuck at 5 of 6/,
+    age: ['job-running', 3],
+  },
+  {
+    name: 'a task exits with one service while it misses another',
+    start: 'voting-app',
+    moves: [
+      docker('service update -d --network-rm backend worker'),
+      'wait 30',
+      docker('service scale -d redis=0'),
+      'wait 20',
+    ],
+    says: /JedisConnectionException/,
+    never: /JedisConnectionException.*Its request to db/,
+  },
 ]);
