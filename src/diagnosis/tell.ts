@@ -89,6 +89,9 @@ function holds(story: Outline & Ended, { now, history, isWatched }: Situation, f
   // The end of the task may have paused its service's update.
   const hasPaused = ({ code, since }: Entry): boolean => code === 'update-paused' && since.at >= story.trigger.at;
   if (story.outcome.is === 'container' && others.some(hasPaused)) return false;
+  // An update that has completed may have broken its service all the same.
+  const updated = story.outcome.is === 'update' ? story.outcome.service : null;
+  if (others.some(({ subject, since }) => subject.name === updated && since.at >= story.trigger.at)) return false;
   return (
     story.action !== null && age < OUTRANKS_PROBLEMS_FOR && others.every(({ origin }) => origin.at <= story.ended.at)
   );

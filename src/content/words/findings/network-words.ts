@@ -256,6 +256,8 @@ function failureCause(
   if (cause.subject.kind !== 'service') return seen;
   if (cause.code === 'task-paused') return t`A task of ${service} is paused, and does not answer.`;
   if (cause.code === 'scaled-to-zero') return t`${service} is scaled to 0 replicas.`;
+  if (reason !== 'port not published' && (cause.code === 'no-eligible-node' || cause.code === 'service-finished'))
+    return t`${service} has no running task.`;
   if (hasOnlyOldTasks)
     return t`All running tasks of ${service} were started before that port was published, so no node accepts it.`;
   if (reason === 'port not published') return t`${service} has no running task, so no node accepts its port.`;

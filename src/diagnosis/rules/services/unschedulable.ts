@@ -69,7 +69,7 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
       ...(isOutdated && { isOutdated }),
       ...(outdated > 0 && { outdated }),
       ...(isOutdated && update.endsWith('paused') && { isPaused: true }),
-      ...(waitsForOwnPlace(task, filters, situation) && { isBehindOld: true }),
+      ...(stuck.every((one) => waitsForOwnPlace(one, filters, situation)) && { isBehindOld: true }),
       ...(rival && { portRival: rival.name }),
       ...(service.mode.startsWith('global') && { isGlobal: true }),
     },

@@ -20,7 +20,7 @@ export const updateRunning = serviceRule<'update-running'>('api', (service, situ
   const awaited = situation.absent
     .filter(({ id }) => found.absenceOf(id))
     .flatMap(({ id, name, node }) =>
-      situation.tasks.on(id).map((task) => ({ task, node: name, isDown: node?.state === 'down' })),
+      situation.tasks.on(id).map((task) => ({ id, task, node: name, isDown: node?.state === 'down' })),
     )
     .find(({ task }) => {
       if (task.serviceId !== service.id) return false;
@@ -30,7 +30,12 @@ export const updateRunning = serviceRule<'update-running'>('api', (service, situ
   const isIdle = state === 'rollback_started' && hasNothingToReplace(service, situation);
   return {
     severity: awaited?.isDown ? 'problem' : isUnreported || isIdle ? 'note' : 'progress',
-    since,
+    // An update that has come to a halt is dated by that.
+    since: latest([
+      since,
+      awaited?.isDown ? found.absenceOf(awaited.id)?.since : null,
+      situation.hasLeader ? null : found.standstill?.since,
+    ]),
     causes: [since],
     figures: {
       isRollback: state === 'rollback_started',

@@ -151,3 +151,12 @@ test('a paused database answers on its open connections only after it is resumed
   await reader.play(`node3: docker unpause ${db}`, 'wait 0.1');
   expect(answered()).toBeGreaterThan(before);
 });
+
+test('a failure on one port is not called the last request after another port has answered', async () => {
+  const { world, ask } = await threeServices();
+  await ask('api:81');
+  await ask('api:80');
+  expect(said(world, 'web', 'api')).toMatch(/^failing: The last request from web to api:81 failed/);
+  await world.pass(20);
+  expect(said(world, 'web', 'api')).toMatch(/^ok: web connects to api on port 80/);
+});

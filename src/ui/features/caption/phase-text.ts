@@ -243,7 +243,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       const tasks = taskList(phase.tasks);
       return say(
         t`Swarm waits for a health check of ${tasks} to pass.`,
-        t`Until then a task stays Starting and gets no requests, although its container runs.`,
+        t`Until then a task stays Starting and gets no requests from a load balancer, although its container runs.`,
       );
     }
     case 'verifying': {

@@ -57,7 +57,7 @@ export function UpdateTable({ service: { name }, own }: { service: ServiceView; 
       <Table
         name={t`New tasks`}
         columns={[t`New task`, t`Node`, t`Startup time`, t`State`]}
-        rows={slots.map(({ task, slot, machine, created, running, state }) => ({
+        rows={slots.map(({ task, slot, machine, created, running, state, isUnwanted }) => ({
           key: task,
           cells: [
             <ObjectLink key="task" to={`task:${task}`}>
@@ -65,7 +65,7 @@ export function UpdateTable({ service: { name }, own }: { service: ServiceView; 
             </ObjectLink>,
             machine,
             running === null ? '–' : spanText(running - created),
-            taskStateText(state),
+            isUnwanted && state === 'running' ? t`Told to stop` : taskStateText(state),
           ],
         }))}
       />

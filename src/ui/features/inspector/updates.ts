@@ -12,6 +12,8 @@ export interface UpdatedSlot {
   running: Micros | null;
   machine: string;
   state: TaskStateName;
+  /** The leader has told it to stop since, which a node that is away never confirms. */
+  isUnwanted?: true;
 }
 
 /** Returns the slots in the order in which the update reached them. `own` holds the service's events. */
@@ -25,6 +27,8 @@ export function updateOf(own: readonly TraceEvent[]): UpdatedSlot[] {
     const known = slots.get(task);
     if (kind === 'task.created' && (data.reasonCode?.code === 'update' || data.reasonCode?.code === 'rollback'))
       slots.set(task, { task, slot: data.slot, created: at, running: null, machine: '', state: 'new' });
+    else if (kind === 'task.desired' && known && (data.to === 'shutdown' || data.to === 'remove'))
+      known.isUnwanted = true;
     else if (kind === 'task.state' && known) {
       known.state = data.state;
       known.machine = data.hostname ?? known.machine;

@@ -96,9 +96,11 @@ export function Answer({ question, own }: { question: Question; own: readonly Tr
   const hidesRemedy = useRemedies((state) => state.areHidden);
   const facts = question.remedy && !hidesRemedy ? [...question.facts, question.remedy] : question.facts;
   const ends = [question.event, ...question.also];
+  // The chain of a task that has not reached the scheduler can pass through the placement of its predecessor.
+  const task = question.event.objects.find((object) => object.startsWith('task:'));
   const decision = chain
     .filter(isKind('scheduler.decision', 'scheduler.unfit'))
-    .findLast(({ id }) => own.length === 0 || eventWithId(own, id));
+    .findLast(({ id, objects }) => (own.length > 0 ? eventWithId(own, id) : !task || objects.includes(task)));
   const isAboutLeadership =
     question.event.kind !== 'node.state' &&
     ends.some(({ kind }) => kind.startsWith('raft.') || kind.startsWith('manager.leader.'));

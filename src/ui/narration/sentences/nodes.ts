@@ -11,7 +11,7 @@ import { spanText } from '../time-text.ts';
 const availabilityEffects = {
   active: t`It can get new tasks whenever its status is Ready.`,
   pause: t`It keeps its tasks but gets no new ones.`,
-  drain: t`The leader orders its tasks to shut down, and gives it no new ones.`,
+  drain: t`The leader orders its tasks to shut down, except those of jobs, and gives it no new ones.`,
 };
 
 export const nodeSentences: SentenceTable<NodePayloads> = {

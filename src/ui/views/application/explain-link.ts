@@ -33,29 +33,33 @@ function explainTraffic(link: Link): Explanation {
   const { connection, status, target } = worstPort(link);
   const { port } = target;
   const to = link.to?.name ?? connection?.target.host ?? '';
+  // Each port has a last request of its own.
+  const called = link.ports.length > 1 ? (port > 0 ? `${to}:${port}` : `${to} (ping)`) : to;
   const from = link.from?.name ?? null;
   if (!connection) return { headline: t`${to} publishes port ${port}.`, detail: t`No request to it has been seen.` };
   const { lastFailure, lastSuccessAt, lastStatus } = connection;
   const hasFailedLast = lastFailure !== null && lastFailure.at >= (lastSuccessAt ?? 0);
-  if (!hasFailedLast && lastStatus >= 500)
-    return {
-      headline: t`${to} answered the last request with the error ${lastStatus}.`,
-      detail: t`The connection worked, but the program could not handle the request.`,
-    };
+  if (!hasFailedLast && lastStatus >= 500) return explainServerError(called, lastStatus);
   if (lastFailure && (hasFailedLast || status === 'flaky'))
     return {
-      headline: failureHeadline(from, to, status === 'flaky', isBarred(lastFailure, lastSuccessAt, link)),
+      headline: failureHeadline(from, called, status === 'flaky', isBarred(lastFailure, lastSuccessAt, link)),
       detail: explainFailure(lastFailure, connection.target, link),
     };
   const detail = countSentences(connection);
   if (link.from?.running !== 0 && link.to?.running !== 0)
     return { headline: routeSentence(from, to, connection), detail };
-  const headline =
-    from === null
-      ? t`The last client request to ${to} was answered.`
-      : t`The last request from ${from} to ${to} was answered.`;
-  return { headline, detail };
+  return { headline: answeredHeadline(from, called), detail };
 }
+
+const explainServerError = (to: string, lastStatus: number): Explanation => ({
+  headline: t`${to} answered the last request with the error ${lastStatus}.`,
+  detail: t`The connection worked, but the program could not handle the request.`,
+});
+
+const answeredHeadline = (from: string | null, to: string): string =>
+  from === null
+    ? t`The last client request to ${to} was answered.`
+    : t`The last request from ${from} to ${to} was answered.`;
 
 /** One failed request does not show that the next will fail: it may take another way, or the fault may be over. */
 function failureHeadline(from: string | null, to: string, isFlaky: boolean, isCertain: boolean): string {

@@ -12,6 +12,7 @@ export type LinkStatus = (typeof linkStatuses)[number];
 /** A connection is flaky rather than failing while its last success is younger than this. */
 const RECENT_SUCCESS: Micros = 3_000_000;
 const RECENT_FAILURE: Micros = 6_000_000;
+const ABANDONED_AFTER: Micros = 15_000_000;
 /** Longer than the restart delays and blocking reads of the example applications. */
 const IDLE_AFTER: Micros = 90_000_000;
 
@@ -22,6 +23,22 @@ export function statusOf({ lastSuccessAt, lastFailure, lastStatus }: ConnectionV
   if (sinceFailure <= sinceSuccess) return sinceSuccess < RECENT_SUCCESS ? 'flaky' : 'failing';
   if (lastStatus >= 500) return 'failing';
   return sinceFailure < RECENT_FAILURE ? 'flaky' : 'ok';
+}
+
+/** Returns true if the caller has stopped using this port, and has reached the same name on another one since. */
+export function isSuperseded(
+  { from, target, lastFailure }: ConnectionView,
+  all: readonly ConnectionView[],
+  now: Micros,
+): boolean {
+  if (!from || !lastFailure || now - lastFailure.at < ABANDONED_AFTER) return false;
+  return all.some(
+    (other) =>
+      other.from?.id === from.id &&
+      other.target.host === target.host &&
+      other.target.port !== target.port &&
+      (other.lastSuccessAt ?? 0) > lastFailure.at,
+  );
 }
 
 export const isProblem = (status: LinkStatus): boolean => status === 'failing' || status === 'flaky';

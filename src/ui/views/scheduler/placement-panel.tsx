@@ -51,9 +51,7 @@ export function PlacementPanel({ service, nodes, isCompact, className }: Props):
     return (
       <section aria-label={label} className={`grid place-content-center px-6 py-4 text-center text-t2 ${className}`}>
         {hasInternals
-          ? service.mode.startsWith('global')
-            ? t`${name} is a global service. It gets one task on every eligible node, so the scheduler has no nodes to rank.`
-            : t`There is no recent scheduling decision for ${name}. Scale it up to see one.`
+          ? noDecisionText(name, service.mode)
           : t`A real swarm reports where its tasks run, but not how the scheduler chose those nodes.`}
       </section>
     );
@@ -154,4 +152,12 @@ function Stage(props: { number: number; title: string; tone?: keyof typeof tones
       </span>
     </li>
   );
+}
+
+function noDecisionText(name: string, mode: string): string {
+  if (mode === 'global')
+    return t`${name} is a global service. It gets one task on every eligible node, so the scheduler has no nodes to rank.`;
+  if (mode === 'global-job')
+    return t`${name} is a global job. It gets one task on each node that is eligible when it starts, so the scheduler has no nodes to rank.`;
+  return t`There is no recent scheduling decision for ${name}. Scale it up to see one.`;
 }

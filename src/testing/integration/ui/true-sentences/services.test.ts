@@ -1412,4 +1412,45 @@ testSentences([
     says: /JedisConnectionException/,
     never: /JedisConnectionException.*Its request to db/,
   },
+  {
+    name: 'a slow update gets stuck',
+    moves: [
+      docker('service update -d --image nginx:1.27 --update-delay 120s web'),
+      'wait 124',
+      '!power-off node4',
+      'wait 25',
+    ],
+    says: /The update of web is stuck/,
+    age: ['update-running', 13],
+  },
+  {
+    name: 'a called global service has no node',
+    moves: [
+      docker('network create -d overlay n'),
+      docker('service create -d --name cache --network n --mode global --constraint node.hostname==node4 redis:7'),
+      docker('service create -d --name api --network n -p 9000:9000 -e REDIS_URL=redis://cache:6379 acme/api:1'),
+      'wait 15',
+      docker('node update --availability drain node4'),
+      'wait 30',
+    ],
+    says: /to cache:6379 fail\. cache has no running task/,
+    never: /than it wants/,
+  },
+  {
+    name: 'only one Pending task waits behind an old one',
+    moves: [
+      docker('service update -d --replicas 5 --replicas-max-per-node 1 web'),
+      'wait 10',
+      docker('service update -d --update-order start-first --image nginx:1.27 web'),
+      'wait 5',
+      '!power-off node4',
+      'wait 60',
+    ],
+    says: /2 tasks of web stay Pending.*node4/,
+  },
+  {
+    name: 'an update sends the requests to the wrong port',
+    moves: [docker('service update -d --publish-rm 80 --publish-add 80:8080 web'), 'wait 30'],
+    says: /^Client requests to web on port 80 fail/,
+  },
 ]);
