@@ -42,9 +42,9 @@ test('the count moves nothing, and its list gives symptom, age, cause, command a
   await expect(caption).toContainText(/db\.1|cache\.1/);
   const entry = entryOf(listOf(swarm), 'db.1 keeps exiting with code 1.');
   await expect(entry).toContainText('superuser password is not specified');
-  await expect(entry).toContainText(/for 3\d s/);
+  await expect(entry).toContainText(/began 3\d s ago/);
   await swarm.advance(10);
-  await expect(entry).toContainText(/for 4\d s/);
+  await expect(entry).toContainText(/began 4\d s ago/);
 
   await expect(entry).not.toContainText('docker service update');
   await button(entry, 'How to fix').click();

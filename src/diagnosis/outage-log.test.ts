@@ -45,3 +45,11 @@ test('the oldest spans are forgotten, but not one that lasts', () => {
   expect(forgotten).toMatchObject({ kind: 'unknown', from: 1, to: oldest!.from - 1 });
   expect(lasting).toMatchObject({ kind: 'down', from: 1, to: null });
 });
+
+test('new cause: a node stays in the mark for Down until it is Ready', () => {
+  const log = new OutageLog(0);
+  log.note(10, [finding('node-down', 'a', 5)]);
+  log.note(20, [{ ...finding('node-rejoining', 'a', 20, 'progress'), figures: { role: 'worker', isDown: true } }]);
+  log.note(30, []);
+  expect(log.spans).toMatchObject([{ kind: 'down', from: 5, to: 30 }]);
+});

@@ -105,7 +105,9 @@ export class OutageLog {
   }
 
   /** Tasks that are missing without a cause are new ones, which have yet to start. */
-  #isOutage({ id, code, severity, cause }: Finding): boolean {
+  #isOutage(finding: Finding): boolean {
+    const { id, code, severity, cause } = finding;
+    if (isStillDown(finding)) return true;
     if (severity !== 'progress') return severity === 'problem';
     return code === 'tasks-missing' ? cause !== null || this.#ids.has(id) : code in KINDS;
   }
@@ -128,5 +130,9 @@ export class OutageLog {
   }
 }
 
-const kindOf = ({ code, subject }: Finding): OutageKind =>
-  KINDS[code] ?? (subject.kind === 'cluster' ? 'network' : 'other');
+const isStillDown = ({ code, figures }: Finding): boolean => code === 'node-rejoining' && figures.isDown === true;
+
+function kindOf(finding: Finding): OutageKind {
+  if (isStillDown(finding)) return 'down';
+  return KINDS[finding.code] ?? (finding.subject.kind === 'cluster' ? 'network' : 'other');
+}

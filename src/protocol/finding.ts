@@ -162,6 +162,8 @@ export interface FindingFigures {
     firewalled?: string;
     /** A new cluster has been forced on this manager, which has not started it yet. */
     forcing?: string;
+    /** The removal of a member from the Raft group left too few. */
+    wasReduced?: true;
     containers: number | null;
   };
   /** No machine is a manager any more. `last` is the one that was, if that is known. */
@@ -206,7 +208,7 @@ export interface FindingFigures {
   'node-removed': { isManager: boolean; stillRunning: number; isFrozen?: true };
   'node-orphaned': Record<never, never>;
   /** `isHealed`: links were restored, which need not be its own. */
-  'node-rejoining': { role: NodeView['role']; isHealed?: true };
+  'node-rejoining': { role: NodeView['role']; isHealed?: true; isDown?: true };
   /** `tasks` have yet to stop. */
   'node-drained': { tasks: number };
   /** `lacks` are the global services whose task on it has ended. */
@@ -271,6 +273,8 @@ export interface FindingFigures {
     isPassedOn?: true;
     /** Tasks run, but all were started before the port was published. */
     hasOnlyOldTasks?: true;
+    /** Unwanted tasks of the target may still run on nodes that do not answer. */
+    hasStaleTasks?: true;
   };
 
   /** `running` tasks really run, while the managers count `counted`. `limit` may keep a lost task from being replaced. */

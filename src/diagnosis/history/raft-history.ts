@@ -36,6 +36,8 @@ export class RaftHistory {
   /** The latest `docker swarm init`, and the latest change of the Raft group's members. */
   founded: EventRef | null = null;
   membersChanged: EventRef | null = null;
+  /** When the removal of a member was last committed. */
+  memberRemoved: EventRef | null = null;
   /** The host of that `docker swarm init`, unless it was the first. */
   founder: string | null = null;
   /** When a node last became a member of the Raft group, by its id. */
@@ -92,6 +94,7 @@ export class RaftHistory {
         return;
       }
       case 'raft.member.remove':
+        if (!this.#former.has(event.data.raftId)) this.memberRemoved = refOf(event);
         this.#former.add(event.data.raftId);
         this.membersChanged = refOf(event);
         return;

@@ -77,10 +77,13 @@ export function rescheduling(tasks: Replacement, step: StoryStep, key: number, s
     isDelayed(starting) && !isDelayed(delayed)
       ? { isDelayed: false, awaitsStop: true as const }
       : { isDelayed: isDelayed(delayed) };
+  const rejoined = starting.find(({ machine, nodeId }) =>
+    tasks.replaced.some((old) => old.node === machine && old.nodeId !== nodeId),
+  )?.machine;
   return {
     step,
     cause: first.lastEvent,
-    phase: { is: 'rescheduling', placements: placedTogether(tasks, situation), ...wait },
+    phase: { is: 'rescheduling', placements: placedTogether(tasks, situation), ...wait, ...(rejoined && { rejoined }) },
     pacing: scheduling(`rescheduling ${key}`, 3200, 5.4, true),
   };
 }

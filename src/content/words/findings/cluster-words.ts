@@ -60,6 +60,7 @@ export const clusterWords: WordsTable<
         missing.length === 1 && only?.outage
           ? outageText(only.node, only.outage)
           : sentences(counts, locked.length < missing.length && t`Missing: ${names}.`, lockedText(locked)),
+        figures.wasReduced && t`The quorum held until a manager was taken out of the Raft group.`,
         disconnected && outageText(disconnected, 'cable'),
         firewalled && obstacleText({ node: firewalled, outage: null, obstacle: 'firewall' }),
         ...missing.map(obstacleText),

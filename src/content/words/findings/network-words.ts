@@ -221,7 +221,15 @@ function failureRemedy(
 }
 
 function failureCause(
-  { reason, detail, refusal, isUnlearned, isRemoved, hasOnlyOldTasks }: FindingFigures['requests-failing'],
+  {
+    reason,
+    detail,
+    refusal,
+    isUnlearned,
+    isRemoved,
+    hasOnlyOldTasks,
+    hasStaleTasks,
+  }: FindingFigures['requests-failing'],
   cause: Finding | undefined,
 ): string {
   if (isRemoved && !cause) return t`A service of that name has been removed.`;
@@ -256,11 +264,14 @@ function failureCause(
   if (cause.subject.kind !== 'service') return seen;
   if (cause.code === 'task-paused') return t`A task of ${service} is paused, and does not answer.`;
   if (cause.code === 'scaled-to-zero') return t`${service} is scaled to 0 replicas.`;
-  if (reason !== 'port not published' && (cause.code === 'no-eligible-node' || cause.code === 'service-finished'))
-    return t`${service} has no running task.`;
   if (hasOnlyOldTasks)
     return t`All running tasks of ${service} were started before that port was published, so no node accepts it.`;
-  if (reason === 'port not published') return t`${service} has no running task, so no node accepts its port.`;
+  if (reason === 'port not published' || cause.code === 'no-eligible-node' || cause.code === 'service-finished') {
+    if (hasStaleTasks) return t`${service} has no running task on a node that the managers reach.`;
+    return reason === 'port not published'
+      ? t`${service} has no running task, so no node accepts its port.`
+      : t`${service} has no running task.`;
+  }
   return sentences(
     cause.code === 'update-running'
       ? t`An update of ${service} is unfinished.`

@@ -84,7 +84,9 @@ export const nodeWords: WordsTable<Code> = {
     // Two entries of one name can only be told apart by id.
     const entry = twin ? id.slice(0, 12) : node;
     return {
-      symptom: hasRejoined ? t`${node} has joined as a new node, and its old entry remains.` : outageText(node, outage),
+      symptom: hasRejoined
+        ? t`An old entry of ${node} remains, and the host has joined as a new node.`
+        : outageText(node, outage),
       cause: sentences(
         isOff && outageReason('power'),
         isDown

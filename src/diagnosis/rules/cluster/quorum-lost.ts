@@ -32,7 +32,11 @@ export const quorumLost: Rule<'quorum-lost'> = {
     const { membersChanged } = situation.history.raft;
     const isNew = reach.total === 1 || !membersChanged || situation.now - membersChanged.at < STARTS_WITHIN;
     if (isNew && isReturning && missing.every(({ since }) => since === null)) return [];
-    const since = lostSince(missing, situation);
+    const lost = lostSince(missing, situation);
+    // It took a quorum to commit the removal.
+    const { memberRemoved } = situation.history.raft;
+    const wasReduced = !isWatched && lost !== null && isAfter(memberRemoved, lost);
+    const since = wasReduced ? memberRemoved : lost;
     const fault = latest(missing.map((manager) => (isAfter(manager.since, since) ? null : manager.since)));
     const forcing = forcingHost(situation);
     const figures = {
@@ -41,6 +45,7 @@ export const quorumLost: Rule<'quorum-lost'> = {
       ...(reach.group[0]?.cable === false && { disconnected: reach.group[0].name }),
       ...(reach.group[0] && dropsRaft(reach.group[0]) && { firewalled: reach.group[0].name }),
       ...(forcing && { forcing }),
+      ...(wasReduced && { wasReduced }),
       containers: isWatched ? null : allRunningContainers(snapshot),
     };
     return [{ severity: isReturning ? 'progress' : 'problem', subject: CLUSTER, since, causes: [fault], figures }];

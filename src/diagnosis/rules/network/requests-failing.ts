@@ -86,6 +86,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
           ...(run.refusal && service && isNamed(service, target.host) && { isByName: true as const }),
           ...(!service && removedAt > 0 && { isRemoved: true as const }),
           ...(isPassedOn && { isPassedOn }),
+          ...(service && situation.withStaleCount.has(service.id) && { hasStaleTasks: true as const }),
           ...(run.drop === 'port not published' &&
             service &&
             situation.runningOf(service) > 0 && { hasOnlyOldTasks: true as const }),

@@ -21,7 +21,8 @@ export const nodeDown: Rule<'node-down'> = {
       const otherLeader = several?.figures.leaders.find((one) => one === leader && one !== several.figures.shown);
       const stillRunning = situation.oldContainers(machine ? [machine] : []);
       const isVoting = !outage && situation.reach.group.some((manager) => manager.name === name);
-      const since = latest([down, givenUp]);
+      // No event reports a decision that one leader made and only the next one committed.
+      const since = givenUp && isAfter(givenUp, down) ? (situation.history.raft.after(givenUp) ?? givenUp) : down;
       const causes = [otherLeader ? several : null, ...causesOf(absent, found, situation)];
       const repair = latest([situation.history.lastRepair, situation.history.nodes.machines.get(name)?.repaired]);
       const isRecent = repair !== null && isAfter(repair, since) && situation.now - repair.at < 2 * REJOINS_WITHIN;

@@ -5,11 +5,15 @@ import { rejoining } from './absence.ts';
 export const nodeRejoining: Rule<'node-rejoining'> = {
   needs: 'simulator',
   find: (situation, found) =>
-    rejoining(situation, found).map(({ machine, repaired, isHealed }) => ({
+    rejoining(situation, found).map(({ machine, node, repaired, isHealed }) => ({
       severity: 'progress',
       subject: machineSubject(machine),
       since: repaired,
       causes: [repaired],
-      figures: { role: machine.role ?? 'worker', ...(isHealed && { isHealed }) },
+      figures: {
+        role: machine.role ?? 'worker',
+        ...(isHealed && { isHealed }),
+        ...(node?.state === 'down' && { isDown: true as const }),
+      },
     })),
 };

@@ -34,7 +34,7 @@ export const updateRunning = serviceRule<'update-running'>('api', (service, situ
     since: latest([
       since,
       awaited?.isDown ? found.absenceOf(awaited.id)?.since : null,
-      situation.hasLeader ? null : found.standstill?.since,
+      situation.hasLeader ? null : (situation.history.raft.leaderships.at(-1)?.ended ?? found.standstill?.since),
     ]),
     causes: [since],
     figures: {

@@ -140,7 +140,8 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
     case 'rescheduling': {
       const placements = describePlacements(phase.placements);
       const wait = phase.awaitsStop ? t`New tasks wait for the old ones to stop.` : startText(phase.isDelayed, skips);
-      return say(t`The scheduler places ${placements}.`, wait);
+      const node = phase.rejoined;
+      return say(t`The scheduler places ${placements}.`, wait, node ? t`${node} has joined again as a new node.` : '');
     }
     case 'draining': {
       const [node, tasks] = [phase.node, taskList(phase.tasks)];
@@ -186,7 +187,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       );
     case 'still-serving':
       if (phase.containers === 0)
-        return say(t`No container is running.`, t`None can be started until the quorum is back.`);
+        return say(t`No container is running.`, t`No task can be started until the quorum is back.`);
       return say(
         plural(phase.containers, { one: '# container keeps running.', other: '# containers keep running.' }),
         t`Running tasks and the routing mesh do not need a leader.`,

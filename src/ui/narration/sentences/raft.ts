@@ -13,6 +13,9 @@ export const majorityOf = (members: number): number => Math.floor(members / 2) +
 const memberName = ({ nodeId, raftId }: RaftPayloads['raft.member.add'], names: Names): string =>
   names.node(nodeId ?? '') ?? shortId(nodeId ?? raftId);
 
+/** In seconds: the shortest election timeout, less one tick. */
+const LONG_SILENCE = 9;
+
 export const raftSentences: SentenceTable<RaftPayloads> = {
   'raft.election.started': ({ term, silentFor, members }, { host }) => {
     const lead = t`${host} is a candidate in term ${term}.`;
@@ -22,7 +25,9 @@ export const raftSentences: SentenceTable<RaftPayloads> = {
     // Election timeouts are whole seconds. A shorter silence means that the leader handed over, or that this manager just started.
     return say(
       lead,
-      silentFor >= 1 ? t`Its election timer ran out. It had last heard from another manager ${silence} before.` : '',
+      silentFor >= 1 ? t`Its election timer ran out.` : '',
+      // Some messages, such as a vote request that it refuses, do not restart that timer.
+      silentFor >= LONG_SILENCE ? t`It had last heard from another manager ${silence} before.` : '',
       t`It needs ${needed} of ${members} votes.`,
     );
   },

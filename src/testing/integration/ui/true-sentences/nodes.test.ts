@@ -946,4 +946,32 @@ testSentences([
     says: /that the remaining managers know/,
     never: /web has \d of 6 tasks running\. The managers still count 6\. Without/,
   },
+  {
+    name: 'a node is marked Down only when the quorum is back',
+    moves: ['!power-off node3', '!power-off node2', 'wait 300', '!power-on node2', 'wait 25'],
+    says: /node3 is marked Down/,
+    age: ['node-down', 21],
+  },
+  {
+    name: 'a demotion costs the quorum',
+    moves: ['!power-off node3', 'wait 0.5', docker('node demote node2'), 'wait 3'],
+    says: /no quorum.*The quorum held until a manager was taken out of the Raft group/,
+    age: ['quorum-lost', 3],
+  },
+  {
+    name: 'all tasks are on a node that is Down',
+    moves: [
+      ...[1, 2, 3, 5].map((node) => docker(`node update --availability drain node${node}`)),
+      'wait 10',
+      '!cable-cut node4',
+      'wait 40',
+    ],
+    says: /web has no running task on a node that the managers reach/,
+    never: /no node accepts/,
+  },
+  {
+    name: 'a host that has joined again gets the tasks of its old entry',
+    moves: [docker('swarm leave', 4), docker('swarm join --token {{worker-token}} node1:2377', 4), 'wait 17'],
+    says: /places web\.5 on node4\..* node4 has joined again as a new node\./,
+  },
 ]);
