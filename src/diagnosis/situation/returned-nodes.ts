@@ -90,18 +90,23 @@ function healedBy(restored: EventRef, input: Input): string[] {
   const { machines } = input;
   const { links } = input.history;
   const managers = managersAt(restored, input);
-  const cutOffBefore = (event: number): Set<string> => {
-    const talks = (a: string, b: string): boolean => a === b || !links.cutSince(a, b, event);
+  const talks = (a: string, b: string, event: number): boolean => a === b || !links.cutSince(a, b, event);
+  const groupBefore = (event: number): string[] => {
     const groups = managers
-      .map((one) => managers.filter((other) => talks(one, other)))
+      .map((one) => managers.filter((other) => talks(one, other, event)))
       .sort((a, b) => b.length - a.length);
-    const contacts = ([one = '']: string[]): number => machines.filter(({ name }) => talks(one, name)).length;
+    const contacts = ([one = '']: string[]): number => machines.filter(({ name }) => talks(one, name, event)).length;
     // Of managers that are each alone, the one that reaches the most hosts stands for the swarm.
-    const [group = []] = groups[0]?.length === 1 ? groups.sort((a, b) => contacts(b) - contacts(a)) : groups;
-    return new Set(machines.map(({ name }) => name).filter((name) => !group.some((manager) => talks(name, manager))));
+    return (groups[0]?.length === 1 ? groups.sort((a, b) => contacts(b) - contacts(a)) : groups)[0] ?? [];
   };
-  const still = cutOffBefore(restored.id + 1);
-  return [...cutOffBefore(restored.id)].filter((name) => !still.has(name));
+  const reaches = (name: string, group: readonly string[], event: number): boolean =>
+    group.some((manager) => talks(name, manager, event));
+  const after = groupBefore(restored.id + 1);
+  // That another lone manager stands for the swarm now brings nobody back.
+  const before = after.length === 1 ? after : groupBefore(restored.id);
+  return machines
+    .map(({ name }) => name)
+    .filter((name) => !reaches(name, before, restored.id) && reaches(name, after, restored.id + 1));
 }
 
 function rejoinedAt(

@@ -12,6 +12,9 @@ const UNSAID_FOR = 3 * SECOND;
 /** A request that failed longer ago says nothing about the present. */
 const JUST_FAILED = 10 * SECOND;
 
+/** A few requests may all have gone to hosts that are not meant to answer. */
+const IN_A_ROW = 20;
+
 const NO_LEADER: readonly FindingCode[] = ['no-leader', 'quorum-lost', 'no-manager'];
 const ABSENT: readonly FindingCode[] = ['node-silent', 'node-down', 'node-left', 'node-rejoining'];
 const SHORTAGE: readonly FindingCode[] = [
@@ -83,8 +86,11 @@ function isServing(machine: Machine | undefined, truth: TrueState): boolean {
 
 /** Returns the ids of the services whose published port a client has just failed to reach, through a fault that persists or every time. */
 function unreachedServices({ from, target, failures = [], lastSuccessAt }: ConnectionView, truth: TrueState): string[] {
-  const isTotal = ({ at, since, via }: FailureRun): boolean =>
-    via === null && truth.now - at <= SECOND && at - Math.max(since, lastSuccessAt ?? 0) >= JUST_FAILED;
+  const isTotal = ({ at, since, via, count }: FailureRun): boolean =>
+    count >= IN_A_ROW &&
+    via === null &&
+    truth.now - at <= SECOND &&
+    at - Math.max(since, lastSuccessAt ?? 0) >= JUST_FAILED;
   const counts = (run: FailureRun): boolean =>
     isTotal(run) || (truth.now - run.at <= JUST_FAILED && persists(run, truth));
   if (from || !failures.some(counts)) return [];
