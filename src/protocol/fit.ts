@@ -14,6 +14,8 @@ export interface TriedChange {
   machine: string | null;
   /** Virtual seconds until it was assigned. */
   seconds: number;
+  /** What the command that failed has printed. */
+  error?: string;
 }
 
 export interface Fit {

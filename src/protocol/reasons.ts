@@ -73,8 +73,8 @@ export type NodeRejection =
   | { code: 'not-ready'; state: NodeView['state'] }
   | { code: 'memory'; neededBytes: number; freeBytes: number }
   | { code: 'cpus'; neededNanoCpus: number; freeNanoCpus: number }
-  /** `actual` is the node's value for the key; it is empty if the node has none. */
-  | { code: 'constraint'; key: string; operator: string; value: string; actual: string }
+  /** `actual` is the node's value for the key; it is empty if the node has none. `expression` is the spec's own spelling, which the trace omits. */
+  | { code: 'constraint'; key: string; operator: string; value: string; actual: string; expression?: string }
   | { code: 'platform'; needed: string; actual: string | null }
   | { code: 'host-ports'; ports: string[] }
   | { code: 'max-replicas'; count: number; limit: number }

@@ -204,7 +204,15 @@ export const rules: readonly Rule[] = [
     plain: t`A message was lost. Its sender retries or gives up.`,
   },
   {
-    kinds: ['input.fault', 'input.firewall', 'machine.', 'daemon.', 'disk.'],
+    kinds: ['input.firewall'],
+    rule: t`Swarm does not know about firewall rules. It notices one only if its own messages stop arriving.`,
+    source: '',
+    url: '',
+    simplified: '',
+    plain: t`Swarm does not know about firewall rules. It notices one only if its own messages stop arriving.`,
+  },
+  {
+    kinds: ['input.fault', 'machine.', 'daemon.', 'disk.'],
     rule: t`A host that fails or is cut off cannot announce it. The other nodes notice only that its messages stop arriving.`,
     source: '',
     url: '',
@@ -221,6 +229,8 @@ export const rules: readonly Rule[] = [
 ];
 
 /** Returns the rule that an event follows, or null if there is none. */
-export function ruleOf({ kind }: Pick<TraceEvent, 'kind'>): Rule | null {
+export function ruleOf(event: Pick<TraceEvent, 'kind'> | TraceEvent): Rule | null {
+  const isOfPort = 'data' in event && event.kind === 'input.fault' && event.data.kind.startsWith('port-');
+  const kind = isOfPort ? 'input.firewall' : event.kind;
   return rules.find(({ kinds }) => kinds.some((prefix) => kind.startsWith(prefix))) ?? null;
 }

@@ -165,3 +165,33 @@ test.each(['power-off', 'cable-cut'])(
     expect(await ground.fit('web', 'node4')).toMatchObject({ rejections: [], isSilent: true, changes: [] });
   },
 );
+
+test.each([
+  ['a constraint with spaces', ['--name big --constraint "node.role == manger"']],
+  ['two unmet constraints', ['--name big --constraint node.labels.a==1 --constraint node.role==manger']],
+  [
+    'a constraint and two reservations',
+    ['--name big --reserve-cpu 64 --reserve-memory 900g --constraint node.hostname==nod4'],
+  ],
+  [
+    'a host port of its own',
+    ['--name big --replicas 3 --constraint node.role==worker -p mode=host,published=8081,target=80'],
+  ],
+  [
+    'the host port of a global service',
+    [
+      '--name a --mode global -p mode=host,published=8081,target=80',
+      '--name big -p mode=host,published=8081,target=80',
+    ],
+  ],
+])('new cause: the commands offered for %s get the task running', async (_, services) => {
+  const ground = new Ground();
+  for (const flags of services) await ground.type(`docker service create -d ${flags} nginx:1.26`);
+  const { id, slot } = ground.world.snapshot().tasks.find(({ state }) => state === 'pending');
+  const fit = await makeFit(ground.world, ground.runner, id, 'node4', platform);
+  const [change] = fit.changes;
+  expect(change.machine).not.toBeNull();
+  await ground.type(...change.commands);
+  await ground.pass(20);
+  expect(ground.task('big', slot).state).toBe('running');
+});

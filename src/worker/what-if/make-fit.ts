@@ -75,7 +75,11 @@ async function tried(
   const host = copy.snapshot().quorum?.leader;
   if (!host) return { words, commands, faults, result: 'not', machine: null, seconds: 0 };
   for (const one of faults) copy.fault(one);
-  for (const line of commands) await shell.run(host, line, COLUMNS, COMMAND_SECONDS);
+  for (const line of commands) {
+    const { exit, screen } = await shell.run(host, line, COLUMNS, COMMAND_SECONDS);
+    if (exit !== 0)
+      return { words, commands, faults, result: 'not', machine: null, seconds: 0, error: screen.join(' ').trim() };
+  }
   await until(driver, () => decisionOf(copy, task, lastEvent) !== undefined);
   const decision = decisionOf(copy, task, lastEvent);
   const seconds = (copy.now - from) / 1e6;

@@ -1,6 +1,6 @@
 /** A task stays New, because the allocator cannot give it or its service an address or a port. */
 import { nameOf } from '../../../protocol/task-slot.ts';
-import { SECOND } from '../../history/event-ref.ts';
+import { earliest, SECOND } from '../../history/event-ref.ts';
 import { serviceRule } from '../rule.ts';
 
 const STUCK_AFTER = 3 * SECOND;
@@ -24,7 +24,7 @@ export const unallocated = serviceRule<'unallocated'>('api', (service, situation
   const ofNetwork = network && situation.history.networks.get(network.id)?.unallocated;
   return {
     severity: 'problem',
-    since: record?.created ?? situation.historyOf(service)?.changed,
+    since: earliest(stuck.map((one) => situation.recordOf(one)?.created)) ?? situation.historyOf(service)?.changed,
     event: record?.unallocated?.id,
     figures: { task: nameOf(task), taskId: task.id, count: stuck.length, reason, ...(ofNetwork && { ofNetwork }) },
   };

@@ -713,3 +713,16 @@ describe.each(['daemon-restart', 'daemon-stop', 'power-off'])(
     });
   },
 );
+
+test('a placement follows from the activation of its own node, when two are activated at once', async () => {
+  const { why, task } = await play(
+    service('create -d --name db --constraint node.hostname==node4 nginx'),
+    ...[4, 5].map((node) => `node1: docker node update --availability drain node${node}`),
+    'wait 20',
+    'node1: for n in node4 node5; do docker node update --availability active $n; done',
+    'wait 10',
+  );
+  const answer = await why(task('db', 'node4'), /on node4/);
+  expect(answer).toContain('The availability of node4 is now Active');
+  expect(answer).not.toContain('node5');
+});

@@ -79,6 +79,16 @@ export function ownCause(effect: TraceEvent, recorded: TraceEvent, log: readonly
       return isAfter(change, past.on(machine, 'node.role.changed', 'swarm.join', 'swarm.init')) ? change : recorded;
     }
     case 'scheduler.decision': {
+      // The scheduler tries again after the last of several changes, which may concern another node.
+      const isOfNode = (event: TraceEvent): boolean | null =>
+        event.kind === 'node.availability' || event.kind === 'node.updated' || event.kind === 'node.state'
+          ? event.data.hostname === effect.data.node
+          : null;
+      const own =
+        isOfNode(recorded) === false && past.find((event) => event.kind === recorded.kind && isOfNode(event) === true);
+      const unfit = past.of(task, 'scheduler.unfit');
+      if (own && unfit && isAfter(own, unfit) && !(own.kind === 'node.state' && own.data.from === 'unknown'))
+        return own;
       // An election only postpones a placement.
       const isPostponed =
         recorded.kind === 'manager.leader.started' ||

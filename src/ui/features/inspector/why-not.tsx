@@ -61,9 +61,7 @@ function FitResult({ fit }: { fit: Fit }) {
           ? t`The scheduler places a task only once, and does not move it afterwards.`
           : rejections.map(rejectionText).join(' ')}
       </p>
-      {changes.length === 0 && (
-        <p className="mt-1 text-t2">{t`No simple change to labels, reservations, ports or power would help.`}</p>
-      )}
+      {changes.length === 0 && <p className="mt-1 text-t2">{t`The page has no change to test for that.`}</p>}
       {changes.map((change) => (
         <Change key={change.words} change={change} fit={fit} />
       ))}
@@ -71,8 +69,9 @@ function FitResult({ fit }: { fit: Fit }) {
   );
 }
 
-function resultText({ result, machine: chosen, seconds }: TriedChange, { task, machine: node }: Fit): string {
+function resultText({ result, machine: chosen, seconds, error }: TriedChange, { task, machine: node }: Fit): string {
   const time = seconds.toFixed(1);
+  if (error) return t`In a test, a command failed: ${error}`;
   if (!chosen) return t`In a test, ${task} was not rescheduled.`;
   if (result === 'here') return t`In a test, ${task} was assigned to ${node} after ${time} s.`;
   return result === 'fits'

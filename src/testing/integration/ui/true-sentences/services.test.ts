@@ -1453,4 +1453,16 @@ testSentences([
     moves: [docker('service update -d --publish-rm 80 --publish-add 80:8080 web'), 'wait 30'],
     says: /^Client requests to web on port 80 fail/,
   },
+  {
+    name: 'more tasks wait for an address',
+    moves: [
+      docker('network create -d overlay --subnet 10.9.0.0/29 tiny'),
+      docker('service create -d --name api --network tiny --replicas 3 nginx'),
+      'wait 10',
+      docker('service scale -d api=8'),
+      'wait 30',
+    ],
+    says: /stay New/,
+    age: ['unallocated', 30],
+  },
 ]);
