@@ -16,6 +16,7 @@ const TOLD_BY_RECAPS: ReadonlySet<FindingCode> = new Set([
   'node-left',
   'scaled-to-zero',
   'link-degraded',
+  'update-rolled-back',
 ]);
 
 /** These explain a story's delay or its failed requests, so they cannot wait for its recap. */

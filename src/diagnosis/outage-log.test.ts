@@ -46,7 +46,7 @@ test('the oldest spans are forgotten, but not one that lasts', () => {
   expect(lasting).toMatchObject({ kind: 'down', from: 1, to: null });
 });
 
-test('new cause: a node stays in the mark for Down until it is Ready', () => {
+test('a node stays in the mark for Down until it is Ready', () => {
   const log = new OutageLog(0);
   log.note(10, [finding('node-down', 'a', 5)]);
   log.note(20, [{ ...finding('node-rejoining', 'a', 20, 'progress'), figures: { role: 'worker', isDown: true } }]);

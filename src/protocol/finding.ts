@@ -392,8 +392,8 @@ export interface FindingFigures {
   };
   /** `error` is that of the task that failed, or empty if it is not known. */
   'update-paused': { isRollback: boolean; error: string; end?: QuietEnd; similar?: string };
-  /** `awaits` is an unfinished task on a node that is Down. */
-  /** The node of the awaited task is null if it has been removed from the swarm. */
+  'update-rolled-back': { error: string; end?: QuietEnd };
+  /** `awaits` is an unfinished task on a node that is Down. Its node is null if it has been removed from the swarm. */
   'job-running': {
     completed: number;
     running: number;

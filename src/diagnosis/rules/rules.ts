@@ -43,6 +43,7 @@ import { unallocated } from './services/unallocated.ts';
 import { unhealthy } from './services/unhealthy.ts';
 import { unschedulable } from './services/unschedulable.ts';
 import { updatePaused } from './services/update-paused.ts';
+import { updateRolledBack } from './services/update-rolled-back.ts';
 import { updateRunning } from './services/update-running.ts';
 import { volumeLeftBehind } from './services/volume-left-behind.ts';
 import { checkNeedsOwnName } from './surprises/check-needs-own-name.ts';
@@ -94,6 +95,7 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'no-eligible-node': noEligibleNode,
   'update-running': updateRunning,
   'update-paused': updatePaused,
+  'update-rolled-back': updateRolledBack,
   'job-running': jobRunning,
   'tasks-missing': tasksMissing,
   'volume-left-behind': volumeLeftBehind,

@@ -184,7 +184,7 @@ test.each([
       '--name big -p mode=host,published=8081,target=80',
     ],
   ],
-])('new cause: the commands offered for %s get the task running', async (_, services) => {
+])('the commands offered for %s get the task running', async (_, services) => {
   const ground = new Ground();
   for (const flags of services) await ground.type(`docker service create -d ${flags} nginx:1.26`);
   const { id, slot } = ground.world.snapshot().tasks.find(({ state }) => state === 'pending');

@@ -17,6 +17,7 @@ type Code =
   | 'service-finished'
   | 'update-running'
   | 'update-paused'
+  | 'update-rolled-back'
   | 'job-running'
   | 'volume-left-behind';
 
@@ -188,6 +189,12 @@ export const serviceWords: WordsTable<Code> = {
       remedy: pausedRemedy(service, figures, cause),
     };
   },
+  'update-rolled-back': ({ subject: { name: service }, figures }) => ({
+    symptom: t`An update of ${service} failed, and Swarm has rolled it back.`,
+    cause: newTaskFailure(figures) || t`A new task failed or ended early. That includes one whose node was lost.`,
+    command: servicePs(service),
+    remedy: t`Remove the cause, then update the service again.`,
+  }),
   'job-running': ({ subject: { name: service }, figures: { completed, total, awaits } }) => {
     if (!awaits)
       return {

@@ -124,6 +124,15 @@ function causeOf(
       )
     : undefined;
   if (drop === 'port not published' && !isEmpty && byPort?.old && !byPort.current) return update;
+  // A node opens a port of the routing mesh only once it has heard of a task.
+  if (
+    drop === 'port not published' &&
+    !isEmpty &&
+    service?.ports.some((one) => one.published === port && one.mode === 'ingress')
+  )
+    return found
+      .withCode('port-blocked')
+      .findLast(({ subject, figures }) => figures.carries === 'gossip' && subject.name === via);
   // A host outside the swarm, or without a task in host mode, is not meant to answer.
   if (drop === 'port not published')
     return (

@@ -115,7 +115,7 @@ const mayWaitForNetwork = (run: FailureRun, found: Found, { now }: Situation): b
 function toReport(current: readonly Failing[]): Failing[] {
   const runs = current.toSorted((a, b) => a.run.since - b.run.since);
   // A service without tasks fails every request, whatever else is wrong.
-  const total = runs.find(({ run, cause }) => cause && run.drop === 'port not published');
+  const total = runs.find(({ run, cause }) => cause?.subject.kind === 'service' && run.drop === 'port not published');
   if (total) return [total];
   const known = runs.filter(
     ({ cause }, at) => cause && runs.findIndex((one) => one.cause && keyOf(one.cause) === keyOf(cause)) === at,

@@ -360,6 +360,14 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
   'update-paused': ({ subject, figures: { isRollback } }, { truth }) => ({
     'it is paused': truth.service(subject.id)?.updateStatus?.state === (isRollback ? 'rollback_paused' : 'paused'),
   }),
+  'update-rolled-back': ({ subject }, { truth, trace }) => ({
+    'its rollback has completed': truth.service(subject.id)?.updateStatus?.state === 'rollback_completed',
+    'the updater began one': trace.has(
+      0,
+      'service.update.rolled-back',
+      (event) => idIn(event, 'service') === subject.id,
+    ),
+  }),
   'job-running': ({ subject, figures }, observation) => ({
     ...jobClaims(subject.name, figures, observation),
     'it is stuck only if no task can end':

@@ -430,4 +430,15 @@ testSentences([
     moves: [docker('service update -d --env-add DB_PASSWORD=wrong --no-healthcheck blogstack_app'), 'wait 90'],
     says: /blogstack_app answers clients on port 3001 with HTTP 500\./,
   },
+  {
+    name: 'a node without gossip never learns of a published port',
+    moves: [
+      '!port-close node4 7946/tcp',
+      '!port-close node4 7946/udp',
+      docker('service rm web'),
+      docker('service create -d --name api -p 81:80 --constraint node.role==manager nginx'),
+      'wait 40',
+    ],
+    says: /Client requests to api on port 81 fail\. Gossip is blocked on node4/,
+  },
 ]);

@@ -1465,4 +1465,13 @@ testSentences([
     says: /stay New/,
     age: ['unallocated', 30],
   },
+  {
+    name: 'an update is rolled back while a node fails',
+    moves: [
+      docker('service update -d --image nginx:nope --update-failure-action rollback web'),
+      '!power-off node5',
+      'wait 60',
+    ],
+    says: /An update of web failed, and Swarm has rolled it back\. A new task failed: No such image/,
+  },
 ]);
