@@ -239,7 +239,7 @@ testSentences([
       docker('swarm join --token {{worker-token}} node1:2377', 4),
       'wait 30',
     ],
-    says: /^(?!.*node4 is drained).*its old entry remains/s,
+    says: /^(?!.*node4 is drained).*An old entry of node4 remains/s,
   },
   {
     name: 'a disconnected manager is asked',
