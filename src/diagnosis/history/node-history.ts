@@ -51,6 +51,8 @@ export interface NodeRecord {
   joined: EventRef | null;
   /** When it joined, or became Ready after being Down. */
   ready: EventRef | null;
+  /** The latest request to change its labels or its role, which constraints test. */
+  relabelled: EventRef | null;
   /** Its latest change of state. */
   changed: EventRef | null;
   /** Like `givenUp`, it precedes the commit. */
@@ -184,6 +186,7 @@ export class NodeHistory {
         this.#node(event).removed = ref;
         return;
       case 'node.updated':
+        if (event.data.role || event.data.labels) this.#node(event).relabelled = ref;
         if (event.data.availability?.to === 'drain') this.#node(event).drainAsked = ref;
         if (event.data.availability?.to === 'pause') this.#node(event).paused = ref;
         return;
@@ -237,6 +240,7 @@ export class NodeHistory {
         name: '',
         down: null,
         givenUp: null,
+        relabelled: null,
         overdueAt: null,
         joined: null,
         ready: null,

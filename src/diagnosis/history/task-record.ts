@@ -56,6 +56,8 @@ export interface Failure extends EventRef {
   /** How many tasks in a row have failed in its slot, and when the first of them did. */
   streak: number;
   streakSince: EventRef;
+  /** Every task of the streak was rejected. */
+  isNeverStarted: boolean;
 }
 
 /** After repeated failures, a task must run for at least this long to have ended them. */
@@ -63,7 +65,10 @@ export const STABLE_AFTER = 10 * SECOND;
 /** A task that has run for longer than this has ended its slot's streak of failures. */
 const LONGEST_IN_STREAK = 300 * SECOND;
 
-/** `specChanged` is the service's latest new template. Tasks of different templates share no streak, and scaling a slot away ends it. */
+/**
+ * `specChanged` is the service's latest new template. Tasks of different templates share no streak, and scaling a slot away ends it.
+ * So does the first task that starts after all were rejected.
+ */
 export function failureOf(
   task: TaskRecord,
   ref: EventRef,
@@ -76,14 +81,20 @@ export function failureOf(
     .slice(0, task.slot.indexOf(task))
     .findLast((one) => one.failure || one.stopped?.isRemoved || hasStayedUp(one));
   const previous = before && !before.stopped?.isRemoved && isOfSpec(before, specChanged) ? before.failure : null;
+  const isRejected = details.kind === 'rejected';
   const continues =
-    previous && previous.kind !== 'killed' && details.kind !== 'killed' && lifetime <= LONGEST_IN_STREAK;
+    previous &&
+    (isRejected || !previous.isNeverStarted) &&
+    previous.kind !== 'killed' &&
+    details.kind !== 'killed' &&
+    lifetime <= LONGEST_IN_STREAK;
   return {
     ...ref,
     ...details,
     lifetime,
     streak: continues ? previous.streak + 1 : 1,
     streakSince: continues ? previous.streakSince : ref,
+    isNeverStarted: isRejected && (!continues || previous.isNeverStarted),
   };
 }
 

@@ -40,12 +40,12 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
   const outdated = isCurrent(task) ? stuck.filter((one) => !isCurrent(one)).length : 0;
   const unfit = situation.recordOf(task)?.unfit;
   if (awaitsUnknownNode(unfit?.detail, situation)) return null;
-  const unavailable = unavailableNodes(unfit?.detail, [], situation);
+  const unavailable = unavailableNodes(unfit, [], situation);
   const hasFreed = ({ id, is }: Unavailable): boolean =>
     situation.history.services
       .on(id)
       .some(({ stopped, ended }) => isAfter(ended, unfit?.last) || (is === 'down' && stopped && !ended));
-  const crowded = unavailable.length > 0 ? [] : unavailableNodes(unfit?.detail, OF_ROOM, situation).filter(hasFreed);
+  const crowded = unavailable.length > 0 ? [] : unavailableNodes(unfit, OF_ROOM, situation).filter(hasFreed);
   const filters = (Object.keys(PHRASES) as SchedulerFilter[]).filter((filter) => task.err.includes(PHRASES[filter]));
   const rival =
     filters.includes('host-ports') && situation.snapshot.services.find((other) => sharesHostPort(service, other));
@@ -127,10 +127,11 @@ function awaitsUnknownNode(
 type Unavailable = FindingFigures['unschedulable']['unavailable'][number] & { id: string };
 
 function unavailableNodes(
-  detail: NonNullable<TaskRecord['unfit']>['detail'] | undefined,
+  unfit: TaskRecord['unfit'] | undefined,
   ignored: readonly SchedulerFilter[],
   situation: Situation,
 ): Unavailable[] {
+  const detail = unfit?.detail;
   const refused = (detail?.refused ?? []).filter(
     ([, filter, , also]) => filter === 'ready' && also.every(([other]) => ignored.includes(other)),
   );
@@ -140,7 +141,12 @@ function unavailableNodes(
     (detail?.requirements ?? []).every((need) =>
       need.code === 'memory' ? need.bytes <= memoryBytes : need.code !== 'cpus' || need.nanoCpus <= cpus * 1e9,
     );
+  // The scheduler reports nothing new while the same nodes are unavailable.
+  const mayNotSuit = (id: string): boolean =>
+    (detail?.requirements ?? []).some(({ code }) => code === 'constraint') &&
+    isAfter(situation.history.nodes.nodes.get(id)?.relabelled, unfit?.last);
   return situation.snapshot.nodes.flatMap(({ id, machine: node, state, availability }) => {
+    if (mayNotSuit(id)) return [];
     if (!names.has(node) || situation.isGone(id) || !isLargeEnough(situation.machineNamed(node))) return [];
     const states = [availability, state].filter((is) => is === 'drain' || is === 'pause' || is === 'down');
     return states.map((is) => ({ id, node, is }));

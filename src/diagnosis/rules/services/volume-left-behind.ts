@@ -4,7 +4,6 @@ import type { VolumeView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { isAfter } from '../../history/event-ref.ts';
 import type { TaskRecord } from '../../history/task-record.ts';
-import { isRunning } from '../../situation/task-index.ts';
 import { serviceRule } from '../rule.ts';
 
 const isLocal = ({ shared, mounts }: VolumeView): boolean => !shared && (mounts === undefined || mounts === 'bind');
@@ -24,7 +23,7 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (
     const task = record && situation.tasks.get(record.id);
     const ran = slot.filter(({ node, running }) => running && node !== record?.node);
     const before = ran.findLast(hasData) ?? ran.at(-1);
-    if (!record?.node || !task || !isRunning(task) || !before?.node || !before.running) continue;
+    if (!record?.node || !task || !situation.runs(task) || !before?.node || !before.running) continue;
     // A task that is back with the oldest data has left nothing behind.
     const startedAt = (ran.find(hasData) ?? before).running?.at ?? 0;
     const faults = situation.history.nodes.machines.get(before.node)?.faults;

@@ -726,3 +726,9 @@ test('a placement follows from the activation of its own node, when two are acti
   expect(answer).toContain('The availability of node4 is now Active');
   expect(answer).not.toContain('node5');
 });
+
+test('gossip marks a node as failed because of its fault', async () => {
+  const { chainOf, events } = await play('!power-off node4', 'wait 10');
+  const chain = await chainOf(events.findLast(({ kind }) => kind === 'gossip.member.failed'));
+  expect(chain).toMatch(/^You powered off node4/);
+});

@@ -58,6 +58,11 @@ const hindersRaft: FaultTest = (fault) => fault.kind !== 'port-close' || fault.p
 /** An agent needs neither its disk nor a port of its own. */
 const silencesAgent: FaultTest = ({ kind }) => kind !== 'port-close' && kind !== 'disk-slow' && kind !== 'disk-full';
 
+const GOSSIP_PORT = 7946;
+
+const hindersGossip: FaultTest = (fault) =>
+  fault.kind === 'port-close' ? fault.port === GOSSIP_PORT : silencesAgent(fault);
+
 /** An agent whose link to the leader works needs no other. */
 export const partsAgentFrom =
   (leader: string): FaultTest =>
@@ -200,6 +205,9 @@ function candidates(event: TraceEvent, events: Events): (TraceEvent | undefined)
   switch (event.kind) {
     case 'net.dropped':
       return [faultBehind(events, [machine, event.data.to], event, dropsFor(event.data.reasonCode))];
+    case 'gossip.member.suspect':
+    case 'gossip.member.failed':
+      return [faultBehind(events, [event.data.machine, machine], event, hindersGossip)];
     case 'raft.vote':
       return refusalConditions(event, events);
     case 'raft.election.started': {

@@ -5,6 +5,7 @@ import type { TraceEvent } from '../../../protocol/events.ts';
 import { objectId } from '../../narration/event-subjects.ts';
 import { type DecisionText, readDecision } from '../../narration/read-decision.ts';
 import { listed } from '../../narration/sentence.ts';
+import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { serviceWithId } from '../../state/rows.ts';
 import { Evidence, Table } from './evidence.tsx';
@@ -18,9 +19,10 @@ export function Decision({ event }: { event: TraceEvent }) {
   );
   if (!decision) return null;
   const { summary, note, columns, rows, chosen, rejected: refused, rejections: refusals } = decision;
+  const time = timeText(event.at, 0);
   const counts = refusals.map(([filter, count]) => `${filterName(filter)} (${count})`).join(', ');
   return (
-    <Evidence title={t`The scheduler's decision`} note={`${summary} ${note}`}>
+    <Evidence title={t`The scheduler's decision`} note={`${t`At ${time}:`} ${summary} ${note}`}>
       {rows.length > 0 && (
         <Table
           name={t`Eligible nodes`}
@@ -55,7 +57,7 @@ function Rejected({ decision: { rejected: refused } }: { decision: DecisionText 
             <ObjectLink key="node" to={`machine:${node}`}>
               {node}
             </ObjectLink>,
-            filters ? `${words} ${t`It would also fail: ${filters}.`}` : words,
+            filters ? `${words} ${t`It would also have failed: ${filters}.`}` : words,
           ],
         };
       })}

@@ -158,6 +158,8 @@ const Row = memo(function Row({ event, times, isTabStop }: EventRow & { isTabSto
     ? say(endpointNewsText(news, event.machine ?? '', times))
     : sentenceOf(event, namesOf(snapshot, events.list));
   const isInput = event.kind.startsWith('input.');
+  // Several nodes can report the same, so this is no count of repetitions.
+  const similar = times - 1;
   const highlight = () => setHover(event.objects[0] ?? null);
   const unhighlight = () => setHover(null);
   const open = () => {
@@ -181,7 +183,7 @@ const Row = memo(function Row({ event, times, isTabStop }: EventRow & { isTabSto
           <span className={isInput ? 'font-[650] text-accent' : ''}>{lead}</span>{' '}
           <span className="text-t2">{rest}</span>
           {times > 1 && !news && (
-            <span className="ml-1 font-mono text-caption whitespace-nowrap text-t3">×{times}</span>
+            <span className="ml-1 text-caption whitespace-nowrap text-t3">{t`+${similar} similar`}</span>
           )}
         </span>
       </button>

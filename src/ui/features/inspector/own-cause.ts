@@ -38,6 +38,10 @@ export function ownCause(effect: TraceEvent, recorded: TraceEvent, log: readonly
     case 'manager.failed':
       // Any other message would have been lost too, and any other write would have failed.
       return undefined;
+    case 'gossip.member.suspect':
+    case 'gossip.member.failed':
+      // Probes run on a timer that was set when the node joined.
+      return undefined;
     case 'daemon.started':
       // A restart waits for the last container to stop.
       return (recorded.kind === 'container.exited' && past.on(machine, 'daemon.stopped')) || recorded;

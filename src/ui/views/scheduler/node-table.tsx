@@ -96,7 +96,7 @@ export function NodeTable({ placement, service, nodes, look, isCompact }: Props)
                         <X size={14} aria-hidden="true" className="mr-1 inline" />
                         {filter}:
                       </b>{' '}
-                      {reason} {others && <span className="text-t2">{t`It would also fail: ${others}.`}</span>}
+                      {reason} {others && <span className="text-t2">{t`It would also have failed: ${others}.`}</span>}
                     </td>
                   )}
                 </tr>

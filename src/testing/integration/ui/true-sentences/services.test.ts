@@ -1474,4 +1474,34 @@ testSentences([
     ],
     says: /An update of web failed, and Swarm has rolled it back\. A new task failed: No such image/,
   },
+  {
+    name: 'a drained node stops suiting a Pending task',
+    moves: [
+      ...[4, 5].map((node) => docker(`node update --availability drain node${node}`)),
+      docker('service create -d --name api --constraint node.role==worker nginx'),
+      'wait 10',
+      docker('node promote node4'),
+      'wait 20',
+    ],
+    says: /Suitable but drained: node5\./,
+  },
+  {
+    name: 'the node with the new volume fails',
+    start: 'voting-app',
+    moves: [docker('node update --availability drain node3'), 'wait 25', '!power-off node4', 'wait 8'],
+    says: /^(?!.*db\.1 now runs).*db has 0 of 1/s,
+  },
+  {
+    name: 'tasks exit after they were rejected for long',
+    moves: [
+      docker(
+        'service create -d --name p --constraint node.hostname==node4 --mount type=bind,src=/data/pg,dst=/b postgres',
+      ),
+      'wait 100',
+      'node4: sudo mkdir -p /data/pg',
+      'wait 20',
+    ],
+    says: /p\.1 keeps exiting/,
+    age: ['crash-loop', 14],
+  },
 ]);
