@@ -69,10 +69,10 @@ export interface RaftPayloads {
   'raft.log-lost': Empty;
   'store.commit': { index: number; term: number; writer: string; changes: number };
   /**
-   * `inherited` are the events behind the last change in its log, which is committed now if it was not before. A watched swarm gives
-   * only `hostname`.
+   * `inherited` are the events behind the last change in its log, which is committed now if it was not before. The only manager of a
+   * swarm also gives `knownUpTo`, the newest event behind any change in its log. A watched swarm gives only `hostname`.
    */
-  'manager.leader.started': { term?: number; inherited?: readonly number[]; hostname?: string };
+  'manager.leader.started': { term?: number; inherited?: readonly number[]; knownUpTo?: number; hostname?: string };
   'manager.leader.stopped': Empty;
   'manager.started': Empty;
   'manager.stopped': Empty;

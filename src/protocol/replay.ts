@@ -3,7 +3,10 @@ import type { Micros } from './events.ts';
 
 /** Raise this with every change that alters the event hash of existing inputs. Format 1 was written by version 1. */
 export const ENGINE_VERSION = 6;
-/** The first version whose event hashes this one reproduces, unless the scenario needs a mark (`markedStart`). */
+/**
+ * The first version whose event hashes this one reproduces, unless the scenario needs a mark (`markedStart`). A run in which a manager
+ * stopped under a waiting command differs before version 6.
+ */
 export const SAME_HASHES_VERSION = 4;
 /** The first version whose stand-ins infer their ports and calls. */
 export const INFERENCE_VERSION = 4;

@@ -65,8 +65,8 @@ export class History {
     const waiting = event.kind === 'allocator.waiting' && this.networks.get(objectId(event, 'network') ?? '');
     if (waiting) waiting.unallocated = event.data.reasonCode;
     this.raft.note(event);
-    if (event.kind === 'manager.leader.started' && this.raft.leaderships.at(-1)?.forced && event.data.inherited?.length)
-      this.services.forgetDecisionsAfter(Math.max(...event.data.inherited));
+    if (event.kind === 'manager.leader.started' && this.raft.leaderships.at(-1)?.forced && event.data.knownUpTo)
+      this.services.forgetDecisionsAfter(event.data.knownUpTo);
     this.services.note(event, input !== undefined);
   }
 

@@ -179,16 +179,25 @@ export class Manager implements ManagerView {
 
   private startLeading(term: number): void {
     this.state.leading = { term, started: false, subsystems: {} };
-    const inherited = this.causesOfLastChange();
-    this.kernel.begin('manager.leader.started', this.machine, [`machine:${this.machine}`], { term, inherited });
+    this.kernel.begin('manager.leader.started', this.machine, [`machine:${this.machine}`], {
+      term,
+      ...this.inheritance(),
+    });
     if (this.store.count('cluster') > 0) this.startSubsystems();
     else this.requestWrite('bootstrap');
   }
 
-  private causesOfLastChange(): EventId[] {
-    const last = this.raftNode.raft.state.log.entries.findLast((entry) => 'data' in entry && entry.data !== null);
-    const entry = last && 'data' in last ? (last.data as StoreEntry) : null;
-    return entry ? [...new Set([entry.cause, ...Object.values(entry.causes)])] : [];
+  /** Tells the trace which of the earlier leaders' changes this log has. */
+  private inheritance(): { inherited: EventId[]; knownUpTo?: EventId } {
+    const changes = this.raftNode.raft.state.log.entries.flatMap((entry) =>
+      'data' in entry && entry.data !== null ? (entry.data as StoreEntry) : [],
+    );
+    const inherited = [...new Set(Object.values(changes.at(-1)?.causes ?? {}))];
+    // Only a forced cluster can lack committed changes, and it has one member.
+    if (this.raftNode.members().length > 1 || changes.length === 0) return { inherited };
+    const newest = ({ cause, causes }: StoreEntry): EventId =>
+      Object.values(causes).reduce((a, b) => Math.max(a, b), cause);
+    return { inherited, knownUpTo: changes.reduce((most, entry) => Math.max(most, newest(entry)), 0) };
   }
 
   private startSubsystems(): void {
