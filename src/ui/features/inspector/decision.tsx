@@ -22,7 +22,7 @@ export function Decision({ event }: { event: TraceEvent }) {
   const time = timeText(event.at, 0);
   const counts = refusals.map(([filter, count]) => `${filterName(filter)} (${count})`).join(', ');
   return (
-    <Evidence title={t`The scheduler's decision`} note={`${t`At ${time}:`} ${summary} ${note}`}>
+    <Evidence title={t`The scheduler's decision`} note={`${t`Made at ${time}.`} ${summary} ${note}`}>
       {rows.length > 0 && (
         <Table
           name={t`Eligible nodes`}
