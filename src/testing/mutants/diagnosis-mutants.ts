@@ -10,9 +10,9 @@ export const diagnosisMutants: readonly Mutant[] = [
     also: [
       {
         file: 'src/diagnosis/rules/cluster/quorum-lost.ts',
-        find: 'const since = lostSince(missing, situation);',
+        find: 'const since = wasReduced ? memberRemoved : lost;',
         replace:
-          'const since = lostSince(missing, situation); const last = latest([since, ...situation.absent.map((node) => node.since)]);',
+          'const since = wasReduced ? memberRemoved : lost; const last = latest([since, ...situation.absent.map((node) => node.since)]);',
       },
     ],
     invariants: ['E4'],

@@ -3,7 +3,8 @@
 import type { ConnectionView, FailureRun } from '../../../protocol/connection-view.ts';
 import type { FindingCode } from '../../../protocol/finding.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
-import { isAfter, SECOND } from '../../history/event-ref.ts';
+import { earliest, isAfter, SECOND } from '../../history/event-ref.ts';
+import type { TaskRecord } from '../../history/task-record.ts';
 import type { ReturnedMachine } from '../../situation/returned-nodes.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { CLUSTER, type Entry, type Found } from '../rule.ts';
@@ -11,6 +12,9 @@ import { VXLAN_PORT } from './vxlan-blocked.ts';
 
 /** A failure counts for this long, which covers a client's timeout and the pause before its next request. */
 export const RECENT = 15 * SECOND;
+
+/** The load balancers learn of a task's change within this time. */
+export const GOSSIP = 2 * SECOND;
 
 export interface Failing {
   run: FailureRun;
@@ -75,6 +79,11 @@ function causeOf(
   const update = found.get(service?.id, 'update-running', 'update-paused');
   const byPort = service && update && containersByPort(service, port, situation);
   if (run.refusal?.is === 'old-task') return byPort?.old ? update : undefined;
+  const { refusal } = run;
+  const mapping = service?.ports.find(({ published }) => published === port);
+  // The tasks of a removed service answer on its port for a few seconds more.
+  if (refusal?.is === 'other-port' && mapping && refusal.port !== port && refusal.port !== mapping.target && !update)
+    return undefined;
   if (isRefusedByProgram(run)) return null;
   const idOf = (node: string): string | undefined => situation.machineNamed(node)?.nodeId ?? undefined;
   switch (detail?.code) {
@@ -228,10 +237,15 @@ function blockedGossip(
   run: FailureRun,
   caller: ServiceView | undefined,
   target: ServiceView | undefined,
-  { machineNamed, tasks }: Situation,
+  { machineNamed, tasks, history }: Situation,
   found: Found,
 ): Entry | undefined {
   if (!isUninformed(run) || !shareNetwork(caller, target) || !target?.running) return undefined;
+  // Between two tasks there was nothing to know.
+  const wasServing = ({ running, stopped, exited }: TaskRecord): boolean =>
+    running !== null && running.at + GOSSIP <= run.at && (earliest([stopped, exited])?.at ?? run.at) >= run.at;
+  const records = [...(history.services.services.get(target.id)?.slots.values() ?? [])];
+  if (records.length > 0 && !records.some((slot) => slot.some(wasServing))) return undefined;
   // Only the node that lacks the news, and one that has to send it, matter.
   const hosts = (node: string, service: ServiceView): boolean =>
     tasks.runningOn(machineNamed(node)?.nodeId ?? '').some(({ serviceId }) => serviceId === service.id);

@@ -9,6 +9,7 @@ import { type Entry, type Found, type Rule, serviceSubject } from '../rule.ts';
 import {
   explain,
   type Failing,
+  GOSSIP,
   isNamed,
   isRefusedByProgram,
   isSilent,
@@ -20,8 +21,6 @@ import {
 /** Without a known cause, it takes this many failures, and they count for less time once a request has succeeded. */
 const UNEXPLAINED_FROM = 3;
 const UNEXPLAINED_FOR = 5 * SECOND;
-/** The load balancers learn of a task's change within this time. */
-const GOSSIP = 2 * SECOND;
 
 /** These make a request wait for its timeout. */
 const SILENT_FAULTS: ReadonlySet<FindingCode> = new Set([

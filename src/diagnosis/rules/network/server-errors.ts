@@ -21,7 +21,8 @@ export const serverErrors: Rule<'server-errors'> = {
         severity: 'problem',
         subject: serviceSubject(service),
         key,
-        since: { id: 0, at: errorRun.since },
+        // The port may have belonged to another service before.
+        since: { id: 0, at: Math.max(errorRun.since, situation.historyOf(service)?.published?.at ?? 0) },
         figures: { port: target.port, status: lastStatus },
       };
     }),

@@ -441,4 +441,25 @@ testSentences([
     ],
     says: /Client requests to api on port 81 fail\. Gossip is blocked on node4/,
   },
+  {
+    name: 'the only task is replaced while gossip is blocked',
+    start: 'microservices',
+    moves: [
+      '!port-close node3 7946/tcp',
+      'wait 20',
+      docker('service update -d --image embair/swarm-demo:customers-v2 demo_customers'),
+      'wait 10',
+    ],
+    says: /^(?!.*customers:8080 fail\. Gossip is blocked).*drops port 7946/s,
+  },
+  {
+    name: 'another service takes the port of one with a wrong target',
+    moves: [
+      docker('service update -d --publish-rm 80 --publish-add 80:8080 web'),
+      'wait 50',
+      docker('service rm web; docker service create -d --name site -p 80:80 nginx:1.26'),
+      'wait 4',
+    ],
+    says: /^(?!.*port 8080).*site/s,
+  },
 ]);
