@@ -119,6 +119,13 @@ function isNew({ since }: Entry, { history, isWatched, now }: Situation): boolea
   return !isAfter(history.lastInput, { id: since.id || Number.POSITIVE_INFINITY, at: since.at });
 }
 
+/** These are dated by one part of the trouble, such as its newest cause or a node's return, which can be far from its beginning. */
+const UNDATED: ReadonlySet<FindingCode> = new Set(['requests-failing', 'tasks-missing', 'node-removed', 'node-idle']);
+
+function isUndated({ code, since }: Entry, { history, isWatched }: Situation): boolean {
+  return UNDATED.has(code) || (!isWatched && since.id === 0 && since.at === history.first.at);
+}
+
 export function findingOf(entry: Entry, situation: Situation): Finding {
   const { id, code, severity, subject, since, cause, event, figures } = entry;
   return {
@@ -130,6 +137,7 @@ export function findingOf(entry: Entry, situation: Situation): Finding {
     cause: isEntry(cause) ? { finding: cause.id } : cause && { event: cause.id },
     event,
     isNew: isNew(entry, situation),
+    ...(isUndated(entry, situation) && { isUndated: true }),
     figures,
   } as Finding;
 }

@@ -136,10 +136,18 @@ function hasOwnRequests(
           : null;
   if (!names) return true;
   const isOther = ({ severity, subject }: Entry): boolean => severity === 'problem' && !names.includes(subject.name);
+  // The clients leave out a service that has never run.
+  const hadRun = (id: string): boolean =>
+    outcome.is !== 'update' ||
+    outcome.done === 0 ||
+    [...(history.services.services.get(id)?.slots.values() ?? [])].some((slot) =>
+      slot.some(({ running }) => running && running.at < trigger.at),
+    );
   // The clients follow a change of the published ports, which real ones would not.
   const hasClients = ({ id, name, ports }: ServiceView): boolean =>
     names.includes(name) &&
-    ports.length > 0 &&
+    ports.some(({ mode, protocol }) => mode === 'ingress' && protocol === 'tcp') &&
+    hadRun(id) &&
     !(outcome.is === 'update' && isAfter(history.services.services.get(id)?.published, trigger));
   // The recap of one task would get the blame for all that ended with it.
   const hasFellows = ({ id }: ServiceView): boolean =>

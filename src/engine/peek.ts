@@ -4,6 +4,7 @@
  */
 import type { ApiRequest, ApiResponse, Peeked } from '../protocol/api.ts';
 import type { Micros } from '../protocol/events.ts';
+import { MANAGER_PORT } from '../protocol/swarm-ports.ts';
 import { Dockerd } from './dockerd/dockerd.ts';
 import type { DockerdHost } from './dockerd/host.ts';
 import type { Hardware } from './hardware/hardware.ts';
@@ -12,7 +13,6 @@ import { ANSWER_TIME, type Machine } from './machine.ts';
 import { type ControlApi, isRead } from './manager/controlapi/control-api.ts';
 import { NO_LEADER } from './manager/controlapi/control-errors.ts';
 import type { ControlRequest, ControlResult } from './manager/controlapi/control-request.ts';
-import { MANAGER_PORT } from './manager/messages.ts';
 
 interface PeekedCluster {
   readonly kernel: Kernel;

@@ -241,7 +241,7 @@ export interface FindingFigures {
     loss: number;
     delayMs: number;
   };
-  'vxlan-blocked': { by?: BlockedBy };
+  'vxlan-blocked': { port: number; by?: BlockedBy };
   'port-blocked': {
     port: number;
     protocol: 'tcp' | 'udp';
@@ -308,6 +308,8 @@ export interface FindingFigures {
     unavailable: { node: string; is: 'drain' | 'pause' | 'down' }[];
     /** If there are none of those: the unavailable nodes that also lacked room when the scheduler last looked. */
     crowded?: string[];
+    /** No node meets its constraints, which Docker's message omits, because it names each node's first obstacle only. */
+    isRuledOut?: true;
     /** The task has the spec from before an unfinished update, which may be paused. */
     isOutdated?: true;
     isPaused?: true;
@@ -343,6 +345,7 @@ export interface FindingFigures {
       | 'platform'
       | 'bind-source'
       | 'nfs-mount'
+      | 'no-address'
       | 'volume-mount'
       | 'disk-full'
       | 'port-taken'
@@ -377,7 +380,7 @@ export interface FindingFigures {
     isOutdated?: true;
   };
   /** Tasks exited with code 0, and the restart policy asks for no more. */
-  'service-finished': { count: number };
+  'service-finished': { count: number; isGlobal?: true };
   /** A global service has no task, because no node is eligible. A job looks for nodes only when it starts. */
   'no-eligible-node': { isJob?: true };
   'scaled-to-zero': Record<never, never>;
@@ -421,7 +424,16 @@ export interface FindingFigures {
    * The subject is the daemon's node. `names` are what the error is about, and `user` is what holds on to that. `similar` is an
    * existing name that may have been meant.
    */
-  'command-refused': { command: string; reason: Refusal; names: readonly string[]; user: string; similar?: string };
+  'command-refused': {
+    command: string;
+    reason: Refusal;
+    names: readonly string[];
+    user: string;
+    similar?: string;
+    /** If its host is in no swarm: the leader of one. */
+    leader?: string;
+    isOnLaptop?: true;
+  };
   'command-waiting': { command: string; obstacle: Obstacle };
   'check-needs-own-name': { name: string };
   'env-not-read': { variables: readonly string[] };
@@ -451,6 +463,8 @@ export type FindingOf<Code extends FindingCode> = {
     event: EventId;
     /** No command or fault has followed its beginning. */
     isNew: boolean;
+    /** Its beginning is unknown, and `since` only orders it. */
+    isUndated?: true;
     figures: FindingFigures[One];
   };
 }[Code];

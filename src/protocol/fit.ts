@@ -14,7 +14,7 @@ export interface TriedChange {
   machine: string | null;
   /** Virtual seconds until it was assigned. */
   seconds: number;
-  /** What the command that failed has printed. */
+  /** The error output, if a command failed. */
   error?: string;
 }
 

@@ -96,6 +96,8 @@ export interface MachineView {
   /** True if the machine is connected to the network. */
   cable: boolean;
   closedPorts: ClosedPort[];
+  /** The UDP port of its overlay traffic. Absent if it is the default. */
+  dataPathPort?: number;
   /** Its firewall also drops the replies to the connections that it opens to other hosts. */
   dropsReplies?: true;
   /** Absent if it has only its main address. */

@@ -63,7 +63,7 @@ export function taskReasonText(reason: TaskReason): string {
     case 'failed-during-delay':
       return t`The task failed during its restart delay.`;
     case 'delay-over':
-      return t`Its start delay is over.`;
+      return t`It no longer has to wait for a restart delay or an older task.`;
     case 'update':
       return t`The service is being updated.`;
     case 'rollback':

@@ -51,8 +51,9 @@ export interface NodeRecord {
   joined: EventRef | null;
   /** When it joined, or became Ready after being Down. */
   ready: EventRef | null;
-  /** The latest request to change its labels or its role, which constraints test. */
+  /** The latest change of its labels, and of its role. */
   relabelled: EventRef | null;
+  reassigned: EventRef | null;
   /** Its latest change of state. */
   changed: EventRef | null;
   /** Like `givenUp`, it precedes the commit. */
@@ -186,7 +187,8 @@ export class NodeHistory {
         this.#node(event).removed = ref;
         return;
       case 'node.updated':
-        if (event.data.role || event.data.labels) this.#node(event).relabelled = ref;
+        if (event.data.labels) this.#node(event).relabelled = ref;
+        if (event.data.role) this.#node(event).reassigned = ref;
         if (event.data.availability?.to === 'drain') this.#node(event).drainAsked = ref;
         if (event.data.availability?.to === 'pause') this.#node(event).paused = ref;
         return;
@@ -204,6 +206,9 @@ export class NodeHistory {
     node.name = event.data.hostname || node.name;
     if (state === 'unknown') this.markedUnknown = ref;
     if (state === 'down') node.down = ref;
+    // No event reports a change that one leader wrote and only its successor committed.
+    if (from === 'down' && !isAfter(node.down, node.ready) && isAfter(this.markedUnknown, node.ready))
+      node.down = this.markedUnknown;
     if (state === 'ready' && (from === 'down' || isAfter(node.down, node.ready))) node.ready = ref;
   }
 
@@ -241,6 +246,7 @@ export class NodeHistory {
         down: null,
         givenUp: null,
         relabelled: null,
+        reassigned: null,
         overdueAt: null,
         joined: null,
         ready: null,

@@ -49,6 +49,8 @@ export interface Update extends EventRef {
   failure: Failure | null;
   /** The same for its automatic rollback. */
   rollbackFailure?: Failure;
+  /** A task that it created was stopped because its node had changed, which Swarm counts as a failure too. */
+  hasEviction?: true;
   /** A task that it still waited for when newer ones pushed it out of its slot. */
   outlived?: TaskRecord;
 }
@@ -192,6 +194,8 @@ export class ServiceHistory {
     if (!['complete', 'shutdown', 'failed', 'rejected', 'orphaned'].includes(state)) return;
     task.ended ??= ref;
     if (task.failure) task.failure.error = error;
+    const { update } = service;
+    if (error === EVICTED && update?.state === 'updating' && isAfter(task.created, update)) update.hasEviction = true;
     if (task.failure || state === 'shutdown' || state === 'orphaned' || error === EVICTED) return;
     // A watched swarm may report the end of a task and the decision to replace it at the same time.
     if ((task.stopped && task.stopped.at < ref.at) || this.#wasLostWithNode(task)) return;

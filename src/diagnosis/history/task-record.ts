@@ -4,7 +4,7 @@ import type { Micros } from '../../protocol/events.ts';
 import type { ExitFigures } from '../../protocol/finding.ts';
 import type { AllocationFailure } from '../../protocol/reasons.ts';
 import type { QuietEnd } from '../../protocol/story.ts';
-import { type EventRef, SECOND } from './event-ref.ts';
+import { type EventRef, refOf, SECOND } from './event-ref.ts';
 
 export interface TaskRecord {
   id: string;
@@ -62,6 +62,8 @@ export interface Failure extends EventRef {
 
 /** After repeated failures, a task must run for at least this long to have ended them. */
 export const STABLE_AFTER = 10 * SECOND;
+/** Two failures make a loop if the second came this soon. Otherwise it takes three. */
+export const SHORT_LIFE = 15 * SECOND;
 /** A task that has run for longer than this has ended its slot's streak of failures. */
 const LONGEST_IN_STREAK = 300 * SECOND;
 
@@ -88,12 +90,18 @@ export function failureOf(
     previous.kind !== 'killed' &&
     details.kind !== 'killed' &&
     lifetime <= LONGEST_IN_STREAK;
+  // Two exits far apart are no loop, so a much quicker third one has nothing to do with the first.
+  const isNewLoop =
+    continues &&
+    previous.kind === 'exited' &&
+    previous.streak === 2 &&
+    previous.lifetime > 2 * Math.max(lifetime, SHORT_LIFE);
   return {
     ...ref,
     ...details,
     lifetime,
-    streak: continues ? previous.streak + 1 : 1,
-    streakSince: continues ? previous.streakSince : ref,
+    streak: isNewLoop ? 2 : continues ? previous.streak + 1 : 1,
+    streakSince: isNewLoop ? refOf(previous) : continues ? previous.streakSince : ref,
     isNeverStarted: isRejected && (!continues || previous.isNeverStarted),
   };
 }

@@ -4,7 +4,7 @@ import type { ExitFigures } from '../../protocol/finding.ts';
 import type { ServiceView, TaskView } from '../../protocol/snapshot.ts';
 import { SECOND } from '../history/event-ref.ts';
 import type { ServiceRecord } from '../history/service-history.ts';
-import { type Failure, isOfSpec, STABLE_AFTER, type TaskRecord } from '../history/task-record.ts';
+import { type Failure, isOfSpec, SHORT_LIFE, STABLE_AFTER, type TaskRecord } from '../history/task-record.ts';
 import { isWanted, type TaskIndex } from './task-index.ts';
 
 export interface SlotFailure {
@@ -19,9 +19,6 @@ export interface SlotFailure {
 
 /** A replacement that has run for this long has not failed at once. */
 export const SETTLES_WITHIN = 3 * SECOND;
-
-/** Two failures make a loop if the second came this soon. Otherwise it takes three. */
-const SHORT_LIFE = 15 * SECOND;
 
 export const isJob = ({ mode }: ServiceView): boolean => mode.endsWith('job');
 

@@ -13,6 +13,8 @@ export const leaderStories: Teller = (situation, found) => {
   const [old, won] = last?.ended ? [last, undefined] : [before, last];
   const trigger = won?.forced ?? old?.ended;
   if (!isTold(trigger, situation) || !reach.hasQuorum || (won && !isAfter(won, trigger))) return [];
+  // A new swarm does not continue the old one.
+  if (isAfter(history.raft.founded, trigger)) return [];
   // The stories of failures and returns tell their own elections.
   const isToldElsewhere =
     (old?.steppedDownTo === null && !old.hasFailed) ||

@@ -13,14 +13,17 @@ export const quorumStories: Teller = (situation, found) => {
   if (loss?.severity !== 'problem' || !isTold(loss.since, situation)) return [];
   const {
     since: trigger,
-    figures: { quorum, containers, missing },
+    figures: { quorum, containers, missing, disconnected, firewalled },
   } = loss;
   if (!quorum?.total || containers === null) return [];
+  const isolated = disconnected ?? firewalled;
   const reading =
     losing(
       trigger,
       // The name of a host that has joined again would point at a working manager.
-      missing.some(({ hasRejoined }) => hasRejoined) ? [] : missing.map(({ node }) => node),
+      missing.some(({ hasRejoined }) => hasRejoined)
+        ? []
+        : [...(quorum.total > 1 && isolated ? [isolated] : []), ...missing.map(({ node }) => node)],
       situation,
     ) ?? consequences(trigger, quorum, containers, isLostForGood(quorum, missing), situation);
   const managers = situation.absent.filter(({ role }) => role === 'manager').map(({ id }) => found.absenceOf(id));

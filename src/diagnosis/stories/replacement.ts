@@ -2,7 +2,7 @@
 import type { Micros } from '../../protocol/events.ts';
 import type { TaskView } from '../../protocol/snapshot.ts';
 import type { StoryStep } from '../../protocol/story.ts';
-import { type EventRef, SECOND } from '../history/event-ref.ts';
+import { type EventRef, isAfter, SECOND } from '../history/event-ref.ts';
 import { predecessorOf, type TaskRecord } from '../history/task-record.ts';
 import type { Found } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
@@ -40,7 +40,8 @@ export function replacementOf(
       const isReported = failure && ended && ended.at <= (stopped ?? ended).at;
       if (!service || isReported || stopped?.isRemoved || (stopped ?? ended ?? since).at < from) return false;
       return !(until && created && created.id > until.id) && !(isJob(service) && ended);
-    });
+    })
+    .filter((record) => !isBeingUpdated(record, since));
   const isReplicated = ({ serviceId }: TaskRecord): boolean =>
     situation.serviceWithId(serviceId)?.mode === 'replicated';
   const replaced = [...new Map(own.filter(isReplicated).map((record) => [record.slot, record])).values()].sort(
@@ -54,6 +55,12 @@ export function replacementOf(
     globalTasks: count('global'),
     jobTasks: count('replicated-job') + count('global-job'),
   };
+}
+
+/** With `start-first`, an update may have placed the slot's next task already. */
+function isBeingUpdated(record: TaskRecord, since: EventRef): boolean {
+  const next = record.slot[record.slot.indexOf(record) + 1];
+  return Boolean(next?.isOfUpdate && next.nodeId && !next.failure && !next.unfit && isAfter(since, next.created));
 }
 
 /** Tasks that have had to wait for a node do not set a story moving again while another of its slots is blocked. */

@@ -220,7 +220,14 @@ function read(
       phase: { is: 'update-started', service, image, changes },
       pacing: scheduling(`update-started ${update.id}`, 3000, 0.055),
     };
-  const overlapping = started.filter((task) => isReplacing(situation.recordOf(task), found));
+  // The updater turns to the next slot as soon as a new task runs, and does not wait until the old one has stopped.
+  const overlapping =
+    underWay.length > 0
+      ? []
+      : started.filter((task) => {
+          const own = situation.recordOf(task);
+          return own?.running === lastStart && isReplacing(own, found);
+        });
   const tasks = sorted(underWay, overlapping)
     .filter((task) => !isAdded(task))
     .map(nameOf);
@@ -295,8 +302,14 @@ function doneBefore({ slots }: ServiceRecord, update: Update, { tasks, runs }: S
 }
 
 /** A global service wants both tasks of a node while one starts before the other is stopped. */
-function nodesOf({ id }: ServiceView, { snapshot }: Situation): number {
-  return new Set(snapshot.tasks.filter((task) => task.serviceId === id && isWanted(task)).map(({ nodeId }) => nodeId))
+function nodesOf({ id, isConstrained }: ServiceView, situation: Situation): number {
+  const { snapshot, nodeWithId } = situation;
+  // The update also fills the nodes whose task was not restarted.
+  const isDue = (task: TaskView): boolean => {
+    const node = !isConstrained && situation.recordOf(task)?.left ? nodeWithId(task.nodeId ?? '') : undefined;
+    return isWanted(task) || (node?.state === 'ready' && node.availability === 'active');
+  };
+  return new Set(snapshot.tasks.filter((task) => task.serviceId === id && isDue(task)).map(({ nodeId }) => nodeId))
     .size;
 }
 

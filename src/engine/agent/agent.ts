@@ -10,23 +10,23 @@
 
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { SessionEnd } from '../../protocol/reasons.ts';
+import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
 import { NEW_CONNECTION, OPEN_CONNECTION } from '../hardware/channel.ts';
 import { diskSet } from '../hardware/disk.ts';
 import type { Envelope, Hardware } from '../hardware/hardware.ts';
 import { byId } from '../kernel/by-id.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
-import {
-  type Assignment,
-  type Assignments,
-  type HeartbeatReply,
-  MANAGER_PORT,
-  type ManagerMessageKind,
-  type ManagerMessages,
-  type RemoteManager,
-  type ResourceReply,
-  type SessionMessage,
-  type StatusRequest,
+import type {
+  Assignment,
+  Assignments,
+  HeartbeatReply,
+  ManagerMessageKind,
+  ManagerMessages,
+  RemoteManager,
+  ResourceReply,
+  SessionMessage,
+  StatusRequest,
 } from '../manager/messages.ts';
 import {
   type Config,

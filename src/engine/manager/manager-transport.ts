@@ -1,13 +1,8 @@
+import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
 import { OPEN_CONNECTION } from '../hardware/channel.ts';
 import type { Envelope, Hardware, MessageLabel } from '../hardware/hardware.ts';
 import type { JoinRequester } from './membership.ts';
-import {
-  MANAGER_PORT,
-  type ManagerMessageKind,
-  type ManagerMessages,
-  type RaftJoinOutcome,
-  type Relayed,
-} from './messages.ts';
+import type { ManagerMessageKind, ManagerMessages, RaftJoinOutcome, Relayed } from './messages.ts';
 
 /** Replies use the request's connection, so a port that is closed to new connections does not block them. */
 const REPLY_PORT = 0;

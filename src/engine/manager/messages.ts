@@ -20,9 +20,6 @@ import type {
 } from '../store/objects.ts';
 import type { ControlError, ControlRequest, ControlResult } from './controlapi/control-request.ts';
 
-/** Port of the manager's API: raft, dispatcher, CA and control. */
-export const MANAGER_PORT = 2377;
-
 /** A manager's id and address, as agents and joining nodes store them. */
 export interface RemoteManager {
   readonly nodeId: string;

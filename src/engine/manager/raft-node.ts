@@ -13,6 +13,7 @@
 import type { Micros } from '../../protocol/events.ts';
 import type { VoteRefusal } from '../../protocol/reasons.ts';
 import type { TimingProfile } from '../../protocol/start.ts';
+import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
 import { channel } from '../hardware/channel.ts';
 import { diskAppend, diskSet } from '../hardware/disk.ts';
 import type { Envelope, Hardware, MessageLabel } from '../hardware/hardware.ts';
@@ -33,7 +34,7 @@ import type {
   Snapshot,
 } from '../raft/types.ts';
 import { rejectionFields } from '../raft/vote-rejection.ts';
-import { MANAGER_PORT, type RaftJoinRequest } from './messages.ts';
+import type { RaftJoinRequest } from './messages.ts';
 import { DISK, type MemberContext, type Peer, type RaftNodeState } from './raft-node-state.ts';
 import type { RaftMember } from './subsystem.ts';
 

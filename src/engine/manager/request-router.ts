@@ -3,6 +3,7 @@
  * forwards it to the leader, or rejects it if there is none.
  */
 import type { Micros } from '../../protocol/events.ts';
+import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
 import { OPEN_CONNECTION } from '../hardware/channel.ts';
 import type { Envelope, Hardware } from '../hardware/hardware.ts';
 import { extended } from '../kernel/extended.ts';
@@ -12,7 +13,7 @@ import { NO_LEADER } from './controlapi/control-errors.ts';
 import type { ManagerView, MessageReceiver } from './manager-context.ts';
 import type { ManagerState } from './manager-state.ts';
 import type { ManagerTransport } from './manager-transport.ts';
-import { MANAGER_PORT, type ManagerMessageKind, type ManagerMessages, type Relayed } from './messages.ts';
+import type { ManagerMessageKind, ManagerMessages, Relayed } from './messages.ts';
 import type { Subsystem } from './subsystem.ts';
 
 /** The longest gap between two heartbeats of an agent, including delays. `swarmkit: dispatcher.go` */

@@ -11,6 +11,7 @@
 import { subnetsOverlap, withoutPrefix } from '../../lib/subnets.ts';
 import type { EventId } from '../../protocol/events.ts';
 import type { Firewall } from '../../protocol/firewall.ts';
+import { VXLAN_PORT } from '../../protocol/swarm-ports.ts';
 import type { Envelope, Hardware } from '../hardware/hardware.ts';
 import { ETHERNET_MTU, hasAddress, isOnLink } from '../hardware/host-interfaces.ts';
 import { extended } from '../kernel/extended.ts';
@@ -28,7 +29,6 @@ import { addInterface } from './interfaces.ts';
 import { bridgeDeviceName, GATEWAY_BRIDGE, LocalBridges, type LocalNetworkInfo } from './local-bridges.ts';
 import { MTU_OPTION, overlayMtu } from './mtu.ts';
 import {
-  DEFAULT_DATA_PATH_PORT,
   FIRST_EPHEMERAL_PORT,
   type HostOverlay,
   type Interface,
@@ -130,7 +130,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
 
   /** Applies the encryption keys received from the managers. `moby: daemon/libnetwork/agent.go handleKeyChange` */
   keysChanged(keys: readonly NetworkKey[], dataPathPort: number): void {
-    this.state.dataPathPort = dataPathPort || DEFAULT_DATA_PATH_PORT;
+    this.state.dataPathPort = dataPathPort || VXLAN_PORT;
     if (keys === this.state.keys || keys.length === 0) return;
     const before = this.state.keys;
     this.state.keys = keys;

@@ -1,4 +1,6 @@
 /** One node's network state, as plain data. It lives in memory and is lost when the daemon stops. */
+
+import { VXLAN_PORT } from '../../protocol/swarm-ports.ts';
 import type { Network, NetworkKey } from '../store/objects.ts';
 import { initialNetworkDb, type NetworkDbState } from './gossip/network-db.ts';
 
@@ -115,8 +117,6 @@ export interface NodeNetworkState {
   nextPort: number;
 }
 
-/** The default of `docker swarm init --data-path-port`. */
-export const DEFAULT_DATA_PATH_PORT = 4789;
 /** The first firewall mark. `moby: daemon/libnetwork/service.go fwMarkCtr` */
 const FIRST_MARK = 256;
 /** The first ephemeral port of Linux. */
@@ -126,7 +126,7 @@ export function initialNodeNetwork(): NodeNetworkState {
   return {
     db: initialNetworkDb(),
     keys: [],
-    dataPathPort: DEFAULT_DATA_PATH_PORT,
+    dataPathPort: VXLAN_PORT,
     offered: new Map(),
     present: new Map(),
     needs: new Map(),

@@ -3,16 +3,11 @@
  * Publisher`
  */
 
+import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
 import type { Agent } from '../agent/agent.ts';
 import { OPEN_CONNECTION } from '../hardware/channel.ts';
 import type { Hardware } from '../hardware/hardware.ts';
-import {
-  type LogMessage,
-  type LogOptions,
-  type LogSelector,
-  type LogSubscription,
-  MANAGER_PORT,
-} from '../manager/messages.ts';
+import type { LogMessage, LogOptions, LogSelector, LogSubscription } from '../manager/messages.ts';
 import type { Container, LogLine } from './container.ts';
 import type { Runtime } from './runtime.ts';
 

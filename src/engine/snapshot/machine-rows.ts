@@ -2,6 +2,7 @@
 
 import { keep, keepList } from '../../lib/keep-rows.ts';
 import type { MachineView } from '../../protocol/snapshot.ts';
+import { VXLAN_PORT } from '../../protocol/swarm-ports.ts';
 import { wallTime } from '../hardware/clock.ts';
 import { SYNC_TIME } from '../hardware/disk.ts';
 import { closedPortsOf, dropsReplies } from '../host-firewall.ts';
@@ -55,6 +56,7 @@ export class MachineRows {
     const hardware = machine.hardwareState;
     const { swarm } = machine;
     const { manager } = swarm;
+    const { dataPathPort } = machine.network.state;
     const storedLog = manager ? null : this.raft.storedLogOf(hardware.disk.durable);
     return {
       name,
@@ -63,6 +65,7 @@ export class MachineRows {
       daemon: machine.state.daemon,
       cable: hardware.cable,
       closedPorts: closedPortsOf(machine),
+      ...(dataPathPort !== VXLAN_PORT && { dataPathPort }),
       ...(dropsReplies(machine) && { dropsReplies: true }),
       ...this.activeFaults(machine),
       ...(hardware.extraAddresses && { extraAddresses: hardware.extraAddresses }),

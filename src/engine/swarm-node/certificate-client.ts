@@ -4,11 +4,12 @@
  */
 import type { Micros } from '../../protocol/events.ts';
 import type { SessionEnd } from '../../protocol/reasons.ts';
+import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
 import type { Envelope, Hardware } from '../hardware/hardware.ts';
 import { swarmId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
-import { type CertificateReply, type CertificateRequest, MANAGER_PORT } from '../manager/messages.ts';
+import type { CertificateReply, CertificateRequest } from '../manager/messages.ts';
 import { hostOf, portOf } from '../manager/raft-node.ts';
 import type { Node, RootCertificate } from '../store/objects.ts';
 import { grantError, managerError } from './certificate-dates.ts';

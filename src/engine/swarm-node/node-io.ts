@@ -1,11 +1,12 @@
 /** A swarm node's access to its machine: the identity on disk, requests to managers, and timers. */
 import type { Micros } from '../../protocol/events.ts';
+import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
 import { NEW_CONNECTION } from '../hardware/channel.ts';
 import { diskSet } from '../hardware/disk.ts';
 import type { Hardware } from '../hardware/hardware.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { seconds } from '../kernel/time.ts';
-import { MANAGER_PORT, type ManagerMessages } from '../manager/messages.ts';
+import type { ManagerMessages } from '../manager/messages.ts';
 import { hostOf } from '../manager/raft-node.ts';
 import type { Identity, SwarmNodeState } from './swarm-node-state.ts';
 

@@ -1,10 +1,11 @@
 import type { TimingProfile } from '../../protocol/start.ts';
+import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
 import type { Envelope, Hardware } from '../hardware/hardware.ts';
 import { swarmId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Manager } from '../manager/manager.ts';
 import { initialManager, type ManagerState } from '../manager/manager-state.ts';
-import { MANAGER_PORT, type ManagerMessages, type RaftJoinReply } from '../manager/messages.ts';
+import type { ManagerMessages, RaftJoinReply } from '../manager/messages.ts';
 import { HEALTH, HEALTH_ANSWERS } from '../manager/raft-node.ts';
 import { joiningMember } from '../manager/raft-node-state.ts';
 import { initialStore } from '../store/store.ts';

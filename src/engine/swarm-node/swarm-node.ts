@@ -9,6 +9,7 @@
 
 import type { Micros } from '../../protocol/events.ts';
 import type { TimingProfile } from '../../protocol/start.ts';
+import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
 import { Agent, type AgentState, forgetAgent, initialAgent } from '../agent/agent.ts';
 import type { Executor } from '../agent/executor.ts';
 import { CERTIFICATES_EXPIRED, SWARM_LOCKED, WORKER_NODE } from '../dockerd/errors.ts';
@@ -24,13 +25,12 @@ import type { ControlResult } from '../manager/controlapi/control-request.ts';
 import { DEFAULT_CLUSTER_SPEC } from '../manager/controlapi/defaults.ts';
 import { Manager } from '../manager/manager.ts';
 import { initialManager, type ManagerState } from '../manager/manager-state.ts';
-import {
-  type CertificateReply,
-  type CertificateRequest,
-  MANAGER_PORT,
-  type RaftJoinReply,
-  type RemoteManager,
-  type ResourceReply,
+import type {
+  CertificateReply,
+  CertificateRequest,
+  RaftJoinReply,
+  RemoteManager,
+  ResourceReply,
 } from '../manager/messages.ts';
 import { HEALTH, hostOf, portOf } from '../manager/raft-node.ts';
 import {

@@ -4,7 +4,8 @@
  * Source: Engine API 1.41, `ServiceSpec`.
  */
 import { createHash } from 'node:crypto';
-import type { EntryChanges, SettingChange, SettingName, SpecChanges } from '../../protocol/event-payloads.ts';
+import { entryChanges } from '../../protocol/entry-changes.ts';
+import type { SettingChange, SettingName, SpecChanges } from '../../protocol/event-payloads.ts';
 import type { ServiceView } from '../../protocol/snapshot.ts';
 import { type Fields, inner, labels, list, number, text, texts } from '../../protocol/untrusted.ts';
 import { mask } from './mask-credentials.ts';
@@ -93,21 +94,5 @@ export function specChanges(old: Version, next: Version): SpecChanges {
     ...(next.spec.forceUpdate > old.spec.forceUpdate && { forced: true }),
     ...(settings.length > 0 && { settings }),
     ...(old.spec.template !== next.spec.template && { newTemplate: true }),
-  };
-}
-
-/** Returns the names of the entries that differ, or null if none does. */
-export function entryChanges(
-  old: Readonly<Record<string, string>>,
-  next: Readonly<Record<string, string>>,
-): EntryChanges | null {
-  const added = Object.keys(next).filter((name) => !Object.hasOwn(old, name));
-  const removed = Object.keys(old).filter((name) => !Object.hasOwn(next, name));
-  const changed = Object.keys(next).filter((name) => Object.hasOwn(old, name) && old[name] !== next[name]);
-  if (added.length + removed.length + changed.length === 0) return null;
-  return {
-    ...(added.length > 0 && { added }),
-    ...(removed.length > 0 && { removed }),
-    ...(changed.length > 0 && { changed }),
   };
 }

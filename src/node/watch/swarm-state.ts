@@ -7,6 +7,7 @@
 
 import { Diagnosis, type Verdict } from '../../diagnosis/diagnosis.ts';
 import { OutageLog } from '../../diagnosis/outage-log.ts';
+import { entryChanges } from '../../protocol/entry-changes.ts';
 import type { EventPayloads, UpdateStateName } from '../../protocol/event-payloads.ts';
 import type { EventId, EventKind, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import type {
@@ -22,7 +23,7 @@ import type {
   TaskView,
 } from '../../protocol/snapshot.ts';
 import { failedTaskOf } from '../../protocol/update-message.ts';
-import { entryChanges, specChanges } from './spec-changes.ts';
+import { specChanges } from './spec-changes.ts';
 import type { NodeRow, ServiceRow, TaskRow } from './swarm-rows.ts';
 
 /** Tasks that belong to no service (containers attached to networks) are kept under this name. */

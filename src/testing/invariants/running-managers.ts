@@ -5,8 +5,8 @@
 import type { Cluster } from '../../engine/cluster.ts';
 import type { Envelope } from '../../engine/hardware/hardware.ts';
 import type { Manager } from '../../engine/manager/manager.ts';
-import { GOSSIP_PORT } from '../../engine/network/gossip/messages.ts';
 import type { RaftState } from '../../engine/raft/state.ts';
+import { GOSSIP_PORT } from '../../protocol/swarm-ports.ts';
 
 export interface RunningManager {
   readonly name: string;

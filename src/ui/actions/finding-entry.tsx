@@ -20,14 +20,6 @@ import { perform } from './effects.ts';
 import { ManualLink } from './manual-link.tsx';
 import { openWhy } from './open-why.ts';
 
-/** These are dated by one part of the trouble, such as its newest cause or a node's return, which can be far from its beginning. */
-const UNDATED: ReadonlySet<Finding['code']> = new Set([
-  'requests-failing',
-  'tasks-missing',
-  'node-removed',
-  'node-idle',
-]);
-
 const SECOND = 1_000_000;
 const COPIED_MS = 3000;
 
@@ -55,7 +47,9 @@ export function FindingEntry({ finding, findings, hasWhy = false }: FindingEntry
           <Icon size={14} role="img" aria-label={severityNames[severity]} className="mr-1 inline align-[-2px]" />
           {symptom}
         </b>{' '}
-        {!UNDATED.has(finding.code) && <Age since={since} />}
+        {!finding.isUndated && (
+          <Age since={since} isOutage={finding.code === 'node-silent' && finding.figures.outage !== null} />
+        )}
       </p>
       {cause && <p>{cause}</p>}
       <div className="mt-1 flex flex-wrap items-center gap-x-1 gap-y-0.5">
@@ -109,15 +103,17 @@ function bringIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: 'nearest' });
 }
 
-/** Renders once per second of the cluster's time. A watched swarm may have had the finding before the watcher started. */
-/** The counts and the words of a finding change while it lasts, so this says when it began, and not how long they have held. */
-function Age({ since }: { since: Micros }): JSX.Element {
+/**
+ * Says when a finding began, because its counts and words change while it lasts. A node's outage may have begun with another fault than the
+ * one that is named, and a watched swarm may have had the finding before the watcher started.
+ */
+function Age({ since, isOutage }: { since: Micros; isOutage: boolean }): JSX.Element {
   const seconds = useCluster(({ snapshot }) => Math.max(0, Math.floor(((snapshot?.now ?? since) - since) / SECOND)));
   const hasWholeHistory = useCapability('wholeHistory');
   const age = seconds < 60 ? `${seconds} s` : spanText(seconds * SECOND);
   return (
     <span className="text-small whitespace-nowrap text-t2 tabular-nums">
-      {hasWholeHistory ? t`began ${age} ago` : t`seen for ${age}`}
+      {!hasWholeHistory ? t`seen for ${age}` : isOutage ? t`out of contact for ${age}` : t`began ${age} ago`}
     </span>
   );
 }

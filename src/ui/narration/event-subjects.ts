@@ -1,5 +1,6 @@
 /** Resolves the ids in an event to the names that people use. */
 
+import { t } from '@lingui/core/macro';
 import { shortId } from '../../content/words/docker-terms.ts';
 import type { EventKind, EventOf, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
@@ -20,12 +21,14 @@ export interface Names {
 }
 
 export function namesOf(snapshot: Snapshot | null, log: readonly TraceEvent[] = []): Names {
+  let deleted: ReadonlyMap<string, string> | undefined;
   return {
     isUncommitted: (event) => isUncommitted(event, log, snapshot),
     task: (id) => {
       const task = taskWithId(snapshot, id);
+      if (!task) return (deleted ??= numberedTasks(log)).get(id);
       // Sentences name the node themselves, so a task without a number goes by its service's name.
-      return task && (task.slot === 0 && task.serviceName ? task.serviceName : taskName(task));
+      return task.slot === 0 && task.serviceName ? task.serviceName : taskName(task);
     },
     service: (id) => serviceWithId(snapshot, id)?.name,
     node: (id) => nodeWithId(snapshot, id)?.machine,
@@ -37,6 +40,14 @@ export function namesOf(snapshot: Snapshot | null, log: readonly TraceEvent[] = 
   };
 }
 
+function numberedTasks(log: readonly TraceEvent[]): Map<string, string> {
+  const names = new Map<string, string>();
+  for (const { kind, data, objects } of log)
+    if (kind === 'task.created' && data.service && data.slot)
+      names.set(objectId(objects, 'task'), `${data.service}.${data.slot}`);
+  return names;
+}
+
 /** The names of the objects that an event is about. A name is empty if the event has no such object. */
 export interface Subjects {
   names: Names;
@@ -45,6 +56,8 @@ export interface Subjects {
   node: string;
   service: string;
   task: string;
+  /** For a sentence that names no node. A task without a number is told from its service by its node. */
+  taskOnNode: string;
   network: string;
 }
 
@@ -62,12 +75,15 @@ export function subjectsOf({ objects, machine, data }: TraceEvent, names: Names)
   const service = names.service(serviceId) ?? ('service' in data ? data.service : '');
   const slot = 'slot' in data ? data.slot : 0;
   const hostname = 'hostname' in data ? data.hostname : '';
+  const node = hostname || names.node(nodeId) || objectId(objects, 'machine') || shortId(nodeId);
+  const task = names.task(taskId) ?? (service && slot ? `${service}.${slot}` : taskId && (service || shortId(taskId)));
   return {
     names,
     host: machine ?? objectId(objects, 'machine'),
-    node: hostname || names.node(nodeId) || objectId(objects, 'machine') || shortId(nodeId),
+    node,
     service: service || shortId(serviceId),
-    task: names.task(taskId) ?? (service && slot ? `${service}.${slot}` : taskId && (service || shortId(taskId))),
+    task,
+    taskOnNode: task && task === service && node ? t`${task} on ${node}` : task,
     network: names.network?.(networkId) ?? shortId(networkId),
   };
 }

@@ -139,7 +139,7 @@ export const rules: readonly Rule[] = [
   },
   {
     kinds: ['node.availability', 'node.updated'],
-    rule: t`A drained node gets no new tasks and loses those it has. A paused node keeps its tasks.`,
+    rule: t`A drained node gets no new tasks and loses those it has, except those of jobs. A paused node keeps its tasks.`,
     ...swarmkit('manager/orchestrator/replicated/tasks.go'),
     simplified: '',
     plain: t`Drain a node before maintenance, and Swarm stops running tasks on it.`,
@@ -153,14 +153,14 @@ export const rules: readonly Rule[] = [
   },
   {
     kinds: ['task.created', 'task.desired', 'service.'],
-    rule: t`The orchestrator creates a task for every slot that has none. If the restart policy allows, it replaces a failed task.`,
+    rule: t`The orchestrator keeps one task for each replica, or on each eligible node for a global service. If the restart policy allows, it replaces a failed task.`,
     ...swarmkit('manager/orchestrator/replicated/slot.go'),
     simplified: '',
     plain: t`Swarm compares the desired state with the current state and corrects the difference.`,
   },
   {
     kinds: ['task.reaped', 'task.removed'],
-    rule: t`Each slot keeps a limited task history (5 tasks by default). Older tasks are deleted.`,
+    rule: t`Each slot keeps a limited task history (5 tasks by default). Older tasks are deleted, and so are those of a removed slot or service.`,
     ...swarmkit('manager/orchestrator/taskreaper/task_reaper.go'),
     simplified: '',
     plain: t`Swarm deletes the records of old tasks.`,
@@ -179,6 +179,13 @@ export const rules: readonly Rule[] = [
     url: 'https://github.com/moby/swarmkit/blob/master/design/task_model.md',
     simplified: t`Containers run small stand-in programs that use no CPU or memory.`,
     plain: t`A task is one container of a service. It never moves or restarts: Swarm can only replace it with a new task.`,
+  },
+  {
+    kinds: ['dns.'],
+    rule: t`Docker's DNS server on each node resolves a service's name for containers that share a network with it, while it knows a running task.`,
+    ...moby('daemon/libnetwork/resolver.go'),
+    simplified: '',
+    plain: t`Containers on the same overlay network find a service by its name.`,
   },
   {
     kinds: ['packet.', 'input.connection', 'endpoint.', 'load.'],
@@ -230,7 +237,15 @@ export const rules: readonly Rule[] = [
 
 /** Returns the rule that an event follows, or null if there is none. */
 export function ruleOf(event: Pick<TraceEvent, 'kind'> | TraceEvent): Rule | null {
-  const isOfPort = 'data' in event && event.kind === 'input.fault' && event.data.kind.startsWith('port-');
-  const kind = isOfPort ? 'input.firewall' : event.kind;
+  const kind = 'data' in event ? topicOf(event) : event.kind;
   return rules.find(({ kinds }) => kinds.some((prefix) => kind.startsWith(prefix))) ?? null;
+}
+
+/** Returns the kind whose rule fits the event's payload, or an empty string if none does. */
+function topicOf({ kind, data }: TraceEvent): string {
+  if (kind === 'packet.failed' && data.reason === 'name not found') return 'dns.';
+  if (kind !== 'input.fault') return kind;
+  if (data.kind.startsWith('port-')) return 'input.firewall';
+  if (data.kind.startsWith('container-')) return 'container.';
+  return /^(power|daemon|cable|link|partition|machine-remove|disk-lost)/.test(data.kind) ? kind : '';
 }

@@ -70,7 +70,7 @@ describe('sentences', () => {
       ),
     ],
     [
-      'web.6 will not be restarted.',
+      'The task web.6 will not be restarted.',
       event('task.left', { state: 'complete', condition: 'any', maxAttempts: 3 }, ofTask),
     ],
     [
@@ -82,7 +82,7 @@ describe('sentences', () => {
       event('task.state', { state: 'complete', hostname: 'node2', exitCode: 0 }, ofTask),
     ],
     [
-      'web.6 will not be restarted. It has used all 3 restart attempts.',
+      'The task web.6 will not be restarted. It has used all 3 restart attempts.',
       event('task.left', { state: 'failed', condition: 'any', maxAttempts: 3 }, ofTask),
     ],
     [

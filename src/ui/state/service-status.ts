@@ -28,10 +28,29 @@ interface Recorded {
   confirmed: number;
 }
 
-export function statusIn(snapshot: Snapshot, service: ServiceView): ServiceStatus {
-  const counts = taskCounts(snapshot, service);
+export function statusIn(snapshot: Snapshot, row: ServiceView): ServiceStatus {
+  const [service, counts] = withEmptySlots(snapshot, row, taskCounts(snapshot, row));
   const trouble = missingTasks(service, counts) > 0 ? troubleOf(snapshot, service) : undefined;
   return serviceStatus(service, counts, trouble, recordedIn(snapshot, service, counts));
+}
+
+/** The task rows do not tell a slot that was lost with its node, or a task that exited with code 0 because it was stopped as unhealthy. */
+function withEmptySlots(
+  { findings = [] }: Snapshot,
+  service: ServiceView,
+  counts: TaskCounts,
+): [ServiceView, TaskCounts] {
+  const slots = (code: 'not-restarted' | 'service-finished'): number => {
+    const finding = findings.find((one) => one.code === code && one.subject.id === service.id);
+    return finding?.code === code ? finding.figures.count : 0;
+  };
+  const empty = slots('not-restarted');
+  if (empty === 0 || service.mode !== 'replicated') return [service, counts];
+  const finished = Math.min(counts.finished, slots('service-finished'));
+  return [
+    { ...service, left: empty + finished },
+    { ...counts, finished },
+  ];
 }
 
 /** Returns undefined while the managers' count is right, and for a watched swarm. */

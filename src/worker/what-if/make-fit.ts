@@ -122,7 +122,7 @@ function currentTask({ tasks }: Snapshot, { serviceId, slot, id }: TaskView): Ta
     (task) =>
       task.serviceId === serviceId &&
       (slot > 0 ? task.slot === slot : task.id === id) &&
-      ['running', 'ready'].includes(task.desiredState),
+      ['running', 'ready', 'complete'].includes(task.desiredState),
   );
   return own.sort((a, b) => a.createdAt - b.createdAt).at(-1);
 }

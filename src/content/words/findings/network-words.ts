@@ -55,12 +55,12 @@ export const networkWords: WordsTable<Code> = {
       remedy: t`Restore the links.`,
     };
   },
-  'vxlan-blocked': ({ subject: { name: node }, figures: { by } }) => ({
-    symptom: t`A firewall on ${node} drops port 4789/udp.`,
+  'vxlan-blocked': ({ subject: { name: node }, figures: { port, by } }) => ({
+    symptom: t`A firewall on ${node} drops port ${port}/udp.`,
     cause: t`That port carries overlay traffic as VXLAN, so no such packet from another node reaches ${node}. Heartbeats use another port.`,
     command: listRules(by),
     host: node,
-    remedy: openPort(node, '4789/udp', by),
+    remedy: openPort(node, `${port}/udp`, by),
   }),
   'port-blocked': ({ subject: { name: node }, figures }) => {
     const port = `${figures.port}/${figures.protocol}`;

@@ -172,7 +172,7 @@ export const nodeWords: WordsTable<Code> = {
   'disk-full': ({ subject: { name: node }, figures: { isManager, hasStoppedManager } }) => ({
     symptom: t`The disk of ${node} is full.`,
     cause: sentences(
-      t`Running containers go on, but no image can be pulled and no container created.`,
+      t`That stops no container, but no image can be pulled and no container created.`,
       hasStoppedManager
         ? t`Its manager has stopped, because it cannot write its Raft log.`
         : isManager && t`A manager stops at its next write.`,

@@ -60,7 +60,7 @@ export function outageRemedy(node: string, outage: NodeOutage | null): string {
     case 'power':
       return t`Power on ${node}: docker-machine start ${node}.`;
     case 'daemon':
-      return t`Start the daemon on ${node}: sudo systemctl start docker.`;
+      return t`Start the daemon on ${node}: sudo systemctl start docker. If that fails, check /etc/docker/daemon.json.`;
     case 'paused':
       return t`Resume the daemon on ${node}.`;
     case 'cable':

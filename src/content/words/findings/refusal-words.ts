@@ -35,7 +35,7 @@ export const quorumRemedy = (): string =>
 
 /** `node` is the host whose daemon the command was for. */
 export function explainRefusal(
-  { command, reason, names, user, similar }: FindingFigures['command-refused'],
+  { command, reason, names, user, similar, leader, isOnLaptop }: FindingFigures['command-refused'],
   node: string,
 ): Explanation {
   const name = listOf(names);
@@ -52,7 +52,14 @@ export function explainRefusal(
     case 'no-manager-here':
       return explain(
         t`${node} is not in a swarm. Services, stacks and nodes exist only in swarm mode.`,
-        t`Start a swarm with docker swarm init, or join one with docker swarm join.`,
+        leader
+          ? sentences(
+              t`Run the command on a manager, such as ${leader}.`,
+              isOnLaptop
+                ? t`eval $(docker-machine env ${leader}) sends this terminal's commands there.`
+                : t`docker swarm join adds ${node} to its swarm.`,
+            )
+          : t`Start a swarm with docker swarm init, or join one with docker swarm join.`,
         'docker info',
         node,
       );
@@ -296,7 +303,7 @@ export function explainRefusal(
     case 'volume-in-use':
       return explain(
         t`A volume cannot be removed while a container refers to it, even one that has stopped.`,
-        t`Remove those containers first.`,
+        t`Remove those containers first. If they belong to a service, remove the service or its mount before that.`,
         `docker ps -a --filter volume=${name}`,
         node,
       );

@@ -127,14 +127,18 @@ export const serviceWords: WordsTable<Code> = {
     command: 'docker service ls',
     remedy: t`To start it again, run docker service scale ${service}=1.`,
   }),
-  'service-finished': ({ subject: { name: service }, figures: { count } }) => ({
+  'service-finished': ({ subject: { name: service }, figures: { count, isGlobal } }) => ({
     symptom: plural(count, {
       one: `A task of ${service} has finished with code 0.`,
       other: `# tasks of ${service} have finished with code 0.`,
     }),
-    cause: t`The restart policy asks for no new task, although docker service ls shows a shortage.`,
+    cause: isGlobal
+      ? t`The restart policy asks for no new task.`
+      : t`The restart policy asks for no new task, although docker service ls shows a shortage.`,
     command: servicePs(service),
-    remedy: t`For work that ends, remove the service and create it with --mode replicated-job.`,
+    remedy: isGlobal
+      ? t`For work that ends, remove the service and create it with --mode global-job.`
+      : t`For work that ends, remove the service and create it with --mode replicated-job.`,
   }),
   'update-running': ({
     subject: { name: service },
@@ -182,7 +186,7 @@ export const serviceWords: WordsTable<Code> = {
     return {
       symptom: figures.isRollback ? t`The rollback of ${service} is paused.` : t`The update of ${service} is paused.`,
       cause: sentences(
-        failure || t`A new task failed or ended early. That includes one whose node was lost.`,
+        failure || t`Swarm counts every new task that ends early as failed, whatever ended it.`,
         similar && t`Did you mean ${similar}?`,
       ),
       command: `docker service inspect --pretty ${service}`,
@@ -191,7 +195,7 @@ export const serviceWords: WordsTable<Code> = {
   },
   'update-rolled-back': ({ subject: { name: service }, figures }) => ({
     symptom: t`An update of ${service} failed, and Swarm has rolled it back.`,
-    cause: newTaskFailure(figures) || t`A new task failed or ended early. That includes one whose node was lost.`,
+    cause: newTaskFailure(figures) || t`Swarm counts every new task that ends early as failed, whatever ended it.`,
     command: servicePs(service),
     remedy: t`Remove the cause, then update the service again.`,
   }),
@@ -271,6 +275,8 @@ function pausedRemedy(
   { end, isRollback }: FindingFigures['update-paused'],
   cause: Finding | undefined,
 ): string {
+  if (end === 'evicted')
+    return t`Once an available node suits the service and nothing else is wrong with it, start over with docker service update --force ${service}.`;
   if (end === 'killed') return t`To start over, run docker service update --force ${service}.`;
   if (end === 'disk-full')
     return t`Free space there. If nothing else is wrong with the update, docker service update --force ${service} starts over.`;
@@ -295,6 +301,7 @@ const pinRemedy = (service: string, from: string, isConstrained = false): string
 export function newTaskFailure({ error: message, end }: { error: string; end?: QuietEnd }): string {
   if (end === 'disk-full') return t`A new task failed on a node whose disk was full.`;
   if (end === 'killed') return t`A new task was ended from outside.`;
+  if (end === 'evicted') return t`A new task was stopped, because its node no longer met its requirements.`;
   const error = errorText(message);
   if (error) return t`A new task failed: ${error}.`;
   if (!end) return '';
@@ -353,7 +360,8 @@ function updateObstacle(
 /** Docker's message counts the nodes that each filter refused. These sentences add what the task asks for. */
 function refusals({
   isGlobal,
-  filters,
+  isRuledOut,
+  filters: reported,
   requirements,
   unavailable,
   crowded = [],
@@ -362,6 +370,7 @@ function refusals({
   cause: string;
   remedy: string;
 } {
+  const filters: SchedulerFilter[] = isRuledOut ? [...reported, 'constraints'] : reported;
   const asked = (...codes: string[]): string =>
     listOf(requirements.filter(({ code }) => codes.includes(code)).map(requirementText));
   const [constraints, resources] = [asked('constraint'), asked('memory', 'cpus')];

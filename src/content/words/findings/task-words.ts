@@ -134,6 +134,8 @@ const mayStayUp = (service: string): string => t`It reaches ${service} again, so
 function healthRemedy({ unreached: target, isReached, output }: FindingFigures['unhealthy']): string {
   if (!target && output.includes('exceeded timeout'))
     return t`Find out why the check is slow, or allow it more time with --health-timeout.`;
+  if (output.includes('"/bin/sh": executable file not found'))
+    return t`The image has no shell, which --health-cmd needs. Give the test as ["CMD", …] in a stack file, or turn it off with --no-healthcheck.`;
   if (target && isReached) return mayStayUp(target);
   return target
     ? t`First find out why it cannot reach ${target}. If the check still fails after that, run its command in the container with docker exec.`
@@ -171,7 +173,7 @@ function exitExplanation({ reason, log, node, error: message }: ExitFigures): Ex
     case 'finished':
       return {
         cause: t`Its command ends without an error, and a service restarts whatever ends.`,
-        remedy: t`Give it a command that keeps running. For work that ends, remove the service and create it with --mode replicated-job.`,
+        remedy: t`Give it a command that keeps running. For work that ends, remove the service and create it with --mode replicated-job or global-job.`,
       };
     case 'killed':
       return { cause: t`It was ended from outside.`, remedy: '' };
@@ -180,7 +182,11 @@ function exitExplanation({ reason, log, node, error: message }: ExitFigures): Ex
     case 'error': {
       const error = errorText(message);
       return {
-        cause: log ? t`Its log says: “${log}”` : error ? t`Last error: ${error}.` : t`It logged nothing.`,
+        cause: log
+          ? t`Its log says: “${log}”`
+          : error
+            ? t`Last error: ${error}.`
+            : t`Its log is empty, or its log driver keeps none.`,
         remedy: t`Read the whole log, then correct the command, the environment or the image with docker service update.`,
       };
     }
@@ -251,6 +257,11 @@ function rejection(
       return {
         cause: t`Something else on ${node} already uses its host-mode port.`,
         remedy: t`Publish another port, or free this one. A container, another program or the routing mesh may hold it.`,
+      };
+    case 'no-address':
+      return {
+        cause: t`A node needs an address of its own on each overlay network of its tasks, and ${node} had none.`,
+        remedy: t`Run fewer tasks on that network, or move the service to one with a larger subnet.`,
       };
     case 'disk-full':
       return {

@@ -12,7 +12,7 @@ export const addressUnreachable: Rule<'address-unreachable'> = {
       if (address === '' || address === machine.address) return [];
       const isOwn = machine.extraAddresses?.some((extra) => withoutPrefix(extra.address) === address);
       if (isOwn && machines.some((other) => other !== machine && hasRoute(other, address))) return [];
-      const since = history.nodes.nodes.get(machine.nodeId ?? '')?.ready;
+      const since = history.nodes.nodes.get(machine.nodeId ?? '')?.ready ?? history.raft.founded;
       return { severity: 'problem', subject: machineSubject(machine), since, figures: { address } };
     }),
 };

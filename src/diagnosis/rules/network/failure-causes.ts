@@ -8,7 +8,6 @@ import type { TaskRecord } from '../../history/task-record.ts';
 import type { ReturnedMachine } from '../../situation/returned-nodes.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { CLUSTER, type Entry, type Found } from '../rule.ts';
-import { VXLAN_PORT } from './vxlan-blocked.ts';
 
 /** A failure counts for this long, which covers a client's timeout and the pause before its next request. */
 export const RECENT = 15 * SECOND;
@@ -95,10 +94,12 @@ function causeOf(
         found.withCode('partition').find(({ figures }) => figures.disconnected === detail.node)
       );
     case 'port-closed':
-      if (detail.port === VXLAN_PORT) return found.get(idOf(detail.node), 'vxlan-blocked');
       return found
         .about(idOf(detail.node))
-        .find((entry) => entry.code === 'port-blocked' && entry.figures.port === detail.port);
+        .find(
+          (entry) =>
+            (entry.code === 'port-blocked' || entry.code === 'vxlan-blocked') && entry.figures.port === detail.port,
+        );
     case 'link-cut':
       return found.withCode('partition').find(({ figures }) => !figures.disconnected);
     case 'link-congested':

@@ -1,6 +1,7 @@
 /** A node's firewall drops a port that the managers, gossip or a published service needs. */
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { MachineView, ServiceView } from '../../../protocol/snapshot.ts';
+import { GOSSIP_PORT, MANAGER_PORT } from '../../../protocol/swarm-ports.ts';
 import { machineSubject, type Rule } from '../rule.ts';
 
 export const portBlocked: Rule<'port-blocked'> = {
@@ -30,8 +31,8 @@ function trafficOn(
   { role }: MachineView,
   services: readonly ServiceView[],
 ): FindingFigures['port-blocked']['carries'] | null {
-  if (port === 2377) return protocol === 'tcp' && role === 'manager' ? 'management' : null;
-  if (port === 7946) return 'gossip';
+  if (port === MANAGER_PORT) return protocol === 'tcp' && role === 'manager' ? 'management' : null;
+  if (port === GOSSIP_PORT) return 'gossip';
   const isPublished = services.some(({ ports }) =>
     ports.some((one) => one.published === port && one.protocol === protocol),
   );

@@ -1,21 +1,22 @@
 /** A node's firewall drops the port that carries all overlay traffic. */
-import { machineSubject, type Rule } from '../rule.ts';
 
-export const VXLAN_PORT = 4789;
+import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
+import { machineSubject, type Rule } from '../rule.ts';
 
 export const vxlanBlocked: Rule<'vxlan-blocked'> = {
   needs: 'simulator',
   find: ({ snapshot, history }) =>
     snapshot.machines.flatMap((machine) => {
-      const closed = machine.closedPorts.find(({ port, protocol }) => port === VXLAN_PORT && protocol === 'udp');
+      const { dataPathPort: port = VXLAN_PORT } = machine;
+      const closed = machine.closedPorts.find((one) => one.port === port && one.protocol === 'udp');
       if (!closed || !machine.nodeId) return [];
-      const since = history.nodes.machines.get(machine.name)?.faults.get(`port-close ${VXLAN_PORT}/udp`);
+      const since = history.nodes.machines.get(machine.name)?.faults.get(`port-close ${port}/udp`);
       return {
         severity: 'problem',
         subject: machineSubject(machine),
         since,
         causes: [since],
-        figures: closed.by ? { by: closed.by } : {},
+        figures: { port, ...(closed.by && { by: closed.by }) },
       };
     }),
 };

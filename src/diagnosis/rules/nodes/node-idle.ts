@@ -15,9 +15,14 @@ export const nodeIdle: Rule<'node-idle'> = {
         mode === 'replicated' && !isConstrained && running === desired && running >= available.length,
     );
     if (crowded.length === 0) return [];
+    // An image may not exist for an architecture on which nothing runs.
+    const architectureOf = (machine: string): string | undefined => situation.machineNamed(machine)?.architecture;
+    const inUse = new Set(
+      available.filter(({ id }) => tasks.countOn(id) > 0).map((one) => architectureOf(one.machine)),
+    );
     return available.flatMap(({ id, machine }) => {
       if (tasks.countOn(id) > 0 || found.absenceOf(id) || found.get(id, 'disk-full')) return [];
-      if (silencingClock(machine, situation, found)) return [];
+      if (silencingClock(machine, situation, found) || !inUse.has(architectureOf(machine))) return [];
       const { ready, activated } = history.nodes.nodes.get(id) ?? {};
       const since = latest([ready, activated]);
       if (!crowded.some((service) => isAfter(since, situation.historyOf(service)?.changed))) return [];

@@ -9,6 +9,6 @@ export const serviceFinished = serviceRule<'service-finished'>('api', (service, 
   return {
     severity: 'note',
     since: earliest(slots.map(({ record }) => record.left ?? record.ended)),
-    figures: { count: slots.length },
+    figures: { count: slots.length, ...(service.mode === 'global' && { isGlobal: true }) },
   };
 });

@@ -1,7 +1,7 @@
 /** A node cannot start a task's container. */
 
 import type { FindingFigures } from '../../../protocol/finding.ts';
-import type { ServiceView } from '../../../protocol/snapshot.ts';
+import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { type EventRef, earliest, isAfter } from '../../history/event-ref.ts';
 import { isOfSpec } from '../../history/task-record.ts';
@@ -17,12 +17,18 @@ const REASONS: [RegExp, Reason][] = [
   [/failed to mount local volume: .*\baddr=/, 'nfs-mount'],
   [/failed to mount local volume/, 'volume-mount'],
   [/port is already allocated|address already in use/, 'port-taken'],
+  [/ip addresses may be exhausted/, 'no-address'],
   [/no space left on device/, 'disk-full'],
   [/No such image|manifest unknown|not found: manifest|repository does not exist/, 'no-image'],
 ];
 
-export const taskRejected = serviceRule<'task-rejected'>('api', (service, situation) => {
-  const rejected = situation.failuresOf(service).filter(({ failure }) => failure.kind === 'rejected');
+export const taskRejected = serviceRule<'task-rejected'>('api', (service, situation, found) => {
+  // A slot whose next task waits for an address is counted there.
+  const isCounted = (task: TaskView): boolean =>
+    task.state === 'new' && found.get(service.id, 'unallocated') !== undefined;
+  const rejected = situation
+    .failuresOf(service)
+    .filter(({ failure, current }) => failure.kind === 'rejected' && !isCounted(current));
   const [first] = rejected;
   if (!first) return null;
   const { current } = first;

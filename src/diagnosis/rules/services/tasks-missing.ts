@@ -15,6 +15,8 @@ const SAMPLE = 32;
 interface Gap {
   since: EventRef | null | undefined;
   cause: Entry | undefined;
+  /** The slot's last task never ran, so its node has taken nothing away. */
+  wasEmpty?: boolean;
 }
 
 export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situation, found) => {
@@ -24,7 +26,7 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
   const running = counted - dead.length;
   if (isJob(service) || running >= desired) return null;
   const lost = dead.filter(({ task }) => !situation.recordOf(task)?.failure);
-  const isUpdating = (found.get(id, 'update-running')?.severity ?? 'note') !== 'note';
+  const isUpdating = situation.reach.hasQuorum && (found.get(id, 'update-running')?.severity ?? 'note') !== 'note';
   const accounted = accountedFor(service, situation, found);
   const isExpected = desired - running <= accounted || isUpdating;
   if (isExpected && lost.length === 0) return null;
@@ -34,7 +36,7 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
     ...lost.map(({ task, since }) => ({ since, cause: found.absenceOf(task.nodeId) })),
     ...(isExpected ? [] : waiting.map((task) => gapBefore(task, situation, found))),
   ];
-  const lostOn = [...new Set(gaps.flatMap(({ cause }) => cause?.subject.name ?? []))].sort();
+  const lostOn = [...new Set(gaps.flatMap(({ cause, wasEmpty }) => (!wasEmpty && cause?.subject.name) || []))].sort();
   const lastEvent = situation.historyOf(service)?.lastEvent;
   const since = earliest(gaps.map((gap) => gap.since)) ?? lastEvent;
   const needsNode = lost.length > 0 || waiting.some(({ nodeId }) => found.absenceOf(nodeId));
@@ -120,5 +122,6 @@ function gapBefore(task: TaskView, situation: Situation, found: Found): Gap {
   const diedWithNode =
     cause && halted && before.running && isAfter(halted, before.running) && halted.at >= cause.origin.at;
   const ends = [diedWithNode ? halted : null, before.exited, before.stopped, before.ended];
-  return { since: before.failure ?? earliest(before === record ? ends : [...ends, record.created]), cause };
+  const since = before.failure ?? earliest(before === record ? ends : [...ends, record.created]);
+  return { since, cause, wasEmpty: !before.running };
 }

@@ -23,7 +23,7 @@ export const unhealthy = serviceRule<'unhealthy'>('api', (service, situation) =>
       },
     };
   }
-  const failing = situation.failingChecks.find(({ task }) => task.serviceId === service.id);
+  const [failing, ...more] = situation.failingChecks.filter(({ task }) => task.serviceId === service.id);
   if (!failing) return null;
   const { task, since, output } = failing;
   return {
@@ -35,6 +35,7 @@ export const unhealthy = serviceRule<'unhealthy'>('api', (service, situation) =>
       taskId: task.id,
       node: task.machine,
       stopped: 0,
+      ...(more.length > 0 && { others: more.length }),
       output,
       ...unreachedBy(service, situation.now, situation),
     },

@@ -66,6 +66,7 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
       requirements: [...(unfit?.detail?.requirements ?? [])],
       unavailable: unavailable.map(({ node, is }) => ({ node, is })),
       ...(crowded.length > 0 && { crowded: [...new Set(crowded.map(({ node }) => node))] }),
+      ...(!filters.includes('constraints') && meetsNoConstraint(unfit, situation) && { isRuledOut: true }),
       ...(isOutdated && { isOutdated }),
       ...(outdated > 0 && { outdated }),
       ...(isOutdated && update.endsWith('paused') && { isPaused: true }),
@@ -124,6 +125,28 @@ function awaitsUnknownNode(
   );
 }
 
+/** The scheduler reports nothing new while its message stays the same, even if a node has changed in what the constraints ask for. */
+function hasChangedFor(unfit: TaskRecord['unfit'] | undefined, nodeId: string, { history }: Situation): boolean {
+  const { relabelled, reassigned } = history.nodes.nodes.get(nodeId) ?? {};
+  const asks = (key: string): boolean =>
+    (unfit?.detail?.requirements ?? []).some(
+      (need) => need.code === 'constraint' && need.expression.toLowerCase().includes(key),
+    );
+  return (
+    (asks('node.labels.') && isAfter(relabelled, unfit?.last)) ||
+    (asks('node.role') && isAfter(reassigned, unfit?.last))
+  );
+}
+
+function meetsNoConstraint(unfit: TaskRecord['unfit'] | undefined, situation: Situation): boolean {
+  const refused = (unfit?.detail?.refused ?? []).filter(([, , , also]) => also.some(([one]) => one === 'constraints'));
+  const names = new Set(refused.map(([name]) => name));
+  return (
+    names.size > 0 &&
+    situation.snapshot.nodes.every(({ id, machine }) => names.has(machine) && !hasChangedFor(unfit, id, situation))
+  );
+}
+
 type Unavailable = FindingFigures['unschedulable']['unavailable'][number] & { id: string };
 
 function unavailableNodes(
@@ -141,12 +164,8 @@ function unavailableNodes(
     (detail?.requirements ?? []).every((need) =>
       need.code === 'memory' ? need.bytes <= memoryBytes : need.code !== 'cpus' || need.nanoCpus <= cpus * 1e9,
     );
-  // The scheduler reports nothing new while the same nodes are unavailable.
-  const mayNotSuit = (id: string): boolean =>
-    (detail?.requirements ?? []).some(({ code }) => code === 'constraint') &&
-    isAfter(situation.history.nodes.nodes.get(id)?.relabelled, unfit?.last);
   return situation.snapshot.nodes.flatMap(({ id, machine: node, state, availability }) => {
-    if (mayNotSuit(id)) return [];
+    if (hasChangedFor(unfit, id, situation)) return [];
     if (!names.has(node) || situation.isGone(id) || !isLargeEnough(situation.machineNamed(node))) return [];
     const states = [availability, state].filter((is) => is === 'drain' || is === 'pause' || is === 'down');
     return states.map((is) => ({ id, node, is }));

@@ -21,6 +21,7 @@ export const updatePaused = serviceRule<'update-paused'>('api', (service, situat
       isRollback: status.state === 'rollback_paused',
       error,
       ...(!(hasOtherReason && failure?.wasDiskFull) && quietEndOf(failure)),
+      ...(!failure && update?.hasEviction && { end: 'evicted' as const }),
       ...(similar && { similar }),
     },
   };

@@ -10,6 +10,9 @@ export const updateRolledBack = serviceRule<'update-rolled-back'>('simulator', (
     severity: 'note',
     since: update.stateSet,
     causes: [update],
-    figures: { error: update.failure?.error ?? '', ...quietEndOf(update.failure) },
+    figures: {
+      error: update.failure?.error ?? '',
+      ...(!update.failure && update.hasEviction ? { end: 'evicted' as const } : quietEndOf(update.failure)),
+    },
   };
 });

@@ -1,6 +1,7 @@
 /** The latest command failed with a well-known error. The finding ends with the next command or fault, or after a while. */
 import type { Refusal } from '../../../protocol/finding.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
+import { isLaptop } from '../../../protocol/start.ts';
 import { SECOND } from '../../history/event-ref.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { machineSubject, type Rule } from '../rule.ts';
@@ -25,6 +26,7 @@ export const commandRefused: Rule<'command-refused'> = {
     );
     const isService = reason === 'no-container' && snapshot.services.some(({ name }) => name === names[0]);
     const similar = similarName(reason, names[0] ?? '', machine, snapshot);
+    const leader = reason === 'no-swarm' && situation.reach.leader;
     return [
       {
         severity: 'note',
@@ -36,6 +38,8 @@ export const commandRefused: Rule<'command-refused'> = {
           names,
           user: refusal.user,
           ...(similar && { similar }),
+          ...(leader && { leader }),
+          ...(leader && isLaptop(machine) && { isOnLaptop: true }),
         },
       },
     ];

@@ -6,10 +6,9 @@
  * `eth0`.
  */
 import { isIpv4, isPrefixedAddress, parseSubnet, withoutPrefix } from '../../../lib/subnets.ts';
+import { MANAGER_PORT, VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
 import type { Daemon } from '../daemon.ts';
 
-const SWARM_PORT = 2377;
-const DATA_PATH_PORT = 4789;
 const SUBNET_SIZE = 24;
 
 const BAD_LISTEN_ADDRESS = 'listen address must be an IP address or network interface (with optional port number)';
@@ -30,7 +29,7 @@ export type Resolved<T = string> =
 export function resolveListenAddress(given: string | undefined, daemon: Daemon): Resolved {
   const [host, port] = splitPort(given || '0.0.0.0');
   const ip = resolveHost(host, daemon, BAD_LISTEN_ADDRESS);
-  return ip.ok ? ok(`${ip.value}:${port || SWARM_PORT}`) : ip;
+  return ip.ok ? ok(`${ip.value}:${port || MANAGER_PORT}`) : ip;
 }
 
 /** The listen address must belong to the host. Without one, the advertised address or the host's only one stands in. */
@@ -87,7 +86,7 @@ export function checkDataPathAddress(given: string | undefined, daemon: Daemon):
 }
 
 export function resolveDataPathPort(given: number | undefined): Resolved<number> {
-  if (!given) return ok(DATA_PATH_PORT);
+  if (!given) return ok(VXLAN_PORT);
   if (given >= 1024 && given <= 49_151) return ok(given);
   return { ok: false, message: `Datapath port number is not in valid range (1024-49151) : ${given}` };
 }
@@ -119,7 +118,7 @@ export function resolveSubnetSize(
 export function resolveManagerAddress(given: string, daemon: Daemon): Resolved {
   const [host, port] = splitPort(given);
   const ip = /^[a-z\d][\w.-]*$/i.test(host) && !isIpv4(host) ? daemon.host.lookUp(host) : host;
-  if (ip !== null) return ok(`${ip}:${port || SWARM_PORT}`);
+  if (ip !== null) return ok(`${ip}:${port || MANAGER_PORT}`);
   const nameserver = daemon.host.address.replace(/\d+$/, '1');
   return {
     ok: false,

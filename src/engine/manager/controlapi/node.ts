@@ -2,6 +2,8 @@
  * Node operations: list with Raft status, change role, availability and labels, and remove.
  * `swarmkit: manager/controlapi/node.go`. An update sets only the desired role; the role manager applies it.
  */
+
+import { entryChanges } from '../../../protocol/entry-changes.ts';
 import type { NodeChanges } from '../../../protocol/event-payloads.ts';
 import { extended } from '../../kernel/extended.ts';
 import { type Node, type NodeSpec, type Task, TaskState } from '../../store/objects.ts';
@@ -90,6 +92,8 @@ function changes(old: NodeSpec, spec: NodeSpec): NodeChanges {
   const payload: NodeChanges = {};
   if (old.availability !== spec.availability) payload.availability = { from: old.availability, to: spec.availability };
   if (old.desiredRole !== spec.desiredRole) payload.role = { from: old.desiredRole, to: spec.desiredRole };
+  const labels = entryChanges(old.annotations.labels, spec.annotations.labels);
+  if (labels) payload.labels = labels;
   return payload;
 }
 

@@ -3,19 +3,13 @@
  */
 
 import type { Micros } from '../../../protocol/events.ts';
+import { MANAGER_PORT } from '../../../protocol/swarm-ports.ts';
 import { OPEN_CONNECTION } from '../../hardware/channel.ts';
 import type { Envelope, Hardware } from '../../hardware/hardware.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { seconds } from '../../kernel/time.ts';
 import { NO_LEADER } from '../controlapi/control-errors.ts';
-import {
-  type LogMessage,
-  type LogMessages,
-  type LogOptions,
-  type LogSelector,
-  type LogsEnd,
-  MANAGER_PORT,
-} from '../messages.ts';
+import type { LogMessage, LogMessages, LogOptions, LogSelector, LogsEnd } from '../messages.ts';
 
 export interface LogClientState {
   /** By token, the leader's machine that holds the subscription. */

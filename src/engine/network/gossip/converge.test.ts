@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { GOSSIP_PORT } from '../../../protocol/swarm-ports.ts';
 import { endpoint, GossipCluster } from '../../../testing/fixtures/network/gossip-cluster.ts';
 import { shareMembership } from './converge.ts';
-import { GOSSIP_PORT } from './messages.ts';
 
 const SIZE = 40;
 

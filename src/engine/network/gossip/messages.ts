@@ -5,9 +5,6 @@
  */
 import type { EventId, Micros } from '../../../protocol/events.ts';
 
-/** The gossip port, for TCP and UDP. It is not configurable. */
-export const GOSSIP_PORT = 7946;
-
 /** `endpoint_table`: one endpoint of a service's task, or of a container with a name. Key: endpoint id. */
 export interface EndpointRecord {
   readonly name: string;

@@ -15,6 +15,7 @@
  */
 
 import type { EventId, Micros } from '../../../protocol/events.ts';
+import { GOSSIP_PORT } from '../../../protocol/swarm-ports.ts';
 import { channel } from '../../hardware/channel.ts';
 import type { Envelope, Hardware } from '../../hardware/hardware.ts';
 import { hexId } from '../../kernel/ids.ts';
@@ -26,7 +27,6 @@ import {
   type EndpointRecord,
   type EntryOf,
   GOSSIP,
-  GOSSIP_PORT,
   type GossipKind,
   type GossipMessages,
   type Member,

@@ -52,11 +52,11 @@ async function falseClaims({ snapshot, events, status, asks, why, sentence }: Re
     if (status(ref).startsWith('Running on')) claims.push([status(ref), container === 'running']);
     if (/^Why was .* shut down|not been replaced|still listed/.test(question))
       claims.push([answer, container !== 'running']);
-    if (state === 'pending' && err && /assigned|Pending| on node/.test(question))
+    if (state === 'pending' && err && /assigned|Pending| on node\d+\?/.test(question))
       claims.push([answer, answer.includes(err)]);
     const decision = events.findLast(({ kind, objects }) => kind === 'scheduler.decision' && objects.includes(ref));
-    if (decision && asks(ref).some((one) => / on node/.test(one))) {
-      const placement = await why(ref, / on node/);
+    if (decision && asks(ref).some((one) => / on node\d+\?/.test(one))) {
+      const placement = await why(ref, / on node\d+\?/);
       claims.push([placement, placement.includes(sentence(decision))]);
     }
     if (/marked \S+ as Down/.test(answer)) claims.push([answer, /You |asked to (leave|update the node)/.test(answer)]);

@@ -152,7 +152,9 @@ test('only a task that Swarm will replace is said to wait for that', { tags: ['l
   );
   expect(await page.why(page.task('web', 'node4'))).toMatch(/^Why has web\.5 not been replaced yet\?.*You stopped/);
   for (const service of ['each', 'once'])
-    expect(await page.why(page.task(service, 'node4'))).toMatch(/^Why is \S+ still listed as Running\?.*You stopped/);
+    expect(await page.why(page.task(service, 'node4'))).toMatch(
+      /^Why is \S+( on \S+)? still listed as Running\?.*You stopped/,
+    );
 });
 
 test('a task is explained by what ended it first', { tags: ['long'] }, async () => {

@@ -469,7 +469,7 @@ test('the caption of a silent crash loop does not change with each restart', asy
   const before = reader.shown.length;
   await reader.play('wait 60');
   expect(reader.shown.length, reader.transcript).toBe(before);
-  expect(reader.caption).toBe('c.1 keeps exiting with code 1. It logged nothing.');
+  expect(reader.caption).toBe('c.1 keeps exiting with code 1. Its log is empty, or its log driver keeps none.');
 });
 
 test("a node that was cut off by another's failure does not owe its own to that fault", async () => {

@@ -80,7 +80,7 @@ describe('a task', () => {
       'wait 5',
     );
     expect(log('scheduler.unfit').join()).not.toContain('No node is eligible');
-    expect(await why(task('agent', 'node4'))).toMatch(/^Why is agent still Pending\?.*insufficient resources/);
+    expect(await why(task('agent', 'node4'))).toMatch(/^Why is agent on node4 still Pending\?.*insufficient resources/);
   });
 
   test('has not stopped while its container runs on a removed node', async () => {

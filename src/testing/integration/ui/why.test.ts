@@ -157,7 +157,7 @@ describe('why', () => {
       ...untilDown,
       `The task ${name} was created. It replaces the previous task. node4 is Down.`,
       `The scheduler assigned ${name} to ${machine}. ...`,
-      `The desired state of ${name} is now Running. Its start delay is over.`,
+      `The desired state of ${name} is now Running. It no longer has to wait for a restart delay or an older task.`,
       `The container ${name} started on ${machine}.`,
       `${name} is Running on ${machine}.`,
     ]);

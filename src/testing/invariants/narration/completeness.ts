@@ -65,9 +65,9 @@ function* troublesOf(truth: TrueState): Generator<Trouble> {
   for (const { id, status, description } of truth.nodes)
     if (description && (status.state === 'down' || !isServing(truth.machineOf(id), truth)))
       yield { what: `the node ${description.hostname} is out`, codes: ABSENT, subject: id };
-  for (const { name, hardwareState, swarm } of truth.machines) {
+  for (const { name, hardwareState, swarm, network } of truth.machines) {
     if (hardwareState.disk.full) yield { what: `the disk of ${name} is full`, codes: ['disk-full'], subject: name };
-    if (swarm.state.identity && truth.isClosed(name, 4789, 'udp'))
+    if (swarm.state.identity && truth.isClosed(name, network.state.dataPathPort, 'udp'))
       yield { what: `${name} drops VXLAN`, codes: ['vxlan-blocked'], subject: name };
   }
   for (const service of truth.services)

@@ -222,7 +222,7 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
     };
   },
   'vxlan-blocked': (finding, observation) => ({
-    'the port is closed': observation.truth.isClosed(finding.subject.name, 4789, 'udp'),
+    'the port is closed': observation.truth.isClosed(finding.subject.name, finding.figures.port, 'udp'),
     'it was closed then': beganWith(finding, 'port-close', observation),
   }),
   'port-blocked': (finding, observation) => ({

@@ -8,7 +8,7 @@ import { isLaptop } from '../../../protocol/start.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import type { ViewId } from '../../state/cluster-store.ts';
 
-export type Cluster = Pick<Snapshot, 'machines' | 'nodes' | 'services' | 'quorum' | 'links'>;
+export type Cluster = Pick<Snapshot, 'machines' | 'nodes' | 'services' | 'quorum' | 'links' | 'networks'>;
 
 /** `invites`: the caption may suggest what to try. A lesson or a presenter makes its own suggestions. */
 export function describeCluster(cluster: Cluster, view: ViewId, invites: boolean): CaptionText {
@@ -23,8 +23,9 @@ export function describeCluster(cluster: Cluster, view: ViewId, invites: boolean
 }
 
 function describeFormation(cluster: Cluster, reach: Reachability, invites: boolean): CaptionText | null {
-  const { machines } = cluster;
-  const locked = machines.find(({ swarm, power }) => power && swarm === 'locked')?.name;
+  const { machines, nodes } = cluster;
+  const isListed = (name: string): boolean => reach.leader === null || nodes.some(({ machine }) => machine === name);
+  const locked = machines.find(({ name, swarm, power }) => power && swarm === 'locked' && isListed(name))?.name;
   if (locked) return say(t`${locked} is locked.`, t`It rejoins the swarm when you run docker swarm unlock on it.`);
   const first = machines.find((machine) => !isLaptop(machine) || reach.total > 0);
   if (!first && machines.length > 0) {
@@ -33,9 +34,10 @@ function describeFormation(cluster: Cluster, reach: Reachability, invites: boole
   }
   if (!first) return say(t`This cluster has no nodes.`, invites ? t`Add a node to begin.` : '');
   if (reach.total === 0) {
-    const command = `docker swarm init --advertise-addr ${first.address}`;
-    const node = first.name;
-    return say(t`There is no swarm yet.`, invites ? t`Create one on ${node}: ${command}` : '');
+    const host = machines.find((one) => !isLaptop(one) && one.power && one.daemon === 'running');
+    const command = `docker swarm init --advertise-addr ${host?.address}`;
+    const node = host?.name;
+    return say(t`There is no swarm yet.`, invites && node ? t`Create one on ${node}: ${command}` : '');
   }
   return reach.leader === null ? say(t`The swarm is starting.`) : null;
 }
@@ -70,7 +72,7 @@ function tolerance({ group, needed, total }: Reachability): string {
   });
 }
 
-function describeView({ services, nodes }: Cluster, view: ViewId): CaptionText | null {
+function describeView({ services, nodes, networks }: Cluster, view: ViewId): CaptionText | null {
   if (services.length === 0) return null;
   const count = services.length;
   if (view === 'application')
@@ -91,7 +93,8 @@ function describeView({ services, nodes }: Cluster, view: ViewId): CaptionText |
       plural(eligible, {
         0: 'No node is available for new tasks.',
         one: 'One node is available for new tasks.',
-        other: 'For a new task, the scheduler filters the # available nodes and picks the least loaded.',
+        other:
+          'For a new task, the scheduler filters the # available nodes and prefers those with the fewest tasks of its service.',
       }),
     );
   }
@@ -105,6 +108,8 @@ function describeView({ services, nodes }: Cluster, view: ViewId): CaptionText |
       t`Containers on the same overlay network can call each other by name.`,
       t`That needs no published port.`,
     );
+  if (!published && networks?.some(({ ingress }) => ingress) === false)
+    return say(t`The swarm has no ingress network.`, t`Without one, the routing mesh cannot publish a port.`);
   if (!published)
     return say(t`No service uses the routing mesh.`, t`Publish a port, and every node accepts requests for it.`);
   const [service, port] = [published.name, String(published.port.published)];
@@ -163,6 +168,7 @@ function describeOverview(cluster: Cluster, invites: boolean): CaptionText {
       t`To kill a worker, run docker-machine kill ${worker}. On a red tile, a dash means powered off, and a cross means Down.`,
     );
   if (count > 1) return say(lead, t`The Application view shows how they connect.`);
+  if (services[0]?.restarts || services[0]?.completed !== undefined) return say(lead);
   const tasks = services.reduce((sum, { running }) => sum + running, 0);
   return say(
     lead,

@@ -66,8 +66,8 @@ function useHealthyText(isShown: boolean): CaptionText {
   const cluster = useCluster(
     useShallow(({ snapshot }): Cluster | null => {
       if (!snapshot || !isShown) return null;
-      const { machines, nodes, services, quorum, links = NO_LINKS } = snapshot;
-      return { machines, nodes, services, quorum, links };
+      const { machines, nodes, services, quorum, networks, links = NO_LINKS } = snapshot;
+      return { machines, nodes, services, quorum, links, ...(networks && { networks }) };
     }),
   );
   return useMemo(() => {

@@ -5,6 +5,7 @@
 import { type EventOf, isKind, type Micros, type TraceEvent } from '../../../protocol/events.ts';
 import type { Fault, FaultKind } from '../../../protocol/faults.ts';
 import type { DropDetail } from '../../../protocol/hop-rules.ts';
+import { GOSSIP_PORT, MANAGER_PORT } from '../../../protocol/swarm-ports.ts';
 import { objectId } from '../../narration/event-subjects.ts';
 import { eventWithId } from '../../state/event-log.ts';
 import { isTemplateOf, ownCause } from './own-cause.ts';
@@ -49,7 +50,6 @@ const isHarmless = (fault: Fault): boolean =>
 
 /** A restart, which no input ends, is over after this long at the latest. */
 const PASSES_WITHIN = 60_000_000;
-const MANAGER_PORT = 2377;
 
 type FaultTest = (fault: Fault) => boolean;
 
@@ -57,8 +57,6 @@ const hindersRaft: FaultTest = (fault) => fault.kind !== 'port-close' || fault.p
 
 /** An agent needs neither its disk nor a port of its own. */
 const silencesAgent: FaultTest = ({ kind }) => kind !== 'port-close' && kind !== 'disk-slow' && kind !== 'disk-full';
-
-const GOSSIP_PORT = 7946;
 
 const hindersGossip: FaultTest = (fault) =>
   fault.kind === 'port-close' ? fault.port === GOSSIP_PORT : silencesAgent(fault);
@@ -190,8 +188,11 @@ function silenceConditions(event: EventOf<'node.silent'>, events: Events): (Trac
   const silences = partsAgentFrom(leader);
   const isTotal: FaultTest = (fault) =>
     fault.kind === 'partition' || (TOTAL.includes(fault.kind) && hostsOf(fault).includes(hostname));
+  const total = faultBehind(events, [hostname, leader], event, isTotal);
   return [
-    faultBehind(events, [hostname, leader], event, isTotal) ??
+    // An agent that cannot reach the leader reports through another manager, so it takes a cut to each.
+    total ? undefined : faultBehind(events, [hostname], event, ({ kind }) => kind === 'link-cut'),
+    total ??
       faultBehind(events, [hostname], event, silences) ??
       faultBehind(events, [hostname], event, silences, at - waited) ??
       faultBehind(events, [leader], event, (fault) => hindersRaft(fault) && !('from' in fault), at - waited) ??
@@ -230,6 +231,16 @@ function candidates(event: TraceEvent, events: Events): (TraceEvent | undefined)
           (one) => one.id < id && one.kind === 'manager.unlock-key' && one.machine === machine && one.data.locks,
         ),
       ];
+    case 'swarm.expired': {
+      const clock = events.findLast(
+        (one) =>
+          one.id < id &&
+          one.kind === 'input.fault' &&
+          one.data.kind.startsWith('clock-') &&
+          affects(one.data, [machine]),
+      );
+      return [clock?.kind === 'input.fault' && clock.data.kind !== 'clock-mend' ? clock : undefined];
+    }
     case 'manager.failed':
       return [faultBehind(events, [objectId(event.objects, 'machine')], event, ({ kind }) => kind.startsWith('disk-'))];
     default:

@@ -100,7 +100,7 @@ export function faultSentence(fault: Fault, names: Names): Sentence {
 }
 
 const blockedPorts: Readonly<Record<string, string>> = {
-  '4789/udp': t`Overlay traffic (VXLAN) from other nodes can no longer reach it.`,
+  '4789/udp': t`That is the default port of overlay traffic (VXLAN).`,
   '7946/udp': t`Gossip probes over UDP can no longer reach it.`,
   '7946/tcp': t`Other nodes can no longer sync their gossip state with it.`,
   '2377/tcp': t`Other nodes can no longer reach it as a manager.`,

@@ -60,7 +60,9 @@ export const runtimeSentences: SentenceTable<RuntimePayloads> = {
       ? say(t`${host} created an anonymous volume.`)
       : say(
           t`${host} created the volume ${volume}.`,
-          shared ? t`Its files are on storage that all nodes share.` : t`It starts empty and exists only on this node.`,
+          shared
+            ? t`Its files are on storage that all nodes share.`
+            : t`It exists only on this node, and gets no data from other nodes.`,
         ),
   'volume.removed': ({ volume }, { host }) => say(t`${host} removed the volume ${volume}.`),
 };

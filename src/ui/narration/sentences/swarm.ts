@@ -21,7 +21,10 @@ export const swarmSentences: SentenceTable<SwarmPayloads> = {
     say(t`${host} is locked.`, t`It cannot rejoin until you run docker swarm unlock on it.`),
   'swarm.unlock': (_, { host }) => say(t`${host} was unlocked.`),
   'swarm.expired': (_, { host }) =>
-    say(t`The certificate of ${host} has expired.`, t`It must leave the swarm and join again.`),
+    say(
+      t`By its own clock, the certificate of ${host} has expired.`,
+      t`If that clock is right, it must leave the swarm and join again.`,
+    ),
   'manager.unlock-key': ({ locks }, { host }) =>
     locks
       ? say(t`${host} turned autolock on.`, t`It will need the unlock key after a restart.`)

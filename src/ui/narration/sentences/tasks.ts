@@ -8,9 +8,9 @@ import type { SentenceTable } from '../event-subjects.ts';
 import { listed, say } from '../sentence.ts';
 
 export const taskSentences: SentenceTable<TaskPayloads> = {
-  'task.created': ({ reasonCode }, { task }) =>
+  'task.created': ({ reasonCode }, { taskOnNode: task }) =>
     say(t`The task ${task} was created.`, reasonCode ? taskReasonText(reasonCode) : ''),
-  'task.desired': ({ to, reasonCode }, { task }) => {
+  'task.desired': ({ to, reasonCode }, { taskOnNode: task }) => {
     const state = taskStateText(to);
     return say(t`The desired state of ${task} is now ${state}.`, reasonCode ? taskReasonText(reasonCode) : '');
   },
@@ -23,9 +23,10 @@ export const taskSentences: SentenceTable<TaskPayloads> = {
     const hasExited = exitCode !== null && (status.state === 'failed' || status.state === 'complete');
     return say(lead, hasExited ? t`Exit code: ${exitCode}.` : '');
   },
-  'task.rejected': ({ why }, { task }) => say(t`The constraint enforcer rejected ${task}.`, dockerErrorText(why)),
-  'task.left': ({ state, condition, maxAttempts }, { task }) => {
-    const lead = t`${task} will not be restarted.`;
+  'task.rejected': ({ why }, { taskOnNode: task }) =>
+    say(t`The constraint enforcer rejected ${task}.`, dockerErrorText(why)),
+  'task.left': ({ state, condition, maxAttempts }, { taskOnNode: task }) => {
+    const lead = t`The task ${task} will not be restarted.`;
     if (condition === 'none' || (condition === 'on-failure' && state === 'complete'))
       return say(lead, t`Its restart condition is ${condition}.`);
     // A job's task is not restarted once it is done or the job has been started again, whatever attempts are left.
@@ -38,10 +39,10 @@ export const taskSentences: SentenceTable<TaskPayloads> = {
       }),
     );
   },
-  'task.reaped': ({ reasonCode }, { task }) =>
+  'task.reaped': ({ reasonCode }, { taskOnNode: task }) =>
     say(t`The leader is deleting the record of ${task}.`, taskReasonText(reasonCode)),
-  'task.removed': (_, { task }) => say(t`The record of ${task} was deleted.`),
-  'task.allocated': (allocation, { task }) => {
+  'task.removed': (_, { taskOnNode: task }) => say(t`The record of ${task} was deleted.`),
+  'task.allocated': (allocation, { taskOnNode: task }) => {
     const count = allocation.addresses.length;
     const addresses = listed(allocation.addresses.map(withoutPrefixLength));
     if (count === 0) return say(t`${task} needs no overlay IP address.`);
@@ -86,5 +87,6 @@ export const taskSentences: SentenceTable<TaskPayloads> = {
         : t`No node is eligible for ${task}.`,
       dockerErrorText(unfit.explanation),
     ),
-  'scheduler.dropped': (_, { task }) => say(t`The scheduler gave up on ${task}.`, t`The task is no longer needed.`),
+  'scheduler.dropped': (_, { taskOnNode: task }) =>
+    say(t`The scheduler gave up on ${task}.`, t`The task is no longer needed.`),
 };

@@ -3,10 +3,9 @@
 import { t } from '@lingui/core/macro';
 import { outageOf, reachabilityOf } from '../../../protocol/reachability.ts';
 import type { LinkView, MachineView, Snapshot } from '../../../protocol/snapshot.ts';
+import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
 import { hasLeft } from '../../state/actual-state.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
-
-const VXLAN_PORT = 4789;
 
 /** Each problem is a word or two, and the most telling comes first. Empty for a healthy node. */
 export function nodeProblems(snapshot: Snapshot, machine: MachineView): string[] {
@@ -32,12 +31,13 @@ export function nodeProblems(snapshot: Snapshot, machine: MachineView): string[]
 
 /** Returns true if overlay traffic cannot pass between this node and most of the others. */
 export function isOffOverlay(snapshot: Snapshot, machine: MachineView): boolean {
-  const { name, power, daemon, cable, closedPorts } = machine;
+  const { name, power, daemon, cable, closedPorts, dataPathPort = VXLAN_PORT } = machine;
   const node = nodeOfMachine(snapshot, name);
   if (!power || daemon !== 'running' || !cable || (node && hasLeft(machine, node.id))) return true;
   return (
-    closedPorts.some(({ port, protocol, exceptIpsec }) => port === VXLAN_PORT && protocol === 'udp' && !exceptIpsec) ||
-    isCutOff(snapshot, name)
+    closedPorts.some(
+      ({ port, protocol, exceptIpsec }) => port === dataPathPort && protocol === 'udp' && !exceptIpsec,
+    ) || isCutOff(snapshot, name)
   );
 }
 

@@ -52,6 +52,8 @@ export function unknownNameText(snapshot: Snapshot, flow: FlowView): string {
   if (servers.length === 0) return t`No container of ${service} is running, and without one it has no DNS name.`;
   const [own, theirs] = [overlaysOf(snapshot, [sender]), overlaysOf(snapshot, servers)];
   const network = own.find((name) => theirs.includes(name));
+  if (network && !servers.some(({ binding }) => binding === 'enabled'))
+    return t`No task of ${service} is Running, and without one it has no DNS name.`;
   if (network)
     return t`${client} and ${service} share ${network}, but ${host} was not found. It resolves only while ${node} knows a running task through gossip.`;
   const [clientNetworks, serviceNetworks] = [own.join(', '), theirs.join(', ')];

@@ -150,6 +150,7 @@ function tilesByMachine(
       nodeIsUnreachable: isUnreachable(machine, node),
       isOutOfContact: machine !== undefined && isOutOfContact(machine, snapshot),
       replacedOn: replacedOn === task.machine ? null : replacedOn,
+      awaitsSuccessor: taskWithId(snapshot, task.successor)?.state !== 'running',
       showsImage: updating.has(task.serviceId),
       ingress: snapshot.networks?.find(({ ingress }) => ingress)?.id,
       networksOf,

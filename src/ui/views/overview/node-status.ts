@@ -159,7 +159,7 @@ function membershipNotes(machine: MachineView, node: NodeView | undefined, snaps
     notes.push({
       text: 'Drain',
       tone: 'accent',
-      hint: t`It gets no new tasks, and its tasks are shut down. Replicas are replaced on other nodes, if any is suitable.`,
+      hint: t`It gets no new tasks, and its tasks are shut down, except those of jobs. Replicas are replaced on other nodes, if any is suitable.`,
     });
   if (node.availability === 'pause')
     notes.push({ text: 'Pause', tone: 'accent', hint: t`It keeps its tasks, but gets no new ones.` });
@@ -199,7 +199,8 @@ function livenessNotes(machine: MachineView, node: NodeView, snapshot: Snapshot)
   if (
     (node.state === 'unknown' || node.state === 'disconnected') &&
     isAlive(machine) &&
-    !isOutOfContact(machine, snapshot)
+    !isOutOfContact(machine, snapshot) &&
+    !snapshot.findings?.some(({ code, subject }) => code === 'node-silent' && subject.id === node.id)
   ) {
     const hint = t`Every node must register with a new leader. Until then, docker node ls lists it as Unknown.`;
     return [{ text: t`Unknown: reconnecting`, tone: 'plain', hint }];

@@ -74,6 +74,8 @@ export interface TaskContext {
   isOutOfContact: boolean;
   /** Node of the task that replaced this one. */
   replacedOn: string | null;
+  /** Its replacement does not run, or not yet. */
+  awaitsSuccessor?: boolean;
   /** The service's tasks differ in their images, so each names its own. */
   showsImage: boolean;
   /** Id of the ingress network. */
@@ -129,7 +131,10 @@ function taskState(task: TaskView, container: ContainerView | undefined, context
   const { preview } = task as Partial<PreviewedTask>;
   if (preview === 'comes') return { look: 'comes', states: [t`Would be added`, t`New`] };
   if (preview === 'goes') return { look: 'goes', states: [t`Would be stopped`, t`Would stop`] };
-  const replaced = replacedOn === null ? [] : [t`Replaced on ${replacedOn}`, `→ ${replacedOn}`];
+  const replaced =
+    replacedOn === null
+      ? []
+      : [context.awaitsSuccessor ? t`New task on ${replacedOn}` : t`Replaced on ${replacedOn}`, `→ ${replacedOn}`];
   const dockerState = task.state.charAt(0).toUpperCase() + task.state.slice(1);
   if (task.state === 'failed' || task.state === 'rejected') return { look: 'failed', states: [dockerState] };
   if (hasEnded(task.state)) return { look: 'ended', states: [...replaced, dockerState] };

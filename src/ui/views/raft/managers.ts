@@ -1,6 +1,7 @@
 /** Reads the managers and the state of their election from a snapshot. */
 import { logOf } from '../../../lib/raft-logs.ts';
 import type { Micros } from '../../../protocol/events.ts';
+import { dropsRaft } from '../../../protocol/reachability.ts';
 import type { LinkView, MachineView, RaftLogView, RaftRole, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
 
 /** A manager's Raft role, or the reason why it runs no Raft. */
@@ -10,6 +11,8 @@ export interface Manager {
   name: string;
   status: ManagerStatus;
   connected: boolean;
+  /** Its firewall drops the managers' port. */
+  isBlocked?: true;
   /** False for a manager that was removed from the Raft group, or that belongs to another swarm. */
   isMember: boolean;
   raft: RaftView | null;
@@ -43,6 +46,7 @@ export function managersOf({ machines, quorum }: Pick<Snapshot, 'machines' | 'qu
       name: machine.name,
       status: statusOf(machine),
       connected: machine.cable,
+      ...(dropsRaft(machine) && { isBlocked: true as const }),
       isMember: isMemberOf(quorum, machine),
       raft: machine.raft,
       log: logOf(machine),
@@ -102,7 +106,10 @@ export function contactTally(
     links.some((link) => link.from === from && link.to === to && (link.cut || link.clogged));
   const canAnswer = (name: string): boolean =>
     leader.connected &&
-    managers.some((manager) => manager.name === name && manager.connected && isRunning(manager)) &&
+    !leader.isBlocked &&
+    managers.some(
+      (manager) => manager.name === name && manager.connected && !manager.isBlocked && isRunning(manager),
+    ) &&
     !isBlocked(leader.name, name) &&
     !isBlocked(name, leader.name);
   // A host that left and joined again is listed twice, and only its new member answers.

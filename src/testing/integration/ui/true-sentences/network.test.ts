@@ -462,4 +462,16 @@ testSentences([
     ],
     says: /^(?!.*port 8080).*site/s,
   },
+  {
+    name: 'overlay traffic uses another port',
+    start: 'blank',
+    moves: [
+      docker('swarm init --data-path-port 7777 --advertise-addr 192.168.99.101'),
+      '!port-close node1 4789/udp',
+      '!port-close node1 7777/udp',
+      'wait 3',
+    ],
+    says: /drops port 7777\/udp\. That port carries overlay traffic/,
+    never: /4789/,
+  },
 ]);

@@ -1504,4 +1504,168 @@ testSentences([
     says: /p\.1 keeps exiting/,
     age: ['crash-loop', 14],
   },
+  {
+    name: 'a reservation hides a constraint that no node meets',
+    moves: [docker('service create -d --name db --constraint node.hostname==nod4 --reserve-cpu 8 redis:7'), 'wait 5'],
+    says: /Required: node\.hostname==nod4.*Reserve less.*meet all constraints/,
+  },
+  {
+    name: 'a drain hides a constraint that no node meets',
+    start: '1+0',
+    moves: [
+      docker('node update --availability drain node1'),
+      docker('service create -d --name api --constraint node.role==worker nginx'),
+      'wait 5',
+    ],
+    says: /Required: node\.role==worker.*meet all constraints/,
+  },
+  {
+    name: 'a hidden constraint is met later',
+    moves: [
+      docker('service create -d --name db --constraint node.labels.a==1 --reserve-cpu 8 redis:7'),
+      'wait 5',
+      docker('node update --label-add a=1 node4'),
+      'wait 5',
+    ],
+    says: /Reserve less, or add a node with more room\.$/,
+  },
+  {
+    name: 'the node of an updated task loses its label',
+    moves: [
+      docker('node update --label-add x=y node4'),
+      docker('service update -d --constraint-add node.labels.x==y web'),
+      'wait 6',
+      docker('node update --label-rm x node4'),
+      'wait 10',
+    ],
+    says: /is paused\. A new task was stopped, because its node no longer met/,
+  },
+  {
+    name: 'a node fails that only had rejected tasks',
+    moves: [docker('service update -d --image ngnix web'), 'wait 10', '!power-off node2', '!power-off node3', 'wait 5'],
+    says: /web has 4 of 6 tasks running/,
+    never: /lost tasks on node2/,
+  },
+  {
+    name: 'a crash loop follows an unrelated exit',
+    start: 'voting-app',
+    moves: [docker('service update -d --force redis'), 'wait 60', docker('service rm db'), 'wait 60'],
+    says: /worker\.1 keeps exiting/,
+    age: ['crash-loop', 56],
+  },
+  {
+    name: 'an update has filled the slot of a node that fails',
+    moves: [
+      docker('service update -d --update-order start-first --update-parallelism 2 --image httpd web'),
+      'wait 2',
+      '!daemon-pause node5',
+      'wait 20',
+    ],
+    says: /node5 was marked Down/,
+    never: /Running again/,
+  },
+  {
+    name: 'a health check needs a shell that the image lacks',
+    moves: [docker('service create -d --name w --health-cmd true --health-interval 2s traefik/whoami'), 'wait 30'],
+    says: /The image has no shell/,
+  },
+  {
+    name: 'a global service has finished',
+    moves: [docker('service create -d --name g --mode global --restart-condition on-failure alpine true'), 'wait 15'],
+    says: /finished with code 0.*--mode global-job/,
+    never: /shortage/,
+  },
+  {
+    name: 'a global service whose tasks have all failed is updated',
+    moves: [
+      docker('service create -d --name g --mode global --restart-condition none alpine false'),
+      'wait 10',
+      docker('service update -d --force --args "sleep 1000" g'),
+      'wait 40',
+    ],
+    says: /g was updated/,
+    never: /of [1-4] done/,
+  },
+  {
+    name: 'the drained node of a global service loses its label',
+    moves: [
+      docker('node update --label-add a=b node4'),
+      docker('service create -d --name g --mode global --constraint node.labels.a==b nginx'),
+      'wait 10',
+      docker('node update --availability drain node4'),
+      'wait 10',
+      docker('node update --label-rm a node4'),
+      'wait 5',
+    ],
+    says: /g runs nowhere.*One node has to meet all constraints/,
+  },
+  {
+    name: 'a task that no client calls is killed',
+    moves: [
+      docker('service create -d --name m --publish mode=host,published=81,target=80 nginx'),
+      'wait 10',
+      `node5: sh -c 'docker kill $(docker ps -qf name=^m)'`,
+      'wait 20',
+    ],
+    says: /m\.1 is running again/,
+    never: /no client request failed/,
+  },
+  {
+    name: 'a paused node loses the label that a task needs',
+    moves: [
+      docker('node update --label-add zone=a --availability pause node5'),
+      docker('service create -d --name api --constraint node.labels.zone==a nginx'),
+      'wait 5',
+      docker('node update --label-add zone=b node5'),
+      'wait 5',
+    ],
+    says: /api\.1 stays Pending, because no node suits it\. Required/,
+  },
+  {
+    name: 'a paused node that a task needs is promoted',
+    moves: [
+      docker('node update --availability pause node5'),
+      docker('service create -d --name x --constraint node.hostname==node5 nginx'),
+      'wait 5',
+      docker('node promote node5'),
+      'wait 10',
+    ],
+    says: /Suitable but paused: node5/,
+  },
+  {
+    name: 'several tasks fail their health check',
+    moves: [
+      docker(
+        'service create -d --name api --replicas 3 --health-cmd false --health-interval 2s --health-retries 30 nginx',
+      ),
+      'wait 10',
+    ],
+    says: /fails its health check\. 2 more tasks have failed it/,
+  },
+  {
+    name: 'an update starts each new task first',
+    moves: [docker('service update -d --force --update-order start-first --stop-grace-period 20s web'), 'wait 20'],
+    says: /web was updated/,
+    never: /Now replacing web\.\d(,| and)/,
+  },
+  {
+    name: 'the quorum is lost in the gap of an update',
+    moves: [
+      docker('service update -d --image httpd --update-parallelism 3 web'),
+      'wait 2',
+      '!power-off node2',
+      '!power-off node3',
+      'wait 60',
+    ],
+    says: /web has 3 of 6 tasks running/,
+  },
+  {
+    name: 'the slots of rejected tasks wait for an address',
+    moves: [
+      docker('network create -d overlay --subnet 10.9.0.0/29 tiny'),
+      docker('service create -d --name t --network tiny --replicas 6 nginx'),
+      'wait 200',
+    ],
+    says: /^(?!.*cannot be started).*4 tasks of t stay New/s,
+  },
 ]);

@@ -120,7 +120,7 @@ function longestWait({ code, subject }: Finding, { snapshot, own }: Known): Trac
 function nodeQuestion({ code, subject: { name: node }, figures }: Finding): string | null {
   switch (code) {
     case 'vxlan-blocked':
-      return firewallQuestion(node, '4789/udp');
+      return firewallQuestion(node, `${figures.port}/udp`);
     case 'port-blocked':
       return firewallQuestion(node, `${figures.port}/${figures.protocol}`);
     case 'node-down':
@@ -170,8 +170,11 @@ function serviceQuestion(finding: Finding): string {
         : t`Why is the update of ${service} paused?`;
     case 'crash-loop':
     case 'task-rejected':
-    case 'unhealthy':
       return t`What came before the latest failure of ${service}?`;
+    case 'unhealthy':
+      return finding.figures.stopped > 0
+        ? t`What came before the latest failure of ${service}?`
+        : t`How did ${service} get into this state?`;
     case 'not-restarted':
     case 'service-finished':
       return t`Why is a task of ${service} not restarted?`;

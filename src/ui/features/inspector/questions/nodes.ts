@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { nodeStateText, withoutPrefixLength } from '../../../../content/words/docker-terms.ts';
-import { type EventKind, type EventLane, isKind } from '../../../../protocol/events.ts';
+import { type EventKind, type EventLane, isKind, type TraceEvent } from '../../../../protocol/events.ts';
 import type { MachineView, NodeView } from '../../../../protocol/snapshot.ts';
 import { laneOf } from '../../../narration/lanes.ts';
 import { hasLeft } from '../../../state/actual-state.ts';
@@ -32,7 +32,7 @@ export function nodeQuestions(machine: MachineView, row: NodeView | undefined, k
   const lasting =
     machine.sessionWith || !isMember
       ? undefined
-      : faultBehind(known.events, [node], now(known), partsAgentFrom(leader));
+      : (keptOutBy(machine, known) ?? faultBehind(known.events, [node], now(known), partsAgentFrom(leader)));
   const abnormal = [
     ...found.map((one) => state.find(({ question }) => question === one.question) ?? one),
     ...state,
@@ -54,13 +54,7 @@ export function nodeQuestions(machine: MachineView, row: NodeView | undefined, k
     ...(found.length > 0 ? leaderless : []),
     ...closedPortQuestions(machine, known),
     ...behind(machine, known),
-    ...(abnormal.length > 0
-      ? []
-      : asked(
-          known,
-          t`What happened to ${node} most recently?`,
-          newestOwn(known, ({ kind }) => nodeLanes.includes(laneOf(kind))),
-        )),
+    ...(abnormal.length > 0 ? [] : asked(known, t`What happened to ${node} most recently?`, latestChange(node, known))),
     ...backup.filter(({ isProblem }) => !isProblem),
     ...immutablePuzzle(known.own, known),
     ...refusedVote(machine, known),
@@ -72,6 +66,22 @@ export function nodeQuestions(machine: MachineView, row: NodeView | undefined, k
     ),
   ];
   return questions.filter((one, index) => questions.findIndex(({ question }) => question === one.question) === index);
+}
+
+/** The start of a manager is no key event, but it overtakes the news that it had stopped. */
+function latestChange(node: string, known: Known): TraceEvent | undefined {
+  const latest = newestOwn(known, ({ kind }) => nodeLanes.includes(laneOf(kind)));
+  if (!latest?.kind.startsWith('manager.') || latest.kind.startsWith('manager.leader')) return latest;
+  return (
+    known.own.findLast(({ id, kind, machine }) => id > latest.id && kind === 'manager.started' && machine === node) ??
+    latest
+  );
+}
+
+/** Returns the event by which a running daemon found that it cannot rejoin. */
+function keptOutBy({ name, swarm }: MachineView, { own }: Known): TraceEvent | undefined {
+  const wanted = swarm === 'locked' ? 'swarm.locked' : swarm === 'error' ? 'swarm.expired' : null;
+  return own.findLast(({ kind, machine }) => kind === wanted && machine === name);
 }
 
 /** A closed port that nothing needs has no finding. */

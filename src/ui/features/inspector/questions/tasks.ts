@@ -6,7 +6,7 @@ import type { TaskView } from '../../../../protocol/snapshot.ts';
 import { hasSlot, nameOf } from '../../../../protocol/task-slot.ts';
 import { laneOf } from '../../../narration/lanes.ts';
 import { liveContainer, stopCause } from '../../../state/actual-state.ts';
-import { machineNamed, serviceWithId } from '../../../state/rows.ts';
+import { machineNamed, serviceWithId, taskName } from '../../../state/rows.ts';
 import { workingQuorum } from '../../../state/working-quorum.ts';
 import { allocationQuestion } from './allocation.ts';
 import { absenceOf } from './findings.ts';
@@ -14,7 +14,7 @@ import { adviceFor, taskPuzzle } from './puzzles.ts';
 import { advised, asked, type Known, newestOwn, problem, type Question } from './question.ts';
 
 export function taskQuestions(row: TaskView, known: Known): Question[] {
-  const task = nameOf(row) || row.id.slice(0, 12);
+  const task = taskName(row);
   const created = known.own.find(isKind('task.created'));
   const isReplacement = created?.data.reasonCode?.code === 'replaces';
   const puzzle = taskPuzzle(row, t`Why did ${task} fail?`, known);
@@ -59,12 +59,14 @@ function stateQuestions(row: TaskView, task: string, known: Known): Question[] {
   const isEnded = state === 'failed' || state === 'rejected';
   return [
     ...(isEnded ? endQuestion(row, task, latest, known) : unnoticedQuestion(row, task, known)),
-    ...asked(known, t`Why is ${task} on ${node}?`, progress ?? latest).map((one) => ({
+    ...asked(known, placementQuestion(nameOf(row) || task, node), progress ?? latest).map((one) => ({
       ...one,
       also: [...one.also, ...placed],
     })),
   ];
 }
+
+const placementQuestion = (task: string, node: string): string => t`Why is ${task} on ${node}?`;
 
 const OWN_ENDS: readonly TaskView['state'][] = ['failed', 'rejected', 'complete'];
 
@@ -100,7 +102,9 @@ function unnoticedQuestion(row: TaskView, task: string, known: Known): Question[
     ? t`Only a leader with a quorum can record that it has stopped, and there is none.`
     : cause === 'container-ended'
       ? t`The leader has not received the report of ${node} yet.`
-      : t`The leader gives up the tasks of ${node} only after it marks that node as Down.`;
+      : service?.mode.endsWith('job')
+        ? t`The leader does not give up the task of a job, even on a node that is Down.`
+        : t`The leader gives up the tasks of ${node} only after it marks that node as Down.`;
   const question = isReplaced ? t`Why has ${task} not been replaced yet?` : t`Why is ${task} still listed as Running?`;
   return problem(known, question, event, fact).map((one) => ({ ...one, also: [...one.also, ...also] }));
 }

@@ -116,7 +116,7 @@ describe('a task', () => {
     const look = taskLook(task('running'), { ...worker, containers: [container] }, { ...node, state: 'down' }, null);
     expect(look).toMatchObject({ kind: 'lost', stillRuns: true });
     expect(taskSentence(task('running'), look, 'node2')).toBe(
-      'web.6, node is Down, last reported as running, its container is still running, replaced on node2',
+      'web.6, node is Down, last reported as running, its container is still running, replacement on node2',
     );
   });
 

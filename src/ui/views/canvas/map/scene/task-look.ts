@@ -194,6 +194,6 @@ export function taskSentence(task: TaskView, look: TaskLook, successorMachine: s
   else if (look.stillRuns) parts.push(t`its container is still running`);
   if (isWantedDown(task) && !hasEnded(state)) parts.push(t`desired state: ${desiredState}`);
   if (err) parts.push(err);
-  if (successorMachine !== null) parts.push(t`replaced on ${successorMachine}`);
+  if (successorMachine !== null) parts.push(t`replacement on ${successorMachine}`);
   return parts.join(', ');
 }
