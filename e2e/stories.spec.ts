@@ -32,7 +32,7 @@ test('a recap is replayed without a branch, explained by Why?, and dismissed @lo
   const { now } = await swarm.snapshot();
 
   await button(page, 'Replay').click();
-  await expect(currentStep(page)).toContainText('Task fails');
+  await expect(currentStep(page)).toContainText('Task ends');
   await expect(button(page, 'Back to now')).toBeVisible();
   await expect(caption).toHaveText(recap, { timeout: 20_000 });
   await expect(button(page, 'Back to now')).toBeHidden();

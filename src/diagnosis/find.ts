@@ -20,6 +20,16 @@ export function runRules(situation: Situation, firstSeen: (id: string) => EventR
   return found;
 }
 
+/** These are dated by one part of the trouble, such as its newest cause or a node's return, which can be far from its beginning. */
+const UNDATED: ReadonlySet<FindingCode> = new Set([
+  'requests-failing',
+  'tasks-missing',
+  'node-removed',
+  'node-idle',
+  'no-eligible-node',
+  'unhealthy',
+]);
+
 function entryOf(code: FindingCode, report: Report, firstSeen: (id: string) => EventRef): Entry {
   const { severity, subject, key, causes = [], figures } = report;
   const id = [code, subject.id, key].filter(Boolean).join(':');
@@ -36,6 +46,7 @@ function entryOf(code: FindingCode, report: Report, firstSeen: (id: string) => E
     cause,
     origin,
     event: report.event || since.id || origin.id,
+    isUndated: report.isUndated === true || UNDATED.has(code),
     figures,
   } as Entry;
 }
@@ -119,11 +130,8 @@ function isNew({ since }: Entry, { history, isWatched, now }: Situation): boolea
   return !isAfter(history.lastInput, { id: since.id || Number.POSITIVE_INFINITY, at: since.at });
 }
 
-/** These are dated by one part of the trouble, such as its newest cause or a node's return, which can be far from its beginning. */
-const UNDATED: ReadonlySet<FindingCode> = new Set(['requests-failing', 'tasks-missing', 'node-removed', 'node-idle']);
-
-function isUndated({ code, since }: Entry, { history, isWatched }: Situation): boolean {
-  return UNDATED.has(code) || (!isWatched && since.id === 0 && since.at === history.first.at);
+function isUndated(entry: Entry, { history, isWatched }: Situation): boolean {
+  return entry.isUndated === true || (!isWatched && entry.since.id === 0 && entry.since.at === history.first.at);
 }
 
 export function findingOf(entry: Entry, situation: Situation): Finding {

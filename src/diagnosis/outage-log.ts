@@ -98,7 +98,7 @@ export class OutageLog {
       this.#view = null;
     }
     for (const [kind, span] of open) {
-      if (lasting.has(kind)) continue;
+      if (lasting.has(kind) || (OF_SERVICES.includes(kind) && findings.some(hidesServices))) continue;
       span.to = endedAt;
       this.#view = null;
     }
@@ -129,6 +129,12 @@ export class OutageLog {
     this.#view = null;
   }
 }
+
+const OF_SERVICES: readonly OutageKind[] = ['tasks', 'requests'];
+
+/** While no manager runs, no service is known, so nothing shows that its outage has ended. */
+const hidesServices = ({ code, figures }: Finding): boolean =>
+  code === 'no-manager' || (code === 'quorum-lost' && figures.quorum?.reachable === 0);
 
 const isStillDown = ({ code, figures }: Finding): boolean => code === 'node-rejoining' && figures.isDown === true;
 

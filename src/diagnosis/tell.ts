@@ -119,11 +119,18 @@ function viewOf(story: Outline, found: Found): Omit<StoryView, 'step' | 'phase' 
 /** The requests of all clients are counted, which says nothing about a service without a published port, or beside another problem, command or fault. */
 function hasOwnRequests(
   { outcome, trigger, action }: Outline & Ended,
-  { snapshot, history }: Situation,
+  { snapshot, history, absent }: Situation,
   found: Found,
 ): boolean {
   const wasFailing = found.withCode('requests-failing').some(({ since }) => since.at < trigger.at);
-  if (wasFailing || isAfter(history.lastInput, action ?? trigger)) return false;
+  // The requests that fail for an earlier loss would be counted as this story's.
+  const overlaps = absent.some(
+    ({ id, since }) =>
+      since &&
+      since.at < trigger.at &&
+      trigger.at - (history.nodes.nodes.get(id)?.down?.at ?? trigger.at) < REPLACED_WITHIN,
+  );
+  if (wasFailing || overlaps || isAfter(history.lastInput, action ?? trigger)) return false;
   if (outcome.is === 'update' && outcome.result === 'rolled-back' && outcome.done === 0 && !outcome.isAutomatic)
     return false;
   const names =

@@ -92,6 +92,7 @@ export type Refusal =
   | 'worker'
   | 'no-manager-here'
   | 'no-swarm'
+  | 'nothing-to-leave'
   | 'in-swarm'
   | 'joining'
   | 'locked'
@@ -167,7 +168,7 @@ export interface FindingFigures {
     containers: number | null;
   };
   /** No machine is a manager any more. `last` is the one that was, if that is known. */
-  'no-manager': { workers: number; last: { node: string; outage: 'left' | 'state-lost' } | null };
+  'no-manager': { workers: number; last: { node: string; outage: 'left' | 'state-lost' | 'machine-removed' } | null };
   /** Each of these managers leads a swarm of its own. The snapshot is of `shown`'s. `forced` split from the others' swarm. `isLeaderless`: the last of them is only a manager of its swarm, which has no leader now. */
   'several-swarms': { leaders: string[]; shown: string | null; forced: string | null; isLeaderless?: true };
   /** `staleLeader` has lost its majority, and has not stepped down yet. `isAfterRepair`: it is timed from a repair, and not from the leader's loss. `elected` has won, and has yet to take over. */
@@ -240,6 +241,8 @@ export interface FindingFigures {
     isClogged: boolean;
     loss: number;
     delayMs: number;
+    /** The most that is added to the delay at random. Absent if that is little. */
+    jitterMs?: number;
   };
   'vxlan-blocked': { port: number; by?: BlockedBy };
   'port-blocked': {
@@ -430,8 +433,8 @@ export interface FindingFigures {
     names: readonly string[];
     user: string;
     similar?: string;
-    /** If its host is in no swarm: the leader of one. */
-    leader?: string;
+    /** If its host is in no swarm: the manager of one. */
+    manager?: string;
     isOnLaptop?: true;
   };
   'command-waiting': { command: string; obstacle: Obstacle };

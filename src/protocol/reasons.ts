@@ -84,6 +84,7 @@ export type NodeRejection =
 export type TaskRequirement =
   | { code: 'memory'; bytes: number }
   | { code: 'cpus'; nanoCpus: number }
+  | { code: 'generic'; resource: string }
   | { code: 'constraint'; expression: string }
   | { code: 'host-port'; port: string }
   | { code: 'max-replicas'; limit: number }

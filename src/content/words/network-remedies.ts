@@ -21,7 +21,7 @@ export function dropRemedy(detail: DropDetail | undefined): string[] {
 export function idleRemedy(service: string): string[] {
   return [
     t`IPVS, the load balancer behind a virtual IP, forgets an idle connection without telling either end.`,
-    t`Send TCP keepalives sooner with --sysctl net.ipv4.tcp_keepalive_time=600, or bypass the virtual IP of ${service} with --endpoint-mode dnsrr.`,
+    t`Send TCP keepalives sooner by updating the calling service with --sysctl-add net.ipv4.tcp_keepalive_time=600, or bypass the virtual IP of ${service} with --endpoint-mode dnsrr.`,
   ];
 }
 
@@ -30,8 +30,8 @@ export function mtuRemedy(network: string, mtu: number): string[] {
   return [
     t`Docker does not adapt an overlay network to the hosts' MTU, and VXLAN adds 50 bytes to each packet. Small requests work, while large ones hang.`,
     network === 'ingress'
-      ? t`While no service publishes a port, remove ${network} and create it again with --ingress and ${option}.`
-      : t`While no service uses ${network}, remove it and create it again with ${option}.`,
+      ? t`While no service publishes a port, remove ${network} and create it again with -d overlay --ingress and ${option}.`
+      : t`While no service uses ${network}, remove it and create it again with -d overlay and ${option}.`,
   ];
 }
 
@@ -39,10 +39,10 @@ export function overlapRemedy(network: string, isIngress: boolean): string[] {
   return isIngress
     ? [
         t`The routing mesh takes a client in that subnet for a container, so its replies never leave the node.`,
-        t`While no service publishes a port, remove ${network} and create it again with --ingress and a --subnet that your hosts and clients do not use.`,
+        t`While no service publishes a port, remove ${network} and create it again with -d overlay --ingress and a --subnet that your hosts and clients do not use.`,
       ]
     : [
         t`A container looks for every address of that subnet on its own network, so it cannot reach the hosts there.`,
-        t`While no service uses ${network}, remove it and create it again with a --subnet that your hosts do not use.`,
+        t`While no service uses ${network}, remove it and create it again with -d overlay and a --subnet that your hosts do not use.`,
       ];
 }

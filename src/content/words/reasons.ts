@@ -335,6 +335,8 @@ export function requirementText(requirement: TaskRequirement): string {
       const count = cpus(requirement.nanoCpus);
       return plural(count, { one: '# CPU', other: '# CPUs' });
     }
+    case 'generic':
+      return requirement.resource;
     case 'constraint':
       return requirement.expression;
     case 'host-port': {

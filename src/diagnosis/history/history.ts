@@ -22,7 +22,7 @@ function isRepair({ kind, data }: TraceEvent): boolean {
   if (kind === 'input.request') return /\/containers\/[^/]+\/unpause/.test(data.path);
   if (kind !== 'input.fault') return kind === 'input.firewall';
   return data.kind === 'link-quality'
-    ? !data.loss && (data.delayMs ?? 0) < SLOW_FROM_MS
+    ? !data.loss && (data.delayMs ?? 0) + (data.jitterMs ?? 0) < SLOW_FROM_MS
     : ['port-open', 'link-mend', 'links-mend', 'link-unclog'].includes(data.kind);
 }
 

@@ -19,6 +19,8 @@ export interface Report<Code extends FindingCode = FindingCode> {
   key?: string;
   /** Null if it began before the history did. An id of 0 gives a time without an event. */
   since: EventRef | null | undefined;
+  /** Set if `since` is not the beginning of what the finding's words say. */
+  isUndated?: boolean;
   /** In order of preference. The first that precedes this finding is its cause. */
   causes?: readonly (Entry | EventRef | null | undefined)[];
   /** Defaults to the event of `since`. */
@@ -28,7 +30,7 @@ export interface Report<Code extends FindingCode = FindingCode> {
 
 /** A report whose beginning and cause have been settled. */
 export type Entry<Code extends FindingCode = FindingCode> = {
-  [One in Code]: Pick<Report<One>, 'severity' | 'subject' | 'figures'> & {
+  [One in Code]: Pick<Report<One>, 'severity' | 'subject' | 'figures' | 'isUndated'> & {
     id: string;
     code: One;
     since: EventRef;

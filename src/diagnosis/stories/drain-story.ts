@@ -15,7 +15,8 @@ export const drainStories: Teller = (situation, found) =>
     if (!isTold(trigger, situation) || !situation.hasLeader || found.get(subject.id, 'node-down')) return [];
     const tasks = replacementOf([subject.id], trigger, null, situation, found);
     const steps: StoryStep[] = ['drained'];
-    if (tasks.replaced.length + tasks.globalTasks > 0) steps.push('stopped');
+    // A node that is out of contact stops nothing.
+    if (tasks.replaced.length + tasks.globalTasks > 0 && !found.absenceOf(subject.id)) steps.push('stopped');
     if (tasks.replaced.length > 0) steps.push('rescheduled');
     const reading = read(drain, tasks, situation, found);
     const outline = {

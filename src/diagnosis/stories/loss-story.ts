@@ -125,6 +125,14 @@ function isTimed(node: LostNode, situation: Situation): boolean {
   return node.outage !== null && !isForced && !wasSilentBefore(node, situation);
 }
 
+/** The story of that manager's return tells the election. */
+function hasAwaitedQuorum(leaderLost: EventRef, won: Leadership, { reach, history }: Situation): boolean {
+  return reach.group.some(({ name }) => {
+    const { repaired, portOpened } = history.nodes.machines.get(name) ?? {};
+    return [repaired, portOpened].some((repair) => isAfter(repair, leaderLost) && isAfter(won, repair));
+  });
+}
+
 function firstStep({ nodes, leaderLost }: Loss): StoryStep {
   if (nodes.every(({ outage }) => outage === 'left')) return 'node-leaves';
   if (nodes.every(({ outage }) => outage === 'partition')) return 'partition';
@@ -246,7 +254,12 @@ function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
     outcome: {
       is: 'nodes',
       election:
-        won && leaderLost && !won.forced && !won.ended && won.leader === reach.leader
+        won &&
+        leaderLost &&
+        !won.forced &&
+        !won.ended &&
+        won.leader === reach.leader &&
+        !hasAwaitedQuorum(leaderLost, won, situation)
           ? electionOf(won, leaderLost, situation)
           : null,
       down: {

@@ -191,9 +191,11 @@ function ending(rollout: Rollout, situation: Situation, found: Found): Moving | 
   }
   const isUnfinished = rollout.isAwaited || rollout.isInterrupted || pending.length + starting.length > 0;
   if (isUnfinished || group.some(({ record }) => hasTrouble(record.id, found))) return null;
-  // The task of a global service on a node that has been Down since belongs to the story of its return.
-  const isLate = (task: TaskView): boolean =>
-    task.slot === 0 && isAfter(situation.history.nodes.nodes.get(task.nodeId ?? '')?.down, action);
+  // The task of a global service on a node that has been Down or drained since belongs to the story of its return.
+  const isLate = (task: TaskView): boolean => {
+    const { down, activated } = situation.history.nodes.nodes.get(task.nodeId ?? '') ?? {};
+    return task.slot === 0 && isAfter(latest([down, activated]), action);
+  };
   if (started.some(isLate)) return null;
   const ended = latest([action, lastStart, ...removed.map((record) => endOf(record, situation))]) ?? action;
   if (!lastStart || services[0]?.from !== null) return { ended, outcome };

@@ -78,9 +78,12 @@ function updateStory(row: ServiceView, record: ServiceRecord, situation: Situati
     : state.startsWith('rollback')
       ? 'rolled-back'
       : 'completed';
-  const steps: StoryStep[] = [isManualRollback ? 'rollback-starts' : 'update-starts', 'slots', last];
   const reading = read(row, record, update, situation, found);
   if (!reading || ('phase' in reading && isStalled(record, situation))) return null;
+  const outcome = 'outcome' in reading && !reading.stuck ? reading.outcome : null;
+  const isIdle = isManualRollback && outcome?.is === 'update' && outcome.done === (outcome.added ?? 0);
+  const first = isManualRollback ? 'rollback-starts' : 'update-starts';
+  const steps: StoryStep[] = isIdle ? [first, last] : [first, 'slots', last];
   const findings = [found.get(row.id, 'update-running', 'update-paused')];
   return {
     trigger: update,

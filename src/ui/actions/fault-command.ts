@@ -34,7 +34,8 @@ export function faultCommand(
     case 'cable-cut':
       return asRootOn(fault.machine, 'ip link set eth0 down');
     case 'cable-mend':
-      return asRootOn(fault.machine, 'ip link set eth0 up');
+      // No other host reaches it.
+      return fault.machine === terminal ? asRootOn(terminal, 'ip link set eth0 up') : null;
     case 'clock-jump':
       return asRootOn(fault.machine, `date -s ${fault.seconds < 0 ? '' : '+'}${fault.seconds}seconds`);
     case 'port-close':

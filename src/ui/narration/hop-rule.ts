@@ -52,7 +52,7 @@ export function hopRuleText(rule: HopRule): string {
     }
     case 'unroutable': {
       const { address } = rule;
-      return t`No host has the address ${address}. The packet takes the default route and gets no reply.`;
+      return t`No host has the address ${address}, so the packet gets no reply.`;
     }
     case 'wire': {
       const { from, to } = rule;

@@ -67,7 +67,7 @@ function verdict(node: string, rule: DecidingRule): string {
     case 'batch':
       return t`${node} was next in turn for this batch of tasks.`;
     case 'failures':
-      return t`A node with 5 or more recent failures ranks lower.`;
+      return t`Once a node has 5 recent failures, one with fewer ranks higher.`;
     case 'serviceTasks':
       return t`${node} had the fewest tasks of this service.`;
     case 'allTasks':

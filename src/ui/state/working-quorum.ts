@@ -61,6 +61,6 @@ export function isCountdownIdle(node: NodeView | undefined, snapshot: Snapshot):
   );
 }
 
-/** Returns true if managers exist but none runs, so that no node, service or task is listed. */
-export const hasOnlyStoppedManagers = ({ quorum, machines }: Topology): boolean =>
-  !quorum && machines.some(({ role, known }) => role === 'manager' && known !== 'node');
+/** Returns true if a swarm exists but no manager runs, so that no node, service or task is listed. */
+export const hasNoRunningManager = ({ quorum, machines }: Topology): boolean =>
+  !quorum && machines.some(({ role, known }) => role !== null && known !== 'node');

@@ -139,7 +139,7 @@ const takeoverWords = (node: string): FindingWords => ({
 });
 
 const restoreBackup = (): string =>
-  t`Restore a backup of a manager's /var/lib/docker/swarm. Without one, create a new swarm, and have the workers leave the old one and join it.`;
+  t`Restore a backup of a manager's /var/lib/docker/swarm while its daemon is stopped, and start that again. Without one, create a new swarm, and have the workers leave the old one and join it.`;
 
 function obstacleText({ node, obstacle, hasRejoined }: MissingManager): string {
   if (hasRejoined) return t`${node} has joined as a new node, and its old entry remains.`;

@@ -102,7 +102,7 @@ export const networkWords: WordsTable<Code> = {
     symptom: t`${node} advertises ${address}, at which no other host reaches it.`,
     cause: t`Other nodes use the advertised address to reach a manager, so they cannot join there.`,
     command: 'docker swarm join-token worker',
-    remedy: t`The address cannot be changed. Leave the swarm on ${node}, and create or join it again with another --advertise-addr.`,
+    remedy: t`If ${node} is the only manager, run docker swarm init --force-new-cluster there with another --advertise-addr. Otherwise it has to leave and join again.`,
   }),
   'idle-timeout': ({ subject: { name: service }, figures: { target, idleSeconds: seconds } }) => {
     const [cause = '', remedy = ''] = idleRemedy(target);
@@ -183,11 +183,25 @@ function cutText({
   };
 }
 
-function degradedText({ link: [from, to], isClogged, loss, delayMs }: FindingFigures['link-degraded']): string {
+const WORTH_NAMING_MS = 100;
+
+function degradedText({
+  link: [from, to],
+  isClogged,
+  loss,
+  delayMs,
+  jitterMs,
+}: FindingFigures['link-degraded']): string {
   if (isClogged) return t`The link from ${from} to ${to} is clogged.`;
   const percent = Math.ceil(loss * 100);
-  return loss > 0
-    ? t`The link between ${from} and ${to} loses ${percent}% of its packets.`
+  const most = Math.round(delayMs + (jitterMs ?? 0));
+  if (loss > 0 && most >= WORTH_NAMING_MS)
+    return jitterMs
+      ? t`The link between ${from} and ${to} loses ${percent}% of its packets, and delays each by up to ${most} ms.`
+      : t`The link between ${from} and ${to} loses ${percent}% of its packets, and delays each by ${delayMs} ms.`;
+  if (loss > 0) return t`The link between ${from} and ${to} loses ${percent}% of its packets.`;
+  return jitterMs
+    ? t`The link between ${from} and ${to} delays each packet by up to ${most} ms.`
     : t`The link between ${from} and ${to} delays each packet by ${delayMs} ms.`;
 }
 

@@ -179,7 +179,7 @@ export const nodeWords: WordsTable<Code> = {
     ),
     command: 'df -h',
     host: node,
-    remedy: t`Free space on ${node}.`,
+    remedy: t`Free space on ${node}. In the simulation, that is an item in the node's menu.`,
   }),
   'disk-slow': ({ subject: { name: node }, figures }) => {
     const syncMs = String(figures.syncMs);

@@ -33,7 +33,7 @@ export function preventionOf(finding: Finding, isUpdate: boolean): Prevention | 
     case 'unschedulable':
       return roomFor(finding.figures.filters, isUpdate);
     case 'no-eligible-node':
-      return secondNode();
+      return { ...secondNode(), remedy: t`Keep a second node available that meets its constraints, if it has any.` };
     case 'not-restarted':
       return {
         remedy:

@@ -35,7 +35,7 @@ export const quorumRemedy = (): string =>
 
 /** `node` is the host whose daemon the command was for. */
 export function explainRefusal(
-  { command, reason, names, user, similar, leader, isOnLaptop }: FindingFigures['command-refused'],
+  { command, reason, names, user, similar, manager, isOnLaptop }: FindingFigures['command-refused'],
   node: string,
 ): Explanation {
   const name = listOf(names);
@@ -44,7 +44,7 @@ export function explainRefusal(
     case 'worker':
       return explain(
         t`${node} is a worker. Only managers hold the swarm's state, so only they can show or change it.`,
-        t`Run the command on a manager.`,
+        t`Run the command on a manager of its swarm, if one is left.`,
         'docker info',
         node,
       );
@@ -52,17 +52,19 @@ export function explainRefusal(
     case 'no-manager-here':
       return explain(
         t`${node} is not in a swarm. Services, stacks and nodes exist only in swarm mode.`,
-        leader
+        manager
           ? sentences(
-              t`Run the command on a manager, such as ${leader}.`,
+              t`Run the command on a manager, such as ${manager}.`,
               isOnLaptop
-                ? t`eval $(docker-machine env ${leader}) sends this terminal's commands there.`
+                ? t`eval $(docker-machine env ${manager}) sends this terminal's commands there.`
                 : t`docker swarm join adds ${node} to its swarm.`,
             )
           : t`Start a swarm with docker swarm init, or join one with docker swarm join.`,
         'docker info',
         node,
       );
+    case 'nothing-to-leave':
+      return explain(t`${node} is not in a swarm, so there is nothing to leave.`, '', 'docker info', node);
     case 'in-swarm':
       return explain(
         t`A node belongs to one swarm at a time, and ${node} had already entered one.`,
@@ -180,13 +182,15 @@ export function explainRefusal(
     case 'not-attachable':
       return explain(
         t`${name} is not attachable. Only services can use a swarm network that was created without --attachable.`,
-        t`Create the network again with --attachable, or with attachable: true in the stack file. It cannot be changed in place.`,
+        name === 'ingress'
+          ? t`The ingress network cannot be made attachable. Use an overlay network of your own.`
+          : t`Create the network again with -d overlay --attachable, or with attachable: true in the stack file. It cannot be changed in place.`,
         `docker network inspect -f '{{.Attachable}}' ${name}`,
       );
     case 'local-network':
       return explain(
         t`${name} exists only on ${node}. A service needs a network that the whole swarm knows.`,
-        t`Remove ${name}, and create it again with the overlay driver.`,
+        t`Remove ${name}, and create it again with -d overlay. In a stack file, set its driver to overlay instead.`,
         'docker network ls',
         node,
       );
@@ -209,7 +213,7 @@ export function explainRefusal(
           t`The swarm has no network named ${name}. A network that is local to one node, such as a bridge, does not count.`,
           hint,
         ),
-        t`Check the name, which in a stack begins with the stack's. Or create a network with docker network create -d overlay.`,
+        t`Check the name, which in a stack begins with the stack's. Or remove any local network of that name, and create one with docker network create -d overlay.`,
         'docker network ls',
       );
     case 'unknown-network':
@@ -328,7 +332,7 @@ export function explainRefusal(
     case 'costs-quorum':
       return explain(
         t`Without that manager, too few of the remaining ones would be reachable to form a majority.`,
-        t`Bring the unreachable managers back, or demote those first.`,
+        t`Bring unreachable managers back, or demote those first. After a promotion, wait until that node is Reachable.`,
         'docker node ls',
       );
     case 'last-manager-leaves':

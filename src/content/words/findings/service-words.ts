@@ -255,7 +255,7 @@ function allocationObstacle({ reason, ofNetwork }: FindingFigures['unallocated']
     const { network } = reason;
     return {
       cause: sentences(t`The network ${network} cannot be set up.`, allocationFailureText(ofNetwork)),
-      remedy: t`Remove the services on ${network}, and then the network. Create it again with a --subnet that no other network uses.`,
+      remedy: t`Remove the services on ${network}, and then the network. Create it again with -d overlay and a --subnet that no other network uses.`,
     };
   }
   return {
@@ -373,7 +373,7 @@ function refusals({
   const filters: SchedulerFilter[] = isRuledOut ? [...reported, 'constraints'] : reported;
   const asked = (...codes: string[]): string =>
     listOf(requirements.filter(({ code }) => codes.includes(code)).map(requirementText));
-  const [constraints, resources] = [asked('constraint'), asked('memory', 'cpus')];
+  const [constraints, resources] = [asked('constraint'), asked('memory', 'cpus', 'generic')];
   const named = (is: string): string[] => unavailable.filter((node) => node.is === is).map(({ node }) => node);
   const [drained, paused, down] = [listOf(named('drain')), listOf(named('pause')), listOf(named('down'))];
   // These filters see only nodes that meet the constraints.

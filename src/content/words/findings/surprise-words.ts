@@ -85,7 +85,7 @@ export const surpriseWords: WordsTable<Code> = {
       command: 'docker ps',
       host: node,
       remedy: sentences(
-        t`Process 1 of a container ignores a signal that it has no handler for. Add a handler, or use --init. If the program does get the signal, it may expect another --stop-signal.`,
+        t`The program may still be finishing. Process 1 of a container ignores a signal that it has no handler for. Add a handler, or use --init. If the program does get the signal, it may expect another --stop-signal.`,
         isTask ? t`To wait less, set --stop-grace-period.` : t`To wait less, use docker stop -t.`,
       ),
     };

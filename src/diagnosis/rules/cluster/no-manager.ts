@@ -4,7 +4,7 @@ import { CLUSTER, type Rule } from '../rule.ts';
 
 export const noManager: Rule<'no-manager'> = {
   needs: 'simulator',
-  find({ snapshot, reach, history }, found) {
+  find({ snapshot, reach, history, machineNamed }, found) {
     if (
       reach.total > 0 ||
       found.get(CLUSTER.id, 'quorum-lost') ||
@@ -18,7 +18,10 @@ export const noManager: Rule<'no-manager'> = {
       .filter(([node, { hasDeparted }]) => hasDeparted && leaders.has(node))
       .flatMap(([node, record]) => record.departures.slice(-1).map((departure) => ({ ...departure, node })));
     const since = latest(departures);
-    const last = since && { node: since.node, outage: since.how };
+    const last = since && {
+      node: since.node,
+      outage: machineNamed(since.node) ? since.how : ('machine-removed' as const),
+    };
     return [{ severity: 'problem', subject: CLUSTER, since, causes: [since], figures: { workers, last } }];
   },
 };

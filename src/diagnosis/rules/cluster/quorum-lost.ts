@@ -88,11 +88,12 @@ function lostSince(missing: readonly Missing[], { reach, history }: Situation): 
     node,
     out: outage === 'partition' ? NEVER : (since ?? UNKNOWN),
   }));
-  // A manager that counts as in contact may itself be disconnected.
-  const present = reach.group.map(({ name, cable }) => ({
-    node: name,
-    out: (!cable && reach.total > 1 && history.nodes.machines.get(name)?.conditions.cable) || NEVER,
-  }));
+  // A manager that counts as in contact may itself be disconnected, or behind a firewall.
+  const present = reach.group.map((machine) => {
+    const record = reach.total > 1 ? history.nodes.machines.get(machine.name) : undefined;
+    const ends = [machine.cable ? null : record?.conditions.cable, dropsRaft(machine) ? raftPortClosed(record) : null];
+    return { node: machine.name, out: earliest(ends) ?? NEVER };
+  });
   const last = lossWith([...gone, ...present]);
   // A manager that has returned since then was missing too.
   const earlier = present.map(({ node, out }) => {

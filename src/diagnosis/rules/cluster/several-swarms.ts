@@ -3,7 +3,7 @@
  * snapshot shows only one of them.
  */
 import type { MachineView } from '../../../protocol/snapshot.ts';
-import { isAfter, latest } from '../../history/event-ref.ts';
+import { type EventRef, isAfter, latest } from '../../history/event-ref.ts';
 import type { Leadership } from '../../history/raft-history.ts';
 import { CLUSTER, type Rule } from '../rule.ts';
 
@@ -13,9 +13,13 @@ export const severalSwarms: Rule<'several-swarms'> = {
     const leadershipOf = ({ name }: MachineView): Leadership | undefined =>
       history.raft.leaderships.findLast(({ leader }) => leader === name);
     const lacks = (a: MachineView, b: MachineView): boolean => !a.raft?.memberIds.includes(b.raft?.raftId ?? '');
+    // A restart of the manager does not undo the forcing.
+    const forcingOf = ({ name }: MachineView): EventRef | null | undefined =>
+      history.raft.leaderships.findLast(({ leader, forced }) => leader === name && forced)?.forced;
+    const wasForcedOut = (a: MachineView, b: MachineView): boolean =>
+      isAfter(forcingOf(a), history.raft.admitted.get(b.nodeId ?? ''));
     // A leader that was removed while it was cut off still lists its successor, and soon steps down.
-    const hasDropped = (a: MachineView, b: MachineView): boolean =>
-      lacks(a, b) && (lacks(b, a) || Boolean(leadershipOf(a)?.forced));
+    const hasDropped = (a: MachineView, b: MachineView): boolean => lacks(a, b) && (lacks(b, a) || wasForcedOut(a, b));
     const isOwnMember = (one: MachineView): boolean => !lacks(one, one) && (one.raft?.memberIds.length ?? 0) > 1;
     const isFounder = ({ name }: MachineView): boolean => history.raft.founder === name;
     const leading = snapshot.machines.filter(({ isLeader, raft }) => isLeader && raft);
@@ -38,8 +42,9 @@ export const severalSwarms: Rule<'several-swarms'> = {
       leaders: apart.map(({ name }) => name),
       ...(waiting && { isLeaderless: true as const }),
       shown: snapshot.quorum?.leader ?? null,
-      forced: apart.find((a) => leadershipOf(a)?.forced && apart.some((b) => a !== b && !lacks(b, a)))?.name ?? null,
+      forced: apart.find((a) => apart.some((b) => a !== b && wasForcedOut(a, b) && !lacks(b, a)))?.name ?? null,
     };
-    return [{ severity: 'problem', subject: CLUSTER, since: latest(apart.map(leadershipOf)), figures }];
+    const since = latest([...apart.map(forcingOf), history.raft.founded]);
+    return [{ severity: 'problem', subject: CLUSTER, since, figures }];
   },
 };

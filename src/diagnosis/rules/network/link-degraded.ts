@@ -1,14 +1,9 @@
 /** Links between hosts are slow, lossy or clogged. */
-import type { LinkView, MachineView, Snapshot } from '../../../protocol/snapshot.ts';
+import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { earliest } from '../../history/event-ref.ts';
+import { SLOW_FROM_MS } from '../../history/link-history.ts';
 import { CLUSTER, type Rule } from '../rule.ts';
-import { pairsOf } from './link-pairs.ts';
-
-const HARMFUL_LOSS = 0.1;
-const HARMFUL_DELAY_MS = 1000;
-
-const isHarmful = ({ clogged, loss, delayMs }: LinkView): boolean =>
-  clogged || loss >= HARMFUL_LOSS || delayMs >= HARMFUL_DELAY_MS;
+import { isHarmful, pairsOf } from './link-pairs.ts';
 
 /** Returns true if a link between two of these machines is harmfully degraded. */
 export function hasBadLink(machines: readonly MachineView[], links: Snapshot['links']): boolean {
@@ -22,7 +17,7 @@ export const linkDegraded: Rule<'link-degraded'> = {
     const { degraded } = pairsOf(snapshot.links);
     const [worst] = degraded;
     if (!worst) return [];
-    const { from, to, clogged: isClogged, loss, delayMs } = worst;
+    const { from, to, clogged: isClogged, loss, delayMs, jitterMs } = worst;
     const since = earliest(degraded.map((link) => history.links.degradedSince(link.from, link.to)));
     const nodes = [...new Set(degraded.flatMap((link) => [link.from, link.to]))];
     return [
@@ -30,8 +25,17 @@ export const linkDegraded: Rule<'link-degraded'> = {
         severity: degraded.some(isHarmful) ? 'problem' : 'note',
         subject: CLUSTER,
         since,
+        isUndated: degraded.length > 1,
         causes: [since],
-        figures: { link: [from, to], pairs: degraded.length, nodes, isClogged, loss, delayMs },
+        figures: {
+          link: [from, to],
+          pairs: degraded.length,
+          nodes,
+          isClogged,
+          loss,
+          delayMs,
+          ...(jitterMs >= SLOW_FROM_MS && { jitterMs }),
+        },
       },
     ];
   },

@@ -8,6 +8,14 @@ interface Pairs {
   degraded: LinkView[];
 }
 
+const HARMFUL_LOSS = 0.1;
+const HARMFUL_DELAY_MS = 1000;
+
+const longestDelay = ({ delayMs, jitterMs }: LinkView): number => delayMs + jitterMs;
+
+export const isHarmful = (link: LinkView): boolean =>
+  link.clogged || link.loss >= HARMFUL_LOSS || longestDelay(link) >= HARMFUL_DELAY_MS;
+
 const NONE: Pairs = { cut: [], degraded: [] };
 const known = new WeakMap<readonly LinkView[], Pairs>();
 
@@ -17,8 +25,14 @@ export function pairsOf(links: readonly LinkView[] | undefined): Pairs {
     cut: onePerPair(links.filter(({ cut }) => cut)),
     degraded: onePerPair(
       links
-        .filter(({ cut, clogged, loss, delayMs }) => !cut && (clogged || loss > 0 || delayMs >= SLOW_FROM_MS))
-        .sort((a, b) => Number(b.clogged) - Number(a.clogged) || b.loss - a.loss || b.delayMs - a.delayMs),
+        .filter((link) => !link.cut && (link.clogged || link.loss > 0 || longestDelay(link) >= SLOW_FROM_MS))
+        .sort(
+          (a, b) =>
+            Number(b.clogged) - Number(a.clogged) ||
+            Number(isHarmful(b)) - Number(isHarmful(a)) ||
+            b.loss - a.loss ||
+            longestDelay(b) - longestDelay(a),
+        ),
     ),
   };
   known.set(links, pairs);

@@ -1,5 +1,5 @@
 /** Links between hosts are cut, or the only manager is disconnected from all other nodes and the clients. */
-import { earliest } from '../../history/event-ref.ts';
+import { earliest, SECOND } from '../../history/event-ref.ts';
 import { disconnectedManager } from '../../situation/absent-nodes.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { CLUSTER, type Found, type Report, type Rule } from '../rule.ts';
@@ -26,8 +26,8 @@ function disconnection({ snapshot, reach, history }: Situation): Report<'partiti
   return [{ severity: 'problem', subject: CLUSTER, key: manager.name, since, causes: [since], figures }];
 }
 
-function cutLinks({ snapshot, history, absent }: Situation, found: Found): Report<'partition'>[] {
-  const { cut } = pairsOf(snapshot.links);
+function cutLinks({ snapshot, history, absent, machineNamed }: Situation, found: Found): Report<'partition'>[] {
+  const cut = pairsOf(snapshot.links).cut.filter(({ from, to }) => machineNamed(from) && machineNamed(to));
   if (cut.length === 0) return [];
   // If both sides have a leader, neither is cut off from its managers.
   const cutOff = found.get(CLUSTER.id, 'several-swarms') ? [] : absent.filter(({ outage }) => outage === 'partition');
@@ -44,5 +44,8 @@ function cutLinks({ snapshot, history, absent }: Situation, found: Found): Repor
     ...(own.length > 0 && own.length < cut.length && { unrelated: cut.length - own.length }),
     ...(isOneWay && { isOneWay }),
   };
-  return [{ severity: 'problem', subject: CLUSTER, since, causes: [since], figures }];
+  const isUndated = [...cuts, ...cutOff.map((node) => node.since)].some(
+    (one) => one && since && one.at - since.at > SECOND,
+  );
+  return [{ severity: 'problem', subject: CLUSTER, since, isUndated, causes: [since], figures }];
 }

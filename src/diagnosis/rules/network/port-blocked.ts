@@ -28,13 +28,16 @@ export const portBlocked: Rule<'port-blocked'> = {
 function trafficOn(
   port: number,
   protocol: 'tcp' | 'udp',
-  { role }: MachineView,
+  { role, containers }: MachineView,
   services: readonly ServiceView[],
 ): FindingFigures['port-blocked']['carries'] | null {
   if (port === MANAGER_PORT) return protocol === 'tcp' && role === 'manager' ? 'management' : null;
   if (port === GOSSIP_PORT) return 'gossip';
-  const isPublished = services.some(({ ports }) =>
-    ports.some((one) => one.published === port && one.protocol === protocol),
+  // A task's container is named SERVICE.SLOT.TASK.
+  const hasTask = (service: string): boolean =>
+    containers.some(({ name, state }) => state === 'running' && name.startsWith(`${service}.`));
+  const isPublished = services.some(({ name, ports }) =>
+    ports.some((one) => one.published === port && one.protocol === protocol && (one.mode !== 'host' || hasTask(name))),
   );
   return isPublished ? 'published' : null;
 }

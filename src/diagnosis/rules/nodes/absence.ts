@@ -4,6 +4,7 @@ import type { EventRef } from '../../history/event-ref.ts';
 import { type AbsentNode, hasDeparted } from '../../situation/absent-nodes.ts';
 import { REJOINS_WITHIN, type ReturnedMachine } from '../../situation/returned-nodes.ts';
 import type { Situation } from '../../situation/situation.ts';
+import { hasBadLink } from '../network/link-degraded.ts';
 import { CLUSTER, type Entry, type Found } from '../rule.ts';
 import { silencingClock } from './clock-wrong.ts';
 
@@ -58,6 +59,10 @@ export function causesOf(
   }
   const isCutFromManager = reach.group.some((manager) => history.links.cutSince(name, manager.name));
   const links = found.get(CLUSTER.id, 'link-degraded');
+  const own = situation.machineNamed(name);
+  const hasBadLinkToManager = reach.group.some(
+    (manager) => own && hasBadLink([own, manager], situation.snapshot.links),
+  );
   // The node's own firewall is the likeliest cause, then the leader's. An agent can avoid any other manager.
   const leader = history.raft.leaderships.at(-1)?.leader;
   const weight = ({ subject }: Entry): number => [leader, name].indexOf(subject.name);
@@ -65,7 +70,7 @@ export function causesOf(
     found.withCode('partition').find(({ figures }) => figures.disconnected || isCutFromManager),
     found.get(id, 'manager-stopped'),
     silencingClock(name, situation, found),
-    links?.severity === 'problem' && links.figures.nodes.includes(name) ? links : null,
+    hasBadLinkToManager ? links : null,
     ...found
       .withCode('port-blocked')
       .filter(({ figures }) => figures.carries === 'management')

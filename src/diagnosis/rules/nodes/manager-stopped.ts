@@ -3,11 +3,12 @@ import { machineSubject, type Rule } from '../rule.ts';
 
 export const managerStopped: Rule<'manager-stopped'> = {
   needs: 'simulator',
-  find: ({ history, machineNamed }, found) =>
+  find: ({ history, machineNamed, nodeWithId }, found) =>
     [...history.nodes.machines].flatMap(([name, { managerFailed: since }]) => {
       const machine = machineNamed(name);
       if (!since || !machine?.power || machine.daemon !== 'running' || machine.role !== 'manager' || machine.raft)
         return [];
+      if (nodeWithId(machine.nodeId ?? '')?.role === 'worker') return [];
       const subject = machineSubject(machine);
       return {
         severity: 'problem',

@@ -27,7 +27,8 @@ export const nodeDown: Rule<'node-down'> = {
       const repair = latest([situation.history.lastRepair, situation.history.nodes.machines.get(name)?.repaired]);
       const isRecent = repair !== null && isAfter(repair, since) && situation.now - repair.at < 2 * REJOINS_WITHIN;
       const agent = agentOf(absent, situation);
-      const isRepaired = isRecent && !outage && !causes.some(Boolean) && !agent.agent?.error;
+      const isRepaired =
+        isRecent && !outage && !causes.some(Boolean) && !agent.agent?.error && !agent.agent?.dropsReplies;
       return {
         severity: 'problem',
         subject: nodeSubject(id, name),

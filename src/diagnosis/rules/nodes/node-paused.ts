@@ -13,7 +13,9 @@ export const nodePaused: Rule<'node-paused'> = {
       const since = paused ?? ready;
       const had = new Set(history.services.on(id).map(({ serviceId }) => serviceId));
       for (const task of tasks.on(id)) if (isWanted(task)) had.delete(task.serviceId ?? '');
-      const lacks = snapshot.services.filter((one) => one.mode === 'global' && had.has(one.id)).map(({ name }) => name);
+      const lacks = snapshot.services
+        .filter((one) => one.mode === 'global' && !one.isConstrained && had.has(one.id))
+        .map(({ name }) => name);
       return { severity: 'note', subject: nodeSubject(id, machine), since, causes: [since], figures: { lacks } };
     }),
 };

@@ -1,7 +1,7 @@
 /** A rolling update or a rollback is under way. It is stuck if it waits for a new task on a node that is Down. */
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
-import { isAfter, latest, SECOND } from '../../history/event-ref.ts';
+import { earliest, isAfter, latest, SECOND } from '../../history/event-ref.ts';
 import { isOfSpec, type TaskRecord } from '../../history/task-record.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { isJob } from '../../situation/slot-failures.ts';
@@ -34,7 +34,9 @@ export const updateRunning = serviceRule<'update-running'>('api', (service, situ
     since: latest([
       since,
       awaited?.isDown ? found.absenceOf(awaited.id)?.since : null,
-      situation.hasLeader ? null : (situation.history.raft.leaderships.at(-1)?.ended ?? found.standstill?.since),
+      situation.hasLeader
+        ? null
+        : earliest([situation.history.raft.leaderships.at(-1)?.ended, found.standstill?.since]),
     ]),
     causes: [since],
     figures: {

@@ -4,7 +4,7 @@ import type { MachineView } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
 import { SECOND } from '../../history/event-ref.ts';
 import type { Situation } from '../../situation/situation.ts';
-import { machineSubject, type Rule } from '../rule.ts';
+import { CLUSTER, machineSubject, type Rule } from '../rule.ts';
 import { refusalOf } from './refusals.ts';
 import { similarName } from './similar-name.ts';
 
@@ -12,7 +12,7 @@ const SHOWN_FOR = 20 * SECOND;
 
 export const commandRefused: Rule<'command-refused'> = {
   needs: 'simulator',
-  find(situation) {
+  find(situation, found) {
     const { snapshot, history, now } = situation;
     const failed = snapshot.commands?.failed;
     if (!failed || now - failed.at >= SHOWN_FOR || (history.lastInput?.id ?? 0) > failed.after) return [];
@@ -20,13 +20,23 @@ export const commandRefused: Rule<'command-refused'> = {
     const machine = situation.machineNamed(host);
     const refusal = refusalOf(command, failed);
     const reason = machine && refusal && currentReason(refusal.reason, machine, situation);
-    if (!reason) return [];
+    // The snapshot shows only one of several swarms, and says nothing about the managers of another.
+    const isElsewhere =
+      machine?.role === 'manager' &&
+      !situation.nodeWithId(machine.nodeId ?? '') &&
+      found.get(CLUSTER.id, 'several-swarms');
+    if (!reason || isElsewhere) return [];
+    // A host that has joined again has two entries, which only their IDs tell apart.
+    const hostOf = (id: string): string | undefined => {
+      const entries = snapshot.nodes.filter((node) => node.machine === situation.nodeWithId(id)?.machine);
+      return entries.length === 1 ? entries[0]?.machine : undefined;
+    };
     const names = refusal.names.map(
-      (name) => situation.nodeWithId(name)?.machine ?? snapshot.networks?.find(({ id }) => id === name)?.name ?? name,
+      (name) => hostOf(name) ?? snapshot.networks?.find(({ id }) => id === name)?.name ?? name,
     );
     const isService = reason === 'no-container' && snapshot.services.some(({ name }) => name === names[0]);
     const similar = similarName(reason, names[0] ?? '', machine, snapshot);
-    const leader = reason === 'no-swarm' && situation.reach.leader;
+    const manager = reason === 'no-swarm' && (situation.reach.leader ?? situation.reach.group[0]?.name);
     return [
       {
         severity: 'note',
@@ -38,8 +48,8 @@ export const commandRefused: Rule<'command-refused'> = {
           names,
           user: refusal.user,
           ...(similar && { similar }),
-          ...(leader && { leader }),
-          ...(leader && isLaptop(machine) && { isOnLaptop: true }),
+          ...(manager && { manager }),
+          ...(manager && isLaptop(machine) && { isOnLaptop: true }),
         },
       },
     ];
@@ -58,6 +68,8 @@ function currentReason(
   switch (reason) {
     case 'no-manager-here':
       return standing || null;
+    case 'nothing-to-leave':
+      return standing === 'no-swarm' ? reason : null;
     case 'worker':
     case 'no-swarm':
     case 'locked':

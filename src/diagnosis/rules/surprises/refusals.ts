@@ -7,6 +7,7 @@ const PATTERNS: readonly (readonly [Refusal, RegExp, command?: RegExp])[] = [
   ['worker', /Worker nodes can't be used to view or modify cluster state/],
   // `docker stack deploy` says this in lower case, and on a worker too.
   ['no-manager-here', /^this node is not a swarm manager\. Use "docker swarm init"/],
+  ['nothing-to-leave', /^This node is not part of a swarm/, /^docker swarm leave$/],
   ['no-swarm', /^This node is not (a swarm manager\. Use "docker swarm init"|part of a swarm)/],
   ['in-swarm', /^This node is already part of a swarm/],
   ['locked', /^Swarm is encrypted and (needs to be unlocked|locked)/],

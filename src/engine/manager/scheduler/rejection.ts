@@ -89,6 +89,7 @@ export function requirementsOf(task: Task): TaskRequirement[] {
   const all: TaskRequirement[] = [];
   if (reservations.memoryBytes > 0) all.push({ code: 'memory', bytes: reservations.memoryBytes });
   if (reservations.nanoCpus > 0) all.push({ code: 'cpus', nanoCpus: reservations.nanoCpus });
+  for (const { kind, value } of reservations.generic) all.push({ code: 'generic', resource: `${kind}=${value}` });
   if (acceptedConstraints(placement.constraints).length > 0)
     for (const expression of placement.constraints) all.push({ code: 'constraint', expression });
   for (const port of hostPorts(task)) all.push({ code: 'host-port', port: port.split('/')[1] ?? '' });
@@ -104,6 +105,8 @@ export function requirementText(requirement: TaskRequirement): string {
       return mebibytes(requirement.bytes);
     case 'cpus':
       return cpus(requirement.nanoCpus);
+    case 'generic':
+      return requirement.resource;
     case 'constraint':
       return requirement.expression;
     case 'host-port':

@@ -134,7 +134,7 @@ test('the nodes are still in the swarm while no manager runs', async () => {
   expect(page.status('machine:node1')).toBe('Powered off · Manager');
   expect(page.status('swarm:quorum')).toBe('No manager is running.');
   expect(page.network()[3]!.problems).not.toContain('Not in the swarm');
-  expect(partitionsOf(page.snapshot)[0]!.verdict).toMatch(/^no manager/);
+  expect(partitionsOf(page.snapshot)[0]!.verdict).toMatch(/^no working manager/);
 });
 
 test('a manager behind a firewall gives its side of a partition no quorum', async () => {

@@ -161,7 +161,7 @@ test.each([
       '!power-off node5',
       'wait 60',
     ],
-    told: [/after the update delay/, /^node5 is powered off/, /^Updating web/],
+    told: [/waits for the update delay/, /^node5 is powered off/, /^Updating web/],
   },
   {
     name: 'a service whose node fails after it was deployed',

@@ -238,7 +238,10 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       );
     case 'restart-delay': {
       const { task, node } = phase.placement;
-      return say(t`A new ${task} is assigned to ${node}.`, startText(phase.isDelayed, skips));
+      const lead = task.includes('.')
+        ? t`A new ${task} is assigned to ${node}.`
+        : t`A new task of ${task} is assigned to ${node}.`;
+      return say(lead, startText(phase.isDelayed, skips));
     }
     case 'checking': {
       const tasks = taskList(phase.tasks);
@@ -309,7 +312,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
         settingsText(phase.changes),
         newTaskFailure(phase),
         error ? t`Scheduler: ${error}.` : '',
-        tasks ? t`Now replacing ${tasks}.` : phase.isDelayed ? t`The next slot follows after the update delay.` : '',
+        tasks ? t`Now replacing ${tasks}.` : phase.isDelayed ? t`The updater waits for the update delay.` : '',
         unplacedWaitText(phase),
       );
     }

@@ -83,8 +83,10 @@ function describeOutcome(outcome: StoryOutcome, time: string): string[] {
       const { task, node } = outcome;
       if (node === null) return [t`${task} has ended.`];
       return [
-        t`${task} is running again, as a new task on ${node}.`,
-        t`Replacing it took ${time}, including the restart delay.`,
+        task.includes('.')
+          ? t`${task} is running again, as a new task on ${node}.`
+          : t`A new task of ${task} runs on ${node}.`,
+        t`Replacing it took ${time}, including any restart delay.`,
       ];
     }
     case 'service':

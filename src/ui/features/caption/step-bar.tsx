@@ -21,7 +21,7 @@ function labelOf(step: StoryStep, nodes: readonly string[]): string {
     returns: t`Node returns`,
     rejoins: t`Rejoins the swarm`,
     'no-rebalance': t`Nothing is rebalanced`,
-    'task-fails': t`Task fails`,
+    'task-fails': t`Task ends`,
     'restart-delay': t`Restart delay`,
     'new-task': t`New task runs`,
     stored: t`Desired state stored`,

@@ -9,7 +9,7 @@ import { nameOf } from '../../../protocol/task-slot.ts';
 import { hasLeft, stopCause } from '../../state/actual-state.ts';
 import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
 import { taskCounts } from '../../state/running-count.ts';
-import { hasOnlyStoppedManagers, workingQuorum } from '../../state/working-quorum.ts';
+import { hasNoRunningManager, workingQuorum } from '../../state/working-quorum.ts';
 import { networkDifferences } from './network-differences.ts';
 import { paired } from './paired.ts';
 
@@ -34,7 +34,7 @@ export interface Difference {
 /** Returns all differences, the most important first. */
 export function differences(left: Snapshot, right: Snapshot): Difference[] {
   // Without a running manager, a snapshot lists no service and no task, although they exist.
-  const isListed = !hasOnlyStoppedManagers(left) && !hasOnlyStoppedManagers(right);
+  const isListed = !hasNoRunningManager(left) && !hasNoRunningManager(right);
   return [
     ...ofSwarm(left, right),
     ...ofLogs(left, right),
@@ -74,7 +74,7 @@ const leaderOf = (side: Snapshot): string | null => workingQuorum(side)?.leader 
 
 function quorumText(side: Snapshot): string {
   const quorum = workingQuorum(side);
-  if (!quorum) return hasOnlyStoppedManagers(side) ? t`no manager is running` : t`no swarm`;
+  if (!quorum) return hasNoRunningManager(side) ? t`no manager is running` : t`no swarm`;
   const { members, needed } = quorum;
   const [reachable, managers] = [members.filter((member) => member.reachable).length, members.length];
   return t`${reachable} of ${managers} managers, ${needed} needed`;

@@ -110,7 +110,8 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
   for (const connection of seen) {
     const from = connection.from && find(all, connection.from);
     if (!from) continue;
-    const to = targetOf(connection, from, all);
+    const owner = snapshot.network?.balancers.find(({ virtualIp }) => virtualIp === connection.target.host)?.service;
+    const to = targetOf(connection, from, all) ?? find(all, { kind: 'service', id: owner ?? '' }) ?? null;
     const status = statusBetween(from, to, connection);
     if (to !== from && (to || status !== 'idle'))
       builder.link(from, to, { target: connection.target, connection, status });

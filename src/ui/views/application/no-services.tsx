@@ -8,12 +8,12 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { openDialog } from '../../state/dialog.ts';
 import { useFilter } from '../../state/filter.ts';
 import { useGuide } from '../../state/guide.ts';
-import { hasOnlyStoppedManagers } from '../../state/working-quorum.ts';
+import { hasNoRunningManager } from '../../state/working-quorum.ts';
 
 export function NoServices({ isFiltered }: { isFiltered: boolean }): JSX.Element {
   const hasScenarios = useCapability('scenarios');
   const hasLesson = useGuide((state) => state.lesson !== null);
-  const isUnlisted = useCluster(({ snapshot }) => snapshot !== null && hasOnlyStoppedManagers(snapshot));
+  const isUnlisted = useCluster(({ snapshot }) => snapshot !== null && hasNoRunningManager(snapshot));
   if (isUnlisted)
     return (
       <p className="m-auto px-6 text-center text-t2">{t`No manager is running, so the services cannot be listed.`}</p>

@@ -14,7 +14,9 @@ export function StackToggle(props: { group: Group; collapsing: Collapsing; child
   const isCollapsed = collapsing.collapsed.has(group.id);
   const Chevron = isCollapsed ? ChevronRight : ChevronDown;
   const members = membersOf(group);
-  const complete = members.filter(({ isShort }) => !isShort).length;
+  const complete = members.filter(
+    ({ isShort, running, replicas }) => !isShort && (running > 0 || (replicas?.achieved ?? 0) > 0),
+  ).length;
   return (
     <button
       type="button"

@@ -3,8 +3,10 @@ import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
+import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
+import { workingQuorum } from '../../state/working-quorum.ts';
 import { nodeProblems } from '../canvas/node-problems.ts';
 import { openPorts } from './published-ports.ts';
 
@@ -19,6 +21,7 @@ export interface Example {
   /** Sums up what the user should have seen. */
   readonly conclusion: string;
   readonly steps: readonly ExampleStep[];
+  readonly needsTwoNodes?: true;
 }
 
 /** The example in progress, and the index of its next step. */
@@ -28,6 +31,43 @@ useCluster.subscribe((state, before) => {
   if (state.sessionNumber !== before.sessionNumber) useExample.setState({ example: null });
 });
 
+const NAMES = [
+  'site',
+  'duo',
+  'api',
+  'shell',
+  'mesh',
+  'direct',
+  'near',
+  'far',
+  'red',
+  'blue',
+  'left',
+  'right',
+  'spread',
+  'vault',
+  'safe',
+] as const;
+
+/** Numbers a name that a service or network has already. */
+function freeNames({ services, networks = [] }: Snapshot): Record<(typeof NAMES)[number], string> {
+  const taken = new Set([...services, ...networks].map(({ name }) => name));
+  const free = (name: string, number = 1): string => {
+    const candidate = number > 1 ? `${name}${number}` : name;
+    return taken.has(candidate) ? free(name, number + 1) : candidate;
+  };
+  return Object.fromEntries(NAMES.map((name) => [name, free(name)])) as Record<(typeof NAMES)[number], string>;
+}
+
+/** Steps of 100 keep the examples' ports apart. */
+function freePort({ services, network }: Snapshot): (port: number) => number {
+  const taken = new Set(
+    [...services, ...(network?.endpoints ?? [])].flatMap(({ ports }) => ports.map(({ published }) => published)),
+  );
+  const free = (port: number): number => (taken.has(port) ? free(port + 100) : port);
+  return free;
+}
+
 /** Fits the examples to the cluster's healthy nodes and open ports. Services are created without `-d`, so each step waits for its tasks. */
 export function examplesFor(snapshot: Snapshot): Example[] {
   const members = snapshot.machines.filter(({ nodeId, power }) => nodeId !== null && power);
@@ -35,27 +75,29 @@ export function examplesFor(snapshot: Snapshot): Example[] {
     nodeProblems(snapshot, machine).length === 0 && nodeOfMachine(snapshot, machine.name)?.availability === 'active';
   const managers = members.filter(({ role }) => role === 'manager').sort((a, b) => +b.isLeader - +a.isLeader);
   const manager = (managers.find(takesTasks) ?? managers[0])?.name;
-  if (!manager) return [];
+  if (!manager || !workingQuorum(snapshot)?.leader) return [];
   const others = members.filter((one) => one.name !== manager && takesTasks(one)).map(({ name }) => name);
   const [other, last] = [others[0] ?? manager, others.at(-1) ?? manager];
   const run = (text: string, command: string, host = manager): ExampleStep => ({ text, command, host });
   const exec = (service: string, command: string) => `docker exec $(docker ps -q -f name=${service}) ${command}`;
   const create = (options: string) => `docker service create -q ${options}`;
   const pinned = `--constraint node.hostname==${manager}`;
-  const vxlanPort = { machine: last, port: 4789, protocol: 'udp' } as const;
+  const [name, free] = [freeNames(snapshot), freePort(snapshot)];
+  const dataPort = members[0]?.dataPathPort ?? VXLAN_PORT;
+  const vxlanPort = { machine: last, port: dataPort, protocol: 'udp' } as const;
   const port = openPorts(snapshot.network)
     .get(manager)
     ?.find(({ mode, protocol }) => mode === 'ingress' && protocol === 'tcp')?.port;
-  return [
+  const examples: Example[] = [
     {
       title: t`Routing mesh`,
       conclusion: t`Every node accepts the published port, even without a task, and balances the requests by itself.`,
       steps: [
         ...(port === undefined
-          ? [run(t`Publish a service.`, create('--name site --replicas 3 -p 8060:80 nginx'))]
+          ? [run(t`Publish a service.`, create(`--name ${name.site} --replicas 3 -p ${free(8060)}:80 nginx`))]
           : []),
         ...[...new Set([manager, other, last])].map((node) =>
-          run(t`Send a request to ${node}.`, `curl localhost:${port ?? 8060}`, node),
+          run(t`Send a request to ${node}.`, `curl localhost:${port ?? free(8060)}`, node),
         ),
       ],
     },
@@ -63,78 +105,85 @@ export function examplesFor(snapshot: Snapshot): Example[] {
       title: t`Virtual IP or task addresses`,
       conclusion: t`A service name resolves to one load-balanced virtual IP. tasks.NAME resolves to the address of every task.`,
       steps: [
-        run(t`Create a network.`, 'docker network create -d overlay duo'),
-        run(t`Create the server.`, create('--name api --network duo --replicas 3 traefik/whoami')),
-        run(t`Create the client.`, create(`--name shell --network duo ${pinned} alpine sleep 1d`)),
-        run(t`Look up the service name.`, exec('shell', 'nslookup api')),
-        run(t`Look up its tasks.`, exec('shell', 'nslookup tasks.api')),
-        run(t`Call the virtual IP.`, exec('shell', 'curl -s api')),
-        run(t`Call a task directly.`, exec('shell', 'curl -s tasks.api')),
+        run(t`Create a network.`, `docker network create -d overlay ${name.duo}`),
+        run(t`Create the server.`, create(`--name ${name.api} --network ${name.duo} --replicas 3 traefik/whoami`)),
+        run(t`Create the client.`, create(`--name ${name.shell} --network ${name.duo} ${pinned} alpine sleep 1d`)),
+        run(t`Look up the service name.`, exec(name.shell, `nslookup ${name.api}`)),
+        run(t`Look up its tasks.`, exec(name.shell, `nslookup tasks.${name.api}`)),
+        run(t`Call the virtual IP.`, exec(name.shell, `wget -qO- ${name.api}`)),
+        run(t`Call a task directly.`, exec(name.shell, `wget -qO- tasks.${name.api}`)),
       ],
     },
     {
       title: t`Ingress or host mode`,
       conclusion: t`The routing mesh hides the client's address from the task. Host mode keeps it and takes a shorter path.`,
       steps: [
-        run(t`Publish through the routing mesh.`, create('--name mesh -p 8080:80 traefik/whoami')),
+        run(t`Publish through the routing mesh.`, create(`--name ${name.mesh} -p ${free(8080)}:80 traefik/whoami`)),
         run(
           t`Publish in host mode.`,
-          create('--name direct --mode global -p published=8081,target=80,mode=host traefik/whoami'),
+          create(`--name ${name.direct} --mode global -p published=${free(8081)},target=80,mode=host traefik/whoami`),
         ),
-        run(t`Call the ingress port.`, `curl -s ${manager}:8080`, other),
-        run(t`Call the host port.`, `curl -s ${manager}:8081`, other),
+        run(t`Call the ingress port.`, `curl -s ${manager}:${free(8080)}`, other),
+        run(t`Call the host port.`, `curl -s ${manager}:${free(8081)}`, other),
       ],
     },
     {
       title: t`Local or remote task`,
-      conclusion: t`On one node the packet stays on the bridge. Between nodes it is VXLAN-encapsulated in UDP port 4789.`,
+      needsTwoNodes: true,
+      conclusion: t`On one node the packet stays on the bridge. Between nodes it is VXLAN-encapsulated in UDP port ${dataPort}.`,
       steps: [
-        run(t`Run a task on ${manager}.`, create(`--name near ${pinned} -p 8090:80 traefik/whoami`)),
+        run(t`Run a task on ${manager}.`, create(`--name ${name.near} ${pinned} -p ${free(8090)}:80 traefik/whoami`)),
         run(
           t`Run a task on ${last}.`,
-          create(`--name far --constraint node.hostname==${last} -p 8091:80 traefik/whoami`),
+          create(`--name ${name.far} --constraint node.hostname==${last} -p ${free(8091)}:80 traefik/whoami`),
         ),
-        run(t`Call the local task.`, 'curl -s localhost:8090'),
-        run(t`Call the remote task.`, 'curl -s localhost:8091'),
+        run(t`Call the local task.`, `curl -s localhost:${free(8090)}`),
+        run(t`Call the remote task.`, `curl -s localhost:${free(8091)}`),
       ],
     },
     {
       title: t`Isolated networks`,
       conclusion: t`Names resolve only within a network, and its addresses cannot be reached from another one.`,
       steps: [
-        run(t`Create a network.`, 'docker network create -d overlay red'),
-        run(t`Create a second network.`, 'docker network create -d overlay blue'),
-        run(t`Create the client.`, create(`--name left --network red ${pinned} nginx`)),
-        run(t`Create the server.`, create('--name right --network blue nginx')),
-        run(t`Call it by name.`, exec('left', 'curl -s -m 3 right')),
+        run(t`Create a network.`, `docker network create -d overlay ${name.red}`),
+        run(t`Create a second network.`, `docker network create -d overlay ${name.blue}`),
+        run(t`Create the client.`, create(`--name ${name.left} --network ${name.red} ${pinned} nginx`)),
+        run(t`Create the server.`, create(`--name ${name.right} --network ${name.blue} nginx`)),
+        run(t`Call it by name.`, exec(name.left, `curl -s -m 3 ${name.right}`)),
         run(
           t`Call it by address.`,
           exec(
-            'left',
-            "curl -s -m 3 $(docker service inspect right --format '{{(index .Endpoint.VirtualIPs 0).Addr}}' | cut -d/ -f1)",
+            name.left,
+            `curl -s -m 3 $(docker service inspect ${name.right} --format '{{(index .Endpoint.VirtualIPs 0).Addr}}' | cut -d/ -f1)`,
           ),
         ),
       ],
     },
     {
       title: t`Firewall blocks VXLAN`,
-      conclusion: t`While 4789/udp is blocked, requests to that node's tasks time out, although every task looks healthy.`,
+      needsTwoNodes: true,
+      conclusion: t`While ${dataPort}/udp is blocked, requests to that node's tasks time out, although every task looks healthy.`,
       steps: [
-        run(t`Run a task on every node.`, create('--name spread --mode global -p 8070:80 traefik/whoami')),
-        { text: t`Block port 4789/udp on ${last}.`, fault: { kind: 'port-close', ...vxlanPort } },
-        run(t`Send five requests.`, 'for i in 1 2 3 4 5; do curl -s -m 2 localhost:8070 | head -1; done'),
-        { text: t`Open port 4789/udp on ${last} again.`, fault: { kind: 'port-open', ...vxlanPort } },
+        run(
+          t`Run a task on every node.`,
+          create(`--name ${name.spread} --mode global -p ${free(8070)}:80 traefik/whoami`),
+        ),
+        { text: t`Block port ${dataPort}/udp on ${last}.`, fault: { kind: 'port-close', ...vxlanPort } },
+        run(t`Send five requests.`, `for i in 1 2 3 4 5; do curl -s -m 2 localhost:${free(8070)} | head -1; done`),
+        { text: t`Open port ${dataPort}/udp on ${last} again.`, fault: { kind: 'port-open', ...vxlanPort } },
       ],
     },
     {
       title: t`Encrypted network`,
+      needsTwoNodes: true,
       conclusion: t`Between nodes, IPsec encrypts the VXLAN packet and lowers the MTU. Traffic within a node is not encrypted.`,
       steps: [
-        run(t`Create an encrypted network.`, 'docker network create -d overlay --opt encrypted vault'),
-        run(t`Run a task on every node.`, create('--name safe --network vault --mode global nginx')),
-        run(t`Call the service.`, exec('safe', 'curl -s safe')),
-        run(t`Call it again to reach another node.`, exec('safe', 'curl -s safe')),
+        run(t`Create an encrypted network.`, `docker network create -d overlay --opt encrypted ${name.vault}`),
+        run(t`Run a task on every node.`, create(`--name ${name.safe} --network ${name.vault} --mode global nginx`)),
+        run(t`Call the service.`, exec(name.safe, `curl -s ${name.safe}`)),
+        run(t`Call it again to reach another node.`, exec(name.safe, `curl -s ${name.safe}`)),
       ],
     },
   ];
+  return examples.filter(({ needsTwoNodes }) => !needsTwoNodes || others.length > 0);
 }

@@ -8,6 +8,11 @@ import { addressOf, nodeName, portOf, stageName, withoutIds } from './names.ts';
 import { routeOf } from './route.ts';
 import { outcomeText, requestTitle } from './route-text.ts';
 
+const GATEWAY_BRIDGE = 'docker_gwbridge';
+
+/** The same stage stands for docker0 and for a user's bridge network. */
+const bridgeOf = ({ ruleCode }: Hop): string => ('bridge' in ruleCode ? ruleCode.bridge : GATEWAY_BRIDGE);
+
 const ETHERNET_MTU = 1500;
 
 /** The time since the request was sent, in milliseconds. */
@@ -34,7 +39,9 @@ export function hopTitle(hop: Hop): string {
     case 'nat':
       return isReply ? t`DNAT reversed` : t`Destination rewritten (DNAT)`;
     case 'docker_gwbridge':
-      return t`Crosses the gateway bridge`;
+      return bridgeOf(hop) === GATEWAY_BRIDGE
+        ? t`Crosses the gateway bridge`
+        : t`Crosses the bridge ${{ bridge: bridgeOf(hop) }}`;
     case 'ingress_sbox':
       return isReply ? t`Leaves the ingress namespace` : t`Enters the ingress namespace`;
     case 'lb':
@@ -107,7 +114,9 @@ export function inspectCommands(flow: FlowView, hop: Hop, overlays: NetworkView[
     case 'nat':
       return [`iptables -t nat -nL ${isMesh ? 'DOCKER-INGRESS' : 'DOCKER'}`];
     case 'docker_gwbridge':
-      return ['ip addr show docker_gwbridge', 'docker network inspect docker_gwbridge'];
+      return bridgeOf(hop) === GATEWAY_BRIDGE
+        ? ['ip addr show docker_gwbridge', 'docker network inspect docker_gwbridge']
+        : [`ip addr show ${bridgeOf(hop)}`];
     case 'ingress_sbox':
       return ['nsenter --net=/run/docker/netns/ingress_sbox ip addr'];
     case 'lb':

@@ -70,7 +70,7 @@ export function ExamplesMenu({ isIconOnly }: { isIconOnly: boolean }): JSX.Eleme
       onAction: () => useExample.setState({ example, step: 0 }),
     }));
     return [
-      { items: items.length > 0 ? items : [{ label: t`The examples need a swarm with a manager`, disabled: true }] },
+      { items: items.length > 0 ? items : [{ label: t`The examples need a swarm with a leader`, disabled: true }] },
     ];
   };
   return (

@@ -150,6 +150,14 @@ function lookupStep(snapshot: Snapshot, { flow, lookup, attempt, via }: Route): 
     };
   const addresses = lookup?.answer ?? [addressOf(attempt[0]?.after.dst ?? '')];
   const figure = <Translation from={host} to={addresses} />;
+  // The tool resolves the name before it sends its first packet.
+  if (addresses[0] === host && flow.target.protocol === 'icmp')
+    return {
+      ...step,
+      figure,
+      text: t`ping sends to an address. If it was given a name, it has looked that up before.`,
+    };
+  if (host === 'localhost') return { ...step, figure, text: t`localhost is the client itself.` };
   if (addresses[0] === host)
     return { ...step, figure, text: t`The client gave an IP address, so no lookup was needed.` };
   if (!lookup)
@@ -179,7 +187,7 @@ function entryStep(route: Route): Step | null {
     };
   const where = t`on ${node}`;
   const service = route.service?.name ?? flow.target.host;
-  if (via === 'direct') return null;
+  if (via === 'direct' || (flow.target.protocol === 'icmp' && via !== 'vip')) return null;
   if (via === 'vip')
     return {
       title: t`Virtual IP (VIP)`,

@@ -90,6 +90,12 @@ export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: 
     case 'no backend':
       return t`The load balancer on ${node} knew no task that accepted new connections.`;
     case 'connection refused':
+      if (
+        code === 'not-listening' &&
+        (host === 'localhost' || host.startsWith('127.')) &&
+        flow.origin.kind === 'container'
+      )
+        return t`${host} is the client's own container, where no process listened on port ${port}.`;
       if (code === 'not-listening') return t`It reached the container, but no process there listened on port ${port}.`;
       if (code === 'no-ingress-port') return t`${server} was started before port ${port} was published, so it refused.`;
       return cause || t`A firewall on ${node} rejected the connection.`;

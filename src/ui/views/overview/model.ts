@@ -9,7 +9,7 @@ import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../pr
 import { isOutOfContact, isUnreachable } from '../../state/actual-state.ts';
 import { openHostPorts } from '../../state/host-ports.ts';
 import { machineNamed, nodeOfMachine, nodeWithId, serviceWithId, taskWithId } from '../../state/rows.ts';
-import { hasOnlyStoppedManagers, workingQuorum } from '../../state/working-quorum.ts';
+import { hasNoRunningManager, workingQuorum } from '../../state/working-quorum.ts';
 import { GHOST_MICROS, hasEnded, isVisible, isWantedDown, replacementHost } from '../canvas/map/scene/task-look.ts';
 import { isOffOverlay } from '../canvas/node-problems.ts';
 import { shortNames, withoutSharedPrefix } from '../canvas/short-names.ts';
@@ -272,7 +272,7 @@ function raftOf(snapshot: Snapshot): RaftModel | null {
   const { machines, stale } = snapshot;
   const quorum = workingQuorum(snapshot);
   if (!quorum) {
-    if (!hasOnlyStoppedManagers(snapshot)) return null;
+    if (!hasNoRunningManager(snapshot)) return null;
     return { titles: [t`Raft: no manager is running`], hasQuorum: false, links: [], showsHeartbeats: false };
   }
   if (stale) {

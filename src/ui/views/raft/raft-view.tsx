@@ -9,6 +9,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { useFilter, useFiltered } from '../../state/filter.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useRaftPanel } from '../../state/raft-panel.ts';
+import { hasNoRunningManager } from '../../state/working-quorum.ts';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import { useElementSize } from '../canvas/element-size.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
@@ -40,6 +41,7 @@ export default function RaftView(): JSX.Element {
   // Followers count as silent after two seconds, so half-second steps are precise enough.
   const now = useCluster((state) => Math.floor((state.snapshot?.now ?? 0) / 500_000) * 500_000);
   const managers = useMemo(() => managersOf({ machines: machines ?? [], quorum }), [machines, quorum]);
+  const isAbandoned = useCluster(({ snapshot }) => snapshot !== null && hasNoRunningManager(snapshot));
   const hasLesson = useGuide((state) => state.lesson !== null);
   const count = managers.length;
   const detailsWidth = useMemo(() => detailsWidthBeside(count, width, height), [count, width, height]);
@@ -59,8 +61,10 @@ export default function RaftView(): JSX.Element {
     <div ref={root} data-view="raft" className={`flex h-full bg-stage ${isWide ? '' : 'flex-col overflow-y-auto'}`}>
       {count === 0 ? (
         <div className="grid size-full place-content-center gap-2 px-6 text-center">
-          <p className="text-large font-semibold">{t`There are no managers yet.`}</p>
-          {!hasLesson && <p className="text-t2">{t`Run docker swarm init to create the first one.`}</p>}
+          <p className="text-large font-semibold">
+            {isAbandoned ? t`The swarm has no manager left.` : t`There are no managers yet.`}
+          </p>
+          {!hasLesson && !isAbandoned && <p className="text-t2">{t`Run docker swarm init to create the first one.`}</p>}
         </div>
       ) : isScene && !isWide ? (
         width > 0 && <ScenePanel managers={managers} now={now} width={width} />

@@ -79,7 +79,7 @@ export function HeartbeatChart({ nodes, width }: { nodes: ReadonlySet<string>; w
           <span className={missedMark} />
           {t`Missed`}
         </li>
-        <li>{t`When a node is marked Down, its tasks are rescheduled.`}</li>
+        <li>{t`When a node is marked Down, its replicas are replaced, if their restart policy allows.`}</li>
       </ul>
     </>
   );

@@ -159,5 +159,5 @@ function noDecisionText(name: string, mode: string): string {
     return t`${name} is a global service. It gets one task on every eligible node, so the scheduler has no nodes to rank.`;
   if (mode === 'global-job')
     return t`${name} is a global job. It gets one task on each node that is eligible when it starts, so the scheduler has no nodes to rank.`;
-  return t`There is no recent scheduling decision for ${name}. Scale it up to see one.`;
+  return t`There is no recent scheduling decision for ${name}. One is made for each new task, once it has its addresses.`;
 }

@@ -13,7 +13,7 @@ describe('a scheduling decision', () => {
   it.each([
     ['Fewest web tasks wins', ['b', 0, 2, 2]],
     ['Equal in web tasks; fewest in total wins', ['b', 0, 1, 4]],
-    ['5 or more recent failures rank a node lower', ['b', 5, 0, 0]],
+    ['From 5 recent failures on, fewer rank higher', ['b', 5, 0, 0]],
     // Fewer than five failures do not count.
     ['Fewest tasks wins; the tie was broken at random', ['b', 4, 1, 3]],
   ])('names what decided: %s', (text, second) => {
@@ -26,7 +26,7 @@ describe('a scheduling decision', () => {
       ['b', 0, 1, 1],
       ['c', 5, 0, 0],
     ];
-    expect(rankText(place(ranking), 'web')).toBe('5 or more recent failures rank a node lower');
+    expect(rankText(place(ranking), 'web')).toBe('From 5 recent failures on, fewer rank higher');
   });
 
   it('names the preference that leaves one of several nodes', () => {

@@ -115,7 +115,7 @@ export function rankText({ decidedBy, chosen }: Placement, service: string): str
     case 'only':
       return t`Only ${chosen} is left`;
     case 'failures':
-      return t`5 or more recent failures rank a node lower`;
+      return t`From 5 recent failures on, fewer rank higher`;
     case 'serviceTasks':
       return t`Fewest ${service} tasks wins`;
     case 'allTasks':

@@ -9,7 +9,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { useFiltered } from '../../state/filter.ts';
 import { reservedByNode } from '../../state/reservations.ts';
 import { splitRef, taskWithId } from '../../state/rows.ts';
-import { hasOnlyStoppedManagers } from '../../state/working-quorum.ts';
+import { hasNoRunningManager } from '../../state/working-quorum.ts';
 import { isCompactView } from '../canvas/compact-view.ts';
 import { CommandButton } from '../canvas/controls/command-button.tsx';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
@@ -35,7 +35,7 @@ export default function SchedulerView(): JSX.Element {
   const services = useFiltered((snapshot) => snapshot?.services) ?? [];
   const machines = useFiltered((snapshot) => snapshot?.machines);
   const hasServices = useCluster((state) => (state.snapshot?.services.length ?? 0) > 0);
-  const isUnknown = useCluster(({ snapshot }) => snapshot !== null && hasOnlyStoppedManagers(snapshot));
+  const isUnknown = useCluster(({ snapshot }) => snapshot !== null && hasNoRunningManager(snapshot));
   const allNodes = useCluster((state) => state.snapshot?.machines.length === machines?.length);
   const nodes = useMemo(() => new Set(machines?.map(({ name }) => name)), [machines]);
   const [chosen, setChosen] = useChosenService();

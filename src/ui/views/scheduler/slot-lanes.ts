@@ -137,7 +137,7 @@ export function slotLanes(
   };
 }
 
-/** Follows the version of a service's tasks over time. A new image or a forced update begins one, and a rollback returns to one. */
+/** Follows the version of a service's tasks over time. A new task template begins one, and a rollback returns to one. */
 class Versions {
   readonly #changes: { at: Micros; version: number }[] = [];
   #current = 0;
@@ -149,7 +149,7 @@ class Versions {
     else if (kind === 'service.updated' || kind === 'service.rolled-back') {
       const restored = kind === 'service.rolled-back' || data.rollback ? this.#previous : undefined;
       this.#previous = this.#current;
-      if (imageChange(data) || data.forced) this.#current = restored ?? id;
+      if (imageChange(data) || data.forced || data.newTemplate) this.#current = restored ?? id;
     } else return;
     this.#changes.push({ at, version: this.#current });
   }

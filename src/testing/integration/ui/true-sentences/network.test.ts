@@ -474,4 +474,24 @@ testSentences([
     says: /drops port 7777\/udp\. That port carries overlay traffic/,
     never: /4789/,
   },
+  {
+    name: 'a link is slow and loses little',
+    moves: ['!link-quality node1 node4 delayMs=1500 loss=0.01', 'wait 5'],
+    says: /loses 1% of its packets, and delays each by 1500 ms/,
+  },
+  {
+    name: 'one link is a little slow, and another has jitter',
+    moves: ['!link-quality node4 node5 delayMs=150', '!link-quality node1 node2 jitterMs=3000', 'wait 40'],
+    says: /between node1 and node2 delays each packet by up to 3000 ms/,
+  },
+  {
+    name: 'a host-mode port is closed where no task runs',
+    moves: [
+      docker('service create -d --name m --constraint node.hostname==node5 -p mode=host,published=81,target=80 nginx'),
+      'wait 5',
+      '!port-close node4 81/tcp',
+      'wait 5',
+    ],
+    says: /^(?!.*cannot enter)/s,
+  },
 ]);

@@ -102,7 +102,7 @@ test.each<[string, string[], RegExp]>([
   [
     'gossip does not reach the client',
     [...PAIR, '!partition node4', 'wait 40', call('api')],
-    /shell\.1 and api share duo/,
+    /node1 knows a running task through gossip/,
   ],
   [
     'an alias has no task',
@@ -152,3 +152,22 @@ test('the examples avoid nodes that cannot run their tasks, and ports that are c
   const examples = examplesFor(await after(faults));
   expect(JSON.stringify(examples)).not.toMatch(/node1|node5|localhost:80"|--name web /);
 });
+
+test.each(['first-swarm', 'microservices'])(
+  'every step of the examples works in %s, also a second time',
+  async (scenario) => {
+    const player = await LessonPlayer.begin({ start: scenarioNamed(scenario) });
+    for (const title of [
+      'Virtual IP or task addresses',
+      'Virtual IP or task addresses',
+      'Ingress or host mode',
+      'Local or remote task',
+    ]) {
+      const { steps } = examplesFor(player.world.snapshot()).find((example) => example.title === title)!;
+      for (const { host, command } of steps) {
+        const { exit, screen } = await player.sandbox.runner.run(host, command, 150, 60);
+        expect(exit, `${command}: ${screen.join('\n')}`).toBe(0);
+      }
+    }
+  },
+);

@@ -1668,4 +1668,23 @@ testSentences([
     ],
     says: /^(?!.*cannot be started).*4 tasks of t stay New/s,
   },
+  {
+    name: 'the drained node of a new global service returns',
+    moves: [
+      docker('service create -d --name g --mode global nginx'),
+      'wait 0.4',
+      docker('node update --availability drain node4'),
+      'wait 100',
+      docker('node update --availability active node4'),
+      'wait 20',
+    ],
+    says: /A swarm of 5 nodes|node4/,
+    never: /deployed in 10\d s/,
+  },
+  {
+    name: 'an update waits for a leader',
+    moves: [UPDATE, 'wait 8', '!power-off node2', '!power-off node3', 'wait 30'],
+    says: /waits for a leader/,
+    age: ['update-running', 30],
+  },
 ]);

@@ -9,7 +9,7 @@ import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { Button } from '../../../components/button.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { taskName } from '../../../state/rows.ts';
-import { hasOnlyStoppedManagers } from '../../../state/working-quorum.ts';
+import { hasNoRunningManager } from '../../../state/working-quorum.ts';
 import { routeOf } from '../../../views/network/route.ts';
 import { dropText } from '../../../views/network/route-text.ts';
 import { useNetworkView } from '../../../views/network/shown-request.ts';
@@ -104,7 +104,7 @@ function PublishedLinks() {
       : '',
   );
   const { setAddress, go } = useBrowser.getState();
-  const isUnlisted = useCluster(({ snapshot }) => snapshot !== null && hasOnlyStoppedManagers(snapshot));
+  const isUnlisted = useCluster(({ snapshot }) => snapshot !== null && hasNoRunningManager(snapshot));
   if (offers === '' && isUnlisted)
     return <p className="text-t2">{t`No manager is running, so the services cannot be listed.`}</p>;
   if (offers === '')

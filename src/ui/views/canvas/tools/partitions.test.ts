@@ -50,7 +50,7 @@ describe('partitions', () => {
       ['node4', 'node5'],
       ['3 of 5 managers: led by node1', '2 of 5 managers: no quorum'],
     ],
-    [['node6'], ['5 of 5 managers: led by node1', 'no manager: containers keep running, nothing can change']],
+    [['node6'], ['5 of 5 managers: led by node1', 'no working manager: containers keep running, nothing can change']],
   ])('around %j', (partition, verdicts) => {
     expect(partitionsOf(world(), around(...partition)).map(({ verdict }) => verdict)).toEqual(verdicts);
   });

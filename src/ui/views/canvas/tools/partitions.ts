@@ -65,7 +65,7 @@ function verdictOf(
 ): Pick<Partition, 'verdict' | 'hasQuorum'> {
   if (machines.every(({ name, daemon }) => !partition.has(name) || daemon === 'stopped'))
     return { verdict: t`no daemon is running`, hasQuorum: false };
-  const noManager = { verdict: t`no manager: containers keep running, nothing can change`, hasQuorum: false };
+  const noManager = { verdict: t`no working manager: containers keep running, nothing can change`, hasQuorum: false };
   if (!quorum || quorum.members.length === 0)
     return machines.some(({ role }) => role) ? noManager : { verdict: t`no swarm yet`, hasQuorum: false };
   const running = machines.filter(

@@ -4,7 +4,7 @@ import { t } from '@lingui/core/macro';
 import { type JSX, memo } from 'react';
 import { useCanFault } from '../../../actions/quick-actions.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { hasOnlyStoppedManagers } from '../../../state/working-quorum.ts';
+import { hasNoRunningManager } from '../../../state/working-quorum.ts';
 import { ClientRateMenu } from '../../canvas/controls/client-rate-menu.tsx';
 
 const forms = {
@@ -43,9 +43,15 @@ function Counters(): JSX.Element {
   const failed = useCluster(total('failed'));
   const hasClientErrors = useCluster(total('clientErrors')) > 0;
   const hasPorts = useCluster(({ snapshot }) => snapshot?.services.some(({ ports }) => ports.length > 0) ?? false);
-  const isUnlisted = useCluster(({ snapshot }) => snapshot !== null && hasOnlyStoppedManagers(snapshot));
+  const isUnlisted = useCluster(({ snapshot }) => snapshot !== null && hasNoRunningManager(snapshot));
+  const hasNoTarget = useCluster(
+    ({ snapshot }) =>
+      snapshot?.network?.loads.some(({ ambient, running, targets }) => ambient && running && targets.length === 0) ??
+      false,
+  );
   if (!hasPorts && !isUnlisted && answered + failed === 0)
     return <p className="text-small text-t2">{t`No service has a port`}</p>;
+  if (hasPorts && hasNoTarget) return <p className="text-small text-t2">{t`Nothing to call`}</p>;
   return (
     <p className="text-small whitespace-nowrap text-t2 tabular-nums">
       {hasClientErrors ? t`${answered} replies` : t`${answered} OK`},{' '}
