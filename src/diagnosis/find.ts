@@ -20,14 +20,19 @@ export function runRules(situation: Situation, firstSeen: (id: string) => EventR
   return found;
 }
 
-/** These are dated by one part of the trouble, such as its newest cause or a node's return, which can be far from its beginning. */
-const UNDATED: ReadonlySet<FindingCode> = new Set([
-  'requests-failing',
-  'tasks-missing',
-  'node-removed',
-  'node-idle',
-  'no-eligible-node',
-  'unhealthy',
+/** Only these begin with one event. The others are dated by a part of the trouble, which can be far from its beginning. */
+const DATED: ReadonlySet<FindingCode> = new Set([
+  'node-down',
+  'node-left',
+  'node-drained',
+  'node-paused',
+  'disk-full',
+  'vxlan-blocked',
+  'port-blocked',
+  'unschedulable',
+  'task-rejected',
+  'crash-loop',
+  'update-paused',
 ]);
 
 function entryOf(code: FindingCode, report: Report, firstSeen: (id: string) => EventRef): Entry {
@@ -46,7 +51,7 @@ function entryOf(code: FindingCode, report: Report, firstSeen: (id: string) => E
     cause,
     origin,
     event: report.event || since.id || origin.id,
-    isUndated: report.isUndated === true || UNDATED.has(code),
+    isUndated: report.isUndated === true || !DATED.has(code),
     figures,
   } as Entry;
 }

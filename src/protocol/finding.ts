@@ -379,6 +379,8 @@ export interface FindingFigures {
     exit: ExitFigures | null;
     /** The tasks did not all end in the same way, so no exit is given. */
     isMixed?: true;
+    /** Their containers never ran. */
+    isRejected?: true;
     /** The service has another spec by now. */
     isOutdated?: true;
   };
@@ -414,6 +416,7 @@ export interface FindingFigures {
     to: string;
     also?: string[];
     isConstrained?: true;
+    isInStack?: true;
     isLost?: true;
     /** The second node had its volume before the task came. */
     hadOwn?: true;

@@ -4,6 +4,7 @@
  */
 import type { ClosedPort } from './firewall.ts';
 import type { LinkView, MachineView, Snapshot } from './snapshot.ts';
+import { MANAGER_PORT } from './swarm-ports.ts';
 
 /** Why the managers cannot hear from a node. */
 export type Outage = 'power' | 'daemon' | 'paused' | 'cable' | 'partition';
@@ -71,7 +72,7 @@ export function electedManager({ group, hasQuorum, leader }: Reachability): stri
 
 /** Each manager dials the others, for replies too, so one that drops its port takes no part in Raft. */
 export const dropsRaft = ({ closedPorts }: { closedPorts: readonly ClosedPort[] }): boolean =>
-  closedPorts.some(({ port, protocol }) => port === 2377 && protocol === 'tcp');
+  closedPorts.some(({ port, protocol }) => port === MANAGER_PORT && protocol === 'tcp');
 
 /** Returns null for a node that can talk to the managers. Without a quorum, no side of a partition counts as cut off. */
 export function outageOf(

@@ -249,6 +249,7 @@ export interface ServiceView {
   hasUpdateDelay?: true;
   /** It has placement constraints. */
   isConstrained?: true;
+  constraints?: readonly string[];
   /** Its restart policy allows no restart, or only some. Absent if a failed task is always replaced. */
   restarts?: 'never' | 'limited';
   updateStatus: { state: string; message: string } | null;
@@ -271,11 +272,11 @@ export interface SwarmNetworkView {
 
 /** Returns the fields of a `ServiceView` that say where and whether its tasks are replaced. */
 export function policyFields(
-  constraints: readonly unknown[],
+  constraints: readonly string[],
   { condition, maxAttempts }: { condition: string; maxAttempts: number },
-): Pick<ServiceView, 'isConstrained' | 'restarts'> {
+): Pick<ServiceView, 'isConstrained' | 'constraints' | 'restarts'> {
   const restarts = condition === 'none' ? 'never' : maxAttempts > 0 ? 'limited' : null;
-  return { ...(constraints.length > 0 && { isConstrained: true }), ...(restarts && { restarts }) };
+  return { ...(constraints.length > 0 && { isConstrained: true, constraints }), ...(restarts && { restarts }) };
 }
 
 /** Returns the fields of a `ServiceView` that come from the service's labels. */

@@ -1,5 +1,6 @@
 /** Remembers when machines failed and returned, and when the leader changed its view of their nodes. */
 import type { EventKind, EventOf, Micros, TraceEvent } from '../../protocol/events.ts';
+import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
 import { append, type EventRef, earliest, isAfter, objectId, refOf, SECOND } from './event-ref.ts';
 
 export type Condition = 'power' | 'daemon' | 'paused' | 'cable';
@@ -36,6 +37,7 @@ export interface MachineRecord {
   logRenewed: EventRef | null;
   /** The latest input that may have opened a port. */
   portOpened: EventRef | null;
+  raftPortOpened: EventRef | null;
   /** The latest fault of each other kind, by kind, and for a port by `port-close PORT/PROTOCOL`. */
   faults: Map<string, EventRef>;
 }
@@ -51,9 +53,6 @@ export interface NodeRecord {
   joined: EventRef | null;
   /** When it joined, or became Ready after being Down. */
   ready: EventRef | null;
-  /** The latest change of its labels, and of its role. */
-  relabelled: EventRef | null;
-  reassigned: EventRef | null;
   /** Its latest change of state. */
   changed: EventRef | null;
   /** Like `givenUp`, it precedes the commit. */
@@ -187,8 +186,6 @@ export class NodeHistory {
         this.#node(event).removed = ref;
         return;
       case 'node.updated':
-        if (event.data.labels) this.#node(event).relabelled = ref;
-        if (event.data.role) this.#node(event).reassigned = ref;
         if (event.data.availability?.to === 'drain') this.#node(event).drainAsked = ref;
         if (event.data.availability?.to === 'pause') this.#node(event).paused = ref;
         return;
@@ -230,6 +227,7 @@ export class NodeHistory {
         logLost: null,
         logRenewed: null,
         portOpened: null,
+        raftPortOpened: null,
         faults: new Map(),
       };
       this.machines.set(name, record);
@@ -245,8 +243,6 @@ export class NodeHistory {
         name: '',
         down: null,
         givenUp: null,
-        relabelled: null,
-        reassigned: null,
         overdueAt: null,
         joined: null,
         ready: null,
@@ -286,6 +282,7 @@ function noteFault(
       return void machine.faults.delete('disk-full');
     case 'port-open':
       machine.portOpened = ref;
+      if (fault.port === MANAGER_PORT) machine.raftPortOpened = ref;
       return;
     case 'port-close':
       return void machine.faults.set(`port-close ${fault.port}/${fault.protocol}`, ref);
@@ -323,7 +320,7 @@ function lose(machine: MachineRecord, part: 'everything' | 'identity' | 'raft', 
 
 /** When a host's firewall last began to drop the managers' port. */
 export const raftPortClosed = (machine: MachineRecord | undefined): EventRef | undefined =>
-  machine?.faults.get('port-close 2377/tcp');
+  machine?.faults.get(`port-close ${MANAGER_PORT}/tcp`);
 
 function depart(machine: MachineRecord, departure: Departure): void {
   if (!machine.hasDeparted) append(machine.departures, departure, MOST_DEPARTURES);

@@ -2,11 +2,11 @@
 import type { SpecChanges, UpdateStateName } from '../../protocol/event-payloads.ts';
 import type { EventId, EventOf, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { AllocationFailure } from '../../protocol/reasons.ts';
-import type { ServiceChange } from '../../protocol/story.ts';
+import type { QuietEnd, ServiceChange } from '../../protocol/story.ts';
 import { append, type EventRef, isAfter, objectId, refOf } from './event-ref.ts';
 import type { NodeHistory } from './node-history.ts';
 import type { Proposals } from './proposals.ts';
-import { type Failure, failureOf, isOfSpec, type TaskRecord } from './task-record.ts';
+import { type Failure, failureOf, isOfSpec, quietEndOf, type TaskRecord } from './task-record.ts';
 
 export interface ServiceRecord {
   id: string;
@@ -45,7 +45,7 @@ export interface Update extends EventRef {
   took?: Micros | undefined;
   /** The unfinished update or rollback to the same template that it continues. */
   resumes?: EventRef | undefined;
-  /** The first failure of a task that it created. */
+  /** The failure that paused it or rolled it back, or else the first of a task that it created. */
   failure: Failure | null;
   /** The same for its automatic rollback. */
   rollbackFailure?: Failure;
@@ -53,6 +53,11 @@ export interface Update extends EventRef {
   hasEviction?: true;
   /** A task that it still waited for when newer ones pushed it out of its slot. */
   outlived?: TaskRecord;
+}
+
+/** Returns how the first task that an update or its rollback lost has ended, if Docker's error does not tell. */
+export function quietEndIn(update: Update | null | undefined, failure = update?.failure): { end?: QuietEnd } {
+  return !failure && update?.hasEviction ? { end: 'evicted' } : quietEndOf(failure);
 }
 
 /** A command asks for these changes, and the leader traces them before it commits them. */
@@ -195,7 +200,8 @@ export class ServiceHistory {
     task.ended ??= ref;
     if (task.failure) task.failure.error = error;
     const { update } = service;
-    if (error === EVICTED && update?.state === 'updating' && isAfter(task.created, update)) update.hasEviction = true;
+    if (error === EVICTED && update && !update.state.endsWith('completed') && isAfter(task.created, update))
+      update.hasEviction = true;
     if (task.failure || state === 'shutdown' || state === 'orphaned' || error === EVICTED) return;
     // A watched swarm may report the end of a task and the decision to replace it at the same time.
     if ((task.stopped && task.stopped.at < ref.at) || this.#wasLostWithNode(task)) return;
@@ -400,6 +406,9 @@ function noteService(service: ServiceRecord, event: TraceEvent): void {
       const { update } = service;
       if (!update) return;
       if (state === 'rollback_started' && !update.isManualRollback) service.specChanged = ref;
+      // An update may tolerate some failures, so the first need not be the one that stopped it.
+      const decisive = [...service.slots.values()].flat().find(({ id }) => id === event.data.failedTask)?.failure;
+      if (decisive && update.state === 'updating') update.failure = decisive;
       update.state = state;
       update.stateSet = ref;
       update.took = event.data.took;

@@ -1,7 +1,7 @@
 /** A task's container exits: the task fails, the restart delay passes, and a new task runs, or exits in its turn. */
 import type { ServiceView } from '../../protocol/snapshot.ts';
 import type { StoryStep } from '../../protocol/story.ts';
-import { latest } from '../history/event-ref.ts';
+import { isAfter, latest } from '../history/event-ref.ts';
 import type { Failure, TaskRecord } from '../history/task-record.ts';
 import type { Entry, Found } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
@@ -37,7 +37,7 @@ export const exitStories: Teller = (situation, found) =>
           trigger: failure,
           action: failure.kind === 'killed' ? failure : null,
           isResumed,
-          steps: 'stuck' in reading && record === record.slot.at(-1) ? UNREPLACED_STEPS : STEPS,
+          steps: 'stuck' in reading && !isAfter(record.slot.at(-1)?.created, failure) ? UNREPLACED_STEPS : STEPS,
           findings,
           ...reading,
         }

@@ -128,8 +128,8 @@ function isTimed(node: LostNode, situation: Situation): boolean {
 /** The story of that manager's return tells the election. */
 function hasAwaitedQuorum(leaderLost: EventRef, won: Leadership, { reach, history }: Situation): boolean {
   return reach.group.some(({ name }) => {
-    const { repaired, portOpened } = history.nodes.machines.get(name) ?? {};
-    return [repaired, portOpened].some((repair) => isAfter(repair, leaderLost) && isAfter(won, repair));
+    const { repaired, raftPortOpened } = history.nodes.machines.get(name) ?? {};
+    return [repaired, raftPortOpened].some((repair) => isAfter(repair, leaderLost) && isAfter(won, repair));
   });
 }
 

@@ -57,7 +57,7 @@ export function replacementOf(
   };
 }
 
-/** With `start-first`, an update may have placed the slot's next task already. */
+/** An update may have placed the slot's next task already, and then the loss replaces nothing. */
 function isBeingUpdated(record: TaskRecord, since: EventRef): boolean {
   const next = record.slot[record.slot.indexOf(record) + 1];
   return Boolean(next?.isOfUpdate && next.nodeId && !next.failure && !next.unfit && isAfter(since, next.created));

@@ -5,9 +5,10 @@ import type { ServiceView, TaskView } from '../../protocol/snapshot.ts';
 import type { StoryOutcome, StoryStep } from '../../protocol/story.ts';
 import { nameOf } from '../../protocol/task-slot.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../history/event-ref.ts';
-import type { ServiceRecord, Update } from '../history/service-history.ts';
-import { predecessorOf, quietEndOf, type TaskRecord } from '../history/task-record.ts';
+import { quietEndIn, type ServiceRecord, type Update } from '../history/service-history.ts';
+import { predecessorOf, type TaskRecord } from '../history/task-record.ts';
 import type { Entry, Found } from '../rules/rule.ts';
+import { meetsConstraints } from '../situation/meets-constraints.ts';
 import type { Situation } from '../situation/situation.ts';
 import { isJob } from '../situation/slot-failures.ts';
 import { isWanted } from '../situation/task-index.ts';
@@ -141,7 +142,7 @@ function read(
   };
   const upToDate = (): number => [...record.slots.values()].filter((slot) => slot.some(isUp)).length;
   const error = update.failure?.error ?? '';
-  const end = quietEndOf(update.failure);
+  const end = quietEndIn(update);
   const finish = (
     result: Extract<StoryOutcome, { is: 'update' }>['result'],
     stuck?: { at: StoryStep; finding: Entry },
@@ -305,12 +306,15 @@ function doneBefore({ slots }: ServiceRecord, update: Update, { tasks, runs }: S
 }
 
 /** A global service wants both tasks of a node while one starts before the other is stopped. */
-function nodesOf({ id, isConstrained }: ServiceView, situation: Situation): number {
+function nodesOf({ id, constraints }: ServiceView, situation: Situation): number {
   const { snapshot, nodeWithId } = situation;
   // The update also fills the nodes whose task was not restarted.
   const isDue = (task: TaskView): boolean => {
-    const node = !isConstrained && situation.recordOf(task)?.left ? nodeWithId(task.nodeId ?? '') : undefined;
-    return isWanted(task) || (node?.state === 'ready' && node.availability === 'active');
+    const node = situation.recordOf(task)?.left ? nodeWithId(task.nodeId ?? '') : undefined;
+    return (
+      isWanted(task) ||
+      (node?.state === 'ready' && node.availability === 'active' && meetsConstraints(constraints, node, situation))
+    );
   };
   return new Set(snapshot.tasks.filter((task) => task.serviceId === id && isDue(task)).map(({ nodeId }) => nodeId))
     .size;

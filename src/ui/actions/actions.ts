@@ -7,6 +7,7 @@ import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../protocol/events.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { ContainerView, MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
+import { GOSSIP_PORT, MANAGER_PORT, VXLAN_PORT } from '../../protocol/swarm-ports.ts';
 import { hasCapability } from '../state/capabilities.ts';
 import {
   containerWithId,
@@ -188,9 +189,9 @@ const resetClock = (node: string) => fault({ kind: 'clock-mend', machine: node }
 
 /** The ports for cluster management, gossip and overlay traffic. */
 const swarmPorts: readonly (readonly [number, ...('tcp' | 'udp')[]])[] = [
-  [2377, 'tcp'],
-  [7946, 'tcp', 'udp'],
-  [4789, 'udp'],
+  [MANAGER_PORT, 'tcp'],
+  [GOSSIP_PORT, 'tcp', 'udp'],
+  [VXLAN_PORT, 'udp'],
 ];
 
 const nodeFaults: readonly Action[] = [

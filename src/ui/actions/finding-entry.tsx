@@ -47,9 +47,7 @@ export function FindingEntry({ finding, findings, hasWhy = false }: FindingEntry
           <Icon size={14} role="img" aria-label={severityNames[severity]} className="mr-1 inline align-[-2px]" />
           {symptom}
         </b>{' '}
-        {!finding.isUndated && (
-          <Age since={since} isOutage={finding.code === 'node-silent' && finding.figures.outage !== null} />
-        )}
+        {!finding.isUndated && <Age since={since} />}
       </p>
       {cause && <p>{cause}</p>}
       <div className="mt-1 flex flex-wrap items-center gap-x-1 gap-y-0.5">
@@ -103,17 +101,14 @@ function bringIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: 'nearest' });
 }
 
-/**
- * Says when a finding began, because its counts and words change while it lasts. A node's outage may have begun with another fault than the
- * one that is named, and a watched swarm may have had the finding before the watcher started.
- */
-function Age({ since, isOutage }: { since: Micros; isOutage: boolean }): JSX.Element {
+/** Says when a finding began, because its counts change while it lasts. A watched swarm may have had it before the watcher started. */
+function Age({ since }: { since: Micros }): JSX.Element {
   const seconds = useCluster(({ snapshot }) => Math.max(0, Math.floor(((snapshot?.now ?? since) - since) / SECOND)));
   const hasWholeHistory = useCapability('wholeHistory');
   const age = seconds < 60 ? `${seconds} s` : spanText(seconds * SECOND);
   return (
     <span className="text-small whitespace-nowrap text-t2 tabular-nums">
-      {!hasWholeHistory ? t`seen for ${age}` : isOutage ? t`out of contact for ${age}` : t`began ${age} ago`}
+      {hasWholeHistory ? t`began ${age} ago` : t`seen for ${age}`}
     </span>
   );
 }

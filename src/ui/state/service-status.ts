@@ -45,7 +45,7 @@ function withEmptySlots(
     return finding?.code === code ? finding.figures.count : 0;
   };
   const empty = slots('not-restarted');
-  if (empty === 0 || service.mode !== 'replicated') return [service, counts];
+  if (empty === 0 || service.completed !== undefined) return [service, counts];
   const finished = Math.min(counts.finished, slots('service-finished'));
   return [
     { ...service, left: empty + finished },

@@ -23,7 +23,7 @@ const WORDS: WordsTable<FindingCode> = {
 };
 
 /** The commands that only a swarm with a quorum carries out. They are the same in every language. */
-const NEEDS_QUORUM = /docker (service|node|stack) (?!ls|ps|logs|inspect)/;
+const NEEDS_QUORUM = /docker (service|node|stack) (?!ls|ps|logs|inspect)|docker swarm join|docker-machine env/;
 
 const NODE_COMMAND = /(docker node (?:update --availability active|demote|rm|ps)) ([\w-]+)/g;
 

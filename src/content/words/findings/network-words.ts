@@ -183,6 +183,7 @@ function cutText({
   };
 }
 
+/** Beside packet loss, a shorter delay would only distract. */
 const WORTH_NAMING_MS = 100;
 
 function degradedText({

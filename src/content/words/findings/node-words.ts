@@ -115,7 +115,7 @@ export const nodeWords: WordsTable<Code> = {
   }),
   'node-orphaned': ({ subject: { name: node } }) => ({
     symptom: t`${node} still belongs to a swarm that no longer exists.`,
-    cause: t`docker swarm init has created a new swarm, which does not know the workers of the old one.`,
+    cause: t`Its managers are gone, and the swarm that another docker swarm init has created does not know it.`,
     command: 'docker info',
     host: node,
     remedy: t`Run docker swarm leave on ${node}. After that it can join again.`,
@@ -124,7 +124,10 @@ export const nodeWords: WordsTable<Code> = {
     symptom: figures.isHealed
       ? t`Restored links have given ${node} a way back, and it has not rejoined the swarm yet.`
       : t`${node} is back, and has not rejoined the swarm yet.`,
-    cause: t`It has rejoined once a leader has heard from it.`,
+    cause:
+      figures.role === 'manager'
+        ? t`A manager has rejoined once it follows a leader, and that leader has heard from it.`
+        : t`It has rejoined once a leader has heard from it.`,
     command: NODE_LS,
     remedy: '',
   }),

@@ -114,7 +114,7 @@ export function explainRefusal(
       );
     case 'lost-leadership':
       return explain(
-        t`The leader stepped down before a majority had confirmed the change. Whether it takes effect depends on the next leader’s log.`,
+        t`The manager that got the change was no longer the leader, or stepped down before a majority had confirmed it. It takes effect only if the next leader has it in its log.`,
         t`Once the swarm has a leader, check the result before you repeat the command.`,
         'docker node ls',
       );

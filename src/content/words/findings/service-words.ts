@@ -170,10 +170,7 @@ export const serviceWords: WordsTable<Code> = {
         : hasLeader
           ? going
           : t`The update of ${service} waits for a leader.`,
-      cause: sentences(
-        awaits && t`It waits for ${task} on ${node}, which does not answer, and has no time limit.`,
-        isStuck && t`A replacement on another node does not count.`,
-      ),
+      cause: sentences(awaits && waitText(task, node), isStuck && t`A replacement on another node does not count.`),
       command: servicePs(service),
       remedy: isStuck
         ? t`Once an available node suits the service and nothing else is wrong with it, start over with docker service update --force ${service}.`
@@ -211,7 +208,7 @@ export const serviceWords: WordsTable<Code> = {
     return {
       symptom: t`The job ${service} is stuck at ${completed} of ${total} tasks.`,
       cause: node
-        ? t`It waits for ${task} on ${node}, which does not answer, and has no time limit.`
+        ? waitText(task, node)
         : t`It waits for a task on a node that has been removed, and has no time limit.`,
       command: servicePs(service),
       remedy: !node
@@ -225,7 +222,7 @@ export const serviceWords: WordsTable<Code> = {
     const from = listOf([...also, figures.from]);
     if (isLost)
       return {
-        symptom: t`${task} now runs on ${to}, with a new, empty volume named ${volume}.`,
+        symptom: t`${task} now runs on ${to}, with a new volume named ${volume}.`,
         cause: t`Whatever it had stored on ${from} is gone, because a volume belongs to one node.`,
         command,
         host: to,
@@ -236,7 +233,7 @@ export const serviceWords: WordsTable<Code> = {
       symptom: t`${task} now runs on ${to}, but its data stayed on ${from}.`,
       cause: figures.hadOwn
         ? t`A volume belongs to one node, so ${to} has a separate one named ${source}.`
-        : t`A volume belongs to one node, so ${to} created a new, empty one named ${volume}.`,
+        : t`A volume belongs to one node, so ${to} created a new one named ${volume}, without that data.`,
       command,
       host: first,
       remedy: sentences(
@@ -245,10 +242,16 @@ export const serviceWords: WordsTable<Code> = {
         figures.hasSeveral
           ? t`The replicas of a service cannot each be tied to a node. Run a service for each, with a constraint, or use storage that all nodes share.`
           : pinRemedy(service, first, isConstrained),
+        figures.isInStack && t`Put the change in the stack file too, or the next deployment undoes it.`,
       ),
     };
   },
 };
+
+const waitText = (task: string, node: string): string =>
+  task.includes('.')
+    ? t`It waits for ${task} on ${node}, which does not answer, and has no time limit.`
+    : t`It waits for its task on ${node}, which does not answer, and has no time limit.`;
 
 function allocationObstacle({ reason, ofNetwork }: FindingFigures['unallocated']): { cause: string; remedy: string } {
   if (reason?.code === 'network-pending' && ofNetwork) {

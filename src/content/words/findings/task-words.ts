@@ -30,7 +30,7 @@ export const taskWords: WordsTable<
     symptom: exitText(figures),
     cause: sentences(
       figures.reason.is !== 'finished' && exitExplanation(figures).cause,
-      t`Replacing it takes a leader, the restart delay and a suitable node.`,
+      t`Replacing it takes a leader, a restart policy that allows it, and a suitable node.`,
       othersEnded(figures.others),
     ),
     command: servicePs(service),
@@ -99,23 +99,26 @@ export const taskWords: WordsTable<
   },
   'not-restarted': ({
     subject: { name: service },
-    figures: { task: name, count, policy, exit, isOutdated, isMixed },
+    figures: { task: name, count, policy, exit, isOutdated, isMixed, isRejected },
   }) => {
     const task = taskName(name, exit?.node);
     return {
       // The container of a task that was lost with its node may still run.
-      symptom: exit
-        ? plural(count, {
-            one: `${task} has ended, and is not restarted.`,
-            other: `# tasks of ${service} have ended, and are not restarted.`,
-          })
-        : plural(count, {
-            one: `A task of ${service} is not replaced.`,
-            other: `# tasks of ${service} are not replaced.`,
-          }),
+      symptom:
+        isRejected && count === 1
+          ? t`${task} could not be started, and is not tried again.`
+          : exit
+            ? plural(count, {
+                one: `${task} has ended, and is not restarted.`,
+                other: `# tasks of ${service} have ended, and are not restarted.`,
+              })
+            : plural(count, {
+                one: `A task of ${service} is not replaced.`,
+                other: `# tasks of ${service} are not replaced.`,
+              }),
       cause: sentences(
         policyText(policy, exit?.exitCode),
-        isOutdated && t`That is the spec from before the latest update.`,
+        isOutdated && t`The task keeps the policy of the spec that it was created with.`,
         isMixed && t`They did not all end in the same way.`,
         exit && exit.exitCode !== null && exitText(exit),
         exit && exit.reason.is !== 'finished' && exitExplanation(exit).cause,
@@ -230,7 +233,7 @@ function rejection(
       if (similar)
         return {
           cause: t`The node cannot pull ${image}. Did you mean ${similar}?`,
-          remedy: t`Correct the name with docker service update --image ${similar} ${service}, or in the stack file.`,
+          remedy: t`Correct the name with docker service update --image ${similar} ${service}, or in the stack file. An image that you built has to be pushed to a registry.`,
         };
       return {
         cause: t`The node cannot pull its image. Last error: ${error}.`,

@@ -151,7 +151,9 @@ function missingManagers(situation: Situation): Missing[] {
       ...(hasRejoined && { hasRejoined: true }),
       ...(machine && faultCount(machine, members, situation) > 1 && { hasSeveralFaults: true }),
     };
-    if (out) return { ...known, outage: out.outage, since: out.since };
+    // A manager that leaves may have been out of contact before.
+    const earlier = out && hasDeparted(out.outage) && !hasRejoined ? Object.values(record?.conditions ?? {}) : [];
+    if (out) return { ...known, outage: out.outage, since: out.since && earliest([out.since, ...earlier]) };
     if (logLost) return { ...known, outage: null, since: logLost };
     const failed = (!machine?.raft || isOnFullDisk) && record?.managerFailed;
     if (failed) return { ...known, outage: 'error', since: failed };

@@ -44,7 +44,8 @@ export const severalSwarms: Rule<'several-swarms'> = {
       shown: snapshot.quorum?.leader ?? null,
       forced: apart.find((a) => apart.some((b) => a !== b && wasForcedOut(a, b) && !lacks(b, a)))?.name ?? null,
     };
-    const since = latest([...apart.map(forcingOf), history.raft.founded]);
+    const split = latest([...apart.map(forcingOf), history.raft.founder ? history.raft.founded : null]);
+    const since = split ?? latest(apart.map(leadershipOf));
     return [{ severity: 'problem', subject: CLUSTER, since, figures }];
   },
 };

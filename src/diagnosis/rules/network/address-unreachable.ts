@@ -1,6 +1,7 @@
 /** A manager advertises an address that is not its own, or a further one to which no other host has a route. */
 import { subnetsOverlap, withoutPrefix } from '../../../lib/subnets.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
+import { latest } from '../../history/event-ref.ts';
 import { machineSubject, type Rule } from '../rule.ts';
 
 export const addressUnreachable: Rule<'address-unreachable'> = {
@@ -12,8 +13,14 @@ export const addressUnreachable: Rule<'address-unreachable'> = {
       if (address === '' || address === machine.address) return [];
       const isOwn = machine.extraAddresses?.some((extra) => withoutPrefix(extra.address) === address);
       if (isOwn && machines.some((other) => other !== machine && hasRoute(other, address))) return [];
-      const since = history.nodes.nodes.get(machine.nodeId ?? '')?.ready ?? history.raft.founded;
-      return { severity: 'problem', subject: machineSubject(machine), since, figures: { address } };
+      const forced = history.raft.leaderships.findLast((one) => one.leader === machine.name && one.forced)?.forced;
+      const since = latest([history.nodes.nodes.get(machine.nodeId ?? '')?.ready ?? history.raft.founded, forced]);
+      return {
+        severity: 'problem',
+        subject: machineSubject(machine),
+        since,
+        figures: { address },
+      };
     }),
 };
 

@@ -48,11 +48,22 @@ export function targetOf({ from, to, target }: ConnectionView, situation: Situat
     return services.find(({ ports }) =>
       ports.some(({ published, protocol }) => published === target.port && protocol === target.protocol),
     );
-  return situation.serviceWithId(to?.id ?? '') ?? services.find((service) => isNamed(service, target.host));
+  const [caller, host] = [situation.serviceWithId(from.id), target.host.replace(/^tasks\./, '')];
+  return (
+    situation.serviceWithId(to?.id ?? '') ??
+    services.find((service) => caller && resolves(caller, service, host)) ??
+    services.find((service) => isNamed(service, host))
+  );
 }
 
 export const isNamed = ({ name, networks = [] }: ServiceView, host: string): boolean =>
   name === host || networks.some(({ aliases }) => aliases.includes(host));
+
+/** An alias belongs to one network. */
+export const resolves = (caller: ServiceView, { name, networks = [] }: ServiceView, host: string): boolean =>
+  networks.some(
+    ({ id, aliases }) => (name === host || aliases.includes(host)) && caller.networks?.some((own) => own.id === id),
+  );
 
 /** Counts the containers of a service that were started with a published port, and those that were started before it. */
 function containersByPort(
@@ -115,7 +126,12 @@ function causeOf(
     case 'no-reply':
     case 'server-silent': {
       const links = found.get(CLUSTER.id, 'link-degraded');
-      if (links) return found.get(service?.id, 'task-paused') ?? links;
+      // A paused task may also hang behind the service that was called.
+      if (links)
+        return (
+          found.get(service?.id, 'task-paused') ??
+          (found.withCode('task-paused').length > 0 && links.severity !== 'problem' ? undefined : links)
+        );
     }
   }
   const booted = drop === 'network not here' && situation.returned.find((one) => isWithoutNetworks(one, situation));

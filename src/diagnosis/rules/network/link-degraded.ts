@@ -25,7 +25,6 @@ export const linkDegraded: Rule<'link-degraded'> = {
         severity: degraded.some(isHarmful) ? 'problem' : 'note',
         subject: CLUSTER,
         since,
-        isUndated: degraded.length > 1,
         causes: [since],
         figures: {
           link: [from, to],

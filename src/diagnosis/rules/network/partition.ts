@@ -1,5 +1,5 @@
 /** Links between hosts are cut, or the only manager is disconnected from all other nodes and the clients. */
-import { earliest, SECOND } from '../../history/event-ref.ts';
+import { earliest } from '../../history/event-ref.ts';
 import { disconnectedManager } from '../../situation/absent-nodes.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { CLUSTER, type Found, type Report, type Rule } from '../rule.ts';
@@ -44,8 +44,5 @@ function cutLinks({ snapshot, history, absent, machineNamed }: Situation, found:
     ...(own.length > 0 && own.length < cut.length && { unrelated: cut.length - own.length }),
     ...(isOneWay && { isOneWay }),
   };
-  const isUndated = [...cuts, ...cutOff.map((node) => node.since)].some(
-    (one) => one && since && one.at - since.at > SECOND,
-  );
-  return [{ severity: 'problem', subject: CLUSTER, since, isUndated, causes: [since], figures }];
+  return [{ severity: 'problem', subject: CLUSTER, since, causes: [since], figures }];
 }

@@ -2,14 +2,15 @@
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { MachineView, ServiceView } from '../../../protocol/snapshot.ts';
 import { GOSSIP_PORT, MANAGER_PORT } from '../../../protocol/swarm-ports.ts';
+import { isWanted, type TaskIndex } from '../../situation/task-index.ts';
 import { machineSubject, type Rule } from '../rule.ts';
 
 export const portBlocked: Rule<'port-blocked'> = {
   needs: 'simulator',
-  find: ({ snapshot, history }) =>
+  find: ({ snapshot, history, tasks }) =>
     snapshot.machines.flatMap((machine) =>
       machine.closedPorts.flatMap(({ port, protocol, by }) => {
-        const carries = machine.nodeId && trafficOn(port, protocol, machine, snapshot.services);
+        const carries = machine.nodeId && trafficOn(port, protocol, machine, snapshot.services, tasks);
         if (!carries) return [];
         const key = `${port}/${protocol}`;
         const since = history.nodes.machines.get(machine.name)?.faults.get(`port-close ${key}`);
@@ -28,16 +29,16 @@ export const portBlocked: Rule<'port-blocked'> = {
 function trafficOn(
   port: number,
   protocol: 'tcp' | 'udp',
-  { role, containers }: MachineView,
+  { role, nodeId }: MachineView,
   services: readonly ServiceView[],
+  tasks: TaskIndex,
 ): FindingFigures['port-blocked']['carries'] | null {
   if (port === MANAGER_PORT) return protocol === 'tcp' && role === 'manager' ? 'management' : null;
   if (port === GOSSIP_PORT) return 'gossip';
-  // A task's container is named SERVICE.SLOT.TASK.
   const hasTask = (service: string): boolean =>
-    containers.some(({ name, state }) => state === 'running' && name.startsWith(`${service}.`));
-  const isPublished = services.some(({ name, ports }) =>
-    ports.some((one) => one.published === port && one.protocol === protocol && (one.mode !== 'host' || hasTask(name))),
+    tasks.on(nodeId ?? '').some((task) => task.serviceId === service && isWanted(task));
+  const isPublished = services.some(({ id, ports }) =>
+    ports.some((one) => one.published === port && one.protocol === protocol && (one.mode !== 'host' || hasTask(id))),
   );
   return isPublished ? 'published' : null;
 }

@@ -14,6 +14,7 @@ import {
   isRefusedByProgram,
   isSilent,
   RECENT,
+  resolves,
   shareNetwork,
   targetOf,
 } from './failure-causes.ts';
@@ -62,8 +63,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
         caller &&
         service &&
         situation.runningOf(service) > 0 &&
-        isNamed(service, target.host) &&
-        shareNetwork(caller, service) &&
+        resolves(caller, service, target.host) &&
         // A task that an update has yet to replace may lack that network.
         !found.get(caller.id, 'update-running', 'update-paused');
       return toReport(current).map(({ run, cause, isPassedOn }) => ({
@@ -82,7 +82,10 @@ export const requestsFailing: Rule<'requests-failing'> = {
           detail: run.detail,
           ...(run.refusal && { refusal: run.refusal }),
           ...(shouldResolve && run.reason === 'name not found' ? { isUnlearned: true } : {}),
-          ...(run.refusal && service && isNamed(service, target.host) && { isByName: true as const }),
+          ...(run.refusal &&
+            service &&
+            isNamed(service, target.host) &&
+            isPublished(service, target.port) && { isByName: true as const }),
           ...(!service && removedAt > 0 && { isRemoved: true as const }),
           ...(isPassedOn && { isPassedOn }),
           ...(service && situation.withStaleCount.has(service.id) && { hasStaleTasks: true as const }),
@@ -93,6 +96,9 @@ export const requestsFailing: Rule<'requests-failing'> = {
       }));
     }),
 };
+
+const isPublished = ({ ports }: ServiceView, port: number): boolean =>
+  ports.some(({ published }) => published === port);
 
 /** Returns when a service of the dialled name was last removed, or 0. Within its stack, the name needs no prefix. */
 function removalOf(

@@ -1,5 +1,6 @@
 /** Selects the failed and the rejoining nodes, and finds the causes of an absence. */
 import type { NodeFigures } from '../../../protocol/finding.ts';
+import { dropsRaft } from '../../../protocol/reachability.ts';
 import type { EventRef } from '../../history/event-ref.ts';
 import { type AbsentNode, hasDeparted } from '../../situation/absent-nodes.ts';
 import { REJOINS_WITHIN, type ReturnedMachine } from '../../situation/returned-nodes.ts';
@@ -70,7 +71,7 @@ export function causesOf(
     found.withCode('partition').find(({ figures }) => figures.disconnected || isCutFromManager),
     found.get(id, 'manager-stopped'),
     silencingClock(name, situation, found),
-    hasBadLinkToManager ? links : null,
+    hasBadLinkToManager && !reach.group.every(dropsRaft) ? links : null,
     ...found
       .withCode('port-blocked')
       .filter(({ figures }) => figures.carries === 'management')

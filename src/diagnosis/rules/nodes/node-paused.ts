@@ -1,11 +1,14 @@
 /** A node's availability is Pause. A global service whose task ends there gets no other. */
+
+import { meetsConstraints } from '../../situation/meets-constraints.ts';
 import { isWanted } from '../../situation/task-index.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
 
 export const nodePaused: Rule<'node-paused'> = {
   needs: 'api',
   find: (situation) =>
-    situation.snapshot.nodes.flatMap(({ id, machine, availability }) => {
+    situation.snapshot.nodes.flatMap((node) => {
+      const { id, machine, availability } = node;
       // A node has no host name until its agent has connected once.
       if (availability !== 'pause' || machine === '' || situation.isGone(id)) return [];
       const { snapshot, history, tasks } = situation;
@@ -14,7 +17,7 @@ export const nodePaused: Rule<'node-paused'> = {
       const had = new Set(history.services.on(id).map(({ serviceId }) => serviceId));
       for (const task of tasks.on(id)) if (isWanted(task)) had.delete(task.serviceId ?? '');
       const lacks = snapshot.services
-        .filter((one) => one.mode === 'global' && !one.isConstrained && had.has(one.id))
+        .filter((one) => one.mode === 'global' && had.has(one.id) && meetsConstraints(one.constraints, node, situation))
         .map(({ name }) => name);
       return { severity: 'note', subject: nodeSubject(id, machine), since, causes: [since], figures: { lacks } };
     }),

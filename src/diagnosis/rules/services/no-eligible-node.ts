@@ -1,5 +1,6 @@
 /** A global service has no task. Its orchestrator creates tasks only for eligible nodes, so none is even Pending. */
-import { isAfter, latest, SECOND } from '../../history/event-ref.ts';
+import { isAfter, SECOND } from '../../history/event-ref.ts';
+import { meetsConstraints } from '../../situation/meets-constraints.ts';
 import { isJob } from '../../situation/slot-failures.ts';
 import { serviceRule } from '../rule.ts';
 
@@ -22,8 +23,8 @@ export const noEligibleNode = serviceRule<'no-eligible-node'>('api', (service, s
     );
   const causes = nodes.map((task) => {
     const loss = found.get(task?.nodeId, 'node-down', 'node-drained');
-    const { relabelled, reassigned } = situation.history.nodes.nodes.get(task?.nodeId ?? '') ?? {};
-    if (service.isConstrained && isAfter(latest([relabelled, reassigned]), task?.stopped)) return undefined;
+    const node = situation.nodeWithId(task?.nodeId ?? '');
+    if (!node || !meetsConstraints(service.constraints, node, situation)) return undefined;
     // A task that was stopped before its node was lost had another reason, such as a removed label.
     return loss && (task?.stopped?.at ?? 0) > loss.since.at - RECONCILED_WITHIN ? loss : undefined;
   });

@@ -30,6 +30,7 @@ export const notRestarted = serviceRule<'not-restarted'>('api', (service, situat
       policy: left && { condition: left.condition, maxAttempts: left.maxAttempts },
       exit: failure && !isMixed ? exitFigures(record, failure, task) : null,
       ...(isMixed && { isMixed }),
+      ...(!isMixed && failure?.kind === 'rejected' && { isRejected: true }),
       ...(!isOfSpec(record, situation.historyOf(service)?.specChanged ?? null) && { isOutdated: true }),
     },
   };

@@ -40,6 +40,7 @@ export const taskRejected = serviceRule<'task-rejected'>('api', (service, situat
   return {
     severity: 'problem',
     since: (isJob(service) && firstRejection(service, situation)) || first.failure.streakSince,
+    isUndated: !first.failure.isNeverStarted,
     event: failure.id,
     // Each attempt can land on another node, so a full disk is named in the figures and not linked as the cause.
     figures: {

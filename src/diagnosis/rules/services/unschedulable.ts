@@ -6,6 +6,7 @@ import type { MachineView, ServiceView, TaskView } from '../../../protocol/snaps
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { earliest, isAfter, SECOND } from '../../history/event-ref.ts';
 import { predecessorOf, type TaskRecord } from '../../history/task-record.ts';
+import { meetsConstraints } from '../../situation/meets-constraints.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { isRunning } from '../../situation/task-index.ts';
 import { serviceRule } from '../rule.ts';
@@ -55,6 +56,7 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
     since:
       earliest(stuck.map((one) => situation.recordOf(one)).map((record) => record?.unfit ?? record?.created)) ??
       situation.historyOf(service)?.lastEvent,
+    isUndated: stuck.some((one) => situation.recordOf(one)?.slot.at(-2)?.unfit),
     event: unfit?.last.id,
     causes: unavailable.map(({ id, is }) => (is === 'drain' ? found.get(id, 'node-drained') : found.absenceOf(id))),
     figures: {
@@ -125,27 +127,11 @@ function awaitsUnknownNode(
   );
 }
 
-/** The scheduler reports nothing new while its message stays the same, even if a node has changed in what the constraints ask for. */
-function hasChangedFor(unfit: TaskRecord['unfit'] | undefined, nodeId: string, { history }: Situation): boolean {
-  const { relabelled, reassigned } = history.nodes.nodes.get(nodeId) ?? {};
-  const asks = (key: string): boolean =>
-    (unfit?.detail?.requirements ?? []).some(
-      (need) => need.code === 'constraint' && need.expression.toLowerCase().includes(key),
-    );
-  return (
-    (asks('node.labels.') && isAfter(relabelled, unfit?.last)) ||
-    (asks('node.role') && isAfter(reassigned, unfit?.last))
-  );
-}
+const constraintsOf = (unfit: TaskRecord['unfit'] | undefined): string[] =>
+  (unfit?.detail?.requirements ?? []).flatMap((need) => (need.code === 'constraint' ? need.expression : []));
 
-function meetsNoConstraint(unfit: TaskRecord['unfit'] | undefined, situation: Situation): boolean {
-  const refused = (unfit?.detail?.refused ?? []).filter(([, , , also]) => also.some(([one]) => one === 'constraints'));
-  const names = new Set(refused.map(([name]) => name));
-  return (
-    names.size > 0 &&
-    situation.snapshot.nodes.every(({ id, machine }) => names.has(machine) && !hasChangedFor(unfit, id, situation))
-  );
-}
+const meetsNoConstraint = (unfit: TaskRecord['unfit'] | undefined, situation: Situation): boolean =>
+  !situation.snapshot.nodes.some((node) => meetsConstraints(constraintsOf(unfit), node, situation));
 
 type Unavailable = FindingFigures['unschedulable']['unavailable'][number] & { id: string };
 
@@ -156,7 +142,8 @@ function unavailableNodes(
 ): Unavailable[] {
   const detail = unfit?.detail;
   const refused = (detail?.refused ?? []).filter(
-    ([, filter, , also]) => filter === 'ready' && also.every(([other]) => ignored.includes(other)),
+    ([, filter, , also]) =>
+      filter === 'ready' && also.every(([other]) => other === 'constraints' || ignored.includes(other)),
   );
   const names = new Set(refused.map(([name]) => name));
   if (names.size === 0) return [];
@@ -164,8 +151,9 @@ function unavailableNodes(
     (detail?.requirements ?? []).every((need) =>
       need.code === 'memory' ? need.bytes <= memoryBytes : need.code !== 'cpus' || need.nanoCpus <= cpus * 1e9,
     );
-  return situation.snapshot.nodes.flatMap(({ id, machine: node, state, availability }) => {
-    if (hasChangedFor(unfit, id, situation)) return [];
+  return situation.snapshot.nodes.flatMap((row) => {
+    const { id, machine: node, state, availability } = row;
+    if (!meetsConstraints(constraintsOf(unfit), row, situation)) return [];
     if (!names.has(node) || situation.isGone(id) || !isLargeEnough(situation.machineNamed(node))) return [];
     const states = [availability, state].filter((is) => is === 'drain' || is === 'pause' || is === 'down');
     return states.map((is) => ({ id, node, is }));

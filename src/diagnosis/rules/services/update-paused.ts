@@ -1,6 +1,6 @@
 /** An update or a rollback has stopped at a failed task, and waits for a person. */
 
-import { quietEndOf } from '../../history/task-record.ts';
+import { quietEndIn } from '../../history/service-history.ts';
 import { serviceRule } from '../rule.ts';
 import { similarImage } from '../similar-image.ts';
 
@@ -20,8 +20,7 @@ export const updatePaused = serviceRule<'update-paused'>('api', (service, situat
     figures: {
       isRollback: status.state === 'rollback_paused',
       error,
-      ...(!(hasOtherReason && failure?.wasDiskFull) && quietEndOf(failure)),
-      ...(!failure && update?.hasEviction && { end: 'evicted' as const }),
+      ...(!(hasOtherReason && failure?.wasDiskFull) && quietEndIn(update, failure)),
       ...(similar && { similar }),
     },
   };

@@ -33,6 +33,7 @@ export const updateRunning = serviceRule<'update-running'>('api', (service, situ
     // An update that has come to a halt is dated by that.
     since: latest([
       since,
+      state === 'rollback_started' && since?.state === state ? since.stateSet : null,
       awaited?.isDown ? found.absenceOf(awaited.id)?.since : null,
       situation.hasLeader
         ? null

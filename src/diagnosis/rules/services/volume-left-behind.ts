@@ -58,6 +58,7 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (
         ...(hadOwn && { hadOwn }),
         ...(isAfter(history?.specChanged, before.running) && { isUpdated: true }),
         ...(service.desired > 1 && { hasSeveral: true }),
+        ...(service.stack !== undefined && { isInStack: true }),
         ...(service.isConstrained && { isConstrained: true }),
       },
     };

@@ -25,7 +25,7 @@ export const commandRefused: Rule<'command-refused'> = {
       machine?.role === 'manager' &&
       !situation.nodeWithId(machine.nodeId ?? '') &&
       found.get(CLUSTER.id, 'several-swarms');
-    if (!reason || isElsewhere) return [];
+    if (!reason || (isElsewhere && reason === 'removed-manager-leaves')) return [];
     // A host that has joined again has two entries, which only their IDs tell apart.
     const hostOf = (id: string): string | undefined => {
       const entries = snapshot.nodes.filter((node) => node.machine === situation.nodeWithId(id)?.machine);
@@ -35,8 +35,8 @@ export const commandRefused: Rule<'command-refused'> = {
       (name) => hostOf(name) ?? snapshot.networks?.find(({ id }) => id === name)?.name ?? name,
     );
     const isService = reason === 'no-container' && snapshot.services.some(({ name }) => name === names[0]);
-    const similar = similarName(reason, names[0] ?? '', machine, snapshot);
-    const manager = reason === 'no-swarm' && (situation.reach.leader ?? situation.reach.group[0]?.name);
+    const similar = !isElsewhere && similarName(reason, names[0] ?? '', machine, snapshot);
+    const manager = reason === 'no-swarm' && anyManager(situation);
     return [
       {
         severity: 'note',
@@ -55,6 +55,10 @@ export const commandRefused: Rule<'command-refused'> = {
     ];
   },
 };
+
+const anyManager = ({ reach, snapshot }: Situation): string | undefined =>
+  reach.leader ??
+  (reach.group[0] ?? snapshot.machines.find(({ role, swarm }) => role === 'manager' || swarm === 'locked'))?.name;
 
 /** Some reasons describe the node, which can change without a command. Returns null once the reason has ceased to hold. */
 function currentReason(

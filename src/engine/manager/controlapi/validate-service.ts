@@ -3,6 +3,7 @@
  * manager/controlapi/service.go` `validateServiceSpec`, so that a spec with two mistakes gets the same error.
  */
 
+import { parseConstraints } from '../../../lib/constraints.ts';
 import { parseImageReference } from '../../../lib/image-reference.ts';
 import type { Privileges } from '../../../protocol/engine-api.ts';
 import { milliseconds } from '../../kernel/time.ts';
@@ -19,7 +20,6 @@ import {
   TaskState,
   type UpdateConfig,
 } from '../../store/objects.ts';
-import { parseConstraints } from '../constraint/constraint.ts';
 import { expandContainerSpec } from '../template/expand.ts';
 import { type ControlFailure, invalid, refuse } from './control-errors.ts';
 import { validateAnnotations } from './validate-annotations.ts';

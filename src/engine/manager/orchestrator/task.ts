@@ -4,6 +4,7 @@
  * forward.
  */
 
+import { acceptedConstraints, nodeMatches } from '../../../lib/constraints.ts';
 import { deepEqual } from '../../../lib/deep-equal.ts';
 import type { EventId, Micros, ObjectRef } from '../../../protocol/events.ts';
 import type { TaskReason } from '../../../protocol/reasons.ts';
@@ -11,7 +12,6 @@ import type { EndpointSpec, Node, Service, Task, TaskSpec, TaskStateValue } from
 import { TaskState, taskStateName } from '../../store/objects.ts';
 import { taskWithRegistryAuth } from '../../store/registry-auth.ts';
 import type { Transaction } from '../../store/store.ts';
-import { acceptedConstraints, nodeMatches } from '../constraint/constraint.ts';
 import type { LeaderContext } from '../subsystem.ts';
 import { reasonFields } from './task-reason.ts';
 

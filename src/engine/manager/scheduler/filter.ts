@@ -3,8 +3,9 @@
  * Source: `swarmkit: manager/scheduler/filter.go`. A filter is built for one task, and is skipped if it does not apply
  * to that task.
  */
+
+import { nodeMatches, parseConstraints } from '../../../lib/constraints.ts';
 import type { Mount, StoreObjects, Task } from '../../store/objects.ts';
-import { nodeMatches, parseConstraints } from '../constraint/constraint.ts';
 import { hasEnough } from '../genericresource/generic-resource.ts';
 import { hostPorts, type NodeInfo } from './node-info.ts';
 

@@ -1,8 +1,9 @@
 /** Runs the scheduler's filters on one node for the page, without touching the scheduler's own state. */
+
+import { acceptedConstraints, constraintValue, nodeMatches } from '../../../lib/constraints.ts';
 import type { NodeRejection } from '../../../protocol/reasons.ts';
 import { type Task, TaskState } from '../../store/objects.ts';
 import type { Store } from '../../store/store.ts';
-import { acceptedConstraints, constraintValue, nodeMatches } from '../constraint/constraint.ts';
 import { NodeInfo } from './node-info.ts';
 import { Pipeline } from './pipeline.ts';
 

@@ -3,9 +3,10 @@
  * compared, and the other filters that would have rejected it. SwarmKit only counts the first ones (`filter.go`,
  * `Explain`).
  */
+
+import { acceptedConstraints, constraintValue, nodeMatches } from '../../../lib/constraints.ts';
 import type { NodeRejection, TaskRequirement } from '../../../protocol/reasons.ts';
 import type { Task } from '../../store/objects.ts';
-import { acceptedConstraints, constraintValue, nodeMatches } from '../constraint/constraint.ts';
 import type { FilterName } from './filter.ts';
 import { hostPorts, type NodeInfo } from './node-info.ts';
 

@@ -45,11 +45,17 @@ function updateClaims(
       .filter(isWanted)
       .map(({ nodeId }) => nodeId),
   );
-  const slots = service?.spec.mode.kind === 'global' ? nodes.size : service && truth.desiredOf(service);
+  const isGlobal = service?.spec.mode.kind === 'global';
+  const slots = (isGlobal ? nodes.size : service && truth.desiredOf(service)) ?? 0;
+  // The update of a global service also fills the available nodes whose task was not restarted.
+  const vacant = truth.nodes.filter(
+    ({ id, spec, status }) => isGlobal && !nodes.has(id) && spec.availability === 'active' && status.state === 'ready',
+  );
   return {
     // The status is committed after the leader's decision, and is empty until then.
     [`its status is ${state}`]: service !== undefined && (service.updateStatus?.state ?? state) === state,
-    'it has that many slots': figures?.total === undefined || figures.total === slots,
+    'it has that many slots':
+      figures?.total === undefined || (figures.total >= slots && figures.total <= slots + vacant.length),
     'that many new tasks run': !figures || figures.done <= truth.tasksOf(service).filter(truth.runs).length,
   };
 }

@@ -1,6 +1,6 @@
-/** E7: a crash loop is one finding, not one per restart, and the caption does not alternate between two subjects by itself. */
+/** E7: a crash loop is one finding, not one per restart, no age starts again, and the caption does not alternate between two subjects by itself. */
 import type { Micros } from '../../../protocol/events.ts';
-import type { FindingOf } from '../../../protocol/finding.ts';
+import type { Finding, FindingOf } from '../../../protocol/finding.ts';
 import { Violation } from '../violation.ts';
 import { type Observation, SECOND } from './observation.ts';
 
@@ -19,12 +19,27 @@ export class StabilityChecker {
   /** The last four captions, each with the time at which it was last seen. */
   private captions: { caption: string; seenAt: Micros }[] = [];
 
+  /** The findings with an age at the previous moment, by their id. */
+  private dated = new Map<string, Finding>();
+
   check(observation: Observation): void {
     const ids = observation.findings.map(({ id }) => id);
     const twice = ids.find((id, at) => ids.indexOf(id) !== at);
     if (twice) throw new Violation(INVARIANT, `two findings have the id ${twice}`);
     for (const finding of observation.findings) if (finding.code === 'crash-loop') this.checkLoop(finding, observation);
+    this.checkAges(observation);
     this.checkCaption(observation);
+  }
+
+  /** A service's finding is dated by its oldest task, which may recover or be scaled away. */
+  private checkAges({ findings }: Observation): void {
+    const dated = findings.filter(({ isUndated, subject }) => !isUndated && subject.kind !== 'service');
+    for (const finding of dated) {
+      const before = this.dated.get(finding.id);
+      if (before && finding.since - before.since > SECOND)
+        throw new Violation(INVARIANT, `an age started again: ${JSON.stringify([before, finding])}`);
+    }
+    this.dated = new Map(dated.map((finding) => [finding.id, finding]));
   }
 
   private checkLoop(finding: FindingOf<'crash-loop'>, { truth, trace }: Observation): void {

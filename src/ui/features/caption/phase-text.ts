@@ -160,7 +160,9 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
         );
       return say(
         nodes ? t`Without ${nodes}, the quorum is lost.` : t`The quorum is lost.`,
-        t`Managers in contact: ${reachable} of ${total}, and a majority takes ${needed}.`,
+        new Set(phase.nodes).size >= total
+          ? t`No manager reaches another, and a majority takes ${needed}.`
+          : t`Managers in contact: ${reachable} of ${total}, and a majority takes ${needed}.`,
       );
     }
     case 'stepping-down': {

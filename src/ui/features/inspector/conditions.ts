@@ -188,10 +188,18 @@ function silenceConditions(event: EventOf<'node.silent'>, events: Events): (Trac
   const silences = partsAgentFrom(leader);
   const isTotal: FaultTest = (fault) =>
     fault.kind === 'partition' || (TOTAL.includes(fault.kind) && hostsOf(fault).includes(hostname));
+  const managers = events.flatMap((one) => (one.kind === 'raft.member.add' && one.id < id && one.machine) || []);
+  const cutFrom = (hosts: readonly string[]): TraceEvent | undefined =>
+    faultBehind(
+      events,
+      [hostname],
+      event,
+      (fault) => fault.kind === 'link-cut' && hostsOf(fault).some((host) => host !== hostname && hosts.includes(host)),
+    );
   const total = faultBehind(events, [hostname, leader], event, isTotal);
   return [
     // An agent that cannot reach the leader reports through another manager, so it takes a cut to each.
-    total ? undefined : faultBehind(events, [hostname], event, ({ kind }) => kind === 'link-cut'),
+    !total && cutFrom([leader]) ? cutFrom(managers) : undefined,
     total ??
       faultBehind(events, [hostname], event, silences) ??
       faultBehind(events, [hostname], event, silences, at - waited) ??

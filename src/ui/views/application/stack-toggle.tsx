@@ -27,7 +27,7 @@ export function StackToggle(props: { group: Group; collapsing: Collapsing; child
       <Chevron size={16} aria-hidden="true" className="flex-none" />
       {children}{' '}
       <span
-        className={`rounded-sm px-1 text-caption ${complete < members.length ? 'bg-danger text-on-inverse' : 'font-normal text-t2'}`}
+        className={`rounded-sm px-1 text-caption ${members.some(({ isShort }) => isShort) ? 'bg-danger text-on-inverse' : 'font-normal text-t2'}`}
       >
         {summaryOf(complete, members.length)}
       </span>

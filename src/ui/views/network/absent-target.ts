@@ -46,9 +46,9 @@ export function unknownNameText(snapshot: Snapshot, flow: FlowView): string {
   const sender = endpoints.find(({ container }) => container === origin.container);
   const owner = serviceNamed(snapshot, flow);
   if (!owner && snapshot.services.some(({ name }) => name === host.replace(/\.\d+$/, '')))
-    return t`The name ${host} was not found. A task's short name is no DNS name; use that of its service.`;
+    return t`The name ${host} was not found. By default, a task's short name is no DNS name; use that of its service.`;
   if (!owner && snapshot.quorum)
-    return t`The name ${host} was not found, and no service has that name now. The name of a container or an alias resolves only on a shared network.`;
+    return t`The name ${host} was not found, and no service has that name now. The name of a container or an alias resolves only on a shared network, and while the container runs.`;
   if (!sender || !owner)
     return t`The name ${host} was not found. A service's name resolves only on a shared network, and while one of its tasks runs.`;
   const [client, service, node] = [withoutIds(sender.name), owner.name, origin.machine];
@@ -57,7 +57,7 @@ export function unknownNameText(snapshot: Snapshot, flow: FlowView): string {
   const [own, theirs] = [overlaysOf(snapshot, [sender]), overlaysOf(snapshot, servers)];
   const network = own.find((name) => theirs.includes(name));
   if (network && !servers.some(({ binding }) => binding === 'enabled'))
-    return t`No task of ${service} is Running, and without one it has no DNS name.`;
+    return t`The tasks of ${service} are still starting or being stopped, so it has no DNS name.`;
   if (network)
     return t`The name ${host} was not found at that time. It resolves only while ${client} shares a network with ${service}, and ${node} knows a running task through gossip.`;
   const [clientNetworks, serviceNetworks] = [own.join(', '), theirs.join(', ')];

@@ -79,7 +79,7 @@ export function examplesFor(snapshot: Snapshot): Example[] {
   const others = members.filter((one) => one.name !== manager && takesTasks(one)).map(({ name }) => name);
   const [other, last] = [others[0] ?? manager, others.at(-1) ?? manager];
   const run = (text: string, command: string, host = manager): ExampleStep => ({ text, command, host });
-  const exec = (service: string, command: string) => `docker exec $(docker ps -q -f name=${service}) ${command}`;
+  const exec = (service: string, command: string) => `docker exec $(docker ps -q -f name=^${service}) ${command}`;
   const create = (options: string) => `docker service create -q ${options}`;
   const pinned = `--constraint node.hostname==${manager}`;
   const [name, free] = [freeNames(snapshot), freePort(snapshot)];

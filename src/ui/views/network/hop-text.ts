@@ -3,15 +3,14 @@ import { t } from '@lingui/core/macro';
 import { dropDetailText, dropReasonText } from '../../../content/words/reasons.ts';
 import type { FlowView, Hop, NetworkView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
 import { hopRuleText } from '../../narration/hop-rule.ts';
 import { addressOf, nodeName, portOf, stageName, withoutIds } from './names.ts';
 import { routeOf } from './route.ts';
 import { outcomeText, requestTitle } from './route-text.ts';
 
-const GATEWAY_BRIDGE = 'docker_gwbridge';
-
-/** The same stage stands for docker0 and for a user's bridge network. */
-const bridgeOf = ({ ruleCode }: Hop): string => ('bridge' in ruleCode ? ruleCode.bridge : GATEWAY_BRIDGE);
+/** The same stage stands for docker_gwbridge, docker0 and a user's bridge. Returns its network's name, if the hop has it. */
+const bridgeOf = ({ ruleCode }: Hop): string | null => ('bridge' in ruleCode ? ruleCode.bridge : null);
 
 const ETHERNET_MTU = 1500;
 
@@ -39,9 +38,7 @@ export function hopTitle(hop: Hop): string {
     case 'nat':
       return isReply ? t`DNAT reversed` : t`Destination rewritten (DNAT)`;
     case 'docker_gwbridge':
-      return bridgeOf(hop) === GATEWAY_BRIDGE
-        ? t`Crosses the gateway bridge`
-        : t`Crosses the bridge ${{ bridge: bridgeOf(hop) }}`;
+      return bridgeOf(hop) === 'docker_gwbridge' ? t`Crosses the gateway bridge` : t`Crosses a local bridge`;
     case 'ingress_sbox':
       return isReply ? t`Leaves the ingress namespace` : t`Enters the ingress namespace`;
     case 'lb':
@@ -101,6 +98,7 @@ export function inspectCommands(flow: FlowView, hop: Hop, overlays: NetworkView[
   const server = flow.hops.findLast((one) => one.way === 'out' && one.room === 'task')?.container;
   const container = (hop.container ?? (hop.room === 'resolver' ? client : server) ?? 'CONTAINER').slice(0, 12);
   const port = flow.target.port || portOf(hop.after.dst);
+  const dataPort = flow.hops.find(({ encapsulation }) => encapsulation)?.encapsulation?.port ?? VXLAN_PORT;
   const filter = flow.target.protocol === 'icmp' ? 'icmp' : `${flow.target.protocol} port ${port}`;
   switch (hop.room) {
     case 'client':
@@ -114,9 +112,7 @@ export function inspectCommands(flow: FlowView, hop: Hop, overlays: NetworkView[
     case 'nat':
       return [`iptables -t nat -nL ${isMesh ? 'DOCKER-INGRESS' : 'DOCKER'}`];
     case 'docker_gwbridge':
-      return bridgeOf(hop) === GATEWAY_BRIDGE
-        ? ['ip addr show docker_gwbridge', 'docker network inspect docker_gwbridge']
-        : [`ip addr show ${bridgeOf(hop)}`];
+      return bridgeOf(hop) ? [`docker network inspect ${bridgeOf(hop)}`] : ['docker network ls --filter driver=bridge'];
     case 'ingress_sbox':
       return ['nsenter --net=/run/docker/netns/ingress_sbox ip addr'];
     case 'lb':
@@ -130,7 +126,7 @@ export function inspectCommands(flow: FlowView, hop: Hop, overlays: NetworkView[
     case 'bridge':
       return [`${inOverlay} bridge fdb show`];
     case 'vxlan':
-      return [`${inOverlay} ip -d link show vxlan0`, 'tcpdump -ni any udp port 4789'];
+      return [`${inOverlay} ip -d link show vxlan0`, `tcpdump -ni any udp port ${dataPort}`];
     case 'wire':
       if (!hop.encapsulation) return [`tcpdump -ni any ${filter}`];
       return [

@@ -2,7 +2,7 @@
  * Decides which nodes get the labels, names, ids, addresses and architectures that placement constraints ask for. Every
  * service first gets the nodes that it needs to run, and then, in turns, those that its replicas can use.
  */
-import { acceptedConstraints, type Constraint } from '../../../engine/manager/constraint/constraint.ts';
+import { acceptedConstraints, type Constraint } from '../../../lib/constraints.ts';
 import { isIpv4, isWithin } from '../../../lib/subnets.ts';
 import type { ServiceSpec } from '../../../protocol/engine-api.ts';
 import type { StartHost } from '../../../protocol/start.ts';

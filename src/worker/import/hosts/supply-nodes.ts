@@ -1,10 +1,10 @@
 /** Gives a scenario the nodes that a stack's placement asks for: their number, names and labels. */
 import { t } from '@lingui/core/macro';
 import { hostsNamed } from '../../../content/scenarios/scenarios.ts';
-import type { Constraint } from '../../../engine/manager/constraint/constraint.ts';
 import { choosePlatform, platformOfHost } from '../../../engine/runtime/platforms.ts';
 import { parseReference } from '../../../engine/runtime/registry.ts';
 import { platformsOf } from '../../../images/catalogue/platforms.ts';
+import type { Constraint } from '../../../lib/constraints.ts';
 import type { ServiceSpec } from '../../../protocol/engine-api.ts';
 import type { Assumption } from '../../../protocol/import.ts';
 import type { Start, StartHost } from '../../../protocol/start.ts';

@@ -2,11 +2,12 @@
  * The constraint enforcer: when an active node changes, rejects those of its tasks whose constraints or reservations no
  * longer fit; the orchestrators then replace them. Source: `swarmkit: manager/orchestrator/constraintenforcer/`.
  */
+
+import { acceptedConstraints, nodeMatches } from '../../../../lib/constraints.ts';
 import type { EventId } from '../../../../protocol/events.ts';
 import type { Node, Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../../store/store.ts';
-import { acceptedConstraints, nodeMatches } from '../../constraint/constraint.ts';
 import { consume, hasResource } from '../../genericresource/generic-resource.ts';
 import type { LeaderContext, Subsystem } from '../../subsystem.ts';
 import { inOrderOfCreation, taskRefs } from '../task.ts';

@@ -494,4 +494,23 @@ testSentences([
     ],
     says: /^(?!.*cannot enter)/s,
   },
+  {
+    name: 'a service shares a network on which it lacks its short name',
+    start: '3+2',
+    moves: [
+      docker('stack deploy -c examples/voting-app/compose.yaml v'),
+      'wait 20',
+      docker('service update -d --network-rm v_backend v_worker'),
+      'wait 20',
+      docker('service update -d --network-add v_frontend v_db'),
+      'wait 60',
+    ],
+    says: /Requests from v_worker to db:5432 fail\. That name is unknown on the caller's networks/,
+  },
+  {
+    name: 'a service that publishes no port listens on another',
+    start: 'voting-app',
+    moves: [docker('service update -d --image nginx redis'), 'wait 50'],
+    says: /listens on port 80\. (?!A published port)/,
+  },
 ]);

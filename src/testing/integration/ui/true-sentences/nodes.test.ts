@@ -1120,4 +1120,23 @@ testSentences([
     ],
     says: /^(?!.*keeps trying to start the manager).*disk of node2 is full/s,
   },
+  {
+    name: 'a missing manager leaves while the quorum is lost',
+    moves: ['!cable-cut node2', '!cable-cut node3', 'wait 120', docker('swarm leave -f', 3), 'wait 3'],
+    says: /no quorum/,
+    age: ['quorum-lost', 132],
+  },
+  {
+    name: 'a worker joins one of two swarms, whose manager then leaves',
+    start: 'blank',
+    moves: [
+      docker('swarm init'),
+      docker('swarm init', 3),
+      docker('swarm join --token $(ssh node1 docker swarm join-token -q worker) 192.168.99.101:2377', 2),
+      'wait 20',
+      docker('swarm leave -f'),
+      'wait 30',
+    ],
+    says: /node2 still belongs to a swarm that no longer exists/,
+  },
 ]);

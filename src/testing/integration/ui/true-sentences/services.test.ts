@@ -165,7 +165,7 @@ testSentences([
       `!${fault}`,
       'wait 40',
     ],
-    says: /with a new, empty volume named dat\. Whatever it had stored on node\d is gone/,
+    says: /with a new volume named dat\. Whatever it had stored on node\d is gone/,
     never: /manager has to be demoted/,
   })),
   {
@@ -416,7 +416,7 @@ testSentences([
       'wait 20',
     ],
     says: /node2 has a separate one named dd/,
-    never: /new, empty/,
+    never: /a new one named|a new volume named/,
   },
   {
     name: 'a health check calls a name that no network has',
@@ -721,7 +721,7 @@ testSentences([
       '!power-off node5',
       'wait 30',
     ],
-    says: /restart condition is none\. That is the spec from before the latest update\./,
+    says: /restart condition is none\. The task keeps the policy of the spec that it was created with\./,
   },
   {
     name: 'a database of several replicas leaves a volume behind',
@@ -1686,5 +1686,54 @@ testSentences([
     moves: [UPDATE, 'wait 8', '!power-off node2', '!power-off node3', 'wait 30'],
     says: /waits for a leader/,
     age: ['update-running', 30],
+  },
+  {
+    name: 'a drained node that a task needs gets an unrelated label',
+    moves: [
+      docker('node update --label-add zone=a --availability drain node5'),
+      docker('service create -d --name api --constraint node.labels.zone==a nginx'),
+      'wait 5',
+      docker('node update --label-add other=b node5'),
+      'wait 15',
+    ],
+    says: /Suitable but drained: node5/,
+  },
+  {
+    name: 'a drained node gets the label that a task needs',
+    moves: [
+      docker('node update --availability drain node5'),
+      docker('service create -d --name api --constraint node.labels.zone==a nginx'),
+      'wait 5',
+      docker('node update --label-add zone=a node5'),
+      'wait 15',
+    ],
+    says: /Suitable but drained: node5/,
+  },
+  {
+    name: 'a rejected task is not tried again',
+    moves: [docker('service create -d --name h --restart-condition none nginx:nope'), 'wait 20'],
+    says: /h\.1 could not be started, and is not tried again/,
+  },
+  {
+    name: 'an update is rolled back long after it began',
+    moves: [
+      docker(
+        'service update -d --update-failure-action rollback --health-cmd false --health-interval 20s --rollback-delay 20s --update-monitor 200s web',
+      ),
+      'wait 66',
+    ],
+    says: /being rolled back/,
+    age: ['update-running', 2],
+  },
+  {
+    name: 'an update tolerates one failure and pauses at another',
+    moves: [
+      '!disk-full node4',
+      docker(
+        'service update -d --health-cmd false --health-interval 2s --update-parallelism 6 --update-max-failure-ratio 0.4 web',
+      ),
+      'wait 12',
+    ],
+    says: /is paused\. A new task failed its health check/,
   },
 ]);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { nodeMatches, parseConstraints } from '../../../lib/constraints.ts';
 import { testNode } from '../../../testing/fixtures/manager/test-objects.ts';
-import { nodeMatches, parseConstraints } from './constraint.ts';
 
 describe('parsing', () => {
   test.each([

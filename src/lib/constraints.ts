@@ -3,9 +3,23 @@
  * Source: `swarmkit: manager/constraint/constraint.go`. Values compare ignoring case; label keys do not.
  */
 
-import { ownValue } from '../../../lib/go-template/own-value.ts';
-import { isIpv4, isPrefixedAddress, isWithin } from '../../../lib/subnets.ts';
-import type { Node } from '../../store/objects.ts';
+import { ownValue } from './go-template/own-value.ts';
+import { isIpv4, isPrefixedAddress, isWithin } from './subnets.ts';
+
+type Labels = Readonly<Record<string, string>>;
+
+/** The parts of a node object that a constraint can name. */
+interface Node {
+  readonly id: string;
+  readonly role: string;
+  readonly spec: { readonly annotations: { readonly labels: Labels } };
+  readonly status: { readonly address: string };
+  readonly description?: {
+    readonly hostname: string;
+    readonly platform: { readonly os: string; readonly architecture: string };
+    readonly engineLabels?: Labels | undefined;
+  } | null;
+}
 
 export interface Constraint {
   readonly key: string;
