@@ -176,7 +176,9 @@ describe('a change of a service', () => {
     tasks.delete('c');
     putTask('d', 1, 'n1', 'starting');
     putService({ status: { State: 'rollback_started', StartedAt } });
-    expect(captionAfter(1)).toBe('web is rolling back to its previous version. A new task failed: No such image.');
+    expect(captionAfter(1)).toBe(
+      'web is rolling back to the spec from before its latest change. A new task failed: No such image.',
+    );
     expect(swarm.snapshot().story?.trigger).toBe(trigger);
   });
 

@@ -230,6 +230,10 @@ function failureRemedy(
     return t`Gossip carries that news, which can take a minute. If it lasts, check port 7946 between the nodes.`;
   if (reason === 'name not found')
     return t`Check that a service has that name and a running task, and that both are on the same overlay network.`;
+  if (detail?.code === 'firewall') {
+    const { node } = detail;
+    return t`Allow that traffic in the firewall of ${node}.`;
+  }
   return detail?.code === 'server-silent'
     ? t`Read the log of ${service}. It may be waiting for another service.`
     : t`The Network view shows where a request ends.`;
@@ -258,7 +262,7 @@ function failureCause(
   if (!cause && isUnlearned)
     return t`The service runs on a shared network, but the caller's node has not learned of its tasks.`;
   if (!cause && reason === 'name not found') return t`That name is unknown on the caller's networks.`;
-  if (!cause) return sentences(seen, t`The cause is unknown.`);
+  if (!cause) return detail?.code === 'firewall' ? seen : sentences(seen, t`The cause is unknown.`);
   const { name: service } = cause.subject;
   const node = service;
   if (cause.code === 'port-blocked' && cause.figures.carries === 'gossip')

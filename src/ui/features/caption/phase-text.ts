@@ -329,7 +329,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       const { service, done } = phase;
       // A rollback replaces only the tasks that the update had reached, so it has no total.
       return say(
-        t`${service} is rolling back to its previous version.`,
+        t`${service} is rolling back to the spec from before its latest change.`,
         newTaskFailure(phase) || t`Tasks replaced so far: ${done}.`,
         unplacedWaitText(phase),
       );
@@ -384,7 +384,7 @@ function describeFailure({ nodes, outage, isAlike, role, quorum, leader, isDoubt
     ? t`${names} have left the swarm.`
     : outage === 'power' && isAlike
       ? t`${names} are powered off.`
-      : t`${names} are cut off or down.`;
+      : t`${names} no longer report to the swarm.`;
   const lead = nodes.length === 1 || (isAlike && outage === 'partition') ? outageText(names, outage) : several;
   if (reachable < needed) return say(lead, t`The swarm has no quorum, so nobody reacts.`);
   if (role === 'leader' && nodes.length > 1)

@@ -513,4 +513,16 @@ testSentences([
     moves: [docker('service update -d --image nginx redis'), 'wait 50'],
     says: /listens on port 80\. (?!A published port)/,
   },
+  {
+    name: 'a firewall blocks encrypted overlay traffic',
+    moves: [
+      docker('network create -d overlay --opt encrypted sec'),
+      docker('service create -d --name a --network sec --mode global nginx'),
+      'wait 8',
+      'node4: sudo ufw allow 7946; sudo ufw allow 4789/udp; sudo ufw enable',
+      'node4: for i in $(seq 10); do docker exec $(docker ps -qf name=^a) curl -sm2 -o /dev/null a; done; true',
+      'wait 1',
+    ],
+    says: /blocks ESP, which carries encrypted overlay traffic\. Allow that traffic in the firewall of node4/,
+  },
 ]);

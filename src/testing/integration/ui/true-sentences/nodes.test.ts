@@ -876,7 +876,7 @@ testSentences([
   {
     name: 'a write fails when its leader steps down',
     moves: ['!power-off node2', '!power-off node3', `${docker('service scale web=10')} || true`],
-    says: /docker service scale failed on node1\. The leader stepped down.*depends on the next leader/,
+    says: /docker service scale failed on node1\. The manager that got the change.*only if the next leader/,
   },
   {
     name: 'a token cannot be read during an election',
@@ -1138,5 +1138,10 @@ testSentences([
       'wait 30',
     ],
     says: /node2 still belongs to a swarm that no longer exists/,
+  },
+  {
+    name: 'one node is disconnected as another leaves',
+    moves: ['!cable-cut node3', 'wait 0.5', docker('swarm leave', 5), 'wait 1'],
+    says: /node3 and node5 no longer report to the swarm/,
   },
 ]);
