@@ -40,6 +40,8 @@ export interface MachineRecord {
   raftPortOpened: EventRef | null;
   /** The latest fault of each other kind, by kind, and for a port by `port-close PORT/PROTOCOL`. */
   faults: Map<string, EventRef>;
+  /** The keys of the ports that a fault has closed, and that no input can have opened since. Closing one again changes nothing. */
+  closedPorts: Set<string>;
 }
 
 export interface NodeRecord {
@@ -85,6 +87,7 @@ export class NodeHistory {
         return noteFault(machine(), event.data, origin);
       case 'input.firewall':
         machine().portOpened = origin;
+        machine().closedPorts.clear();
         for (const port of event.data.closed) machine().faults.set(`port-close ${port}`, origin);
         return;
       case 'input.request':
@@ -229,6 +232,7 @@ export class NodeHistory {
         portOpened: null,
         raftPortOpened: null,
         faults: new Map(),
+        closedPorts: new Set(),
       };
       this.machines.set(name, record);
     }
@@ -282,10 +286,16 @@ function noteFault(
       return void machine.faults.delete('disk-full');
     case 'port-open':
       machine.portOpened = ref;
+      machine.closedPorts.delete(`port-close ${fault.port}/${fault.protocol}`);
       if (fault.port === MANAGER_PORT) machine.raftPortOpened = ref;
       return;
-    case 'port-close':
-      return void machine.faults.set(`port-close ${fault.port}/${fault.protocol}`, ref);
+    case 'port-close': {
+      const key = `port-close ${fault.port}/${fault.protocol}`;
+      if (!machine.closedPorts.has(key)) machine.faults.set(key, ref);
+      return void machine.closedPorts.add(key);
+    }
+    case 'disk-full':
+      return void machine.faults.set(fault.kind, machine.faults.get(fault.kind) ?? ref);
     default:
       machine.faults.set(fault.kind, ref);
   }

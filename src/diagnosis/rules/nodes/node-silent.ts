@@ -53,6 +53,11 @@ function overdueSince(absent: AbsentNode, { history, isWatched }: Situation): Ev
   // The leader misses a manager within a few ticks of the fault, long before a heartbeat of its agent is overdue.
   const leadership = history.raft.leaderships.at(-1);
   const { links, nodes } = history;
-  const faults = [links.lastCut, links.degradedSince(name, leadership?.leader ?? ''), nodes.machines.get(name)?.failed];
+  const faults = [
+    links.lastCut,
+    links.restored,
+    links.degradedSince(name, leadership?.leader ?? ''),
+    nodes.machines.get(name)?.failed,
+  ];
   return { id: 0, at: latest([unheard, leadership, ...faults])?.at ?? history.first.at };
 }
