@@ -3,7 +3,7 @@ import { acceptedConstraints, nodeMatches } from '../../lib/constraints.ts';
 import type { NodeView } from '../../protocol/snapshot.ts';
 import type { Situation } from './situation.ts';
 
-/** A watched swarm's snapshot has no platforms, so there a constraint on them counts as met. */
+/** A watched swarm's snapshot names no operating system, so there a constraint on it counts as met. */
 export function meetsConstraints(
   expressions: readonly string[] | undefined,
   { id, machine: hostname, role, address, labels, engineLabels }: NodeView,
@@ -11,7 +11,7 @@ export function meetsConstraints(
 ): boolean {
   if (!expressions?.length) return true;
   const constraints = acceptedConstraints(expressions).filter(
-    ({ key }) => !isWatched || !/^node\.platform\./i.test(key),
+    ({ key }) => !isWatched || key.toLowerCase() !== 'node.platform.os',
   );
   const platform = { os: 'linux', architecture: machineNamed(hostname)?.architecture ?? 'x86_64' };
   const description = { hostname, platform, engineLabels };
