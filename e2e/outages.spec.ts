@@ -29,8 +29,12 @@ test('a tab in the background counts the problems, and the time bar leads to an 
   const marks = swarm.timeBar.getByRole('list', { name: 'Outages' }).getByRole('listitem');
   const election = marks.filter({ hasText: 'No leader' });
   await expect(marks.filter({ hasText: 'Marked Down: node1' })).toHaveText(/^Since \d:\d\d/);
-  await election.hover();
-  await expect(page.getByRole('tooltip')).toContainText(/to \d:\d\d · No leader.*Not responding: node1/s);
+  // The marks move when the track catches up with the clock, so the pointer may end up on a neighbor.
+  await expect(async () => {
+    await election.hover();
+    const hint = /^\d:\d\d to \d:\d\d · No leader.*Not responding: node1/s;
+    await expect(page.getByRole('tooltip')).toContainText(hint, { timeout: 3_000 });
+  }).toPass({ timeout: 30_000 });
   await election.click();
   await expect(page).toHaveTitle(title);
   await expect(icon).toHaveAttribute('href', /favicon\.svg$/);

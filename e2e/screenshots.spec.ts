@@ -2,7 +2,6 @@
 import { expect } from '@playwright/test';
 import { test } from './support/swarm-page.ts';
 
-/** The page runs for a moment before it is paused, so every state is defined by an absolute time. */
 async function advanceTo(swarm, seconds) {
   await swarm.advance(seconds - (await swarm.snapshot()).now / 1e6);
 }
@@ -11,7 +10,8 @@ async function expectScreenshot({ page }, name) {
   // Markers in flight depend on wall time.
   await page.addStyleTag({ content: '[data-transient], .xterm-cursor { display: none !important; }' });
   await page.mouse.move(0, 0);
-  await expect(page).toHaveScreenshot(`${name}.png`);
+  // The comparison accepts the first picture that stands still, although a part of it may not have loaded yet.
+  await expect(() => expect(page).toHaveScreenshot(`${name}.png`)).toPass({ timeout: 20_000 });
 }
 
 async function open(swarm, query) {
@@ -37,6 +37,10 @@ test.describe('on a laptop', () => {
 
   test('the voting app in every view', async ({ swarm }) => {
     await open(swarm, 'start=voting-app');
+    // The Raft view records messages from the moment when it has loaded.
+    await swarm.view('Raft').click();
+    await expect(swarm.page.getByRole('region', { name: 'Message sequence chart' })).toBeVisible();
+    await swarm.view('Overview').click();
     await advanceTo(swarm, 60);
     await swarm.run('node1', 'curl -s -d vote=a localhost');
     await advanceTo(swarm, 64);

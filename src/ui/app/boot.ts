@@ -50,12 +50,14 @@ function boot(): Booted {
   const session = sessionInUrl(location.hash);
   const kept = served === null ? clustersToRestore() : [];
   const from = kept.length > 0 ? { kept } : session !== null ? { link: session } : null;
+  // The worker would otherwise play for as long as the page takes to load.
+  const paused = new URLSearchParams(location.search).has('paused');
   const load: PageMessage | null = start && {
     type: 'call',
     id: 0,
     call: from
       ? { call: 'open', moment: from, otherwise: start, clients: true }
-      : { call: 'load', start, clients: true },
+      : { call: 'load', start, paused, clients: true },
   };
   const onBroken = (message: string): void => tell(message);
   const link = listening(served === null ? startWorker(onBroken) : connectServed(served, onBroken));
