@@ -102,7 +102,7 @@ test('the scrubber goes to a milestone by click, and through time by keyboard, i
   await swarm.advance(60);
   const newest = await now();
   const playhead = page.getByRole('slider', { name: 'Playhead' });
-  await playhead.getByText('node1 killed').click();
+  await playhead.getByText('node1 powered off').click();
   await expect.poll(now).toBe(killedAt);
   await playhead.press('ArrowRight');
   await expect.poll(now).toBe(killedAt + 1e6);

@@ -153,7 +153,7 @@ const HANDLERS: { readonly [Kind in Exclude<FaultKind, 'machine-create'>]: Handl
   },
   'links-mend': { perform: (_, { machines }, { hardware }) => hardware.resetLinks(new Set(machines)) },
   'link-quality': {
-    perform(_, { from, to, delayMs, jitterMs, loss, duplication, reordering }, { hardware }) {
+    perform(_, { from, to, delayMs, jitterMs, loss, duplication, reordering, oneWay }, { hardware }) {
       const quality = {
         ...(delayMs !== undefined && { delay: milliseconds(delayMs) }),
         ...(jitterMs !== undefined && { jitter: milliseconds(jitterMs) }),
@@ -162,7 +162,7 @@ const HANDLERS: { readonly [Kind in Exclude<FaultKind, 'machine-create'>]: Handl
         ...(reordering !== undefined && { reordering }),
       };
       hardware.setLink(from, to, quality);
-      hardware.setLink(to, from, quality);
+      if (!oneWay) hardware.setLink(to, from, quality);
     },
   },
   'link-clog': {

@@ -2,7 +2,8 @@
 
 import { deepEqual } from '../lib/deep-equal.ts';
 import { blockOf, closingRule, type FilteredPacket, replyTo, ruleText } from '../lib/firewall.ts';
-import { type ClosedPort, type Firewall, NO_FIREWALL } from '../protocol/firewall.ts';
+import { type ClosedPort, type FilteredPort, type Firewall, NO_FIREWALL } from '../protocol/firewall.ts';
+import type { MachineView } from '../protocol/snapshot.ts';
 import { hostNetworkInfo } from './client-connections.ts';
 import { CLIENT_PORT, incomingPacket } from './hardware/input-filter.ts';
 import type { Kernel } from './kernel/kernel.ts';
@@ -12,8 +13,7 @@ import { outsideAddress } from './network/flows/routing.ts';
 export function changeFirewall(kernel: Kernel, machine: Machine, firewall: Firewall): void {
   const { hardwareState: hardware, name } = machine;
   const old = hardware.firewall ?? NO_FIREWALL;
-  const keys = (): string[] => closedPortsOf(machine).map(({ port, protocol }) => `${port}/${protocol}`);
-  const before = keys();
+  const before = blockedPortsOf(machine);
   hardware.firewall = firewall;
   // A closed port becomes an ordinary rule when another rule is put in front of it.
   hardware.closedPorts = hardware.closedPorts.filter((closed) =>
@@ -24,40 +24,55 @@ export function changeFirewall(kernel: Kernel, machine: Machine, firewall: Firew
     }),
   );
   if (old.policy === firewall.policy && deepEqual(old.chains, firewall.chains)) return;
-  const closed = keys().filter((key) => !before.includes(key));
-  kernel.because(0, () => kernel.emit('input.firewall', name, [`machine:${name}`], { closed }));
+  const after = blockedPortsOf(machine);
+  const closed = addedTo(before.closedPorts, after.closedPorts);
+  const filtered = addedTo([...before.closedPorts, ...(before.filteredPorts ?? [])], after.filteredPorts);
+  const change = { closed, ...(filtered.length > 0 && { filtered }) };
+  kernel.because(0, () => kernel.emit('input.firewall', name, [`machine:${name}`], change));
 }
 
-/** Returns the ports that faults have closed, then the swarm's and published ports that the rules close to everyone. */
-export function closedPortsOf(machine: Machine): ClosedPort[] {
+/** Returns the ports that faults have closed, then the swarm's and published ports that the rules close to everyone or to some. */
+export function blockedPortsOf(machine: Machine): Pick<MachineView, 'closedPorts' | 'filteredPorts'> {
   const { firewall, closedPorts, address: dst } = machine.hardwareState;
   const closed = closedPorts.map((one) => ({ ...one }));
-  if (!firewall) return closed;
+  if (!firewall) return { closedPorts: closed };
+  const filtered: FilteredPort[] = [];
   const { listening, forwards = [] } = hostNetworkInfo(machine);
-  const sources = [outsideAddress(dst), ...machine.network.otherAddresses()];
+  const clients = outsideAddress(dst);
+  const others = machine.network.otherHosts();
   for (const { port, protocol, process } of listening) {
-    if (process === 'sshd' || closed.some((one) => one.port === port && one.protocol === protocol)) continue;
+    if (process === 'sshd' || [...closed, ...filtered].some((one) => one.port === port && one.protocol === protocol))
+      continue;
     const forward = forwards.find((one) => one.port === port && one.protocol === protocol);
-    const blocks = sources.map((src) => {
+    const blocks = [clients, ...others.map(({ address }) => address)].map((src) => {
       const sent: FilteredPacket = { protocol, src, srcPort: CLIENT_PORT, dst, dstPort: port, in: 'eth0' };
       if (!forward) return blockOf(firewall, 'INPUT', sent);
       const { address, port: dstPort } = forward.to;
       const packet = { ...sent, dst: address, dstPort, out: machine.network.deviceTo(address), original: sent };
       return blockOf(firewall, 'DOCKER-USER', packet) ?? blockOf(firewall, 'DOCKER-USER', replyTo(packet));
     });
-    if (blocks.includes(null)) continue;
-    const { chain, rule } = blocks.at(-1)!;
-    const isUfw = firewall.ufw.enabled && (!rule || chain.startsWith('ufw'));
-    closed.push({ port, protocol, by: forward ? 'DOCKER-USER' : isUfw ? 'ufw' : 'INPUT' });
+    const block = blocks.findLast((one) => one !== null);
+    if (!block) continue;
+    const isUfw = firewall.ufw.enabled && (!block.rule || block.chain.startsWith('ufw'));
+    const blocked: ClosedPort = { port, protocol, by: forward ? 'DOCKER-USER' : isUfw ? 'ufw' : 'INPUT' };
+    const hosts = others.filter((_, index) => blocks[index + 1]).map(({ name }) => name);
+    if (blocks.includes(null)) filtered.push({ ...blocked, hosts, ...(blocks[0] && { clients }) });
+    else closed.push(blocked);
   }
-  return closed;
+  return { closedPorts: closed, ...(filtered.length > 0 && { filteredPorts: filtered }) };
 }
+
+const keyOf = ({ port, protocol }: ClosedPort): string => `${port}/${protocol}`;
+
+/** Returns those of `now` that are not in `before`, as `2377/tcp`. */
+const addedTo = (before: readonly ClosedPort[] = [], now: readonly ClosedPort[] = []): string[] =>
+  now.map(keyOf).filter((key) => !before.some((one) => keyOf(one) === key));
 
 /** Returns true if no other host's TCP reply passes the `INPUT` chain. */
 export function dropsReplies({ hardwareState: { firewall, address }, network }: Machine): boolean {
   if (!firewall) return false;
-  const others = network.otherAddresses();
-  const isDropped = (src: string): boolean =>
+  const others = network.otherHosts();
+  const isDropped = ({ address: src }: { address: string }): boolean =>
     blockOf(firewall, 'INPUT', incomingPacket(src, address, 0, 'tcp')) !== null;
   return others.length > 0 && others.every(isDropped);
 }

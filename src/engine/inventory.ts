@@ -5,7 +5,7 @@ import { formatBinarySize } from '../lib/memory-bytes.ts';
 import type { EventId, Micros } from '../protocol/events.ts';
 import type { HostFilesView } from '../protocol/host-files.ts';
 import type { Inventory, InventoryItem } from '../protocol/inventory.ts';
-import { closedPortsOf } from './host-firewall.ts';
+import { blockedPortsOf } from './host-firewall.ts';
 import type { Machine } from './machine.ts';
 import { shownManager } from './reference-manager.ts';
 import { volumeViews } from './snapshot/container-rows.ts';
@@ -52,7 +52,7 @@ function hostItems(machine: Machine, files: HostFilesView | undefined): Inventor
     cable: hardware.cable,
     mtu: hardware.mtu ?? 1500,
     address: hardware.extraAddresses?.map(({ address }) => address),
-    blocked: closedPortsOf(machine).map(({ port, protocol }) => `${port}/${protocol}`),
+    blocked: blockedPortsOf(machine).closedPorts.map(({ port, protocol }) => `${port}/${protocol}`),
     iptables: rules,
   });
   const volumes = volumeViews(machine.runtime).filter(({ anonymous }) => !anonymous);

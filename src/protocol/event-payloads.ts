@@ -33,7 +33,7 @@ export interface InputPayloads {
   'input.request': { method: ApiMethod; path: string };
   'input.fault': Fault;
   /** `closed` lists the ports of Docker that the change has blocked, as `2377/tcp`. */
-  'input.firewall': { closed: readonly string[] };
+  'input.firewall': { closed: readonly string[]; filtered?: readonly string[] };
   'input.connection': { target: string; protocol: FlowGoal['protocol']; method: string; path: string };
   'request.refused': { method: ApiMethod; path: string; status: number; message: string };
   /** The daemon refused an object of the scenario. */

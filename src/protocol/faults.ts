@@ -116,8 +116,8 @@ export const FAULTS = {
   /** Restores all links of these machines: not cut, not clogged, of default quality. */
   'links-mend': [machines],
   /**
-   * Changes the quality of the link in both directions; absent fields stay. Datagrams can be doubled and overtaken, raft
-   * messages (calls of their own) overtaken, other TCP neither.
+   * Changes the quality of the link in both directions, or with `oneWay` in one; absent fields stay. Datagrams can be doubled
+   * and overtaken, raft messages (calls of their own) overtaken, other TCP neither.
    */
   'link-quality': [
     ...link,
@@ -126,6 +126,7 @@ export const FAULTS = {
     setting(number('loss', 0, 1)),
     setting(number('duplication', 0, 1)),
     setting(number('reordering', 0, 1)),
+    internal(field('oneWay', 'true', (value) => value === true)),
   ],
   /** One direction is clogged: what is sent waits, and all of it arrives at once when the link is free again. */
   'link-clog': link,

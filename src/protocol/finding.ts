@@ -9,7 +9,7 @@ import type { BlockedBy } from './firewall.ts';
 import type { DropDetail } from './hop-rules.ts';
 import type { CallFailure } from './network-call.ts';
 import type { DropReason } from './network-view.ts';
-import type { Outage } from './reachability.ts';
+import type { Outage, RaftBlock } from './reachability.ts';
 import type { AllocationFailure, SchedulerFilter, TaskRequirement } from './reasons.ts';
 import type { NodeView } from './snapshot.ts';
 import type { StaleCause } from './stale-cause.ts';
@@ -40,6 +40,8 @@ export interface MissingManager {
   node: string;
   outage: NodeOutage | null;
   obstacle?: 'firewall' | 'no-log' | 'disk-full';
+  /** It runs, and this keeps it from a manager that is in contact. */
+  block?: RaftBlock;
   /** Its host is another node now. */
   hasRejoined?: true;
   /** One repair is not enough to bring it back. */
@@ -165,6 +167,8 @@ export interface FindingFigures {
     forcing?: string;
     /** The removal of a member from the Raft group left too few. */
     wasReduced?: true;
+    /** The counts are those of this manager, which has missed a promotion or a demotion. */
+    outdated?: string;
     containers: number | null;
   };
   /** No machine is a manager any more. `last` is the one that was, if that is known. */
@@ -178,6 +182,8 @@ export interface FindingFigures {
     staleLeader?: string;
     elected?: string;
     isAfterRepair?: true;
+    /** The others cannot win without this manager, which has missed their promotion. */
+    outdated?: { node: string; unknown: string[] };
   };
   /** The node runs, but its manager does not. */
   'manager-stopped': { error: string };
@@ -243,13 +249,17 @@ export interface FindingFigures {
     delayMs: number;
     /** The most that is added to the delay at random. Absent if that is little. */
     jitterMs?: number;
+    /** The other direction has another quality. */
+    isOneWay?: true;
   };
-  'vxlan-blocked': { port: number; by?: BlockedBy };
+  /** `from` names the nodes, or the clients' address, whose packets are dropped. It is absent if all are. */
+  'vxlan-blocked': { port: number; by?: BlockedBy; from?: string[] };
   'port-blocked': {
     port: number;
     protocol: 'tcp' | 'udp';
     carries: 'management' | 'gossip' | 'published';
     by?: BlockedBy;
+    from?: string[];
   };
   'mtu-mismatch': { mtu: number; network: string; needed: number };
   'subnet-overlap': { subnet: string; host: string; address: string; isIngress: boolean };
@@ -357,7 +367,7 @@ export interface FindingFigures {
     similar?: string;
   };
   /** `others` slots of the service have lost a task too. */
-  'task-failed': ExitFigures & { others?: number };
+  'task-failed': ExitFigures & { others?: number; isStartedAgain?: true };
   /** `slots` of the service are in such a loop, and `others` in one with another exit code. Tasks of the `regained` services had ended just before the latest exit, and the running task reaches those services. */
   'crash-loop': ExitFigures & Unreached & { slots: number; others?: number; regained?: string[]; isJob?: true };
   /** `others` of its tasks are paused too. */

@@ -74,3 +74,11 @@ export interface ClosedPort {
   /** Absent if the fault `port-close` closed it, so that `port-open` opens it. */
   by?: BlockedBy;
 }
+
+/** A port that the rules close to some senders only. */
+export interface FilteredPort extends ClosedPort {
+  /** The names of those hosts. */
+  hosts: string[];
+  /** The address of the clients outside, if they are among them. */
+  clients?: string;
+}

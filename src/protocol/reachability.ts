@@ -31,7 +31,7 @@ export function reachabilityOf({ machines, quorum, links, nodes }: ReachabilityI
   const running = machines.filter((machine) => isRunningMember(machine, quorum));
   const groupOf = (manager: MachineView): MachineView[] =>
     running.filter(
-      (peer) => peer === manager || (areConnected(manager, peer, links) && !dropsRaft(manager) && !dropsRaft(peer)),
+      (peer) => peer === manager || (areConnected(manager, peer, links) && !raftBlockOf(manager, peer, links)),
     );
   // A leader's control loops stop a moment after it has stepped down.
   const leaders = running
@@ -39,7 +39,8 @@ export function reachabilityOf({ machines, quorum, links, nodes }: ReachabilityI
     .sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
   const leader = leaders.find((manager) => groupOf(manager).length >= needed);
   // Between managers that are each alone, the one with its cable out or its port closed is missing, or else the one that is marked Down, has more cut links, or has committed less.
-  const isOpen = (manager: MachineView): number => Number(manager.cable && !dropsRaft(manager));
+  const isOpen = (manager: MachineView): number =>
+    Number(manager.cable && !dropsRaft(manager) && !manager.dropsReplies);
   const cuts = ({ name }: MachineView): number => (links && cutsOf(links).get(name)?.size) ?? 0;
   const isDown = ({ nodeId }: MachineView): number => Number(nodes?.find(({ id }) => id === nodeId)?.state === 'down');
   const plugged = leader
@@ -70,9 +71,39 @@ export function electedManager({ group, hasQuorum, leader }: Reachability): stri
     : undefined;
 }
 
+/** A manager ignores the vote requests of one that is not in its own list of members. */
+export const knows = ({ raft }: MachineView, { name }: MachineView): boolean => raft?.members.includes(name) ?? false;
+
 /** Each manager dials the others, for replies too, so one that drops its port takes no part in Raft. */
 export const dropsRaft = ({ closedPorts }: { closedPorts: readonly ClosedPort[] }): boolean =>
   closedPorts.some(({ port, protocol }) => port === MANAGER_PORT && protocol === 'tcp');
+
+/** What keeps the Raft messages of `from` away from `to`, although no link is cut: a rule for the port or for replies, or total loss. */
+export interface RaftBlock {
+  by: 'port' | 'replies' | 'loss';
+  from: string;
+  to: string;
+}
+
+/** Looks at both directions, because each manager dials the other. */
+export const raftBlockOf = (a: MachineView, b: MachineView, links: ReachabilityInput['links']): RaftBlock | null =>
+  blockTowards(a, b, links) ?? blockTowards(b, a, links);
+
+function blockTowards(
+  { name: from }: MachineView,
+  receiver: MachineView,
+  links: ReachabilityInput['links'],
+): RaftBlock | null {
+  const { name: to, filteredPorts, dropsReplies } = receiver;
+  const filters = filteredPorts?.some(
+    (one) => one.port === MANAGER_PORT && one.protocol === 'tcp' && one.hosts.includes(from),
+  );
+  if (filters || dropsRaft(receiver)) return { by: 'port', from, to };
+  if (dropsReplies) return { by: 'replies', from, to };
+  return links?.some((link) => link.loss === 1 && link.from === from && link.to === to)
+    ? { by: 'loss', from, to }
+    : null;
+}
 
 /** Returns null for a node that can talk to the managers. Without a quorum, no side of a partition counts as cut off. */
 export function outageOf(

@@ -2,7 +2,7 @@
 import type { Micros } from './events.ts';
 
 /** Raise this with every change that alters the event hash of existing inputs. Format 1 was written by version 1. */
-export const ENGINE_VERSION = 6;
+export const ENGINE_VERSION = 7;
 /**
  * The first version whose event hashes this one reproduces, unless the scenario needs a mark (`markedStart`). A run in which a manager
  * stopped under a waiting command differs before version 6.

@@ -8,7 +8,7 @@ import type { CommandsView } from './command-report.ts';
 import type { EventId, Micros } from './events.ts';
 import type { ExtraAddress } from './faults.ts';
 import type { Finding } from './finding.ts';
-import type { ClosedPort } from './firewall.ts';
+import type { ClosedPort, FilteredPort } from './firewall.ts';
 import type { InferredCall } from './inferred-call.ts';
 import type { LoadView, NetworkView } from './network-view.ts';
 import type { LinkFailure, VoteRefusal } from './reasons.ts';
@@ -96,6 +96,8 @@ export interface MachineView {
   /** True if the machine is connected to the network. */
   cable: boolean;
   closedPorts: ClosedPort[];
+  /** Absent if there are none. */
+  filteredPorts?: FilteredPort[];
   /** The UDP port of its overlay traffic. Absent if it is the default. */
   dataPathPort?: number;
   /** Its firewall also drops the replies to the connections that it opens to other hosts. */

@@ -105,8 +105,8 @@ export type StoryPhase =
   | { is: 'timers'; first: string; seconds: number; missLeader: boolean }
   /** `isHandover`: the leader asked the candidate to take over. */
   | { is: 'election'; candidates: string[]; term: number; votes: number; needed: number; isHandover: boolean }
-  /** No candidate has a majority. The answers of the `awaited` managers could still give one; without any, the vote is split. */
-  | { is: 'split-vote'; term: number; needed: number; seconds: number; awaited: string[] }
+  /** No candidate has a majority. The answers of the `awaited` managers could still give one; without any, the vote is split, or the only candidate's log is `behind`. */
+  | { is: 'split-vote'; term: number; needed: number; seconds: number; awaited: string[]; behind?: string }
   | { is: 'majority'; leader: string; term: number; votes: number; total: number }
   | { is: 'unknown-nodes'; leader: string; isForced?: true }
   /** `running` containers really run, while the managers count `counted`. `seconds` is null until the leader has a deadline. */

@@ -99,7 +99,7 @@ export interface MachineNetwork {
   /** The machines whose packets do not reach this one. */
   cutFrom: readonly Pick<Machine, 'name' | 'address'>[];
   cutTo: readonly Pick<Machine, 'name' | 'address'>[];
-  /** The quality of the worst link. `loss` is between 0 and 1. */
+  /** The quality of the worst link to another host. `loss` is between 0 and 1. */
   quality: { delayMs: number; loss: number };
 }
 

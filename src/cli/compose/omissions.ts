@@ -17,10 +17,23 @@ export function omissionsOf(source: StackSource, { services }: StackFile): Map<s
     [...services].map(([name, { depends_on }]) => {
       const definitions = source.files.map(({ config }) => field(field(config, 'services'), name));
       const ports = definitions.flatMap((definition) => textsIn(field(definition, 'ports'), false));
-      const variables = unreadVariables(definitions, lookup, dotEnv);
+      const variables = unreadVariables([...definitions, ...objectsUsedBy(definitions, source)], lookup, dotEnv);
       return [name, { dependsOn: depends_on ?? [], variables, addresses: addressesOf(ports, lookup) }];
     }),
   );
+}
+
+/** Returns the top-level definitions of the volumes, networks, secrets and configs that a service names. */
+function objectsUsedBy(definitions: readonly (Value | undefined)[], { files }: StackSource): (Value | undefined)[] {
+  return ['volumes', 'networks', 'secrets', 'configs'].flatMap((kind) => {
+    const names = definitions.flatMap((definition) => {
+      const uses = field(definition, kind);
+      return uses !== undefined && isMapping(uses)
+        ? [...uses.keys()]
+        : textsIn(uses, true).map((text) => text.replace(/:.*/, ''));
+    });
+    return files.flatMap(({ config }) => names.map((name) => field(field(config, kind), name)));
+  });
 }
 
 /** The variables that `docker compose` would read from the `.env` beside the first file. */

@@ -1,7 +1,6 @@
 /**
  * `tc qdisc ... netem`: adds delay, loss, duplication and reordering to everything this host sends.
- * Simplified: a link has one quality for both directions, so each direction gets half, and a round trip sees the full
- * effect.
+ * Simplified: it sets the links to the hosts that exist now, and leaves clients and the internet alone. Jitter only adds delay.
  */
 
 import { defaultLink } from '../../protocol/snapshot.ts';
@@ -51,15 +50,15 @@ function readQuality(words: readonly string[]): Quality | string {
       if (delay === null) return 'Illegal "latency"';
       const jitter = milliseconds(words[i] ?? '');
       if (jitter !== null) i++;
-      quality.delayMs = USUAL.delayMs + delay / 2;
-      quality.jitterMs = (jitter ?? 0) / 2 || USUAL.jitterMs;
+      quality.delayMs = Math.max(USUAL.delayMs, delay);
+      quality.jitterMs = jitter || USUAL.jitterMs;
       continue;
     }
     if (/^(corrupt|rate|limit|gap|distribution|ecn|slot|seed|[\d.]+%)$/.test(name))
       return `swarmscope: ${name} is not simulated in netem. Use delay, loss, duplicate or reorder, without a correlation.`;
     const percent = /^(\d+(?:\.\d+)?)%?$/.exec(value === 'random' ? (words[i++] ?? '') : value);
-    const share = percent ? Number(percent[1]) / 200 : Number.NaN;
-    if (!(share <= 0.5)) return `Illegal "${name}"`;
+    const share = percent ? Number(percent[1]) / 100 : Number.NaN;
+    if (!(share <= 1)) return `Illegal "${name}"`;
     if (name === 'loss' || name === 'drop') quality.loss = share;
     else if (name === 'duplicate') quality.duplication = share;
     else if (name === 'reorder') quality.reordering = share;
@@ -79,7 +78,7 @@ function milliseconds(text: string): number | null {
 function set(process: Process, machine: Machine, quality: Quality): number {
   for (const { name } of machinesOf(process)) {
     if (name === machine.name) continue;
-    const why = machine.inject({ kind: 'link-quality', from: machine.name, to: name, ...quality });
+    const why = machine.inject({ kind: 'link-quality', from: machine.name, to: name, ...quality, oneWay: true });
     if (why !== null) return fail(process, 'tc', why);
   }
   return 0;
@@ -88,8 +87,8 @@ function set(process: Process, machine: Machine, quality: Quality): number {
 function show({ stdout }: Process, machine: Machine): number {
   const { delayMs, loss } = machine.network().quality;
   const parts = [
-    ...(delayMs > USUAL.delayMs ? [`delay ${Number((2 * (delayMs - USUAL.delayMs)).toFixed(1))}ms`] : []),
-    ...(loss > 0 ? [`loss ${Number((200 * loss).toFixed(1))}%`] : []),
+    ...(delayMs > USUAL.delayMs ? [`delay ${Number(delayMs.toFixed(1))}ms`] : []),
+    ...(loss > 0 ? [`loss ${Number((100 * loss).toFixed(1))}%`] : []),
   ];
   stdout.write(
     parts.length > 0

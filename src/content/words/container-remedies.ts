@@ -1,6 +1,7 @@
 /** Explains the well-known ways in which a container does not run. In each list, the last sentence is the remedy. */
 
 import { t } from '@lingui/core/macro';
+import { parseImageReference } from '../../lib/image-reference.ts';
 import { comparedMemorySizes } from './wording.ts';
 
 const MEBIBYTE = 2 ** 20;
@@ -51,16 +52,18 @@ export function wrongPlatformAdvice(
   ];
 }
 
-export function loginAdvice(reason: 'no-login' | 'wrong-login'): string[] {
+export function loginAdvice(reason: 'no-login' | 'wrong-login', image: string): string[] {
+  const { domain = 'docker.io' } = parseImageReference(image) ?? {};
+  const login = domain === 'docker.io' ? 'docker login' : `docker login ${domain}`;
   return [
     reason === 'no-login'
       ? t`The registry requires a login. Each node pulls for itself, and docker login applies only to the client that ran it.`
       : t`The registry rejected the login that is stored with the service.`,
-    t`Run docker login, then create, update or deploy the service with --with-registry-auth.`,
+    t`Run ${login}, then create, update or deploy the service with --with-registry-auth.`,
   ];
 }
 
 export const immutableAdvice = (): [cause: string, remedy: string] => [
-  t`The content of a config or secret never changes, so all tasks of a service see the same file.`,
+  t`The content of a config or secret never changes.`,
   t`Create one with a new name, switch the service to it, and then remove the old one.`,
 ];

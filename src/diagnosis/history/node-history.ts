@@ -88,7 +88,8 @@ export class NodeHistory {
       case 'input.firewall':
         machine().portOpened = origin;
         machine().closedPorts.clear();
-        for (const port of event.data.closed) machine().faults.set(`port-close ${port}`, origin);
+        for (const port of [...event.data.closed, ...(event.data.filtered ?? [])])
+          machine().faults.set(`port-close ${port}`, origin);
         return;
       case 'input.request':
         if (/^(\/v[\d.]+)?\/containers\/[^/]+\/pause/.test(event.data.path))

@@ -1,6 +1,6 @@
 /** The part that several stories share: the managers' timers run out, they vote, and a new leader takes over. */
 import type { Micros } from '../../protocol/events.ts';
-import { type Reachability, votesInFlight } from '../../protocol/reachability.ts';
+import { knows, type Reachability, votesInFlight } from '../../protocol/reachability.ts';
 import type { MachineView } from '../../protocol/snapshot.ts';
 import type { Election } from '../../protocol/story.ts';
 import { type EventRef, SECOND, toSeconds } from '../history/event-ref.ts';
@@ -35,8 +35,9 @@ export function voting(since: EventRef, situation: Situation): Moving | null {
     };
   // Once the waits between the rounds are no longer told, the rounds alone would flash up.
   const round = now - since.at > PATIENCE ? null : roundOf(since, situation);
-  if (!round || (now >= round.campaign.lastVoteAt + VOTE_GAP && votesInFlight(snapshot, reach).length === 0))
-    return null;
+  if (!round) return null;
+  const isMoving = votesInFlight(snapshot, reach).some(({ term }) => term === round.campaign.term);
+  if (now >= round.campaign.lastVoteAt + VOTE_GAP && !isMoving) return null;
   const { campaign, candidates, votes } = round;
   return {
     step: 'election',
@@ -69,7 +70,15 @@ export function waiting(since: EventRef, from: Micros, situation: Situation): Mo
     return { step: 'timers', cause, phase: { is: 'timers', first: timeout.node, seconds, missLeader }, pacing };
   const { term } = round.campaign;
   const awaited = awaitedVoters(round.candidates, reach);
-  return { step: 'election', cause, phase: { is: 'split-vote', term, needed: reach.needed, seconds, awaited }, pacing };
+  const [only, rival] = round.candidates;
+  const isBehind = !rival && only?.raft?.refusals.some(({ reasonCode }) => reasonCode?.code === 'log-behind');
+  const behind = only && isBehind && { behind: only.name };
+  return {
+    step: 'election',
+    cause,
+    phase: { is: 'split-vote', term, needed: reach.needed, seconds, awaited, ...behind },
+    pacing,
+  };
 }
 
 /** Tells the first seconds of a new leader. */
@@ -123,12 +132,16 @@ function roundOf(since: EventRef, { reach, history }: Situation): Round | null {
 
 /** Returns the managers whose answers could still make a candidate win. The vote is split only if there are none. */
 function awaitedVoters(candidates: readonly MachineView[], { group, needed }: Reachability): string[] {
-  for (const { raft: own } of candidates) {
+  for (const candidate of candidates) {
+    const own = candidate.raft;
     if (!own) continue;
-    const open = group.filter(({ name, raft }) => {
-      const hasVotedOtherwise = raft?.term === own.term && raft.votedFor !== null && raft.votedFor !== own.raftId;
+    const open = group.filter((voter) => {
+      const { name, raft } = voter;
+      const hasVotedOtherwise = raft?.term === own.term && raft.votedFor !== null && raft.votedFor !== candidate.name;
       return (
         raft?.raftId !== own.raftId &&
+        knows(voter, candidate) &&
+        knows(candidate, voter) &&
         !hasVotedOtherwise &&
         !own.votesGranted.includes(name) &&
         !own.votesRejected.includes(name)

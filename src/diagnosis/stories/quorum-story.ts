@@ -15,7 +15,8 @@ export const quorumStories: Teller = (situation, found) => {
     since: trigger,
     figures: { quorum, containers, missing, disconnected, firewalled },
   } = loss;
-  if (!quorum?.total || containers === null) return [];
+  // The counts of an outdated manager are not what it takes to recover.
+  if (!quorum?.total || containers === null || loss.figures.outdated) return [];
   const isolated = disconnected ?? firewalled;
   const reading =
     losing(

@@ -16,6 +16,8 @@ export interface Channel {
   readonly dials: boolean;
   /** True if the connection outlives a broken link. After the repair, messages wait for its next retransmission. */
   readonly persistent: boolean;
+  /** True if a packet that a lossy link drops is sent again. */
+  readonly resends: boolean;
 }
 
 /** Creates a channel. The defaults describe an open TCP connection. */
@@ -26,8 +28,9 @@ export function channel({
   unordered = false,
   dials = false,
   persistent = false,
+  resends = protocol === 'tcp',
 }: Partial<Channel>): Channel {
-  return { protocol, quiet, randomStream, unordered, dials, persistent };
+  return { protocol, quiet, randomStream, unordered, dials, persistent, resends };
 }
 
 export const OPEN_CONNECTION = channel({});

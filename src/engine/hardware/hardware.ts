@@ -455,7 +455,7 @@ export class Hardware {
     if (!reason && from !== to && link.loss > 0) {
       let lost = 0;
       while (lost <= MAX_RETRANSMITS && rng.chance(link.loss)) lost++;
-      if (protocol === 'udp' ? lost > 0 : lost > MAX_RETRANSMITS) reason = { code: 'packet-loss' };
+      if (lost > (channel.resends ? MAX_RETRANSMITS : 0)) reason = { code: 'packet-loss' };
       else for (let i = 0; i < lost; i++) travel += RETRANSMIT << i;
     }
     const canOvertake = protocol === 'udp' || channel.unordered;

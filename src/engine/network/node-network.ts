@@ -550,9 +550,8 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
   }
 
   /** Returns the main addresses of all other machines. */
-  otherAddresses(): string[] {
-    const others = Object.values(this.hardware.state.machines).filter(({ name }) => name !== this.machine);
-    return others.map(({ address }) => address);
+  otherHosts(): { name: string; address: string }[] {
+    return Object.values(this.hardware.state.machines).filter(({ name }) => name !== this.machine);
   }
 
   /** Returns the local container with this address on a network. */

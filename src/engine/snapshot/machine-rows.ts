@@ -5,7 +5,7 @@ import type { MachineView } from '../../protocol/snapshot.ts';
 import { VXLAN_PORT } from '../../protocol/swarm-ports.ts';
 import { wallTime } from '../hardware/clock.ts';
 import { SYNC_TIME } from '../hardware/disk.ts';
-import { closedPortsOf, dropsReplies } from '../host-firewall.ts';
+import { blockedPortsOf, dropsReplies } from '../host-firewall.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Machine } from '../machine.ts';
 import type { Config, Secret } from '../store/objects.ts';
@@ -64,7 +64,7 @@ export class MachineRows {
       power: hardware.power,
       daemon: machine.state.daemon,
       cable: hardware.cable,
-      closedPorts: closedPortsOf(machine),
+      ...blockedPortsOf(machine),
       ...(dataPathPort !== VXLAN_PORT && { dataPathPort }),
       ...(dropsReplies(machine) && { dropsReplies: true }),
       ...this.activeFaults(machine),

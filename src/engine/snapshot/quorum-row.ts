@@ -1,8 +1,8 @@
 /** The quorum from one manager's point of view. */
 
 import type { EventKind, Micros, TraceEvent } from '../../protocol/events.ts';
-import { dropsRaft } from '../../protocol/reachability.ts';
 import type { QuorumView } from '../../protocol/snapshot.ts';
+import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
 import type { Hardware } from '../hardware/hardware.ts';
 import type { Machine } from '../machine.ts';
 import type { Manager } from '../manager/manager.ts';
@@ -16,18 +16,21 @@ export function quorumView(
 ): QuorumView {
   const { raftNode } = manager;
   const speaker = managers.find(({ swarm }) => swarm.manager === manager)?.name ?? '';
-  const closed = managers.filter(({ hardwareState }) => dropsRaft(hardwareState)).map(({ name }) => name);
+  // Each manager dials the others, so both directions have to take calls and their replies.
+  const takesCalls = (from: string, to: string): boolean => {
+    const { cut, loss } = hardware.link(from, to);
+    const codes = [MANAGER_PORT, 0].map((port) => hardware.blocked(from, to, port, 'tcp')?.code);
+    return !cut && loss < 1 && !codes.includes('port-closed') && !codes.includes('firewall');
+  };
   const members = raftNode.members().map((member) => {
     const name = raftNode.machineOf(member.raftId) ?? member.nodeId;
     // A host that has left can be a manager again, as another member or in another swarm.
     const machine = managers.find(({ swarm }) => swarm.manager?.raftNode.state.raftId === member.raftId);
     const isUp = machine?.answers === true && machine.hardwareState.cable;
-    const isOpen = name === speaker || !(closed.includes(name) || closed.includes(speaker));
     return {
       machine: name,
       raftId: member.raftId,
-      // Raft needs both directions of a link, for requests and replies.
-      reachable: isUp && isOpen && !hardware.link(speaker, name).cut && !hardware.link(name, speaker).cut,
+      reachable: isUp && takesCalls(speaker, name) && takesCalls(name, speaker),
       leader: machine?.swarm.manager?.isLeading ?? false,
     };
   });

@@ -406,13 +406,14 @@ function networkOf({ machines, links = [] }: Snapshot, name: string): MachineNet
     machines.filter((other) =>
       own.some(({ from, to, cut }) => cut && (isIncoming ? from : to) === other.name && other.name !== name),
     );
+  const sent = own.filter(({ from }) => from === name);
   return {
     closedPorts: machines.find((machine) => machine.name === name)?.closedPorts ?? [],
     cutFrom: far(true),
     cutTo: far(false),
     quality: {
-      delayMs: Math.max(defaultLink.delayMs, ...own.map(({ delayMs }) => delayMs)),
-      loss: Math.max(0, ...own.map(({ loss }) => loss)),
+      delayMs: Math.max(defaultLink.delayMs, ...sent.map(({ delayMs }) => delayMs)),
+      loss: Math.max(0, ...sent.map(({ loss }) => loss)),
     },
   };
 }

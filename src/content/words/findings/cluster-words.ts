@@ -8,8 +8,10 @@ import {
   type MissingManager,
   type QuorumFigures,
 } from '../../../protocol/finding.ts';
+import type { RaftBlock } from '../../../protocol/reachability.ts';
+import { MANAGER_PORT } from '../../../protocol/swarm-ports.ts';
 import { listOf } from '../wording.ts';
-import { openPort } from './network-words.ts';
+import { acceptReplies, firewallText, openPort, restoreLinks } from './network-words.ts';
 import { lockedText, outageRemedy, outageText } from './outage-text.ts';
 import { type FindingWords, sentences, type WordsTable } from './words.ts';
 
@@ -24,7 +26,7 @@ export const clusterWords: WordsTable<
     remedy: t`Check the manager and the connection to it. The picture resumes by itself.`,
   }),
   'quorum-lost': ({ figures, severity }) => {
-    const { quorum, missing, containers, disconnected, firewalled, forcing } = figures;
+    const { quorum, missing, containers, disconnected, firewalled, forcing, outdated } = figures;
     const names = listOf([...new Set(missing.map(({ node }) => node))]);
     const [only] = missing;
     const locked = missing.filter(({ outage }) => outage === 'locked').map(({ node }) => node);
@@ -60,10 +62,11 @@ export const clusterWords: WordsTable<
         missing.length === 1 && only?.outage
           ? outageText(only.node, only.outage)
           : sentences(counts, locked.length < missing.length && t`Missing: ${names}.`, lockedText(locked)),
+        outdated && t`${outdated} has missed a change of the managers, and counts the old ones.`,
         figures.wasReduced && t`The quorum held until a manager was taken out of the Raft group.`,
         disconnected && outageText(disconnected, 'cable'),
         firewalled && obstacleText({ node: firewalled, outage: null, obstacle: 'firewall' }),
-        ...missing.map(obstacleText),
+        ...new Set(missing.map(obstacleText)),
         severity === 'progress' && t`A manager is starting.`,
         containers === 0 ? t`No task is running.` : keepRunning(containers),
       ),
@@ -103,32 +106,34 @@ export const clusterWords: WordsTable<
       ),
     };
   },
-  'no-leader': ({ figures: { containers, staleLeader: leader, elected, isAfterRepair }, severity }, cause) =>
+  'no-leader': ({ figures: { containers, staleLeader: leader, elected, isAfterRepair, outdated }, severity }, cause) =>
     elected
       ? takeoverWords(elected)
-      : {
-          symptom: leader
-            ? t`${leader} still acts as leader, but cannot commit anything.`
-            : isAfterRepair
-              ? t`The managers have not elected a leader since the last repair.`
-              : t`The swarm has no leader.`,
-          cause: sentences(
-            severity === 'problem'
-              ? t`Enough managers are running, but their elections fail.`
-              : leader
-                ? t`Unless it reaches a majority again, the other managers will elect a new one.`
-                : t`It accepts no changes until the managers elect one.`,
-            keepRunning(containers),
-          ),
-          command: 'docker node ls',
-          remedy:
-            cause?.code === 'disk-slow'
-              ? ''
-              : sentences(
-                  t`An election usually takes less than half a minute. If it takes longer, check that the managers reach each other on port 2377.`,
-                  severity === 'problem' && t`After a long outage, TCP can take two minutes to retry a connection.`,
-                ),
-        },
+      : outdated
+        ? strangerWords(outdated)
+        : {
+            symptom: leader
+              ? t`${leader} still acts as leader, but cannot commit anything.`
+              : isAfterRepair
+                ? t`The managers have not elected a leader since the last repair.`
+                : t`The swarm has no leader.`,
+            cause: sentences(
+              severity === 'problem'
+                ? t`Enough managers are running, but their elections fail.`
+                : leader
+                  ? t`Unless it reaches a majority again, the other managers will elect a new one.`
+                  : t`It accepts no changes until the managers elect one.`,
+              keepRunning(containers),
+            ),
+            command: 'docker node ls',
+            remedy:
+              cause?.code === 'disk-slow'
+                ? ''
+                : sentences(
+                    t`An election usually takes less than half a minute. If it takes longer, check that the managers reach each other on port 2377.`,
+                    severity === 'problem' && t`After a long outage, TCP can take two minutes to retry a connection.`,
+                  ),
+          },
 };
 
 const takeoverWords = (node: string): FindingWords => ({
@@ -138,25 +143,46 @@ const takeoverWords = (node: string): FindingWords => ({
   remedy: '',
 });
 
+function strangerWords({ node, unknown }: NonNullable<FindingFigures['no-leader']['outdated']>): FindingWords {
+  const others = listOf(unknown);
+  return {
+    symptom: t`The swarm has no leader.`,
+    cause: t`${node} has missed a change of the managers, and does not know ${others}. Without its vote, no candidate has a majority.`,
+    command: 'docker node ls',
+    remedy: t`Bring back a manager that knows of the change.`,
+  };
+}
+
 const restoreBackup = (): string =>
   t`Restore a backup of a manager's /var/lib/docker/swarm while its daemon is stopped, and start that again. Without one, create a new swarm, and have the workers leave the old one and join it.`;
 
-function obstacleText({ node, obstacle, hasRejoined }: MissingManager): string {
+function blockText({ by, from, to }: RaftBlock): string {
+  if (by === 'port') return firewallText(to, String(MANAGER_PORT), [from]);
+  return by === 'loss'
+    ? t`The link from ${from} to ${to} loses all its packets.`
+    : t`A firewall on ${to} drops the replies of other hosts.`;
+}
+
+function obstacleText({ node, obstacle, block, hasRejoined }: MissingManager): string {
+  if (block) return blockText(block);
   if (hasRejoined) return t`${node} has joined as a new node, and its old entry remains.`;
-  if (obstacle === 'firewall') return t`A firewall on ${node} drops port 2377.`;
+  if (obstacle === 'firewall') return firewallText(node, String(MANAGER_PORT));
   if (obstacle === 'disk-full') return t`The disk of ${node} is full.`;
   return obstacle ? t`${node} has lost its Raft log, and needs a quorum to join again.` : '';
 }
 
-function repairOf({ node, outage, obstacle }: MissingManager): string {
+function repairOf({ node, outage, obstacle, block }: MissingManager): string {
+  if (block?.by === 'port') return openPort(block.to, '2377/tcp');
+  if (block) return block.by === 'loss' ? restoreLinks() : acceptReplies(block.to);
   if (obstacle === 'firewall' && !outage) return openPort(node, '2377/tcp');
   return obstacle === 'disk-full' && outage === 'error' ? t`Free space on ${node}.` : outageRemedy(node, outage);
 }
 
 function quorumRemedy(
   quorum: QuorumFigures,
-  { missing, disconnected, firewalled }: FindingFigures['quorum-lost'],
+  { missing, disconnected, firewalled, outdated }: FindingFigures['quorum-lost'],
 ): string {
+  if (outdated) return t`Bring back a manager that knows of the change.`;
   const command = FORCE_NEW_CLUSTER;
   const first = missing.find(canReturn);
   const repair = first && repairOf(first);
@@ -169,7 +195,7 @@ function quorumRemedy(
       disconnected && outageRemedy(disconnected, 'cable'),
       firewalled && openPort(firewalled, '2377/tcp'),
       ...(simple.length >= lacking || missing.length === 0
-        ? simple.slice(0, lacking).map(repairOf)
+        ? new Set(simple.slice(0, lacking).map(repairOf))
         : [t`Some have several faults, which this list names.`]),
       // A locked manager cannot force a cluster either.
       (quorum.reachable > 0 || missing.some(({ outage }) => outage !== 'locked')) &&

@@ -48,20 +48,25 @@ export const networkWords: WordsTable<Code> = {
       symptom: degradedText(figures),
       cause: sentences(
         pairs > 1 && plural(pairs - 1, { one: 'One more link is degraded.', other: '# more links are degraded.' }),
-        t`All traffic between these hosts uses it.`,
+        figures.isOneWay ? t`A connection needs both directions.` : t`All traffic between these hosts uses it.`,
       ),
-      command: `ping -c 5 ${to}`,
+      command: `ping -c 10 ${to}`,
       host: from,
-      remedy: t`Restore the links.`,
+      remedy: restoreLinks(figures.isOneWay && !figures.isClogged ? from : undefined),
     };
   },
-  'vxlan-blocked': ({ subject: { name: node }, figures: { port, by } }) => ({
-    symptom: t`A firewall on ${node} drops port ${port}/udp.`,
-    cause: t`That port carries overlay traffic as VXLAN, so no such packet from another node reaches ${node}. Heartbeats use another port.`,
-    command: listRules(by),
-    host: node,
-    remedy: openPort(node, `${port}/udp`, by),
-  }),
+  'vxlan-blocked': ({ subject: { name: node }, figures: { port, by, from } }) => {
+    const senders = listOf(from ?? []);
+    return {
+      symptom: firewallText(node, `${port}/udp`, from),
+      cause: from
+        ? t`That port carries overlay traffic as VXLAN, so no such packet from ${senders} reaches ${node}. Heartbeats use another port.`
+        : t`That port carries overlay traffic as VXLAN, so no such packet from another node reaches ${node}. Heartbeats use another port.`,
+      command: listRules(by),
+      host: node,
+      remedy: openPort(node, `${port}/udp`, by),
+    };
+  },
   'port-blocked': ({ subject: { name: node }, figures }) => {
     const port = `${figures.port}/${figures.protocol}`;
     const uses = {
@@ -70,7 +75,7 @@ export const networkWords: WordsTable<Code> = {
       published: t`A service publishes that port, so clients cannot enter at this node.`,
     };
     return {
-      symptom: t`A firewall on ${node} drops port ${port}.`,
+      symptom: firewallText(node, port, figures.from),
       cause: uses[figures.carries],
       command: listRules(figures.by ?? (figures.carries === 'published' ? 'DOCKER-USER' : 'INPUT')),
       host: node,
@@ -140,6 +145,19 @@ export const networkWords: WordsTable<Code> = {
   },
 };
 
+/** Only `tc` gives the links of one sender a quality of their own. */
+export const restoreLinks = (sender?: string): string =>
+  sender ? t`Restore the links. On ${sender}: sudo tc qdisc del dev eth0 root.` : t`Restore the links.`;
+
+export function firewallText(node: string, port: string, from?: readonly string[]): string {
+  if (!from) return t`A firewall on ${node} drops port ${port}.`;
+  const senders = listOf(from);
+  return t`A firewall on ${node} drops port ${port} from ${senders}.`;
+}
+
+export const acceptReplies = (node: string): string =>
+  t`Accept replies on ${node}: sudo iptables -I INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT.`;
+
 export const openPort = (node: string, port: string, by?: BlockedBy): string =>
   by === 'ufw' ? t`Allow port ${port} in ufw on ${node}.` : t`Open port ${port} on ${node}.`;
 
@@ -192,18 +210,20 @@ function degradedText({
   loss,
   delayMs,
   jitterMs,
+  isOneWay,
 }: FindingFigures['link-degraded']): string {
   if (isClogged) return t`The link from ${from} to ${to} is clogged.`;
-  const percent = Math.ceil(loss * 100);
+  const link = isOneWay ? t`The link from ${from} to ${to}` : t`The link between ${from} and ${to}`;
+  const percent = Number((loss * 100).toFixed(3));
   const most = Math.round(delayMs + (jitterMs ?? 0));
   if (loss > 0 && most >= WORTH_NAMING_MS)
     return jitterMs
-      ? t`The link between ${from} and ${to} loses ${percent}% of its packets, and delays each by up to ${most} ms.`
-      : t`The link between ${from} and ${to} loses ${percent}% of its packets, and delays each by ${delayMs} ms.`;
-  if (loss > 0) return t`The link between ${from} and ${to} loses ${percent}% of its packets.`;
+      ? t`${link} loses ${percent}% of its packets, and delays each by up to ${most} ms.`
+      : t`${link} loses ${percent}% of its packets, and delays each by ${delayMs} ms.`;
+  if (loss > 0) return t`${link} loses ${percent}% of its packets.`;
   return jitterMs
-    ? t`The link between ${from} and ${to} delays each packet by up to ${most} ms.`
-    : t`The link between ${from} and ${to} delays each packet by ${delayMs} ms.`;
+    ? t`${link} delays each packet by up to ${most} ms.`
+    : t`${link} delays each packet by ${delayMs} ms.`;
 }
 
 function refusalText(refusal: ContainerRefusal): string {

@@ -1,8 +1,10 @@
 /** The words for findings about one node. */
 import { plural, t } from '@lingui/core/macro';
 import type { Finding, NodeFigures } from '../../../protocol/finding.ts';
+import { MANAGER_PORT } from '../../../protocol/swarm-ports.ts';
 import { errorText } from '../docker-terms.ts';
 import { listOf } from '../wording.ts';
+import { acceptReplies, firewallText } from './network-words.ts';
 import { outageReason, outageRemedy, outageText } from './outage-text.ts';
 import { sentences, type WordsTable } from './words.ts';
 
@@ -126,7 +128,7 @@ export const nodeWords: WordsTable<Code> = {
       : t`${node} is back, and has not rejoined the swarm yet.`,
     cause:
       figures.role === 'manager'
-        ? t`A manager has rejoined once it follows a leader, and that leader has heard from it.`
+        ? t`A manager has rejoined once it leads, or follows a leader that has heard from it.`
         : t`It has rejoined once a leader has heard from it.`,
     command: NODE_LS,
     remedy: '',
@@ -243,8 +245,7 @@ function absenceRemedy(
 ): string {
   if (outage === 'machine-removed') return removal(node, role, isDown);
   if (outage === 'error' && cause) return '';
-  if (agent?.dropsReplies)
-    return t`Accept replies on ${node}: sudo iptables -I INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT.`;
+  if (agent?.dropsReplies) return acceptReplies(node);
   if (agent?.error && !cause)
     return t`If the clocks are right, run docker swarm leave --force on ${node}, and join it again.`;
   // The finding that silences a working node has the remedy.
@@ -264,7 +265,7 @@ function silenceCause(cause: Finding | undefined, agent?: NodeFigures['agent']):
     return cause.figures.disconnected
       ? t`The only manager is disconnected.`
       : t`A link between it and a manager is cut.`;
-  if (cause?.code !== 'port-blocked') return '';
-  const node = cause.subject.name;
-  return t`A firewall on ${node} drops port 2377.`;
+  return cause?.code === 'port-blocked'
+    ? firewallText(cause.subject.name, String(MANAGER_PORT), cause.figures.from)
+    : '';
 }

@@ -68,7 +68,11 @@ export function explainRefusal(
     case 'in-swarm':
       return explain(
         t`A node belongs to one swarm at a time, and ${node} had already entered one.`,
-        t`To start or join another swarm, run docker swarm leave first. A manager needs --force for that.`,
+        sentences(
+          t`To start or join another swarm, run docker swarm leave first. A manager needs --force for that, and leaving deletes its copy of the swarm's state.`,
+          command === 'docker swarm init' &&
+            t`To recover from a lost quorum and keep the services, add --force-new-cluster on a manager instead.`,
+        ),
         'docker info',
         node,
       );
@@ -140,7 +144,7 @@ export function explainRefusal(
       );
     case 'service-name':
       return explain(
-        t`A service named ${name} already exists, and names are unique in a swarm.`,
+        t`A service named ${name} already exists. Names are unique in a swarm, whatever their case.`,
         t`Change it with docker service update, or choose another name.`,
         'docker service ls',
       );
@@ -162,7 +166,11 @@ export function explainRefusal(
       );
     case 'file-name': {
       const [cause, remedy] = immutableAdvice();
-      return explain(sentences(t`${name} already exists.`, cause), remedy, 'docker config ls; docker secret ls');
+      return explain(
+        sentences(t`The name ${name} is taken, whatever its case.`, cause),
+        remedy,
+        'docker config ls; docker secret ls',
+      );
     }
     case 'service-port':
       return explain(
@@ -250,13 +258,13 @@ export function explainRefusal(
     case 'no-secret':
       return explain(
         t`The swarm has no secret named ${name}.`,
-        t`Check the name, or create it first with docker secret create.`,
+        t`Check the name, which in a stack begins with the stack's. Or create it first with docker secret create.`,
         'docker secret ls',
       );
     case 'no-config':
       return explain(
         t`The swarm has no config named ${name}.`,
-        t`Check the name, or create it first with docker config create.`,
+        t`Check the name, which in a stack begins with the stack's. Or create it first with docker config create.`,
         'docker config ls',
       );
     case 'no-container':
@@ -272,7 +280,7 @@ export function explainRefusal(
     case 'service-as-container':
       return explain(
         t`${name} is a service, not a container. The containers of its tasks have longer names.`,
-        t`Use a docker service command, such as docker service logs ${name}, or a name that docker ps shows on the task's node.`,
+        t`On a manager, use a docker service command, such as docker service logs ${name}. On the task's node, use a name that docker ps shows.`,
         `docker service ps ${name}`,
       );
     case 'no-volume':
@@ -285,7 +293,7 @@ export function explainRefusal(
     case 'no-image':
       return explain(
         sentences(t`The registry has no image ${name} that ${node} may pull.`, similar && t`Did you mean ${similar}?`),
-        t`Check the name and the tag. An image that was built on another node has to be pushed to a registry first.`,
+        t`Check the name and the tag. A private image needs docker login, and one that was built on another node has to be pushed to a registry first.`,
         'docker image ls',
         node,
       );

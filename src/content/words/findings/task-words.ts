@@ -30,6 +30,7 @@ export const taskWords: WordsTable<
     symptom: exitText(figures),
     cause: sentences(
       figures.reason.is !== 'finished' && exitExplanation(figures).cause,
+      figures.isStartedAgain && t`Its container has been started again by hand, but a task that has ended stays ended.`,
       t`Replacing it takes a leader, a restart policy that allows it, and a suitable node.`,
       othersEnded(figures.others),
     ),
@@ -105,8 +106,11 @@ export const taskWords: WordsTable<
     return {
       // The container of a task that was lost with its node may still run.
       symptom:
-        isRejected && count === 1
-          ? t`${task} could not be started, and is not tried again.`
+        isRejected && (count === 1 || !isMixed)
+          ? plural(count, {
+              one: `${task} could not be started, and is not tried again.`,
+              other: `# tasks of ${service} could not be started, and are not tried again.`,
+            })
           : exit
             ? plural(count, {
                 one: `${task} has ended, and is not restarted.`,
@@ -221,6 +225,17 @@ function loopExplanation(figures: FindingFigures['crash-loop']): Explanation {
   };
 }
 
+const keptOptions = (): string =>
+  t`A volume keeps the options that it was created with, so remove it from each node to change them.`;
+
+function nfsCheck(why: string): string {
+  if (/invalid argument|no such host|simulated/.test(why))
+    return t`Check the options: addr= names the server, and device is a colon and the exported folder.`;
+  return why.includes('timed out')
+    ? t`Check that no firewall drops port 2049/tcp of the NFS server.`
+    : t`Check that the NFS server runs and exports the folder to this node.`;
+}
+
 function rejection(
   service: string,
   { reason, node: host, error: message, image: pinned, similar }: FindingFigures['task-rejected'],
@@ -241,7 +256,7 @@ function rejection(
       };
     case 'no-login':
     case 'wrong-login':
-      return explanationOf(loginAdvice(reason));
+      return explanationOf(loginAdvice(reason, pinned));
     case 'platform':
       return explanationOf(platformAdvice());
     case 'bind-source':
@@ -249,12 +264,15 @@ function rejection(
     case 'nfs-mount':
       return {
         cause: t`${node} cannot mount the NFS volume: ${why}.`,
-        remedy: t`Check that the NFS server runs and exports the folder to this node. A volume keeps the options that it was created with, so remove it from each node to change them.`,
+        remedy: sentences(nfsCheck(why), keptOptions()),
       };
     case 'volume-mount':
       return {
         cause: t`${node} cannot mount the volume: ${why}.`,
-        remedy: t`Check the volume's options with docker volume inspect on ${node}. The folder of a bound volume must exist on every node that may run the task.`,
+        remedy: sentences(
+          t`Check the volume's options with docker volume inspect on ${node}. The folder of a bound volume must exist on every node that may run the task.`,
+          keptOptions(),
+        ),
       };
     case 'port-taken':
       return {

@@ -1,5 +1,7 @@
 /** A majority of the managers is there, but has no leader. */
-import { allRunningContainers, electedManager } from '../../../protocol/reachability.ts';
+import type { FindingFigures } from '../../../protocol/finding.ts';
+import { allRunningContainers, electedManager, knows, type Reachability } from '../../../protocol/reachability.ts';
+import type { MachineView } from '../../../protocol/snapshot.ts';
 import { type EventRef, earliest, latest, SECOND } from '../../history/event-ref.ts';
 import { raftPortClosed } from '../../history/node-history.ts';
 import type { Situation } from '../../situation/situation.ts';
@@ -27,16 +29,20 @@ export const noLeader: Rule<'no-leader'> = {
     ]);
     const obstacles = found.all.filter(
       (entry) =>
-        (entry.code === 'port-blocked' && entry.figures.carries === 'management' && members.has(entry.subject.name)) ||
+        (entry.code === 'port-blocked' &&
+          entry.figures.carries === 'management' &&
+          members.has(entry.subject.name) &&
+          (entry.figures.from?.some((name) => members.has(name)) ?? true)) ||
         (entry.code === 'disk-slow' && entry.severity === 'problem' && members.has(entry.subject.name)) ||
         (entry.code === 'link-degraded' &&
           entry.severity === 'problem' &&
           entry.figures.nodes.some((name) => members.has(name))),
     );
     const elected = electedManager(reach);
+    const outdated = elected ? undefined : decidingStranger(reach);
     return [
       {
-        severity: since && now - since.at > ELECTED_WITHIN ? 'problem' : 'progress',
+        severity: outdated || (since && now - since.at > ELECTED_WITHIN) ? 'problem' : 'progress',
         subject: CLUSTER,
         since,
         causes: [...obstacles, found.absenceOf(gone?.id)],
@@ -46,11 +52,27 @@ export const noLeader: Rule<'no-leader'> = {
           ...(elected && { elected }),
           ...(since !== lost && { isAfterRepair: true }),
           ...(reach.staleLeader && { staleLeader: reach.staleLeader }),
+          ...(outdated && { outdated }),
         },
       },
     ];
   },
 };
+
+/** Returns a manager that does not know some of the others, if no candidate has a majority of its own members that know it. */
+function decidingStranger({ group }: Reachability): FindingFigures['no-leader']['outdated'] {
+  const canWin = (candidate: MachineView): boolean =>
+    2 * group.filter((voter) => knows(voter, candidate) && knows(candidate, voter)).length >
+    (candidate.raft?.members.length ?? 0);
+  if (group.some(({ raft }) => !raft) || group.some(canWin)) return undefined;
+  const [first] = group
+    .map((manager) => ({
+      node: manager.name,
+      unknown: group.filter((peer) => !knows(manager, peer)).map(({ name }) => name),
+    }))
+    .filter(({ node, unknown }) => unknown.length > 0 && !unknown.includes(node));
+  return first;
+}
 
 /** A leader that has not stepped down lost its majority with the last manager that failed or was cut from it. */
 function lostMajority(leader: string | undefined, { snapshot, history, absent }: Situation): EventRef | null {

@@ -1,7 +1,7 @@
 /** Fewer than a majority of the managers can reach each other, whether they failed, were cut off or left. */
 
 import type { MissingManager, NodeOutage } from '../../../protocol/finding.ts';
-import { allRunningContainers, dropsRaft } from '../../../protocol/reachability.ts';
+import { allRunningContainers, dropsRaft, type RaftBlock, raftBlockOf } from '../../../protocol/reachability.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { type EventRef, earliest, isAfter, latest, SECOND } from '../../history/event-ref.ts';
 import { raftPortClosed } from '../../history/node-history.ts';
@@ -35,7 +35,8 @@ export const quorumLost: Rule<'quorum-lost'> = {
     const lost = lostSince(missing, situation);
     // It took a quorum to commit the removal.
     const { memberRemoved } = situation.history.raft;
-    const wasReduced = !isWatched && lost !== null && isAfter(memberRemoved, lost);
+    const outdated = outdatedManager(situation);
+    const wasReduced = !isWatched && !outdated && lost !== null && isAfter(memberRemoved, lost);
     const since = wasReduced ? memberRemoved : lost;
     const fault = latest(missing.map((manager) => (isAfter(manager.since, since) ? null : manager.since)));
     const forcing = forcingHost(situation);
@@ -46,6 +47,7 @@ export const quorumLost: Rule<'quorum-lost'> = {
       ...(reach.group[0] && dropsRaft(reach.group[0]) && { firewalled: reach.group[0].name }),
       ...(forcing && { forcing }),
       ...(wasReduced && { wasReduced }),
+      ...(outdated && { outdated }),
       containers: isWatched ? null : allRunningContainers(snapshot),
     };
     return [{ severity: isReturning ? 'progress' : 'problem', subject: CLUSTER, since, causes: [fault], figures }];
@@ -161,13 +163,34 @@ function missingManagers(situation: Situation): Missing[] {
     if (cut) return { ...known, outage: 'partition', since: cut };
     if (machine && dropsRaft(machine))
       return { ...known, outage: null, obstacle: 'firewall', since: raftPortClosed(record) ?? null };
+    const block = machine?.raft && reach.group.map((peer) => raftBlockOf(peer, machine, snapshot.links)).find(Boolean);
+    // A manager in contact that drops the port from everyone is named on its own.
+    if (block && !reach.group.some(dropsRaft))
+      return { ...known, outage: null, block, since: blockedSince(block, situation) };
     return {
       node,
       outage: null,
       since: node === forcingHost(situation) ? history.raft.forcing : (record?.failed ?? null),
-      isStarting: machine?.role === 'manager' && !machine.known,
+      isStarting: machine?.role === 'manager' && !machine.known && !history.raft.isFormer('', raftId),
     };
   });
+}
+
+function blockedSince({ by, from, to }: RaftBlock, { history }: Situation): EventRef | null {
+  const record = history.nodes.machines.get(to);
+  if (by === 'loss') return history.links.degradedSince(from, to);
+  return (by === 'port' ? raftPortClosed(record) : record?.portOpened) ?? null;
+}
+
+/** Returns the manager in contact whose list of members lacks a change that has been committed. */
+function outdatedManager({ snapshot, reach, history: { raft } }: Situation): string | undefined {
+  const listed = snapshot.quorum?.members.map(({ raftId }) => raftId) ?? [];
+  const [speaker] = reach.group;
+  if (!speaker?.raft || raft.isFormer('', speaker.raft.raftId)) return undefined;
+  const hasMissed =
+    listed.some((raftId) => raft.isFormer('', raftId)) ||
+    raft.members.some((nodeId) => !listed.includes(raft.admitted.get(nodeId)?.raftId));
+  return hasMissed && speaker.raft.members.length === listed.length ? speaker.name : undefined;
 }
 
 /** Counts the repairs that a manager needs before it reaches those that are in contact, or else all the others. */

@@ -158,7 +158,7 @@ function causeOf(
   )
     return found
       .withCode('port-blocked')
-      .findLast(({ subject, figures }) => figures.carries === 'gossip' && subject.name === via);
+      .findLast(({ subject, figures }) => figures.carries === 'gossip' && !figures.from && subject.name === via);
   // A host outside the swarm, or without a task in host mode, is not meant to answer.
   if (drop === 'port not published')
     return (
@@ -271,7 +271,7 @@ function blockedGossip(
   return (
     found
       .withCode('port-blocked')
-      .findLast(({ subject, figures }) => figures.carries === 'gossip' && takesPart(subject.name)) ??
+      .findLast(({ subject, figures }) => figures.carries === 'gossip' && !figures.from && takesPart(subject.name)) ??
     found.withCode('partition').find(({ figures }) => figures.cutOff.some(takesPart))
   );
 }

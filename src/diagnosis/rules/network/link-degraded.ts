@@ -18,6 +18,8 @@ export const linkDegraded: Rule<'link-degraded'> = {
     const [worst] = degraded;
     if (!worst) return [];
     const { from, to, clogged: isClogged, loss, delayMs, jitterMs } = worst;
+    const back = snapshot.links?.find((link) => link.from === to && link.to === from);
+    const isOneWay = back?.loss !== loss || back.delayMs !== delayMs || back.jitterMs !== jitterMs;
     const since = earliest(degraded.map((link) => history.links.degradedSince(link.from, link.to)));
     const nodes = [...new Set(degraded.flatMap((link) => [link.from, link.to]))];
     return [
@@ -34,6 +36,7 @@ export const linkDegraded: Rule<'link-degraded'> = {
           loss,
           delayMs,
           ...(jitterMs >= SLOW_FROM_MS && { jitterMs }),
+          ...(isOneWay && { isOneWay }),
         },
       },
     ];

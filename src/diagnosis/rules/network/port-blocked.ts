@@ -4,12 +4,13 @@ import type { MachineView, ServiceView } from '../../../protocol/snapshot.ts';
 import { GOSSIP_PORT, MANAGER_PORT } from '../../../protocol/swarm-ports.ts';
 import { isWanted, type TaskIndex } from '../../situation/task-index.ts';
 import { machineSubject, type Rule } from '../rule.ts';
+import { droppedPorts } from './dropped-ports.ts';
 
 export const portBlocked: Rule<'port-blocked'> = {
   needs: 'simulator',
   find: ({ snapshot, history, tasks }) =>
     snapshot.machines.flatMap((machine) =>
-      machine.closedPorts.flatMap(({ port, protocol, by }) => {
+      droppedPorts(machine, snapshot.machines).flatMap(({ port, protocol, by, from }) => {
         const carries = machine.nodeId && trafficOn(port, protocol, machine, snapshot.services, tasks);
         if (!carries) return [];
         const key = `${port}/${protocol}`;
@@ -20,7 +21,7 @@ export const portBlocked: Rule<'port-blocked'> = {
           key,
           since,
           causes: [since],
-          figures: { port, protocol, carries, ...(by && { by }) },
+          figures: { port, protocol, carries, ...(by && { by }), ...(from && { from }) },
         };
       }),
     ),

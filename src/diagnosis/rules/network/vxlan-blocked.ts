@@ -2,13 +2,16 @@
 
 import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
 import { machineSubject, type Rule } from '../rule.ts';
+import { droppedPorts } from './dropped-ports.ts';
 
 export const vxlanBlocked: Rule<'vxlan-blocked'> = {
   needs: 'simulator',
   find: ({ snapshot, history }) =>
     snapshot.machines.flatMap((machine) => {
       const { dataPathPort: port = VXLAN_PORT } = machine;
-      const closed = machine.closedPorts.find((one) => one.port === port && one.protocol === 'udp');
+      const closed = droppedPorts(machine, snapshot.machines).find(
+        (one) => one.port === port && one.protocol === 'udp',
+      );
       if (!closed || !machine.nodeId) return [];
       const since = history.nodes.machines.get(machine.name)?.faults.get(`port-close ${port}/udp`);
       return {
@@ -16,7 +19,7 @@ export const vxlanBlocked: Rule<'vxlan-blocked'> = {
         subject: machineSubject(machine),
         since,
         causes: [since],
-        figures: { port, ...(closed.by && { by: closed.by }) },
+        figures: { port, ...(closed.by && { by: closed.by }), ...(closed.from && { from: closed.from }) },
       };
     }),
 };

@@ -74,7 +74,11 @@ export function causesOf(
     hasBadLinkToManager && !reach.group.every(dropsRaft) ? links : null,
     ...found
       .withCode('port-blocked')
-      .filter(({ figures }) => figures.carries === 'management')
+      .filter(
+        ({ subject, figures: { carries, from } }) =>
+          carries === 'management' &&
+          (from?.some((sender) => (subject.name === name ? sender === leader : sender === name)) ?? true),
+      )
       .sort((a, b) => weight(b) - weight(a)),
   ];
 }

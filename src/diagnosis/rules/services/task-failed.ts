@@ -11,10 +11,16 @@ export const taskFailed = serviceRule<'task-failed'>('api', (service, situation,
     .filter(({ failure }) => failure.kind === 'exited' || failure.kind === 'killed');
   if (!first) return null;
   const { record, failure, current } = first;
+  const containers = situation.machineNamed(record.node ?? '')?.containers;
+  const isStartedAgain = containers?.some(({ taskId, state }) => taskId === record.id && state === 'running');
   return {
     severity: 'progress',
     since: failure,
     causes: exitCauses(service, failure, situation, found),
-    figures: { ...exitFigures(record, failure, nameOf(current)), ...(others.length > 0 && { others: others.length }) },
+    figures: {
+      ...exitFigures(record, failure, nameOf(current)),
+      ...(others.length > 0 && { others: others.length }),
+      ...(isStartedAgain && { isStartedAgain }),
+    },
   };
 });

@@ -14,7 +14,7 @@ type Reason = FindingFigures['task-rejected']['reason'];
 
 const REASONS: [RegExp, Reason][] = [
   [/bind source path does not exist/, 'bind-source'],
-  [/failed to mount local volume: .*\baddr=/, 'nfs-mount'],
+  [/failed to mount local volume: .*\baddr=|network volume address|NFS option|not a simulated host/, 'nfs-mount'],
   [/failed to mount local volume/, 'volume-mount'],
   [/port is already allocated|address already in use/, 'port-taken'],
   [/ip addresses may be exhausted/, 'no-address'],

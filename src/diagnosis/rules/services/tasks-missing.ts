@@ -87,7 +87,14 @@ function accountedFor(service: ServiceView, situation: Situation, found: Found):
   const unhealthy = situation.failingChecks.filter(
     ({ task }) => task.serviceId === service.id && task.state !== 'running',
   );
-  return stuck + situation.failuresOf(service).length + unhealthy.length;
+  // A container that was started again by hand counts as running.
+  const failed = situation
+    .failuresOf(service)
+    .filter(
+      ({ record, current }) =>
+        current.id !== record.id || current.state !== 'running' || !situation.hasContainer(current),
+    );
+  return stuck + failed.length + unhealthy.length;
 }
 
 function isBehindRunning(task: TaskView, situation: Situation, found: Found): boolean {

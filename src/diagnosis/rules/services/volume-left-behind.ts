@@ -30,7 +30,7 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (
     const isWiped = !situation.machineNamed(before.node) || isAfter(faults?.get('disk-lost'), before.running);
     const volume = names.find((name) => {
       const [old, own] = [volumeOn(before.node, name), volumeOn(record.node, name)];
-      return own && own.createdAt > startedAt && (old ? isLocal(old) && !old.empty : isWiped && isLocal(own));
+      return own && isLocal(own) && own.createdAt > startedAt && (old ? isLocal(old) && !old.empty : isWiped);
     });
     if (!volume) continue;
     const earlier = ran.flatMap(({ node }) => (node && node !== before.node ? node : []));

@@ -4,11 +4,23 @@ import type { MachineView } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
 import { SECOND } from '../../history/event-ref.ts';
 import type { Situation } from '../../situation/situation.ts';
-import { CLUSTER, machineSubject, type Rule } from '../rule.ts';
+import { CLUSTER, type Found, machineSubject, type Rule } from '../rule.ts';
 import { refusalOf } from './refusals.ts';
 import { similarName } from './similar-name.ts';
 
 const SHOWN_FOR = 20 * SECOND;
+
+/** These reasons compare a manager with those of the swarm that is shown. */
+const ABOUT_MANAGERS: readonly Refusal[] = [
+  'removed-manager-leaves',
+  'cut-off-manager-leaves',
+  'needed-manager-leaves',
+  'out-of-contact',
+];
+
+/** The snapshot shows only one of several swarms, and says nothing about the nodes of another. */
+export const isInOtherSwarm = ({ nodeId }: MachineView, situation: Situation, found: Found): boolean =>
+  nodeId !== null && !situation.nodeWithId(nodeId) && found.get(CLUSTER.id, 'several-swarms') !== undefined;
 
 export const commandRefused: Rule<'command-refused'> = {
   needs: 'simulator',
@@ -19,22 +31,24 @@ export const commandRefused: Rule<'command-refused'> = {
     const { command, host, at } = failed;
     const machine = situation.machineNamed(host);
     const refusal = refusalOf(command, failed);
-    const reason = machine && refusal && currentReason(refusal.reason, machine, situation);
-    // The snapshot shows only one of several swarms, and says nothing about the managers of another.
-    const isElsewhere =
-      machine?.role === 'manager' &&
-      !situation.nodeWithId(machine.nodeId ?? '') &&
-      found.get(CLUSTER.id, 'several-swarms');
-    if (!reason || (isElsewhere && reason === 'removed-manager-leaves')) return [];
+    if (!machine || !refusal) return [];
+    const isElsewhere = isInOtherSwarm(machine, situation, found);
+    const reason = currentReason(refusal.reason, machine, situation);
+    if (!reason || (isElsewhere && ABOUT_MANAGERS.includes(reason))) return [];
     // A host that has joined again has two entries, which only their IDs tell apart.
     const hostOf = (id: string): string | undefined => {
       const entries = snapshot.nodes.filter((node) => node.machine === situation.nodeWithId(id)?.machine);
       return entries.length === 1 ? entries[0]?.machine : undefined;
     };
+    const spelled = (name: string): string | undefined =>
+      reason === 'service-name' && !isElsewhere
+        ? snapshot.services.find((one) => one.name.toLowerCase() === name.toLowerCase())?.name
+        : undefined;
     const names = refusal.names.map(
-      (name) => hostOf(name) ?? snapshot.networks?.find(({ id }) => id === name)?.name ?? name,
+      (name) => spelled(name) ?? hostOf(name) ?? snapshot.networks?.find(({ id }) => id === name)?.name ?? name,
     );
-    const isService = reason === 'no-container' && snapshot.services.some(({ name }) => name === names[0]);
+    const isService =
+      !isElsewhere && reason === 'no-container' && snapshot.services.some(({ name }) => name === names[0]);
     const similar = !isElsewhere && similarName(reason, names[0] ?? '', machine, snapshot);
     const manager = reason === 'no-swarm' && anyManager(situation);
     return [

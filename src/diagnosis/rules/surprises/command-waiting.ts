@@ -5,6 +5,7 @@ import type { MachineView, ServiceView, TaskView } from '../../../protocol/snaps
 import type { Situation } from '../../situation/situation.ts';
 import { isWanted } from '../../situation/task-index.ts';
 import { type Entry, type Found, machineSubject, OBSTACLES, type Rule } from '../rule.ts';
+import { isInOtherSwarm } from './command-refused.ts';
 
 type Blocked = { obstacle: Obstacle; cause: Entry | undefined } | null;
 
@@ -15,6 +16,7 @@ export const commandWaiting: Rule<'command-waiting'> = {
       const machine = situation.machineNamed(host);
       // A daemon that does not run answers nothing, whatever the swarm does.
       if (!machine?.power || machine.daemon !== 'running' || machine.troubles?.paused) return [];
+      if (isInOtherSwarm(machine, situation, found)) return [];
       const blocked = blockedBy(wait, machine, situation, found);
       if (!blocked) return [];
       return {

@@ -28,9 +28,10 @@ const SYN_RETRANSMIT: Micros = 1_000_000;
 const RETRANSMIT: Micros = 200_000;
 const MAX_ATTEMPTS = 7;
 
-const channelsOf = (quiet: boolean): Record<Wire['protocol'], Channel> => ({
+const channelsOf = (quiet: boolean): Record<Wire['protocol'] | 'icmp', Channel> => ({
   tcp: channel({ protocol: 'tcp', quiet, randomStream: 'packet-wires' }),
   udp: channel({ protocol: 'udp', quiet, randomStream: 'packet-wires' }),
+  icmp: channel({ protocol: 'tcp', quiet, randomStream: 'packet-wires', resends: false }),
 });
 const DRAWN = channelsOf(false);
 const QUIET = channelsOf(true);
@@ -87,7 +88,8 @@ export class Wires {
       label: flow.traced ? { note: noteOf(flow, transit) } : undefined,
     };
     const channels = flow.traced ? DRAWN : QUIET;
-    this.kernel.because(transit.cause, () => this.hardware.send(channels[protocol], outgoing));
+    const transport = flow.target.protocol === 'icmp' && !encapsulation ? 'icmp' : protocol;
+    this.kernel.because(transit.cause, () => this.hardware.send(channels[transport], outgoing));
     return 'wait';
   }
 

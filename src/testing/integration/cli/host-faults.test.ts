@@ -50,6 +50,15 @@ describe('host commands that inject faults', () => {
     expect(await world.run('node3', 'ping -c 1 node1')).toMatch(/time=[01]\.\d+ ms/);
   });
 
+  test('netem belongs to one host, and ping shows its loss', async () => {
+    await world.all('node3', 'sudo tc qdisc add dev eth0 root netem loss 50%');
+    await world.all('node2', 'sudo tc qdisc add dev eth0 root netem delay 200ms');
+    expect(await world.run('node1', 'tc qdisc')).toContain('fq_codel');
+    expect(await world.run('node3', 'ping -c 20 -q node1')).toMatch(/ [2-7]\d% packet loss/);
+    await world.all('node3', 'sudo tc qdisc del dev eth0 root');
+    expect(await world.run('node2', 'ping -c 1 node3')).toMatch(/time=20\d\.\d+ ms/);
+  });
+
   test('rebooting and powering off', async () => {
     await world.run('node3', 'sudo reboot');
     await world.until('node1', "docker node ls --format '{{.Hostname}} {{.Status}}'", /node3 Ready/);

@@ -334,7 +334,7 @@ describe('a refused command', () => {
       `node1: docker stack rm s; ${DEPLOY}`,
     ],
     ['config or secret never changes', 'node1: echo 1 > page', CONFIG, 'node1: echo 2 > page', CONFIG],
-    ['key already exists', SECRET, SECRET],
+    ['The name key is taken', SECRET, SECRET],
     ['key is used by web', SECRET, 'node1: docker service update -d --secret-add key web; docker secret rm key'],
     ['A volume cannot be removed', 'node1: docker create -v data:/data alpine; docker volume rm data'],
     ['only a node that is Down, and node4 was not', 'node1: docker node rm node4'],

@@ -1,4 +1,5 @@
 /** The claims of each phase of a moving story. */
+import type { Machine } from '../../../engine/machine.ts';
 import { type Task, TaskState } from '../../../engine/store/objects.ts';
 import type { Placement, ServiceChange, StoryPhase, StoryView } from '../../../protocol/story.ts';
 import { concernsHost, idIn } from './full-trace.ts';
@@ -22,6 +23,14 @@ export function phaseClaims(phase: StoryPhase, story: StoryView, observation: Ob
 }
 
 const isStarting = (task: Task): boolean => isWanted(task) && task.status.state < TaskState.running;
+
+/** Counts the managers in contact with a candidate that have voted for it in a term, whether or not it has heard so. */
+function votesFor(candidate: Machine, term: number, truth: TrueState): number {
+  const own = raftOf(candidate);
+  if (own?.role !== 'candidate' || own.term !== term) return 0;
+  return truth.peersOf(candidate).filter((voter) => raftOf(voter)?.term === term && raftOf(voter)?.vote === own.vote)
+    .length;
+}
 
 function placementClaims(placements: readonly Placement[], truth: TrueState): Claims {
   const tasks = placements.map(({ task, node }) => truth.tasksNamed(task, node).filter(isWanted));
@@ -108,8 +117,10 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
     ),
     'it takes that many votes': needed === truth.needed,
   }),
-  'split-vote': ({ term, needed }, { truth, trace }) => ({
+  'split-vote': ({ term, needed, awaited }, { truth, trace }) => ({
     ...awaitsElection(truth),
+    'no candidate has been given a majority':
+      awaited.length > 0 || !truth.machines.some((one) => votesFor(one, term, truth) >= needed),
     'nobody has won that term': !trace.last('raft.leader', ({ data }) => data.term === term),
     'it takes that many votes': needed === truth.needed,
   }),

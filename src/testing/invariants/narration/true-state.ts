@@ -166,15 +166,23 @@ export class TrueState {
     );
   }
 
-  /** Counts the running members that a machine can exchange messages with. */
   contactsOf(machine: Machine): number {
+    return this.peersOf(machine).length;
+  }
+
+  /** Returns the running members that a machine can exchange messages with. */
+  peersOf(machine: Machine): Machine[] {
+    const { hardware } = this.cluster;
     const isMember = this.members.some((member) => member.machine === machine);
+    const losesAll = (a: string, b: string): boolean =>
+      isMember && (hardware.link(a, b).loss === 1 || hardware.link(b, a).loss === 1);
     const reaches = (other: Machine): boolean =>
       [machine, other].every(
         ({ name, hardwareState }) => hardwareState.cable && !(isMember && this.isClosed(name, 2377, 'tcp')),
-      ) && !this.isCut(machine.name, other.name);
-    return this.members.filter((member) => member.machine && (member.machine === machine || reaches(member.machine)))
-      .length;
+      ) &&
+      !this.isCut(machine.name, other.name) &&
+      !losesAll(machine.name, other.name);
+    return this.members.flatMap(({ machine: peer }) => (peer && (peer === machine || reaches(peer)) ? peer : []));
   }
 
   /** Null claims nothing. Whether a host really left, or lost its state, is a matter of the trace. */

@@ -76,16 +76,18 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       );
     }
     case 'split-vote': {
-      const { term, needed } = phase;
+      const { term, needed, behind } = phase;
       const wait = duration(phase.seconds);
       const voters = listOf(phase.awaited);
       if (voters)
         return say(
-          t`The election for term ${term} waits for the vote of ${voters}.`,
+          t`The election for term ${term} has no answer from ${voters}.`,
           t`If no candidate has ${needed} votes before the next timer runs out, a new election starts.`,
         );
       return say(
-        t`No candidate has ${needed} votes in term ${term}.`,
+        behind
+          ? t`${behind} was refused a vote in term ${term}, because its Raft log is behind.`
+          : t`No candidate has ${needed} votes in term ${term}.`,
         skips && phase.seconds >= SKIPPED_FROM
           ? t`Skipping a wait of ${wait}: the next random timeout starts a new election.`
           : t`The next random timeout starts a new election.`,
@@ -160,9 +162,11 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
         );
       return say(
         nodes ? t`Without ${nodes}, the quorum is lost.` : t`The quorum is lost.`,
-        new Set(phase.nodes).size >= total
-          ? t`No manager reaches another, and a majority takes ${needed}.`
-          : t`Managers in contact: ${reachable} of ${total}, and a majority takes ${needed}.`,
+        reachable === 0
+          ? t`No manager is at work, and a majority takes ${needed}.`
+          : new Set(phase.nodes).size >= total
+            ? t`No manager reaches another, and a majority takes ${needed}.`
+            : t`Managers in contact: ${reachable} of ${total}, and a majority takes ${needed}.`,
       );
     }
     case 'stepping-down': {

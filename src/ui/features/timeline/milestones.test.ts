@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { milestonesOf, placeMilestones } from './milestones.ts';
 
 const event = (id, kind, machine, data) => ({ id, at: id * 1e6, kind, cause: 0, machine, objects: [], data });
-const milestone = (at) => ({ id: at, at, label: 'node1 killed', isFailure: true });
+const milestone = (at) => ({ id: at, at, label: 'node1 powered off', isFailure: true });
 const sides = (times, width) => placeMilestones(times.map(milestone), 100, width).map(({ at, side }) => [at, side]);
 
 it('names the turning points of a failover and nothing else', () => {
@@ -17,7 +17,7 @@ it('names the turning points of a failover and nothing else', () => {
   ];
   expect(milestonesOf(events).map(({ label }) => label)).toEqual([
     'Swarm created',
-    'node1 killed',
+    'node1 powered off',
     'node2 elected',
     'node1 marked Down',
   ]);
@@ -79,5 +79,9 @@ it('claims no rolling update for a change that may replace no task, and no repai
     event(10, 'service.updated', 'node1', { name: 'web', newTemplate: true }),
     event(20, 'input.fault', 'node2', { kind: 'links-mend', machines: ['node2'] }),
   ];
-  expect(milestonesOf(events).map(({ label }) => label)).toEqual(['web changed', 'web changed', 'Links restored']);
+  expect(milestonesOf(events).map(({ label }) => label)).toEqual([
+    'web changed',
+    'web changed',
+    'Links of node2 restored',
+  ]);
 });

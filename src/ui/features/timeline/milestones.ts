@@ -2,6 +2,7 @@
 
 import { plural, t } from '@lingui/core/macro';
 import type { EventId, EventOf, Micros, TraceEvent } from '../../../protocol/events.ts';
+import type { Fault } from '../../../protocol/faults.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { mainChanges } from '../../narration/main-changes.ts';
 import { isUncommitted } from '../../narration/uncommitted.ts';
@@ -23,10 +24,10 @@ type Description = Pick<Milestone, 'label' | 'isFailure'> | null;
 const step = (label: string): Description => ({ label, isFailure: false });
 const failure = (label: string): Description => ({ label, isFailure: true });
 
-function describeFault(kind: string, node: string): Description {
-  switch (kind) {
+function describeFault(fault: Fault, node: string): Description {
+  switch (fault.kind) {
     case 'power-off':
-      return failure(t`${node} killed`);
+      return failure(t`${node} powered off`);
     case 'power-on':
       return step(t`${node} started`);
     case 'machine-create':
@@ -40,7 +41,11 @@ function describeFault(kind: string, node: string): Description {
     case 'partition':
       return failure(t`Network partitioned`);
     case 'links-mend':
-      return step(t`Links restored`);
+      return step(
+        fault.machines.length === 1
+          ? t`Links of ${node} restored`
+          : plural(fault.machines.length, { one: 'Links of # node restored', other: 'Links of # nodes restored' }),
+      );
     case 'container-crash':
       return failure(t`Container crashed`);
     default:
@@ -58,9 +63,11 @@ function describe(event: TraceEvent): Description {
     case 'node.state':
       return event.data.state === 'down' ? failure(t`${node} marked Down`) : null;
     case 'input.fault':
-      return describeFault(event.data.kind, node);
+      return describeFault(event.data, node);
     case 'service.update-status': {
       const { service, state } = event.data;
+      if (state === 'rollback_started') return step(t`${service} rollback started`);
+      if (state === 'rollback_paused') return failure(t`${service} rollback paused`);
       return state === 'paused' ? failure(t`${service} update paused`) : null;
     }
     case 'service.created':
@@ -97,6 +104,8 @@ export function milestonesOf(events: readonly TraceEvent[], snapshot: Snapshot |
     const follows = previous && event.at - previous.at < SAME_COMMAND ? previous.kind : null;
     // The first manager's election is part of creating the swarm.
     if (event.kind === 'manager.leader.started' && follows === 'swarm.init') continue;
+    // A manual rollback changes both the spec and the update's status.
+    if (event.kind === 'service.update-status' && follows && description.label === milestones.at(-1)?.label) continue;
     // The services of a stack share one milestone.
     services = event.kind === 'service.created' && follows === event.kind ? services + 1 : 1;
     if (services > 1) {

@@ -106,14 +106,19 @@ const blockedPorts: Readonly<Record<string, string>> = {
   '2377/tcp': t`Other nodes can no longer reach it as a manager.`,
 };
 
-function linkSentence({ kind, from, to }: Extract<Fault, { from: string }>): Sentence {
-  switch (kind) {
+function linkSentence(fault: Extract<Fault, { from: string }>): Sentence {
+  const { from, to } = fault;
+  switch (fault.kind) {
     case 'link-cut':
       return say(t`You cut the link from ${from} to ${to}.`);
     case 'link-mend':
       return say(t`You restored the link from ${from} to ${to}.`);
     case 'link-quality':
-      return say(t`You changed the link quality between ${from} and ${to}.`);
+      return say(
+        fault.oneWay
+          ? t`You changed the link quality from ${from} to ${to}.`
+          : t`You changed the link quality between ${from} and ${to}.`,
+      );
     case 'link-clog':
       return say(t`You congested the link from ${from} to ${to}.`);
     case 'link-unclog':

@@ -4,7 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
-import { dropsRaft } from '../../../protocol/reachability.ts';
+import { raftBlockOf } from '../../../protocol/reachability.ts';
 import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { isOutOfContact, isUnreachable } from '../../state/actual-state.ts';
 import { openHostPorts } from '../../state/host-ports.ts';
@@ -304,15 +304,14 @@ function raftOf(snapshot: Snapshot): RaftModel | null {
 function raftLinks(snapshot: Snapshot): RaftLink[] {
   const { machines, links: faults = [] } = snapshot;
   const links = new Map<string, RaftLink>();
-  const isUp = (name: string): boolean => {
-    const machine = machineNamed(snapshot, name);
-    if (!machine || machine.troubles?.paused) return false;
-    return isAlive(machine) && machine.cable && machine.raft !== null && !dropsRaft(machine);
-  };
+  const isUp = (machine: MachineView): boolean =>
+    !machine.troubles?.paused && isAlive(machine) && machine.cable && machine.raft !== null;
   const add = (a: string, b: string): void => {
     const [from, to] = a < b ? [a, b] : [b, a];
     const isCut = faults.some((link) => link.cut && [a, b].includes(link.from) && [a, b].includes(link.to));
-    if (a !== b) links.set(`${from} ${to}`, { from, to, broken: isCut || !isUp(a) || !isUp(b) });
+    const [one, other] = [machineNamed(snapshot, a), machineNamed(snapshot, b)];
+    const works = one && other && isUp(one) && isUp(other) && !raftBlockOf(one, other, faults);
+    if (a !== b) links.set(`${from} ${to}`, { from, to, broken: isCut || !works });
   };
   for (const machine of machines) {
     const { name, raft } = machine;

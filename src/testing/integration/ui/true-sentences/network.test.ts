@@ -1,6 +1,9 @@
 /** Sentences about links, ports and requests that are true of one fault and false beside a second. */
 import { docker, reboot, testSentences } from '../../../fixtures/ui/sentence-cases.ts';
 
+const dropFrom = (host, source, protocol, port) =>
+  `${host}: sudo iptables -A INPUT -s 192.168.99.${source} -p ${protocol} --dport ${port} -j DROP`;
+
 testSentences([
   {
     name: 'requests failed while a locked manager restarted',
@@ -17,7 +20,7 @@ testSentences([
     name: "a manager fails while another's firewall drops Raft",
     moves: ['!port-close node3 2377/tcp', 'wait 10', '!power-off node2', 'wait 45'],
     says: /no quorum.*A firewall on node3 drops port 2377/,
-    never: /quorum holds|waits for the vote/,
+    never: /quorum holds|has no answer from/,
   },
   {
     name: 'the firewall opens after a long loss of the quorum',
@@ -524,5 +527,48 @@ testSentences([
       'wait 1',
     ],
     says: /blocks ESP, which carries encrypted overlay traffic\. Allow that traffic in the firewall of node4/,
+  },
+  {
+    name: 'the leader drops Raft from the other managers only',
+    moves: [dropFrom('node1', 102, 'tcp', 2377), dropFrom('node1', 103, 'tcp', 2377), 'wait 3'],
+    says: /A firewall on node1 drops port 2377\/tcp from node2 and node3/,
+  },
+  {
+    name: 'a manager fails while a rule keeps the other two apart',
+    moves: [dropFrom('node1', 103, 'tcp', 2377), '!power-off node2', 'wait 45'],
+    says: /no quorum.*A firewall on node1 drops port 2377 from node3/,
+    never: /quorum holds|has no answer from/,
+  },
+  {
+    name: 'a manager fails while another accepts port 2377 and no replies',
+    moves: [
+      'node3: sudo iptables -A INPUT -p tcp --dport 2377 -j ACCEPT; sudo iptables -P INPUT DROP',
+      '!power-off node2',
+      'wait 45',
+    ],
+    says: /no quorum.*A firewall on node3 drops the replies/,
+    never: /quorum holds|has no answer from/,
+  },
+  {
+    name: 'a rule drops VXLAN from one node',
+    moves: [dropFrom('node4', 105, 'udp', 4789), 'wait 5'],
+    says: /A firewall on node4 drops port 4789\/udp from node5\..*no such packet from node5 reaches node4/,
+  },
+  {
+    name: 'a rule for one worker does not explain the silence of another',
+    moves: [dropFrom('node1', 105, 'tcp', 2377), 'node4: sudo iptables -P INPUT DROP', 'wait 1'],
+    says: /A firewall on node1 drops port 2377\/tcp from node5/,
+    never: /hear from node4\. A firewall on node1/,
+  },
+  {
+    name: 'netem loses what one host sends',
+    moves: ['node5: sudo tc qdisc add dev eth0 root netem loss 15%', 'wait 1'],
+    says: /The link from node5 to node\d loses 15% of its packets/,
+  },
+  {
+    name: 'netem loses all that a manager sends, and another fails',
+    moves: ['node3: sudo tc qdisc add dev eth0 root netem loss 100%', '!power-off node2', 'wait 45'],
+    says: /no quorum.*The link from node3 to node1 loses all its packets/,
+    never: /quorum holds|has no answer from/,
   },
 ]);

@@ -1736,4 +1736,47 @@ testSentences([
     ],
     says: /is paused\. A new task failed its health check/,
   },
+  {
+    name: 'a killed task container is started by hand while there is no leader',
+    moves: [
+      '!power-off node1',
+      '!power-off node2',
+      'wait 20',
+      'node4: docker kill $(docker ps -q)',
+      'wait 3',
+      'node4: docker start $(docker ps -aq)',
+      'wait 5',
+    ],
+    says: /Its container has been started again by hand/,
+    never: /3 of 6 tasks running.*another reason/,
+  },
+  {
+    name: 'a name differs from an existing one only in case',
+    moves: [docker('service create -d --name WEB nginx')],
+    says: /A service named web already exists/,
+  },
+  {
+    name: 'several tasks were rejected and are not restarted',
+    moves: [docker('service create -d --name r2 --replicas 2 --restart-condition none nginx:nope'), 'wait 20'],
+    says: /2 tasks of r2 could not be started/,
+  },
+  {
+    name: 'the name of an NFS server does not resolve',
+    moves: [
+      docker(
+        'service create -d --name n --mount src=share,dst=/d,volume-opt=type=nfs,volume-opt=device=:/srv,volume-opt=o=addr=nas nginx',
+      ),
+      'wait 10',
+    ],
+    says: /cannot mount the NFS volume.*A volume keeps the options/,
+  },
+  {
+    name: '.env names the server of a volume',
+    moves: [
+      `node1: echo NFS=node3 > .env; printf 'services:\\n  a:\\n    image: nginx\\n    volumes: ["data:/d"]\\nvolumes:\\n  data:\\n    driver_opts: {type: nfs, o: "addr=$NFS", device: ":/srv"}\\n' > s.yml`,
+      docker('stack deploy -d -c s.yml s'),
+      'wait 5',
+    ],
+    says: /did not read \.env to fill in NFS/,
+  },
 ]);

@@ -24,7 +24,7 @@ export function adviceFor(event: TraceEvent): string[] {
     case 'container.wrong-platform':
       return wrongPlatformAdvice(event.data, node);
     case 'image.refused':
-      return event.data.reason === 'platform' ? platformAdvice() : loginAdvice(event.data.reason);
+      return event.data.reason === 'platform' ? platformAdvice() : loginAdvice(event.data.reason, event.data.image);
     case 'scheduler.unfit':
       return event.data.explanation.includes('unsupported platform') ? platformAdvice() : [];
     case 'task.state':

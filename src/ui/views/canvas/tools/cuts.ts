@@ -1,6 +1,5 @@
 /** Summarises the links that are cut or degraded: as partitions where they split the cluster, otherwise one by one. */
 import { t } from '@lingui/core/macro';
-import { dropsRaft } from '../../../../protocol/reachability.ts';
 import type { LinkView, Snapshot } from '../../../../protocol/snapshot.ts';
 import { linkText, type Partition, partitionsOf } from './partitions.ts';
 
@@ -30,8 +29,17 @@ const cache = new WeakMap<readonly LinkView[], { key: string; cuts: Cuts }>();
 export function cutsOf(snapshot: Snapshot | null): Cuts {
   if (!snapshot?.links?.length) return none;
   const { links, machines, quorum } = snapshot;
-  const states = machines.map(({ power, cable, daemon, raft, isLeader, troubles, closedPorts }) =>
-    [power, cable, daemon, isLeader, troubles?.paused, raft?.members.length, dropsRaft({ closedPorts })].join(),
+  const states = machines.map(
+    ({ power, cable, daemon, raft, isLeader, troubles, closedPorts, filteredPorts, dropsReplies }) =>
+      [
+        power,
+        cable,
+        daemon,
+        isLeader,
+        troubles?.paused,
+        raft?.members.length,
+        raft && JSON.stringify([closedPorts, filteredPorts, dropsReplies]),
+      ].join(),
   );
   const key = `${states.join(' ')} ${quorum?.leader} ${quorum?.members.length}`;
   const cached = cache.get(links);

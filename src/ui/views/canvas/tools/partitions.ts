@@ -3,8 +3,8 @@
  * commit (Raft paper, section 5.2). It also answers for cuts that are only being drawn.
  */
 import { plural, t } from '@lingui/core/macro';
-import { dropsRaft } from '../../../../protocol/reachability.ts';
-import type { LinkView, Snapshot } from '../../../../protocol/snapshot.ts';
+import { raftBlockOf } from '../../../../protocol/reachability.ts';
+import type { LinkView, MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
 
 /** A group of nodes that can reach each other. */
 export interface Partition {
@@ -59,7 +59,7 @@ function cutPairs(links: readonly LinkView[]): AlsoCut {
 
 /** A side goes by the Raft group of its own managers, which is not the other side's once a new cluster has been forced. */
 function verdictOf(
-  { machines, quorum }: Topology,
+  { machines, quorum, links }: Topology,
   partition: ReadonlySet<string>,
   areLinked: (a: string, b: string) => boolean,
 ): Pick<Partition, 'verdict' | 'hasQuorum'> {
@@ -82,11 +82,14 @@ function verdictOf(
   const needed = Math.floor(total / 2) + 1;
   const present = running.filter(({ name }) => members.includes(name));
   if (present.length === 0) return noManager;
-  const open = total === 1 ? present : present.filter((manager) => !dropsRaft(manager));
   // Raft is not relayed, so a manager counts only those that it reaches itself.
-  const reachOf = (manager: string): number => open.filter(({ name }) => areLinked(manager, name)).length;
-  const isLed = leader !== null && open.some(({ name }) => name === leader) && reachOf(leader) >= needed;
-  const here = isLed ? reachOf(leader) : Math.max(1, ...open.map(({ name }) => reachOf(name)));
+  const reachOf = (manager: MachineView): number =>
+    present.filter(
+      (peer) => peer === manager || (areLinked(manager.name, peer.name) && !raftBlockOf(manager, peer, links)),
+    ).length;
+  const leading = present.find(({ name }) => name === leader);
+  const isLed = leading !== undefined && reachOf(leading) >= needed;
+  const here = isLed ? reachOf(leading) : Math.max(...present.map(reachOf));
   if (here < needed) return { verdict: t`${here} of ${total} managers: no quorum`, hasQuorum: false };
   if (!isLed) return { verdict: t`${here} of ${total} managers: elects a new leader`, hasQuorum: true };
   const verdict = plural(total, {
