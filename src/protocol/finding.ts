@@ -206,6 +206,8 @@ export interface FindingFigures {
     role: NodeView['role'];
     outage: 'left' | 'state-lost';
     isDown: boolean;
+    /** No manager runs. */
+    hasNoManager?: true;
     hasRejoined: boolean;
     /** The id of another entry with the same host name: the host's current one, if it has one. */
     twin?: string;

@@ -39,9 +39,11 @@ export function reachabilityOf({ machines, quorum, links, nodes }: ReachabilityI
     .sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
   const leader = leaders.find((manager) => groupOf(manager).length >= needed);
   // Between managers that are each alone, the one with its cable out or its port closed is missing, or else the one that is marked Down, has more cut links, or has committed less.
-  const isOpen = (manager: MachineView): number =>
-    Number(manager.cable && !dropsRaft(manager) && !manager.dropsReplies);
-  const cuts = ({ name }: MachineView): number => (links && cutsOf(links).get(name)?.size) ?? 0;
+  const isOpen = (manager: MachineView): number => Number(manager.cable && !dropsRaft(manager));
+  const cuts = ({ name }: MachineView): number =>
+    links
+      ? (cutsOf(links).get(name)?.size ?? 0) + links.filter(({ from, loss }) => loss === 1 && from === name).length
+      : 0;
   const isDown = ({ nodeId }: MachineView): number => Number(nodes?.find(({ id }) => id === nodeId)?.state === 'down');
   const plugged = leader
     ? []
@@ -71,16 +73,13 @@ export function electedManager({ group, hasQuorum, leader }: Reachability): stri
     : undefined;
 }
 
-/** A manager ignores the vote requests of one that is not in its own list of members. */
-export const knows = ({ raft }: MachineView, { name }: MachineView): boolean => raft?.members.includes(name) ?? false;
-
 /** Each manager dials the others, for replies too, so one that drops its port takes no part in Raft. */
 export const dropsRaft = ({ closedPorts }: { closedPorts: readonly ClosedPort[] }): boolean =>
   closedPorts.some(({ port, protocol }) => port === MANAGER_PORT && protocol === 'tcp');
 
-/** What keeps the Raft messages of `from` away from `to`, although no link is cut: a rule for the port or for replies, or total loss. */
+/** What keeps the Raft messages of `from` away from `to`, although no link is cut: a rule for the port, or total loss. */
 export interface RaftBlock {
-  by: 'port' | 'replies' | 'loss';
+  by: 'port' | 'loss';
   from: string;
   to: string;
 }
@@ -89,17 +88,16 @@ export interface RaftBlock {
 export const raftBlockOf = (a: MachineView, b: MachineView, links: ReachabilityInput['links']): RaftBlock | null =>
   blockTowards(a, b, links) ?? blockTowards(b, a, links);
 
-function blockTowards(
+export function blockTowards(
   { name: from }: MachineView,
   receiver: MachineView,
   links: ReachabilityInput['links'],
 ): RaftBlock | null {
-  const { name: to, filteredPorts, dropsReplies } = receiver;
+  const { name: to, filteredPorts } = receiver;
   const filters = filteredPorts?.some(
     (one) => one.port === MANAGER_PORT && one.protocol === 'tcp' && one.hosts.includes(from),
   );
   if (filters || dropsRaft(receiver)) return { by: 'port', from, to };
-  if (dropsReplies) return { by: 'replies', from, to };
   return links?.some((link) => link.loss === 1 && link.from === from && link.to === to)
     ? { by: 'loss', from, to }
     : null;

@@ -8,3 +8,6 @@ export const hasSlot = ({ slot, isSlotZero }: Slotted): boolean => slot > 0 || i
 /** Returns `web.3`, or the service's name where Docker shows no number: for a global task, and for a job's task in slot 0. */
 export const nameOf = ({ serviceName, slot }: Pick<TaskView, 'serviceName' | 'slot'>): string =>
   slot > 0 ? `${serviceName}.${slot}` : serviceName;
+
+/** Returns true for a name from `nameOf` that has a slot's number. A service's own name has no dot. */
+export const isNumbered = (name: string): boolean => name.includes('.');

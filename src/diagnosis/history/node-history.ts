@@ -33,6 +33,8 @@ export interface MachineRecord {
   managerFailed: (EventRef & { error: string; isRetrying: boolean }) | null;
   /** When its Raft log was lost, if it has not run a manager since. */
   logLost: EventRef | null;
+  /** The part of its swarm folder that was deleted under the running daemon, which misses it only after a restart. */
+  deleted: 'identity' | 'raft' | null;
   /** When its manager last started with an empty log in place of the lost one. */
   logRenewed: EventRef | null;
   /** The latest input that may have opened a port. */
@@ -98,6 +100,7 @@ export class NodeHistory {
       case 'machine.power-off':
       case 'daemon.stopped':
         machine().halted = refOf(event);
+        loseDeleted(machine(), origin);
         return fail(machine(), event.kind === 'daemon.stopped' ? 'daemon' : 'power', origin);
       case 'daemon.paused':
         return fail(machine(), 'paused', origin);
@@ -113,8 +116,12 @@ export class NodeHistory {
         return depart(machine(), { ...origin, how: 'left' });
       case 'disk.lost':
         return lose(machine(), event.data.what, origin);
-      case 'disk.swarm-deleted':
-        return lose(machine(), event.data.part, origin);
+      case 'disk.swarm-deleted': {
+        const record = machine();
+        if (record.deleted !== 'identity') record.deleted = event.data.part;
+        if (record.conditions.daemon || record.conditions.power) loseDeleted(record, origin);
+        return;
+      }
       case 'swarm.init':
       case 'swarm.join':
       case 'disk.swarm-restored': {
@@ -122,6 +129,7 @@ export class NodeHistory {
         if (!record) return;
         record.hasDeparted = false;
         record.logLost = null;
+        record.deleted = null;
         return;
       }
       case 'swarm.locked':
@@ -229,6 +237,7 @@ export class NodeHistory {
         firstSession: null,
         managerFailed: null,
         logLost: null,
+        deleted: null,
         logRenewed: null,
         portOpened: null,
         raftPortOpened: null,
@@ -327,6 +336,11 @@ function repair(machine: MachineRecord, ref: EventRef, condition?: Condition): v
 function lose(machine: MachineRecord, part: 'everything' | 'identity' | 'raft', ref: EventRef): void {
   if (part === 'raft') machine.logLost = ref;
   else depart(machine, { ...ref, how: 'state-lost' });
+}
+
+function loseDeleted(machine: MachineRecord, ref: EventRef): void {
+  if (machine.deleted) lose(machine, machine.deleted, ref);
+  machine.deleted = null;
 }
 
 /** When a host's firewall last began to drop the managers' port. */

@@ -1,6 +1,6 @@
 /** Finds the nodes whose fault has been repaired recently, and tells whether they have rejoined the swarm. */
-import type { Reachability } from '../../protocol/reachability.ts';
-import type { MachineView, NodeView } from '../../protocol/snapshot.ts';
+import { blockTowards, type Reachability } from '../../protocol/reachability.ts';
+import type { MachineView, NodeView, Snapshot } from '../../protocol/snapshot.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../history/event-ref.ts';
 import type { History } from '../history/history.ts';
 import { type AbsentNode, disconnectedManager } from './absent-nodes.ts';
@@ -30,6 +30,7 @@ interface Input {
   reach: Reachability;
   managers: readonly string[];
   machines: readonly MachineView[];
+  links: Snapshot['links'];
   absent: readonly AbsentNode[];
   machineNamed(name: string): MachineView | undefined;
   nodeWithId(id: string): NodeView | undefined;
@@ -65,8 +66,30 @@ export function returnedMachines(input: Input): ReturnedMachine[] {
     if (history.nodes.nodes.get(machine.nodeId)?.removed) return [];
     const { departures = [], refused } = history.nodes.machines.get(name) ?? {};
     if (refused || departures.some((departure) => isAfter(departure, repair.repaired))) return [];
+    if (isKeptOut(machine, input) || wasLostAgain(machine, repair.repaired, input)) return [];
     return { machine, node, ...repair, rejoined: rejoinedAt(machine, node, repair.repaired, input) };
   });
+}
+
+/** Returns true if another fault stops every connection of a node to the managers. */
+function isKeptOut(machine: MachineView, { reach, links }: Input): boolean {
+  const isBlocked = (manager: MachineView): boolean =>
+    manager !== machine && blockTowards(machine, manager, links) !== null;
+  return machine.dropsReplies === true || (reach.hasQuorum && reach.group.every(isBlocked));
+}
+
+/** After a short outage, an agent goes on with its old session. */
+const hasKeptSession = (name: string, repaired: EventRef, { history, now }: Input): boolean =>
+  (history.nodes.sessionless.get(name)?.at ?? now) - repaired.at >= SESSION_PROVED_AFTER;
+
+/** Returns true if a node has been marked Down since it rejoined. */
+function wasLostAgain({ name, nodeId }: MachineView, repaired: EventRef, input: Input): boolean {
+  const { nodes, machines } = input.history.nodes;
+  const { down, ready } = nodes.get(nodeId ?? '') ?? {};
+  if (!down || input.nodeWithId(nodeId ?? '')?.state !== 'down') return false;
+  const heard = latest([ready, machines.get(name)?.firstSession]);
+  const back = isAfter(heard, repaired) ? heard : hasKeptSession(name, repaired, input) ? repaired : null;
+  return back !== null && down.at - back.at >= SESSION_PROVED_AFTER;
 }
 
 /** A watched swarm shows no repair, only a node that is Ready after it was Down. */
@@ -113,8 +136,9 @@ function rejoinedAt(
   machine: MachineView,
   node: NodeView | undefined,
   repaired: EventRef,
-  { now, history, reach }: Input,
+  input: Input,
 ): EventRef | null {
+  const { now, history, reach } = input;
   if (now < repaired.at + BOOT || machine.daemon !== 'running') return null;
   const { firstSession = null, managerFailed } = history.nodes.machines.get(machine.name) ?? {};
   const { ready = null } = history.nodes.nodes.get(machine.nodeId ?? '') ?? {};
@@ -127,9 +151,9 @@ function rejoinedAt(
   const wasMember = machine.role === 'manager' && node.manager !== null && !after(history.raft.admitted.get(node.id));
   const isSettled =
     !wasMember || Boolean(managerFailed && machine.troubles?.diskFull) || isAfter(history.lastInput, moment);
-  // After a short outage, an agent goes on with its old session.
-  const hasKeptSession = (history.nodes.sessionless.get(machine.name)?.at ?? now) - repaired.at >= SESSION_PROVED_AFTER;
-  const hasSession = Boolean(after(firstSession) || after(ready) || hasKeptSession) && node.state !== 'down';
+  const hasSession =
+    Boolean(after(firstSession) || after(ready) || hasKeptSession(machine.name, repaired, input)) &&
+    node.state !== 'down';
   if (hasSession && isSettled) return moment;
   // Its log proves that it has followed a leader since, even if a bad link makes it lose that one now and then.
   const elected = history.raft.after(repaired);

@@ -113,6 +113,7 @@ export class Situation {
       reach,
       managers,
       machines,
+      links: this.snapshot.links,
       absent,
       machineNamed,
       nodeWithId,

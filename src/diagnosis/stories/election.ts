@@ -1,10 +1,11 @@
 /** The part that several stories share: the managers' timers run out, they vote, and a new leader takes over. */
 import type { Micros } from '../../protocol/events.ts';
-import { knows, type Reachability, votesInFlight } from '../../protocol/reachability.ts';
+import { type Reachability, votesInFlight } from '../../protocol/reachability.ts';
 import type { MachineView } from '../../protocol/snapshot.ts';
 import type { Election } from '../../protocol/story.ts';
 import { type EventRef, SECOND, toSeconds } from '../history/event-ref.ts';
 import type { Campaign, Leadership } from '../history/raft-history.ts';
+import { decidingStranger, knows } from '../situation/known-members.ts';
 import type { Situation } from '../situation/situation.ts';
 import { type Moving, PATIENCE, timed } from './telling.ts';
 
@@ -59,7 +60,8 @@ export function voting(since: EventRef, situation: Situation): Moving | null {
 export function waiting(since: EventRef, from: Micros, situation: Situation): Moving | null {
   const { reach, now } = situation;
   const timeout = nextTimeout(reach);
-  if (reach.leader !== null || !reach.hasQuorum || !timeout || now - since.at > PATIENCE) return null;
+  if (reach.leader !== null || !reach.hasQuorum || !timeout || now - since.at > PATIENCE || decidingStranger(reach))
+    return null;
   const round = roundOf(since, situation);
   const began = Math.min(now, Math.max(from, round?.campaign.lastVoteAt ?? 0));
   const seconds = toSeconds(timeout.at - began);
@@ -118,7 +120,7 @@ interface Round {
 
 /** The newest round among the managers that can reach each other, if it began after `since` and has no winner. */
 function roundOf(since: EventRef, { reach, history }: Situation): Round | null {
-  if (reach.leader !== null || !reach.hasQuorum) return null;
+  if (reach.leader !== null || !reach.hasQuorum || decidingStranger(reach)) return null;
   const standing = reach.group.filter(({ raft }) => raft?.role === 'candidate');
   const term = Math.max(...standing.map(({ raft }) => raft?.term ?? 0));
   const candidates = standing.filter(({ raft }) => raft?.term === term);

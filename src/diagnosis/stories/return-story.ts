@@ -188,6 +188,8 @@ function settling(
   const shownFrom = Math.max(rejoined.at, won ? won.at + REGISTRATION : 0);
   const toldAt = shownFrom + EXPLANATION;
   const node = returned.at(-1);
+  // A new leader has not heard from it yet.
+  if (now < toldAt && nodes.at(-1)?.node?.state === 'unknown') return null;
   if (node && now < toldAt)
     return {
       step: 'rejoins',

@@ -2,7 +2,7 @@
  * Applies a host's `INPUT` chain to the swarm's own messages and to VXLAN.
  *
  * Simplified: every request counts as a new connection, so a rule also ends the sessions that a real host would keep as
- * ESTABLISHED. `REJECT` acts like `DROP`.
+ * ESTABLISHED. `REJECT` acts like `DROP`. Raft's messages need no replies to pass.
  */
 import { blockOf, type FilteredPacket } from '../../lib/firewall.ts';
 import type { LinkFailure } from '../../protocol/reasons.ts';

@@ -16,11 +16,10 @@ export function quorumView(
 ): QuorumView {
   const { raftNode } = manager;
   const speaker = managers.find(({ swarm }) => swarm.manager === manager)?.name ?? '';
-  // Each manager dials the others, so both directions have to take calls and their replies.
+  // Each manager dials the others, so both directions have to take calls.
   const takesCalls = (from: string, to: string): boolean => {
     const { cut, loss } = hardware.link(from, to);
-    const codes = [MANAGER_PORT, 0].map((port) => hardware.blocked(from, to, port, 'tcp')?.code);
-    return !cut && loss < 1 && !codes.includes('port-closed') && !codes.includes('firewall');
+    return !cut && loss < 1 && hardware.blocked(from, to, MANAGER_PORT, 'tcp')?.code !== 'port-closed';
   };
   const members = raftNode.members().map((member) => {
     const name = raftNode.machineOf(member.raftId) ?? member.nodeId;

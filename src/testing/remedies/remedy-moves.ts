@@ -12,7 +12,7 @@ const READINGS: Reading[] = [
   [/^Power on \S+: docker-machine start (\S+)\.$/, ([node]) => [`!power-on ${node}`]],
   [/^Start the daemon on (\S+): (.+)\.$/, ([node, command]) => [`${node}: ${command}`]],
   [/^To give up that attempt, run (.+) on (\S+)\.$/, ([command, node]) => [`${node}: ${command}`]],
-  [/^Resume the daemon on (\S+)\.$/, ([node]) => [`!daemon-resume ${node}`]],
+  [/^Resume the daemon on (\S+): (.+)\.$/, ([node, command]) => [`${node}: ${command}`]],
   [/^Reconnect (\S+)\.$/, ([node]) => [`!cable-mend ${node}`]],
   [/^Restore the links to (\S+)\.$/, ([node]) => [`!links-mend ${node}`]],
   [/^Restore the links\.$/, (_, { machines }) => machines.map(({ name }) => `!links-mend ${name}`)],

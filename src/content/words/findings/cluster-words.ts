@@ -11,7 +11,7 @@ import {
 import type { RaftBlock } from '../../../protocol/reachability.ts';
 import { MANAGER_PORT } from '../../../protocol/swarm-ports.ts';
 import { listOf } from '../wording.ts';
-import { acceptReplies, firewallText, openPort, restoreLinks } from './network-words.ts';
+import { firewallText, openPort, restoreQuality } from './network-words.ts';
 import { lockedText, outageRemedy, outageText } from './outage-text.ts';
 import { type FindingWords, sentences, type WordsTable } from './words.ts';
 
@@ -143,13 +143,21 @@ const takeoverWords = (node: string): FindingWords => ({
   remedy: '',
 });
 
+function informedRemedy(): string {
+  const command = FORCE_NEW_CLUSTER;
+  return sentences(
+    t`Bring back a manager that knows of the change.`,
+    t`If they are gone for good, run ${command} on a manager that is left.`,
+  );
+}
+
 function strangerWords({ node, unknown }: NonNullable<FindingFigures['no-leader']['outdated']>): FindingWords {
   const others = listOf(unknown);
   return {
     symptom: t`The swarm has no leader.`,
     cause: t`${node} has missed a change of the managers, and does not know ${others}. Without its vote, no candidate has a majority.`,
     command: 'docker node ls',
-    remedy: t`Bring back a manager that knows of the change.`,
+    remedy: informedRemedy(),
   };
 }
 
@@ -157,10 +165,9 @@ const restoreBackup = (): string =>
   t`Restore a backup of a manager's /var/lib/docker/swarm while its daemon is stopped, and start that again. Without one, create a new swarm, and have the workers leave the old one and join it.`;
 
 function blockText({ by, from, to }: RaftBlock): string {
-  if (by === 'port') return firewallText(to, String(MANAGER_PORT), [from]);
-  return by === 'loss'
-    ? t`The link from ${from} to ${to} loses all its packets.`
-    : t`A firewall on ${to} drops the replies of other hosts.`;
+  return by === 'port'
+    ? firewallText(to, String(MANAGER_PORT), [from])
+    : t`The link from ${from} to ${to} loses all its packets.`;
 }
 
 function obstacleText({ node, obstacle, block, hasRejoined }: MissingManager): string {
@@ -172,8 +179,7 @@ function obstacleText({ node, obstacle, block, hasRejoined }: MissingManager): s
 }
 
 function repairOf({ node, outage, obstacle, block }: MissingManager): string {
-  if (block?.by === 'port') return openPort(block.to, '2377/tcp');
-  if (block) return block.by === 'loss' ? restoreLinks() : acceptReplies(block.to);
+  if (block) return block.by === 'port' ? openPort(block.to, '2377/tcp') : restoreQuality();
   if (obstacle === 'firewall' && !outage) return openPort(node, '2377/tcp');
   return obstacle === 'disk-full' && outage === 'error' ? t`Free space on ${node}.` : outageRemedy(node, outage);
 }
@@ -182,7 +188,7 @@ function quorumRemedy(
   quorum: QuorumFigures,
   { missing, disconnected, firewalled, outdated }: FindingFigures['quorum-lost'],
 ): string {
-  if (outdated) return t`Bring back a manager that knows of the change.`;
+  if (outdated) return informedRemedy();
   const command = FORCE_NEW_CLUSTER;
   const first = missing.find(canReturn);
   const repair = first && repairOf(first);

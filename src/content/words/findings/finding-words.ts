@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { type Finding, type FindingCode, type FindingOf, isLostForGood } from '../../../protocol/finding.ts';
+import { isNumbered } from '../../../protocol/task-slot.ts';
 import { type CaptionText, listOf, say } from '../wording.ts';
 import { clusterWords } from './cluster-words.ts';
 import { networkWords } from './network-words.ts';
@@ -53,7 +54,7 @@ function withoutNode(words: FindingWords, finding: Finding, findings: readonly F
     other.code === 'unschedulable' &&
     'task' in finding.figures &&
     other.figures.task === finding.figures.task &&
-    other.figures.task.includes('.');
+    isNumbered(other.figures.task);
   if (!REPEATING.has(finding.code) || !findings.some(isPending)) return words;
   return { ...words, cause: sentences(words.cause, t`No attempt is made while it has no node.`) };
 }

@@ -52,7 +52,7 @@ export const networkWords: WordsTable<Code> = {
       ),
       command: `ping -c 10 ${to}`,
       host: from,
-      remedy: restoreLinks(figures.isOneWay && !figures.isClogged ? from : undefined),
+      remedy: figures.isClogged ? t`Restore the links.` : restoreQuality(),
     };
   },
   'vxlan-blocked': ({ subject: { name: node }, figures: { port, by, from } }) => {
@@ -60,8 +60,8 @@ export const networkWords: WordsTable<Code> = {
     return {
       symptom: firewallText(node, `${port}/udp`, from),
       cause: from
-        ? t`That port carries overlay traffic as VXLAN, so no such packet from ${senders} reaches ${node}. Heartbeats use another port.`
-        : t`That port carries overlay traffic as VXLAN, so no such packet from another node reaches ${node}. Heartbeats use another port.`,
+        ? t`That port carries overlay traffic as VXLAN, so no such packet from ${senders} reaches ${node}. The managers do not check that port.`
+        : t`That port carries overlay traffic as VXLAN, so no such packet from another node reaches ${node}. The managers do not check that port.`,
       command: listRules(by),
       host: node,
       remedy: openPort(node, `${port}/udp`, by),
@@ -145,9 +145,8 @@ export const networkWords: WordsTable<Code> = {
   },
 };
 
-/** Only `tc` gives the links of one sender a quality of their own. */
-export const restoreLinks = (sender?: string): string =>
-  sender ? t`Restore the links. On ${sender}: sudo tc qdisc del dev eth0 root.` : t`Restore the links.`;
+export const restoreQuality = (): string =>
+  t`Restore the links. If tc has changed them, run sudo tc qdisc del dev eth0 root on that host.`;
 
 export function firewallText(node: string, port: string, from?: readonly string[]): string {
   if (!from) return t`A firewall on ${node} drops port ${port}.`;
@@ -155,11 +154,13 @@ export function firewallText(node: string, port: string, from?: readonly string[
   return t`A firewall on ${node} drops port ${port} from ${senders}.`;
 }
 
-export const acceptReplies = (node: string): string =>
-  t`Accept replies on ${node}: sudo iptables -I INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT.`;
-
-export const openPort = (node: string, port: string, by?: BlockedBy): string =>
-  by === 'ufw' ? t`Allow port ${port} in ufw on ${node}.` : t`Open port ${port} on ${node}.`;
+export function openPort(node: string, port: string, by?: BlockedBy): string {
+  if (by === 'ufw') return t`Allow port ${port} in ufw on ${node}. If a rule denies it, delete that rule.`;
+  return sentences(
+    t`Open port ${port} on ${node}.`,
+    by && t`The first rule that matches decides, so delete one that drops it, or insert yours with iptables -I.`,
+  );
+}
 
 function cutText({
   cutOff,
@@ -293,7 +294,10 @@ function failureCause(
   // The node may have failed in another way since the request.
   const outage = 'outage' in cause.figures ? cause.figures.outage : null;
   if (outage === 'paused' && (!detail || detail.code === 'no-reply'))
-    return sentences(outageText(node, outage), t`It has missed the gossip about where the tasks are now.`);
+    return sentences(
+      outageText(node, outage),
+      t`It takes no part in the gossip that tells the nodes where the tasks are.`,
+    );
   if (outage) return outageText(node, outage);
   if (cause.code === 'link-degraded' && detail && ['server-silent', 'no-reply'].includes(detail.code))
     return sentences(

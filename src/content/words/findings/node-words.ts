@@ -4,7 +4,7 @@ import type { Finding, NodeFigures } from '../../../protocol/finding.ts';
 import { MANAGER_PORT } from '../../../protocol/swarm-ports.ts';
 import { errorText } from '../docker-terms.ts';
 import { listOf } from '../wording.ts';
-import { acceptReplies, firewallText } from './network-words.ts';
+import { firewallText } from './network-words.ts';
 import { outageReason, outageRemedy, outageText } from './outage-text.ts';
 import { sentences, type WordsTable } from './words.ts';
 
@@ -82,7 +82,10 @@ export const nodeWords: WordsTable<Code> = {
       remedy: otherLeader || isRepaired ? '' : absenceRemedy(node, figures, true, cause),
     };
   },
-  'node-left': ({ subject: { id, name: node }, figures: { role, outage, isDown, hasRejoined, twin, isOff } }) => {
+  'node-left': ({
+    subject: { id, name: node },
+    figures: { role, outage, isDown, hasRejoined, twin, isOff, hasNoManager },
+  }) => {
     // Two entries of one name can only be told apart by id.
     const entry = twin ? id.slice(0, 12) : node;
     return {
@@ -93,11 +96,13 @@ export const nodeWords: WordsTable<Code> = {
         isOff && outageReason('power'),
         isDown
           ? t`The entry stays in the list as Down until you remove it.`
-          : t`The managers were not told, so they treat it as a silent node.`,
-        role === 'manager' && t`It was not demoted, so it still counts as a manager that does not vote.`,
+          : !hasNoManager && t`The managers were not told, so they treat it as a silent node.`,
+        role === 'manager' &&
+          !hasNoManager &&
+          t`It was not demoted, so it still counts as a manager that does not vote.`,
       ),
       command: NODE_LS,
-      remedy: removal(entry, role, isDown),
+      remedy: hasNoManager ? '' : removal(entry, role, isDown),
     };
   },
   'node-removed': ({ subject: { name: node }, figures: { isManager, stillRunning, isFrozen } }) => ({
@@ -196,7 +201,7 @@ export const nodeWords: WordsTable<Code> = {
     };
   },
   'clock-wrong': ({ subject: { name: node }, figures: { rate, aheadSeconds, silences } }) => {
-    const seconds = String(Math.ceil(Math.abs(aheadSeconds)));
+    const seconds = String(Math.round(Math.abs(aheadSeconds)));
     const percent = String(Math.round(rate * 100));
     const time =
       aheadSeconds > 0
@@ -245,7 +250,8 @@ function absenceRemedy(
 ): string {
   if (outage === 'machine-removed') return removal(node, role, isDown);
   if (outage === 'error' && cause) return '';
-  if (agent?.dropsReplies) return acceptReplies(node);
+  if (agent?.dropsReplies)
+    return t`Accept replies on ${node}: sudo iptables -I INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT.`;
   if (agent?.error && !cause)
     return t`If the clocks are right, run docker swarm leave --force on ${node}, and join it again.`;
   // The finding that silences a working node has the remedy.

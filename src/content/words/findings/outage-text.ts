@@ -62,7 +62,7 @@ export function outageRemedy(node: string, outage: NodeOutage | null): string {
     case 'daemon':
       return t`Start the daemon on ${node}: sudo systemctl start docker. If that fails, check /etc/docker/daemon.json.`;
     case 'paused':
-      return t`Resume the daemon on ${node}.`;
+      return t`Resume the daemon on ${node}: sudo pkill -CONT dockerd.`;
     case 'cable':
       return t`Reconnect ${node}.`;
     case 'partition':

@@ -3,6 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import type { Finding, FindingFigures } from '../../../protocol/finding.ts';
 import type { SchedulerFilter } from '../../../protocol/reasons.ts';
 import type { QuietEnd } from '../../../protocol/story.ts';
+import { isNumbered } from '../../../protocol/task-slot.ts';
 import { errorText } from '../docker-terms.ts';
 import { allocationFailureText, requirementText } from '../reasons.ts';
 import { listOf } from '../wording.ts';
@@ -23,7 +24,7 @@ type Code =
 
 /** Names a task at the start of a sentence. That of a global service has no number, so its node tells it from the service. */
 export function taskName(task: string, node: string | null | undefined): string {
-  if (task.includes('.')) return task;
+  if (isNumbered(task)) return task;
   const service = task;
   return node ? t`${task} on ${node}` : t`A task of ${service}`;
 }
@@ -249,7 +250,7 @@ export const serviceWords: WordsTable<Code> = {
 };
 
 const waitText = (task: string, node: string): string =>
-  task.includes('.')
+  isNumbered(task)
     ? t`It waits for ${task} on ${node}, which does not answer, and has no time limit.`
     : t`It waits for its task on ${node}, which does not answer, and has no time limit.`;
 

@@ -1,9 +1,8 @@
 /** A majority of the managers is there, but has no leader. */
-import type { FindingFigures } from '../../../protocol/finding.ts';
-import { allRunningContainers, electedManager, knows, type Reachability } from '../../../protocol/reachability.ts';
-import type { MachineView } from '../../../protocol/snapshot.ts';
+import { allRunningContainers, electedManager } from '../../../protocol/reachability.ts';
 import { type EventRef, earliest, latest, SECOND } from '../../history/event-ref.ts';
 import { raftPortClosed } from '../../history/node-history.ts';
+import { decidingStranger } from '../../situation/known-members.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { CLUSTER, type Rule } from '../rule.ts';
 
@@ -58,21 +57,6 @@ export const noLeader: Rule<'no-leader'> = {
     ];
   },
 };
-
-/** Returns a manager that does not know some of the others, if no candidate has a majority of its own members that know it. */
-function decidingStranger({ group }: Reachability): FindingFigures['no-leader']['outdated'] {
-  const canWin = (candidate: MachineView): boolean =>
-    2 * group.filter((voter) => knows(voter, candidate) && knows(candidate, voter)).length >
-    (candidate.raft?.members.length ?? 0);
-  if (group.some(({ raft }) => !raft) || group.some(canWin)) return undefined;
-  const [first] = group
-    .map((manager) => ({
-      node: manager.name,
-      unknown: group.filter((peer) => !knows(manager, peer)).map(({ name }) => name),
-    }))
-    .filter(({ node, unknown }) => unknown.length > 0 && !unknown.includes(node));
-  return first;
-}
 
 /** A leader that has not stepped down lost its majority with the last manager that failed or was cut from it. */
 function lostMajority(leader: string | undefined, { snapshot, history, absent }: Situation): EventRef | null {

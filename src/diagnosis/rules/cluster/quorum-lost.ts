@@ -177,9 +177,9 @@ function missingManagers(situation: Situation): Missing[] {
 }
 
 function blockedSince({ by, from, to }: RaftBlock, { history }: Situation): EventRef | null {
-  const record = history.nodes.machines.get(to);
-  if (by === 'loss') return history.links.degradedSince(from, to);
-  return (by === 'port' ? raftPortClosed(record) : record?.portOpened) ?? null;
+  return by === 'loss'
+    ? history.links.degradedSince(from, to)
+    : (raftPortClosed(history.nodes.machines.get(to)) ?? null);
 }
 
 /** Returns the manager in contact whose list of members lacks a change that has been committed. */

@@ -13,8 +13,8 @@ export function hasBadLink(machines: readonly MachineView[], links: Snapshot['li
 
 export const linkDegraded: Rule<'link-degraded'> = {
   needs: 'simulator',
-  find({ snapshot, history }) {
-    const { degraded } = pairsOf(snapshot.links);
+  find({ snapshot, history, machineNamed }) {
+    const degraded = pairsOf(snapshot.links).degraded.filter(({ from, to }) => machineNamed(from) && machineNamed(to));
     const [worst] = degraded;
     if (!worst) return [];
     const { from, to, clogged: isClogged, loss, delayMs, jitterMs } = worst;

@@ -67,18 +67,20 @@ export function causesOf(
   // The node's own firewall is the likeliest cause, then the leader's. An agent can avoid any other manager.
   const leader = history.raft.leaderships.at(-1)?.leader;
   const weight = ({ subject }: Entry): number => [leader, name].indexOf(subject.name);
+  const firewalls = found
+    .withCode('port-blocked')
+    .filter(
+      ({ subject, figures: { carries, from } }) =>
+        carries === 'management' && (from?.includes(subject.name === name ? (leader ?? '') : name) ?? true),
+    )
+    .sort((a, b) => weight(b) - weight(a));
   return [
     found.withCode('partition').find(({ figures }) => figures.disconnected || isCutFromManager),
     found.get(id, 'manager-stopped'),
     silencingClock(name, situation, found),
+    // A rule that is aimed at this node is certain to hit it, and a bad link is not.
+    firewalls.find((entry) => entry.figures.from && weight(entry) >= 0),
     hasBadLinkToManager && !reach.group.every(dropsRaft) ? links : null,
-    ...found
-      .withCode('port-blocked')
-      .filter(
-        ({ subject, figures: { carries, from } }) =>
-          carries === 'management' &&
-          (from?.some((sender) => (subject.name === name ? sender === leader : sender === name)) ?? true),
-      )
-      .sort((a, b) => weight(b) - weight(a)),
+    ...firewalls,
   ];
 }

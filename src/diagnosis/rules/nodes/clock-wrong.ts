@@ -20,7 +20,8 @@ export const clockWrong: Rule<'clock-wrong'> = {
   find: (situation) =>
     situation.snapshot.machines.flatMap((machine) => {
       const { clockRate: rate = 1, clockOffset: aheadSeconds = 0 } = machine.troubles ?? {};
-      if ((rate === 1 && aheadSeconds === 0) || !machine.nodeId || !machine.power) return [];
+      // `date -s` sets whole seconds.
+      if ((rate === 1 && Math.abs(aheadSeconds) < 1) || !machine.nodeId || !machine.power) return [];
       const faults = situation.history.nodes.machines.get(machine.name)?.faults;
       const since = latest([faults?.get('clock-rate'), rate === 1 ? faults?.get('clock-jump') : null]);
       const silences =

@@ -15,14 +15,18 @@ export const nodeDown: Rule<'node-down'> = {
       const listed = situation.hasLeader
         ? situation.tasks.on(id).filter((task) => isListed(task, situation)).length
         : 0;
-      const { down, givenUp } = situation.history.nodes.nodes.get(id) ?? {};
+      const { down, givenUp, ready } = situation.history.nodes.nodes.get(id) ?? {};
       const several = found.get(CLUSTER.id, 'several-swarms');
       const leader = situation.machineNamed(machine?.sessionWith ?? '')?.raft?.leaderMachine;
       const otherLeader = several?.figures.leaders.find((one) => one === leader && one !== several.figures.shown);
       const stillRunning = situation.oldContainers(machine ? [machine] : []);
       const isVoting = !outage && situation.reach.group.some((manager) => manager.name === name);
       // No event reports a decision that one leader made and only the next one committed.
-      const since = givenUp && isAfter(givenUp, down) ? (situation.history.raft.after(givenUp) ?? givenUp) : down;
+      // A frozen leader that resumes gives up on nodes that have long been Down.
+      const since =
+        givenUp && isAfter(givenUp, down) && !isAfter(down, ready)
+          ? (situation.history.raft.after(givenUp) ?? givenUp)
+          : down;
       const causes = [otherLeader ? several : null, ...causesOf(absent, found, situation)];
       const repair = latest([situation.history.lastRepair, situation.history.nodes.machines.get(name)?.repaired]);
       const isRecent = repair !== null && isAfter(repair, since) && situation.now - repair.at < 2 * REJOINS_WITHIN;

@@ -4,7 +4,7 @@ import { nodeSubject, type Rule } from '../rule.ts';
 
 export const nodeLeft: Rule<'node-left'> = {
   needs: 'simulator',
-  find: ({ absent, nodeWithId, snapshot }) =>
+  find: ({ absent, nodeWithId, snapshot, reach }) =>
     absent.flatMap(({ id, name, role, node, machine, outage, since }) => {
       if (!hasDeparted(outage)) return [];
       const isDown = node?.state === 'down';
@@ -21,6 +21,7 @@ export const nodeLeft: Rule<'node-left'> = {
           outage,
           isDown,
           hasRejoined,
+          ...(reach.group.length === 0 && { hasNoManager: true }),
           ...(twin && { twin: (hasRejoined && machine?.nodeId) || twin.id }),
           ...(machine?.power === false && { isOff: true }),
         },

@@ -210,7 +210,10 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
       !ahead ||
       (raftOf(truth.machine(ahead.node))?.term === ahead.term && raftOf(truth.leader)?.term === ahead.leaderTerm),
   }),
-  rejoined: ({ node }, observation) => returnedClaims([node], observation),
+  rejoined: ({ node }, observation) => ({
+    ...returnedClaims([node], observation),
+    'it is Ready': observation.truth.nodesOn(node.name).some(({ status }) => status.state === 'ready'),
+  }),
   recovering: ({ tasks }, { truth }) => ({
     'those tasks are starting': tasks.every((task) => truth.tasksNamed(task).some(isStarting)),
   }),

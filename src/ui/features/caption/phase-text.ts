@@ -8,6 +8,7 @@ import { exitText } from '../../../content/words/findings/task-words.ts';
 import { type CaptionText, duration, listOf, say } from '../../../content/words/wording.ts';
 import type { SpecChanges } from '../../../protocol/event-payloads.ts';
 import type { ReturnedNode, ServiceChange, StoryPhase } from '../../../protocol/story.ts';
+import { isNumbered } from '../../../protocol/task-slot.ts';
 import { changePhrases } from '../../narration/change-summary.ts';
 import { describePlacements } from './placement-text.ts';
 
@@ -244,7 +245,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       );
     case 'restart-delay': {
       const { task, node } = phase.placement;
-      const lead = task.includes('.')
+      const lead = isNumbered(task)
         ? t`A new ${task} is assigned to ${node}.`
         : t`A new task of ${task} is assigned to ${node}.`;
       return say(lead, startText(phase.isDelayed, skips));
@@ -347,11 +348,7 @@ function taskList(tasks: readonly string[], isFirst = false): string {
   for (const task of tasks) counts.set(task, (counts.get(task) ?? 0) + 1);
   return listOf(
     [...counts].map(([service, count]) =>
-      count > 1
-        ? t`${count} tasks of ${service}`
-        : service.includes('.') || isFirst
-          ? service
-          : t`a task of ${service}`,
+      count > 1 ? t`${count} tasks of ${service}` : isNumbered(service) || isFirst ? service : t`a task of ${service}`,
     ),
   );
 }

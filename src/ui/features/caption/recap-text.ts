@@ -6,6 +6,7 @@ import { lockedText } from '../../../content/words/findings/outage-text.ts';
 import { newTaskFailure } from '../../../content/words/findings/service-words.ts';
 import { type CaptionText, duration, listOf, say } from '../../../content/words/wording.ts';
 import type { Election, ReturnedNode, StoryOutcome, StoryRecap } from '../../../protocol/story.ts';
+import { isNumbered } from '../../../protocol/task-slot.ts';
 import { changePhrases } from '../../narration/change-summary.ts';
 import { describeAvailability, describeRejoined, settingsText } from './phase-text.ts';
 import { describePlacements } from './placement-text.ts';
@@ -83,7 +84,7 @@ function describeOutcome(outcome: StoryOutcome, time: string): string[] {
       const { task, node } = outcome;
       if (node === null) return [t`${task} has ended.`];
       return [
-        task.includes('.')
+        isNumbered(task)
           ? t`${task} is running again, as a new task on ${node}.`
           : t`A new task of ${task} runs on ${node}.`,
         t`Replacing it took ${time}, including any restart delay.`,

@@ -111,10 +111,23 @@ function NoteLine({ node, note }: { node: string; note: Note }): JSX.Element {
         {Icon && <Icon aria-hidden="true" className="overview-icon" />}
         {note.countdown ? (
           <CountdownText node={node} countdown={note.countdown} />
+        ) : note.icon === 'volume' ? (
+          <VolumeName name={note.text} />
         ) : (
           <span className={Icon && 'truncate'}>{note.text}</span>
         )}
       </div>
     </Tooltip>
+  );
+}
+
+/** A stack's prefix is cut first, because the rest tells its volumes apart. */
+function VolumeName({ name }: { name: string }): JSX.Element {
+  const prefix = name.slice(0, Math.max(0, name.indexOf('_')));
+  return (
+    <span className="flex min-w-0">
+      {prefix && <span className="min-w-[1ch] shrink-[10000] truncate">{prefix}</span>}
+      <span className="truncate">{name.slice(prefix.length)}</span>
+    </span>
   );
 }

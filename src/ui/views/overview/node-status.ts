@@ -209,16 +209,16 @@ function livenessNotes(machine: MachineView, node: NodeView, snapshot: Snapshot)
 }
 
 function faultNotes({ cable, troubles = {}, closedPorts }: MachineView): Note[] {
-  const { paused, diskFull, diskSync, clockRate, clockOffset } = troubles;
+  const { paused, diskFull, diskSync, clockRate, clockOffset = 0 } = troubles;
   const ports = closedPorts.map(({ port, protocol }) => `${port}/${protocol}`).join(', ');
-  const span = spanText(Math.abs(clockOffset ?? 0) * 1e6);
+  const span = spanText(Math.abs(clockOffset) * 1e6);
   const faults = [
     !cable && t`Disconnected`,
     paused && t`Daemon frozen`,
     diskFull && t`Disk full`,
     diskSync && t`Slow disk: ${diskSync} ms`,
     clockRate && t`Clock speed ×${clockRate}`,
-    clockOffset && (clockOffset > 0 ? t`Clock ${span} ahead` : t`Clock ${span} behind`),
+    Math.abs(clockOffset) >= 1 && (clockOffset > 0 ? t`Clock ${span} ahead` : t`Clock ${span} behind`),
     ports && t`Blocked: ${ports}`,
   ];
   return faults.flatMap((text) => (text ? [{ text, tone: 'danger' }] : []));
@@ -244,7 +244,7 @@ function storageNotes({ volumes = [], secrets = [], configs = [] }: MachineView)
   const note = (icon: Note['icon'], text: string, hint: string): Note => ({ text, tone: 'plain', icon, hint });
   const volumeHint = (name: string) =>
     volumes.some((one) => one.name === name && one.shared)
-      ? t`Its files are on storage that all nodes share.`
+      ? t`Volume ${name}. Its files are on storage that all nodes share.`
       : t`Volume ${name}. Its data stays on this node.`;
   const notes =
     names.length > VOLUMES_NAMED

@@ -387,7 +387,7 @@ testSentences([
   {
     name: 'a frozen node forwards to a task that has ended',
     moves: ['!daemon-pause node3', 'wait 0.3', '!daemon-stop node2', 'wait 33'],
-    says: /node3 is frozen\. It has missed the gossip/,
+    says: /node3 is frozen\. It takes no part in the gossip/,
   },
   {
     name: 'gossip is blocked on a node that takes no part in a failing request',
@@ -540,14 +540,15 @@ testSentences([
     never: /quorum holds|has no answer from/,
   },
   {
-    name: 'a manager fails while another accepts port 2377 and no replies',
+    name: 'two managers accept port 2377 and no replies',
     moves: [
-      'node3: sudo iptables -A INPUT -p tcp --dport 2377 -j ACCEPT; sudo iptables -P INPUT DROP',
-      '!power-off node2',
-      'wait 45',
+      ...['node2', 'node3'].map(
+        (node) => `${node}: sudo iptables -A INPUT -p tcp --dport 2377 -j ACCEPT; sudo iptables -P INPUT DROP`,
+      ),
+      'wait 30',
     ],
-    says: /no quorum.*A firewall on node3 drops the replies/,
-    never: /quorum holds|has no answer from/,
+    says: /A firewall on node2 drops/,
+    never: /no quorum|quorum is lost/,
   },
   {
     name: 'a rule drops VXLAN from one node',
@@ -570,5 +571,32 @@ testSentences([
     moves: ['node3: sudo tc qdisc add dev eth0 root netem loss 100%', '!power-off node2', 'wait 45'],
     says: /no quorum.*The link from node3 to node1 loses all its packets/,
     never: /quorum holds|has no answer from/,
+  },
+  {
+    name: 'a node that drops all replies reboots',
+    moves: ['node4: sudo iptables -P INPUT DROP', 'wait 40', 'node4: sudo reboot', 'wait 40'],
+    says: /node4 is marked Down\. Its firewall drops the managers’ replies/,
+    never: /Heartbeats use another port/,
+  },
+  {
+    name: 'a rule silences a node whose link loses a little',
+    moves: [
+      'node5: sudo tc qdisc add dev eth0 root netem loss 15%',
+      ...[1, 2, 3].map((n) => dropFrom(`node${n}`, 105, 'tcp', 2377)),
+      'wait 40',
+    ],
+    says: /node5 is marked Down\. A firewall on node1 drops port 2377 from node5/,
+  },
+  {
+    name: 'a host with a lossy link is removed',
+    moves: ['node4: sudo tc qdisc add dev eth0 root netem loss 50%', 'node1: docker-machine rm -y node4', 'wait 20'],
+    says: /node4/,
+    never: /marked Down.*The link from node4/s,
+  },
+  {
+    name: 'the links to a node are restored while the only manager drops its port',
+    start: 'blog',
+    moves: ['!port-close node1 2377/tcp', '!link-cut node3 node1', 'wait 30', '!link-mend node3 node1', 'wait 30'],
+    says: /node3 is marked Down\. A firewall on node1 drops port 2377/,
   },
 ]);

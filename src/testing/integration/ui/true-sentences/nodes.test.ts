@@ -790,7 +790,7 @@ testSentences([
   {
     name: 'a frozen node is removed',
     moves: ['!daemon-pause node4', 'wait 30', docker('node rm node4'), 'wait 5'],
-    says: /Resume the daemon on node4\. Run docker swarm leave on node4/,
+    says: /Resume the daemon on node4: sudo pkill -CONT dockerd\. Run docker swarm leave on node4/,
   },
   {
     name: 'a restarted manager is ahead in its term behind a link that stays cut',
@@ -1156,7 +1156,7 @@ testSentences([
       'wait 100',
     ],
     says: /node2 has missed a change of the managers, and does not know node4 and node5/,
-    never: /has no answer from node2|port 2377/,
+    never: /has no answer from node2|port 2377|next random timeout/,
   },
   {
     name: 'the only manager that runs has missed a demotion',
@@ -1202,5 +1202,41 @@ testSentences([
     name: 'all managers are off',
     moves: ['!power-off node1', '!power-off node2', '!power-off node3', 'wait 1'],
     says: /No manager is at work, and a majority takes 2/,
+  },
+  {
+    name: 'a node that has rejoined is lost again on clogged links',
+    moves: ['!daemon-restart node4', 'wait 30', ...[1, 2, 3].map((n) => `!link-clog node4 node${n}`), 'wait 40'],
+    says: /node4 is marked Down/,
+  },
+  {
+    name: 'a frozen leader resumes, and gives up on a node that has long been Down',
+    moves: ['!daemon-pause node1', 'wait 20', '!power-off node4', 'wait 100', '!daemon-resume node1', 'wait 10'],
+    says: /node4 is marked Down/,
+    age: ['node-down', 96],
+  },
+  {
+    name: 'the only manager loses its disk',
+    start: 'drupal',
+    moves: ['!disk-lost node1 everything', 'wait 30'],
+    says: /Restore a backup/,
+    never: /The managers were not told|has been forced/,
+  },
+  {
+    name: 'the swarm folder is deleted under a running daemon',
+    moves: ['node2: sudo rm -rf /var/lib/docker/swarm', 'wait 20'],
+    says: /^A swarm of 5 nodes/,
+    never: /node2/,
+  },
+  {
+    name: 'a daemon restarts after its swarm folder was deleted',
+    moves: ['node4: sudo rm -rf /var/lib/docker/swarm', 'wait 20', 'node4: sudo systemctl restart docker', 'wait 5'],
+    says: /node4 has lost/,
+    age: ['node-left', 5],
+  },
+  {
+    name: 'a clock is set from another host to the second',
+    moves: ['wait 0.4', 'node4: sudo date -s "@$(ssh node1 date +%s)"'],
+    says: /^A swarm of 5 nodes/,
+    never: /The clock/,
   },
 ]);

@@ -78,9 +78,10 @@ function latestChange(node: string, known: Known): TraceEvent | undefined {
   );
 }
 
-/** Returns the event by which a running daemon found that it cannot rejoin. */
-function keptOutBy({ name, swarm }: MachineView, { own }: Known): TraceEvent | undefined {
-  const wanted = swarm === 'locked' ? 'swarm.locked' : swarm === 'error' ? 'swarm.expired' : null;
+/** Returns the event since which a running daemon cannot rejoin. */
+function keptOutBy({ name, swarm, dropsReplies }: MachineView, { own }: Known): TraceEvent | undefined {
+  const wanted =
+    swarm === 'locked' ? 'swarm.locked' : swarm === 'error' ? 'swarm.expired' : dropsReplies && 'input.firewall';
   return own.findLast(({ kind, machine }) => kind === wanted && machine === name);
 }
 

@@ -29,17 +29,16 @@ const cache = new WeakMap<readonly LinkView[], { key: string; cuts: Cuts }>();
 export function cutsOf(snapshot: Snapshot | null): Cuts {
   if (!snapshot?.links?.length) return none;
   const { links, machines, quorum } = snapshot;
-  const states = machines.map(
-    ({ power, cable, daemon, raft, isLeader, troubles, closedPorts, filteredPorts, dropsReplies }) =>
-      [
-        power,
-        cable,
-        daemon,
-        isLeader,
-        troubles?.paused,
-        raft?.members.length,
-        raft && JSON.stringify([closedPorts, filteredPorts, dropsReplies]),
-      ].join(),
+  const states = machines.map(({ power, cable, daemon, raft, isLeader, troubles, closedPorts, filteredPorts }) =>
+    [
+      power,
+      cable,
+      daemon,
+      isLeader,
+      troubles?.paused,
+      raft?.members.length,
+      raft && JSON.stringify([closedPorts, filteredPorts]),
+    ].join(),
   );
   const key = `${states.join(' ')} ${quorum?.leader} ${quorum?.members.length}`;
   const cached = cache.get(links);
