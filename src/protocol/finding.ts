@@ -370,8 +370,9 @@ export interface FindingFigures {
   };
   /** `others` slots of the service have lost a task too. */
   'task-failed': ExitFigures & { others?: number; isStartedAgain?: true };
-  /** `slots` of the service are in such a loop, and `others` in one with another exit code. Tasks of the `regained` services had ended just before the latest exit, and the running task reaches those services. */
-  'crash-loop': ExitFigures & Unreached & { slots: number; others?: number; regained?: string[]; isJob?: true };
+  /** `slots` of the service are in such a loop, and `others` in one with another exit code. Tasks of the `regained` services had ended just before the latest exit, and the running task reaches those services. It uses the service `lacks`, which runs no task. */
+  'crash-loop': ExitFigures &
+    Unreached & { slots: number; others?: number; regained?: string[]; lacks?: string; isJob?: true };
   /** `others` of its tasks are paused too. */
   'task-paused': { task: string; node: string; container: string; others: number };
   /** `stopped` tasks in a row were stopped as unhealthy, and some in `others` slots. `output` is the check's; it is empty on a watched swarm. */

@@ -96,6 +96,8 @@ export type StoryPhase =
       leader: string | null;
       /** A link between the remaining managers is so bad that they may lose contact. */
       isDoubtful?: true;
+      /** Managers that have returned and not rejoined, without which the others are no majority. */
+      awaited?: string[];
     }
   /** `by` is a manager that returned with a higher term. */
   | { is: 'stepped-down'; leader: string; by: { node: string; term: number } | null }
@@ -181,6 +183,8 @@ export interface Election {
   term: number;
   rounds: number;
   seconds: number;
+  /** `seconds` count from the moment when the old leader stepped down. */
+  followsStepDown?: true;
 }
 
 /** How a story ended. Durations are virtual seconds since the failure or command that they follow from. */

@@ -7,6 +7,8 @@ export type Condition = 'power' | 'daemon' | 'paused' | 'cable';
 
 export interface Departure extends EventRef {
   how: 'left' | 'state-lost';
+  /** The host has entered a swarm since, so no power cut can have undone it. */
+  isFinal?: true;
 }
 
 export interface MachineRecord {
@@ -127,6 +129,8 @@ export class NodeHistory {
       case 'disk.swarm-restored': {
         const record = this.machines.get(event.machine ?? '');
         if (!record) return;
+        const departure = record.departures.at(-1);
+        if (departure && record.hasDeparted && event.kind !== 'disk.swarm-restored') departure.isFinal = true;
         record.hasDeparted = false;
         record.logLost = null;
         record.deleted = null;

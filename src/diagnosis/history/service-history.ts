@@ -171,6 +171,9 @@ export class ServiceHistory {
       case 'image.refused':
         task.pullRefusal = event.data.reason;
         return;
+      case 'container.health':
+        if (event.data.status === 'unhealthy') task.wasUnhealthy = true;
+        return;
       case 'container.out-of-memory':
         task.exitReason = {
           is: 'out-of-memory',
@@ -234,7 +237,7 @@ export class ServiceHistory {
     task.exited ??= refOf(event);
     const machine = this.#nodes.machines.get(task.node ?? '');
     if (task.stopped || task.failure || machine?.hasDeparted || machine?.conditions.daemon) return;
-    const kind = failedCheck !== undefined ? 'unhealthy' : isRequested ? 'killed' : 'exited';
+    const kind = failedCheck !== undefined || task.wasUnhealthy ? 'unhealthy' : isRequested ? 'killed' : 'exited';
     this.#fail(service, task, refOf(event), { kind, exitCode, error: '', log, checkOutput: failedCheck ?? '' });
   }
 

@@ -29,6 +29,8 @@ export interface TaskRecord {
   /** When the leader learned that it had ended. */
   ended: EventRef | null;
   failure: Failure | null;
+  /** Its agent has begun to stop it for that, even if a later check has passed. */
+  wasUnhealthy?: true;
   /** The first time that the scheduler found no node for it, and its latest working. */
   unfit: (EventRef & { last: EventRef; detail: EventPayloads['scheduler.unfit'] | null }) | null;
   unallocated: (EventRef & { reason: AllocationFailure }) | null;

@@ -94,7 +94,9 @@ function outageSince(
   if (isGone || (!isSame && (!isStopped || isSuperseded()))) {
     // A host can leave several times, and each time leaves a node behind.
     const down = node?.state === 'down' ? history.nodes.nodes.get(id)?.down : null;
-    const departure = record?.departures.findLast((one) => !down || one.id < down.id) ?? record?.departures[0];
+    const earlier = record?.departures.filter((one) => !down || one.id < down.id) ?? [];
+    const own = joined(id) && earlier.find((one) => one.isFinal && isAfter(one, joined(id)));
+    const departure = own ?? earlier.at(-1) ?? record?.departures[0];
     return { outage: departure?.how ?? 'left', since: departure ? refOf(departure) : null };
   }
   if (!outage) return { outage: isLocked ? 'locked' : 'error', since: record?.failed ?? null };

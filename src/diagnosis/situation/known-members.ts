@@ -3,8 +3,9 @@ import type { FindingFigures } from '../../protocol/finding.ts';
 import type { Reachability } from '../../protocol/reachability.ts';
 import type { MachineView } from '../../protocol/snapshot.ts';
 
-/** A manager ignores the vote requests of one that is not in its own list of members. */
-export const knows = ({ raft }: MachineView, { name }: MachineView): boolean => raft?.members.includes(name) ?? false;
+/** A manager ignores the vote requests of one that is not in its own list of members, unless it has no list yet. */
+export const knows = ({ raft }: MachineView, { name }: MachineView): boolean =>
+  raft !== null && (raft.members.length === 0 || raft.members.includes(name));
 
 /** Returns a manager that does not know some of the others, if no candidate has a majority of its own members that know it. */
 export function decidingStranger({ group }: Reachability): FindingFigures['no-leader']['outdated'] {

@@ -38,6 +38,8 @@ export function slotFailures(
     const current = later.map(({ id }) => tasks.get(id)).findLast((task) => task && isWanted(task));
     const isNewSpec = !isOfSpec(record, history?.specChanged ?? null) && failure.id < (history?.specChanged?.id ?? 0);
     if (!current || isNewSpec || later.some(({ stopped }) => stopped?.isRemoved)) continue;
+    // A task of an update can be rejected after the rollback has begun.
+    if (failure.kind === 'rejected' && (tasks.get(record.id)?.image ?? current.image) !== current.image) continue;
     if (isJob(service) && current.state === 'complete' && current.id !== record.id) continue;
     // No event reports a start that one leader wrote and only its successor committed.
     if (current.state === 'running' && later.slice(1).some(({ id, running }) => id === current.id && !running))

@@ -44,7 +44,10 @@ export const leaderStories: Teller = (situation, found) => {
             ? { is: 'new-cluster', leader: won.leader }
             : {
                 is: 'nodes',
-                election: electionOf(won, trigger, situation),
+                election: {
+                  ...electionOf(won, trigger, situation),
+                  ...(first === 'leader-steps-down' && { followsStepDown: true }),
+                },
                 down: null,
                 stillRunning: 0,
                 unseated: null,

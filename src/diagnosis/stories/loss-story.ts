@@ -127,9 +127,14 @@ function isTimed(node: LostNode, situation: Situation): boolean {
 
 /** The story of that manager's return tells the election. */
 function hasAwaitedQuorum(leaderLost: EventRef, won: Leadership, { reach, history }: Situation): boolean {
+  const { restored } = history.links;
+  const healed = (name: string): EventRef | null =>
+    restored && reach.group.some((other) => history.links.cutSince(name, other.name, restored.id)) ? restored : null;
   return reach.group.some(({ name }) => {
     const { repaired, raftPortOpened } = history.nodes.machines.get(name) ?? {};
-    return [repaired, raftPortOpened].some((repair) => isAfter(repair, leaderLost) && isAfter(won, repair));
+    return [repaired, raftPortOpened, healed(name)].some(
+      (repair) => isAfter(repair, leaderLost) && isAfter(won, repair),
+    );
   });
 }
 
@@ -161,6 +166,7 @@ function failure(loss: Loss, action: EventRef, situation: Situation, found: Foun
   if ((found.get(CLUSTER.id, 'quorum-lost', 'no-manager')?.since.id ?? 0) >= trigger.id) return null;
   const { outage, role } = worst;
   const isAlike = nodes.every((node) => node.outage === outage);
+  const rejoining = reach.group.filter(({ nodeId }) => found.get(nodeId, 'node-rejoining')).map(({ name }) => name);
   return {
     step: firstStep(loss),
     cause: action.id,
@@ -173,6 +179,7 @@ function failure(loss: Loss, action: EventRef, situation: Situation, found: Foun
       quorum: situation.quorum,
       leader: reach.leader,
       ...(hasBadLink(reach.group, situation.snapshot.links) && { isDoubtful: true }),
+      ...(rejoining.length > 0 && reach.group.length - rejoining.length < reach.needed && { awaited: rejoining }),
     },
     pacing: timed(`failed ${action.id}`, action.at, until, 3000),
   };

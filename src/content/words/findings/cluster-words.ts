@@ -122,7 +122,9 @@ export const clusterWords: WordsTable<
                 ? t`Enough managers are running, but their elections fail.`
                 : leader
                   ? t`Unless it reaches a majority again, the other managers will elect a new one.`
-                  : t`It accepts no changes until the managers elect one.`,
+                  : isAfterRepair
+                    ? t`The swarm accepts no changes until they do.`
+                    : t`It accepts no changes until the managers elect one.`,
               keepRunning(containers),
             ),
             command: 'docker node ls',

@@ -65,10 +65,10 @@ export const serviceWords: WordsTable<Code> = {
       remedy: '',
     };
   },
-  unschedulable: ({ subject: { name: service }, figures }) => {
+  unschedulable: ({ subject: { name: service }, figures }, cause) => {
     const { count, error, outdated = 0 } = figures;
     const task = taskName(figures.task, null);
-    const reasons = updateObstacle(service, figures) ?? refusals(figures);
+    const reasons = updateObstacle(service, figures) ?? refusals(figures, cause);
     return {
       symptom: figures.isGlobal
         ? plural(count, {
@@ -362,15 +362,18 @@ function updateObstacle(
 }
 
 /** Docker's message counts the nodes that each filter refused. These sentences add what the task asks for. */
-function refusals({
-  isGlobal,
-  isRuledOut,
-  filters: reported,
-  requirements,
-  unavailable,
-  crowded = [],
-  portRival: rival,
-}: FindingFigures['unschedulable']): {
+function refusals(
+  {
+    isGlobal,
+    isRuledOut,
+    filters: reported,
+    requirements,
+    unavailable,
+    crowded = [],
+    portRival: rival,
+  }: FindingFigures['unschedulable'],
+  absence: Finding | undefined,
+): {
   cause: string;
   remedy: string;
 } {
@@ -388,10 +391,14 @@ function refusals({
   const node = unavailable[0]?.node;
   const states = unavailable.filter((one) => one.node === node).map(({ is }) => is);
   const [isDown, isClosed] = [states.includes('down'), states.some((is) => is !== 'down')];
+  const isUnheard =
+    absence?.code === 'node-down' && absence.subject.name === node && absence.figures.agent !== undefined;
   const remedies: Record<SchedulerFilter, string> = {
     ready: sentences(
       nodes && t`Make ${nodes} available again.`,
-      node && isDown && t`Bring ${node} back.`,
+      node &&
+        isDown &&
+        (isUnheard ? t`${node} runs. Remove what keeps the managers from hearing it.` : t`Bring ${node} back.`),
       node && isClosed && t`Run docker node update --availability active ${node}.`,
     ),
     resources: isGlobal

@@ -203,7 +203,12 @@ function exitExplanation({ reason, log, node, error: message }: ExitFigures): Ex
 /** A failed request need not be the reason for the exit, so it is stated beside the log. */
 function loopExplanation(figures: FindingFigures['crash-loop']): Explanation {
   const { cause, remedy } = exitExplanation(figures);
-  const { unreached: target, isReached, regained = [], reason } = figures;
+  const { unreached: target, isReached, regained = [], reason, lacks } = figures;
+  if (lacks && (!target || isReached) && reason.is === 'error')
+    return {
+      cause: sentences(cause, t`${lacks}, which it uses, has no running task.`),
+      remedy: t`First get ${lacks} running. If it still exits after that, read its whole log.`,
+    };
   const service = listOf(regained);
   if (service && (!target || isReached) && reason.is === 'error')
     return {

@@ -2,7 +2,7 @@
 
 import type { ConnectionView, FailureRun } from '../../../protocol/connection-view.ts';
 import type { FindingCode } from '../../../protocol/finding.ts';
-import type { ServiceView } from '../../../protocol/snapshot.ts';
+import type { ContainerView, ServiceView } from '../../../protocol/snapshot.ts';
 import { earliest, isAfter, SECOND } from '../../history/event-ref.ts';
 import type { TaskRecord } from '../../history/task-record.ts';
 import type { ReturnedMachine } from '../../situation/returned-nodes.ts';
@@ -37,7 +37,11 @@ export function explain(
   const behind = target && isSilent(run) ? causeBehind(target, situation, found) : undefined;
   return {
     run,
-    cause: behind ?? blockedGossip(run, caller, target, situation, found) ?? null,
+    cause:
+      behind ??
+      frozenCaller(run, caller, situation, found) ??
+      blockedGossip(run, caller, target, situation, found) ??
+      null,
     isPassedOn: behind !== undefined,
   };
 }
@@ -102,7 +106,9 @@ function causeOf(
     case 'daemon-down':
       return (
         found.get(idOf(detail.node), 'node-down', 'node-silent', 'node-left') ??
-        found.withCode('partition').find(({ figures }) => figures.disconnected === detail.node)
+        found
+          .withCode('partition')
+          .find(({ figures }) => detail.code === 'disconnected' && figures.disconnected === detail.node)
       );
     case 'port-closed':
       return found
@@ -248,6 +254,21 @@ const isUninformed = ({ drop, reason }: FailureRun): boolean =>
 /** Clients reach a service through its published port. */
 export const shareNetwork = (caller: ServiceView | undefined, target: ServiceView | undefined): boolean =>
   !caller || (caller.networks ?? []).some(({ id }) => target?.networks?.some((own) => own.id === id));
+
+/** Returns the absence of a frozen node on which a container of the caller runs, even one whose task has been replaced. */
+function frozenCaller(
+  run: FailureRun,
+  caller: ServiceView | undefined,
+  { absent, history }: Situation,
+  found: Found,
+): Entry | undefined {
+  if (!caller || run.via || !isUninformed(run)) return undefined;
+  const calls = ({ state, taskId }: ContainerView): boolean =>
+    state === 'running' && history.services.tasks.get(taskId ?? '')?.serviceId === caller.id;
+  return found.absenceOf(
+    absent.find(({ outage, machine }) => outage === 'paused' && machine?.containers.some(calls))?.id,
+  );
+}
 
 /** Gossip finds a way around a single cut link. Behind a firewall or a partition, a node does not learn the names and tasks of a service that it could otherwise reach. */
 function blockedGossip(

@@ -11,7 +11,7 @@ export const nodeRejoining: Rule<'node-rejoining'> = {
       since: repaired,
       causes: [repaired],
       figures: {
-        role: machine.role ?? 'worker',
+        role: node?.role === 'worker' ? 'worker' : (machine.role ?? 'worker'),
         ...(isHealed && { isHealed }),
         ...(node?.state === 'down' && { isDown: true as const }),
       },

@@ -16,18 +16,19 @@ function failedCalls(
   service: ServiceView,
   at: Micros,
   { snapshot }: Situation,
+  from = at,
 ): { host: string; run: FailureRun; lastSuccessAt: Micros }[] {
   return (snapshot.network?.connections ?? [])
     .filter(({ from }) => from?.id === service.id)
     .flatMap(({ target: { host }, failures = [], lastSuccessAt }) =>
       failures.map((run) => ({ host, run, lastSuccessAt: lastSuccessAt ?? 0 })),
     )
-    .filter(({ run }) => run.since <= at && run.at >= at - JUST_BEFORE);
+    .filter(({ run }) => run.since <= at && run.at >= from - JUST_BEFORE);
 }
 
-/** Returns the figures that name whom a service failed to reach just before a time, and tell whether it has reached them since. */
-export function unreachedBy(service: ServiceView, at: Micros, situation: Situation): Unreached {
-  const calls = failedCalls(service, at, situation)
+/** Returns the figures that name whom a service failed to reach just before a time or a span, and tell whether it has reached them since. */
+export function unreachedBy(service: ServiceView, at: Micros, situation: Situation, from = at): Unreached {
+  const calls = failedCalls(service, at, situation, from)
     .filter(({ host }) => !isOwnName(host, service))
     .sort((a, b) => b.run.at - a.run.at);
   const open = calls.find(({ run, lastSuccessAt }) => lastSuccessAt <= run.at);
@@ -39,7 +40,7 @@ export function unreachedBy(service: ServiceView, at: Micros, situation: Situati
     to.id !== service.id &&
     hasJustEnded(to.id, at, situation);
   if (open) return situation.snapshot.network?.connections.some(isRival) ? {} : { unreached: open.host };
-  const recovered = calls.find(({ lastSuccessAt }) => lastSuccessAt > at);
+  const recovered = calls.find(({ lastSuccessAt }) => lastSuccessAt > from);
   return recovered ? { unreached: recovered.host, isReached: true } : {};
 }
 
@@ -55,6 +56,17 @@ export function regainedBy(service: ServiceView, at: Micros, situation: Situatio
       : [],
   );
   return names.length > 0 ? { regained: [...new Set(names)].sort() } : {};
+}
+
+/** Returns the figure that names a service which this one has called, and which runs no task now. */
+export function lackedBy(service: ServiceView, situation: Situation): { lacks?: string } {
+  const since = situation.historyOf(service)?.specChanged?.at ?? 0;
+  for (const { from, to, lastSuccessAt, failures = [] } of situation.snapshot.network?.connections ?? []) {
+    const target = from?.id === service.id && to && to.id !== service.id && situation.serviceWithId(to.id);
+    const calledAt = Math.max(lastSuccessAt ?? 0, ...failures.map(({ at }) => at));
+    if (target && calledAt >= since && situation.runningOf(target) <= 0) return { lacks: target.name };
+  }
+  return {};
 }
 
 const hasJustEnded = (serviceId: string, at: Micros, { history }: Situation): boolean =>

@@ -37,7 +37,7 @@ export const unhealthy = serviceRule<'unhealthy'>('api', (service, situation) =>
       stopped: 0,
       ...(more.length > 0 && { others: more.length }),
       output,
-      ...unreachedBy(service, situation.now, situation),
+      ...unreachedBy(service, situation.now, situation, since),
     },
   };
 });

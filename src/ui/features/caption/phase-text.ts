@@ -348,7 +348,11 @@ function taskList(tasks: readonly string[], isFirst = false): string {
   for (const task of tasks) counts.set(task, (counts.get(task) ?? 0) + 1);
   return listOf(
     [...counts].map(([service, count]) =>
-      count > 1 ? t`${count} tasks of ${service}` : isNumbered(service) || isFirst ? service : t`a task of ${service}`,
+      count > 1 && !isNumbered(service)
+        ? t`${count} tasks of ${service}`
+        : isNumbered(service) || isFirst
+          ? service
+          : t`a task of ${service}`,
     ),
   );
 }
@@ -377,7 +381,9 @@ export function settingsText(changes: SpecChanges): string {
   return summary && t`Changes: ${summary}.`;
 }
 
-function describeFailure({ nodes, outage, isAlike, role, quorum, leader, isDoubtful }: Phase<'failed'>): CaptionText {
+function describeFailure(phase: Phase<'failed'>): CaptionText {
+  const { nodes, outage, isAlike, role, quorum, leader, isDoubtful } = phase;
+  const awaited = listOf(phase.awaited ?? []);
   const { reachable, total, needed } = quorum;
   const names = listOf(nodes);
   const hasLeft = outage === 'left' && isAlike;
@@ -391,6 +397,8 @@ function describeFailure({ nodes, outage, isAlike, role, quorum, leader, isDoubt
   if (role === 'leader' && nodes.length > 1)
     return say(lead, t`One of them was the leader, and the other managers do not know yet.`);
   if (role === 'leader') return say(lead, t`It was the leader, and the other managers do not know yet.`);
+  if (role === 'manager' && awaited)
+    return say(lead, t`A majority now depends on ${awaited}, whose return is not complete.`);
   if (role === 'manager' && isDoubtful)
     return say(lead, t`${reachable} of ${total} managers are left, but a link between them is bad.`);
   if (role === 'manager')

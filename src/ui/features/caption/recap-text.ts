@@ -137,10 +137,11 @@ function describeInterrupted(names: readonly string[]): string {
   );
 }
 
-function describeElection({ leader, rounds, seconds }: Election, followsReturn: boolean): string {
+function describeElection({ leader, rounds, seconds, followsStepDown }: Election, followsReturn: boolean): string {
   const wait = duration(seconds);
   if (followsReturn) return t`${leader} was elected leader ${wait} after the return.`;
   if (rounds === 1 && seconds <= 0.1) return t`${leader} was elected leader at once.`;
+  if (followsStepDown) return t`${leader} was elected leader ${wait} after the old leader stepped down.`;
   return rounds > 1
     ? t`${leader} was elected leader after ${wait} and ${rounds} rounds of voting.`
     : t`${leader} was elected leader after ${wait}.`;

@@ -1239,4 +1239,23 @@ testSentences([
     says: /^A swarm of 5 nodes/,
     never: /The clock/,
   },
+  {
+    name: 'a manager fails before another has rejoined',
+    moves: ['!cable-cut node3', 'wait 60', '!cable-mend node3', 'wait 3', '!power-off node2', 'wait 0.5'],
+    says: /A majority now depends on node3/,
+    never: /node2 is powered off.*quorum holds/,
+  },
+  {
+    name: 'a partition heals long after the leader has failed',
+    moves: ['!partition node3', 'wait 30', '!power-off node1', 'wait 150', '!links-mend node3', 'wait 200'],
+    says: /node1 is marked Down/,
+    never: /elected leader after \d{3}/,
+  },
+  {
+    name: 'the only manager boots without its cable',
+    start: 'drupal',
+    moves: ['!power-off node1', 'wait 20', '!cable-cut node1', 'wait 1', '!power-on node1', 'wait 10'],
+    says: /on port 80 fail\. node1 is disconnected/,
+    never: /on port 80 fail\. node1 is powered off/,
+  },
 ]);

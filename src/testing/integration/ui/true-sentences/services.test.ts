@@ -1779,4 +1779,38 @@ testSentences([
     ],
     says: /did not read \.env to fill in NFS/,
   },
+  {
+    name: 'a worker exits while one of the services that it uses has no task',
+    start: 'voting-app',
+    moves: [docker('service scale -d db=0'), 'wait 60', docker('node update --availability drain node4'), 'wait 30'],
+    says: /worker\.1 keeps exiting/,
+    never: /It reaches redis again/,
+  },
+  {
+    name: 'a check passes while its task is being stopped as unhealthy',
+    start: 'blog',
+    moves: ['!power-off node2', 'wait 90', '!power-on node2', 'wait 20'],
+    says: /stopped as unhealthy|keeps failing its health check/,
+    never: /exited with code 137/,
+  },
+  {
+    name: 'a check has failed for lack of a database that is back',
+    start: 'blog',
+    moves: ['!power-off node2', 'wait 70', '!power-on node2', 'wait 12'],
+    says: /blogstack_app\.1 fails its health check.*reach(es)? db/,
+  },
+  {
+    name: 'a task of a bad image is rejected after its rollback',
+    start: 'blog',
+    moves: [
+      '!power-off node2',
+      'wait 10',
+      docker('service update -d --image nginx:nope blogstack_app'),
+      'wait 0.5',
+      docker('node rm --force node2'),
+      'wait 12',
+    ],
+    says: /blogstack_db/,
+    never: /docker pull student/,
+  },
 ]);
