@@ -129,7 +129,9 @@ test('the tasks without a node are titled with the states that they have', async
 test('the data of a shared volume does not stay on one node', async () => {
   const options = '--opt type=nfs --opt o=addr=192.168.99.101 --opt device=:/data';
   const { notes } = modelOf(await after('3+2', `node1: docker volume create ${options} data`)).nodes[0]!;
-  expect(notes.find(({ text }) => text === 'data')!.hint).toBe('Its files are on storage that all nodes share.');
+  expect(notes.find(({ text }) => text === 'data')!.hint).toBe(
+    'Volume data. Its files are on storage that all nodes share.',
+  );
 });
 
 test.each([

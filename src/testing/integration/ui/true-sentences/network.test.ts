@@ -124,7 +124,7 @@ testSentences([
       'node1: for i in 1 2 3 4 5 6; do curl -s -m 1 node4; done; true',
       'wait 4',
     ],
-    says: /port 80 fail\. The Docker daemon on node4 is frozen\. It has missed/,
+    says: /port 80 fail\. The Docker daemon on node4 is frozen\. It takes no part/,
     never: /update of web is unfinished/,
   },
   {
