@@ -298,6 +298,8 @@ export interface FindingFigures {
     counted: number;
     desired: number;
     waitsFor: 'leader' | 'node' | 'start' | 'health' | null;
+    /** A failed node with one of the missing tasks, which the leader has not marked Down. */
+    awaited?: string;
     /** Tasks run that the managers have never heard of, because their store is older than the last leader's. */
     isOutdated?: true;
     /** `docker service ls` may count more than `counted`. */
@@ -320,6 +322,7 @@ export interface FindingFigures {
     error: string;
     filters: SchedulerFilter[];
     requirements: TaskRequirement[];
+    isConstrained?: true;
     unavailable: { node: string; is: 'drain' | 'pause' | 'down' }[];
     /** If there are none of those: the unavailable nodes that also lacked room when the scheduler last looked. */
     crowded?: string[];

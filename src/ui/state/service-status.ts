@@ -55,7 +55,13 @@ function withEmptySlots(
 
 /** Returns undefined while the managers' count is right, and for a watched swarm. */
 function recordedIn(snapshot: Snapshot, service: ServiceView, { running }: TaskCounts): Recorded | undefined {
-  return service.live === undefined && running !== service.running ? recordsOf(snapshot).get(service.id) : undefined;
+  // An old container on a node that is Down can make up for a dead task in the count.
+  const isShort = snapshot.findings?.some(
+    (one) => one.code === 'tasks-missing' && one.subject.id === service.id && one.figures.running < running,
+  );
+  return service.live === undefined && (running !== service.running || isShort)
+    ? recordsOf(snapshot).get(service.id)
+    : undefined;
 }
 
 function troubleOf({ findings = [], tasks }: Snapshot, { id }: ServiceView): TaskTrouble | undefined {
@@ -115,7 +121,8 @@ export function serviceStatus(
   }
   // A container can run on a node that the managers have given up on.
   const { listed = counted, confirmed = counted } = recorded ?? {};
-  const unconfirmed = counts.unconfirmed || (service.live === undefined && running > counted ? running - confirmed : 0);
+  const unconfirmed =
+    counts.unconfirmed || (service.live === undefined && running >= counted ? running - confirmed : 0);
   if (unconfirmed > 0) {
     const summary = t`${running} of ${desired} running, ${unconfirmed} of them unconfirmed`;
     return { count: running, note: t`${unconfirmed} unconfirmed`, summary, isFailing: counts.unconfirmed > 0 };

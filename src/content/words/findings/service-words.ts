@@ -40,7 +40,7 @@ const constraintRemedy = (constraints = ''): string =>
 export const servicePs = (service: string): string => `docker service ps --no-trunc ${service}`;
 
 export const serviceWords: WordsTable<Code> = {
-  'tasks-missing': ({ subject: { name: service }, figures }, cause) => {
+  'tasks-missing': ({ subject: { name: service }, figures }) => {
     const { running, counted, desired, unreported = 0 } = figures;
     const nodes = listOf(figures.lostOn ?? []);
     return {
@@ -59,7 +59,7 @@ export const serviceWords: WordsTable<Code> = {
         figures.hasStaleCount
           ? t`Old tasks on nodes that do not answer are not counted.`
           : counted > running && !figures.isStopping && t`The managers still count ${counted}.`,
-        shortageCause(figures, cause),
+        shortageCause(figures),
       ),
       command: servicePs(service),
       remedy: '',
@@ -312,15 +312,12 @@ export function newTaskFailure({ error: message, end }: { error: string; end?: Q
   return end === 'unhealthy' ? t`A new task failed its health check.` : t`A new task ended with code 0.`;
 }
 
-function shortageCause({ waitsFor, limit }: FindingFigures['tasks-missing'], cause: Finding | undefined): string {
-  const node = cause?.subject.name ?? '';
+function shortageCause({ waitsFor, limit, awaited }: FindingFigures['tasks-missing']): string {
   switch (waitsFor) {
     case 'leader':
       return t`Without a working leader, no task is started or replaced.`;
     case 'node':
-      return node && cause?.code !== 'node-down' && cause?.code !== 'node-drained'
-        ? replacementText(node, limit)
-        : t`A task is on a node that the leader has not heard from.`;
+      return awaited ? replacementText(awaited, limit) : t`A task is on a node that the leader has not heard from.`;
     case 'health':
       return t`The new containers run, but their tasks stay Starting until their health check passes.`;
     case 'start':
@@ -365,6 +362,7 @@ function updateObstacle(
 function refusals(
   {
     isGlobal,
+    isConstrained,
     isRuledOut,
     filters: reported,
     requirements,
@@ -403,7 +401,9 @@ function refusals(
     ),
     resources: isGlobal
       ? t`Reserve less. A global task cannot move to a node with more room.`
-      : t`Reserve less, or add a node with more room.`,
+      : isConstrained
+        ? t`Reserve less, or add a node with more room that meets its constraints.`
+        : t`Reserve less, or add a node with more room.`,
     plugins: t`Install the plugin on a node, or use another driver.`,
     constraints: hasCandidate
       ? ''

@@ -40,6 +40,9 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
   const lastEvent = situation.historyOf(service)?.lastEvent;
   const since = earliest(gaps.map((gap) => gap.since)) ?? lastEvent;
   const needsNode = lost.length > 0 || waiting.some(({ nodeId }) => found.absenceOf(nodeId));
+  const awaited = [...lost.map(({ task }) => task), ...waiting].find(
+    ({ nodeId }) => found.absenceOf(nodeId) && situation.nodeWithId(nodeId ?? '')?.state !== 'down',
+  )?.machine;
   const isStarting = waiting.some((task) => !hasEnded(task));
   const step = waiting.every(situation.awaitsCheck) ? 'health' : 'start';
   const waitsFor = !situation.hasLeader ? 'leader' : needsNode ? 'node' : isStarting ? step : null;
@@ -58,6 +61,7 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
       counted,
       desired,
       waitsFor,
+      ...(waitsFor === 'node' && awaited && { awaited }),
       ...(lostOn.length > 1 && { lostOn }),
       ...(isStopping && { isStopping }),
       ...(!situation.reach.hasQuorum && isOutdated(service, situation) && { isOutdated: true }),

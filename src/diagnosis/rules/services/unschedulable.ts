@@ -69,6 +69,7 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
       unavailable: unavailable.map(({ node, is }) => ({ node, is })),
       ...(crowded.length > 0 && { crowded: [...new Set(crowded.map(({ node }) => node))] }),
       ...(!filters.includes('constraints') && meetsNoConstraint(unfit, situation) && { isRuledOut: true }),
+      ...(service.isConstrained && { isConstrained: true }),
       ...(isOutdated && { isOutdated }),
       ...(outdated > 0 && { outdated }),
       ...(isOutdated && update.endsWith('paused') && { isPaused: true }),

@@ -1813,4 +1813,17 @@ testSentences([
     says: /blogstack_db/,
     never: /docker pull student/,
   },
+  {
+    name: 'one node with a task is Down after leaving, and another is only silent',
+    moves: [docker('swarm leave', 4), 'wait 11', '!power-off node2', 'wait 4'],
+    says: /The leader replaces the tasks of node2 once/,
+  },
+  {
+    name: 'a pinned service reserves too much',
+    moves: [
+      docker('service create -d --name big --constraint node.hostname==node4 --reserve-memory 64G nginx'),
+      'wait 10',
+    ],
+    says: /add a node with more room that meets its constraints/,
+  },
 ]);
