@@ -206,7 +206,7 @@ export interface FindingFigures {
     role: NodeView['role'];
     outage: 'left' | 'state-lost';
     isDown: boolean;
-    /** No manager runs. */
+    /** No host is a manager any more. */
     hasNoManager?: true;
     hasRejoined: boolean;
     /** The id of another entry with the same host name: the host's current one, if it has one. */

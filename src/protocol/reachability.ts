@@ -41,9 +41,7 @@ export function reachabilityOf({ machines, quorum, links, nodes }: ReachabilityI
   // Between managers that are each alone, the one with its cable out or its port closed is missing, or else the one that is marked Down, has more cut links, or has committed less.
   const isOpen = (manager: MachineView): number => Number(manager.cable && !dropsRaft(manager));
   const cuts = ({ name }: MachineView): number =>
-    links
-      ? (cutsOf(links).get(name)?.size ?? 0) + links.filter(({ from, loss }) => loss === 1 && from === name).length
-      : 0;
+    links ? (cutsOf(links).get(name)?.size ?? 0) + (deadLinksOf(links).get(name)?.size ?? 0) : 0;
   const isDown = ({ nodeId }: MachineView): number => Number(nodes?.find(({ id }) => id === nodeId)?.state === 'down');
   const plugged = leader
     ? []
@@ -98,9 +96,7 @@ export function blockTowards(
     (one) => one.port === MANAGER_PORT && one.protocol === 'tcp' && one.hosts.includes(from),
   );
   if (filters || dropsRaft(receiver)) return { by: 'port', from, to };
-  return links?.some((link) => link.loss === 1 && link.from === from && link.to === to)
-    ? { by: 'loss', from, to }
-    : null;
+  return links && deadLinksOf(links).get(from)?.has(to) ? { by: 'loss', from, to } : null;
 }
 
 /** Returns null for a node that can talk to the managers. Without a quorum, no side of a partition counts as cut off. */
@@ -187,6 +183,19 @@ function cutsOf(links: readonly LinkView[]): ReadonlyMap<string, ReadonlySet<str
     cutsByLinks.set(links, cuts);
   }
   return cuts;
+}
+
+const deadByLinks = new WeakMap<readonly LinkView[], Map<string, Set<string>>>();
+
+/** For each host, those towards which its link loses every packet. */
+function deadLinksOf(links: readonly LinkView[]): ReadonlyMap<string, ReadonlySet<string>> {
+  let dead = deadByLinks.get(links);
+  if (!dead) {
+    deadByLinks.set(links, (dead = new Map()));
+    for (const { from, to, loss } of links)
+      if (loss === 1) dead.set(from, (dead.get(from) ?? new Set<string>()).add(to));
+  }
+  return dead;
 }
 
 function areConnected(a: MachineView, b: MachineView, links: ReachabilityInput['links']): boolean {

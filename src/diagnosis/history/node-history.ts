@@ -115,6 +115,7 @@ export class NodeHistory {
       }
       case 'swarm.leave':
         machine().halted = refOf(event);
+        machine().deleted = null;
         return depart(machine(), { ...origin, how: 'left' });
       case 'disk.lost':
         return lose(machine(), event.data.what, origin);

@@ -75,7 +75,10 @@ export function returnedMachines(input: Input): ReturnedMachine[] {
 function isKeptOut(machine: MachineView, { reach, links }: Input): boolean {
   const isBlocked = (manager: MachineView): boolean =>
     manager !== machine && blockTowards(machine, manager, links) !== null;
-  return machine.dropsReplies === true || (reach.hasQuorum && reach.group.every(isBlocked));
+  // A manager that drops replies still registers, so it is not marked Down, and only `node-rejoining` tells of it.
+  return (
+    (machine.dropsReplies === true && machine.role !== 'manager') || (reach.hasQuorum && reach.group.every(isBlocked))
+  );
 }
 
 /** After a short outage, an agent goes on with its old session. */

@@ -146,7 +146,7 @@ export const networkWords: WordsTable<Code> = {
 };
 
 export const restoreQuality = (): string =>
-  t`Restore the links. If tc has changed them, run sudo tc qdisc del dev eth0 root on that host.`;
+  t`Restore the links. If tc has changed them, undo that where it was run: sudo tc qdisc del dev eth0 root.`;
 
 export function firewallText(node: string, port: string, from?: readonly string[]): string {
   if (!from) return t`A firewall on ${node} drops port ${port}.`;

@@ -358,6 +358,15 @@ function updateObstacle(
   };
 }
 
+function returnRemedy(node: string, absence: Finding | undefined): string {
+  if (absence?.code !== 'node-down' || absence.subject.name !== node) return t`Bring ${node} back.`;
+  const { agent, outage, isRepaired } = absence.figures;
+  if (isRepaired) return '';
+  return agent || outage === 'partition'
+    ? t`${node} runs. Remove what keeps the managers from hearing it.`
+    : t`Bring ${node} back.`;
+}
+
 /** Docker's message counts the nodes that each filter refused. These sentences add what the task asks for. */
 function refusals(
   {
@@ -389,14 +398,10 @@ function refusals(
   const node = unavailable[0]?.node;
   const states = unavailable.filter((one) => one.node === node).map(({ is }) => is);
   const [isDown, isClosed] = [states.includes('down'), states.some((is) => is !== 'down')];
-  const isUnheard =
-    absence?.code === 'node-down' && absence.subject.name === node && absence.figures.agent !== undefined;
   const remedies: Record<SchedulerFilter, string> = {
     ready: sentences(
       nodes && t`Make ${nodes} available again.`,
-      node &&
-        isDown &&
-        (isUnheard ? t`${node} runs. Remove what keeps the managers from hearing it.` : t`Bring ${node} back.`),
+      node && isDown && returnRemedy(node, absence),
       node && isClosed && t`Run docker node update --availability active ${node}.`,
     ),
     resources: isGlobal

@@ -39,8 +39,8 @@ export function explain(
     run,
     cause:
       behind ??
-      frozenCaller(run, caller, situation, found) ??
       blockedGossip(run, caller, target, situation, found) ??
+      frozenCaller(run, caller, target, situation, found) ??
       null,
     isPassedOn: behind !== undefined,
   };
@@ -255,19 +255,22 @@ const isUninformed = ({ drop, reason }: FailureRun): boolean =>
 export const shareNetwork = (caller: ServiceView | undefined, target: ServiceView | undefined): boolean =>
   !caller || (caller.networks ?? []).some(({ id }) => target?.networks?.some((own) => own.id === id));
 
-/** Returns the absence of a frozen node on which a container of the caller runs, even one whose task has been replaced. */
+/** Returns the absence of a node with a container of the caller, even a replaced one, that froze before the target's tasks last changed. */
 function frozenCaller(
   run: FailureRun,
   caller: ServiceView | undefined,
+  target: ServiceView | undefined,
   { absent, history }: Situation,
   found: Found,
 ): Entry | undefined {
-  if (!caller || run.via || !isUninformed(run)) return undefined;
+  if (!caller || !target || run.via || !isUninformed(run)) return undefined;
+  const changed = history.services.services.get(target.id)?.lastEvent;
   const calls = ({ state, taskId }: ContainerView): boolean =>
     state === 'running' && history.services.tasks.get(taskId ?? '')?.serviceId === caller.id;
-  return found.absenceOf(
-    absent.find(({ outage, machine }) => outage === 'paused' && machine?.containers.some(calls))?.id,
+  const frozen = absent.find(
+    ({ outage, since, machine }) => outage === 'paused' && isAfter(changed, since) && machine?.containers.some(calls),
   );
+  return found.absenceOf(frozen?.id);
 }
 
 /** Gossip finds a way around a single cut link. Behind a firewall or a partition, a node does not learn the names and tasks of a service that it could otherwise reach. */

@@ -1,6 +1,6 @@
 /** Selects the failed and the rejoining nodes, and finds the causes of an absence. */
 import type { NodeFigures } from '../../../protocol/finding.ts';
-import { dropsRaft } from '../../../protocol/reachability.ts';
+import { blockTowards, dropsRaft } from '../../../protocol/reachability.ts';
 import type { EventRef } from '../../history/event-ref.ts';
 import { type AbsentNode, hasDeparted } from '../../situation/absent-nodes.ts';
 import { REJOINS_WITHIN, type ReturnedMachine } from '../../situation/returned-nodes.ts';
@@ -74,12 +74,14 @@ export function causesOf(
         carries === 'management' && (from?.includes(subject.name === name ? (leader ?? '') : name) ?? true),
     )
     .sort((a, b) => weight(b) - weight(a));
+  // Rules that leave a node no manager to turn to are certain to silence it, and a bad link is not.
+  const isLockedOut =
+    own && (own.raft !== null || reach.group.every((manager) => blockTowards(own, manager, undefined)));
   return [
     found.withCode('partition').find(({ figures }) => figures.disconnected || isCutFromManager),
     found.get(id, 'manager-stopped'),
     silencingClock(name, situation, found),
-    // A rule that is aimed at this node is certain to hit it, and a bad link is not.
-    firewalls.find((entry) => entry.figures.from && weight(entry) >= 0),
+    isLockedOut ? firewalls.find((entry) => entry.figures.from && weight(entry) >= 0) : null,
     hasBadLinkToManager && !reach.group.every(dropsRaft) ? links : null,
     ...firewalls,
   ];

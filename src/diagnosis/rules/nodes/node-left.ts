@@ -4,7 +4,7 @@ import { nodeSubject, type Rule } from '../rule.ts';
 
 export const nodeLeft: Rule<'node-left'> = {
   needs: 'simulator',
-  find: ({ absent, nodeWithId, snapshot, reach }) =>
+  find: ({ absent, nodeWithId, snapshot }) =>
     absent.flatMap(({ id, name, role, node, machine, outage, since }) => {
       if (!hasDeparted(outage)) return [];
       const isDown = node?.state === 'down';
@@ -21,7 +21,11 @@ export const nodeLeft: Rule<'node-left'> = {
           outage,
           isDown,
           hasRejoined,
-          ...(reach.group.length === 0 && { hasNoManager: true }),
+          ...(!snapshot.machines.some(
+            (one) => (one !== machine || hasRejoined) && (one.role === 'manager' || one.swarm === 'locked'),
+          ) && {
+            hasNoManager: true,
+          }),
           ...(twin && { twin: (hasRejoined && machine?.nodeId) || twin.id }),
           ...(machine?.power === false && { isOff: true }),
         },

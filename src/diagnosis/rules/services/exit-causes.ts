@@ -10,6 +10,8 @@ import type { Situation } from '../../situation/situation.ts';
 import type { Entry, Found } from '../rule.ts';
 
 const JUST_BEFORE = 5 * SECOND;
+/** A few attempts of a crash loop fit into this time. */
+const USED_WITHIN = 45 * SECOND;
 
 /** The service's requests that failed just before a time, each with the name that it dialled, and when one last succeeded. */
 function failedCalls(
@@ -58,9 +60,9 @@ export function regainedBy(service: ServiceView, at: Micros, situation: Situatio
   return names.length > 0 ? { regained: [...new Set(names)].sort() } : {};
 }
 
-/** Returns the figure that names a service which this one has called, and which runs no task now. */
+/** Returns the figure that names a service which this one has called lately, and which runs no task now. */
 export function lackedBy(service: ServiceView, situation: Situation): { lacks?: string } {
-  const since = situation.historyOf(service)?.specChanged?.at ?? 0;
+  const since = Math.max(situation.now - USED_WITHIN, situation.historyOf(service)?.specChanged?.at ?? 0);
   for (const { from, to, lastSuccessAt, failures = [] } of situation.snapshot.network?.connections ?? []) {
     const target = from?.id === service.id && to && to.id !== service.id && situation.serviceWithId(to.id);
     const calledAt = Math.max(lastSuccessAt ?? 0, ...failures.map(({ at }) => at));

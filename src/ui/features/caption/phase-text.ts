@@ -398,7 +398,7 @@ function describeFailure(phase: Phase<'failed'>): CaptionText {
     return say(lead, t`One of them was the leader, and the other managers do not know yet.`);
   if (role === 'leader') return say(lead, t`It was the leader, and the other managers do not know yet.`);
   if (role === 'manager' && awaited)
-    return say(lead, t`A majority now depends on ${awaited}, whose return is not complete.`);
+    return say(lead, t`The managers that have been in contact are no majority. Still rejoining: ${awaited}.`);
   if (role === 'manager' && isDoubtful)
     return say(lead, t`${reachable} of ${total} managers are left, but a link between them is bad.`);
   if (role === 'manager')

@@ -599,4 +599,14 @@ testSentences([
     moves: ['!port-close node1 2377/tcp', '!link-cut node3 node1', 'wait 30', '!link-mend node3 node1', 'wait 30'],
     says: /node3 is marked Down\. A firewall on node1 drops port 2377/,
   },
+  {
+    name: 'one manager drops a worker, whose link then loses everything',
+    moves: [
+      dropFrom('node1', 104, 'tcp', 2377),
+      'wait 90',
+      'node4: sudo tc qdisc add dev eth0 root netem loss 100%',
+      'wait 60',
+    ],
+    says: /node4 is marked Down\. Its heartbeats are lost or delayed on a bad link/,
+  },
 ]);

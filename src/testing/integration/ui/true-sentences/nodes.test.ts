@@ -1242,7 +1242,7 @@ testSentences([
   {
     name: 'a manager fails before another has rejoined',
     moves: ['!cable-cut node3', 'wait 60', '!cable-mend node3', 'wait 3', '!power-off node2', 'wait 0.5'],
-    says: /A majority now depends on node3/,
+    says: /are no majority\. Still rejoining: node3/,
     never: /node2 is powered off.*quorum holds/,
   },
   {

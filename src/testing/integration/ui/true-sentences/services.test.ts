@@ -1527,7 +1527,7 @@ testSentences([
       docker('node update --label-add a=1 node4'),
       'wait 5',
     ],
-    says: /Reserve less, or add a node with more room\.$/,
+    says: /Reserve less, or add a node with more room that meets its constraints\.$/,
   },
   {
     name: 'the node of an updated task loses its label',
