@@ -104,7 +104,14 @@ export interface NodePayloads {
    * The dispatcher gave up on a node after `periods` heartbeat periods of `period` each. `afterElection`: the node never registered with
    * the new leader, which waits twice as long. `waited` is the actual wait, with the periods' jitter.
    */
-  'node.silent': { hostname: string; periods: number; period: Micros; waited: Micros; afterElection: boolean };
+  'node.silent': {
+    hostname: string;
+    periods: number;
+    period: Micros;
+    waited: Micros;
+    afterElection: boolean;
+    isClockWrong?: true;
+  };
   /** The leader changed the role in the store. A watched swarm repeats `to` as `role`. */
   'node.role': { hostname: string; from: NodeRole; to: NodeRole; role?: NodeRole };
   /** The node itself took the new role. */

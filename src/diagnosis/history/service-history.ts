@@ -346,8 +346,11 @@ export class ServiceHistory {
 
 /** A watched swarm gives no reason, so there the slot's earlier tasks decide. */
 function opensSlot(task: TaskRecord, reason: string | undefined): boolean {
-  if (reason) return reason === 'replica-missing' || reason === 'global-task-missing';
   const before = task.slot.at(-2);
+  // A node that returns during an update gets this reason even if it has no task to replace.
+  if (reason === 'global-task-outdated')
+    return !before || (before.stopped?.at ?? Number.POSITIVE_INFINITY) < (task.created?.at ?? 0);
+  if (reason) return reason === 'replica-missing' || reason === 'global-task-missing';
   return before === undefined || before.stopped?.isRemoved === true || (before.ended !== null && !before.stopped);
 }
 

@@ -7,7 +7,7 @@ import type { LeaderContext } from './subsystem.ts';
  * The members of `LeaderContext` that change between reads. It is a class because V8 stores an object literal with
  * getters as a hash table, and subsystems read their context constantly.
  */
-export class ContextClock implements Pick<LeaderContext, 'now' | 'wallClock' | 'cause'> {
+export class ContextClock implements Pick<LeaderContext, 'now' | 'wallClock' | 'clockRate' | 'cause'> {
   private readonly kernel: Kernel;
   private readonly hardware: Hardware;
   private readonly host: string;
@@ -24,6 +24,10 @@ export class ContextClock implements Pick<LeaderContext, 'now' | 'wallClock' | '
 
   get wallClock(): Micros {
     return this.hardware.wallClock(this.host);
+  }
+
+  get clockRate(): number {
+    return this.hardware.machine(this.host).clock.rate;
   }
 
   get cause(): EventId {

@@ -128,8 +128,9 @@ export const networkWords: WordsTable<Code> = {
     };
   },
   'requests-failing': ({ subject: { name: service }, figures }, cause) => {
-    const { from, target } = figures;
+    const { from, target, detail } = figures;
     const port = String(figures.port);
+    const entry = detail && 'node' in detail ? detail.node : 'localhost';
     const address = figures.port > 0 ? `${target}:${port}` : target;
     return {
       symptom:
@@ -139,7 +140,7 @@ export const networkWords: WordsTable<Code> = {
       cause: figures.isPassedOn
         ? t`${service} waits for a request of its own, which fails.`
         : failureCause(figures, cause),
-      command: from === null ? `curl -m 2 localhost:${port}` : `docker service logs ${from}`,
+      command: from === null ? `curl -m 2 ${entry}:${port}` : `docker service logs ${from}`,
       remedy: cause ? '' : failureRemedy(service, figures),
     };
   },

@@ -282,6 +282,8 @@ function pausedRemedy(
   if (end === 'evicted')
     return t`Once an available node suits the service and nothing else is wrong with it, start over with docker service update --force ${service}.`;
   if (end === 'killed') return t`To start over, run docker service update --force ${service}.`;
+  if (end === 'disk-full' && isRollback)
+    return t`Free space there. After that, docker service update --force ${service} finishes the rollback.`;
   if (end === 'disk-full')
     return t`Free space there. If nothing else is wrong with the update, docker service update --force ${service} starts over.`;
   const restart =

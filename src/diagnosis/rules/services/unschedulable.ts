@@ -107,7 +107,11 @@ function isStuck(task: TaskView, situation: Situation): boolean {
   if (task.state !== 'pending' || !task.err) return false;
   const record = situation.recordOf(task);
   const before = record && predecessorOf(record);
-  const isBehind = before?.running && !before.ended && situation.nodeWithId(before.nodeId ?? '')?.state === 'ready';
+  const isBehind =
+    OF_ROOM.some((filter) => task.err.includes(PHRASES[filter])) &&
+    before?.running &&
+    !before.ended &&
+    situation.nodeWithId(before.nodeId ?? '')?.state === 'ready';
   // The scheduler tries again once the other one has ended.
   const since = Math.max(record?.unfit?.at ?? task.since, before?.ended?.at ?? 0);
   return situation.now - since >= (isBehind ? STUCK_BEHIND_ANOTHER_AFTER : STUCK_AFTER);

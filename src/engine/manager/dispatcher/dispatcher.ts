@@ -347,6 +347,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
       period: this.period(),
       waited: context.now - session.heardAt,
       afterElection: false,
+      ...(context.clockRate !== 1 && { isClockWrong: true as const }),
     };
     context.begin(
       'node.silent',
@@ -368,6 +369,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
       period: this.period(),
       waited: context.now - this.state.startedAt,
       afterElection: true,
+      ...(context.clockRate !== 1 && { isClockWrong: true as const }),
     };
     context.begin(
       'node.silent',

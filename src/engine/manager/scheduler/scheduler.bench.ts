@@ -53,6 +53,7 @@ function contextFor(store: Store): LeaderContext {
     nodeId: 'bench',
     now: seconds(1),
     wallClock: seconds(1),
+    clockRate: 1,
     cause: 0,
     requestWrite: () => {},
     schedule: () => 0,

@@ -146,3 +146,9 @@ test.each([
   expect(explainLink(link).headline).toMatch(headline);
   expect(explainLink(link).headline).not.toContain('failed');
 });
+
+test('a card names a port that is closed to one other node', async () => {
+  const rule = 'sudo iptables -A INPUT -s 192.168.99.105 -p udp --dport 4789 -j DROP';
+  const { notes } = modelOf(await after('3+2', `node1: ${rule}; 1`)).nodes[0]!;
+  expect(notes.map(({ text }) => text)).toContain('Partly blocked: 4789/udp');
+});

@@ -67,8 +67,9 @@ export const nodeSentences: SentenceTable<NodePayloads> = {
     const availability = nodeStateText(change.availability);
     return say(t`The availability of ${node} is now ${availability}.`, availabilityEffects[change.availability]);
   },
-  'node.silent': ({ periods, period, waited, afterElection }, { node, host }) => {
-    const [total, each] = [spanText(waited), spanText(period)];
+  'node.silent': ({ periods, period, waited, afterElection, isClockWrong }, { node, host }) => {
+    const [span, each] = [spanText(waited), spanText(period)];
+    const total = isClockWrong ? t`${span} by the leader’s wrong clock` : span;
     return afterElection
       ? say(
           t`${node} did not register with the new leader within ${total}.`,

@@ -2,6 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { nodeStateText } from '../../../content/words/docker-terms.ts';
 import type { Micros } from '../../../protocol/events.ts';
+import type { ClosedPort } from '../../../protocol/firewall.ts';
 import type { MachineView, NodeView, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
 import { spanText } from '../../narration/time-text.ts';
@@ -208,9 +209,11 @@ function livenessNotes(machine: MachineView, node: NodeView, snapshot: Snapshot)
   return node.silence ? [downCountdown()] : [];
 }
 
-function faultNotes({ cable, troubles = {}, closedPorts }: MachineView): Note[] {
+function faultNotes({ cable, troubles = {}, closedPorts, filteredPorts = [] }: MachineView): Note[] {
   const { paused, diskFull, diskSync, clockRate, clockOffset = 0 } = troubles;
-  const ports = closedPorts.map(({ port, protocol }) => `${port}/${protocol}`).join(', ');
+  const listed = (all: readonly ClosedPort[]): string =>
+    all.map(({ port, protocol }) => `${port}/${protocol}`).join(', ');
+  const [ports, filtered] = [listed(closedPorts), listed(filteredPorts.filter(({ hosts }) => hosts.length > 0))];
   const span = spanText(Math.abs(clockOffset) * 1e6);
   const faults = [
     !cable && t`Disconnected`,
@@ -220,6 +223,7 @@ function faultNotes({ cable, troubles = {}, closedPorts }: MachineView): Note[] 
     clockRate && t`Clock speed ×${clockRate}`,
     Math.abs(clockOffset) >= 1 && (clockOffset > 0 ? t`Clock ${span} ahead` : t`Clock ${span} behind`),
     ports && t`Blocked: ${ports}`,
+    filtered && t`Partly blocked: ${filtered}`,
   ];
   return faults.flatMap((text) => (text ? [{ text, tone: 'danger' }] : []));
 }

@@ -1826,4 +1826,32 @@ testSentences([
     ],
     says: /add a node with more room that meets its constraints/,
   },
+  {
+    name: 'a node without a task returns during the update of a global service',
+    moves: [
+      '!power-off node4',
+      'wait 25',
+      docker('service create -d --name g --mode global nginx'),
+      'wait 8',
+      docker('service update -d --image nginx:1.27 g'),
+      'wait 6',
+      '!power-on node4',
+      'wait 8',
+    ],
+    says: /4 tasks were replaced and now run nginx:1\.27\. 1 task was added/,
+  },
+  {
+    name: 'a start-first update has a constraint that no node meets',
+    moves: [docker('service update -d --update-order start-first --constraint-add node.role==wroker web'), 'wait 8'],
+    says: /stays Pending, because no node suits it/,
+  },
+  {
+    name: 'a rollback pauses on a full disk',
+    moves: [
+      '!disk-full node4',
+      docker('service update -d --image nginx:1.27 --update-failure-action rollback web'),
+      'wait 40',
+    ],
+    says: /--force web finishes the rollback/,
+  },
 ]);
