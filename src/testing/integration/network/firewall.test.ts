@@ -47,7 +47,10 @@ describe('the diagnosis', () => {
   test('names the ports that ufw blocks, until they are allowed', async () => {
     const reader = await CaptionReader.of(start, 'node4: ufw allow 7946; ufw enable', 'wait 3');
     expect(blocked(reader).map((finding) => wordsOf(finding, []))).toMatchObject([
-      { command: 'sudo ufw status verbose', remedy: 'Allow port 4789/udp in ufw on node4.' },
+      {
+        command: 'sudo ufw status verbose',
+        remedy: 'Allow port 4789/udp in ufw on node4. If a rule denies it, delete that rule.',
+      },
     ]);
     await reader.play('node4: ufw allow from 192.168.99.0/24 to any port 4789 proto udp');
     expect(blocked(reader)).toEqual([]);
