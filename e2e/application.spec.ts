@@ -50,8 +50,8 @@ test('one vote is followed from the client to result', async ({ swarm }) => {
   expect(await areasAround(swarm, 'vote')).toEqual(['frontend']);
   expect(await areasAround(swarm, 'worker')).toEqual(['backend', 'frontend']);
   await expect(button(swarm, /^db,/)).toContainText('Volume db-data');
-  await expect(button(swarm, /worker connects to redis/)).toBeVisible();
-  await expect(button(swarm, /vote connects to redis/), 'nobody has voted yet').toBeHidden();
+  await expect(button(swarm, /worker has connected to redis/)).toBeVisible();
+  await expect(button(swarm, /vote has connected to redis/), 'nobody has voted yet').toBeHidden();
   await expect(explanation(swarm)).toContainText('No arrow leaves vote yet');
 
   await button(swarm, 'Cast a vote').press('Enter');
@@ -68,7 +68,7 @@ test('one vote is followed from the client to result', async ({ swarm }) => {
     await button(swarm, 'Next step').press('Enter');
   }
   await button(swarm, 'Stop following').click();
-  await button(swarm, /vote connects to redis/).click();
+  await button(swarm, /vote has connected to redis/).click();
   await expect(explanation(swarm)).toContainText('over the network frontend.1 request was answered.');
   expect((await swarm.run('node1', 'curl -s localhost:5001')).screen).toContain('1 vote');
 
@@ -85,7 +85,7 @@ test('a failing connection is marked and explained, but not at an earlier moment
   await expect(button(swarm, /worker cannot reach db/)).toHaveAttribute('data-status', 'failing');
   await expect(explanation(swarm)).toContainText('The name db was not found, because the two share no network.');
   await swarm.page.evaluate((moment) => window.swarmscope.time.look(moment), before);
-  await expect(button(swarm, /worker connects to db/)).toHaveAttribute('data-status', 'ok');
+  await expect(button(swarm, /worker has connected to db/)).toHaveAttribute('data-status', 'ok');
 });
 
 test('requests move along the arrows only while time plays @long', async ({ swarm }) => {
@@ -142,7 +142,7 @@ volumes: {data: {}}
   await swarm.advance(30);
   await expect(view(swarm).getByRole('heading')).toHaveText(stacks.map((stack) => `Stack ${stack}`));
   await expect(view(swarm).locator('[data-ref^="service:"]')).toHaveCount(20);
-  await expect(button(swarm, /_worker connects to \w+_db/)).toHaveCount(4);
+  await expect(button(swarm, /_worker has connected to \w+_db/)).toHaveCount(4);
   await expectCleanLayout(view(swarm), 'four stacks');
 
   await button(swarm, 'Filter').click();
@@ -204,7 +204,7 @@ test('a dependency graph runs from left to right, and a request can be followed 
   await swarm.open('./?start=microservices&lens=application');
   await swarm.advance(10);
   await resizeView(swarm, 911, 265);
-  await expect(button(swarm, /webapp connects to demo_products/)).toBeVisible();
+  await expect(button(swarm, /webapp has connected to demo_products/)).toBeVisible();
   await expect(view(swarm).locator('[data-network]')).toHaveCount(0);
   const path = ['api-gateway', 'webapp', 'products', 'products_db'];
   const lefts = await Promise.all(

@@ -45,7 +45,7 @@ describe('arrows', () => {
     await ask('localhost');
     await world.run('node2', 'curl -s localhost');
     expect(said(world, 'web', 'api')).toBe(
-      'ok: web connects to api on port 80, over the network front. 1 request was answered.',
+      'ok: web has connected to api on port 80, over the network front. 1 request was answered.',
     );
     expect(said(world, null, 'web')).toMatch(/^ok: Clients reach web on the published port 80/);
     expect(linksOf(diagram(world))).toHaveLength(2);
@@ -158,5 +158,5 @@ test('a failure on one port is not called the last request after another port ha
   await ask('api:80');
   expect(said(world, 'web', 'api')).toMatch(/^failing: The last request from web to api:81 failed/);
   await world.pass(20);
-  expect(said(world, 'web', 'api')).toMatch(/^ok: web connects to api on port 80/);
+  expect(said(world, 'web', 'api')).toMatch(/^ok: web has connected to api on port 80/);
 });

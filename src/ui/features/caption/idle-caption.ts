@@ -79,7 +79,7 @@ function describeView({ services, nodes, networks }: Cluster, view: ViewId): Cap
     return say(
       plural(count, { one: 'The application has one service.', other: 'The application has # services.' }),
       hasCapability('traffic')
-        ? t`Each arrow is a connection that a container or client really opened.`
+        ? t`Each arrow is a connection that was tried, a published port or an inferred call.`
         : t`Services on the same network can reach each other by name.`,
     );
   if (view === 'orchestration') {

@@ -88,8 +88,8 @@ function routeSentence(
   if (from === null) return t`Clients reach ${to} on the published port ${port}.`;
   if (protocol === 'icmp') return t`${from} pings ${to}.`;
   return network === null
-    ? t`${from} connects to ${to} on port ${port}.`
-    : t`${from} connects to ${to} on port ${port}, over the network ${network}.`;
+    ? t`${from} has connected to ${to} on port ${port}.`
+    : t`${from} has connected to ${to} on port ${port}, over the network ${network}.`;
 }
 
 function countSentences({ succeeded, failed }: ConnectionView): string {
