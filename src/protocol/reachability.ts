@@ -75,7 +75,7 @@ export function electedManager({ group, hasQuorum, leader }: Reachability): stri
 export const dropsRaft = ({ closedPorts }: { closedPorts: readonly ClosedPort[] }): boolean =>
   closedPorts.some(({ port, protocol }) => port === MANAGER_PORT && protocol === 'tcp');
 
-/** What keeps the Raft messages of `from` away from `to`, although no link is cut: a rule for the port, or total loss. */
+/** A firewall rule or total packet loss that drops the Raft messages from one manager to another. */
 export interface RaftBlock {
   by: 'port' | 'loss';
   from: string;

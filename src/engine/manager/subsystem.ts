@@ -49,7 +49,7 @@ export interface LeaderContext {
    * The machine's wall time, for values in the store or in certificates, which other machines and later leaders read.
    */
   readonly wallClock: Micros;
-  /** The speed of both clocks, which is 1 unless a fault has changed it. Only events tell of it. */
+  /** The rate of both clocks, which is 1 unless a fault has changed it. It is used only in event payloads. */
   readonly clockRate: number;
   /** The current cause. A subsystem that defers or batches work stores it with that work. */
   readonly cause: EventId;
