@@ -284,7 +284,7 @@ export interface FindingFigures {
     isRemoved?: true;
     /** The caller dialled the service's name, and not a host. */
     isByName?: true;
-    /** The target waits for a request of its own, which the cause makes fail. */
+    /** The target waits for a request between services, which the cause makes fail. */
     isPassedOn?: true;
     /** Tasks run, but all were started before the port was published. */
     hasOnlyOldTasks?: true;

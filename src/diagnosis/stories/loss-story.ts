@@ -29,6 +29,8 @@ import {
 
 /** The leader has stored a decision within this time. */
 const COMMIT = 0.01 * SECOND;
+/** Nodes that fall silent together are marked Down within this time, because each has its own heartbeat. */
+const DEADLINES_APART = 8 * SECOND;
 
 interface LostNode extends AbsentNode {
   /** Its outage, or when it was marked Down if the outage is unknown. */
@@ -54,7 +56,13 @@ export const lossStories: Teller = (situation, found) => {
     const isNews = node.node?.state !== 'down' || (down !== null && !isAfter(began, down));
     return isTold(began, situation) && isNews && !found.get(node.id, 'node-rejoining') ? { ...node, began, down } : [];
   });
-  return inBursts(lost, ({ began }) => began, SECOND).flatMap(
+  const bursts = (hasOutage: boolean, gap: Micros): Loss['nodes'][] =>
+    inBursts(
+      lost.filter(({ outage }) => (outage !== null) === hasOutage),
+      ({ began }) => began,
+      gap,
+    );
+  return [...bursts(true, SECOND), ...bursts(false, DEADLINES_APART)].flatMap(
     (nodes) => tell(lossOf(nodes, situation), situation, found) ?? [],
   );
 };

@@ -138,7 +138,7 @@ export const networkWords: WordsTable<Code> = {
           ? t`Client requests to ${service} on port ${port} fail.`
           : t`Requests from ${from} to ${address} fail.`,
       cause: figures.isPassedOn
-        ? t`${service} waits for a request of its own, which fails.`
+        ? t`${service} cannot answer in time, because a request between the services fails.`
         : failureCause(figures, cause),
       command: from === null ? `curl -m 2 ${entry}:${port}` : `docker service logs ${from}`,
       remedy: cause ? '' : failureRemedy(service, figures),

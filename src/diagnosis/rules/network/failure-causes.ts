@@ -19,7 +19,7 @@ export interface Failing {
   run: FailureRun;
   /** Null if it is unknown, and undefined if it is known and gone. */
   cause: Entry | null | undefined;
-  /** The cause strikes the target's own requests. */
+  /** The cause strikes a request for which the target waits. */
   isPassedOn: boolean;
 }
 
@@ -216,19 +216,28 @@ function causeBehind(
   situation: Situation,
   found: Found,
   seen = new Set<string>(),
+  isFar = false,
 ): Entry | undefined {
   seen.add(service.id);
+  const answering: ServiceView[] = [];
   for (const connection of situation.snapshot.network?.connections ?? []) {
     if (connection.from?.id !== service.id) continue;
     const target = targetOf(connection, situation);
     for (const run of connection.failures ?? []) {
-      if (situation.now - run.at >= RECENT) continue;
+      if (situation.now - run.at >= RECENT || (isFar && run.reason !== 'timed out')) continue;
       const isFurther = target && isSilent(run) && !seen.has(target.id);
       const cause =
         causeOf(run, connection.target.port, target, situation, found) ??
         (isFurther ? causeBehind(target, situation, found, seen) : undefined);
       if (cause && run.at >= cause.origin.at) return cause;
     }
+    if (target && situation.now - (connection.lastSuccessAt ?? Number.NEGATIVE_INFINITY) < RECENT)
+      answering.push(target);
+  }
+  // A service that answers only after a timeout of its own is too late for the client.
+  for (const target of answering) {
+    const cause = seen.has(target.id) ? undefined : causeBehind(target, situation, found, seen, true);
+    if (cause) return cause;
   }
   return undefined;
 }

@@ -160,3 +160,12 @@ test('a failure on one port is not called the last request after another port ha
   await world.pass(20);
   expect(said(world, 'web', 'api')).toMatch(/^ok: web has connected to api on port 80/);
 });
+
+test('a failure of tasks that have been replaced is no longer drawn', async () => {
+  const { world, ask } = await threeServices();
+  await ask('typo');
+  expect(said(world, 'web', 'address:typo')).toMatch(/^failing/);
+  await world.all('node1', 'docker service update -q --force web');
+  await world.pass(15);
+  expect(said(world, 'web', 'address:typo')).toBe('no arrow');
+});

@@ -46,7 +46,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       const [wait, node] = [duration(phase.seconds), phase.first];
       if (!phase.missLeader)
         return say(
-          t`A majority of the managers is in contact, but has no leader.`,
+          t`A majority of the managers is up, but has no leader.`,
           t`${node}’s election timer will run out first.`,
         );
       return say(
@@ -83,7 +83,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       if (voters)
         return say(
           t`The election for term ${term} has no answer from ${voters}.`,
-          t`If no candidate has ${needed} votes before the next timer runs out, a new election starts.`,
+          t`A request or its answer is slow or lost. Without ${needed} votes, the next timer starts a new election.`,
         );
       return say(
         behind

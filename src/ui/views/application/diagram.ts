@@ -7,7 +7,7 @@ import type { InferredCall } from '../../../protocol/inferred-call.ts';
 import type { FlowGoal } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { matchingServices } from '../../state/filter.ts';
-import { byStatus, isSuperseded, type LinkStatus, statusOf } from './link-status.ts';
+import { byStatus, isOfReplacedTasks, isSuperseded, type LinkStatus, statusOf } from './link-status.ts';
 import { type NetworkInfo, networksOf, takesVotes, type WorkloadInfo, workloadsOf } from './workloads.ts';
 
 export type Box = { readonly id: string } & (
@@ -80,7 +80,11 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
     connection: ConnectionView,
   ): LinkStatus => {
     const judged = statusOf(connection, snapshot.now);
-    if (judged === 'failing' && isSuperseded(connection, connections, snapshot.now)) return 'idle';
+    if (
+      judged === 'failing' &&
+      (isSuperseded(connection, connections, snapshot.now) || isOfReplacedTasks(connection, snapshot))
+    )
+      return 'idle';
     return judged === 'ok' && (from?.running === 0 || to?.running === 0) ? 'idle' : judged;
   };
   for (const workload of shown)

@@ -1,6 +1,8 @@
 /** Judges a connection by its latest outcomes. */
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { taskWithId } from '../../state/rows.ts';
 
 /**
  * From worst to best. `expected`: an inferred call that has not been made yet. `unused`: a published port that no client has
@@ -39,6 +41,17 @@ export function isSuperseded(
       other.target.port !== target.port &&
       (other.lastSuccessAt ?? 0) > lastFailure.at,
   );
+}
+
+/** Returns true if the last failure was that of a container which has been replaced, and its successors have had time to fail. */
+export function isOfReplacedTasks({ from, lastFailure, lastSuccessAt }: ConnectionView, snapshot: Snapshot): boolean {
+  if (from?.kind !== 'service' || !lastFailure || (lastSuccessAt ?? 0) > lastFailure.at) return false;
+  const starts = snapshot.machines.flatMap(({ power, containers }) =>
+    containers.flatMap(({ state, taskId, startedAt }) =>
+      power && state === 'running' && taskWithId(snapshot, taskId)?.serviceId === from.id ? (startedAt ?? 0) : [],
+    ),
+  );
+  return starts.length > 0 && starts.every((at) => at > lastFailure.at && snapshot.now - at >= ABANDONED_AFTER);
 }
 
 export const isProblem = (status: LinkStatus): boolean => status === 'failing' || status === 'flaky';

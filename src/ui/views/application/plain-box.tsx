@@ -69,7 +69,7 @@ export function textsOf(box: Props['box'], { links, stack }: Group): [string, Li
       const failed = rows.reduce((sum, row) => sum + row.failed, 0);
       // A connection counts every answer, so the count includes server errors and cannot be called OK.
       const lines: Line[] = rows.length > 0 ? [{ text: plural(answered, { one: '# reply', other: '# replies' }) }] : [];
-      if (failed > 0) lines.push({ text: t`${failed} failed`, isBad: true });
+      if (failed > 0) lines.push({ text: t`${failed} unanswered`, isBad: true });
       const latest = rows.toSorted((a, b) => (a.lastSuccessAt ?? 0) - (b.lastSuccessAt ?? 0)).at(-1);
       if (latest && latest.lastStatus >= 500) lines.push({ text: `HTTP ${latest.lastStatus}`, isBad: true });
       return [t`Clients`, lines];

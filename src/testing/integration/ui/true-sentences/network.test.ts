@@ -159,7 +159,7 @@ testSentences([
     name: 'a gateway waits for a service behind a small MTU',
     start: 'microservices',
     moves: ['!mtu node2 600', 'wait 30'],
-    says: /demo_api-gateway waits for a request of its own/,
+    says: /demo_api-gateway cannot answer in time/,
     never: /cause is unknown/,
   },
   {
@@ -608,5 +608,12 @@ testSentences([
       'wait 60',
     ],
     says: /node4 is marked Down\. Its heartbeats are lost or delayed on a bad link/,
+  },
+  {
+    name: 'a fault two calls away explains a reply that comes too late',
+    start: 'microservices',
+    moves: ['wait 10', '!port-close node3 4789 udp', 'wait 60'],
+    says: /demo_api-gateway cannot answer in time/,
+    never: /cause is unknown/,
   },
 ]);

@@ -1258,4 +1258,9 @@ testSentences([
     says: /on port 80 fail\. node1 is disconnected/,
     never: /on port 80 fail\. node1 is powered off/,
   },
+  {
+    name: 'workers that one fault has silenced share a recap',
+    moves: [docker('node demote node2 node3'), 'wait 5', '!cable-cut node1', 'wait 30'],
+    says: /(node\d, ){2}node\d and node\d are marked Down/,
+  },
 ]);
