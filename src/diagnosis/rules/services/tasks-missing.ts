@@ -26,7 +26,7 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
   const running = counted - dead.length;
   if (isJob(service) || running >= desired) return null;
   const lost = dead.filter(({ task }) => !situation.recordOf(task)?.failure);
-  const isUpdating = situation.reach.hasQuorum && (found.get(id, 'update-running')?.severity ?? 'note') !== 'note';
+  const isUpdating = situation.reach.hasQuorum && found.get(id, 'update-running')?.severity === 'progress';
   const accounted = accountedFor(service, situation, found);
   const isExpected = desired - running <= accounted || isUpdating;
   if (isExpected && lost.length === 0) return null;

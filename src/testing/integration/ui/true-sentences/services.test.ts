@@ -1854,4 +1854,15 @@ testSentences([
     ],
     says: /--force web finishes the rollback/,
   },
+  {
+    name: 'a stuck update does not account for missing tasks',
+    moves: [
+      docker('service update -d --restart-delay 40s web'),
+      'wait 60',
+      docker('service update -d --force --update-parallelism 0 web'),
+      '!power-off node4',
+      'wait 30',
+    ],
+    says: /web has 4 of 6 tasks running/,
+  },
 ]);
