@@ -57,7 +57,7 @@ export interface FailureReport {
   passed: boolean;
   /** "shop survives 8 of 11 failures." */
   headline: string;
-  /** The worst failure in a sentence. Empty if all passed. */
+  /** The worst failure in a sentence. If all passed, it is empty or names a node without which no leader is left. */
   lead: string;
   /** In the order in which they ran. */
   experiments: readonly Experiment[];

@@ -139,6 +139,8 @@ export interface FlowView {
   readonly state: 'resolving' | 'out' | 'serving' | 'back' | 'held' | 'done' | 'failed';
   readonly hops: readonly Hop[];
   readonly outcome: string;
+  /** The HTTP status of the answer, if it was 500 or more. */
+  readonly serverError?: number;
 }
 
 /** Where one finished request began, entered the cluster and ended. */

@@ -19,6 +19,8 @@ export class TaskCounts {
   private readonly wantedBySlot = new Map<SlotKey, number>();
   /** The tasks that ended by themselves. */
   private readonly endedBySlot = new Map<SlotKey, number>();
+  /** The tasks of a global service that are no longer wanted, by node and id. */
+  private readonly unwantedByNode = new Map<string, Map<string, Task>>();
 
   /** Counts a task in, or with -1 out again. */
   count(task: Task, by: 1 | -1): void {
@@ -35,6 +37,22 @@ export class TaskCounts {
     }
     if (status.state === TaskState.complete) this.completed += by;
     if (desiredState === TaskState.shutdown && hasEndedItself(task)) addTo(this.endedBySlot, slotKey(task), by);
+    if (desiredState > TaskState.complete && slotKey(task) === task.nodeId) this.countUnwanted(task, by);
+  }
+
+  private countUnwanted(task: Task, by: 1 | -1): void {
+    const tasks = this.unwantedByNode.get(task.nodeId) ?? new Map<string, Task>();
+    if (by > 0) tasks.set(task.id, task);
+    else if (tasks.get(task.id) === task) tasks.delete(task.id);
+    if (tasks.size > 0) this.unwantedByNode.set(task.nodeId, tasks);
+    else this.unwantedByNode.delete(task.nodeId);
+  }
+
+  /** A node's failed task can have had a successor, which a drain or the node's loss has ended since. */
+  private wasRestarted(slot: SlotKey): boolean {
+    const tasks = typeof slot === 'string' ? [...(this.unwantedByNode.get(slot)?.values() ?? [])] : [];
+    const last = tasks.sort((a, b) => a.meta.createdAt - b.meta.createdAt).at(-1);
+    return last !== undefined && !hasEndedItself(last);
   }
 
   /** Tasks on nodes that are down do not count as running. */
@@ -62,7 +80,7 @@ export class TaskCounts {
    */
   private slotsLeft(mode: Service['spec']['mode']): number {
     let left = 0;
-    for (const slot of this.endedBySlot.keys()) if (!this.wantedBySlot.has(slot)) left++;
+    for (const slot of this.endedBySlot.keys()) if (!this.wantedBySlot.has(slot) && !this.wasRestarted(slot)) left++;
     // A slot that was scaled away keeps its old failures for a while, but no replica is missing.
     return mode.kind === 'replicated' ? Math.min(left, Math.max(0, mode.replicas - this.wantedBySlot.size)) : left;
   }

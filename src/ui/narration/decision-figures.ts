@@ -30,7 +30,8 @@ export function nodeCounts({ kind, data }: Decision): { eligible: number; filled
 
 export function decidingRule(data: Assignment): DecidingRule {
   const { ranking = [], node: chosen, candidates } = data;
-  if (hasPreference(data) && candidates > 1) return 'preference';
+  // A ranking that holds every candidate shows that the preference has not split them into groups.
+  if (hasPreference(data) && candidates > Math.max(1, ranking.length)) return 'preference';
   const [first, second] = ranking;
   if (!first || !second) return 'only';
   const [name, ownFailures, ownTasks, ownTotal] = first;

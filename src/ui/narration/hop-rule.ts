@@ -16,7 +16,7 @@ export function hopRuleText(rule: HopRule): string {
     }
     case 'dns-forwarded': {
       const { name, address } = rule;
-      return t`Docker's DNS (127.0.0.11) forwards ${name} to the host's resolver, which returns ${address}.`;
+      return t`Docker does not know the name ${name}. The host's resolver returns ${address}.`;
     }
     case 'dns-unknown': {
       const { name } = rule;

@@ -57,3 +57,26 @@ test('does not blame an experiment for a slow crash loop', LONG, async () => {
   expect(report.headline).toMatch(/has a problem before any experiment/);
   expect(failuresIn(report)).toContainEqual(expect.objectContaining({ finding: 'crash-loop' }));
 });
+
+test('counts a blocked published port as a problem before any experiment', LONG, async () => {
+  const report = await reportAfter({ kind: 'port-close', machine: 'node2', port: 80, protocol: 'tcp' });
+  expect(report.headline).toMatch(/has a problem before any experiment/);
+});
+
+test('does not call an update with a long delay stuck', LONG, async () => {
+  const report = await reportAfter('docker service update -d --update-delay 15m web', 5, 'first-swarm', 'node1');
+  expect(failuresIn(report)).toMatchObject([
+    { symptom: expect.stringContaining('15 minutes'), remedy: expect.stringContaining('delay') },
+  ]);
+});
+
+test('says that no manager runs, and which failure leaves no leader', LONG, async () => {
+  const port = await openLocalSession(scenarioNamed('1+2')!);
+  const swarm = createScripting(port);
+  await swarm.run('node1', 'docker node update --availability drain node1');
+  await swarm.run('node1', 'docker service create -q --name site --replicas 2 nginx');
+  const { report } = await port.call<'failure-test'>({ call: 'failure-test' });
+  expect(report!.lead).toMatch(/^Without node1, no leader is left/);
+  await port.call({ call: 'fault', fault: { kind: 'power-off', machine: 'node1' } });
+  await expect(port.call({ call: 'failure-test' })).rejects.toThrow(/No manager is running/);
+});

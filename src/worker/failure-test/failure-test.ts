@@ -58,7 +58,12 @@ interface Baseline {
 const RATE = 2;
 const UPDATE_RATE = 5;
 
-const NETWORK_TROUBLES: ReadonlySet<FindingCode> = new Set(['vxlan-blocked', 'partition', 'link-degraded']);
+const NETWORK_TROUBLES: ReadonlySet<FindingCode> = new Set([
+  'vxlan-blocked',
+  'port-blocked',
+  'partition',
+  'link-degraded',
+]);
 
 /** Returns null if it was cancelled. Throws `CallError` if the cluster cannot be tested. */
 export async function runFailureTest(order: TestOrder): Promise<TestResult | null> {
@@ -72,7 +77,9 @@ export async function runFailureTest(order: TestOrder): Promise<TestResult | nul
 
 async function runAll({ world, start, disk, platform, onProgress, isCancelled }: TestOrder): Promise<TestResult> {
   if (world.isLarge) throw new CallError(t`This cluster is too large to be copied for every experiment.`);
-  const { services, quorum, nodes, seed, now } = world.snapshot();
+  const { services, quorum, nodes, machines, seed, now } = world.snapshot();
+  if (!quorum && machines.some(({ role }) => role !== null))
+    throw new CallError(t`No manager is running. Bring the managers back first.`);
   if (services.length === 0) throw new CallError(t`There is no service to test. Deploy a stack first.`);
   const first = startPlan();
   onProgress({ done: 0, total: 1 + 2 * (nodes.length + services.length), title: first.title });
@@ -150,7 +157,7 @@ async function runExperiment(plan: Plan, baseline: Baseline): Promise<{ experime
   });
   const passed = failures.length === 0;
   const hasLeader = reachabilityOf(observation.snapshot).leader !== null;
-  const summary = kind === 'start' ? '' : summaryOf(figures, hasLeader);
+  const summary = kind === 'start' ? '' : summaryOf(figures, hasLeader, kind);
   const leadership = hasLeader ? {} : { isLeaderless: true as const };
   return {
     experiment: {

@@ -68,7 +68,16 @@ function shortage({ service, live, wanted }: Standing, evidence: Evidence): Fail
   const callers = running === 0 ? callersOf(service, snapshot) : [];
   const names = listOf(callers.map(places.nameOf));
   const minutes = TASK_PATIENCE / SECOND / 60;
-  const explanation = explain(findingAbout(service, SHORTAGES, evidence), evidence, isUpdate) ?? {
+  const finding = findingAbout(service, SHORTAGES, evidence);
+  if (isUpdate && finding?.code === 'update-running' && finding.severity === 'progress')
+    return failure('tasks-missing', service, evidence, {
+      symptom: t`The update of ${name} has made no progress for ${minutes} minutes.`,
+      cause: t`It is still under way, but the test does not wait longer.`,
+      remedy: t`Check its update delay and its health check.`,
+      finding: finding.code,
+      setting: ['deploy', 'update_config'],
+    });
+  const explanation = explain(finding, evidence, isUpdate) ?? {
     cause: t`It has gained no task for ${minutes} minutes.`,
     remedy: t`Check its restart delay and its health check.`,
     finding: null,
@@ -168,7 +177,9 @@ const NETWORK_FAULTS: readonly (DropReason | null)[] = [
   'too large',
 ];
 
-function hasNetworkDropped({ snapshot, loads }: Evidence): boolean {
+function hasNetworkDropped({ snapshot, loads, findings }: Evidence): boolean {
+  // A node without gossip keeps calling the old tasks.
+  if (findings().some((one) => one.code === 'port-blocked' && one.figures.carries === 'gossip')) return true;
   const since = Math.min(...loads.flatMap(({ failedBetween }) => failedBetween?.from ?? []));
   const runs = (snapshot.network?.connections ?? []).flatMap(({ failures = [] }) => failures);
   return runs.some(({ at, drop }) => at >= since && NETWORK_FAULTS.includes(drop));

@@ -3,7 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import { describeAssumption } from '../../content/words/assumption-words.ts';
 import { describeSource } from '../../content/words/inferred-calls.ts';
 import { duration, listOf } from '../../content/words/wording.ts';
-import type { Experiment, FailureReport } from '../../protocol/failure-test.ts';
+import type { Experiment, ExperimentKind, FailureReport } from '../../protocol/failure-test.ts';
 import type { Assumption, AssumptionKind } from '../../protocol/import.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Marker } from './data-markers.ts';
@@ -22,11 +22,16 @@ export interface Basis {
 
 type Figures = Pick<Experiment, 'recoverySeconds' | 'interruptionSeconds' | 'requests'>;
 
-export function summaryOf({ recoverySeconds, interruptionSeconds, requests }: Figures, hasLeader: boolean): string {
+export function summaryOf(
+  { recoverySeconds, interruptionSeconds, requests }: Figures,
+  hasLeader: boolean,
+  kind: ExperimentKind,
+): string {
+  const unfinished = kind === 'update' ? t`not finished` : t`does not recover`;
   const [back, span] = [duration(recoverySeconds ?? 0), duration(interruptionSeconds)];
   const { sent, lost } = requests;
   return [
-    recoverySeconds === null ? t`does not recover` : recoverySeconds > 0 ? t`back in ${back}` : t`no task to replace`,
+    recoverySeconds === null ? unfinished : recoverySeconds > 0 ? t`back in ${back}` : t`no task to replace`,
     lost > 0 && plural(lost, { one: `# request lost`, other: `# requests lost in ${span}` }),
     lost === 0 && sent > 0 && t`no request lost`,
     !hasLeader && t`no leader is left`,
@@ -42,7 +47,12 @@ export function verdictOf(name: string, experiments: readonly Experiment[]): Pic
     !first ? 0 : kind === 'start' ? 1000 : first.is === 'tasks-missing' ? 10 + first.callers.length : 1;
   const worst = experiments.reduce((a, b) => (weight(b) > weight(a) ? b : a));
   const [title, symptom] = [worst.title, worst.failures[0]?.symptom];
-  if (symptom === undefined) return { headline: t`${name} survives all ${total} failures.`, lead: '' };
+  const node = tried.find(({ isLeaderless }) => isLeaderless)?.subject;
+  if (symptom === undefined)
+    return {
+      headline: t`${name} survives all ${total} failures.`,
+      lead: node ? t`Without ${node}, no leader is left. The tasks keep running, but none would be replaced.` : '',
+    };
   if (worst.kind === 'start') return { headline: t`${name} has a problem before any experiment.`, lead: symptom };
   return {
     headline: t`${name} survives ${passed} of ${total} failures.`,

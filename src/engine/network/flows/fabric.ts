@@ -506,7 +506,7 @@ export class Fabric implements FabricApi, RoutingContext {
     if (flow.hold && server) {
       this.kernel.cancel(flow.timer);
       flow.state = 'held';
-    } else this.forget(flow, server ? `answered by ${server.container.slice(0, 12)}` : 'answered');
+    } else this.forget(flow, server ? `answered by ${server.container.slice(0, 12)}` : 'answered', response.status);
     this.finish(flow, result);
   }
 
@@ -565,17 +565,18 @@ export class Fabric implements FabricApi, RoutingContext {
     else noteDrop(flow, originMachine(flow) ?? '', 'client', 'timed out', { code: 'not-sent' });
   }
 
-  private forget(flow: Flow, outcome: string): void {
+  private forget(flow: Flow, outcome: string, status = 0): void {
     this.kernel.cancel(flow.timer);
     if (!this.state.flows.delete(flow.id) || !flow.recorded) return;
     const { recent } = this.state;
     flow.state = outcome.startsWith('answered') ? 'done' : 'failed';
+    const view = { ...viewOf(flow, outcome), ...(status >= 500 && { serverError: status }) };
     if (!flow.traced) {
-      this.state.sample = viewOf(flow, outcome);
+      this.state.sample = view;
       return;
     }
     this.hops.moves++;
-    recent.push(viewOf(flow, outcome));
+    recent.push(view);
     if (recent.length > MAX_RECENT_FLOWS) recent.shift();
   }
 

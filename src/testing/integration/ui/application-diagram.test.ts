@@ -40,14 +40,14 @@ describe('arrows', () => {
   test('appear only once a connection was opened', async () => {
     const { world, ask } = await threeServices();
     expect(said(world, 'web', 'api')).toBe('no arrow');
-    expect(said(world, null, 'web')).toBe('unused: web publishes port 80. No request to it has been seen.');
+    expect(said(world, null, 'web')).toBe('unused: web publishes port 80. No client request to it has been seen.');
     await ask('api');
     await ask('localhost');
     await world.run('node2', 'curl -s localhost');
     expect(said(world, 'web', 'api')).toBe(
       'ok: web has connected to api on port 80, over the network front. 1 request was answered.',
     );
-    expect(said(world, null, 'web')).toMatch(/^ok: Clients reach web on the published port 80/);
+    expect(said(world, null, 'web')).toMatch(/^ok: Clients have reached web on the published port 80/);
     expect(linksOf(diagram(world))).toHaveLength(2);
   });
 

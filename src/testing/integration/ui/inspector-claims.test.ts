@@ -87,3 +87,24 @@ test('a bridge network exists, although no manager lists it', async () => {
   const { network } = snapshot.network!.endpoints[0]!.interfaces[0]!;
   expect(statusOf(snapshot, `network:${network}`)).toBe('It exists only on node1.');
 });
+
+test('a task that has not started has no exit code', async () => {
+  const snapshot = await after('first-swarm', 'node4: docker kill $(docker ps -q); 2');
+  const { id } = snapshot.tasks.find(({ state }) => state === 'ready')!;
+  expect(rowsOf(snapshot, `task:${id}`)).not.toHaveProperty('Exit code');
+});
+
+test('a global task that failed, was restarted and then drained is not left without a restart', async () => {
+  const moves = [
+    'node1: docker service create -d --name g --mode global nginx; 10',
+    'node4: docker kill $(docker ps -qf name=^g); 20',
+    'node1: docker node update --availability drain node4; 20',
+  ];
+  const { services } = await after('first-swarm', moves.join('; '));
+  expect(services.find(({ name }) => name === 'g')!.left).toBeUndefined();
+});
+
+test('the volume of a stopped container is not unused', async () => {
+  const moves = 'node4: docker run -d --name solo -v data:/data redis; 3; node4: docker stop solo; 1';
+  expect(rowsOf(await after('first-swarm', moves), 'machine:node4')['Local volumes']).toMatch(/kept by solo/);
+});

@@ -2,13 +2,16 @@
 
 import { describe, expect, test } from 'vitest';
 import { NO_SERVICE } from '../../../ui/look/identity.ts';
+import { nodeOfMachine } from '../../../ui/state/rows.ts';
 import { statusIn } from '../../../ui/state/service-status.ts';
 import { diagramOf, linksOf } from '../../../ui/views/application/diagram.ts';
 import { explainHop } from '../../../ui/views/application/explain-hop.ts';
 import { explainLink } from '../../../ui/views/application/explain-link.ts';
+import { nodeInfo } from '../../../ui/views/canvas/map/scene/node-info.ts';
 import { nodeProblems } from '../../../ui/views/canvas/node-problems.ts';
 import { cutsOf } from '../../../ui/views/canvas/tools/cuts.ts';
 import { placeTray } from '../../../ui/views/overview/tray.ts';
+import { heartbeatRows } from '../../../ui/views/scheduler/heartbeats.ts';
 import { after } from '../../fixtures/ui/after-moves.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 
@@ -151,4 +154,41 @@ test('a card names a port that is closed to one other node', async () => {
   const rule = 'sudo iptables -A INPUT -s 192.168.99.105 -p udp --dport 4789 -j DROP';
   const { notes } = modelOf(await after('3+2', `node1: ${rule}; 1`)).nodes[0]!;
   expect(notes.map(({ text }) => text)).toContain('Partly blocked: 4789/udp');
+});
+
+test('a node that is cut off does not publish the port of a new service', async () => {
+  const moves = '!cable-cut node4; 30; node1: docker service create -d --name x -p 81:80 nginx; 10';
+  const { nodes } = modelOf(await after('first-swarm', moves));
+  expect([nodes[3]!.ports, nodes[4]!.ports]).toEqual([[80], [80, 81]]);
+});
+
+test.each([
+  ['!power-off node4; node1: docker service scale -d web=10; 3', 'Lost', 'Not started'],
+  ['node4: docker run -d --restart always nginx; 10; !daemon-stop node4; 15', 'Restarting', 'Stopped'],
+])('the tiles after %s', async (moves, never, says) => {
+  const states = modelOf(await after('first-swarm', moves)).nodes[3]!.tiles.flatMap(({ states }) => states);
+  expect(states).toContain(says);
+  expect(states).not.toContain(never);
+});
+
+test('a worker that looks for another manager has no countdown, and a frozen leader does not report', async () => {
+  const rows = heartbeatRows(await after('first-swarm', '!power-off node3; 6'), [], 0);
+  expect(rows.filter(({ grace }) => grace).map(({ machine }) => machine)).toEqual(['node3']);
+  expect(heartbeatRows(await after('first-swarm', '!daemon-pause node1; 70'), [], 0)[0]!.isOwn).toBe(false);
+});
+
+test.each([
+  ['!power-off node3; 45; node1: docker node demote node3; 20', 2, /^node3, worker/],
+  ['!power-off node2; !power-off node3; 30; !daemon-restart node4; 30', 3, /reconnecting/],
+])('the map describes a node after %s', async (moves, index, says) => {
+  const snapshot = await after('first-swarm', moves);
+  const machine = snapshot.machines[index]!;
+  expect(nodeInfo(machine, nodeOfMachine(snapshot, machine.name)).sentence).toMatch(says);
+});
+
+test('a call to the alias of another stack leads to its service', async () => {
+  const moves =
+    'node1: docker run -d --name cc alpine sleep 1d; 3; node1: docker exec cc wget customers:8080 || true; 1';
+  const link = linksOf(diagramOf(await after('microservices', moves), '')).find(({ from }) => from?.name === 'cc')!;
+  expect(explainLink(link).detail).toMatch(/share no network/);
 });

@@ -112,7 +112,8 @@ function describeView({ services, nodes, networks }: Cluster, view: ViewId): Cap
     return say(t`The swarm has no ingress network.`, t`Without one, the routing mesh cannot publish a port.`);
   if (!published)
     return say(t`No service uses the routing mesh.`, t`Publish a port, and every node accepts requests for it.`);
-  const [service, port] = [published.name, String(published.port.published)];
+  const { published: number, protocol } = published.port;
+  const [service, port] = [published.name, protocol === 'tcp' ? String(number) : `${number}/${protocol}`];
   if (published.running === 0)
     return say(
       t`${service} publishes port ${port}, but has no running task.`,

@@ -20,6 +20,7 @@ import type {
   ServiceView,
   Snapshot,
   SwarmNetworkView,
+  TaskStateName,
   TaskView,
 } from '../../../protocol/snapshot.ts';
 import { hasSlot } from '../../../protocol/task-slot.ts';
@@ -177,11 +178,15 @@ function hostRows(machine: MachineView): DetailRow[] {
   const volumeTexts = volumes
     .filter(({ anonymous }) => !anonymous)
     .map(({ name, empty, containers: mountedBy }) => {
-      const users = containers
-        .filter(({ id, state }) => power && state === 'running' && mountedBy.includes(id))
-        .map((one) => shortContainerName(one.name))
-        .join(', ');
+      const own = containers.filter(({ id }) => mountedBy.includes(id));
+      const [users, keepers] = [own.filter(({ state }) => power && state === 'running'), own].map((some) =>
+        [...new Set(some.map((one) => shortContainerName(one.name)))].join(', '),
+      );
       if (users) return empty ? t`${name} (empty, used by ${users})` : t`${name} (has data, used by ${users})`;
+      if (keepers)
+        return empty
+          ? t`${name} (empty, kept by ${keepers}, not running)`
+          : t`${name} (has data, kept by ${keepers}, not running)`;
       return empty ? t`${name} (empty, unused)` : t`${name} (has data, unused)`;
     });
   return [
@@ -210,13 +215,20 @@ function addressesRow({ network }: Snapshot, containerId: string | null): Detail
   );
 }
 
+/** In any other state, Docker's exit code of 0 is only a default. */
+const EXITED: readonly TaskStateName[] = ['complete', 'failed', 'shutdown'];
+
 function taskRows(snapshot: Snapshot, task: TaskView): DetailRows {
   const { machine, container } = locateTask(snapshot, task);
   // A host without power keeps the last state of its containers.
   const current = machine?.power ? container : undefined;
   const successor = taskWithId(snapshot, task.successor);
   const { nanoCpus = 0, memoryBytes = 0 } = task.reservations ?? {};
-  const hasExited = task.exitCode !== null && container?.state !== 'running' && task.state !== 'running';
+  const hasExited =
+    task.exitCode !== null &&
+    container?.state !== 'running' &&
+    container?.state !== 'created' &&
+    EXITED.includes(task.state);
   return {
     main: [
       { ...row(t`Error`, errorText(task.err)), style: 'error' },
@@ -237,7 +249,7 @@ function taskRows(snapshot: Snapshot, task: TaskView): DetailRows {
       ),
       row(t`Health`, current?.health),
       row(t`Exit code`, hasExited && String(task.exitCode)),
-      links(t`Replaced by`, successor ? [taskLink(successor)] : []),
+      links(t`Next task`, successor ? [taskLink(successor)] : []),
     ],
     more: [
       mono(t`Task ID`, task.id),

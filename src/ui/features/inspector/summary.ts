@@ -70,7 +70,7 @@ export function summaryOf(snapshot: Snapshot, inspected: Inspected, log: readonl
         type,
         title: name,
         ...(subnet
-          ? fine(t`Containers on it reach each other by name, as long as their nodes can reach each other.`)
+          ? fine(t`Containers on it reach each other by name, as long as gossip and VXLAN pass between their nodes.`)
           : failing(t`Waiting for a subnet`)),
       };
     }

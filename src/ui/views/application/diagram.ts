@@ -168,6 +168,7 @@ function targetOf(
     named.find((one) => shareNetwork(one, from)) ??
     named.find(({ stack }) => stack === from.stack) ??
     named.find((one) => one.name.toLowerCase() === name) ??
+    (named.length === 1 ? named[0] : undefined) ??
     null
   );
 }

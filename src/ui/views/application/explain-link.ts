@@ -36,7 +36,8 @@ function explainTraffic(link: Link): Explanation {
   // Each port has a last request of its own.
   const called = link.ports.length > 1 ? (port > 0 ? `${to}:${port}` : `${to} (ping)`) : to;
   const from = link.from?.name ?? null;
-  if (!connection) return { headline: t`${to} publishes port ${port}.`, detail: t`No request to it has been seen.` };
+  if (!connection)
+    return { headline: t`${to} publishes port ${port}.`, detail: t`No client request to it has been seen.` };
   const { lastFailure, lastSuccessAt, lastStatus } = connection;
   const hasFailedLast = lastFailure !== null && lastFailure.at >= (lastSuccessAt ?? 0);
   if (!hasFailedLast && lastStatus >= 500) return explainServerError(called, lastStatus);
@@ -85,7 +86,7 @@ function routeSentence(
   to: string,
   { target: { port, protocol }, network }: ConnectionView,
 ): string {
-  if (from === null) return t`Clients reach ${to} on the published port ${port}.`;
+  if (from === null) return t`Clients have reached ${to} on the published port ${port}.`;
   if (protocol === 'icmp') return t`${from} pings ${to}.`;
   return network === null
     ? t`${from} has connected to ${to} on port ${port}.`

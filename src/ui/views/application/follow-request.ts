@@ -57,7 +57,7 @@ let votesCast = 0;
 export async function followRequest(entrance: Entrance): Promise<void> {
   const { snapshot } = useCluster.getState();
   const host = snapshot && hostFor(entrance, snapshot);
-  if (!host) return show({ phase: 'refused', message: t`No node is up that could take the request.` });
+  if (!host) return show({ phase: 'refused', message: closedText(entrance) });
   const { port, takesVotes: isVote } = entrance;
   const body = isVote ? `vote=${votesCast++ % 2 === 0 ? 'a' : 'b'}` : '';
   const headers: Record<string, string> = body ? { 'Content-Type': 'application/x-www-form-urlencoded' } : {};
@@ -93,6 +93,12 @@ async function withTimePassing<Result>(pending: Promise<Result>, isWanted: () =>
   };
   const [result] = await Promise.all([pending.finally(settle), advance()]);
   return result;
+}
+
+function closedText({ workload: { name }, isHostMode }: Entrance): string {
+  return isHostMode
+    ? t`In host mode, the port is open only where ${name} runs, and it runs on no working node.`
+    : t`No working node is in the swarm.`;
 }
 
 function hostFor({ workload, isHostMode }: Entrance, { machines }: Snapshot): string | undefined {

@@ -47,8 +47,10 @@ export function unknownNameText(snapshot: Snapshot, flow: FlowView): string {
   const owner = serviceNamed(snapshot, flow);
   if (!owner && snapshot.services.some(({ name }) => name === host.replace(/\.\d+$/, '')))
     return t`The name ${host} was not found. By default, a task's short name is no DNS name; use that of its service.`;
+  if (!owner && host.includes('.') && sender && isShutIn(sender))
+    return t`The name ${host} was not found. The client is only on internal networks, and has no route to the outside.`;
   if (!owner && snapshot.quorum)
-    return t`The name ${host} was not found, and no service has that name now. The name of a container or an alias resolves only on a shared network, and while the container runs.`;
+    return t`The name ${host} was not found, and no service has that name now. The name of a container or an alias resolves only on a shared user-defined network, and while the container runs.`;
   if (!sender || !owner)
     return t`The name ${host} was not found. A service's name resolves only on a shared network, and while one of its tasks runs.`;
   const [client, service, node] = [withoutIds(sender.name), owner.name, origin.machine];
@@ -66,6 +68,10 @@ export function unknownNameText(snapshot: Snapshot, flow: FlowView): string {
     ? t`${service} is on ${serviceNetworks}, but ${client} is on no overlay network with DNS names. Names resolve only within a shared network.`
     : t`${service} is on ${serviceNetworks}, but ${client} is on ${clientNetworks}. Names resolve only within a shared network.`;
 }
+
+/** An overlay network that is not internal gives its containers an interface on the gateway bridge. */
+const isShutIn = ({ interfaces }: EndpointView): boolean =>
+  interfaces.length > 0 && interfaces.every(({ kind }) => kind === 'overlay');
 
 /** Leaves out the ingress network, which has no DNS names. */
 function overlaysOf({ networks }: Snapshot, endpoints: readonly EndpointView[]): string[] {

@@ -22,6 +22,8 @@ export interface Example {
   readonly conclusion: string;
   readonly steps: readonly ExampleStep[];
   readonly needsTwoNodes?: true;
+  /** A task has to run on the manager on which the commands are typed. */
+  readonly needsTaskOnManager?: true;
 }
 
 /** The example in progress, and the index of its next step. */
@@ -103,6 +105,7 @@ export function examplesFor(snapshot: Snapshot): Example[] {
     },
     {
       title: t`Virtual IP or task addresses`,
+      needsTaskOnManager: true,
       conclusion: t`A service name resolves to one load-balanced virtual IP. tasks.NAME resolves to the address of every task.`,
       steps: [
         run(t`Create a network.`, `docker network create -d overlay ${name.duo}`),
@@ -116,6 +119,7 @@ export function examplesFor(snapshot: Snapshot): Example[] {
     },
     {
       title: t`Ingress or host mode`,
+      needsTaskOnManager: true,
       conclusion: t`The routing mesh hides the client's address from the task. Host mode keeps it and takes a shorter path.`,
       steps: [
         run(t`Publish through the routing mesh.`, create(`--name ${name.mesh} -p ${free(8080)}:80 traefik/whoami`)),
@@ -129,6 +133,7 @@ export function examplesFor(snapshot: Snapshot): Example[] {
     },
     {
       title: t`Local or remote task`,
+      needsTaskOnManager: true,
       needsTwoNodes: true,
       conclusion: t`On one node the packet stays on the bridge. Between nodes it is VXLAN-encapsulated in UDP port ${dataPort}.`,
       steps: [
@@ -143,6 +148,7 @@ export function examplesFor(snapshot: Snapshot): Example[] {
     },
     {
       title: t`Isolated networks`,
+      needsTaskOnManager: true,
       conclusion: t`Names resolve only within a network, and its addresses cannot be reached from another one.`,
       steps: [
         run(t`Create a network.`, `docker network create -d overlay ${name.red}`),
@@ -175,6 +181,7 @@ export function examplesFor(snapshot: Snapshot): Example[] {
     },
     {
       title: t`Encrypted network`,
+      needsTaskOnManager: true,
       needsTwoNodes: true,
       conclusion: t`Between nodes, IPsec encrypts the VXLAN packet and lowers the MTU. Traffic within a node is not encrypted.`,
       steps: [
@@ -185,5 +192,8 @@ export function examplesFor(snapshot: Snapshot): Example[] {
       ],
     },
   ];
-  return examples.filter(({ needsTwoNodes }) => !needsTwoNodes || others.length > 0);
+  return examples.filter(
+    ({ needsTwoNodes, needsTaskOnManager }) =>
+      (!needsTwoNodes || others.length > 0) && (!needsTaskOnManager || managers.some(takesTasks)),
+  );
 }

@@ -101,7 +101,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
             {showsNetworks ? t`Show this request` : t`Show all networks`}
           </Button>
         )}
-        {route && <RequestPicker shown={traced} />}
+        {route && <RequestPicker shown={traced} openedAt={route.flow.openedAt} />}
         {isNarrow && <FilterControl />}
       </Summary>
       <ExampleBar />
@@ -194,7 +194,8 @@ function Summary({ snapshot, route, port, canSend, isTraced, isCompact, children
   const isPaused = useCluster((state) => !state.time.playing);
   const isFiltered = useFilter((state) => state.text.trim() !== '');
   const isPending = isWaiting || route?.status === 'pending';
-  const hasFailed = error !== '' || (route?.status === 'failed' && !isWaiting);
+  const hasFailed =
+    error !== '' || ((route?.status === 'failed' || route?.flow.serverError !== undefined) && !isWaiting);
   let text: RouteText;
   if (error !== '') text = { lead: t`The request could not be sent.`, explanation: error };
   else if (isWaiting && route?.status !== 'pending') text = { lead: t`The request is on its way.`, explanation: '' };

@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { FlaskConical, History, Send } from 'lucide-react';
 import type { JSX } from 'react';
+import type { Micros } from '../../../protocol/events.ts';
 import type { FlowView } from '../../../protocol/network-view.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
@@ -81,7 +82,8 @@ export function ExamplesMenu({ isIconOnly }: { isIconOnly: boolean }): JSX.Eleme
 }
 
 /** `shown` is null while the view shows the background traffic. */
-export function RequestPicker({ shown }: { shown: FlowView | null }): JSX.Element {
+export function RequestPicker(props: { shown: FlowView | null; openedAt: Micros }): JSX.Element {
+  const { shown, openedAt } = props;
   const sections = (): MenuSection[] => {
     const { snapshot } = useCluster.getState();
     const { pick } = useNetworkView.getState();
@@ -98,10 +100,10 @@ export function RequestPicker({ shown }: { shown: FlowView | null }): JSX.Elemen
       }));
     return [{ selection: 'single', items: snapshot.network.sample ? [sample, ...requests] : requests }];
   };
-  const time = shown ? timeText(shown.openedAt, 0) : '';
+  const time = timeText(openedAt, 0);
   return (
     <Menu variant="quiet" size="small" icon={History} tooltip={t`Choose the request to show`} sections={sections}>
-      {shown ? t`Request at ${time}` : t`Background traffic`}
+      {shown ? t`Request at ${time}` : t`Background traffic at ${time}`}
     </Menu>
   );
 }

@@ -145,7 +145,7 @@ function lookupStep(snapshot: Snapshot, { flow, lookup, attempt, via }: Route): 
       ...step,
       figure: <Translation from={host} to={[t`not found`]} isError />,
       text: isInContainer
-        ? t`Docker's DNS server (127.0.0.11) had no such name on the container's own networks.`
+        ? t`The lookup failed. Docker's names resolve only on a container's own user-defined networks.`
         : t`Docker's DNS server answers only inside containers.`,
     };
   const addresses = lookup?.answer ?? [addressOf(attempt[0]?.after.dst ?? '')];
@@ -163,7 +163,7 @@ function lookupStep(snapshot: Snapshot, { flow, lookup, attempt, via }: Route): 
   if (!lookup)
     return { ...step, figure, text: t`An ordinary host name. Service names resolve only inside containers.` };
   if (lookup.network === undefined)
-    return { ...step, figure, text: t`Docker's DNS server (127.0.0.11) passed this name on to an external server.` };
+    return { ...step, figure, text: t`Docker knows no such name, so the host's DNS server resolved it.` };
   return via === 'vip' || isVirtualIp(snapshot, addresses[0])
     ? { ...step, figure, text: t`Docker's DNS server (127.0.0.11) resolves a service name to its virtual IP.` }
     : { ...step, figure, text: t`Docker's DNS server (127.0.0.11) returned the containers' own addresses.` };
@@ -177,13 +177,16 @@ function entryStep(route: Route): Step | null {
   if (!client) return null;
   const { port } = flow.target;
   const address = addressOf(client.after.dst) || flow.target.host;
+  const isUnrouted = client.result === 'dropped';
   if (node === null)
     return {
       title: t`Routing`,
       where: t`on the client`,
       hops: attempt,
-      figure: <Translation from={address} to={[drop ? t`no route` : t`default route`]} isError={drop !== null} />,
-      text: t`The address is no node's, and on none of the client's Docker networks.`,
+      figure: <Translation from={address} to={[isUnrouted ? t`no route` : t`default route`]} isError={isUnrouted} />,
+      text: isUnrouted
+        ? t`None of the client's networks leads to this address.`
+        : t`The packet takes the default route, and is addressed to no node or container.`,
     };
   const where = t`on ${node}`;
   const service = route.service?.name ?? flow.target.host;

@@ -29,8 +29,10 @@ export function routeText(snapshot: Snapshot, route: Route): RouteText {
       : { lead: t`The request is on its way.`, explanation: '' };
   const server = task?.name ?? flow.target.host;
   const node = task?.machine;
+  const error = String(flow.serverError ?? '');
+  const answered = node ? t`${server} on ${node} answered.` : t`${server} answered.`;
   return {
-    lead: node ? t`${server} on ${node} answered.` : t`${server} answered.`,
+    lead: error ? t`${server} answered with the error ${error}.` : answered,
     explanation: pathText(snapshot, route),
   };
 }
@@ -103,9 +105,11 @@ export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: 
       if (code === 'icc-disabled' || (code === 'unroutable' && !cause)) return hopRuleText(hop.ruleCode);
       return t`The client shared no network with ${host}.`;
     case 'no such address':
-      return code === 'address-gone' || code === 'container-gone'
-        ? t`It reached ${node}, but no container there had the address ${address} any more.`
-        : t`${node} knew no container with the address ${address}. Nodes learn such addresses through gossip.`;
+      if (code === 'address-gone' || code === 'container-gone')
+        return t`It reached ${node}, but no container there had the address ${address} any more.`;
+      return snapshot.network?.overlays.some(({ name }) => flow.hops.some(({ network }) => network === name))
+        ? t`${node} knew no container with the address ${address}. Nodes learn such addresses through gossip.`
+        : t`${node} knew no container with the address ${address}.`;
     case 'network not here':
       return cause || t`It reached ${node}, which was not attached to this overlay network.`;
     case 'not decrypted':

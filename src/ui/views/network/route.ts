@@ -95,6 +95,9 @@ function machineAt({ machines }: Snapshot, address: string): string | null {
   return machines.find((machine) => machine.address === address)?.name ?? null;
 }
 
+/** A host also owns the gateway addresses of its bridges. */
+const isAnsweredByHost = ({ room, result }: Hop): boolean => room === 'eth0' && result === 'delivered';
+
 function viaOf(snapshot: Snapshot, flow: FlowView, attempt: readonly Hop[]): Via {
   const [client] = attempt;
   if (!client || client.result === 'dropped') return 'none';
@@ -104,7 +107,12 @@ function viaOf(snapshot: Snapshot, flow: FlowView, attempt: readonly Hop[]): Via
   if (attempt.some(({ room }) => room === 'lb')) return 'vip';
   if (client.network !== undefined) return 'direct';
   const address = addressOf(client.after.dst);
-  if (machineAt(snapshot, address) || (flow.origin.kind === 'host' && address.startsWith('127.'))) return 'port';
+  if (
+    machineAt(snapshot, address) ||
+    attempt.some(isAnsweredByHost) ||
+    (flow.origin.kind === 'host' && address.startsWith('127.'))
+  )
+    return 'port';
   return attempt.some(({ room, machine }) => machine !== '' && (room === 'task' || room === 'app')) ? 'direct' : 'none';
 }
 

@@ -232,9 +232,11 @@ function portsOf(machine: MachineView, snapshot: Snapshot): Pick<NodeModel, 'por
     return { ports: [], hostPorts: [], hasMeshPort: false };
   const isMember =
     machine.swarm !== 'locked' && machine.role !== null && nodeWithId(snapshot, machine.nodeId) !== undefined;
+  // A node that hears of no change has only the ports that it knew before.
+  const isBehind = machine.power && isOutOfContact(machine, snapshot);
   const isHere = (row: { machine: string }): boolean => row.machine === machine.name;
   const mesh = [
-    ...(isMember ? services.flatMap(({ ports }) => ports.filter(({ mode }) => mode === 'ingress')) : []),
+    ...(isMember && !isBehind ? services.flatMap(({ ports }) => ports.filter(({ mode }) => mode === 'ingress')) : []),
     // The routing mesh keeps working when no manager is left to list the services.
     ...(network?.balancers.filter(isHere).flatMap(({ ports }) => ports) ?? []),
   ];

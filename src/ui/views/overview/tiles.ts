@@ -148,7 +148,7 @@ function taskState(task: TaskView, container: ContainerView | undefined, context
   if ((nodeIsDown || isUntold) && container?.state === 'running')
     return { look: 'ailing', states: [t`Still running`, t`Running`] };
   if (nodeIsDown && container?.state === 'paused') return { look: 'ailing', states: [t`Paused`] };
-  if (nodeIsDown || cause) return { look: 'failed', states: [...replaced, t`Lost`] };
+  if (nodeIsDown || cause) return { look: 'failed', states: [...replaced, nodeIsDown ? t`Lost` : t`Not started`] };
   if (nodeIsUnreachable) return { look: 'unconfirmed', states: [t`Unconfirmed`] };
   if (isWantedDown(task)) return { look: 'starting', states: [t`Stopping`] };
   if (task.state === 'ready' && task.desiredState === 'ready')
@@ -201,7 +201,7 @@ export function containerTile(
     initial: label.slice(0, 1),
     serviceId: null,
     hueIndex: known?.hueIndex ?? NO_SERVICE,
-    ...containerState(container, machine.power),
+    ...containerState(container, machine),
     image: shortImage(container.image),
     facts: [container.image, ...(taskId === null ? [t`A standalone container: the swarm does not manage it.`] : [])],
     outdated: false,
@@ -212,14 +212,14 @@ export function containerTile(
   };
 }
 
-function containerState(container: ContainerView, power: boolean): State {
+function containerState(container: ContainerView, { power, daemon }: MachineView): State {
   const { state, exitCode } = container;
   if (state === 'exited' || state === 'dead' || state === 'removing') {
     // SIGTERM and SIGKILL are how `docker stop` ends a container.
     const look = [0, 137, 143].includes(exitCode) ? 'ended' : 'failed';
     return { look, states: [t`Exited (${exitCode})`, t`Exited`] };
   }
-  if (!power) return { look: 'failed', states: [t`Stopped`] };
+  if (!power || (state === 'restarting' && daemon === 'stopped')) return { look: 'failed', states: [t`Stopped`] };
   if (state === 'created') return { look: 'starting', states: [t`Created`] };
   if (state === 'restarting') return { look: 'starting', states: [t`Restarting`] };
   return (

@@ -23,8 +23,11 @@ interface Props {
 /** From this radius on, a manager has room for larger text. */
 const LARGE_RADIUS = 54;
 
+const BADGE =
+  'absolute -top-1 left-1/2 flex -translate-x-1/2 items-center gap-1 rounded-full border border-danger bg-stage px-1.5 text-caption whitespace-nowrap text-danger';
+
 export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }: Props): JSX.Element {
-  const { name, status, raft, connected } = manager;
+  const { name, status, raft, connected, isMember } = manager;
   const { center, button } = position;
   const emphasis = useEmphasis(`machine:${name}`);
   const role = roleLabel(manager);
@@ -57,8 +60,9 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
         <span className={`font-semibold ${isLarge ? 'text-body' : 'text-caption/3.5'}`}>{role}</span>
         {term !== undefined && <span className={isLarge ? 'text-body' : 'text-caption/3.5'}>{t`Term ${term}`}</span>}
         {hasTimer && <ElectionTimer manager={manager} radius={radius} />}
+        {!isMember && connected && isRunning(manager) && <span className={BADGE}>{t`Not a member`}</span>}
         {!connected && (
-          <span className="absolute -top-1 left-1/2 flex -translate-x-1/2 items-center gap-1 rounded-full border border-danger bg-stage px-1.5 text-caption whitespace-nowrap text-danger">
+          <span className={BADGE}>
             <Unplug size={12} aria-hidden="true" />
             {t`Disconnected`}
           </span>

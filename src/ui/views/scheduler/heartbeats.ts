@@ -7,7 +7,7 @@ import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import type { NodeView, Snapshot } from '../../../protocol/snapshot.ts';
 import type { Heartbeat } from '../../state/activity.ts';
-import { isCountdownVoid } from '../../state/working-quorum.ts';
+import { isCountdownIdle } from '../../state/working-quorum.ts';
 
 /** In a cluster with more nodes than this, only those that miss heartbeats are shown, or else those that are Down. */
 const MOST = 7;
@@ -46,10 +46,10 @@ export function heartbeatRows(snapshot: Snapshot, beats: readonly Heartbeat[], f
         machine: machine.name,
         heartbeats: byMachine.get(machine.name) ?? [],
         grace:
-          silence && !isCountdownVoid(node, snapshot)
+          silence && !isCountdownIdle(node, snapshot)
             ? { missed: missedHeartbeats(silence, now), downAt: silence.downAt }
             : null,
-        isOwn: machine.sessionWith === machine.name,
+        isOwn: machine.sessionWith === machine.name && node.state !== 'down' && !machine.troubles?.paused,
         isDown: node.state === 'down',
       };
     })

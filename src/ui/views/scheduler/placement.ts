@@ -1,5 +1,6 @@
 /** Reads a scheduling decision as its four stages: pending, filter, rank and assign. */
 import { t } from '@lingui/core/macro';
+import { sentences } from '../../../content/words/findings/words.ts';
 import { filterName, rejectionText, requirementText } from '../../../content/words/reasons.ts';
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -70,18 +71,20 @@ export function placementOf(event: Decision, snapshot: Snapshot | null, service:
   const task = taskWithId(snapshot, taskId);
   const { requirements = [], gates = [], refused = [] } = event.data;
   const { eligible, filled, rejected } = nodeCounts(event);
+  const isRanked = (node: string): boolean =>
+    event.kind === 'scheduler.decision' && (event.data.ranking ?? []).some(([name]) => name === node);
   const common = {
     event,
     eligible,
     filled,
     total: eligible + filled + rejected,
-    task: task ? taskName(task) : service,
+    task: task ? taskName(task) : t`${service} (deleted task)`,
     requirements: requirements.filter(({ code }) => code !== 'spread').map(requirementText),
     filters: gates.map(filterName),
     rejected: refused.map(([node, filter, text, also, [code]]) => ({
       node,
       filter: filterName(filter),
-      reason: code ? rejectionText(code) : text,
+      reason: sentences(isRanked(node) && t`This is a former entry of the host.`, code ? rejectionText(code) : text),
       otherFilters: also.map(([other]) => filterName(other)),
     })),
   };

@@ -10,7 +10,7 @@ import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { ServiceView, Snapshot, TaskStateName, TaskView } from '../../../protocol/snapshot.ts';
 import { imageChange } from '../../narration/image-change.ts';
 
-/** How a state is drawn: not on a node yet, being started by an agent, running, or running with desired state Shutdown. */
+/** How a state is drawn: not on a node yet, being started by an agent, running, or with the desired state Shutdown. */
 export type Phase = 'planned' | 'working' | 'running' | 'stopping';
 
 /** A part of a bar. `to` is null while it continues. */
@@ -213,8 +213,7 @@ function barOf(history: History, end: Bar['end'], isNew: boolean, before: readon
   const stretches: Stretch[] = [];
   const add = (state: TaskStateName, from: Micros, to: Micros | null): void => {
     const phase = phaseOf(state);
-    const cut =
-      phase === 'running' && wantedDownAt !== null && (to === null || wantedDownAt < to) ? wantedDownAt : null;
+    const cut = wantedDownAt !== null && (to === null || wantedDownAt < to) ? wantedDownAt : null;
     if (cut === null) stretches.push({ phase, state, from, to });
     else {
       if (cut > from) stretches.push({ phase, state, from, to: cut });
@@ -260,7 +259,7 @@ function markText(event: TraceEvent): string | null {
       if (image && shortImageName(image.from) !== shortImageName(image.to)) return t`New image`;
       if (event.data.forced) return t`Forced update`;
       const replicas = event.data.replicas?.to;
-      return replicas === undefined ? t`Updated` : t`Scaled to ${replicas}`;
+      return replicas === undefined || event.data.newTemplate ? t`Updated` : t`Scaled to ${replicas}`;
     }
     case 'service.update-status':
       if (event.data.state === 'completed') return t`Update completed`;

@@ -97,7 +97,7 @@ export function BarLegend({ look }: { look: Identity }): JSX.Element {
     ['Starting', 'working', true],
     ['Running', 'running', true],
     [t`Old version`, 'running', false],
-    [t`Stopping`, 'stopping', true],
+    [t`To be stopped`, 'stopping', true],
   ];
   const ends: [label: string, state: TaskStateName][] = [
     ['Failed', 'failed'],

@@ -119,6 +119,25 @@ test.each<[string, string[], RegExp]>([
     [...PAIR, '!partition node4', 'wait 40', call('10.0.9.3')],
     /node1 knew no container with the address 10\.0\.9\.3/,
   ],
+  [
+    'it pings its own gateway',
+    [...PAIR, docker('run --rm --network duo alpine ping -c1 172.18.0.1')],
+    /node handled the request itself/,
+  ],
+  [
+    'no container on the default bridge has the address',
+    [docker('run --rm alpine wget -T2 172.17.0.99; true')],
+    /172\.17\.0\.99\.$/,
+  ],
+  [
+    'it comes from an internal network',
+    [
+      docker('network create -d overlay --internal shut'),
+      create('--name shell --network shut nginx', 1),
+      call('example.com'),
+    ],
+    /no route to the outside/,
+  ],
 ])('a request when %s', async (_name, moves, says) => {
   const snapshot = await after(moves);
   const { explanation } = routeText(snapshot, routeOf(snapshot, newestFirst(snapshot.network!.flows)[0]!));
@@ -171,3 +190,16 @@ test.each(['first-swarm', 'microservices'])(
     }
   },
 );
+
+test('a server error is not told as a plain answer', async () => {
+  const player = await LessonPlayer.begin({ start: scenarioNamed('voting-app') });
+  for (const move of [docker('service scale -d redis=0'), 'wait 10', curl('-d vote=a localhost')])
+    await player.play(moveOf(move));
+  const snapshot = player.world.snapshot();
+  expect(routeText(snapshot, routeOf(snapshot, newestFirst(snapshot.network!.flows)[0]!)).lead).toMatch(/error 500/);
+});
+
+test('examples that need a task on a manager are left out while every manager is drained', async () => {
+  const drains = [1, 2, 3].map((node) => docker(`node update --availability drain node${node}`));
+  expect(JSON.stringify(examplesFor(await after(drains)))).not.toMatch(/docker exec|hostname==node[123]/);
+});

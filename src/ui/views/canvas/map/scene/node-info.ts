@@ -62,8 +62,10 @@ export function nodeInfo(
   isStranger = false,
   isFull = false,
 ): NodeInfo {
-  const role = machine.role ?? (machine.swarm === 'inactive' ? null : (node?.role ?? null));
   const alive = machine.power && machine.daemon === 'running';
+  // A host that is not running has not heard of a promotion or a demotion.
+  const own = machine.role !== null && !alive ? (node?.role ?? machine.role) : machine.role;
+  const role = own ?? (machine.swarm === 'inactive' ? null : (node?.role ?? null));
   const down = node?.state === 'down' && role !== null;
   const leads = machine.isLeader && alive;
   const candidate = alive && machine.raft?.role === 'candidate';
@@ -127,8 +129,8 @@ function titleCandidates(
   if (node?.manager?.reachability === 'unreachable' && is.role === 'manager') add('Unreachable');
   if (node?.availability === 'drain') add('Drain');
   if (node?.availability === 'pause') add('Pause');
-  if (machine.swarm === 'pending' || machine.swarm === 'locked' || machine.swarm === 'error')
-    add(swarmWords[machine.swarm]);
+  if (machine.swarm === 'pending') add(machine.role === null ? swarmWords.pending : t`reconnecting`);
+  if (machine.swarm === 'locked' || machine.swarm === 'error') add(swarmWords[machine.swarm]);
   if (is.nearlyFull) add(t`Nearly full`);
   add(is.role, null, false);
   return titles;

@@ -179,8 +179,9 @@ function differenceWords(task: TaskView): string[] {
   return [`${task.state} → ${task.desiredState}`, `→ ${task.desiredState}`, '→ ■'];
 }
 
-function darkReason({ glyph, stillRuns }: TaskLook): string {
+function darkReason({ glyph, stillRuns }: TaskLook, { containerId }: TaskView): string {
   if (glyph === 'question') return t`unconfirmed, because its node is unreachable`;
+  if (!containerId && !stillRuns) return t`its node cannot start it`;
   return stillRuns ? t`its container is paused` : t`its container is gone, but the managers do not know yet`;
 }
 
@@ -190,7 +191,7 @@ export function taskSentence(task: TaskView, look: TaskLook, successorMachine: s
   const name = nameOf(task) || id.slice(0, 12);
   if (previewOf(task)) return `${name}, ${look.words[0]}`;
   const parts = [name, look.kind === 'lost' ? t`node is Down, last reported as ${state}` : state];
-  if (look.kind === 'dark') parts.push(darkReason(look));
+  if (look.kind === 'dark') parts.push(darkReason(look, task));
   else if (look.stillRuns) parts.push(t`its container is still running`);
   if (isWantedDown(task) && !hasEnded(state)) parts.push(t`desired state: ${desiredState}`);
   if (err) parts.push(err);
