@@ -57,9 +57,17 @@ export function qualityEffects(
   const others = to === null ? snapshot.machines.map(({ name }) => name).filter((name) => name !== from) : [to];
   const { delayMs, jitterMs, loss } = { ...qualityOf(snapshot, from, to), ...change };
   const percent = Math.round(loss * 100);
+  // The links may differ in the other values.
+  const values = [
+    change.delayMs !== undefined && t`delay ${delayMs} ms`,
+    change.jitterMs !== undefined && t`jitter ${jitterMs} ms`,
+    change.loss !== undefined && t`loss ${percent} %`,
+  ]
+    .filter(Boolean)
+    .join(', ');
   const note =
     to === null
-      ? t`All links of ${from}: delay ${delayMs} ms, jitter ${jitterMs} ms, loss ${percent} %.`
+      ? t`All links of ${from}: ${values}.`
       : t`Link ${from} ↔ ${to}: delay ${delayMs} ms, jitter ${jitterMs} ms, loss ${percent} %.`;
   return others.map((other, index) => ({
     type: 'fault',

@@ -244,6 +244,8 @@ export function ruleOf(event: Pick<TraceEvent, 'kind'> | TraceEvent): Rule | nul
 /** Returns the kind whose rule fits the event's payload, or an empty string if none does. */
 function topicOf({ kind, data }: TraceEvent): string {
   if (kind === 'packet.failed' && data.reason === 'name not found') return 'dns.';
+  if (kind === 'node.updated') return '';
+  if (kind === 'node.state') return data.state === 'down' ? kind : '';
   if (kind !== 'input.fault') return kind;
   if (data.kind.startsWith('port-')) return 'input.firewall';
   if (data.kind.startsWith('container-')) return 'container.';

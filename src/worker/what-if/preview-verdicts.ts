@@ -1,5 +1,6 @@
 /** Describes what a command would change: quorum and leadership, nodes, services, containers and volumes. */
 import { plural, t } from '@lingui/core/macro';
+import { listOf } from '../../content/words/wording.ts';
 import type { PreviewVerdict } from '../../protocol/preview.ts';
 import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
@@ -10,9 +11,10 @@ const MOST_ERROR_LINES = 4;
 const isNoHelpHint = (paragraph: string): boolean => !/^(Usage:|Run '|See ')/.test(paragraph);
 
 /** The command would fail. The last paragraph of its errors is quoted, because warnings come before the cause. */
-export function failureVerdict(errors: readonly string[]): PreviewVerdict {
+export function failureVerdict(errors: readonly string[], hasEffects: boolean): PreviewVerdict {
   const paragraph = errors.join('\n').trim().split('\n\n').findLast(isNoHelpHint) ?? '';
   const output = paragraph.split('\n').slice(-MOST_ERROR_LINES).join(' ');
+  if (hasEffects && output) return grave(t`The command would end with an error: ${output}`);
   return grave(output ? t`The command would fail: ${output}` : t`The command would fail.`);
 }
 
@@ -20,14 +22,40 @@ export function failureVerdict(errors: readonly string[]): PreviewVerdict {
 export const harmlessVerdict = (seconds: number): PreviewVerdict =>
   calm(t`No node, service or volume would be lost within ${seconds} s.`);
 
+export const unfinishedVerdict = (seconds: number): PreviewVerdict =>
+  calm(t`The command would not have finished after ${seconds} s, and may still change something later.`);
+
+/** Names what the shown swarm's managers would not notice, because they do not run or it concerns another swarm. */
+export function stopVerdicts({ before, after }: Trial, tasks: number): PreviewVerdict[] {
+  const off = new Set(after.machines.filter(({ power }) => !power).map(({ name }) => name));
+  return [
+    ...before.machines
+      .filter(({ name, power }) => power && off.has(name))
+      .map(({ name }) => grave(t`${name} would be powered off.`)),
+    ...(tasks > 0
+      ? [
+          grave(
+            plural(tasks, {
+              one: 'The container of # task would stop.',
+              other: 'The containers of # tasks would stop.',
+            }),
+          ),
+        ]
+      : []),
+  ];
+}
+
 /** Returns the grave verdicts first. */
 export function verdictsOf(trial: Trial): PreviewVerdict[] {
   const { before, after } = trial;
   // Only a running manager knows the nodes and the services.
   const isKnown = before.quorum !== null && after.quorum !== null;
+  // A snapshot shows one of several swarms.
+  const isOther = isKnown && !after.nodes.some(({ id }) => before.nodes.some((was) => was.id === id));
   return [
-    ...ofQuorum(before, after),
-    ...(isKnown ? [...ofNodes(before, after), ...ofServices(trial)] : []),
+    ...(isOther ? [] : ofQuorum(before, after)),
+    ...(isKnown && !isOther ? [...ofNodes(before, after), ...ofMembers(before, after), ...ofServices(trial)] : []),
+    ...ofHosts(before, after),
     ...ofContainers(before, after),
     ...ofVolumes(before, after),
   ].sort((a, b) => Number(b.grave) - Number(a.grave));
@@ -77,15 +105,37 @@ function ofNodes(before: Snapshot, after: Snapshot): PreviewVerdict[] {
     if (!is) return [calm(t`${name} would be removed from the swarm.`)];
     const said: PreviewVerdict[] = [];
     if (was.state !== 'down' && is.state === 'down') said.push(grave(t`${name} would be marked Down.`));
-    if (was.availability !== is.availability) said.push(calm(availabilityText(name, is.availability)));
+    if (was.availability !== is.availability) said.push(calm(availabilityText(name, is)));
     if (was.role !== is.role)
       said.push(calm(is.role === 'manager' ? t`${name} would become a manager.` : t`${name} would become a worker.`));
     return said;
   });
 }
 
-function availabilityText(name: string, availability: NodeView['availability']): string {
-  if (availability === 'active') return t`${name} would accept tasks again.`;
+/** A forced new cluster drops managers from Raft without demoting them. */
+function ofMembers(before: Snapshot, after: Snapshot): PreviewVerdict[] {
+  const members = (snapshot: Snapshot): string[] => snapshot.quorum?.members.map(({ machine }) => machine) ?? [];
+  const dropped = members(before).filter(
+    (name) =>
+      !members(after).includes(name) && after.nodes.some(({ machine, role }) => machine === name && role === 'manager'),
+  );
+  const names = listOf(dropped);
+  return names ? [grave(t`${names} would be dropped from the Raft group.`)] : [];
+}
+
+function ofHosts(before: Snapshot, after: Snapshot): PreviewVerdict[] {
+  const then = new Map(after.machines.map((machine) => [machine.name, machine]));
+  return before.machines.flatMap(({ name, swarm }) => {
+    const is = then.get(name);
+    if (!is) return grave(t`The host ${name} would be deleted, with its disk.`);
+    const leaves = swarm !== 'inactive' && is.swarm === 'inactive' && is.daemon === 'running';
+    return leaves ? calm(t`${name} would leave its swarm.`) : [];
+  });
+}
+
+function availabilityText(name: string, { availability, state }: NodeView): string {
+  if (availability === 'active')
+    return state === 'ready' ? t`${name} would accept tasks again.` : t`${name} would accept tasks once it is Ready.`;
   return availability === 'drain' ? t`${name} would be drained.` : t`${name} would accept no new tasks.`;
 }
 
@@ -128,16 +178,17 @@ function ofService(
 ): PreviewVerdict[] {
   const { name, running, desired } = is;
   if (is.mode.endsWith('job')) return [];
-  const verdicts: PreviewVerdict[] = [];
+  const verdicts = ofUpdate(was, is, seconds);
   if (is.running < is.desired && is.running < was.running) {
-    const why = after.tasks.find((task) => task.serviceId === is.id && task.state === 'pending')?.err;
+    const error = after.tasks.find((task) => task.serviceId === is.id && task.state === 'pending')?.err;
     const shortfall = t`${name} would have only ${running}/${desired} replicas after ${seconds} s.`;
-    verdicts.push(grave(why ? `${shortfall} ${t`Error: ${{ error: why }}`}` : shortfall));
+    verdicts.push(grave(error ? `${shortfall} ${t`Error: ${error}`}` : shortfall));
   } else if (was.desired !== is.desired) verdicts.push(calm(t`${name} would have ${running}/${desired} replicas.`));
   const { image } = is;
-  const runsIt = after.tasks.some(
-    (task) => task.serviceId === is.id && task.image === image && task.state === 'running',
+  const own = after.tasks.filter(
+    ({ serviceId, state, desiredState }) => serviceId === is.id && state === 'running' && desiredState === 'running',
   );
+  const runsIt = own.length > 0 && own.every((task) => task.image === image);
   if (was.image !== image && runsIt && is.running >= is.desired) verdicts.push(calm(t`${name} would run ${image}.`));
   if (!least || is.running < is.desired || is.desired === 0) return verdicts;
   const [fewest, downtime] = [least.running, Math.max(1, Math.round(least.noneFor))];
@@ -146,6 +197,27 @@ function ofService(
   else if (least.running < Math.min(was.running, is.desired))
     verdicts.push(calm(t`${name} would temporarily drop to ${fewest}/${desired} replicas.`));
   return verdicts;
+}
+
+function ofUpdate(
+  { updateStatus: earlier }: ServiceView,
+  { name, updateStatus }: ServiceView,
+  seconds: number,
+): PreviewVerdict[] {
+  if (JSON.stringify(earlier) === JSON.stringify(updateStatus)) return [];
+  switch (updateStatus?.state) {
+    case 'updating':
+      return [calm(t`The update of ${name} would still be under way after ${seconds} s.`)];
+    case 'paused':
+      return [grave(t`The update of ${name} would fail and pause.`)];
+    case 'rollback_paused':
+      return [grave(t`The rollback of ${name} would fail and pause.`)];
+    case 'rollback_started':
+    case 'rollback_completed':
+      return [calm(t`${name} would be rolled back to its previous spec.`)];
+    default:
+      return [];
+  }
 }
 
 /** The containers of tasks are counted with their service, unless they are only paused. */

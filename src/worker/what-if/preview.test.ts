@@ -52,7 +52,7 @@ describe('a preview', () => {
     ['docker service ls', 'No node, service or volume would be lost within 30 s.'],
     ['docker service rm nosuch', '! The command would fail: Error response from daemon: service nosuch not found'],
     ['docker service rm --forse web', '! The command would fail: unknown flag: --forse'],
-    ['docker service update --image ngnix web', '! The command would fail: service update paused'],
+    ['docker service update --image ngnix web', '! The command would end with an error: service update paused'],
     [
       'docker node demote node2',
       '! The swarm could not tolerate another manager failure (2 of 2 reachable).',
@@ -113,7 +113,10 @@ describe('a preview beside other faults', () => {
 
   test('the last manager takes the swarm with it, but removes no container elsewhere', async () => {
     const found = await preview('docker swarm leave --force', 'node1', 'docker node demote node2 node3; sleep 5');
-    expect(words(found)).toEqual(['! The swarm would no longer exist, and its services would be lost.']);
+    expect(words(found)).toEqual([
+      '! The swarm would no longer exist, and its services would be lost.',
+      'node1 would leave its swarm.',
+    ]);
     expect(found.goes).toHaveLength(1);
   });
 
@@ -141,13 +144,41 @@ describe('a preview beside other faults', () => {
     );
   });
 
-  test('an update that fails has stopped a task by then', async () => {
+  test('an update that fails is followed beyond the end of its command', async () => {
     const found = await preview('docker service update --image alpine web');
     expect(words(found)).toEqual([
-      expect.stringMatching(/^! The command would fail: service update paused/),
-      expect.stringMatching(/^! web would have only [45]\/6 replicas/),
+      expect.stringMatching(/^! The command would end with an error: service update paused/),
+      '! The update of web would fail and pause.',
+      expect.stringMatching(/^! web would have only 4\/6 replicas after 30 s/),
     ]);
-    expect(found.goes).toHaveLength(1);
+    expect(found.goes).toHaveLength(2);
+  });
+
+  test.each<[command: string, host: string, before: string, verdict: string]>([
+    ['docker service update -d --update-order start-first --image ngnix web', 'node1', '', 'would fail and pause'],
+    ['docker service update -d --update-failure-action rollback --image ngnix web', 'node1', '', 'rolled back'],
+    ['docker service update --update-delay 60s --image nginx:1.27 web', 'node1', '', 'still be under way'],
+    ['docker-machine rm -y node2', 'node1', NO_QUORUM, 'node2 would be deleted'],
+    ['docker swarm leave', 'node4', NO_QUORUM, 'node4 would leave'],
+    ['docker-machine kill node4', 'node5', 'docker-machine kill node1 node2 node3', 'node4 would be powered off'],
+    ['docker swarm init --force-new-cluster', 'node1', 'docker-machine kill node3', 'node2 and node3 would be dropped'],
+    ['sleep 40; docker service rm web', 'node1', '', 'not have finished'],
+    ['docker-machine kill node1 node2 node3', 'node5', 'docker swarm leave; docker swarm init', 'powered off'],
+    [
+      'docker node update --availability active node4',
+      'node1',
+      'docker-machine kill node4; sleep 30; docker node update --availability drain node4',
+      'once it is Ready',
+    ],
+  ])('%s', async (command, host, before, verdict) => {
+    const said = words(await preview(command, host, before)).join(' ');
+    expect(said).toContain(verdict);
+    expect(said).not.toMatch(/would run nginx|would be removed|would be lost within/);
+  });
+
+  test('a pending task gives its error', async () => {
+    const found = await preview('docker service update -d --constraint-add node.labels.a==b web');
+    expect(words(found).join()).toContain('Error: no suitable node');
   });
 
   test('a paused container does not stop', async () => {

@@ -4,7 +4,7 @@
  * recording are untouched.
  */
 
-import type { Preview } from '../../protocol/preview.ts';
+import type { Preview, PreviewVerdict } from '../../protocol/preview.ts';
 import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import { CancelSource } from '../../shell/os/cancel.ts';
 import type { InputStream } from '../../shell/process.ts';
@@ -13,7 +13,7 @@ import type { World, WorldCheckpoint } from '../simulation/world.ts';
 import { diagnose } from '../simulation/world-diagnosis.ts';
 import { WorldDriver } from '../simulation/world-driver.ts';
 import type { CommandRunner, TypedCommand } from '../terminals/command-runner.ts';
-import { failureVerdict, harmlessVerdict, verdictsOf } from './preview-verdicts.ts';
+import { failureVerdict, harmlessVerdict, stopVerdicts, unfinishedVerdict, verdictsOf } from './preview-verdicts.ts';
 import { Trial, tasksWithContainer } from './trial.ts';
 
 /** An election takes up to twenty seconds, and a dead node is detected after fifteen. */
@@ -51,34 +51,40 @@ export async function previewCommand(
   const screen = new Screen(COLUMNS);
   const stderr = { closed: false, terminal: null, write: (text: string) => screen.write(text) };
   const cancel = new CancelSource();
-  let hasFailed = false;
+  let [hasEnded, hasFailed] = [false, false];
   // Every prompt is answered with yes.
   const io = { stdin: alwaysYes(), stdout: { ...stderr, write: () => undefined }, stderr, signal: cancel.signal };
   const ended = ownShell.execute(command, io).then((status) => {
+    hasEnded = true;
     hasFailed = status !== 0 && !cancelled(status);
   });
   driver.touch();
   const end = before.now + HORIZON_SECONDS * 1_000_000;
   const deadline = platform.wallNow() + MOST_WALL_MS;
-  while (trial.after.now < end && platform.wallNow() < deadline && !hasFailed) {
+  const textOf = ({ text }: PreviewVerdict): string => text;
+  const changes = (): PreviewVerdict[] => onlyIn(trial, control, verdictsOf, textOf);
+  let isRefused: boolean | undefined;
+  while (trial.after.now < end && platform.wallNow() < deadline && !isRefused) {
     await trial.step();
     await control?.step();
+    if (hasFailed) isRefused ??= changes().length === 0;
   }
+  const isUnfinished = !hasEnded;
   cancel.abort();
   driver.touch();
   await driver.settle(ended, trial.after.now + 1_000_000);
   const { seconds } = trial;
-  const verdicts = [
-    ...(hasFailed ? [failureVerdict(screen.lines())] : []),
-    ...onlyIn(trial, control, verdictsOf, ({ text }) => text),
-  ];
+  const goes = onlyIn(trial, control, goingTasks, String);
+  const known = changes();
+  const effects = known.length > 0 || isRefused ? known : stopVerdicts(trial, goes.length);
+  const verdicts = [...(hasFailed ? [failureVerdict(screen.lines(), effects.length > 0)] : []), ...effects];
   return {
     host,
     command,
     at: before.now,
     seconds,
-    verdicts: verdicts.length > 0 ? verdicts : [harmlessVerdict(seconds)],
-    goes: onlyIn(trial, control, goingTasks, String),
+    verdicts: verdicts.length > 0 ? verdicts : [isUnfinished ? unfinishedVerdict(seconds) : harmlessVerdict(seconds)],
+    goes,
     comes: onlyIn(trial, control, comingTasks, ({ serviceId, slot, nodeId }) => `${serviceId} ${slot || nodeId}`),
     lost: onlyIn(trial, control, lostMachines, String),
   };

@@ -150,6 +150,7 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sta
   const ports = machine.closedPorts.map(({ port, protocol }) => `${port}/${protocol}`).join(', ');
   const troubles = [
     machine.power && ports !== '' && t`Blocked: ${ports}`,
+    machine.power && machine.dropsReplies && t`Drops replies`,
     machine.power && machine.troubles?.diskFull && t`Disk full`,
     standing.leadership === 'stale' && t`Cannot commit`,
   ].filter((trouble) => typeof trouble === 'string');

@@ -38,6 +38,8 @@ function describeFault(fault: Fault, node: string): Description {
       return step(t`${node} reconnected`);
     case 'daemon-stop':
       return failure(t`Docker stopped on ${node}`);
+    case 'daemon-start':
+      return step(t`Docker started on ${node}`);
     case 'partition':
       return failure(t`Network partitioned`);
     case 'links-mend':

@@ -72,7 +72,10 @@ export const networkSentences: SentenceTable<NetworkPayloads> = {
   },
   'gossip.member.alive': ({ machine: member }, { host }) => say(t`${host} marked ${member} as alive (gossip).`),
   'gossip.member.suspect': ({ machine: member }, { host }) =>
-    say(t`${host} suspects that ${member} has failed (gossip).`, t`Direct and indirect probes got no reply.`),
+    say(
+      t`${host} suspects that ${member} has failed (gossip).`,
+      t`Its own probes, or those of a node that told it, got no reply.`,
+    ),
   'gossip.member.failed': ({ machine: member }, { host }) =>
     say(t`${host} marked ${member} as failed (gossip).`, t`It stops sending traffic to the tasks there.`),
   'gossip.member.left': ({ machine: member }, { host }) => say(t`${host} learned that ${member} has left (gossip).`),

@@ -16,7 +16,7 @@ export function serviceQuestions(row: ServiceView, known: Known): Question[] {
     ...noBackends(row, address, known),
     ...asked(
       known,
-      t`What did Swarm record about ${service} most recently?`,
+      t`What was the last major event of ${service}?`,
       newestOwn(known, ({ kind }) => kind.startsWith('service.') || kind.startsWith('task.')) ?? newestOwn(known),
     ),
     ...asked(
