@@ -3,7 +3,7 @@ import type { SpecChanges, UpdateStateName } from '../../protocol/event-payloads
 import type { EventId, EventOf, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { AllocationFailure } from '../../protocol/reasons.ts';
 import type { QuietEnd, ServiceChange } from '../../protocol/story.ts';
-import { append, type EventRef, isAfter, objectId, refOf } from './event-ref.ts';
+import { append, type EventRef, isAfter, latest, objectId, refOf } from './event-ref.ts';
 import type { NodeHistory } from './node-history.ts';
 import type { Proposals } from './proposals.ts';
 import { type Failure, failureOf, isOfSpec, quietEndOf, type TaskRecord } from './task-record.ts';
@@ -33,6 +33,8 @@ export interface ServiceRecord {
   troubled: Set<TaskRecord[]>;
   /** For each slot, the first task that ran on each node, if that is no longer among its recent ones. */
   earlier: Map<TaskRecord[], TaskRecord[]>;
+  /** The creation of the newest task that opened a slot, and is no longer among its recent ones. */
+  forgotten: EventRef | null;
 }
 
 /** A rolling update or a rollback. It begins with the change of the spec. */
@@ -288,6 +290,7 @@ export class ServiceHistory {
     const earlier = service.earlier.get(slot) ?? [];
     if (oldest?.running && !earlier.some(({ node }) => node === oldest.node))
       service.earlier.set(slot, [...earlier, oldest].slice(0, TASKS_PER_SLOT));
+    if (oldest?.opensSlot) service.forgotten = latest([service.forgotten, oldest.created]);
     if (oldest?.stopped && !oldest.ended) this.#outlived.add(oldest.id);
     if (service.update && oldest?.isOfUpdate && !oldest.running && !oldest.ended) service.update.outlived = oldest;
     append(slot, task, TASKS_PER_SLOT);
@@ -314,6 +317,7 @@ export class ServiceHistory {
         slots: new Map(),
         troubled: new Set(),
         earlier: new Map(),
+        forgotten: null,
       };
       this.services.set(id, service);
     }

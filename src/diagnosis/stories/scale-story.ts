@@ -70,6 +70,8 @@ interface Rollout extends SlotProgress {
   isAwaited: boolean;
   /** A new task or its node has failed. What follows is the story of that failure. */
   isHandedOver: boolean;
+  /** A new slot has had so many tasks that the history no longer tells how it began. */
+  isForgotten: boolean;
 }
 
 function tell(group: [Scaling, ...Scaling[]], situation: Situation, found: Found): Telling | null {
@@ -101,8 +103,10 @@ function rolloutOf(group: [Scaling, ...Scaling[]], situation: Situation, found: 
   const keepsFailing = group.some(({ record, change }) =>
     [...record.troubled].some((slot) => slot.every(({ created }) => isAfter(created, change))),
   );
+  const isForgotten = group.some(({ record, change }) => isAfter(record.forgotten, change));
   return {
     ...progress,
+    isForgotten,
     group,
     services: group.map(({ change: { name, from, to } }) => ({ name, from, to })),
     trigger,
@@ -111,7 +115,7 @@ function rolloutOf(group: [Scaling, ...Scaling[]], situation: Situation, found: 
     added,
     removed,
     isAwaited: isUncommitted || lacksSlots || progress.unfilled > 0,
-    isHandedOver: progress.isInterrupted || added.some(hasFailed) || keepsFailing,
+    isHandedOver: progress.isInterrupted || added.some(hasFailed) || keepsFailing || isForgotten,
   };
 }
 
@@ -190,7 +194,7 @@ function ending(rollout: Rollout, situation: Situation, found: Found): Moving | 
     return { ended: latest([action, obstacle.since]) ?? action, stuck: { at, finding: obstacle }, outcome };
   }
   const isUnfinished = rollout.isAwaited || rollout.isInterrupted || pending.length + starting.length > 0;
-  if (isUnfinished || group.some(({ record }) => hasTrouble(record.id, found))) return null;
+  if (isUnfinished || rollout.isForgotten || group.some(({ record }) => hasTrouble(record.id, found))) return null;
   // The task of a global service on a node that has been Down or drained since belongs to the story of its return.
   const isLate = (task: TaskView): boolean => {
     const { down, activated } = situation.history.nodes.nodes.get(task.nodeId ?? '') ?? {};

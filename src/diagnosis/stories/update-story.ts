@@ -175,6 +175,8 @@ function read(
   if (state.endsWith('completed'))
     return hasTrouble(row.id, found) ||
       isAfter(record.specChanged, stateSet) ||
+      // With the failure action `continue`, Docker completes an update whose tasks do not run yet.
+      (update.failure !== null && (lastStart?.at ?? 0) > stateSet.at + SEEN_WITHIN) ||
       (done < total && runsOtherImage(row, skipped, situation))
       ? null
       : finish(isRollback ? 'rolled-back' : 'completed');

@@ -167,12 +167,30 @@ const CLAIMS: { [Name in StoryOutcome['is']]?: ClaimsOf<Name> } = {
     'that many containers run': containers === truth.containerCount,
   }),
   container: ({ task, node }, observation, span) => movedClaims([{ task, node: node ?? '' }], observation, span),
-  service: ({ services, started, nodes }, { truth, trace }, { startedAt }) => {
+  service: ({ services, started, nodes }, { truth, trace }, { startedAt, endedAt }) => {
     const own = services.flatMap(({ name }) => truth.tasksOf(truth.serviceNamed(name)));
     const added = own.filter(
       (task) => truth.runs(task) && (trace.ofTask(task.id, 'task.created')?.at ?? 0) >= startedAt,
     );
+    const isOwn = ({ data }: { data: { service: string } }): boolean =>
+      services.some(({ name }) => name === data.service);
+    const opened = trace.since(
+      startedAt,
+      'task.created',
+      (event) => isOwn(event) && event.data.reasonCode?.code === 'replica-missing',
+    );
+    const firstRuns = trace.since(startedAt, 'task.state', (event) => isOwn(event) && event.data.state === 'running');
+    const hasServedAndEnded = (run: (typeof firstRuns)[number]): boolean => {
+      const exit = trace.ofTask(idIn(run, 'task') ?? '', 'container.exited');
+      return exit !== undefined && exit.at - run.at > 10 * SECOND && exit.at < endedAt;
+    };
     return {
+      'a task had to be started if a replica was added':
+        started > 0 ||
+        opened.length === 0 ||
+        services.some(({ from, to }) => from !== null && to !== null && to < from),
+      'the deployment was not over long before':
+        services.some(({ from }) => from !== null) || !firstRuns.some(hasServedAndEnded),
       'the store has those replicas': services.every((change) => storesChange(change, truth)),
       'all their tasks run': services.every(({ name }) => hasAllTasks(name, truth)),
       'that many new tasks run': started <= added.length && nodes <= new Set(added.map(({ nodeId }) => nodeId)).size,

@@ -1865,4 +1865,46 @@ testSentences([
     ],
     says: /web has 4 of 6 tasks running/,
   },
+  {
+    name: 'a global service whose task was rejected for long is not said to be deployed at once',
+    start: '1+2',
+    moves: [
+      'node3: sudo mkdir -p /srv/x',
+      docker(
+        'service create -d --name g --mode global --mount type=bind,src=/srv/x,dst=/x --constraint node.role==worker nginx',
+      ),
+      'wait 70',
+      'node2: sudo mkdir -p /srv/x',
+      'wait 15',
+    ],
+    says: /runs the g service/,
+    never: /was deployed/,
+  },
+  {
+    name: 'an update that completed over failing tasks is not told as a quick one',
+    moves: [
+      docker('service create -q --name api --constraint node.hostname==node4 nginx'),
+      docker('service update -d --update-failure-action continue --mount-add type=bind,src=/srv/y,dst=/y api'),
+      'wait 60',
+      'node4: sudo mkdir -p /srv/y',
+      'wait 15',
+    ],
+    says: /runs 2 services/,
+    never: /api was updated/,
+  },
+  {
+    name: 'a slot whose first tasks were all rejected has had a task started',
+    moves: [
+      docker(
+        'service create -d --name api --replicas 0 --constraint node.hostname==node4 --mount type=bind,src=/srv/x,dst=/x nginx',
+      ),
+      'wait 5',
+      docker('service scale -d api=2'),
+      'wait 45',
+      'node4: sudo mkdir -p /srv/x',
+      'wait 15',
+    ],
+    says: /runs 2 services/,
+    never: /2 replicas in 0 s/,
+  },
 ]);
