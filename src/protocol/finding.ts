@@ -282,6 +282,8 @@ export interface FindingFigures {
     isUnlearned?: true;
     /** A service of the dialled name has been removed, and none has taken its place. */
     isRemoved?: true;
+    /** A firewall drops the port on one node. Its own requests pass, so this is another host from which to try it. */
+    tryFrom?: string;
     /** The caller dialled the service's name, and not a host. */
     isByName?: true;
     /** The target waits for a request between services, which the cause makes fail. */

@@ -27,7 +27,7 @@ export interface Leadership extends EventRef {
 
 /** In seconds. No election timeout is this short. */
 const HANDOVER_SILENCE = 0.1;
-const MOST_CAMPAIGNS = 256;
+export const MOST_CAMPAIGNS = 256;
 const MOST_LEADERSHIPS = 64;
 
 export class RaftHistory {

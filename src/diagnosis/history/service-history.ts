@@ -81,6 +81,8 @@ export class ServiceHistory {
   readonly services = new Map<string, ServiceRecord>();
   readonly tasks = new Map<string, TaskRecord>();
   readonly #byNode = new Map<string | null, Set<TaskRecord>>();
+  /** By node: the latest decision to stop a sound task there that its slot has forgotten since. */
+  readonly forgottenStops = new Map<string, EventRef | null>();
   readonly #removed = new Set<string>();
   /** Unwanted tasks that newer ones have pushed out of their slot before they ended, or that a forced cluster lacks. Their events would count as the newest task's. */
   readonly #outlived = new Set<string>();
@@ -291,6 +293,8 @@ export class ServiceHistory {
     if (oldest?.running && !earlier.some(({ node }) => node === oldest.node))
       service.earlier.set(slot, [...earlier, oldest].slice(0, TASKS_PER_SLOT));
     if (oldest?.opensSlot) service.forgotten = latest([service.forgotten, oldest.created]);
+    if (oldest?.nodeId && !oldest.failure)
+      this.forgottenStops.set(oldest.nodeId, latest([this.forgottenStops.get(oldest.nodeId), oldest.stopped]));
     if (oldest?.stopped && !oldest.ended) this.#outlived.add(oldest.id);
     if (service.update && oldest?.isOfUpdate && !oldest.running && !oldest.ended) service.update.outlived = oldest;
     append(slot, task, TASKS_PER_SLOT);

@@ -59,7 +59,10 @@ function read(
       };
   }
   const { obstacle } = tasks;
-  if (!obstacle && (tasks.isInterrupted || tasks.started.length < tasks.replaced.length || stopping.length > 0))
+  if (
+    !obstacle &&
+    (tasks.isInterrupted || tasks.isIncomplete || tasks.started.length < tasks.replaced.length || stopping.length > 0)
+  )
     return null;
   return {
     ended: latest([trigger, tasks.lastStart]) ?? trigger,

@@ -4,7 +4,7 @@ import { type Reachability, votesInFlight } from '../../protocol/reachability.ts
 import type { MachineView } from '../../protocol/snapshot.ts';
 import type { Election } from '../../protocol/story.ts';
 import { type EventRef, SECOND, toSeconds } from '../history/event-ref.ts';
-import type { Campaign, Leadership } from '../history/raft-history.ts';
+import { type Campaign, type Leadership, MOST_CAMPAIGNS } from '../history/raft-history.ts';
 import { decidingStranger, knows } from '../situation/known-members.ts';
 import type { Situation } from '../situation/situation.ts';
 import { type Moving, PATIENCE, timed } from './telling.ts';
@@ -99,7 +99,12 @@ export function takingOver(won: Leadership | undefined, { now, reach, history }:
 export function electionOf(won: Leadership, since: EventRef, { history, reach }: Situation): Election {
   const counts = ({ id, term, candidate }: Campaign): boolean =>
     id > since.id && id < won.id && term <= won.term && reach.group.some(({ name }) => name === candidate);
-  const rounds = new Set(history.raft.campaigns.filter(counts).map(({ term }) => term)).size;
+  const { campaigns } = history.raft;
+  // Each term before the oldest campaign that is remembered was a round too.
+  const [first, lastTerm] = [campaigns[0], history.raft.before(since)?.term];
+  const forgotten =
+    first && lastTerm && campaigns.length >= MOST_CAMPAIGNS && counts(first) ? first.term - lastTerm - 1 : 0;
+  const rounds = new Set(campaigns.filter(counts).map(({ term }) => term)).size + forgotten;
   return { leader: won.leader, term: won.term, rounds: Math.max(1, rounds), seconds: toSeconds(won.at - since.at) };
 }
 

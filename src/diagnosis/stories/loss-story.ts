@@ -260,7 +260,10 @@ function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
   const starting = isMoving ? rescheduling(tasks, 'rescheduled', down.id, situation) : null;
   if (starting) return starting;
   const { obstacle } = tasks;
-  if (!obstacle && (tasks.isInterrupted || tasks.unfilled + tasks.pending.length + tasks.starting.length > 0))
+  if (
+    !obstacle &&
+    (tasks.isInterrupted || tasks.isIncomplete || tasks.unfilled + tasks.pending.length + tasks.starting.length > 0)
+  )
     return null;
   const machines = nodes.flatMap(({ machine, outage }) => (machine && !hasDeparted(outage) ? machine : []));
   return {

@@ -18,6 +18,8 @@ export interface Replacement extends SlotProgress {
   globalTasks: number;
   /** The unfinished tasks of jobs that they had, which none takes over either. */
   jobTasks: number;
+  /** One of their slots has had so many tasks since that it is missing here. */
+  isIncomplete: boolean;
 }
 
 /** A watched swarm may report the end of a task before the change of its node. */
@@ -54,6 +56,7 @@ export function replacementOf(
     replaced,
     globalTasks: count('global'),
     jobTasks: count('replicated-job') + count('global-job'),
+    isIncomplete: nodeIds.some((id) => isAfter(situation.history.services.forgottenStops.get(id), since)),
   };
 }
 

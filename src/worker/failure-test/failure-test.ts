@@ -78,7 +78,7 @@ export async function runFailureTest(order: TestOrder): Promise<TestResult | nul
 async function runAll({ world, start, disk, platform, onProgress, isCancelled }: TestOrder): Promise<TestResult> {
   if (world.isLarge) throw new CallError(t`This cluster is too large to be copied for every experiment.`);
   const { services, quorum, nodes, machines, seed, now } = world.snapshot();
-  if (!quorum && machines.some(({ role }) => role !== null))
+  if (!quorum && machines.some(({ role, swarm }) => role === 'manager' || swarm === 'locked'))
     throw new CallError(t`No manager is running. Bring the managers back first.`);
   if (services.length === 0) throw new CallError(t`There is no service to test. Deploy a stack first.`);
   const first = startPlan();

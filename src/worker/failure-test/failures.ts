@@ -152,8 +152,14 @@ function lossyUpdate(service: ServiceView, evidence: Evidence): Failure {
       remedy: t`Repair the network, and run the test again.`,
       setting: null,
     });
+  const isGossipBlocked = evidence
+    .findings()
+    .some((one) => one.code === 'port-blocked' && one.figures.carries === 'gossip');
   return failure('requests-lost', service, evidence, {
-    symptom,
+    symptom: sentences(
+      symptom,
+      isGossipBlocked && t`A gossip port was blocked before the test, which can cause that too.`,
+    ),
     ...(prevention
       ? {
           ...prevention,
@@ -177,9 +183,7 @@ const NETWORK_FAULTS: readonly (DropReason | null)[] = [
   'too large',
 ];
 
-function hasNetworkDropped({ snapshot, loads, findings }: Evidence): boolean {
-  // A node without gossip keeps calling the old tasks.
-  if (findings().some((one) => one.code === 'port-blocked' && one.figures.carries === 'gossip')) return true;
+function hasNetworkDropped({ snapshot, loads }: Evidence): boolean {
   const since = Math.min(...loads.flatMap(({ failedBetween }) => failedBetween?.from ?? []));
   const runs = (snapshot.network?.connections ?? []).flatMap(({ failures = [] }) => failures);
   return runs.some(({ at, drop }) => at >= since && NETWORK_FAULTS.includes(drop));

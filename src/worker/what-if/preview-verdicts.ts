@@ -145,7 +145,7 @@ function servicesOf(snapshot: Snapshot): ServiceView[] {
   return snapshot.services.map((service) => ({ ...service, running: counts.get(service.id) ?? 0 }));
 }
 
-function ofServices({ before, after, seconds, lows }: Trial): PreviewVerdict[] {
+function ofServices({ before, after, seconds, lows, failedUpdates }: Trial): PreviewVerdict[] {
   const then = new Map(servicesOf(after).map((service) => [service.id, service]));
   const verdicts = servicesOf(before).flatMap((was): PreviewVerdict[] => {
     const is = then.get(was.id);
@@ -160,12 +160,22 @@ function ofServices({ before, after, seconds, lows }: Trial): PreviewVerdict[] {
           }),
         ),
       ];
-    return ofService(was, is, after, seconds, lows.get(was.id));
+    if (is.mode.endsWith('job')) return [];
+    return [
+      ...ofUpdate(was, is, seconds, failedUpdates.has(is.id)),
+      ...ofService(was, is, after, seconds, lows.get(was.id)),
+    ];
   });
   const known = new Set(before.services.map(({ id }) => id));
-  for (const { id, name, running, desired } of then.values())
+  for (const { id, name, running, desired, completed } of then.values())
     if (!known.has(id))
-      verdicts.push(calm(t`The new service ${name} would have ${running}/${desired} replicas after ${seconds} s.`));
+      verdicts.push(
+        calm(
+          completed === undefined
+            ? t`The new service ${name} would have ${running}/${desired} replicas after ${seconds} s.`
+            : t`The new job ${name} would have completed ${completed} of ${desired} tasks after ${seconds} s.`,
+        ),
+      );
   return verdicts;
 }
 
@@ -177,8 +187,7 @@ function ofService(
   least: Low | undefined,
 ): PreviewVerdict[] {
   const { name, running, desired } = is;
-  if (is.mode.endsWith('job')) return [];
-  const verdicts = ofUpdate(was, is, seconds);
+  const verdicts: PreviewVerdict[] = [];
   if (is.running < is.desired && is.running < was.running) {
     const error = after.tasks.find((task) => task.serviceId === is.id && task.state === 'pending')?.err;
     const shortfall = t`${name} would have only ${running}/${desired} replicas after ${seconds} s.`;
@@ -203,8 +212,10 @@ function ofUpdate(
   { updateStatus: earlier }: ServiceView,
   { name, updateStatus }: ServiceView,
   seconds: number,
+  hasFailed: boolean,
 ): PreviewVerdict[] {
   if (JSON.stringify(earlier) === JSON.stringify(updateStatus)) return [];
+  const failed = hasFailed ? [grave(t`The update of ${name} would fail and be rolled back.`)] : [];
   switch (updateStatus?.state) {
     case 'updating':
       return [calm(t`The update of ${name} would still be under way after ${seconds} s.`)];
@@ -213,8 +224,9 @@ function ofUpdate(
     case 'rollback_paused':
       return [grave(t`The rollback of ${name} would fail and pause.`)];
     case 'rollback_started':
+      return [...failed, calm(t`The rollback of ${name} would still be under way after ${seconds} s.`)];
     case 'rollback_completed':
-      return [calm(t`${name} would be rolled back to its previous spec.`)];
+      return hasFailed ? failed : [calm(t`${name} would be rolled back to its previous spec.`)];
     default:
       return [];
   }

@@ -156,7 +156,19 @@ describe('a preview beside other faults', () => {
 
   test.each<[command: string, host: string, before: string, verdict: string]>([
     ['docker service update -d --update-order start-first --image ngnix web', 'node1', '', 'would fail and pause'],
-    ['docker service update -d --update-failure-action rollback --image ngnix web', 'node1', '', 'rolled back'],
+    [
+      'docker service update -d --update-failure-action rollback --image ngnix web',
+      'node1',
+      '',
+      'fail and be rolled back',
+    ],
+    [
+      'docker service rollback web',
+      'node1',
+      'docker service update -q --image nginx:1.27 --rollback-delay 60s web; docker service update -q --image nginx:1.26 web',
+      'rollback of web would still be under way',
+    ],
+    ['docker service create -d --name z --mode replicated-job alpine sleep 5', 'node1', '', 'completed 1 of 1'],
     ['docker service update --update-delay 60s --image nginx:1.27 web', 'node1', '', 'still be under way'],
     ['docker-machine rm -y node2', 'node1', NO_QUORUM, 'node2 would be deleted'],
     ['docker swarm leave', 'node4', NO_QUORUM, 'node4 would leave'],
@@ -174,6 +186,12 @@ describe('a preview beside other faults', () => {
     const said = words(await preview(command, host, before)).join(' ');
     expect(said).toContain(verdict);
     expect(said).not.toMatch(/would run nginx|would be removed|would be lost within/);
+  });
+
+  test('tasks that are replaced without a gap are not said to stop', async () => {
+    expect(words(await preview('docker service update --force --update-order start-first web')).join()).not.toContain(
+      'stop',
+    );
   });
 
   test('a pending task gives its error', async () => {

@@ -75,8 +75,9 @@ export async function previewCommand(
   await driver.settle(ended, trial.after.now + 1_000_000);
   const { seconds } = trial;
   const goes = onlyIn(trial, control, goingTasks, String);
+  const comes = onlyIn(trial, control, comingTasks, ({ serviceId, slot, nodeId }) => `${serviceId} ${slot || nodeId}`);
   const known = changes();
-  const effects = known.length > 0 || isRefused ? known : stopVerdicts(trial, goes.length);
+  const effects = known.length > 0 || isRefused ? known : stopVerdicts(trial, comes.length > 0 ? 0 : goes.length);
   const verdicts = [...(hasFailed ? [failureVerdict(screen.lines(), effects.length > 0)] : []), ...effects];
   return {
     host,
@@ -85,7 +86,7 @@ export async function previewCommand(
     seconds,
     verdicts: verdicts.length > 0 ? verdicts : [isUnfinished ? unfinishedVerdict(seconds) : harmlessVerdict(seconds)],
     goes,
-    comes: onlyIn(trial, control, comingTasks, ({ serviceId, slot, nodeId }) => `${serviceId} ${slot || nodeId}`),
+    comes,
     lost: onlyIn(trial, control, lostMachines, String),
   };
 }

@@ -15,6 +15,8 @@ export interface Low {
 export class Trial {
   /** By the id of the service. */
   readonly lows = new Map<string, Low>();
+  /** The ids of the services whose update Swarm has begun to roll back by itself. */
+  readonly failedUpdates = new Set<string>();
   readonly before: Snapshot;
   readonly driver: WorldDriver;
   after: Snapshot;
@@ -37,7 +39,8 @@ export class Trial {
     await this.driver.advance(this.#copy.now + SAMPLE);
     this.after = this.#copy.snapshot();
     const counts = runningByService(this.after);
-    for (const { id } of this.after.services) {
+    for (const { id, updateStatus } of this.after.services) {
+      if (updateStatus?.message.startsWith('update rolled back')) this.failedUpdates.add(id);
       const [low, running] = [this.lows.get(id), counts.get(id) ?? 0];
       if (!low) continue;
       low.running = Math.min(low.running, running);

@@ -141,6 +141,7 @@ export const networkWords: WordsTable<Code> = {
         ? t`${service} cannot answer in time, because a request between the services fails.`
         : failureCause(figures, cause),
       command: from === null ? `curl -m 2 ${entry}:${port}` : `docker service logs ${from}`,
+      ...(figures.tryFrom && { host: figures.tryFrom }),
       remedy: cause ? '' : failureRemedy(service, figures),
     };
   },

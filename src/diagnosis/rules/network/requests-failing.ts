@@ -88,6 +88,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
             isPublished(service, target.port) && { isByName: true as const }),
           ...(!service && removedAt > 0 && { isRemoved: true as const }),
           ...(isPassedOn && { isPassedOn }),
+          ...(!from && otherHost(run, situation)),
           ...(service && situation.withStaleCount.has(service.id) && { hasStaleTasks: true as const }),
           ...(run.drop === 'port not published' &&
             service &&
@@ -96,6 +97,12 @@ export const requestsFailing: Rule<'requests-failing'> = {
       }));
     }),
 };
+
+function otherHost({ detail }: FailureRun, { snapshot }: Situation): { tryFrom: string } | undefined {
+  if (detail?.code !== 'port-closed') return undefined;
+  const host = snapshot.machines.find(({ name, power, cable }) => name !== detail.node && power && cable);
+  return host && { tryFrom: host.name };
+}
 
 const isPublished = ({ ports }: ServiceView, port: number): boolean =>
   ports.some(({ published }) => published === port);

@@ -179,9 +179,10 @@ function hostRows(machine: MachineView): DetailRow[] {
     .filter(({ anonymous }) => !anonymous)
     .map(({ name, empty, containers: mountedBy }) => {
       const own = containers.filter(({ id }) => mountedBy.includes(id));
-      const [users, keepers] = [own.filter(({ state }) => power && state === 'running'), own].map((some) =>
-        [...new Set(some.map((one) => shortContainerName(one.name)))].join(', '),
-      );
+      const [users, keepers] = [
+        own.filter(({ state }) => power && (state === 'running' || state === 'paused')),
+        own,
+      ].map((some) => [...new Set(some.map((one) => shortContainerName(one.name)))].join(', '));
       if (users) return empty ? t`${name} (empty, used by ${users})` : t`${name} (has data, used by ${users})`;
       if (keepers)
         return empty

@@ -1263,4 +1263,18 @@ testSentences([
     moves: [docker('node demote node2 node3'), 'wait 5', '!cable-cut node1', 'wait 30'],
     says: /(node\d, ){2}node\d and node\d are marked Down/,
   },
+  ...['!power-off node5', docker('node update --availability drain node5')].map((loss) => ({
+    name: `a slot that needs many attempts is not left out of the recap after ${loss}`,
+    moves: [
+      'node5: sudo mkdir /data',
+      docker('service create -q --name b --mount type=bind,src=/data,dst=/data nginx'),
+      'wait 10',
+      loss,
+      'wait 70',
+      ...[1, 2, 3, 4].map((node) => `node${node}: sudo mkdir /data`),
+      'wait 15',
+    ],
+    says: /node5 is (marked Down|drained)/,
+    never: /After \d+ s, (a )?new task/,
+  })),
 ]);
