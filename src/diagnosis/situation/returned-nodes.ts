@@ -65,9 +65,11 @@ export function returnedMachines(input: Input): ReturnedMachine[] {
     if (!machine?.nodeId || out.has(machine.nodeId) || (input.hasNodes && !node)) return [];
     if (history.nodes.nodes.get(machine.nodeId)?.removed) return [];
     const { departures = [], refused } = history.nodes.machines.get(name) ?? {};
-    if (refused || departures.some((departure) => isAfter(departure, repair.repaired))) return [];
+    if (departures.some((departure) => isAfter(departure, repair.repaired))) return [];
     if (isKeptOut(machine, input) || wasLostAgain(machine, repair.repaired, input)) return [];
-    return { machine, node, ...repair, rejoined: rejoinedAt(machine, node, repair.repaired, input) };
+    const rejoined = rejoinedAt(machine, node, repair.repaired, input);
+    // A rotation of the root CA can refuse a working node for a moment.
+    return refused && !(rejoined && isAfter(refused, rejoined)) ? [] : { machine, node, ...repair, rejoined };
   });
 }
 
