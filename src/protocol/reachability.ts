@@ -53,13 +53,15 @@ export function reachabilityOf({ machines, quorum, links, nodes }: ReachabilityI
           (b.raft?.commitIndex ?? 0) - (a.raft?.commitIndex ?? 0),
       );
   const group = leader ? groupOf(leader) : (plugged.map(groupOf).sort((a, b) => b.length - a.length)[0] ?? []);
+  // The winner of an election starts its control loops only once a majority has stored its first entry.
+  const stuckWinner = group.length < needed ? running.find(({ raft }) => raft?.role === 'leader') : undefined;
   return {
     total,
     needed,
     group,
     hasQuorum: group.length >= needed,
     leader: leader?.name ?? null,
-    staleLeader: leaders.find((manager) => manager !== leader)?.name ?? null,
+    staleLeader: (leaders.find((manager) => manager !== leader) ?? stuckWinner)?.name ?? null,
   };
 }
 

@@ -199,7 +199,7 @@ export function linkFailureText(failure: LinkFailure): string {
       return traffic === 'icmp' ? t`A firewall on ${node} blocks pings.` : t`A firewall on ${node} blocks the replies.`;
     }
     case 'packet-loss':
-      return t`The link loses packets.`;
+      return t`A link on the way loses packets.`;
   }
 }
 

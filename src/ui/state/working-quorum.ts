@@ -28,7 +28,7 @@ export function workingQuorum({ machines, quorum, links, nodes }: Topology): Wor
 
 function corrected(topology: Topology, quorum: QuorumView): WorkingQuorum {
   if (topology.machines[0]?.known === 'node') return { ...quorum, staleLeader: null };
-  const { group, leader } = reachabilityOf(topology);
+  const { group, leader, hasQuorum } = reachabilityOf(topology);
   const members = quorum.members.map((member) => ({
     ...member,
     reachable: group.some(
@@ -40,7 +40,7 @@ function corrected(topology: Topology, quorum: QuorumView): WorkingQuorum {
   // The leader of another swarm may still be listed as a member of this one, but does not count these managers as its own.
   const isStale = ({ name, isLeader, raft }: MachineView): boolean =>
     name !== leader &&
-    isLeader &&
+    (isLeader || !hasQuorum) &&
     raft?.role === 'leader' &&
     members.some(({ machine, raftId = raft.raftId }) => machine === name && raftId === raft.raftId) &&
     (leading ? raft.memberIds.includes(leading.raftId) : raft.memberIds.length > 1);

@@ -193,7 +193,7 @@ function cutText({
   if (pairs === 1 && isOneWay)
     return {
       symptom: t`The link from ${from} to ${to} is cut.`,
-      cause: t`Packets still pass the other way, but a connection needs both directions.`,
+      cause: t`Only that direction is cut, but a connection needs both.`,
     };
   return {
     symptom: plural(pairs, {

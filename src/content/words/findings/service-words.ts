@@ -356,7 +356,7 @@ function updateObstacle(
   if (!isBehindOld) return null;
   return {
     cause: t`With start-first, the old task keeps its port and its place on the node until the new one runs.`,
-    remedy: t`If nothing has changed since this update, run docker service rollback ${service}, and then update it with --update-order stop-first. Otherwise create the service again with that order.`,
+    remedy: t`If nothing has changed since this update, run docker service rollback ${service}, and then update it with --update-order stop-first. Otherwise create the service again with that order. Either helps only if the nodes have room for all replicas.`,
   };
 }
 

@@ -15,7 +15,10 @@ export const linkDegraded: Rule<'link-degraded'> = {
   needs: 'simulator',
   find({ snapshot, history, machineNamed }) {
     const degraded = pairsOf(snapshot.links).degraded.filter(({ from, to }) => machineNamed(from) && machineNamed(to));
-    const [worst] = degraded;
+    // A link to a host that is off carries nothing.
+    const worst =
+      degraded.find((link) => isHarmful(link) && machineNamed(link.from)?.power && machineNamed(link.to)?.power) ??
+      degraded[0];
     if (!worst) return [];
     const { from, to, clogged: isClogged, loss, delayMs, jitterMs } = worst;
     const back = snapshot.links?.find((link) => link.from === to && link.to === from);

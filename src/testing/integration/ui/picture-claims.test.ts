@@ -1,9 +1,11 @@
 /** The texts of the Application view and the Overview claim no more than is true, also under several faults. */
 
 import { describe, expect, test } from 'vitest';
+import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { NO_SERVICE } from '../../../ui/look/identity.ts';
 import { nodeOfMachine } from '../../../ui/state/rows.ts';
 import { statusIn } from '../../../ui/state/service-status.ts';
+import { workingQuorum } from '../../../ui/state/working-quorum.ts';
 import { diagramOf, linksOf } from '../../../ui/views/application/diagram.ts';
 import { explainHop } from '../../../ui/views/application/explain-hop.ts';
 import { explainLink } from '../../../ui/views/application/explain-link.ts';
@@ -13,6 +15,7 @@ import { cutsOf } from '../../../ui/views/canvas/tools/cuts.ts';
 import { placeTray } from '../../../ui/views/overview/tray.ts';
 import { heartbeatRows } from '../../../ui/views/scheduler/heartbeats.ts';
 import { after } from '../../fixtures/ui/after-moves.ts';
+import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 
 const VOTE = 'node1: curl -s -d vote=a node1; 3';
@@ -191,4 +194,13 @@ test('a call to the alias of another stack leads to its service', async () => {
     'node1: docker run -d --name cc alpine sleep 1d; 3; node1: docker exec cc wget customers:8080 || true; 1';
   const link = linksOf(diagramOf(await after('microservices', moves), '')).find(({ from }) => from?.name === 'cc')!;
   expect(explainLink(link).detail).toMatch(/share no network/);
+});
+
+test('a winner that loses its majority before its first commit is a leader that cannot commit', async () => {
+  const reader = await CaptionReader.of(scenarioNamed('first-swarm')!, '!power-off node1', 'wait 14');
+  const { world } = reader.player;
+  while (world.snapshot().machines[1]!.raft!.role !== 'leader') world.advance(world.now + 200);
+  await reader.play('!power-off node3', 'wait 6');
+  expect(reader.caption).toMatch(/^node2 still acts as leader/);
+  expect(workingQuorum(world.snapshot())!.staleLeader).toBe('node2');
 });

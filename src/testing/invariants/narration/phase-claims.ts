@@ -189,10 +189,13 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
     'so few managers are in contact': !truth.hasQuorum && truth.isQuorum(quorum),
   }),
   'stepping-down': ({ leader }, { truth }) => ({
-    'it acts as leader without a majority':
-      truth.machine(leader)?.swarm.manager?.isLeading === true && !truth.hasQuorum,
+    'it acts as leader without a majority': raftOf(truth.machine(leader))?.role === 'leader' && !truth.hasQuorum,
   }),
-  'no-leader': ({ quorum }, { truth }) => ({
+  'no-leader': ({ quorum }, { truth, trace }) => ({
+    'the last winner has stepped down': [trace.last('raft.leader')?.machine].every((name) => {
+      const winner = truth.machine(name ?? '');
+      return !truth.isUp(winner) || raftOf(winner)?.role !== 'leader';
+    }),
     'so few managers are in contact': !truth.hasQuorum && truth.isQuorum(quorum),
   }),
   'changes-refused': (_, { truth }) => ({ 'there is no quorum': !truth.hasQuorum }),

@@ -82,8 +82,8 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       const voters = listOf(phase.awaited);
       if (voters)
         return say(
-          t`The election for term ${term} has no answer from ${voters}.`,
-          t`A request or its answer is slow or lost. Without ${needed} votes, the next timer starts a new election.`,
+          t`The election for term ${term} still waits for ${voters}.`,
+          t`If no candidate has ${needed} votes before the next timer runs out, a new election starts.`,
         );
       return say(
         behind

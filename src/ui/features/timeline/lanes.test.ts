@@ -205,7 +205,7 @@ describe('lost messages', () => {
     ];
     expect(told(events, 0, 21)).toEqual([
       ['node1 is powered off. Messages lost: 3.', 1, 4],
-      ['The link loses packets. Messages lost: 1.', 3, 3],
+      ['A link on the way loses packets. Messages lost: 1.', 3, 3],
       ['node1 is powered off. Messages lost: 1.', 20, 20],
     ]);
   });

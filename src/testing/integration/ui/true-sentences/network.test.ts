@@ -20,7 +20,7 @@ testSentences([
     name: "a manager fails while another's firewall drops Raft",
     moves: ['!port-close node3 2377/tcp', 'wait 10', '!power-off node2', 'wait 45'],
     says: /no quorum.*A firewall on node3 drops port 2377/,
-    never: /quorum holds|has no answer from/,
+    never: /quorum holds|still waits for/,
   },
   {
     name: 'the firewall opens after a long loss of the quorum',
@@ -537,7 +537,7 @@ testSentences([
     name: 'a manager fails while a rule keeps the other two apart',
     moves: [dropFrom('node1', 103, 'tcp', 2377), '!power-off node2', 'wait 45'],
     says: /no quorum.*A firewall on node1 drops port 2377 from node3/,
-    never: /quorum holds|has no answer from/,
+    never: /quorum holds|still waits for/,
   },
   {
     name: 'two managers accept port 2377 and no replies',
@@ -570,7 +570,7 @@ testSentences([
     name: 'netem loses all that a manager sends, and another fails',
     moves: ['node3: sudo tc qdisc add dev eth0 root netem loss 100%', '!power-off node2', 'wait 45'],
     says: /no quorum.*The link from node3 to node1 loses all its packets/,
-    never: /quorum holds|has no answer from/,
+    never: /quorum holds|still waits for/,
   },
   {
     name: 'a node that drops all replies reboots',
@@ -615,5 +615,16 @@ testSentences([
     moves: ['wait 10', '!port-close node3 4789 udp', 'wait 60'],
     says: /demo_api-gateway cannot answer in time/,
     never: /cause is unknown/,
+  },
+  {
+    name: 'a bad link to a host that is off is not the one that is named',
+    moves: ['!link-clog node1 node4', '!link-quality node2 node5 loss=1', '!power-off node1', 'wait 60'],
+    says: /link between node2 and node5/,
+  },
+  {
+    name: 'a link that is cut one way may pass nothing the other way either',
+    moves: ['!link-cut node4 node5', '!power-off node5', 'wait 40'],
+    says: /link from node4 to node5 is cut/,
+    never: /Packets still pass/,
   },
 ]);

@@ -371,7 +371,7 @@ testSentences([
       'wait 6',
     ],
     says: /The swarm has no leader/,
-    never: /node2 was removed.*\n.*has no answer from.*\n.*node2 was removed/,
+    never: /node2 was removed.*\n.*still waits for.*\n.*node2 was removed/,
   },
   {
     name: 'a silent node gets a second fault, and its first is repaired',
@@ -1156,7 +1156,7 @@ testSentences([
       'wait 100',
     ],
     says: /node2 has missed a change of the managers, and does not know node4 and node5/,
-    never: /has no answer from node2|port 2377|next random timeout/,
+    never: /still waits for node2|port 2377|next random timeout/,
   },
   {
     name: 'the only manager that runs has missed a demotion',
