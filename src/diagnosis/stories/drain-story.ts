@@ -43,7 +43,9 @@ function read(
   // A drain leaves standalone containers alone, and lets the task of a job finish.
   const stopping = found.absenceOf(id)
     ? []
-    : situation.tasks.on(id).filter(({ serviceId, desiredState }) => serviceId && desiredState !== 'complete');
+    : situation.tasks
+        .on(id)
+        .filter(({ serviceId }) => serviceId && !situation.serviceWithId(serviceId)?.mode.endsWith('job'));
   if (situation.now - trigger.at < PATIENCE) {
     const isPlacing = tasks.unfilled + tasks.pending.length > 0;
     const starting = isPlacing

@@ -146,6 +146,11 @@ function hasAwaitedQuorum(leaderLost: EventRef, won: Leadership, { reach, histor
   });
 }
 
+/** A host that was off before its cable was pulled has been silent for longer than it has been cut off. */
+function beganWithCable({ name, outage, began }: LostNode, { history }: Situation): boolean {
+  return outage === 'cable' && !isAfter(history.nodes.machines.get(name)?.repaired, began);
+}
+
 function firstStep({ nodes, leaderLost }: Loss): StoryStep {
   if (nodes.every(({ outage }) => outage === 'left')) return 'node-leaves';
   if (nodes.every(({ outage }) => outage === 'partition')) return 'partition';
@@ -251,7 +256,7 @@ function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
         node: last.name,
         seconds: isTimed(last, situation) ? toSeconds((last.down ?? down).at - last.began.at) : null,
         hasLeft: last.outage === 'left',
-        isCutOff: last.outage === 'partition' || last.outage === 'cable' || last.wasCutOff === true,
+        isCutOff: last.outage === 'partition' || beganWithCable(last, situation) || last.wasCutOff === true,
         tasks: names,
       },
       pacing: scheduling(`down ${down.id}`, 3000, 0.055),

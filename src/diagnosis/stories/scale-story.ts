@@ -10,6 +10,7 @@ import type { TaskRecord } from '../history/task-record.ts';
 import type { Found } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
 import { isJob, SETTLES_WITHIN } from '../situation/slot-failures.ts';
+import { isWanted } from '../situation/task-index.ts';
 import { healthWait } from './health-wait.ts';
 import { isStalled, recentServices } from './recent-changes.ts';
 import {
@@ -91,7 +92,9 @@ function rolloutOf(group: [Scaling, ...Scaling[]], situation: Situation, found: 
   const added = changed.flatMap((slots) => slots.added);
   const removed = changed.flatMap((slots) => slots.removed);
   const progress = slotProgress(added, NOTHING_REPLACED, situation, found);
-  const isUncommitted = removed.some(({ id }) => (situation.tasks.get(id)?.desiredState ?? 'remove') !== 'remove');
+  const isUncommitted = removed.some(
+    ({ slot }) => (situation.tasks.get(slot.at(-1)?.id ?? '')?.desiredState ?? 'remove') !== 'remove',
+  );
   // The tasks of a prebuilt cluster have no events, so there only the difference can be counted.
   const lacksSlots = group.some(({ change: { from, to } }, at) => {
     const { kept = 0, added = [], removed = [] } = changed[at] ?? {};
@@ -237,11 +240,11 @@ export function hasTrouble(serviceId: string, found: Found): boolean {
 /** A task on an absent node never reports its end, so nothing waits for it. */
 function stoppingTask({ id, ended, nodeId }: TaskRecord, situation: Situation, found: Found): TaskView | undefined {
   const task = situation.tasks.get(id);
-  return task?.desiredState !== 'remove' || ended || nodeId === null || found.absenceOf(nodeId) ? undefined : task;
+  return !task || isWanted(task) || ended || nodeId === null || found.absenceOf(nodeId) ? undefined : task;
 }
 
 interface ChangedSlots {
-  /** The first task of each slot that was added, and the last of each that was removed. */
+  /** The first task of each slot that was added, and the last to run of each that was removed. */
   added: TaskRecord[];
   removed: TaskRecord[];
   /** How many slots the service has now. */
@@ -250,11 +253,14 @@ interface ChangedSlots {
 
 function slotsChangedSince(change: EventRef & ServiceChange, { slots }: ServiceRecord): ChangedSlots {
   const changed: ChangedSlots = { added: [], removed: [], kept: 0 };
+  // During an update, the container of a slot can be that of an older task.
+  const ranUntilChange = ({ running, ended }: TaskRecord): boolean =>
+    running !== null && (!ended || ended.id > change.id);
   for (const slot of slots.values()) {
     const last = slot.at(-1);
     if (!last) continue;
     if (last.stopped?.isRemoved) {
-      if (last.stopped.id > change.id) changed.removed.push(last);
+      if (last.stopped.id > change.id) changed.removed.push(slot.findLast(ranUntilChange) ?? last);
       continue;
     }
     changed.kept++;

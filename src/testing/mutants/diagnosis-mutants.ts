@@ -49,7 +49,7 @@ export const diagnosisMutants: readonly Mutant[] = [
   {
     name: 'a recap stays while a service loses its tasks',
     file: 'src/diagnosis/stories/scale-story.ts',
-    find: 'if (isUnfinished || group.some(({ record }) => hasTrouble(record.id, found))) return null;',
+    find: 'if (isUnfinished || rollout.isForgotten || group.some(({ record }) => hasTrouble(record.id, found))) return null;',
     replace: '',
     invariants: ['E2'],
     profile: 'failures',

@@ -70,6 +70,9 @@ export const nodeSentences: SentenceTable<NodePayloads> = {
   'node.silent': ({ periods, period, waited, afterElection, isClockWrong }, { node, host }) => {
     const [span, each] = [spanText(waited), spanText(period)];
     const total = isClockWrong ? t`${span} by the leader’s wrong clock` : span;
+    // The wait goes by the period that the node was last told, which the setting may have overtaken.
+    if (!afterElection && Math.abs(waited / periods - period) > 1_000_000)
+      return say(t`No heartbeat from ${node} for ${total}.`, t`As leader, ${host} waits ${periods} heartbeat periods.`);
     return afterElection
       ? say(
           t`${node} did not register with the new leader within ${total}.`,

@@ -1277,4 +1277,10 @@ testSentences([
     says: /node5 is (marked Down|drained)/,
     never: /After \d+ s, (a )?new task/,
   })),
+  {
+    name: 'a silence that began with a power cut is not dated from a later disconnection',
+    moves: ['!power-off node4', 'wait 10', '!cable-cut node4', '!power-on node4', 'wait 14'],
+    says: /node4/,
+    never: /1\d s after it was cut off/,
+  },
 ]);

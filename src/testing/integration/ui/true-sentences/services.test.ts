@@ -1907,4 +1907,15 @@ testSentences([
     says: /runs 2 services/,
     never: /2 replicas in 0 s/,
   },
+  {
+    name: 'scaling down waits for the old task of a slot that is being updated',
+    moves: [
+      docker('service create -q --name s alpine sleep 9999'),
+      docker('service update -d --update-order start-first --constraint-add node.labels.x==y s'),
+      'wait 10',
+      docker('service scale -d s=0'),
+      'wait 15',
+    ],
+    says: /s was scaled from 1 to 0 replicas in 11 s/,
+  },
 ]);
