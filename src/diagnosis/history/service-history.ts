@@ -81,7 +81,7 @@ export class ServiceHistory {
   readonly services = new Map<string, ServiceRecord>();
   readonly tasks = new Map<string, TaskRecord>();
   readonly #byNode = new Map<string | null, Set<TaskRecord>>();
-  /** By node: the latest decision to stop a sound task there that its slot has forgotten since. */
+  /** By node: the latest stop of a task that had not failed, and is no longer in its slot's history. */
   readonly forgottenStops = new Map<string, EventRef | null>();
   readonly #removed = new Set<string>();
   /** Unwanted tasks that newer ones have pushed out of their slot before they ended, or that a forced cluster lacks. Their events would count as the newest task's. */

@@ -70,7 +70,7 @@ export const nodeSentences: SentenceTable<NodePayloads> = {
   'node.silent': ({ periods, period, waited, afterElection, isClockWrong }, { node, host }) => {
     const [span, each] = [spanText(waited), spanText(period)];
     const total = isClockWrong ? t`${span} by the leader’s wrong clock` : span;
-    // The wait goes by the period that the node was last told, which the setting may have overtaken.
+    // The timeout uses the heartbeat period that the node last received, and the setting may have changed since.
     if (!afterElection && Math.abs(waited / periods - period) > 1_000_000)
       return say(t`No heartbeat from ${node} for ${total}.`, t`As leader, ${host} waits ${periods} heartbeat periods.`);
     return afterElection

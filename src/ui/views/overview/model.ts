@@ -232,7 +232,7 @@ function portsOf(machine: MachineView, snapshot: Snapshot): Pick<NodeModel, 'por
     return { ports: [], hostPorts: [], hasMeshPort: false };
   const isMember =
     machine.swarm !== 'locked' && machine.role !== null && nodeWithId(snapshot, machine.nodeId) !== undefined;
-  // A node that hears of no change has only the ports that it knew before.
+  // A node that cannot reach a leader keeps only the ports in its own load balancer.
   const isBehind = machine.power && isOutOfContact(machine, snapshot);
   const isHere = (row: { machine: string }): boolean => row.machine === machine.name;
   const mesh = [

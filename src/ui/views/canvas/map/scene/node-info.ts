@@ -63,7 +63,7 @@ export function nodeInfo(
   isFull = false,
 ): NodeInfo {
   const alive = machine.power && machine.daemon === 'running';
-  // A host that is not running has not heard of a promotion or a demotion.
+  // A host that is not running misses promotions and demotions, so the managers' record counts.
   const own = machine.role !== null && !alive ? (node?.role ?? machine.role) : machine.role;
   const role = own ?? (machine.swarm === 'inactive' ? null : (node?.role ?? null));
   const down = node?.state === 'down' && role !== null;
