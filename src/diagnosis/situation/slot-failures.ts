@@ -46,10 +46,13 @@ export function slotFailures(
       continue;
     const isRepeating = failure.streak >= (failure.lifetime <= SHORT_LIFE || failure.kind === 'unhealthy' ? 2 : 3);
     const needed = timeToRecover(failure, isRepeating);
+    // Once a replacement has been evicted, a single failure is no longer what keeps the slot empty.
     const hasRecovered = later
       .slice(1)
       .some(({ running, stopped, ended }) =>
-        running ? (stopped?.at ?? now) - running.at >= needed : ended && !stopped,
+        running
+          ? (stopped?.at ?? now) - running.at >= needed
+          : ended && (!stopped || (!isRepeating && ended.id < stopped.id)),
       );
     if (!hasRecovered) found.push({ record, failure, current, isRepeating });
   }

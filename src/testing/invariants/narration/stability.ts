@@ -1,7 +1,8 @@
 /** E7: a crash loop is one finding, not one per restart, no age starts again, and the caption does not alternate between two subjects by itself. */
-import type { Micros } from '../../../protocol/events.ts';
+import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { Finding, FindingOf } from '../../../protocol/finding.ts';
 import { Violation } from '../violation.ts';
+import { idIn } from './full-trace.ts';
 import { type Observation, SECOND } from './observation.ts';
 
 const INVARIANT = 'E7 narration is stable';
@@ -21,6 +22,7 @@ export class StabilityChecker {
 
   /** The findings with an age at the previous moment, by their id. */
   private dated = new Map<string, Finding>();
+  private datedAt: Micros = 0;
 
   check(observation: Observation): void {
     const ids = observation.findings.map(({ id }) => id);
@@ -32,14 +34,23 @@ export class StabilityChecker {
   }
 
   /** A service's finding is dated by its oldest task, which may recover or be scaled away. */
-  private checkAges({ findings }: Observation): void {
+  private checkAges({ findings, truth, trace }: Observation): void {
     const dated = findings.filter(({ isUndated, subject }) => !isUndated && subject.kind !== 'service');
     for (const finding of dated) {
       const before = this.dated.get(finding.id);
-      if (before && finding.since - before.since > SECOND)
+      if (!before || finding.since - before.since <= SECOND) continue;
+      // Its condition may have ended and begun again between two checks.
+      const isOwn = (event: TraceEvent): boolean => idIn(event, 'node') === finding.subject.id;
+      const wasActive = trace.has(
+        this.datedAt,
+        'node.updated',
+        (one) => isOwn(one) && one.data.availability?.to === 'active',
+      );
+      if (!(wasActive && ['node-paused', 'node-drained'].includes(finding.code)))
         throw new Violation(INVARIANT, `an age started again: ${JSON.stringify([before, finding])}`);
     }
     this.dated = new Map(dated.map((finding) => [finding.id, finding]));
+    this.datedAt = truth.now;
   }
 
   private checkLoop(finding: FindingOf<'crash-loop'>, { truth, trace }: Observation): void {
