@@ -24,6 +24,7 @@ export function runRules(situation: Situation, firstSeen: (id: string) => EventR
 const DATED: ReadonlySet<FindingCode> = new Set([
   'node-down',
   'node-left',
+  'join-pending',
   'node-drained',
   'node-paused',
   'disk-full',

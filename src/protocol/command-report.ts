@@ -19,6 +19,8 @@ export interface CommandError {
   message: string;
   /** The variables in `.env` with which the stack file would have loaded. */
   variables?: readonly string[];
+  /** It works through several objects, and the daemon has accepted a change to one. */
+  isPartial?: true;
 }
 
 /** `service` is a name or an id, as it was given. */

@@ -44,6 +44,8 @@ export interface Experiment {
   requests: { sent: number; lost: number };
   /** The swarm has no leader afterwards, although its services may run. */
   isLeaderless?: true;
+  /** The services that had no running task for a while, and that none of the test's requests reach. */
+  untested?: readonly string[];
   /** The figures in a few words: "back in 19 s, 12 requests lost in 14 s". */
   summary: string;
 }

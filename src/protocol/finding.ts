@@ -99,6 +99,7 @@ export type Refusal =
   | 'joining'
   | 'locked'
   | 'bad-token'
+  | 'no-manager-there'
   | 'no-leader'
   | 'timed-out'
   | 'lost-leadership'
@@ -188,6 +189,8 @@ export interface FindingFigures {
   /** The node runs, but its manager does not. */
   'manager-stopped': { error: string };
 
+  /** `remotes` are the addresses that the command named. `isManager`: it has a manager's certificate, and otherwise none. */
+  'join-pending': { remotes: string[]; isManager: boolean };
   /** The node is not Down yet. `tasks` is how many the managers count as running on it. */
   'node-silent': NodeFigures & { state: NodeView['state']; tasks: number; hasLeader: boolean; isUnreachable?: true };
   /**
@@ -214,7 +217,7 @@ export interface FindingFigures {
     isOff?: true;
   };
   /** The machine believes that it is in the swarm, which has no such node. `isManager`: it has missed its demotion too. */
-  'node-removed': { isManager: boolean; stillRunning: number; isFrozen?: true };
+  'node-removed': { isManager: boolean; stillRunning: number; isFrozen?: true; isDisconnected?: true };
   'node-orphaned': Record<never, never>;
   /** `isHealed`: links were restored, which need not be its own. */
   'node-rejoining': { role: NodeView['role']; isHealed?: true; isDown?: true };
@@ -232,6 +235,7 @@ export interface FindingFigures {
   /**
    * `cutOff` are the nodes that reach no majority of the managers. `link` is one of the `pairs` that are cut. `disconnected` is the
    * swarm's only manager, if its cable is what cuts them. `unrelated` pairs include none of `cutOff`. `isOneWay`: only that direction of `link` is cut.
+   * `unreachable` are the other managers that the leader has marked so, and to which its link is cut.
    */
   partition: {
     cutOff: string[];
@@ -239,6 +243,7 @@ export interface FindingFigures {
     pairs: number;
     disconnected?: string;
     unrelated?: number;
+    unreachable?: string[];
     isOneWay?: true;
   };
   /** `link` is the worst of the `pairs`, and `nodes` are the ends of all. */
@@ -457,6 +462,8 @@ export interface FindingFigures {
     /** If its host is in no swarm: the manager of one. */
     manager?: string;
     isOnLaptop?: true;
+    /** It names several objects, and has changed some. */
+    isPartial?: true;
   };
   'command-waiting': { command: string; obstacle: Obstacle };
   'check-needs-own-name': { name: string };

@@ -8,6 +8,8 @@ import type { CommandError, CommandReporter, CommandWait, DeployedService } from
 /** The requests that a manager passes on to the leader. */
 const FOR_LEADER = /^\/(services|nodes|tasks|secrets|configs)\b|^\/swarm(\/update|\/unlockkey)?$/;
 const SERVICE_LOGS = /^\/services\/([^/]+)\/logs$/;
+/** These commands work through several objects. */
+const OF_SEVERAL = / (rm|scale|promote|demote|deploy|start|stop|restart|kill)$/;
 const MESSAGE_LENGTH = 500;
 /** A command's error is at the end of what it writes, and among the last answers that it gets. */
 const KEPT_OUTPUT = 4000;
@@ -22,6 +24,7 @@ export class CommandReports {
   #written = '';
   #failure: string | null = null;
   #variables: readonly string[] = [];
+  #hasChanged = false;
 
   constructor(api: ApiClient, command: string) {
     this.#api = api;
@@ -35,12 +38,12 @@ export class CommandReports {
     return {
       request: (request) => {
         const answer = this.#api.request(request);
-        this.#observe(answer, FOR_LEADER.test(request.path) ? this.waitFor({ for: 'answer' }) : undefined);
+        this.#observe(request, answer, FOR_LEADER.test(request.path) ? this.waitFor({ for: 'answer' }) : undefined);
         return answer;
       },
       stream: (request, onChunk) => {
         const stream = this.#api.stream(request, onChunk);
-        this.#observe(stream.response);
+        this.#observe(request, stream.response);
         this.#observeStream(request, stream.done);
         return stream;
       },
@@ -88,13 +91,15 @@ export class CommandReports {
     return {
       message: message.slice(0, MESSAGE_LENGTH),
       ...(this.#variables.length > 0 && { variables: this.#variables }),
+      ...(this.#hasChanged && OF_SEVERAL.test(this.#command) && { isPartial: true }),
     };
   }
 
   /** The command itself handles a rejection. */
-  #observe(answer: Promise<ApiResponse>, endWait: () => void = () => {}): void {
+  #observe({ method }: ApiRequest, answer: Promise<ApiResponse>, endWait: () => void = () => {}): void {
     answer.then(({ status, body }) => {
       endWait();
+      this.#hasChanged ||= status < 300 && (method === 'POST' || method === 'DELETE');
       const message = status >= 400 && (body as { message?: string } | null)?.message;
       if (message) this.#daemonErrors = [...this.#daemonErrors, message].slice(-KEPT_ERRORS);
     }, endWait);

@@ -71,6 +71,7 @@ export interface NodeRecord {
 
 const MOST_DEPARTURES = 8;
 const ENDS_SESSION: ReadonlySet<EventKind> = new Set(['agent.session.closed', 'machine.power-off', 'daemon.stopped']);
+const ENDS_JOIN: ReadonlySet<EventKind> = new Set(['swarm.leave', 'swarm.init', 'daemon.started']);
 
 export class NodeHistory {
   /** By host name. Only machines to which something has happened are listed. */
@@ -79,6 +80,8 @@ export class NodeHistory {
   readonly nodes = new Map<string, NodeRecord>();
   /** Since when an agent has been without a session, by host name. */
   readonly sessionless = new Map<string, EventRef>();
+  /** The latest join of each host, until it has left, restarted or founded a swarm. By host name. */
+  readonly joining = new Map<string, EventRef & { remotes: readonly string[] }>();
   /** When a new leader last marked the nodes Unknown. */
   markedUnknown: EventRef | null = null;
 
@@ -86,6 +89,8 @@ export class NodeHistory {
   note(event: TraceEvent, origin: EventRef): void {
     const machine = (): MachineRecord => this.#machine(event.machine ?? '');
     this.#noteSession(event);
+    if (event.kind === 'swarm.join') this.joining.set(event.machine ?? '', { ...refOf(event), ...event.data });
+    else if (ENDS_JOIN.has(event.kind)) this.joining.delete(event.machine ?? '');
     switch (event.kind) {
       case 'input.fault':
         return noteFault(machine(), event.data, origin);

@@ -18,6 +18,7 @@ import { vxlanBlocked } from './network/vxlan-blocked.ts';
 import { clockWrong } from './nodes/clock-wrong.ts';
 import { diskFull } from './nodes/disk-full.ts';
 import { diskSlow } from './nodes/disk-slow.ts';
+import { joinPending } from './nodes/join-pending.ts';
 import { managerStopped } from './nodes/manager-stopped.ts';
 import { nodeDown } from './nodes/node-down.ts';
 import { nodeDrained } from './nodes/node-drained.ts';
@@ -72,6 +73,7 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'mtu-mismatch': mtuMismatch,
   'subnet-overlap': subnetOverlap,
   'address-unreachable': addressUnreachable,
+  'join-pending': joinPending,
   'node-left': nodeLeft,
   'node-down': nodeDown,
   'node-silent': nodeSilent,

@@ -5,6 +5,7 @@ import { nameOf } from '../../protocol/task-slot.ts';
 import { latest } from '../history/event-ref.ts';
 import type { Entry, Found } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
+import { isJob } from '../situation/slot-failures.ts';
 import { type Replacement, replacementOf, rescheduling } from './replacement.ts';
 import { placementsOf, problemOf, sorted } from './slot-progress.ts';
 import { type Ended, isTold, type Moving, PATIENCE, scheduling, type Teller } from './telling.ts';
@@ -43,9 +44,10 @@ function read(
   // A drain leaves standalone containers alone, and lets the task of a job finish.
   const stopping = found.absenceOf(id)
     ? []
-    : situation.tasks
-        .on(id)
-        .filter(({ serviceId }) => serviceId && !situation.serviceWithId(serviceId)?.mode.endsWith('job'));
+    : situation.tasks.on(id).filter(({ serviceId }) => {
+        const service = situation.serviceWithId(serviceId ?? '');
+        return serviceId && !(service && isJob(service));
+      });
   if (situation.now - trigger.at < PATIENCE) {
     const isPlacing = tasks.unfilled + tasks.pending.length > 0;
     const starting = isPlacing

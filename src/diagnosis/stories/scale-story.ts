@@ -106,6 +106,8 @@ function rolloutOf(group: [Scaling, ...Scaling[]], situation: Situation, found: 
   const keepsFailing = group.some(({ record, change }) =>
     [...record.troubled].some((slot) => slot.every(({ created }) => isAfter(created, change))),
   );
+  const isLost = ({ nodeId, stopped }: TaskRecord): boolean =>
+    stopped?.isRemoved === false && found.get(nodeId, 'node-down') !== undefined;
   const isForgotten = group.some(({ record, change }) => isAfter(record.forgotten, change));
   return {
     ...progress,
@@ -118,7 +120,8 @@ function rolloutOf(group: [Scaling, ...Scaling[]], situation: Situation, found: 
     added,
     removed,
     isAwaited: isUncommitted || lacksSlots || progress.unfilled > 0,
-    isHandedOver: progress.isInterrupted || added.some(hasFailed) || keepsFailing || isForgotten,
+    isHandedOver:
+      progress.isInterrupted || added.some((first) => hasFailed(first) || isLost(first)) || keepsFailing || isForgotten,
   };
 }
 

@@ -80,3 +80,9 @@ test('says that no manager runs, and which failure leaves no leader', LONG, asyn
   await port.call({ call: 'fault', fault: { kind: 'power-off', machine: 'node1' } });
   await expect(port.call({ call: 'failure-test' })).rejects.toThrow(/No manager is running/);
 });
+
+test('says which outage no request has tested', LONG, async () => {
+  const { experiments } = await reportAfter('true', 0, 'voting-app');
+  const summaries = experiments.filter(({ kind, passed }) => kind === 'node' && passed).map(({ summary }) => summary);
+  expect(summaries).toContainEqual(expect.stringMatching(/no request lost, but none tested the outage of .*redis/));
+});

@@ -157,7 +157,10 @@ async function runExperiment(plan: Plan, baseline: Baseline): Promise<{ experime
   });
   const passed = failures.length === 0;
   const hasLeader = reachabilityOf(observation.snapshot).leader !== null;
-  const summary = kind === 'start' ? '' : summaryOf(figures, hasLeader, kind);
+  const untested = earlier.services
+    .filter(({ id }) => observation.stopped.has(id) && !routes.some(({ reaches }) => reaches.has(id)))
+    .map(({ name }) => places.nameOf(name));
+  const summary = kind === 'start' ? '' : summaryOf(figures, hasLeader, kind, untested);
   const leadership = hasLeader ? {} : { isLeaderless: true as const };
   return {
     experiment: {
@@ -169,6 +172,7 @@ async function runExperiment(plan: Plan, baseline: Baseline): Promise<{ experime
       failures,
       ...figures,
       ...leadership,
+      ...(untested.length > 0 && { untested }),
       summary,
     },
     script: { inputs: trial.inputs, until: began },

@@ -17,6 +17,8 @@ export interface Observation {
   /** The load generators whose requests still fail. */
   failing: LoadView[];
   loads: LoadView[];
+  /** The ids of the services that had no running task for a while. */
+  stopped: ReadonlySet<string>;
   /** When the last service was back. */
   recoveredAt: Micros;
 }
@@ -63,6 +65,7 @@ export async function observe(trial: Trial, watch: Watch): Promise<Observation> 
   const quiet = watch.plan.kind === 'start' ? QUIET_AT_START : QUIET;
   /** A task in a slot that has had none so far is progress. A crash loop is not. */
   const filled = new Set<string>();
+  const stopped = new Set<string>();
   let [recoveredAt, unsettledAt, progressAt, diagnosedAt] = [began, began, began, began];
   for (;;) {
     await trial.advance(STEP);
@@ -81,9 +84,10 @@ export async function observe(trial: Trial, watch: Watch): Promise<Observation> 
         if (!before.has(task.id) && !filled.has(slot)) progressAt = now;
         if (!before.has(task.id)) filled.add(slot);
       }
+    for (const { service, live } of short) if (live.length === 0) stopped.add(service.id);
     if (short.length > 0) recoveredAt = now + STEP;
     if (short.length > 0 || !hasTakenEffect(watch, snapshot)) unsettledAt = now;
-    const observation = { snapshot, short, failing, loads, recoveredAt };
+    const observation = { snapshot, short, failing, loads, stopped, recoveredAt };
     if (now - unsettledAt >= (failing.length > 0 ? REQUEST_PATIENCE : quiet)) {
       // The tasks of a slow crash loop outlive the quiet time.
       if (watch.plan.kind !== 'start' || !isLooping(standings, diagnose(world, world.snapshot()).findings))

@@ -26,14 +26,17 @@ export function summaryOf(
   { recoverySeconds, interruptionSeconds, requests }: Figures,
   hasLeader: boolean,
   kind: ExperimentKind,
+  untested: readonly string[],
 ): string {
   const unfinished = kind === 'update' ? t`not finished` : t`does not recover`;
   const [back, span] = [duration(recoverySeconds ?? 0), duration(interruptionSeconds)];
   const { sent, lost } = requests;
+  const services = listOf(untested);
   return [
     recoverySeconds === null ? unfinished : recoverySeconds > 0 ? t`back in ${back}` : t`no task to replace`,
     lost > 0 && plural(lost, { one: `# request lost`, other: `# requests lost in ${span}` }),
     lost === 0 && sent > 0 && t`no request lost`,
+    lost === 0 && sent > 0 && services && t`but none tested the outage of ${services}`,
     !hasLeader && t`no leader is left`,
   ]
     .filter(Boolean)

@@ -244,7 +244,9 @@ const commandReport = v.variant('is', [
   v.object({
     is: v.literal('ended'),
     command,
-    error: v.nullable(v.object({ message: v.string(), variables: v.optional(texts) })),
+    error: v.nullable(
+      v.object({ message: v.string(), variables: v.optional(texts), isPartial: v.optional(v.literal(true)) }),
+    ),
   }),
   v.object({
     is: v.literal('waiting'),

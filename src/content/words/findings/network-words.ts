@@ -31,9 +31,20 @@ export const networkWords: WordsTable<Code> = {
       link: [from, to],
       pairs,
       disconnected,
+      unreachable = [],
     } = figures;
+    const { symptom, cause } = cutText(figures);
+    const managers = listOf(unreachable);
     return {
-      ...cutText(figures),
+      symptom,
+      cause: sentences(
+        cause,
+        managers &&
+          plural(unreachable.length, {
+            one: `The manager ${managers} is marked Unreachable.`,
+            other: `The managers ${managers} are marked Unreachable.`,
+          }),
+      ),
       command: pairs === 0 ? 'ip link show eth0' : `ping -c 1 ${to}`,
       host: from,
       remedy: disconnected ? outageRemedy(disconnected, 'cable') : t`Restore the links.`,

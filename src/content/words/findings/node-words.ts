@@ -9,6 +9,7 @@ import { outageReason, outageRemedy, outageText } from './outage-text.ts';
 import { sentences, type WordsTable } from './words.ts';
 
 type Code =
+  | 'join-pending'
   | 'node-silent'
   | 'node-down'
   | 'node-left'
@@ -26,6 +27,22 @@ type Code =
 const NODE_LS = 'docker node ls';
 
 export const nodeWords: WordsTable<Code> = {
+  'join-pending': ({ subject: { name: node }, figures: { remotes, isManager } }, cause) => {
+    const address = listOf(remotes);
+    return {
+      symptom: t`${node} has not finished joining a swarm.`,
+      cause: isManager
+        ? t`It has a manager’s certificate, but is not in the Raft group. A leader adds a manager only if it can connect to its advertised address.`
+        : t`It has no certificate yet, and keeps trying ${address}.`,
+      command: 'docker info',
+      host: node,
+      remedy: cause
+        ? ''
+        : isManager
+          ? t`Check its --advertise-addr, and that a leader reaches port 2377 there. To give up, run docker swarm leave --force on ${node}.`
+          : t`Check that the address is a manager’s, that ${node} reaches it, and that the swarm has a leader. To give up, run docker swarm leave on ${node}.`,
+    };
+  },
   'node-silent': ({ subject: { name: node }, figures }, cause) => {
     const { outage, also, agent, state, tasks, hasLeader } = figures;
     return {
@@ -105,16 +122,18 @@ export const nodeWords: WordsTable<Code> = {
       remedy: hasNoManager ? '' : removal(entry, role, isDown),
     };
   },
-  'node-removed': ({ subject: { name: node }, figures: { isManager, stillRunning, isFrozen } }) => ({
+  'node-removed': ({ subject: { name: node }, figures: { isManager, stillRunning, isFrozen, isDisconnected } }) => ({
     symptom: t`${node} was removed from the swarm, but has not left it.`,
     cause: sentences(
       t`Removing a node only deletes its entry. The managers now refuse its agent.`,
+      alsoText(isDisconnected && ['cable']),
       stillRunning > 0 && stillRunningText(stillRunning),
     ),
     command: 'docker info',
     host: node,
     remedy: sentences(
       isFrozen && outageRemedy(node, 'paused'),
+      isDisconnected && outageRemedy(node, 'cable'),
       isManager
         ? t`Run docker swarm leave --force on ${node}. After that it can join again.`
         : t`Run docker swarm leave on ${node}. After that it can join again.`,

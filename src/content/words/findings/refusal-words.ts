@@ -96,6 +96,12 @@ export function explainRefusal(
         t`Copy the whole command that docker swarm join-token prints on a manager.`,
         'docker swarm join-token worker',
       );
+    case 'no-manager-there':
+      return explain(
+        t`${node} could not connect to that address. A node joins through a running manager, by default on port 2377.`,
+        t`Use the address that docker swarm join-token prints on a manager, and check that ${node} reaches it.`,
+        'docker swarm join-token worker',
+      );
     case 'no-leader':
       return explain(
         sentences(leaderCause(), t`${node} knew of no leader. Electing one takes more than half of the managers.`),

@@ -30,8 +30,7 @@ export const surpriseWords: WordsTable<Code> = {
   'command-refused': ({ subject: { name: node }, figures }) => {
     const { command } = figures;
     const words = explainRefusal(figures, node);
-    const isMidway = command === 'docker stack deploy' && figures.reason === 'service-port';
-    const cause = sentences(words.cause, isMidway && t`Whatever the command had created by then remains.`);
+    const cause = sentences(words.cause, figures.isPartial && t`Another part of the command did take effect.`);
     return { symptom: t`${command} failed on ${node}.`, ...words, cause };
   },
   'command-waiting': ({ subject: { name: host }, figures: { command, obstacle } }) =>

@@ -26,7 +26,7 @@ function disconnection({ snapshot, reach, history }: Situation): Report<'partiti
   return [{ severity: 'problem', subject: CLUSTER, key: manager.name, since, causes: [since], figures }];
 }
 
-function cutLinks({ snapshot, history, absent, machineNamed }: Situation, found: Found): Report<'partition'>[] {
+function cutLinks({ snapshot, history, absent, reach, machineNamed }: Situation, found: Found): Report<'partition'>[] {
   const cut = pairsOf(snapshot.links).cut.filter(({ from, to }) => machineNamed(from) && machineNamed(to));
   if (cut.length === 0) return [];
   // If both sides have a leader, neither is cut off from its managers.
@@ -37,12 +37,19 @@ function cutLinks({ snapshot, history, absent, machineNamed }: Situation, found:
   const own = cut.filter(({ from, to }) => names.has(from) || names.has(to));
   const { from, to } = own[0] ?? cut[0]!;
   const isOneWay = !snapshot.links?.some((back) => back.cut && back.from === to && back.to === from);
+  const isCutFromLeader = (host: string): boolean =>
+    cut.some(({ from, to }) => (from === host && to === reach.leader) || (to === host && from === reach.leader));
+  const unreachable = snapshot.nodes
+    .filter(({ machine, manager }) => manager?.reachability === 'unreachable' && !names.has(machine))
+    .map(({ machine }) => machine)
+    .filter((host) => isCutFromLeader(host) && !absent.some(({ name }) => name === host));
   const figures = {
     cutOff: [...names],
     link: [from, to] as [string, string],
     pairs: cut.length,
     ...(own.length > 0 && own.length < cut.length && { unrelated: cut.length - own.length }),
     ...(isOneWay && { isOneWay }),
+    ...(unreachable.length > 0 && { unreachable }),
   };
   return [{ severity: 'problem', subject: CLUSTER, since, causes: [since], figures }];
 }

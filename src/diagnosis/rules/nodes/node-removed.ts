@@ -21,6 +21,7 @@ export const nodeRemoved: Rule<'node-removed'> = {
           isManager: machine.role === 'manager',
           stillRunning: machine.sessionWith ? 0 : runningContainers({ machines: [machine] }),
           ...(machine.troubles?.paused && { isFrozen: true as const }),
+          ...(history.nodes.machines.get(machine.name)?.conditions.cable && { isDisconnected: true as const }),
         },
       };
     }),

@@ -41,7 +41,7 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
   const outdated = isCurrent(task) ? stuck.filter((one) => !isCurrent(one)).length : 0;
   const unfit = situation.recordOf(task)?.unfit;
   if (awaitsUnknownNode(unfit?.detail, situation)) return null;
-  const unavailable = unavailableNodes(unfit, [], situation);
+  const unavailable = unavailableNodes(unfit, [], situation).filter(({ id }) => !losesPortOn(id, service, situation));
   const hasFreed = ({ id, is }: Unavailable): boolean =>
     situation.history.services
       .on(id)
@@ -91,6 +91,18 @@ const sharesHostPort = (own: ServiceView, other: ServiceView): boolean =>
           mode === 'host' && published === port.published && protocol === port.protocol,
       ),
   );
+
+/** A global service gets a node first when it becomes available. */
+function losesPortOn(nodeId: string, service: ServiceView, situation: Situation): boolean {
+  const node = situation.nodeWithId(nodeId);
+  return situation.snapshot.services.some(
+    (other) =>
+      node &&
+      other.mode === 'global' &&
+      sharesHostPort(service, other) &&
+      meetsConstraints(other.constraints, node, situation),
+  );
+}
 
 /** With `start-first`, the old task keeps its port and its place until the new one runs. */
 function waitsForOwnPlace(task: TaskView, filters: readonly SchedulerFilter[], situation: Situation): boolean {

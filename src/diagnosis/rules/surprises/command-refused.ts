@@ -62,6 +62,7 @@ export const commandRefused: Rule<'command-refused'> = {
           names,
           user: refusal.user,
           ...(similar && { similar }),
+          ...(failed.isPartial && { isPartial: true }),
           ...(manager && { manager }),
           ...(manager && isLaptop(machine) && { isOnLaptop: true }),
         },

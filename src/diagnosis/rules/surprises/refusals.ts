@@ -12,6 +12,7 @@ const PATTERNS: readonly (readonly [Refusal, RegExp, command?: RegExp])[] = [
   ['in-swarm', /^This node is already part of a swarm/],
   ['locked', /^Swarm is encrypted and (needs to be unlocked|locked)/],
   ['bad-token', /A valid join token is necessary|^invalid join token/],
+  ['no-manager-there', /Error while dialing: dial tcp/, /^docker swarm join$/],
   ['no-leader', /The swarm does not have a leader/],
   ['timed-out', /^rpc error: code = DeadlineExceeded desc = context deadline exceeded$/],
   ['lost-leadership', /node lost leader status/],

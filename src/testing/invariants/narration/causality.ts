@@ -20,6 +20,7 @@ const POSSIBLE_CAUSES: Partial<Record<FindingCode, readonly FindingCode[]>> = {
   'quorum-lost': [...ABSENCES, ...SILENCERS],
   'no-leader': [...ABSENCES, ...SILENCERS, 'disk-slow'],
   'manager-stopped': ['disk-full'],
+  'join-pending': ['port-blocked', 'address-unreachable'],
   'node-silent': SILENCERS,
   'node-down': [...SILENCERS, 'several-swarms'],
   'tasks-missing': [...ABSENCES, 'node-drained'],

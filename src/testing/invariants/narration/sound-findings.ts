@@ -118,6 +118,16 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
     };
   },
 
+  'join-pending': ({ subject: { name }, since, figures }, { truth, trace }) => {
+    const { localState, identity } = truth.machine(name)?.swarm.state ?? {};
+    const join = trace.last('swarm.join', ({ machine }) => machine === name);
+    return {
+      'it is still joining': localState === 'pending' && join?.at === since,
+      'it was given those addresses': join?.data.remotes.join() === figures.remotes.join(),
+      'it has a certificate exactly if it says so': (identity?.role ?? null) === (figures.isManager ? 'manager' : null),
+      'it is not in Raft': !raftOf(truth.machine(name)),
+    };
+  },
   'node-silent': ({ subject: { id, name }, figures: { outage, tasks, hasLeader } }, observation) => {
     const { truth } = observation;
     const member = truth.leader?.swarm.manager?.raftNode.members().find(({ nodeId }) => nodeId === id);
@@ -152,12 +162,13 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
         !hasRejoined || (!holder && Boolean(truth.node(truth.machine(name)?.swarm.state.identity?.nodeId ?? ''))),
     };
   },
-  'node-removed': ({ subject: { id }, figures }, { truth }) => ({
+  'node-removed': ({ subject: { id, name }, figures }, { truth }) => ({
     'that many containers run on it, unless another swarm has it':
       figures.stillRunning ===
       (truth.machineOf(id)?.swarm.agent?.sessionWith ? 0 : truth.containers([truth.machineOf(id)]).length),
     'the swarm has no such node': !truth.node(id),
     'its host still is that node': truth.machineOf(id) !== undefined,
+    'its cable is out': !figures.isDisconnected || truth.hasOutage(name, 'cable'),
   }),
   'node-rejoining': ({ subject: { id }, since }, { truth }) => {
     const machine = truth.machineOf(id);

@@ -51,7 +51,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
         );
       return say(
         skips && phase.seconds >= SKIPPED_FROM
-          ? t`Skipping a wait of ${wait}: the other managers expect a heartbeat.`
+          ? t`Skipping to the end of a ${wait} wait: the other managers expect a heartbeat.`
           : t`The other managers expect a heartbeat from the leader.`,
         t`${node}’s election timer will run out first.`,
       );
@@ -90,7 +90,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
           ? t`${behind} was refused a vote in term ${term}, because its Raft log is behind.`
           : t`No candidate has ${needed} votes in term ${term}.`,
         skips && phase.seconds >= SKIPPED_FROM
-          ? t`Skipping a wait of ${wait}: the next random timeout starts a new election.`
+          ? t`Skipping to the end of a ${wait} wait: the next random timeout starts a new election.`
           : t`The next random timeout starts a new election.`,
       );
     }
@@ -117,7 +117,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       const isSkipped = skips && seconds !== null && seconds >= SKIPPED_FROM;
       return say(
         isSkipped
-          ? t`Skipping a wait of ${wait}: the leader waits before it gives up on ${node}.`
+          ? t`Skipping to the end of a ${wait} wait: the leader waits before it gives up on ${node}.`
           : skips && seconds === null
             ? t`Skipping ahead: the leader waits before it gives up on ${node}.`
             : t`The leader waits before it gives up on ${node}.`,

@@ -72,10 +72,13 @@ function worstFigures(experiments: readonly Experiment[]): string {
   const longest = duration(Math.ceil(Math.max(...experiments.map(({ recoverySeconds }) => recoverySeconds ?? 0))));
   const lost = experiments.reduce((sum, { requests }) => sum + requests.lost, 0);
   const nodes = listOf(experiments.filter(({ isLeaderless }) => isLeaderless).map(({ subject }) => subject));
+  const hasRequests = experiments.some(({ requests }) => requests.sent > 0);
+  const services = listOf([...new Set(experiments.flatMap(({ untested = [] }) => untested))]);
   return [
     t`back within ${longest}`,
-    experiments.some(({ requests }) => requests.sent > 0) &&
+    hasRequests &&
       plural(lost, { 0: 'no request lost', one: '# request lost in all', other: '# requests lost in all' }),
+    hasRequests && lost === 0 && services && t`but none tested the outage of ${services}`,
     nodes && t`no leader is left after ${nodes}`,
   ]
     .filter(Boolean)

@@ -627,4 +627,9 @@ testSentences([
     says: /link from node4 to node5 is cut/,
     never: /Packets still pass/,
   },
+  {
+    name: 'one cut link takes a manager out of Raft',
+    moves: ['!link-cut node1 node3', 'wait 60'],
+    says: /is cut\..* The manager node3 is marked Unreachable\./,
+  },
 ]);

@@ -13,6 +13,9 @@ const DROPPED_MANAGERS_RETURN = [
 
 const join = (role, node) => docker(`swarm join --token {{${role}-token}} node1:2377`, node);
 
+const joinSwarm = (role: string, rest: string): string =>
+  docker(`swarm join --token $(docker-machine ssh node1 docker swarm join-token -q ${role}) ${rest}`, 2);
+
 testSentences([
   {
     name: 'a drained node returns',
@@ -1282,5 +1285,47 @@ testSentences([
     moves: ['!power-off node4', 'wait 10', '!cable-cut node4', '!power-on node4', 'wait 14'],
     says: /node4/,
     never: /1\d s after it was cut off/,
+  },
+  ...[
+    { name: 'a firewall', before: ['!port-close node1 2377 tcp'], join: 'node1' },
+    { name: 'an address that nobody has', before: [], join: '192.168.99.200' },
+  ].map(({ name, before, join }) => ({
+    name: `a join hangs because of ${name}`,
+    start: 'blank',
+    moves: [docker('swarm init'), ...before, joinSwarm('worker', join), 'wait 30'],
+    says: /node2 has not finished joining a swarm\. It has no certificate yet, and keeps trying \S+:2377/,
+    age: ['join-pending', 50] as ['join-pending', number],
+  })),
+  {
+    name: 'a manager joins with an address that is not its own',
+    start: 'blank',
+    moves: [docker('swarm init'), joinSwarm('manager', '--advertise-addr 192.168.99.120 node1'), 'wait 5'],
+    says: /node2 has not finished joining a swarm\. It has a manager’s certificate, but is not in the Raft group/,
+  },
+  {
+    name: 'a join is finished once the port opens',
+    start: 'blank',
+    moves: [
+      docker('swarm init'),
+      '!port-close node2 2377 tcp',
+      joinSwarm('manager', 'node1'),
+      '!port-open node2 2377 tcp',
+      'wait 60',
+      '!power-off node1',
+      '!daemon-restart node2',
+      'wait 40',
+    ],
+    says: /^(?!.*not finished joining).*quorum/s,
+  },
+  ...['node3', 'nodee1'].map((address) => ({
+    name: `a join finds no manager at ${address}`,
+    start: 'blank',
+    moves: [docker('swarm init'), joinSwarm('worker', address)],
+    says: /docker swarm join failed on node2\. node2 could not connect to that address/,
+  })),
+  {
+    name: 'a removed node is disconnected too',
+    moves: ['!cable-cut node4', docker('node rm -f node4'), 'wait 20'],
+    says: /node4 was removed from the swarm.*It is also disconnected\..*Reconnect/,
   },
 ]);

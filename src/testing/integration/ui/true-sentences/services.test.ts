@@ -1918,4 +1918,32 @@ testSentences([
     ],
     says: /s was scaled from 1 to 0 replicas in 11 s/,
   },
+  ...['service rm web wbe', 'service scale -d web=3 wbe=2'].map((command) => ({
+    name: `docker ${command} fails in part`,
+    moves: [docker(command), 'wait 1'],
+    says: /no service named wbe\..* Another part of the command did take effect\./,
+  })),
+  {
+    name: 'a command that changed nothing is not said to have failed in part',
+    moves: [docker('service rm wbe'), 'wait 1'],
+    says: /no service named wbe/,
+    never: /did take effect/,
+  },
+  {
+    name: 'a drained node is not suitable if a global service would take its port',
+    moves: [
+      docker('node update --availability drain node4'),
+      docker('service create -d --name agent --mode global -p mode=host,published=9000,target=80 nginx'),
+      'wait 12',
+      docker('service create -d --name api -p mode=host,published=9000,target=80 httpd'),
+      'wait 8',
+    ],
+    says: /api\.1/,
+    never: /Suitable but drained/,
+  },
+  {
+    name: 'a scale-up gives way to the loss of a node that had one of its tasks',
+    moves: ['!power-off node4', 'wait 2', docker('service scale -d web=12'), 'wait 14'],
+    says: /places web\.5 on node\d and web\.9 on node\d\. New tasks wait for the restart delay/,
+  },
 ]);
