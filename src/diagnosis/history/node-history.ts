@@ -71,7 +71,13 @@ export interface NodeRecord {
 
 const MOST_DEPARTURES = 8;
 const ENDS_SESSION: ReadonlySet<EventKind> = new Set(['agent.session.closed', 'machine.power-off', 'daemon.stopped']);
-const ENDS_JOIN: ReadonlySet<EventKind> = new Set(['swarm.leave', 'swarm.init', 'daemon.started']);
+const ENDS_JOIN: ReadonlySet<EventKind> = new Set([
+  'swarm.leave',
+  'swarm.init',
+  'swarm.force-new-cluster',
+  'swarm.locked',
+  'daemon.started',
+]);
 
 export class NodeHistory {
   /** By host name. Only machines to which something has happened are listed. */

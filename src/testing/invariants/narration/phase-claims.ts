@@ -250,9 +250,17 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
       truth.tasksNamed(task).some(({ status }) => status.state <= TaskState.pending),
     ),
   }),
-  stopping: ({ tasks }, { truth }) => ({
-    'those tasks are being removed': tasks.every((task) =>
-      truth.tasksNamed(task).some(({ desiredState }) => desiredState === TaskState.remove),
+  // During an update, a slot's removed task may be gone while its predecessor is still stopping.
+  stopping: ({ tasks }, { truth, trace }, { startedAt }) => ({
+    'those slots were scaled away': tasks.every((task) =>
+      trace.has(
+        startedAt,
+        'task.desired',
+        ({ data }) => data.to === 'remove' && `${data.service}.${data.slot}` === task,
+      ),
+    ),
+    'they still have an unwanted task': tasks.every((task) =>
+      truth.tasksNamed(task).some(({ desiredState }) => desiredState > TaskState.running),
     ),
   }),
   'update-started': ({ service }, { truth, trace }, { trigger }) => ({
