@@ -555,7 +555,13 @@ function connect(daemon: Daemon, call: Call, container: Container, name: string)
   });
 }
 
+/** Simplified: a task's container cannot be disconnected from the networks of its task. */
 function disconnect(daemon: Daemon, call: Call, container: Container, name: string): void {
+  if (container.taskId && !findLocal(daemon, name) && !container.swarmEndpoints?.[name]) {
+    const message =
+      "swarmscope: disconnecting a task's container is not modelled. Use docker service update --network-rm.";
+    return daemon.refuse(call, { status: 501, message });
+  }
   const left = networksOf(container).filter((one) => (one.name || one.id) !== name && one.id !== call.params.id);
   change(daemon, call, container, left, { action: 'disconnect', name });
 }

@@ -138,6 +138,17 @@ describe('an attachment to an overlay network', () => {
     expect(attachments(world)).toHaveLength(1);
   });
 
+  test('is not taken from the container of a task', async () => {
+    const world = await attachable();
+    await world.all(
+      'node1',
+      'docker service create -q --name api --network att --constraint node.hostname==node1 nginx',
+    );
+    expect(await world.run('node1', 'docker network disconnect att $(docker ps -qf name=api)')).toMatch(
+      /disconnecting a task's container is not modelled/,
+    );
+  });
+
   test('shows as a container on its machine, not as a service task', async () => {
     const world = await attachable();
     await world.all('node1', 'docker run -d --name box --network att alpine sleep 1000');
