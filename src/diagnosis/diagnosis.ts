@@ -6,10 +6,13 @@
 import { keep, keepRows } from '../lib/keep-rows.ts';
 import type { TraceEvent } from '../protocol/events.ts';
 import type { Finding } from '../protocol/finding.ts';
-import type { Snapshot } from '../protocol/snapshot.ts';
+import type { QuorumView, Snapshot } from '../protocol/snapshot.ts';
 import { findingOf, ranked, runRules } from './find.ts';
 import type { EventRef } from './history/event-ref.ts';
 import { History } from './history/history.ts';
+import { type SwarmId, Swarms } from './history/swarms.ts';
+import { severalSwarms } from './rules/cluster/several-swarms.ts';
+import { Found } from './rules/rule.ts';
 import { withoutFormerManagers } from './situation/former-managers.ts';
 import { Situation } from './situation/situation.ts';
 import { TaskIndex } from './situation/task-index.ts';
@@ -20,29 +23,41 @@ export interface Verdict extends Told {
   findings: readonly Finding[];
 }
 
+/** What only a simulation can supply. */
+export interface Recording {
+  countRequests: RequestCounter;
+  /** The events that it still has, oldest first. */
+  events(): Iterable<TraceEvent>;
+}
+
 export class Diagnosis {
   readonly history = new History();
+  readonly #swarms = new Swarms();
+  /** The history of the shown swarm alone, once a second swarm has disturbed `history`. */
+  #own: { swarm: SwarmId; history: History } | null = null;
   readonly #tasks = new TaskIndex();
-  readonly #countRequests: RequestCounter | undefined;
+  readonly #recording: Recording | undefined;
   #verdict: Verdict = { findings: [], story: null, pacing: null };
   #snapshot: Snapshot | null = null;
   /** A watched swarm has findings that no event announces. They began when they were first seen. */
   #seen = new Map<string, EventRef>();
 
-  constructor(countRequests?: RequestCounter) {
-    this.#countRequests = countRequests;
+  constructor(recording?: Recording) {
+    this.#recording = recording;
   }
 
   /** Takes every event, in order. */
   note(event: TraceEvent): void {
+    this.#swarms.note(event);
     this.history.note(event);
+    this.#noteOwn(event);
     this.#snapshot = null;
   }
 
   /** The snapshot must be of the moment of the last event that was noted, or later. */
   of(snapshot: Snapshot): Verdict {
     if (snapshot === this.#snapshot) return this.#verdict;
-    const { history } = this;
+    const history = this.#historyFor(snapshot);
     const corrected = withoutFormerManagers(snapshot, history);
     this.#tasks.follow(corrected.tasks);
     const situation = new Situation(corrected, history, this.#tasks);
@@ -52,7 +67,7 @@ export class Diagnosis {
     );
     this.#seen = new Map(found.all.map(({ id, since }) => [id, since]));
     const findings = ranked(found, snapshot.now).map((entry) => findingOf(entry, situation));
-    const { story, pacing } = tell(situation, found, this.#countRequests);
+    const { story, pacing } = tell(situation, found, this.#recording?.countRequests);
     const known = this.#verdict;
     this.#verdict = {
       findings: keepRows(known.findings, findings, ({ id }) => id),
@@ -62,4 +77,36 @@ export class Diagnosis {
     this.#snapshot = snapshot;
     return this.#verdict;
   }
+
+  /** While several swarms run, the finding about that needs the events of all. */
+  #historyFor(snapshot: Snapshot): History {
+    const host = shownManager(snapshot);
+    const swarm = host === undefined ? undefined : this.#swarms.of(host);
+    if (!this.#recording || swarm === undefined || !this.#swarms.hadRival(swarm)) return this.history;
+    if (severalSwarms.find(new Situation(snapshot, this.history, this.#tasks), new Found()).length > 0)
+      return this.history;
+    if (this.#own?.swarm === swarm) return this.#own.history;
+    const history = new History();
+    history.quietUpTo = this.history.quietUpTo;
+    this.#own = { swarm, history };
+    for (const event of this.#recording.events()) {
+      if (history.lastId === 0 && event.id > 1) history.adopt(snapshot.tasks, event);
+      this.#noteOwn(event);
+    }
+    return history;
+  }
+
+  #noteOwn(event: TraceEvent): void {
+    if (!this.#own) return;
+    const { swarm, history } = this.#own;
+    if (this.#swarms.isOfRival(event, swarm)) history.noteOfRival(event);
+    else history.note(event);
+  }
+}
+
+/** Returns a running manager of the swarm that the snapshot shows. */
+function shownManager({ quorum, machines }: Snapshot): string | undefined {
+  const runs = ({ machine, raftId }: QuorumView['members'][number]): boolean =>
+    machines.some(({ name, raft }) => name === machine && raft?.raftId === raftId);
+  return quorum?.leader ?? quorum?.members.find(runs)?.machine;
 }

@@ -34,6 +34,8 @@ export class History {
   readonly services = new ServiceHistory(this.nodes, this.proposals);
   /** When each network was created, by id, and why the allocator could not give it a subnet. */
   readonly networks = new Map<string, EventRef & { unallocated?: AllocationFailure }>();
+  /** The nodes that have joined another swarm on the same hosts, by id. */
+  readonly strangers = new Map<string, EventRef & { admittedBy: string }>();
   /** The first event that it has seen. */
   first: EventRef = { id: 0, at: 0 };
   lastId: EventId = 0;
@@ -68,6 +70,15 @@ export class History {
     if (event.kind === 'manager.leader.started' && this.raft.leaderships.at(-1)?.forced && event.data.knownUpTo)
       this.services.forgetDecisionsAfter(event.data.knownUpTo);
     this.services.note(event, input !== undefined);
+  }
+
+  /** Takes an event of another swarm on the same hosts, of which only the effect on its host matters. */
+  noteOfRival(event: TraceEvent): void {
+    this.lastId = event.id;
+    if (event.kind === 'swarm.init') this.nodes.note(event, refOf(event));
+    if (event.kind === 'node.joined')
+      this.strangers.set(objectId(event, 'node') ?? '', { ...refOf(event), admittedBy: event.machine ?? '' });
+    this.services.noteOfRival(event);
   }
 
   /** Takes in the tasks that existed before the first event, `next`, as if their events had been seen. */

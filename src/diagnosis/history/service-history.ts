@@ -84,7 +84,7 @@ export class ServiceHistory {
   /** By node: the latest stop of a task that had not failed, and is no longer in its slot's history. */
   readonly forgottenStops = new Map<string, EventRef | null>();
   readonly #removed = new Set<string>();
-  /** Unwanted tasks that newer ones have pushed out of their slot before they ended, or that a forced cluster lacks. Their events would count as the newest task's. */
+  /** Unwanted tasks that newer ones have pushed out of their slot before they ended, or that only another swarm has. Their events would count as the newest task's. */
   readonly #outlived = new Set<string>();
   readonly #nodes: NodeHistory;
   readonly #proposals: Proposals;
@@ -117,6 +117,11 @@ export class ServiceHistory {
     if (taskId !== undefined) return this.#noteTask(event, taskId, serviceId);
     if (event.kind === 'allocator.waiting' && serviceId)
       this.#service(serviceId, event).unallocated = event.data.reasonCode;
+  }
+
+  /** A swarm that was split off gives its tasks the same service and slots. */
+  noteOfRival(event: TraceEvent): void {
+    if (event.kind === 'task.created') this.#outlived.add(objectId(event, 'task') ?? '');
   }
 
   /** A cluster was forced on a log that ends at this event, so it has none of the tasks that later leaders created or stopped. */

@@ -4,7 +4,7 @@ import type { Micros } from '../../protocol/events.ts';
 import type { ExitFigures } from '../../protocol/finding.ts';
 import type { AllocationFailure } from '../../protocol/reasons.ts';
 import type { QuietEnd } from '../../protocol/story.ts';
-import { type EventRef, refOf, SECOND } from './event-ref.ts';
+import { type EventRef, isAfter, refOf, SECOND } from './event-ref.ts';
 
 export interface TaskRecord {
   id: string;
@@ -81,14 +81,14 @@ export function failureOf(
 ): Failure {
   const lifetime = ref.at - (task.running ?? task.created ?? ref).at;
 
-  const before = task.slot
-    .slice(0, task.slot.indexOf(task))
-    .findLast((one) => one.failure || one.stopped?.isRemoved || hasStayedUp(one));
+  const earlier = task.slot.slice(0, task.slot.indexOf(task));
+  const before = earlier.findLast((one) => one.failure || one.stopped?.isRemoved || hasStayedUp(one));
+  const hasStartedSince = earlier.some(({ running }) => isAfter(running, before?.failure));
   const previous = before && !before.stopped?.isRemoved && isOfSpec(before, specChanged) ? before.failure : null;
   const isRejected = details.kind === 'rejected';
   const continues =
     previous &&
-    (isRejected || !previous.isNeverStarted) &&
+    ((isRejected && !hasStartedSince) || !previous.isNeverStarted) &&
     previous.kind !== 'killed' &&
     details.kind !== 'killed' &&
     lifetime <= LONGEST_IN_STREAK;

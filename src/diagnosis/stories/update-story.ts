@@ -234,8 +234,12 @@ function read(
           const own = situation.recordOf(task);
           return own?.running === lastStart && isReplacing(own, found);
         });
+  const isRestart = (task: TaskView): boolean =>
+    situation
+      .recordOf(task)
+      ?.slot.some(({ id, created, running }) => id !== task.id && running && isAfter(created, from)) ?? false;
   const tasks = sorted(underWay, overlapping)
-    .filter((task) => !isAdded(task))
+    .filter((task) => !isAdded(task) && !isRestart(task))
     .map(nameOf);
   const isDelayed =
     row.hasUpdateDelay === true &&

@@ -18,7 +18,10 @@ export function noteEvents(world: Source, events: readonly TraceEvent[]): void {
 export function diagnose(world: Source, snapshot: Snapshot): Verdict {
   let diagnosis = diagnoses.get(world);
   if (!diagnosis || !catchUp(diagnosis, world)) {
-    diagnosis = new Diagnosis((from, to) => world.requestsBetween?.(from, to) ?? null);
+    diagnosis = new Diagnosis({
+      countRequests: (from, to) => world.requestsBetween?.(from, to) ?? null,
+      events: () => world.events(),
+    });
     diagnosis.history.quietUpTo = world.formedAt ?? 0;
     for (const event of world.events()) {
       if (diagnosis.history.lastId === 0 && event.id > 1) diagnosis.history.adopt(snapshot.tasks, event);

@@ -91,9 +91,9 @@ export function describeFinding(finding: Finding, findings: readonly Finding[]):
   const text = say(
     symptom,
     cause,
+    services && t`Requests to ${services} have failed as a result.`,
     ...notesBeside(finding, findings).map((note) => wordsOf(note, findings).symptom),
     paused && t`The update is paused.`,
-    services && t`Requests to ${services} have failed as a result.`,
   );
   return { ...text, why: subjectOf(finding), isAlarming: finding.severity === 'problem' };
 }

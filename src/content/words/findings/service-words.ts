@@ -84,8 +84,8 @@ export const serviceWords: WordsTable<Code> = {
         t`Scheduler: ${error}.`,
         outdated > 0 &&
           plural(outdated, {
-            one: 'One of them still has the previous spec.',
-            other: '# of them still have the previous spec.',
+            one: 'One of them is older than the latest change of the spec.',
+            other: '# of them are older than the latest change of the spec.',
           }),
       ),
       command: servicePs(service),
@@ -355,7 +355,7 @@ function updateObstacle(
     };
   if (!isBehindOld) return null;
   return {
-    cause: t`With start-first, the old task keeps its port and its place on the node until the new one runs.`,
+    cause: t`With start-first, the old task keeps its ports, its reservations and its place on the node until the new one runs.`,
     remedy: t`If nothing has changed since this update, run docker service rollback ${service}, and then update it with --update-order stop-first. Otherwise create the service again with that order. Either helps only if the nodes have room for all replicas.`,
   };
 }

@@ -34,8 +34,10 @@ export function agentOf(
 /** Returns the figure that names a node's further faults. */
 export function alsoOf({ name, machine, outage }: AbsentNode, situation: Situation): Pick<NodeFigures, 'also'> {
   if (!machine || !outage) return {};
-  const { reach, history } = situation;
-  const others = reach.group.filter((manager) => manager.name !== name);
+  const { reach, history, snapshot } = situation;
+  // Without a quorum, it may help any of the managers to one.
+  const managers = reach.hasQuorum ? reach.group : snapshot.machines.filter(({ role }) => role === 'manager');
+  const others = managers.filter((manager) => manager.name !== name);
   const isCut = others.length > 0 && others.every((manager) => history.links.cutSince(name, manager.name));
   const also = (['cable', 'partition'] as const).filter(
     (fault) => fault !== outage && (fault === 'cable' ? !machine.cable : isCut),

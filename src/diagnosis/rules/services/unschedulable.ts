@@ -73,7 +73,7 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
       ...(isOutdated && { isOutdated }),
       ...(outdated > 0 && { outdated }),
       ...(isOutdated && update.endsWith('paused') && { isPaused: true }),
-      ...(stuck.every((one) => waitsForOwnPlace(one, filters, situation)) && { isBehindOld: true }),
+      ...(stuck.every((one) => waitsForOwnPlace(one, service, filters, situation)) && { isBehindOld: true }),
       ...(rival && { portRival: rival.name }),
       ...(service.mode.startsWith('global') && { isGlobal: true }),
     },
@@ -104,14 +104,25 @@ function losesPortOn(nodeId: string, service: ServiceView, situation: Situation)
   );
 }
 
-/** With `start-first`, the old task keeps its port and its place until the new one runs. */
-function waitsForOwnPlace(task: TaskView, filters: readonly SchedulerFilter[], situation: Situation): boolean {
+/** With `start-first`, the old task keeps its ports, its reservations and its place until the new one runs. */
+function waitsForOwnPlace(
+  task: TaskView,
+  { desired, constraints }: ServiceView,
+  filters: readonly SchedulerFilter[],
+  situation: Situation,
+): boolean {
   const record = situation.recordOf(task);
   const before = record?.isOfUpdate ? situation.tasks.get(predecessorOf(record)?.id ?? '') : undefined;
+  if (!before || !isRunning(before)) return false;
+  if (filters.includes('resources')) {
+    const [own, old] = [task.reservations, before.reservations];
+    return Boolean(own && old && own.nanoCpus <= old.nanoCpus && own.memoryBytes <= old.memoryBytes);
+  }
+  const limit = record?.unfit?.detail?.requirements?.find((need) => need.code === 'max-replicas')?.limit;
+  const suitable = situation.snapshot.nodes.filter((node) => meetsConstraints(constraints, node, situation));
   return (
-    before !== undefined &&
-    isRunning(before) &&
-    filters.some((filter) => filter === 'host-ports' || filter === 'max-replicas')
+    filters.includes('host-ports') ||
+    (filters.includes('max-replicas') && (limit ?? desired) * suitable.length >= desired)
   );
 }
 

@@ -9,10 +9,13 @@ export class Narrator {
   private readonly cluster: Cluster;
   private readonly diagnosis: Diagnosis;
 
-  /** `events` are all that the cluster has emitted so far. */
+  /** `events` are all that the cluster has emitted so far. The caller appends the later ones. */
   constructor(cluster: Cluster, events: readonly TraceEvent[]) {
     this.cluster = cluster;
-    this.diagnosis = new Diagnosis((from, to) => cluster.requestsBetween(from, to));
+    this.diagnosis = new Diagnosis({
+      countRequests: (from, to) => cluster.requestsBetween(from, to),
+      events: () => events,
+    });
     this.diagnosis.history.quietUpTo = cluster.formedAt;
     for (const event of events) this.note(event);
   }

@@ -16,6 +16,8 @@ const join = (role, node) => docker(`swarm join --token {{${role}-token}} node1:
 const joinSwarm = (role: string, rest: string): string =>
   docker(`swarm join --token $(docker-machine ssh node1 docker swarm join-token -q ${role}) ${rest}`, 2);
 
+const STRAY_SWARM = [docker('swarm leave', 5), docker('swarm init', 5), docker('swarm leave -f', 5), 'wait 40'];
+
 testSentences([
   {
     name: 'a drained node returns',
@@ -1327,5 +1329,80 @@ testSentences([
     name: 'a removed node is disconnected too',
     moves: ['!cable-cut node4', docker('node rm -f node4'), 'wait 20'],
     says: /node4 was removed from the swarm.*It is also disconnected\..*Reconnect/,
+  },
+  {
+    name: 'a stray swarm that has ended does not hide the leader',
+    moves: [...STRAY_SWARM, '!power-off node2', '!power-off node3', 'wait 6'],
+    says: /node1 still acts as leader/,
+    never: /The swarm has no leader/,
+  },
+  {
+    name: 'the election is told after a stray swarm has ended',
+    moves: [...STRAY_SWARM, '!power-off node1', 'wait 60'],
+    says: /was elected leader after/,
+  },
+  {
+    name: 'the old swarm loses its quorum while the manager that split from it is off',
+    moves: [
+      '!cable-cut node3',
+      'wait 30',
+      docker('swarm init --force-new-cluster', 3),
+      'wait 10',
+      '!power-off node3',
+      'wait 5',
+      '!power-off node2',
+      'wait 40',
+    ],
+    says: /With 1 of 3 managers in contact/,
+    never: /No manager is running|quorum of 1/,
+  },
+  {
+    name: 'the decisions of a forced swarm that has ended are not told',
+    moves: [
+      '!partition node1 node4',
+      'wait 60',
+      docker('swarm init --force-new-cluster'),
+      'wait 50',
+      docker('swarm leave -f'),
+      'wait 20',
+    ],
+    says: /node4 is marked Down/,
+    never: /replaces web\.2/,
+  },
+  {
+    name: 'a forced swarm grows and elects another leader',
+    moves: [
+      '!power-off node2',
+      '!power-off node3',
+      'wait 30',
+      docker('swarm init --force-new-cluster'),
+      'wait 60',
+      docker('node rm node2 node3'),
+      docker('node promote node4 node5'),
+      'wait 30',
+      '!power-off node1',
+      'wait 70',
+    ],
+    says: /node[45] was elected leader after.*new tasks were running/,
+  },
+  {
+    name: 'a worker joins a stray swarm, whose manager then leaves',
+    moves: [
+      docker('swarm leave', 4),
+      docker('swarm leave', 5),
+      docker('swarm init', 5),
+      docker('swarm join --token $(ssh node5 docker swarm join-token -q worker) node5', 4),
+      'wait 20',
+      docker('swarm leave -f', 5),
+      'wait 30',
+    ],
+    says: /node4 still belongs to a swarm that no longer exists/,
+  },
+  {
+    name: 'without a quorum, a node that reaches some managers is not called cut off',
+    start: '5+5',
+    moves: ['!partition node1 node2', 'wait 70', '!power-off node4', '!power-off node5', 'wait 30'],
+    says: /node4 is powered off/,
+    never: /links to the managers are cut too/,
   },
 ]);

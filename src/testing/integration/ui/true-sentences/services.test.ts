@@ -939,7 +939,7 @@ testSentences([
       docker('service update -d --constraint-rm node.role==manger --constraint-add node.hostname==node4 a'),
       'wait 40',
     ],
-    says: /2 of them still have the previous spec/,
+    says: /2 of them are older than the latest change of the spec/,
   },
   {
     name: 'the only node with room is Down',
@@ -1945,5 +1945,56 @@ testSentences([
     name: 'a scale-up gives way to the loss of a node that had one of its tasks',
     moves: ['!power-off node4', 'wait 2', docker('service scale -d web=12'), 'wait 14'],
     says: /places web\.5 on node\d and web\.9 on node\d\. New tasks wait for the restart delay/,
+  },
+  {
+    name: 'a rollback restores the spec of tasks that are Pending already',
+    moves: ['update -d --reserve-cpu 3', 'update -d --reserve-cpu 4', 'rollback -d'].flatMap((command) => [
+      docker(`service ${command} web`),
+      'wait 15',
+    ]),
+    says: /stay Pending/,
+    never: /of them still have the previous spec/,
+  },
+  {
+    name: 'a rejection is not dated from before a task that ran',
+    moves: [
+      'node2: sudo mkdir /data',
+      docker('service create -d --name b --mount type=bind,src=/data,dst=/data --constraint node.role==manager nginx'),
+      'wait 13',
+      docker('node update --availability drain node2'),
+      'wait 30',
+    ],
+    says: /cannot be started/,
+    age: ['task-rejected', 29],
+  },
+  {
+    name: 'start-first needs a second reservation',
+    moves: [
+      docker('service create -d --name big --replicas 5 --reserve-cpu 1.5 nginx'),
+      'wait 10',
+      docker('service update -d --update-order start-first --image nginx:1.27 big'),
+      'wait 40',
+    ],
+    says: /With start-first, the old task keeps its ports, its reservations/,
+  },
+  {
+    name: 'start-first is not blamed if the replicas fit in no order',
+    moves: [
+      docker('service update -d --replicas-max-per-node 1 --update-order start-first --image nginx:1.27 web'),
+      'wait 45',
+    ],
+    says: /stays Pending/,
+    never: /With start-first/,
+  },
+  {
+    name: 'a restart during an update is no step of it',
+    moves: [
+      docker('service create -d --name w --replicas 3 alpine slep 100'),
+      'wait 10',
+      docker('service update -d --args "sleep 5" w'),
+      'wait 7',
+    ],
+    says: /w/,
+    never: /All tasks of w are replaced.*Now replacing/s,
   },
 ]);
