@@ -80,8 +80,7 @@ export class Diagnosis {
 
   /** While several swarms run, the finding about that needs the events of all. */
   #historyFor(snapshot: Snapshot): History {
-    const host = shownManager(snapshot);
-    const swarm = host === undefined ? undefined : this.#swarms.of(host);
+    const swarm = this.#shownSwarm(snapshot);
     if (!this.#recording || swarm === undefined || !this.#swarms.hadRival(swarm)) return this.history;
     if (severalSwarms.find(new Situation(snapshot, this.history, this.#tasks), new Found()).length > 0)
       return this.history;
@@ -96,17 +95,20 @@ export class Diagnosis {
     return history;
   }
 
+  /** While no manager runs, it is the newest swarm that still has one. */
+  #shownSwarm({ quorum, machines }: Snapshot): SwarmId | undefined {
+    const runs = ({ machine, raftId }: QuorumView['members'][number]): boolean =>
+      machines.some(({ name, raft }) => name === machine && raft?.raftId === raftId);
+    const host = quorum?.leader ?? quorum?.members.find(runs)?.machine;
+    if (host !== undefined) return this.#swarms.of(host);
+    const swarms = machines.filter(({ role }) => role === 'manager').map(({ name }) => this.#swarms.of(name));
+    return swarms.length > 0 ? Math.max(...swarms) : undefined;
+  }
+
   #noteOwn(event: TraceEvent): void {
     if (!this.#own) return;
     const { swarm, history } = this.#own;
     if (this.#swarms.isOfRival(event, swarm)) history.noteOfRival(event);
     else history.note(event);
   }
-}
-
-/** Returns a running manager of the swarm that the snapshot shows. */
-function shownManager({ quorum, machines }: Snapshot): string | undefined {
-  const runs = ({ machine, raftId }: QuorumView['members'][number]): boolean =>
-    machines.some(({ name, raft }) => name === machine && raft?.raftId === raftId);
-  return quorum?.leader ?? quorum?.members.find(runs)?.machine;
 }

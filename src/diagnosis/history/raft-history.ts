@@ -44,8 +44,6 @@ export class RaftHistory {
   readonly admitted = new Map<string, EventRef & { raftId: string }>();
   /** The Raft ids that have left the group. A manager that replays its log reports their admission again. */
   readonly #former = new Set<string>();
-  /** The swarm that existed beside the founder's, by the Raft ids of its members. */
-  #other: { raftIds: string[]; founded: EventRef | null; founder: string | null } | null = null;
   #forced: (EventRef & { machine: string; nodeId: string | undefined }) | null = null;
 
   note(event: TraceEvent): void {
@@ -77,11 +75,6 @@ export class RaftHistory {
         );
       }
       case 'swarm.init':
-        this.#other = {
-          raftIds: this.#current.map(([, { raftId }]) => raftId),
-          founded: this.founded,
-          founder: this.founder,
-        };
         this.founder = this.leaderships.length > 0 ? machine : null;
         this.founded = refOf(event);
         return this.#dropAllBut(undefined);
@@ -104,8 +97,6 @@ export class RaftHistory {
       case 'raft.stepped-down':
         return event.data.was === 'leader' ? this.#end(event, event.data.term) : undefined;
       case 'swarm.leave':
-        if (machine === this.founder && this.#current.length === 1) this.#returnToOther();
-        return this.#end(event, null);
       case 'machine.power-off':
       case 'daemon.stopped':
       case 'manager.failed':
@@ -121,11 +112,7 @@ export class RaftHistory {
 
   /** The ids of the nodes that are members of the Raft group, as far as the events tell. */
   get members(): string[] {
-    return this.#current.map(([nodeId]) => nodeId);
-  }
-
-  get #current(): [nodeId: string, { raftId: string }][] {
-    return [...this.admitted].filter(([, { raftId }]) => !this.#former.has(raftId));
+    return [...this.admitted].filter(([, { raftId }]) => !this.#former.has(raftId)).map(([nodeId]) => nodeId);
   }
 
   /** Returns true if the node's latest membership has ended. `raftId` is that of its manager, if one runs. */
@@ -141,15 +128,6 @@ export class RaftHistory {
   /** Returns the first leadership that began after an event. */
   after(ref: EventRef): Leadership | undefined {
     return this.leaderships.find(({ id }) => id > ref.id);
-  }
-
-  /** The last manager of the newest swarm has left, so the earlier swarm is the only one again. */
-  #returnToOther(): void {
-    if (!this.#other) return;
-    this.#dropAllBut(undefined);
-    for (const raftId of this.#other.raftIds) this.#former.delete(raftId);
-    ({ founded: this.founded, founder: this.founder } = this.#other);
-    this.#other = null;
   }
 
   #dropAllBut(kept: string | undefined): void {

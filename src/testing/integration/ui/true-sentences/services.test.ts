@@ -113,7 +113,7 @@ testSentences([
   {
     name: 'one task of a new service was placed on a dead node',
     moves: ['!power-off node4', docker('service create -d --name w2 --replicas 5 nginx'), 'wait 14.2'],
-    says: /^The scheduler places w2\.\d on node\d\./,
+    says: /^The scheduler places w2\.\d on node\d and web\.5 on node\d\. New tasks wait for the restart delay/,
   },
   {
     name: 'a called service is removed',
