@@ -6,7 +6,7 @@
 import { keep, keepRows } from '../lib/keep-rows.ts';
 import type { TraceEvent } from '../protocol/events.ts';
 import type { Finding } from '../protocol/finding.ts';
-import type { QuorumView, Snapshot } from '../protocol/snapshot.ts';
+import type { MachineView, QuorumView, Snapshot } from '../protocol/snapshot.ts';
 import { findingOf, ranked, runRules } from './find.ts';
 import type { EventRef } from './history/event-ref.ts';
 import { History } from './history/history.ts';
@@ -95,14 +95,15 @@ export class Diagnosis {
     return history;
   }
 
-  /** While no manager runs, it is the newest swarm that still has one. */
+  /** While no manager runs, it is the swarm of the one that ran last. */
   #shownSwarm({ quorum, machines }: Snapshot): SwarmId | undefined {
     const runs = ({ machine, raftId }: QuorumView['members'][number]): boolean =>
       machines.some(({ name, raft }) => name === machine && raft?.raftId === raftId);
     const host = quorum?.leader ?? quorum?.members.find(runs)?.machine;
     if (host !== undefined) return this.#swarms.of(host);
-    const swarms = machines.filter(({ role }) => role === 'manager').map(({ name }) => this.#swarms.of(name));
-    return swarms.length > 0 ? Math.max(...swarms) : undefined;
+    const failedAt = ({ name }: MachineView): number => this.history.nodes.machines.get(name)?.failed?.id ?? 0;
+    const [last] = machines.filter(({ role }) => role === 'manager').sort((a, b) => failedAt(b) - failedAt(a));
+    return last && this.#swarms.of(last.name);
   }
 
   #noteOwn(event: TraceEvent): void {

@@ -19,7 +19,7 @@ export interface CommandError {
   message: string;
   /** The variables in `.env` with which the stack file would have loaded. */
   variables?: readonly string[];
-  /** It works through several objects, and the daemon has accepted a change to one. */
+  /** It can work through several objects, and the daemon has accepted a change to one. */
   isPartial?: true;
 }
 

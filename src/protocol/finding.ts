@@ -462,7 +462,7 @@ export interface FindingFigures {
     /** If its host is in no swarm: the manager of one. */
     manager?: string;
     isOnLaptop?: true;
-    /** It names several objects, and has changed some. */
+    /** The daemon accepted one of its changes. */
     isPartial?: true;
   };
   'command-waiting': { command: string; obstacle: Obstacle };

@@ -27,6 +27,8 @@ export interface MachineRecord {
   /** When its daemon last started. */
   started: EventRef | null;
   departures: Departure[];
+  /** Its latest `docker swarm init` or `docker swarm join`. */
+  entered: EventRef | null;
   /** It has left, and has not joined a swarm since. */
   hasDeparted: boolean;
   /** The first session that its agent opened after `repaired`. */
@@ -141,6 +143,7 @@ export class NodeHistory {
       case 'disk.swarm-restored': {
         const record = this.machines.get(event.machine ?? '');
         if (!record) return;
+        if (event.kind !== 'disk.swarm-restored') record.entered = refOf(event);
         const departure = record.departures.at(-1);
         if (departure && record.hasDeparted && event.kind !== 'disk.swarm-restored') departure.isFinal = true;
         record.hasDeparted = false;
@@ -249,6 +252,7 @@ export class NodeHistory {
         halted: null,
         started: null,
         departures: [],
+        entered: null,
         hasDeparted: false,
         firstSession: null,
         managerFailed: null,

@@ -63,8 +63,9 @@ export function returnedMachines(input: Input): ReturnedMachine[] {
     const machine = input.machineNamed(name);
     const node = input.nodeWithId(machine?.nodeId ?? '');
     if (!machine?.nodeId || out.has(machine.nodeId) || (input.hasNodes && !node)) return [];
-    if (history.nodes.nodes.get(machine.nodeId)?.removed) return [];
-    const { departures = [], refused } = history.nodes.machines.get(name) ?? {};
+    const { removed, joined } = history.nodes.nodes.get(machine.nodeId) ?? {};
+    const { departures = [], refused, entered } = history.nodes.machines.get(name) ?? {};
+    if (removed || isAfter(latest([joined, entered]), repair.repaired)) return [];
     if (departures.some((departure) => isAfter(departure, repair.repaired))) return [];
     if (isKeptOut(machine, input) || wasLostAgain(machine, repair.repaired, input)) return [];
     const rejoined = rejoinedAt(machine, node, repair.repaired, input);

@@ -60,6 +60,7 @@ function withoutNode(words: FindingWords, finding: Finding, findings: readonly F
 }
 
 function withoutQuorum(words: FindingWords, { code }: Finding, { figures }: FindingOf<'quorum-lost'>): FindingWords {
+  if (code === 'several-swarms') return words;
   const demotes = words.remedy.includes('docker node demote');
   if (words.remedy === quorumRemedy() || (demotes && code === 'command-refused'))
     return { ...words, remedy: t`Restore the quorum first.` };

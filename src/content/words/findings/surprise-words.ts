@@ -30,7 +30,7 @@ export const surpriseWords: WordsTable<Code> = {
   'command-refused': ({ subject: { name: node }, figures }) => {
     const { command } = figures;
     const words = explainRefusal(figures, node);
-    const cause = sentences(words.cause, figures.isPartial && t`Another part of the command did take effect.`);
+    const cause = sentences(words.cause, figures.isPartial && t`At least one of its changes was accepted.`);
     return { symptom: t`${command} failed on ${node}.`, ...words, cause };
   },
   'command-waiting': ({ subject: { name: host }, figures: { command, obstacle } }) =>

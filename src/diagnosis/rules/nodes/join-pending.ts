@@ -15,7 +15,8 @@ export const joinPending: Rule<'join-pending'> = {
       if (machine?.swarm !== 'pending' || !machine.power || machine.daemon !== 'running') return [];
       // A node with a certificate and its place in Raft lacks only a session, like any silent node.
       if (machine.role === 'worker' || machine.raft || machine.troubles?.paused) return [];
-      if (situation.now - join.at < JOINS_WITHIN) return [];
+      const { removed } = situation.history.nodes.nodes.get(machine.nodeId ?? '') ?? {};
+      if (removed || situation.now - join.at < JOINS_WITHIN) return [];
       return {
         severity: 'problem',
         subject: machineSubject(machine),
@@ -40,5 +41,10 @@ function obstacleTo(
       ({ subject, figures: { carries, from } }) =>
         carries === 'management' && !from && (role ? subject.name === name : isTarget(subject.name)),
     );
-  return firewall ?? found.withCode('address-unreachable').find(({ figures }) => hosts.includes(figures.address));
+  return (
+    firewall ??
+    found
+      .withCode('address-unreachable')
+      .find(({ subject, figures }) => hosts.includes(figures.address) || (role && isTarget(subject.name)))
+  );
 }

@@ -114,12 +114,16 @@ function waitsForOwnPlace(
   const record = situation.recordOf(task);
   const before = record?.isOfUpdate ? situation.tasks.get(predecessorOf(record)?.id ?? '') : undefined;
   if (!before || !isRunning(before)) return false;
+  const suitable = situation.snapshot.nodes.filter(
+    (node) =>
+      node.state === 'ready' && node.availability === 'active' && meetsConstraints(constraints, node, situation),
+  );
+  if (!suitable.some(({ id }) => id === before.nodeId)) return false;
   if (filters.includes('resources')) {
     const [own, old] = [task.reservations, before.reservations];
     return Boolean(own && old && own.nanoCpus <= old.nanoCpus && own.memoryBytes <= old.memoryBytes);
   }
   const limit = record?.unfit?.detail?.requirements?.find((need) => need.code === 'max-replicas')?.limit;
-  const suitable = situation.snapshot.nodes.filter((node) => meetsConstraints(constraints, node, situation));
   return (
     filters.includes('host-ports') ||
     (filters.includes('max-replicas') && (limit ?? desired) * suitable.length >= desired)

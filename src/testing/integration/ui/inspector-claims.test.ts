@@ -1,5 +1,7 @@
 /** The inspector's heading, rows and buttons claim no more than is true, also under several faults. */
 import { expect, test } from 'vitest';
+import { moveOf } from '../../../content/lessons/move.ts';
+import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { actionsFor, subjectOf } from '../../../ui/actions/actions.ts';
@@ -10,6 +12,8 @@ import { machineNamed, taskName } from '../../../ui/state/rows.ts';
 import { statusIn } from '../../../ui/state/service-status.ts';
 import { standaloneContainersOn } from '../../../ui/views/canvas/map/scene/standalone-containers.ts';
 import { after } from '../../fixtures/ui/after-moves.ts';
+import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
+import { readInspector } from '../../fixtures/ui/inspector-reader.ts';
 
 const statusOf = (snapshot: Snapshot, ref: ObjectRef): string => summaryOf(snapshot, inspect(snapshot, [], ref)).status;
 
@@ -107,4 +111,16 @@ test('a global task that failed, was restarted and then drained is not left with
 test('the volume of a stopped container is not unused', async () => {
   const moves = 'node4: docker run -d --name solo -v data:/data redis; 3; node4: docker stop solo; 1';
   expect(rowsOf(await after('first-swarm', moves), 'machine:node4')['Local volumes']).toMatch(/kept by solo/);
+});
+
+test('the old entry of a host that has joined again is not asked about the new one', async () => {
+  const { player } = await CaptionReader.of(scenarioNamed('first-swarm')!);
+  const join = 'docker swarm join --token $(ssh node1 docker swarm join-token -q worker) node1';
+  for (const move of ['node4: docker swarm leave', 'wait 30', `node4: ${join}`, 'wait 10'])
+    await player.play(moveOf(move));
+  const { snapshot, asks } = readInspector(player.world);
+  const idle = snapshot.nodes
+    .filter(({ machine }) => machine === 'node4')
+    .map(({ id, state }) => [state, asks(`node:${id}`).includes('Why does node4 run no task?')]);
+  expect(Object.fromEntries(idle)).toEqual({ down: false, ready: true });
 });

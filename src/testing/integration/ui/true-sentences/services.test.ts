@@ -1921,13 +1921,13 @@ testSentences([
   ...['service rm web wbe', 'service scale -d web=3 wbe=2'].map((command) => ({
     name: `docker ${command} fails in part`,
     moves: [docker(command), 'wait 1'],
-    says: /no service named wbe\..* Another part of the command did take effect\./,
+    says: /no service named wbe\..* At least one of its changes was accepted\./,
   })),
   {
     name: 'a command that changed nothing is not said to have failed in part',
     moves: [docker('service rm wbe'), 'wait 1'],
     says: /no service named wbe/,
-    never: /did take effect/,
+    never: /was accepted/,
   },
   {
     name: 'a drained node is not suitable if a global service would take its port',
@@ -1996,5 +1996,19 @@ testSentences([
     ],
     says: /w/,
     never: /All tasks of w are replaced.*Now replacing/s,
+  },
+  {
+    name: 'start-first is not blamed if the old task is on a node that no longer suits',
+    moves: [
+      docker('service create -d --name hog --reserve-cpu 2 --constraint node.hostname==node5 nginx'),
+      docker(
+        'service create -d --name a --reserve-cpu 1 --update-order start-first --constraint node.hostname==node4 nginx',
+      ),
+      'wait 10',
+      docker('service update -d --constraint-rm node.hostname==node4 --constraint-add node.hostname==node5 a'),
+      'wait 40',
+    ],
+    says: /stays Pending/,
+    never: /With start-first/,
   },
 ]);

@@ -81,9 +81,9 @@ const rootsOfNode = (node: string, codes: readonly FindingCode[], known: Known):
 export const absenceOf = (node: string, known: Known): TraceEvent[] => rootsOfNode(node, ABSENCES, known);
 
 /** A finding has said what is so. Its question adds only the chain of events, and findings with the same question share one. */
-export function findingQuestions(ref: ObjectRef, known: Known): Question[] {
+export function findingQuestions(findings: readonly Finding[], known: Known): Question[] {
   const questions = new Map<string, Question>();
-  for (const finding of findingsOf(known, ref)) {
+  for (const finding of findings) {
     const text = finding.subject.kind === 'node' ? nodeQuestion(finding) : serviceQuestion(finding);
     const facts = finding.code === 'node-idle' ? [t`Swarm does not rebalance, so only new tasks go there.`] : [];
     const [own] = text ? asked(known, text, eventOf(known, finding.event), ...facts) : [];

@@ -3,13 +3,14 @@
 import { t } from '@lingui/core/macro';
 import { nodeStateText, withoutPrefixLength } from '../../../../content/words/docker-terms.ts';
 import { type EventKind, type EventLane, isKind, type TraceEvent } from '../../../../protocol/events.ts';
+import type { Finding } from '../../../../protocol/finding.ts';
 import type { MachineView, NodeView } from '../../../../protocol/snapshot.ts';
 import { laneOf } from '../../../narration/lanes.ts';
 import { hasLeft } from '../../../state/actual-state.ts';
 import { workingQuorum } from '../../../state/working-quorum.ts';
 import { isMemberOf } from '../../../views/raft/managers.ts';
 import { faultBehind, partsAgentFrom } from '../conditions.ts';
-import { availabilityQuestion, findingQuestions, firewallQuestion } from './findings.ts';
+import { availabilityQuestion, findingQuestions, findingsOf, firewallQuestion } from './findings.ts';
 import { addressQuestions } from './host-network.ts';
 import { backupPuzzle, immutablePuzzle } from './puzzles.ts';
 import { asked, type Known, newestOwn, now, problem, type Question } from './question.ts';
@@ -20,7 +21,9 @@ const nodeLanes: readonly EventLane[] = ['you', 'raft', 'nodes'];
 
 export function nodeQuestions(machine: MachineView, row: NodeView | undefined, known: Known): Question[] {
   const node = machine.name;
-  const found = findingQuestions(`machine:${node}`, known);
+  // A host that has joined again has a new entry, whose findings say nothing about the old one.
+  const isOwn = ({ subject }: Finding): boolean => !row || row.id === machine.nodeId || subject.id !== machine.nodeId;
+  const found = findingQuestions(findingsOf(known, `machine:${node}`).filter(isOwn), known);
   // A question about the state ends in the change of that state, and a finding adds what brought it about.
   const state = stateQuestions(machine, row, known).map((one) => {
     const same = found.find(({ question }) => question === one.question);

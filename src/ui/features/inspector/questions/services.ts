@@ -12,7 +12,7 @@ export function serviceQuestions(row: ServiceView, known: Known): Question[] {
   const allocated = known.own.findLast(isKind('service.allocated'));
   const address = withoutPrefixLength(allocated?.data.addresses[0] ?? '');
   return [
-    ...findingQuestions(`service:${row.id}`, known),
+    ...findingQuestions(findingsOf(known, `service:${row.id}`), known),
     ...noBackends(row, address, known),
     ...asked(
       known,
