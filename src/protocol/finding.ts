@@ -212,6 +212,8 @@ export interface FindingFigures {
     /** No host is a manager any more. */
     hasNoManager?: true;
     hasRejoined: boolean;
+    /** Its demotion is stored, and it is still in the Raft group. */
+    isBeingDemoted?: true;
     /** The id of another entry with the same host name: the host's current one, if it has one. */
     twin?: string;
     isOff?: true;
@@ -353,6 +355,8 @@ export interface FindingFigures {
     count: number;
     reason: AllocationFailure | null;
     ofNetwork?: AllocationFailure;
+    /** The tasks have addresses, and their nodes have none. */
+    isOfNode?: true;
   };
   /** `isJob`: its attempts move between slots, so `task` is only the latest. */
   'task-rejected': {
@@ -380,9 +384,9 @@ export interface FindingFigures {
   };
   /** `others` slots of the service have lost a task too. */
   'task-failed': ExitFigures & { others?: number; isStartedAgain?: true };
-  /** `slots` of the service are in such a loop, and `others` in one with another exit code. Tasks of the `regained` services had ended just before the latest exit, and the running task reaches those services. It uses the service `lacks`, which runs no task. */
+  /** `slots` of the service are in such a loop, and `others` in one with another exit code. `nearly` have exited twice, which is no loop yet. Tasks of the `regained` services had ended just before the latest exit, and the running task reaches those services. It uses the service `lacks`, which runs no task. */
   'crash-loop': ExitFigures &
-    Unreached & { slots: number; others?: number; regained?: string[]; lacks?: string; isJob?: true };
+    Unreached & { slots: number; others?: number; nearly?: number; regained?: string[]; lacks?: string; isJob?: true };
   /** `others` of its tasks are paused too. */
   'task-paused': { task: string; node: string; container: string; others: number };
   /** `stopped` tasks in a row were stopped as unhealthy, and some in `others` slots. `output` is the check's; it is empty on a watched swarm. */

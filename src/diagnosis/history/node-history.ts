@@ -1,5 +1,6 @@
 /** Remembers when machines failed and returned, and when the leader changed its view of their nodes. */
 import type { EventKind, EventOf, Micros, TraceEvent } from '../../protocol/events.ts';
+import type { AllocationFailure } from '../../protocol/reasons.ts';
 import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
 import { append, type EventRef, earliest, isAfter, objectId, refOf, SECOND } from './event-ref.ts';
 
@@ -69,6 +70,8 @@ export interface NodeRecord {
   paused: EventRef | null;
   activated: EventRef | null;
   removed: EventRef | null;
+  /** Why the allocator has no address for it on a network, until its addresses next change. */
+  unallocated: (EventRef & { reason: AllocationFailure }) | null;
 }
 
 const MOST_DEPARTURES = 8;
@@ -213,6 +216,15 @@ export class NodeHistory {
         this.#node(event).joined = ref;
         this.#node(event).ready = ref;
         return;
+      case 'allocator.waiting':
+        if (objectId(event, 'node') && !objectId(event, 'task'))
+          this.#node(event).unallocated = { ...ref, reason: event.data.reasonCode };
+        return;
+      case 'node.attached': {
+        const record = this.nodes.get(objectId(event, 'node') ?? '');
+        if (record) record.unallocated = null;
+        return;
+      }
       case 'node.removed':
         this.#node(event).removed = ref;
         return;
@@ -286,6 +298,7 @@ export class NodeHistory {
         paused: null,
         activated: null,
         removed: null,
+        unallocated: null,
       };
       this.nodes.set(id, record);
     }

@@ -69,6 +69,7 @@ export function returnedMachines(input: Input): ReturnedMachine[] {
     if (departures.some((departure) => isAfter(departure, repair.repaired))) return [];
     if (isKeptOut(machine, input) || wasLostAgain(machine, repair.repaired, input)) return [];
     const rejoined = rejoinedAt(machine, node, repair.repaired, input);
+    if (!rejoined && hasLostLeaderSince(machine, node, repair.repaired, input)) return [];
     // A rotation of the root CA can refuse a working node for a moment.
     return refused && !(rejoined && isAfter(refused, rejoined)) ? [] : { machine, node, ...repair, rejoined };
   });
@@ -87,6 +88,20 @@ function isKeptOut(machine: MachineView, { reach, links }: Input): boolean {
 /** After a short outage, an agent goes on with its old session. */
 const hasKeptSession = (name: string, repaired: EventRef, { history, now }: Input): boolean =>
   (history.nodes.sessionless.get(name)?.at ?? now) - repaired.at >= SESSION_PROVED_AFTER;
+
+/** The session of a worker outlasted its fault, so it is the leader's loss that keeps it from being heard. */
+function hasLostLeaderSince(
+  { name, role }: MachineView,
+  node: NodeView | undefined,
+  repaired: EventRef,
+  { history }: Input,
+): boolean {
+  const { sessionless, nodes } = history.nodes;
+  const { down, ready } = nodes.get(node?.id ?? '') ?? {};
+  const { ended } = history.raft.before(repaired) ?? {};
+  const closed = sessionless.get(name);
+  return role === 'worker' && isAfter(ended, repaired) && !isAfter(down, ready) && (!closed || isAfter(closed, ended));
+}
 
 /** Returns true if a node has been marked Down since it rejoined. */
 function wasLostAgain({ name, nodeId }: MachineView, repaired: EventRef, input: Input): boolean {

@@ -132,6 +132,8 @@ function roundOf(since: EventRef, { reach, history }: Situation): Round | null {
   const campaign = history.raft.campaigns.findLast(
     (one) => one.term === term && candidates.some(({ name }) => name === one.candidate),
   );
+  // One that has missed a change of the members needs another number of votes.
+  if (candidates.some(({ raft }) => Math.floor((raft?.members.length ?? 0) / 2) + 1 !== reach.needed)) return null;
   // A candidate may not have heard that another one has won its term.
   if (!campaign || campaign.id < since.id || history.raft.leaderships.some((won) => won.term === term)) return null;
   return { campaign, candidates, votes: Math.max(1, ...candidates.map(({ raft }) => raft?.votesGranted.length ?? 0)) };

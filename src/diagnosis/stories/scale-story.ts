@@ -196,7 +196,8 @@ function ending(rollout: Rollout, situation: Situation, found: Found): Moving | 
     problem: problemOf(obstacle),
   } as const;
   if (obstacle) {
-    const at = rollout.shrinks ? 'stopped' : (STUCK_AT[obstacle.code] ?? 'started');
+    const isPlaced = obstacle.code === 'unallocated' && obstacle.figures.isOfNode;
+    const at = rollout.shrinks ? 'stopped' : ((isPlaced ? undefined : STUCK_AT[obstacle.code]) ?? 'started');
     return { ended: latest([action, obstacle.since]) ?? action, stuck: { at, finding: obstacle }, outcome };
   }
   const isUnfinished = rollout.isAwaited || rollout.isInterrupted || pending.length + starting.length > 0;

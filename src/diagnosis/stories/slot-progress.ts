@@ -112,7 +112,9 @@ function obstacleTo(
   if (task ? (left || failure) && !isWanted(task) : left)
     return found.get(serviceId, 'not-restarted', 'service-finished') ?? failing();
   if (task?.state === 'pending' && task.err) return found.get(serviceId, 'unschedulable') ?? failing();
-  return (task?.state === 'new' ? found.get(serviceId, 'unallocated') : undefined) ?? failing();
+  const unallocated = found.get(serviceId, 'unallocated');
+  const state = unallocated?.figures.isOfNode ? 'preparing' : 'new';
+  return (task?.state === state ? unallocated : undefined) ?? failing();
 
   function failing(): Entry | undefined {
     const service = situation.serviceWithId(serviceId);

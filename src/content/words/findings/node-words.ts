@@ -101,7 +101,7 @@ export const nodeWords: WordsTable<Code> = {
   },
   'node-left': ({
     subject: { id, name: node },
-    figures: { role, outage, isDown, hasRejoined, twin, isOff, hasNoManager },
+    figures: { role, outage, isDown, hasRejoined, twin, isOff, hasNoManager, isBeingDemoted },
   }) => {
     // Two entries of one name can only be told apart by id.
     const entry = twin ? id.slice(0, 12) : node;
@@ -116,10 +116,16 @@ export const nodeWords: WordsTable<Code> = {
           : !hasNoManager && t`The managers were not told, so they treat it as a silent node.`,
         role === 'manager' &&
           !hasNoManager &&
-          t`It was not demoted, so it still counts as a manager that does not vote.`,
+          (isBeingDemoted
+            ? t`Its demotion is unfinished, so it still counts as a manager that does not vote.`
+            : t`It was not demoted, so it still counts as a manager that does not vote.`),
       ),
       command: NODE_LS,
-      remedy: hasNoManager ? '' : removal(entry, role, isDown),
+      remedy: hasNoManager
+        ? ''
+        : isBeingDemoted
+          ? t`Once it is a worker and Down, run docker node rm ${entry}.`
+          : removal(entry, role, isDown),
     };
   },
   'node-removed': ({ subject: { name: node }, figures: { isManager, stillRunning, isFrozen, isDisconnected } }) => ({

@@ -95,10 +95,15 @@ export const serviceWords: WordsTable<Code> = {
   unallocated: ({ subject: { name: service }, figures }) => {
     const { task, count } = figures;
     return {
-      symptom: plural(count, {
-        one: `${task} stays New, waiting for a network address.`,
-        other: `# tasks of ${service} stay New, waiting for a network address.`,
-      }),
+      symptom: figures.isOfNode
+        ? plural(count, {
+            one: `${task} stays Preparing, because its node has no address on its network.`,
+            other: `# tasks of ${service} stay Preparing, because their nodes have no address on its network.`,
+          })
+        : plural(count, {
+            one: `${task} stays New, waiting for a network address.`,
+            other: `# tasks of ${service} stay New, waiting for a network address.`,
+          }),
       ...allocationObstacle(figures),
       command: servicePs(service),
     };
@@ -111,7 +116,7 @@ export const serviceWords: WordsTable<Code> = {
         ? t`A global job picks its nodes when it starts: those that are Ready, Active and meet its constraints. It has none left.`
         : sentences(
             t`A global service gets a task on every node that is Ready, Active and meets its constraints. No node does.`,
-            node && t`It ran on ${node}, which is no longer available.`,
+            node && t`It had a task on ${node}, which is no longer available.`,
           ),
       command: `docker service inspect --pretty ${service}`,
       remedy: sentences(

@@ -38,7 +38,7 @@ export const taskWords: WordsTable<
     remedy: '',
   }),
   'crash-loop': ({ subject: { name: service }, figures }) => {
-    const { exitCode, slots, others = 0 } = figures;
+    const { exitCode, slots, others = 0, nearly = 0 } = figures;
     const { cause, remedy } = loopExplanation(figures);
     const task = taskName(figures.task, figures.node);
     return {
@@ -57,6 +57,11 @@ export const taskWords: WordsTable<
           plural(others, {
             one: 'One more task keeps exiting with another code.',
             other: '# more tasks keep exiting with other codes.',
+          }),
+        nearly > 0 &&
+          plural(nearly, {
+            one: 'One more of its tasks has exited twice.',
+            other: '# more of its tasks have exited twice.',
           }),
       ),
       remedy,

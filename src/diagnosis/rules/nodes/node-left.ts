@@ -21,6 +21,7 @@ export const nodeLeft: Rule<'node-left'> = {
           outage,
           isDown,
           hasRejoined,
+          ...(role === 'manager' && (node?.becomes ?? node?.role) === 'worker' && { isBeingDemoted: true }),
           ...(!snapshot.machines.some(
             (one) => (one !== machine || hasRejoined) && (one.role === 'manager' || one.swarm === 'locked'),
           ) && {

@@ -12,6 +12,17 @@ export const crashLoop = serviceRule<'crash-loop'>('api', (service, situation, f
   if (!loop) return null;
   const { record, failure, current } = loop;
   const slots = loops.filter((one) => one.failure.exitCode === failure.exitCode).length;
+  const nearly = [...(situation.historyOf(service)?.troubled ?? [])].filter((slot) => {
+    const last = slot.findLast((task) => task.failure)?.failure;
+    const isLooping = loops.some((one) => one.record.slot === slot);
+    return (
+      !isLooping &&
+      !slot.at(-1)?.stopped &&
+      last?.kind === 'exited' &&
+      last.streak === 2 &&
+      last.at >= failure.streakSince.at
+    );
+  }).length;
   return {
     severity: 'problem',
     since: failure.streakSince,
@@ -21,6 +32,7 @@ export const crashLoop = serviceRule<'crash-loop'>('api', (service, situation, f
       ...exitFigures(record, failure, nameOf(current)),
       slots,
       ...(loops.length > slots && !isJob(service) && { others: loops.length - slots }),
+      ...(nearly > 0 && !isJob(service) && { nearly }),
       ...(situation.runs(current) && regainedBy(service, failure.at, situation)),
       ...lackedBy(service, situation),
       ...unreachedBy(service, failure.at, situation),

@@ -1,7 +1,10 @@
-/** A task stays New, because the allocator cannot give it or its service an address or a port. */
+/** The allocator cannot give an address or a port to a task, its service or its node. */
+import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { earliest, SECOND } from '../../history/event-ref.ts';
-import { serviceRule } from '../rule.ts';
+import type { NodeRecord } from '../../history/node-history.ts';
+import type { Situation } from '../../situation/situation.ts';
+import { type Report, serviceRule } from '../rule.ts';
 
 const STUCK_AFTER = 3 * SECOND;
 
@@ -12,7 +15,7 @@ export const unallocated = serviceRule<'unallocated'>('api', (service, situation
     .waiting(service.id)
     .filter(({ id, state, since }) => state === 'new' && situation.now - createdAt(id, since) >= STUCK_AFTER);
   const [task] = stuck;
-  if (!task) return null;
+  if (!task) return ofNodes(service, situation);
   const record = situation.recordOf(task);
   const own = record?.unallocated?.reason;
   const ofService = situation.historyOf(service)?.unallocated;
@@ -29,3 +32,28 @@ export const unallocated = serviceRule<'unallocated'>('api', (service, situation
     figures: { task: nameOf(task), taskId: task.id, count: stuck.length, reason, ...(ofNetwork && { ofNetwork }) },
   };
 });
+
+/** An agent waits for its node's address, and then rejects the task. From then on, the rejections tell of it. */
+function ofNodes(service: ServiceView, situation: Situation): Omit<Report<'unallocated'>, 'subject'> | null {
+  const { history, snapshot, now } = situation;
+  const waitOf = ({ nodeId }: TaskView): NodeRecord['unallocated'] | undefined =>
+    history.nodes.nodes.get(nodeId ?? '')?.unallocated;
+  const isStuck = (task: TaskView): boolean => {
+    const wait = task.state === 'preparing' ? waitOf(task) : null;
+    if (wait?.reason.code !== 'subnet-full' || now - wait.at < STUCK_AFTER) return false;
+    const { network } = wait.reason;
+    return (service.networks ?? []).some(({ id }) =>
+      snapshot.networks?.some((one) => one.id === id && one.name === network),
+    );
+  };
+  const stuck = situation.tasks.waiting(service.id).filter(isStuck);
+  const [task] = stuck;
+  const wait = task && waitOf(task);
+  if (!task || !wait || situation.failuresOf(service).some(({ failure }) => failure.kind === 'rejected')) return null;
+  return {
+    severity: 'problem',
+    since: earliest(stuck.map((one) => situation.recordOf(one)?.created)) ?? wait,
+    event: wait.id,
+    figures: { task: nameOf(task), taskId: task.id, count: stuck.length, reason: wait.reason, isOfNode: true },
+  };
+}

@@ -150,12 +150,17 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
       'that many old containers run on it': stillRunning === truth.oldContainers([truth.machineOf(id)]),
     };
   },
-  'node-left': ({ subject: { id, name }, figures: { outage, isDown, hasRejoined } }, observation) => {
+  'node-left': (
+    { subject: { id, name }, figures: { role, outage, isDown, hasRejoined, isBeingDemoted } },
+    observation,
+  ) => {
     const { truth } = observation;
     // A host without power remembers its identity until it boots, although its disk is gone.
     const holder = truth.machineOf(id);
     return {
       'no running daemon is that node': !holder?.answers,
+      'its demotion is stored exactly if it says so':
+        role !== 'manager' || (isBeingDemoted ?? false) === (truth.node(id)?.spec.desiredRole === 'worker'),
       'it departed in that way': isOutage(name, outage, observation),
       'it is Down exactly if it says so': isDown === (truth.node(id)?.status.state === 'down'),
       'its host is another node of this swarm now':
@@ -304,11 +309,18 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
       ),
     };
   },
-  unallocated: ({ subject, figures: { taskId, count } }, { truth }) => {
+  unallocated: ({ subject, figures: { taskId, count, isOfNode } }, { truth }) => {
     const waiting = truth.tasks.filter(
-      ({ serviceId, status }) => serviceId === subject.id && status.state === TaskState.new,
+      ({ serviceId, status, nodeId, networks }) =>
+        serviceId === subject.id &&
+        (isOfNode
+          ? status.state === TaskState.preparing &&
+            networks.some(({ networkId }) => !truth.node(nodeId)?.attachments[networkId])
+          : status.state === TaskState.new),
     );
-    return { 'that many tasks are New': waiting.some(({ id }) => id === taskId) && count <= waiting.length };
+    return {
+      'that many tasks wait for an address': waiting.some(({ id }) => id === taskId) && count <= waiting.length,
+    };
   },
   'task-rejected': ({ figures: { taskId, task, node, error } }, { truth, trace }) => ({
     'that node reported that error':

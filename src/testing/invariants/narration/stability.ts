@@ -41,13 +41,12 @@ export class StabilityChecker {
       if (!before || finding.since - before.since <= SECOND) continue;
       // Its condition may have ended and begun again between two checks.
       const isOwn = (event: TraceEvent): boolean => idIn(event, 'node') === finding.subject.id;
-      const wasActive = trace.has(
-        this.datedAt,
-        'node.updated',
-        (one) => isOwn(one) && one.data.availability?.to === 'active',
-      );
-      if (!(wasActive && ['node-paused', 'node-drained'].includes(finding.code)))
-        throw new Violation(INVARIANT, `an age started again: ${JSON.stringify([before, finding])}`);
+      const hadEnded =
+        finding.code === 'node-down'
+          ? trace.has(this.datedAt, 'node.state', (one) => isOwn(one) && one.data.state === 'ready')
+          : ['node-paused', 'node-drained'].includes(finding.code) &&
+            trace.has(this.datedAt, 'node.updated', (one) => isOwn(one) && one.data.availability?.to === 'active');
+      if (!hadEnded) throw new Violation(INVARIANT, `an age started again: ${JSON.stringify([before, finding])}`);
     }
     this.dated = new Map(dated.map((finding) => [finding.id, finding]));
     this.datedAt = truth.now;
@@ -78,7 +77,12 @@ export class StabilityChecker {
     if (!a || !d || a.caption !== c?.caption || b?.caption !== d.caption) return;
     // An election interrupts a story, which then resumes. A loop ends with its last attempt, and another may follow it.
     const hasTurned = trace.has(a.seenAt, 'raft.leader') || trace.has(a.seenAt, 'task.left');
-    if (!hasTurned && a.seenAt > Math.max(trace.lastInputAt + INPUT_SHOWS_WITHIN, truth.now - FLICKER_WITHIN))
+    const wasAsked = trace.has(a.seenAt, 'input.connection');
+    if (
+      !hasTurned &&
+      !wasAsked &&
+      a.seenAt > Math.max(trace.lastInputAt + INPUT_SHOWS_WITHIN, truth.now - FLICKER_WITHIN)
+    )
       throw new Violation(INVARIANT, `the caption alternates: ${JSON.stringify(this.captions)}`);
   }
 }

@@ -1491,4 +1491,27 @@ testSentences([
     says: /Keep one swarm/,
     never: /Restore the quorum first\. Keep one swarm/,
   },
+  {
+    name: 'a worker that kept its session is not rejoining when the quorum is lost',
+    moves: [
+      '!cable-cut node5',
+      'wait 3',
+      '!cable-mend node5',
+      'wait 3',
+      '!power-off node1',
+      '!power-off node2',
+      'wait 30',
+    ],
+    says: /^(?!.*has not rejoined).*quorum/s,
+  },
+  {
+    name: 'the quorum is lost during the demotion of a manager that has left',
+    moves: [
+      docker('swarm leave --force', 2),
+      'wait 25',
+      docker('node demote node2 && docker-machine kill node3'),
+      'wait 3',
+    ],
+    says: /Its demotion is unfinished/,
+  },
 ]);

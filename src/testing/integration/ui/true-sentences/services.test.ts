@@ -323,7 +323,7 @@ testSentences([
       '!power-off node4',
       'wait 30',
     ],
-    says: /g runs nowhere.*It ran on node4/,
+    says: /g runs nowhere.*It had a task on node4/,
     never: /correct one or the other/,
   },
   {
@@ -2010,5 +2010,29 @@ testSentences([
     ],
     says: /stays Pending/,
     never: /With start-first/,
+  },
+  {
+    name: 'the only task of a global service never ran',
+    moves: [
+      '!power-off node5',
+      docker('service create -d --name g --mode global --constraint node.hostname==node5 nginx'),
+      'wait 25',
+    ],
+    says: /g runs nowhere.*It had a task on node5/,
+  },
+  {
+    name: 'a crash loop mentions the slots that are about to join it',
+    start: 'voting-app',
+    moves: [docker('service scale -d worker=8'), 'wait 4', docker('service scale -d db=0'), 'wait 40'],
+    says: /keeps exiting with code 1.*7 more of its tasks have exited twice/,
+  },
+  {
+    name: 'a node gets no address on a full subnet',
+    moves: [
+      docker('network create -d overlay --subnet 10.9.0.0/29 tiny'),
+      docker('service create -d --name a --network tiny --replicas 3 nginx'),
+      'wait 10',
+    ],
+    says: /^2 tasks of a stay Preparing, because their nodes have no address on its network\..*tiny/,
   },
 ]);

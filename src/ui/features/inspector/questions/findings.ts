@@ -183,7 +183,8 @@ function serviceQuestion(finding: Finding): string {
     case 'tasks-missing':
       return t`Why does ${service} lack tasks?`;
     case 'unallocated': {
-      const { count } = finding.figures;
+      const { count, isOfNode } = finding.figures;
+      if (isOfNode) return t`Why does ${service} lack tasks?`;
       return plural(count, {
         one: `Why is a task of ${service} still New?`,
         other: `Why are # tasks of ${service} still New?`,
