@@ -219,7 +219,13 @@ export interface FindingFigures {
     isOff?: true;
   };
   /** The machine believes that it is in the swarm, which has no such node. `isManager`: it has missed its demotion too. */
-  'node-removed': { isManager: boolean; stillRunning: number; isFrozen?: true; isDisconnected?: true };
+  'node-removed': {
+    isManager: boolean;
+    stillRunning: number;
+    isFrozen?: true;
+    isDisconnected?: true;
+    isOnlyManager?: true;
+  };
   'node-orphaned': Record<never, never>;
   /** `isHealed`: links were restored, which need not be its own. */
   'node-rejoining': { role: NodeView['role']; isHealed?: true; isDown?: true };

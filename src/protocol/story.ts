@@ -110,7 +110,7 @@ export type StoryPhase =
   /** No candidate has a majority. The answers of the `awaited` managers could still give one; without any, the vote is split, or the only candidate's log is `behind`. */
   | { is: 'split-vote'; term: number; needed: number; seconds: number; awaited: string[]; behind?: string }
   | { is: 'majority'; leader: string; term: number; votes: number; total: number }
-  | { is: 'unknown-nodes'; leader: string; isForced?: true }
+  | { is: 'unknown-nodes'; leader: string; isForced?: true; isOver?: true }
   /** `running` containers really run, while the managers count `counted`. `seconds` is null until the leader has a deadline. */
   | {
       is: 'heartbeats';

@@ -3,7 +3,7 @@ import type { Micros } from '../../protocol/events.ts';
 import { type Reachability, votesInFlight } from '../../protocol/reachability.ts';
 import type { MachineView } from '../../protocol/snapshot.ts';
 import type { Election } from '../../protocol/story.ts';
-import { type EventRef, SECOND, toSeconds } from '../history/event-ref.ts';
+import { type EventRef, isAfter, SECOND, toSeconds } from '../history/event-ref.ts';
 import { type Campaign, type Leadership, MOST_CAMPAIGNS } from '../history/raft-history.ts';
 import { decidingStranger, knows } from '../situation/known-members.ts';
 import type { Situation } from '../situation/situation.ts';
@@ -84,13 +84,19 @@ export function waiting(since: EventRef, from: Micros, situation: Situation): Mo
 }
 
 /** Tells the first seconds of a new leader. */
-export function takingOver(won: Leadership | undefined, { now, reach, history }: Situation): Moving | null {
+export function takingOver(won: Leadership | undefined, { now, reach, history, snapshot }: Situation): Moving | null {
   if (!won || won.ended || reach.leader !== won.leader || now >= won.at + REGISTRATION) return null;
   const { markedUnknown } = history.nodes;
+  const isOver = isAfter(markedUnknown, won) && snapshot.nodes.every(({ state }) => state !== 'unknown');
   return {
     step: 'election',
     cause: markedUnknown && markedUnknown.id > won.id ? markedUnknown.id : won.id,
-    phase: { is: 'unknown-nodes', leader: won.leader, ...(won.forced && reach.total === 1 && { isForced: true }) },
+    phase: {
+      is: 'unknown-nodes',
+      leader: won.leader,
+      ...(won.forced && reach.total === 1 && { isForced: true }),
+      ...(isOver && { isOver }),
+    },
     pacing: { ...timed(`unknown ${won.id}`, won.at, won.at + REGISTRATION, 4000), isWait: true },
   };
 }

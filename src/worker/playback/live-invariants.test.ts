@@ -160,6 +160,20 @@ describe('live invariants', () => {
       [],
     ],
     [
+      'a start-first update that completes while its failed task is being restarted',
+      [
+        picture(),
+        picture({
+          services: [{ ...picture().services[0], updateStatus: { state: 'updating', message: '' } }],
+          tasks: [task('1', 1), task('2', 1)],
+        }),
+        picture({ tasks: [task('1', 1), task('2', 1, { state: 'failed' })] }),
+        picture({ tasks: [task('1', 1), task('3', 1, { state: 'ready', desiredState: 'ready' })] }),
+        picture({ tasks: [task('1', 1), task('3', 1)] }),
+      ],
+      [],
+    ],
+    [
       'a slot whose old task is wanted down',
       [picture(), picture({ tasks: [task('1', 1), task('2', 1, { desiredState: 'shutdown' })] })],
       [],

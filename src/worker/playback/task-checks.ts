@@ -40,12 +40,15 @@ export function taskStatesGoForward(): Check {
   };
 }
 
+/** Between a failure and the end of the restart delay, a slot holds a task that does not take it. */
+const isInSlot = ({ desiredState }: TaskView): boolean => desiredState === 'running' || desiredState === 'ready';
+
 const takesSlot = ({ desiredState, state }: TaskView): boolean =>
   desiredState === 'running' && rankOf.get(state)! <= rankOf.get('running')!;
 
 /**
- * swarmkit: manager/orchestrator/replicated. An update that starts the new task first has two for a while. Any further
- * command clears the update's status, so a slot stays excused for as long as it has both.
+ * swarmkit: manager/orchestrator/replicated. An update that starts the new task first has two for a while. They can
+ * outlast the update's status, so a slot stays excused for as long as it has both, or their replacements.
  */
 export function oneTaskPerSlot(): Check {
   const byService = new Map<string | null, RowGroups<number, TaskView>>();
@@ -56,7 +59,7 @@ export function oneTaskPerSlot(): Check {
     words: t`Each slot has at most one task with desired state Running`,
     look({ snapshot: { services }, tasks: { removed, added }, isLed }) {
       // The tasks of a global service have no slot number.
-      const isCounted = (task: TaskView): boolean => task.slot > 0 && takesSlot(task);
+      const isCounted = (task: TaskView): boolean => task.slot > 0 && isInSlot(task);
       for (const task of removed.filter(isCounted)) {
         const slots = byService.get(task.serviceId);
         slots?.delete(task.slot, task);
@@ -75,19 +78,22 @@ export function oneTaskPerSlot(): Check {
       if (!isLed) return holds(t`no leader`);
       let count = 0;
       let twice = 0;
+      const overlapping = new Set<string>();
       for (const service of replicated) {
         const taken = byService.get(service.id);
         if (!taken) continue;
         count += taken.size;
         const isUpdating = /updating|rollback_started|paused/.test(service.updateStatus?.state ?? '');
         for (const slot of taken.shared) {
-          const [task, ...others] = taken.get(slot);
-          if (task && !isUpdating && !excused.has(`${service.id}.${slot}`))
+          const [task, ...others] = [...taken.get(slot)].filter(takesSlot);
+          const key = `${service.id}.${slot}`;
+          if (isUpdating || excused.has(key)) overlapping.add(key);
+          else if (task && others.length > 0)
             return broken(t`${service.name}.${task.slot} has two tasks with desired state Running`);
           twice += others.length;
         }
       }
-      excused = shared;
+      excused = overlapping;
       const slots = plural(count, { one: '# slot', other: '# slots' });
       return holds(twice > 0 ? t`${slots}; a start-first update runs two tasks in ${twice}` : slots);
     },

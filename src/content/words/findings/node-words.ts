@@ -128,10 +128,15 @@ export const nodeWords: WordsTable<Code> = {
           : removal(entry, role, isDown),
     };
   },
-  'node-removed': ({ subject: { name: node }, figures: { isManager, stillRunning, isFrozen, isDisconnected } }) => ({
+  'node-removed': ({
+    subject: { name: node },
+    figures: { isManager, stillRunning, isFrozen, isDisconnected, isOnlyManager },
+  }) => ({
     symptom: t`${node} was removed from the swarm, but has not left it.`,
     cause: sentences(
-      t`Removing a node only deletes its entry. The managers now refuse its agent.`,
+      isOnlyManager
+        ? t`${node} is the only manager, and still leads it.`
+        : t`Removing a node only deletes its entry. The managers now refuse its agent.`,
       alsoText(isDisconnected && ['cable']),
       stillRunning > 0 && stillRunningText(stillRunning),
     ),
@@ -140,9 +145,11 @@ export const nodeWords: WordsTable<Code> = {
     remedy: sentences(
       isFrozen && outageRemedy(node, 'paused'),
       isDisconnected && outageRemedy(node, 'cable'),
-      isManager
-        ? t`Run docker swarm leave --force on ${node}. After that it can join again.`
-        : t`Run docker swarm leave on ${node}. After that it can join again.`,
+      isOnlyManager
+        ? t`Promote another node. If ${node} leaves before that one is a manager, the swarm's state is lost.`
+        : isManager
+          ? t`Run docker swarm leave --force on ${node}. After that it can join again.`
+          : t`Run docker swarm leave on ${node}. After that it can join again.`,
     ),
   }),
   'node-orphaned': ({ subject: { name: node } }) => ({

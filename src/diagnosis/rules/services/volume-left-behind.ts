@@ -25,7 +25,8 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (
     const before = ran.findLast(hasData) ?? ran.at(-1);
     if (!record?.node || !task || !situation.runs(task) || !before?.node || !before.running) continue;
     // A task that is back with the oldest data has left nothing behind.
-    const startedAt = (ran.find(hasData) ?? before).running?.at ?? 0;
+    const firstStart = (ran.find(hasData) ?? before).running;
+    const startedAt = firstStart?.at ?? 0;
     const faults = situation.history.nodes.machines.get(before.node)?.faults;
     const isWiped = !situation.machineNamed(before.node) || isAfter(faults?.get('disk-lost'), before.running);
     const volume = names.find((name) => {
@@ -56,7 +57,7 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (
         ...(also.length > 0 && { also }),
         ...(isLost && { isLost }),
         ...(hadOwn && { hadOwn }),
-        ...(isAfter(history?.specChanged, before.running) && { isUpdated: true }),
+        ...(isAfter(history?.specChanged, firstStart) && { isUpdated: true }),
         ...(service.desired > 1 && { hasSeveral: true }),
         ...(service.stack !== undefined && { isInStack: true }),
         ...(service.isConstrained && { isConstrained: true }),

@@ -204,3 +204,8 @@ test('a winner that loses its majority before its first commit is a leader that 
   expect(reader.caption).toMatch(/^node2 still acts as leader/);
   expect(workingQuorum(world.snapshot())!.staleLeader).toBe('node2');
 });
+
+test('a manager that was demoted while it was off returns as a worker, even without a quorum', async () => {
+  const moves = '!power-off node3; node1: docker node demote node3; 20; !power-off node2; !power-on node3; 50';
+  expect(modelOf(await after('first-swarm', moves)).nodes.find(({ name }) => name === 'node3')!.role).toBe('Worker');
+});

@@ -129,7 +129,8 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
       raftOf(truth.machine(leader))?.role === 'leader' && raftOf(truth.machine(leader))?.term === term,
     'those votes are a majority': votes > total / 2 && votes <= total,
   }),
-  'unknown-nodes': ({ leader }, { truth, trace }) => ({
+  'unknown-nodes': ({ leader, isOver }, { truth, trace }) => ({
+    'no node is Unknown': !isOver || truth.nodes.every(({ status }) => status.state !== 'unknown'),
     'it leads': truth.leader?.name === leader,
     'it has just been elected': trace.has(truth.now - 10 * SECOND, 'raft.leader', ({ machine }) => machine === leader),
   }),

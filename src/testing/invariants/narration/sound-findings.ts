@@ -173,6 +173,7 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
       (truth.machineOf(id)?.swarm.agent?.sessionWith ? 0 : truth.containers([truth.machineOf(id)]).length),
     'the swarm has no such node': !truth.node(id),
     'its host still is that node': truth.machineOf(id) !== undefined,
+    'it leads alone': !figures.isOnlyManager || (truth.leader?.name === name && truth.members.length === 1),
     'its cable is out': !figures.isDisconnected || truth.hasOutage(name, 'cable'),
   }),
   'node-rejoining': ({ subject: { id }, since }, { truth }) => {

@@ -107,8 +107,12 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       return say(
         phase.isForced
           ? t`${leader} has forced a new cluster, and leads it as the only manager.`
-          : t`${leader} cannot know yet which nodes are alive.`,
-        t`It marks every node that is not Down as Unknown, and each one that reports in is Ready again.`,
+          : phase.isOver
+            ? t`${leader} has taken over.`
+            : t`${leader} cannot know yet which nodes are alive.`,
+        phase.isOver
+          ? t`No node is Unknown any more.`
+          : t`It marks every node that is not Down as Unknown, and each one that reports in is Ready again.`,
       );
     }
     case 'heartbeats': {

@@ -107,7 +107,9 @@ function roleOf(machine: MachineView, node: NodeView | undefined): Pick<NodeStat
   if (!role) return { role: t`Joining`, tone: 'outside' };
   const isDown = node?.state === 'down' && !hasLeft(machine, node.id);
   const tone = isDown ? 'failed' : isUnreachable(machine, node) ? 'unreachable' : 'member';
-  return { role: role === 'manager' ? t`Manager` : t`Worker`, tone };
+  // A host that has missed its demotion keeps a manager's certificate until a leader issues another.
+  const isDemoted = !machine.raft && node?.id === machine.nodeId && node.role === 'worker';
+  return { role: role === 'manager' && !isDemoted ? t`Manager` : t`Worker`, tone };
 }
 
 function staleLeaderNote(): Note {

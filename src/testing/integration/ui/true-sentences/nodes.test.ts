@@ -1514,4 +1514,15 @@ testSentences([
     ],
     says: /Its demotion is unfinished/,
   },
+  {
+    name: 'the only manager has removed its own entry',
+    moves: [docker('node demote node1 node2 node3', 3), 'wait 10', docker('node rm -f node3', 3), 'wait 20'],
+    says: /node3 is the only manager.*Promote another node/,
+    never: /Run docker swarm leave --force on node3/,
+  },
+  {
+    name: 'after a handover, the nodes report in at once',
+    moves: [docker('node demote node1', 2), 'wait 4'],
+    says: /^node\d has taken over\. No node is Unknown any more/,
+  },
 ]);

@@ -2035,4 +2035,16 @@ testSentences([
     ],
     says: /^2 tasks of a stay Preparing, because their nodes have no address on its network\..*tiny/,
   },
+  {
+    name: 'a database has left its data because the new image cannot read it',
+    moves: [
+      docker(
+        'service create -d --name db -e POSTGRES_PASSWORD=x --mount src=data,dst=/var/lib/postgresql/data postgres:16',
+      ),
+      'wait 15',
+      docker('service update -d --image postgres:17 db'),
+      'wait 30',
+    ],
+    says: /first make sure that it can read the old data/,
+  },
 ]);
