@@ -23,10 +23,10 @@ export interface Verdict extends Told {
   findings: readonly Finding[];
 }
 
-/** What only a simulation can supply. */
+/** Access to a simulation's past requests and events. A watched swarm has none. */
 export interface Recording {
   countRequests: RequestCounter;
-  /** The events that it still has, oldest first. */
+  /** The events that are still in the trace, oldest first. */
   events(): Iterable<TraceEvent>;
 }
 

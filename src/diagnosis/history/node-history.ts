@@ -91,7 +91,7 @@ export class NodeHistory {
   readonly nodes = new Map<string, NodeRecord>();
   /** Since when an agent has been without a session, by host name. */
   readonly sessionless = new Map<string, EventRef>();
-  /** The latest join of each host, until it has left, restarted or founded a swarm. By host name. */
+  /** By host name: its latest join, until it leaves, restarts or creates a swarm. */
   readonly joining = new Map<string, EventRef & { remotes: readonly string[] }>();
   /** When a new leader last marked the nodes Unknown. */
   markedUnknown: EventRef | null = null;

@@ -35,7 +35,7 @@ export function agentOf(
 export function alsoOf({ name, machine, outage }: AbsentNode, situation: Situation): Pick<NodeFigures, 'also'> {
   if (!machine || !outage) return {};
   const { reach, history, snapshot } = situation;
-  // Without a quorum, it may help any of the managers to one.
+  // Without a quorum, it could form a majority with any of the managers.
   const managers = reach.hasQuorum ? reach.group : snapshot.machines.filter(({ role }) => role === 'manager');
   const others = managers.filter((manager) => manager.name !== name);
   const isCut = others.length > 0 && others.every((manager) => history.links.cutSince(name, manager.name));
