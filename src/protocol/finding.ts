@@ -189,8 +189,8 @@ export interface FindingFigures {
   /** The node runs, but its manager does not. */
   'manager-stopped': { error: string };
 
-  /** `remotes` are the addresses that the command named. `isManager`: it has a manager's certificate, and otherwise none. */
-  'join-pending': { remotes: string[]; isManager: boolean };
+  /** `remotes` are the addresses that the command named. `isManager`: it has a manager's certificate, and otherwise none. `isAlone`: no other host is a manager. */
+  'join-pending': { remotes: string[]; isManager: boolean; isAlone?: true };
   /** The node is not Down yet. `tasks` is how many the managers count as running on it. */
   'node-silent': NodeFigures & { state: NodeView['state']; tasks: number; hasLeader: boolean; isUnreachable?: true };
   /**

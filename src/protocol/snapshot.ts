@@ -149,6 +149,8 @@ export interface ContainerView {
   taskId: string | null;
   startedAt: Micros | null;
   finishedAt: Micros | null;
+  /** A task's container that was started again by hand. The task ended with its first run. */
+  isRerun?: true;
   /** The result of its health check. Absent if it has none. */
   health?: 'starting' | 'healthy' | 'unhealthy';
   /** Present while its health checks fail: when the first of them ended, and the output of the latest. */

@@ -44,7 +44,9 @@ function withoutContainer(tasks: readonly TaskView[], containers: readonly Conta
   const known = compared.get(tasks);
   if (known?.containers === containers) return known.dead;
   const alive = new Set(
-    containers.filter(({ state }) => state === 'running' || state === 'paused').map(({ taskId }) => taskId),
+    containers
+      .filter(({ state, isRerun }) => !isRerun && (state === 'running' || state === 'paused'))
+      .map(({ taskId }) => taskId),
   );
   const dead = tasks.filter(({ id }) => !alive.has(id));
   compared.set(tasks, { containers, dead });

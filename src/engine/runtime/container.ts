@@ -178,6 +178,8 @@ export interface Container {
   createdAt: Micros;
   startedAt: Micros | null;
   finishedAt: Micros | null;
+  /** A task's container that was started again. The task ended with its first run. */
+  isRerun?: true;
   health: {
     status: 'none' | 'starting' | 'healthy' | 'unhealthy';
     failingStreak: number;

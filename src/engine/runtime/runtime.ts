@@ -290,6 +290,7 @@ export class Runtime {
       return this.failToRun(container, missing, 127, token);
     container.state = 'running';
     container.pid = this.state.nextPid++;
+    if (container.taskId !== null && container.startedAt !== null) container.isRerun = true;
     container.startedAt = this.kernel.now;
     container.finishedAt = null;
     container.exitCode = 0;

@@ -38,6 +38,7 @@ function containerView(container: Container, isStandIn: boolean): ContainerView 
     taskId,
     startedAt,
     finishedAt,
+    ...(container.isRerun && { isRerun: true }),
     ...healthOf(container),
     ...(stopping && { stopping }),
     ...composeOf(config.labels),

@@ -34,28 +34,36 @@ function outOfContact(snapshot: Snapshot): ReadonlySet<string> {
   return names;
 }
 
-/** Returns the task's container if it runs or is paused. */
+/** Returns the task's container if its first run goes on, even if it is paused. */
 export function liveContainer(task: TaskView, machine: MachineView | undefined): ContainerView | undefined {
   const container = machine?.power ? machine.containers.find(({ taskId }) => taskId === task.id) : undefined;
-  return container?.state === 'running' || container?.state === 'paused' ? container : undefined;
+  return !container?.isRerun && (container?.state === 'running' || container?.state === 'paused')
+    ? container
+    : undefined;
 }
 
 /** Returns true for a host that believes it is in a swarm, although the managers that are shown have no `node` for it. */
 export const isStranger = ({ swarm, power }: MachineView, node: NodeView | undefined, { nodes }: Snapshot): boolean =>
   !node && swarm === 'active' && power && nodes.length > 0;
 
-export type StopCause = 'host-removed' | 'powered-off' | 'left' | 'daemon-stopped' | 'container-ended';
+export type StopCause =
+  | 'host-removed'
+  | 'powered-off'
+  | 'left'
+  | 'daemon-stopped'
+  | 'container-ended'
+  | 'container-rerun';
 
 /**
- * Returns why the container of an assigned task cannot be running, whatever state the task has. Returns null if it runs, may still
+ * Returns why an assigned task cannot be running, whatever state the task has. Returns null if it runs, may still
  * start, or is on a watched host.
  */
 export function stopCause(task: TaskView, machine: MachineView | undefined): StopCause | null {
   if (!machine) return task.machine === null ? null : 'host-removed';
   if (machine.known === 'node') return null;
   if (!machine.power) return 'powered-off';
-  const state = machine.containers.find(({ taskId }) => taskId === task.id)?.state;
-  if (state === 'running' || state === 'paused') return null;
+  const { state, isRerun } = machine.containers.find(({ taskId }) => taskId === task.id) ?? {};
+  if (state === 'running' || state === 'paused') return isRerun ? 'container-rerun' : null;
   if (task.nodeId !== null && hasLeft(machine, task.nodeId)) return 'left';
   if (machine.daemon !== 'running') return 'daemon-stopped';
   const hasEnded = state === undefined ? task.containerId !== null : state !== 'created' && state !== 'restarting';

@@ -138,8 +138,8 @@ function add(total: Counts, counts: Counts, sign: 1 | -1): void {
 function countContainers(snapshot: Snapshot, containers: MachineView['containers'], isOutOfReach: boolean): Counts {
   const counts: Counts = new Map();
   const endpoints = snapshot.network?.endpoints ?? [];
-  for (const { id, state, health, taskId, stopping } of containers) {
-    if (state !== 'running' || health === 'starting' || taskId === null) continue;
+  for (const { id, state, health, taskId, stopping, isRerun } of containers) {
+    if (state !== 'running' || isRerun || health === 'starting' || taskId === null) continue;
     const task = taskWithId(snapshot, taskId);
     if ((!task || isStopping(task)) && (!isOutOfReach || stopping)) continue;
     // A container can outlive the record of its task.

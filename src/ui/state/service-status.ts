@@ -85,7 +85,8 @@ function recordsOf(snapshot: Snapshot): ReadonlyMap<string | null, Recorded> {
   recordsBySnapshot.set(snapshot, (records = new Map()));
   const running = new Set<string | null>();
   for (const { power, containers } of snapshot.machines)
-    for (const { state, taskId } of containers) if (power && state === 'running') running.add(taskId);
+    for (const { state, taskId, isRerun } of containers)
+      if (power && state === 'running' && !isRerun) running.add(taskId);
   for (const { id, serviceId, nodeId, state, desiredState } of snapshot.tasks) {
     if (state !== 'running') continue;
     const record = records.get(serviceId) ?? { listed: 0, confirmed: 0 };

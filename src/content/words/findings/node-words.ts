@@ -27,10 +27,20 @@ type Code =
 const NODE_LS = 'docker node ls';
 
 export const nodeWords: WordsTable<Code> = {
-  'join-pending': ({ subject: { name: node }, figures: { remotes, isManager } }, cause) => {
+  'join-pending': ({ subject: { name: node }, figures: { remotes, isManager, isAlone } }, cause) => {
     const address = listOf(remotes);
+    const symptom = t`${node} has not finished joining a swarm.`;
+    const leave = isManager ? 'docker swarm leave --force' : 'docker swarm leave';
+    if (isAlone)
+      return {
+        symptom,
+        cause: t`No other host is a manager, so there is no swarm to join.`,
+        command: 'docker info',
+        host: node,
+        remedy: t`Run ${leave} on ${node}.`,
+      };
     return {
-      symptom: t`${node} has not finished joining a swarm.`,
+      symptom,
       cause: isManager
         ? t`It has a manager’s certificate, but is not in the Raft group. A leader adds a manager only if it can connect to its advertised address.`
         : t`It has no certificate yet, and keeps trying ${address}.`,

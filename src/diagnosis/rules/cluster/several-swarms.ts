@@ -23,16 +23,25 @@ export const severalSwarms: Rule<'several-swarms'> = {
     const isOwnMember = (one: MachineView): boolean => !lacks(one, one) && (one.raft?.memberIds.length ?? 0) > 1;
     const isFounder = ({ name }: MachineView): boolean => history.raft.founder === name;
     const leading = snapshot.machines.filter(({ isLeader, raft }) => isLeader && raft);
-    const hasFailedSince = (one: MachineView): boolean =>
+    const hasStrayWorker = (): boolean =>
+      snapshot.machines.some(
+        ({ role, nodeId }) =>
+          role === 'worker' &&
+          nodeId &&
+          !nodeWithId(nodeId) &&
+          isAfter(history.raft.founded, history.nodes.nodes.get(nodeId)?.joined),
+      );
+    // A swarm that was given up before the new one was founded matters only while it has workers.
+    const isStoppedRival = (one: MachineView): boolean =>
       one.role === 'manager' &&
       !one.raft &&
       !nodeWithId(one.nodeId ?? '') &&
-      isAfter(leadershipOf(one)?.ended, history.raft.founded);
+      (isAfter(leadershipOf(one)?.ended, history.raft.founded) || hasStrayWorker());
     // A swarm is still there between two leaders, and while the one that led beside the new swarm is out.
     const waiting = snapshot.machines.find(
       (one) =>
         leading.length > 0 &&
-        (isOwnMember(one) || hasFailedSince(one)) &&
+        (isOwnMember(one) || isStoppedRival(one)) &&
         leading.every((leader) => lacks(one, leader) && lacks(leader, one) && isFounder(leader)),
     );
     const heads = waiting ? [...leading, waiting] : leading;

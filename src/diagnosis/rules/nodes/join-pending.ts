@@ -17,12 +17,15 @@ export const joinPending: Rule<'join-pending'> = {
       if (machine.role === 'worker' || machine.raft || machine.troubles?.paused) return [];
       const { removed } = situation.history.nodes.nodes.get(machine.nodeId ?? '') ?? {};
       if (removed || situation.now - join.at < JOINS_WITHIN) return [];
+      const isAlone = !situation.snapshot.machines.some(
+        ({ role, swarm }) => (role === 'manager' && swarm !== 'pending') || swarm === 'locked',
+      );
       return {
         severity: 'problem',
         subject: machineSubject(machine),
         since: join,
-        causes: [obstacleTo(machine, join.remotes, situation, found)],
-        figures: { remotes: [...join.remotes], isManager: machine.role === 'manager' },
+        causes: isAlone ? [] : [obstacleTo(machine, join.remotes, situation, found)],
+        figures: { remotes: [...join.remotes], isManager: machine.role === 'manager', ...(isAlone && { isAlone }) },
       };
     }),
 };

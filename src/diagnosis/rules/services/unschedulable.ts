@@ -138,10 +138,21 @@ function isStuck(task: TaskView, situation: Situation): boolean {
     OF_ROOM.some((filter) => task.err.includes(PHRASES[filter])) &&
     before?.running &&
     !before.ended &&
+    (before.stopped || isMakingRoom(task, situation)) &&
     situation.nodeWithId(before.nodeId ?? '')?.state === 'ready';
   // The scheduler tries again once the other one has ended.
   const since = Math.max(record?.unfit?.at ?? task.since, before?.ended?.at ?? 0);
   return situation.now - since >= (isBehind ? STUCK_BEHIND_ANOTHER_AFTER : STUCK_AFTER);
+}
+
+/** With `start-first`, room becomes free only after the new task of another slot has started. */
+function isMakingRoom({ serviceId }: TaskView, situation: Situation): boolean {
+  const isMoving = ({ nodeId, running, stopped, ended }: TaskRecord): boolean =>
+    nodeId !== null && !ended && (!running || stopped !== null);
+  const isStopping = (slot: readonly TaskRecord[]): boolean =>
+    slot.filter(({ running, ended }) => running && !ended).length > 1;
+  const { slots } = situation.history.services.services.get(serviceId ?? '') ?? {};
+  return [...(slots?.values() ?? [])].some((slot) => slot.some(isMoving) || isStopping(slot));
 }
 
 /** A node that is only Unknown suits the task as soon as a leader hears from it. */

@@ -209,3 +209,10 @@ test('a manager that was demoted while it was off returns as a worker, even with
   const moves = '!power-off node3; node1: docker node demote node3; 20; !power-off node2; !power-on node3; 50';
   expect(modelOf(await after('first-swarm', moves)).nodes.find(({ name }) => name === 'node3')!.role).toBe('Worker');
 });
+
+test('a task whose container was started again by hand is drawn as stopped, even without a quorum', async () => {
+  const restart = 'node4: docker kill $(docker ps -q); 2; node4: docker start $(docker ps -aq); 5';
+  const snapshot = await after('first-swarm', `!power-off node2; !power-off node3; 25; ${restart}`);
+  const { tiles } = modelOf(snapshot).nodes.find(({ name }) => name === 'node4')!;
+  expect(tiles.map(({ states }) => states[0])).toEqual(['Stopped', 'Unmanaged']);
+});

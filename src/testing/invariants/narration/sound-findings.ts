@@ -126,6 +126,7 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
       'it was given those addresses': join?.data.remotes.join() === figures.remotes.join(),
       'it has a certificate exactly if it says so': (identity?.role ?? null) === (figures.isManager ? 'manager' : null),
       'it is not in Raft': !raftOf(truth.machine(name)),
+      'no other host is a manager': !figures.isAlone || truth.machines.every((other) => !raftOf(other)),
     };
   },
   'node-silent': ({ subject: { id, name }, figures: { outage, tasks, hasLeader } }, observation) => {

@@ -298,9 +298,11 @@ export class TrueState {
     desiredState <= TaskState.running &&
     this.node(nodeId)?.status.state !== 'down';
 
-  /** Returns true if the task's container runs, even if it is paused. */
+  /** Returns true if the first run of the task's container goes on, even if it is paused. */
   readonly isAlive = ({ id }: Pick<Task, 'id'>): boolean => {
-    this.alive ??= new Set(this.containers(this.machines, ['running', 'paused']).map(({ taskId }) => taskId));
+    this.alive ??= new Set(
+      this.containers(this.machines, ['running', 'paused']).flatMap(({ taskId, isRerun }) => (isRerun ? [] : taskId)),
+    );
     return this.alive.has(id);
   };
 

@@ -182,6 +182,8 @@ const stillListed: Record<StopCause, (node: string) => string> = {
     t`The daemon on ${node} is not running, but the managers still list this task as Running.`,
   'container-ended': (node) =>
     t`Its container on ${node} has stopped, but the managers still list this task as Running.`,
+  'container-rerun': (node) =>
+    t`This task ended when its container on ${node} exited, although that was started again. The managers still list it as Running.`,
 };
 
 export function taskStatus(task: TaskView, host: MachineView | undefined, assigned?: NodeView): Status {

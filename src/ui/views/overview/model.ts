@@ -173,10 +173,10 @@ function tilesByMachine(
 }
 
 /** The task of a node that was removed names no host any more, and a container can be started again after its task has ended. */
-function isUnaccounted({ taskId, state }: ContainerView, snapshot: Snapshot): boolean {
+function isUnaccounted({ taskId, state, isRerun }: ContainerView, snapshot: Snapshot): boolean {
   if (taskId === null || state !== 'running') return taskId === null;
   const task = taskWithId(snapshot, taskId);
-  return !task?.machine || task.state === 'complete' || task.state === 'failed';
+  return isRerun || !task?.machine || task.state === 'complete' || task.state === 'failed';
 }
 
 /** Returns the tasks worth a tile, oldest first: the live ones, and for a while the last one that ended in each slot. */

@@ -1027,7 +1027,7 @@ testSentences([
       docker('swarm init'),
       'wait 20',
     ],
-    says: /A swarm of one node/,
+    says: /managers of separate swarms.*shows only the swarm of node1/,
     never: /was elected leader after/,
   },
   {
@@ -1524,5 +1524,22 @@ testSentences([
     name: 'after a handover, the nodes report in at once',
     moves: [docker('node demote node1', 2), 'wait 4'],
     says: /^node\d has taken over\. No node is Unknown any more/,
+  },
+  {
+    name: 'a second swarm is founded while the only manager of the first is off',
+    start: 'blank',
+    moves: [docker('swarm init'), join('worker', 2), '!power-off node1', 'wait 30', docker('swarm init', 3), 'wait 10'],
+    says: /node3 and node1 are managers of separate swarms/,
+  },
+  {
+    name: 'the swarm that a host is joining has dissolved',
+    start: 'blank',
+    moves: [
+      docker('swarm init'),
+      docker('swarm join --advertise-addr 192.168.99.177 --token {{manager-token}} node1:2377; true', 2),
+      docker('swarm leave --force'),
+      'wait 20',
+    ],
+    says: /node2 has not finished joining.*No other host is a manager.*Run docker swarm leave --force on node2\.$/m,
   },
 ]);

@@ -2047,4 +2047,27 @@ testSentences([
     ],
     says: /first make sure that it can read the old data/,
   },
+  {
+    name: 'a task that was started again by hand does not count as running',
+    moves: [
+      '!power-off node2',
+      '!power-off node3',
+      'wait 25',
+      'node4: docker kill $(docker ps -q)',
+      'wait 2',
+      'node4: docker start $(docker ps -aq)',
+      'wait 5',
+    ],
+    says: /web has 3 of 6 tasks running/,
+  },
+  {
+    name: 'a start-first task that has no node is explained at once',
+    moves: [
+      docker(
+        'service update -d --update-order start-first --replicas 5 --replicas-max-per-node 1 --image nginx:1.27 web',
+      ),
+      'wait 8',
+    ],
+    says: /web\.\d stays Pending, because no node suits it\. With start-first/,
+  },
 ]);

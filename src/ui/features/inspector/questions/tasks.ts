@@ -95,12 +95,13 @@ function unnoticedQuestion(row: TaskView, task: string, known: Known): Question[
   const cause = state === 'running' && stopCause(row, machineNamed(snapshot, node));
   if (!cause || !node) return [];
   const exit = known.own.findLast(isKind('container.exited'));
-  const [event, ...also] = [...absenceOf(node, known), ...(cause === 'container-ended' && exit ? [exit] : [])];
+  const hasExited = cause === 'container-ended' || cause === 'container-rerun';
+  const [event, ...also] = [...absenceOf(node, known), ...(hasExited && exit ? [exit] : [])];
   const service = serviceWithId(snapshot, row.serviceId);
   const isReplaced = service?.mode === 'replicated' && service.restarts === undefined;
   const fact = !workingQuorum(snapshot)?.leader
     ? t`Only a leader with a quorum can record that it has stopped, and there is none.`
-    : cause === 'container-ended'
+    : hasExited
       ? t`The leader has not received the report of ${node} yet.`
       : service?.mode.endsWith('job')
         ? t`The leader does not give up the task of a job, even on a node that is Down.`
