@@ -46,6 +46,8 @@ export interface MissingManager {
   hasRejoined?: true;
   /** One repair is not enough to bring it back. */
   hasSeveralFaults?: true;
+  /** The Raft group's members have changed since it failed, so it may not know those that ask for its vote. */
+  hasMissedChange?: true;
 }
 
 /** A manager without its log has to join again, which takes a quorum. */
@@ -62,8 +64,8 @@ export interface NodeFigures {
   outage: NodeOutage | null;
   /** These would keep it out after its outage has been repaired. */
   also?: ('cable' | 'partition')[];
-  /** Without an outage, in the simulator: its daemon runs. `error` is why the managers refuse its certificate, if they do. */
-  agent?: { error: string | null; dropsReplies?: true };
+  /** Without an outage, in the simulator: its daemon runs. `error` is why the managers refuse its certificate, if they do. `cutFrom` is the leader, to which this manager's link is cut. */
+  agent?: { error: string | null; dropsReplies?: true; cutFrom?: string };
 }
 
 /** The latest task that ended by itself. `count` tasks in a row have ended so in its slot. */
@@ -170,6 +172,8 @@ export interface FindingFigures {
     wasReduced?: true;
     /** The counts are those of this manager, which has missed a promotion or a demotion. */
     outdated?: string;
+    /** No new cluster can be forced. */
+    hasAutolock?: true;
     containers: number | null;
   };
   /** No machine is a manager any more. `last` is the one that was, if that is known. */
@@ -297,6 +301,8 @@ export interface FindingFigures {
     isRemoved?: true;
     /** A firewall drops the port on one node. Its own requests pass, so this is another host from which to try it. */
     tryFrom?: string;
+    /** All of these client requests entered at this node. */
+    via?: string;
     /** The caller dialled the service's name, and not a host. */
     isByName?: true;
     /** The target waits for a request between services, which the cause makes fail. */
@@ -390,7 +396,7 @@ export interface FindingFigures {
   };
   /** `others` slots of the service have lost a task too. */
   'task-failed': ExitFigures & { others?: number; isStartedAgain?: true };
-  /** `slots` of the service are in such a loop, and `others` in one with another exit code. `nearly` have exited twice, which is no loop yet. Tasks of the `regained` services had ended just before the latest exit, and the running task reaches those services. It uses the service `lacks`, which runs no task. */
+  /** `slots` of the service are in such a loop, and `others` in one with another exit code. In `nearly` of them two tasks have exited, which is no loop yet. Tasks of the `regained` services had ended just before the latest exit, and the running task reaches those services. It uses the service `lacks`, which runs no task. */
   'crash-loop': ExitFigures &
     Unreached & { slots: number; others?: number; nearly?: number; regained?: string[]; lacks?: string; isJob?: true };
   /** `others` of its tasks are paused too. */
@@ -419,8 +425,8 @@ export interface FindingFigures {
   };
   /** Tasks exited with code 0, and the restart policy asks for no more. */
   'service-finished': { count: number; isGlobal?: true };
-  /** A global service has no task, because no node is eligible. A job looks for nodes only when it starts. */
-  'no-eligible-node': { isJob?: true };
+  /** A global service has no task, because no node is eligible. A job looks for nodes only when it starts. `unavailable` meets its constraints, and is not Ready and Active. */
+  'no-eligible-node': { isJob?: true; unavailable?: string };
   'scaled-to-zero': Record<never, never>;
   /** `awaits` is a new task that the updater waits for, on a node that is not heard. `isUnreported`: a later command has cleared its status. */
   'update-running': {
@@ -483,7 +489,15 @@ export interface FindingFigures {
   'depends-on-ignored': { dependencies: readonly string[]; isAhead: boolean };
   /** `isRetried`: the service has been updated since, with the same task template. */
   'image-rebuilt': { image: string; node: string; isRetried: boolean };
-  'stop-waiting': { container: string; node: string; isTask: boolean; signal: string; graceSeconds: number };
+  /** `isRemoved`: the swarm has given up the task with its service, so a new one may have the same name. */
+  'stop-waiting': {
+    container: string;
+    node: string;
+    isTask: boolean;
+    isRemoved?: true;
+    signal: string;
+    graceSeconds: number;
+  };
   'update-drops-requests': Record<never, never>;
 }
 

@@ -55,7 +55,7 @@ export interface Placement {
 }
 
 /** How a new task of an update ended, if Docker's error does not tell. */
-export type QuietEnd = 'killed' | 'unhealthy' | 'finished' | 'disk-full' | 'evicted';
+export type QuietEnd = 'killed' | 'unhealthy' | 'finished' | 'disk-full' | 'evicted' | 'drained' | 'down';
 
 /** Tasks that will not run without help. `task` and `error` belong to the first of them; `error` is Docker's own text. */
 export interface TaskProblem {

@@ -37,6 +37,8 @@ export interface ServiceRecord {
   forgotten: EventRef | null;
 }
 
+type Displacement = Extract<QuietEnd, 'evicted' | 'drained' | 'down'>;
+
 /** A rolling update or a rollback. It begins with the change of the spec. */
 export interface Update extends EventRef {
   changes: SpecChanges;
@@ -52,14 +54,14 @@ export interface Update extends EventRef {
   /** The same for its automatic rollback. */
   rollbackFailure?: Failure;
   /** A task that it created was stopped because its node had changed, which Swarm counts as a failure too. */
-  hasEviction?: true;
+  displaced?: Displacement | undefined;
   /** A task that it still waited for when newer ones pushed it out of its slot. */
   outlived?: TaskRecord;
 }
 
 /** Returns how the first task that an update or its rollback lost has ended, if Docker's error does not tell. */
 export function quietEndIn(update: Update | null | undefined, failure = update?.failure): { end?: QuietEnd } {
-  return !failure && update?.hasEviction ? { end: 'evicted' } : quietEndOf(failure);
+  return !failure && update?.displaced ? { end: update.displaced } : quietEndOf(failure);
 }
 
 /** A command asks for these changes, and the leader traces them before it commits them. */
@@ -212,8 +214,8 @@ export class ServiceHistory {
     task.ended ??= ref;
     if (task.failure) task.failure.error = error;
     const { update } = service;
-    if (error === EVICTED && update && !update.state.endsWith('completed') && isAfter(task.created, update))
-      update.hasEviction = true;
+    if (update && !update.state.endsWith('completed') && isAfter(task.created, update))
+      update.displaced ??= error === EVICTED ? 'evicted' : this.#displacementOf(task);
     if (task.failure || state === 'shutdown' || state === 'orphaned' || error === EVICTED) return;
     // A watched swarm may report the end of a task and the decision to replace it at the same time.
     if ((task.stopped && task.stopped.at < ref.at) || this.#wasLostWithNode(task)) return;
@@ -248,6 +250,13 @@ export class ServiceHistory {
     if (task.stopped || task.failure || machine?.hasDeparted || machine?.conditions.daemon) return;
     const kind = failedCheck !== undefined || task.wasUnhealthy ? 'unhealthy' : isRequested ? 'killed' : 'exited';
     this.#fail(service, task, refOf(event), { kind, exitCode, error: '', log, checkOutput: failedCheck ?? '' });
+  }
+
+  #displacementOf({ nodeId, created, stopped, isOfUpdate }: TaskRecord): Displacement | undefined {
+    const { drainAsked, givenUp, down } = this.#nodes.nodes.get(nodeId ?? '') ?? {};
+    const hasStopped = (change: EventRef | null | undefined): boolean =>
+      isOfUpdate && isAfter(change, created) && isAfter(stopped, change);
+    return hasStopped(drainAsked) ? 'drained' : hasStopped(givenUp ?? down) ? 'down' : undefined;
   }
 
   /** A node that returns reports the end of the tasks that it had when it failed. */

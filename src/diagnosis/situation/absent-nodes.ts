@@ -131,3 +131,14 @@ function cutOffSince(
     ...relays.map(({ machine }) => earliest(Object.values(nodes.machines.get(machine)?.conditions ?? {}))),
   ]);
 }
+
+/** Returns the leader if a manager's link to it is cut. A worker can turn to any manager, but a manager needs the leader itself. */
+export function cutLeader(
+  machine: MachineView | undefined,
+  { leader }: Reachability,
+  { links }: History,
+): string | null {
+  return machine?.raft && leader !== null && links.cutSince(machine.name, leader) && leader !== machine.name
+    ? leader
+    : null;
+}

@@ -3,7 +3,7 @@ import { blockTowards, type Reachability } from '../../protocol/reachability.ts'
 import type { MachineView, NodeView, Snapshot } from '../../protocol/snapshot.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../history/event-ref.ts';
 import type { History } from '../history/history.ts';
-import { type AbsentNode, disconnectedManager } from './absent-nodes.ts';
+import { type AbsentNode, cutLeader, disconnectedManager } from './absent-nodes.ts';
 
 export interface ReturnedMachine {
   machine: MachineView;
@@ -76,7 +76,8 @@ export function returnedMachines(input: Input): ReturnedMachine[] {
 }
 
 /** Returns true if another fault stops every connection of a node to the managers. */
-function isKeptOut(machine: MachineView, { reach, links }: Input): boolean {
+function isKeptOut(machine: MachineView, { reach, links, history }: Input): boolean {
+  if (cutLeader(machine, reach, history)) return true;
   const isBlocked = (manager: MachineView): boolean =>
     manager !== machine && blockTowards(machine, manager, links) !== null;
   // A manager that drops replies still registers, so it is not marked Down, and only `node-rejoining` tells of it.

@@ -71,7 +71,7 @@ export function waiting(since: EventRef, from: Micros, situation: Situation): Mo
   if (!round)
     return { step: 'timers', cause, phase: { is: 'timers', first: timeout.node, seconds, missLeader }, pacing };
   const { term } = round.campaign;
-  const awaited = awaitedVoters(round.candidates, reach);
+  const awaited = awaitedVoters(round.candidates, situation);
   const [only, rival] = round.candidates;
   const isBehind = !rival && only?.raft?.refusals.some(({ reasonCode }) => reasonCode?.code === 'log-behind');
   const behind = only && isBehind && { behind: only.name };
@@ -146,7 +146,7 @@ function roundOf(since: EventRef, { reach, history }: Situation): Round | null {
 }
 
 /** Returns the managers whose answers could still make a candidate win. The vote is split only if there are none. */
-function awaitedVoters(candidates: readonly MachineView[], { group, needed }: Reachability): string[] {
+function awaitedVoters(candidates: readonly MachineView[], { reach: { group, needed }, history }: Situation): string[] {
   for (const candidate of candidates) {
     const own = candidate.raft;
     if (!own) continue;
@@ -157,6 +157,7 @@ function awaitedVoters(candidates: readonly MachineView[], { group, needed }: Re
         raft?.raftId !== own.raftId &&
         knows(voter, candidate) &&
         knows(candidate, voter) &&
+        !history.links.cutSince(name, candidate.name) &&
         !hasVotedOtherwise &&
         !own.votesGranted.includes(name) &&
         !own.votesRejected.includes(name)

@@ -126,11 +126,18 @@ function wasSilentBefore({ id, node, began, down }: LostNode, { history }: Situa
   return began.at > (overdueAt ?? Number.POSITIVE_INFINITY);
 }
 
-/** Until a cluster was forced, the node may have worked for the other managers, so its outage has no beginning to count from. */
+/**
+ * Until a cluster was forced, the node may have worked for the other managers, so its outage has no beginning to count from. The wait
+ * for a lost quorum would pass for the time that a leader takes to notice.
+ */
 function isTimed(node: LostNode, situation: Situation): boolean {
-  const isForced =
-    node.wasCutOff && situation.history.raft.leaderships.some(({ forced }) => isAfter(forced, node.began));
-  return node.outage !== null && !isForced && !wasSilentBefore(node, situation);
+  const hasWaited = (won: Leadership): boolean =>
+    isAfter(won, node.began) &&
+    !isAfter(won, node.down ?? won) &&
+    (won.forced !== null || hasAwaitedQuorum(node.began, won, situation));
+  const isForced = ({ forced }: Leadership): boolean => node.wasCutOff === true && isAfter(forced, node.began);
+  const isLate = situation.history.raft.leaderships.some((won) => isForced(won) || hasWaited(won));
+  return node.outage !== null && !isLate && !wasSilentBefore(node, situation);
 }
 
 /** The story of that manager's return tells the election. */

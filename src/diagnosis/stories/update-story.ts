@@ -134,7 +134,7 @@ function read(
   );
   const hasGrown = row.mode === 'global' || !isAfter(update, record.scaled?.extended ?? null);
   const added = hasShrunk || !hasGrown ? 0 : Math.min(done, started.filter(isAdded).length);
-  const skipped = row.mode === 'global' ? skippedNodes(record, from, situation) : [];
+  const skipped = row.mode === 'global' ? skippedNodes(record, from, row, situation) : [];
   // A slot that another story has taken over meanwhile has its new task all the same.
   const isUp = ({ id, created }: TaskRecord): boolean => {
     const task = situation.tasks.get(id);
@@ -271,13 +271,19 @@ function read(
   };
 }
 
-/** The updater of a global service leaves paused nodes alone. */
-function skippedNodes({ slots }: ServiceRecord, from: EventRef, { tasks, nodeWithId }: Situation): string[] {
+/** The updater of a global service leaves paused nodes alone. After a rollback, their tasks may well have the restored spec. */
+function skippedNodes(
+  { slots }: ServiceRecord,
+  from: EventRef,
+  { image, updateStatus }: ServiceView,
+  { tasks, nodeWithId }: Situation,
+): string[] {
   return [...slots.values()]
     .flatMap((slot) => {
       const last = slot.at(-1);
       const task = last && !isAfter(last.created, from) ? tasks.get(last.id) : undefined;
-      const node = task && isWanted(task) ? nodeWithId(task.nodeId ?? '') : undefined;
+      const isRestored = updateStatus?.state.startsWith('rollback') && task?.image === image;
+      const node = task && isWanted(task) && !isRestored ? nodeWithId(task.nodeId ?? '') : undefined;
       return node?.availability === 'pause' ? node.machine : [];
     })
     .sort();

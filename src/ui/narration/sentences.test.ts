@@ -48,6 +48,20 @@ describe('sentences', () => {
       event('raft.election.started', { term: 3, silentFor: 0, members: 3 }, on('node2')),
     ],
     [
+      'node4 refused to vote for node2. The request is for term 8, but the voter is already in term 10.',
+      event(
+        'raft.vote',
+        {
+          voter: 'node4',
+          candidate: 'node2',
+          term: 10,
+          granted: false,
+          reasonCode: { code: 'stale-term', term: 8, current: 10 },
+        },
+        on('node4'),
+      ),
+    ],
+    [
       'node4 refused to vote for node3 in term 7. It already voted for node2 in term 7.',
       event('raft.vote', {
         voter: 'node4',

@@ -145,13 +145,15 @@ const takeoverWords = (node: string): FindingWords => ({
   remedy: '',
 });
 
-function informedRemedy(): string {
+function lastResort(hasAutolock = false): string {
   const command = FORCE_NEW_CLUSTER;
-  return sentences(
-    t`Bring back a manager that knows of the change.`,
-    t`If they are gone for good, run ${command} on a manager that is left.`,
-  );
+  return hasAutolock
+    ? t`With autolock on, ${command} fails.`
+    : t`If they are gone for good, run ${command} on a manager that is left.`;
 }
+
+const informedRemedy = (hasAutolock = false): string =>
+  sentences(t`Bring back a manager that knows of the change.`, lastResort(hasAutolock));
 
 function strangerWords({ node, unknown }: NonNullable<FindingFigures['no-leader']['outdated']>): FindingWords {
   const others = listOf(unknown);
@@ -188,15 +190,17 @@ function repairOf({ node, outage, obstacle, block }: MissingManager): string {
 
 function quorumRemedy(
   quorum: QuorumFigures,
-  { missing, disconnected, firewalled, outdated }: FindingFigures['quorum-lost'],
+  { missing, disconnected, firewalled, outdated, hasAutolock }: FindingFigures['quorum-lost'],
 ): string {
-  if (outdated) return informedRemedy();
+  if (outdated) return informedRemedy(hasAutolock);
   const command = FORCE_NEW_CLUSTER;
   const first = missing.find(canReturn);
   const repair = first && repairOf(first);
   if (quorum.total === 1 && repair) return repair;
   const lacking = quorum.needed - quorum.reachable;
-  const simple = missing.filter((manager) => canReturn(manager) && !manager.hasSeveralFaults);
+  const simple = missing
+    .filter((manager) => canReturn(manager) && !manager.hasSeveralFaults)
+    .sort((a, b) => Number(a.hasMissedChange ?? false) - Number(b.hasMissedChange ?? false));
   if (!isLostForGood(quorum, missing))
     return sentences(
       t`Bring back enough managers for a majority.`,
@@ -205,15 +209,14 @@ function quorumRemedy(
       ...(simple.length >= lacking || missing.length === 0
         ? new Set(simple.slice(0, lacking).map(repairOf))
         : [t`Some have several faults, which this list names.`]),
-      // A locked manager cannot force a cluster either.
-      (quorum.reachable > 0 || missing.some(({ outage }) => outage !== 'locked')) &&
-        t`If they are gone for good, run ${command} on a manager that is left.`,
+      missing.every(({ outage }) => outage === 'locked') && missing.length > 0 ? '' : lastResort(hasAutolock),
     );
   if (quorum.reachable === 0 && !first) return restoreBackup();
   return sentences(
     t`Too few managers can return for a majority.`,
-    quorum.reachable === 0 && repair,
-    t`Run ${command} on a manager that is left.`,
+    ...(hasAutolock
+      ? [lastResort(hasAutolock), t`Create a new swarm, and have the other nodes leave the old one and join it.`]
+      : [quorum.reachable === 0 && repair, t`Run ${command} on a manager that is left.`]),
   );
 }
 

@@ -307,6 +307,8 @@ function silenceCause(cause: Finding | undefined, agent?: NodeFigures['agent']):
     const [error, node] = [agent.error, cause?.subject.name];
     return sentences(t`Its agent is refused: ${error}.`, node && t`The clock of ${node} is wrong.`);
   }
+  const leader = agent?.cutFrom;
+  if (leader) return t`Its link to the leader ${leader} is cut.`;
   if (cause?.code === 'clock-wrong') return t`A wrong clock makes its heartbeats come too late.`;
   if (cause?.code === 'link-degraded') return t`Its heartbeats are lost or delayed on a bad link.`;
   if (cause?.code === 'partition')

@@ -108,7 +108,7 @@ export const serviceWords: WordsTable<Code> = {
       command: servicePs(service),
     };
   },
-  'no-eligible-node': ({ subject: { name: service }, figures: { isJob } }, cause) => {
+  'no-eligible-node': ({ subject: { name: service }, figures: { isJob, unavailable } }, cause) => {
     const node = cause?.subject.name;
     return {
       symptom: t`${service} runs nowhere.`,
@@ -120,9 +120,7 @@ export const serviceWords: WordsTable<Code> = {
           ),
       command: `docker service inspect --pretty ${service}`,
       remedy: sentences(
-        node
-          ? t`Make ${node} available again.`
-          : sentences(t`If a node that meets its constraints is unavailable, bring it back.`, constraintRemedy()),
+        unavailable ? t`Make ${unavailable} Ready and Active.` : constraintRemedy(),
         isJob && t`Then run it again with docker service update --force ${service}.`,
       ),
     };
@@ -284,7 +282,7 @@ function pausedRemedy(
   { end, isRollback }: FindingFigures['update-paused'],
   cause: Finding | undefined,
 ): string {
-  if (end === 'evicted')
+  if (end === 'evicted' || end === 'drained' || end === 'down')
     return t`Once an available node suits the service and nothing else is wrong with it, start over with docker service update --force ${service}.`;
   if (end === 'killed') return t`To start over, run docker service update --force ${service}.`;
   if (end === 'disk-full' && isRollback)
@@ -313,6 +311,8 @@ export function newTaskFailure({ error: message, end }: { error: string; end?: Q
   if (end === 'disk-full') return t`A new task failed on a node whose disk was full.`;
   if (end === 'killed') return t`A new task was ended from outside.`;
   if (end === 'evicted') return t`A new task was stopped, because its node no longer met its requirements.`;
+  if (end === 'drained') return t`A new task was stopped, because its node was drained.`;
+  if (end === 'down') return t`A new task was given up, because its node was marked Down.`;
   const error = errorText(message);
   if (error) return t`A new task failed: ${error}.`;
   if (!end) return '';

@@ -76,10 +76,12 @@ export const surpriseWords: WordsTable<Code> = {
     command: servicePs(service),
     remedy: t`Push the image to a registry under a new tag, and give the service that tag with docker service update --image.`,
   }),
-  'stop-waiting': ({ figures: { container: name, node, isTask, signal, graceSeconds } }) => {
+  'stop-waiting': ({ figures: { container: name, node, isTask, isRemoved, signal, graceSeconds } }) => {
     const [container, grace] = [shortContainerName(name), duration(graceSeconds)];
     return {
-      symptom: t`${container} on ${node} has not exited on ${signal}.`,
+      symptom: isRemoved
+        ? t`The removed task ${container} on ${node} has not exited on ${signal}.`
+        : t`${container} on ${node} has not exited on ${signal}.`,
       cause: t`Docker waits for up to ${grace}, the grace period, and then kills it.`,
       command: 'docker ps',
       host: node,

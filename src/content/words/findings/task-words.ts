@@ -60,8 +60,8 @@ export const taskWords: WordsTable<
           }),
         nearly > 0 &&
           plural(nearly, {
-            one: 'One more of its tasks has exited twice.',
-            other: '# more of its tasks have exited twice.',
+            one: 'In one more replica, two tasks in a row have exited.',
+            other: 'In # more replicas, two tasks in a row have exited.',
           }),
       ),
       remedy,

@@ -48,6 +48,9 @@ export const quorumLost: Rule<'quorum-lost'> = {
       ...(forcing && { forcing }),
       ...(wasReduced && { wasReduced }),
       ...(outdated && { outdated }),
+      ...((snapshot.cluster?.settings.autoLock ?? missing.some(({ outage }) => outage === 'locked')) && {
+        hasAutolock: true as const,
+      }),
       containers: isWatched ? null : allRunningContainers(snapshot),
     };
     return [{ severity: isReturning ? 'progress' : 'problem', subject: CLUSTER, since, causes: [fault], figures }];
@@ -151,6 +154,7 @@ function missingManagers(situation: Situation): Missing[] {
       isStarting: false,
       ...(obstacle && { obstacle }),
       ...(hasRejoined && { hasRejoined: true }),
+      ...(out?.since && isAfter(history.raft.membersChanged, out.since) && { hasMissedChange: true }),
       ...(machine && faultCount(machine, members, situation) > 1 && { hasSeveralFaults: true }),
     };
     // A manager that leaves may have been out of contact before.

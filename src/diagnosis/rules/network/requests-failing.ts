@@ -89,6 +89,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
           ...(!service && removedAt > 0 && { isRemoved: true as const }),
           ...(isPassedOn && { isPassedOn }),
           ...(!from && otherHost(run, situation)),
+          ...(!from && run.via && { via: run.via }),
           ...(service && situation.withStaleCount.has(service.id) && { hasStaleTasks: true as const }),
           ...(run.drop === 'port not published' &&
             service &&

@@ -2,7 +2,7 @@
 import type { NodeFigures } from '../../../protocol/finding.ts';
 import { blockTowards, dropsRaft } from '../../../protocol/reachability.ts';
 import type { EventRef } from '../../history/event-ref.ts';
-import { type AbsentNode, hasDeparted } from '../../situation/absent-nodes.ts';
+import { type AbsentNode, cutLeader, hasDeparted } from '../../situation/absent-nodes.ts';
 import { REJOINS_WITHIN, type ReturnedMachine } from '../../situation/returned-nodes.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { hasBadLink } from '../network/link-degraded.ts';
@@ -24,11 +24,12 @@ export function failedNodes(situation: Situation, found: Found): AbsentNode[] {
 /** Returns the figure that tells of the agent of a node that runs and is not heard. */
 export function agentOf(
   { name, machine, outage }: AbsentNode,
-  { history, isWatched }: Situation,
+  { history, isWatched, reach }: Situation,
 ): Pick<NodeFigures, 'agent'> {
   if (outage || isWatched) return {};
   const error = history.nodes.machines.get(name)?.refused?.error ?? null;
-  return { agent: { error, ...(machine?.dropsReplies && { dropsReplies: true }) } };
+  const cutFrom = cutLeader(machine, reach, history);
+  return { agent: { error, ...(machine?.dropsReplies && { dropsReplies: true }), ...(cutFrom && { cutFrom }) } };
 }
 
 /** Returns the figure that names a node's further faults. */

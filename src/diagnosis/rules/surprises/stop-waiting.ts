@@ -31,6 +31,7 @@ export const stopWaiting: Rule<'stop-waiting'> = {
             container: task && service ? nameOf(task) : name,
             node: machine.name,
             isTask: taskId !== null,
+            ...(taskId && !service && situation.hasLeader && { isRemoved: true }),
             signal: stopping.signal,
             graceSeconds: toSeconds(stopping.killAt - stopping.since),
           },

@@ -61,7 +61,7 @@ test.each([
       /^Without node2 and node3, the quorum is lost/,
       /accepts no changes/,
       /^node1 has forced a new cluster/,
-      /left, and were marked Down/,
+      /^node3 and node2 are marked Down\. Running again/,
     ],
   },
   {

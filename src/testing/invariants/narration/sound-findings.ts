@@ -141,13 +141,15 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
       'the managers count that many tasks on it': tasks === counted.length,
     };
   },
-  'node-down': ({ subject: { id, name }, event, figures: { role, outage, stillRunning } }, observation) => {
+  'node-down': ({ subject: { id, name }, event, figures: { role, outage, stillRunning, agent } }, observation) => {
     const { truth, trace } = observation;
     return {
       'it began with a decision, not with a fault': trace.get(event)?.kind !== 'input.fault',
       'it counts as a manager only in Raft': role !== 'manager' || truth.isManager(name),
       'it is marked Down': truth.node(id)?.status.state === 'down',
       'it has that outage': isOutage(name, outage, observation),
+      'its link to that leader is cut':
+        !agent?.cutFrom || (truth.leader?.name === agent.cutFrom && truth.isCut(name, agent.cutFrom)),
       'that many old containers run on it': stillRunning === truth.oldContainers([truth.machineOf(id)]),
     };
   },
@@ -371,7 +373,10 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
     const mode = truth.service(subject.id)?.spec.mode;
     return { 'it wants no replica': mode?.kind === 'replicated' && mode.replicas === 0 };
   },
-  'no-eligible-node': ({ subject }, { truth }) => ({
+  'no-eligible-node': ({ subject, figures: { unavailable } }, { truth }) => ({
+    'that node is unavailable':
+      !unavailable ||
+      truth.nodesOn(unavailable).some(({ spec, status }) => spec.availability !== 'active' || status.state !== 'ready'),
     'it wants no task': !truth.tasksOf(truth.service(subject.id)).some(isWanted),
   }),
   'update-running': ({ subject, figures: { isRollback, hasLeader, awaits, isUnreported } }, { truth }) => ({

@@ -131,8 +131,8 @@ function describeInterrupted(names: readonly string[]): string {
   return (
     nodes &&
     plural(names.length, {
-      one: `${nodes} was marked Down for a while, which ends its tasks.`,
-      other: `${nodes} were marked Down for a while, which ends their tasks.`,
+      one: `${nodes} was not heard in time and was marked Down for a while, which ends its tasks.`,
+      other: `${nodes} were not heard in time and were marked Down for a while, which ends their tasks.`,
     })
   );
 }

@@ -40,7 +40,10 @@ export const raftSentences: SentenceTable<RaftPayloads> = {
     granted
       ? say(t`${voter} voted for ${candidate} in term ${term}.`)
       : say(
-          t`${voter} refused to vote for ${candidate} in term ${term}.`,
+          // The event has the voter's term, in which a candidate that is behind never stood.
+          reasonCode?.code === 'stale-term' || reasonCode?.code === 'term-reached'
+            ? t`${voter} refused to vote for ${candidate}.`
+            : t`${voter} refused to vote for ${candidate} in term ${term}.`,
           reasonCode ? voteRefusalText(reasonCode) : '',
         ),
   'raft.leader': ({ term, votes, members }, { host }) => {

@@ -72,7 +72,7 @@ testSentences([
       '!links-mend node4 node5',
       'wait 15',
     ],
-    says: /is paused.*If all its tasks run/,
+    says: /is paused.*its node was marked Down.*start over with docker service update --force web/,
   },
   {
     name: 'a leader has lost its majority and does not know yet',
@@ -631,5 +631,31 @@ testSentences([
     name: 'one cut link takes a manager out of Raft',
     moves: ['!link-cut node1 node3', 'wait 60'],
     says: /is cut\..* The manager node3 is marked Unreachable\./,
+  },
+  {
+    name: 'the command for failing requests dials the node at which they fail',
+    moves: [
+      '!port-close node5 7946 tcp',
+      '!port-close node5 7946 udp',
+      'wait 40',
+      docker('service scale -d web=1'),
+      'wait 40',
+    ],
+    says: /Gossip is blocked on node5/,
+    offers: 'curl -m 2 node5:80',
+  },
+  {
+    name: 'an election does not wait for a manager that its candidate cannot reach',
+    start: '5+5',
+    moves: [
+      '!partition node1 node2 node6',
+      '!power-off node3',
+      'wait 50',
+      '!link-mend node2 node4',
+      '!link-mend node4 node2',
+      'wait 10',
+    ],
+    says: /^No candidate has 3 votes in term 7/,
+    never: /still waits for node2/,
   },
 ]);

@@ -631,13 +631,13 @@ testSentences([
     name: 'a resumed leader gives up on its own node',
     start: '1+2',
     moves: [...WEB, '!daemon-pause node1', 'wait 40', '!daemon-resume node1', 'wait 20'],
-    says: /node1 was marked Down for a while, which ends its tasks/,
+    says: /node1 was not heard in time and was marked Down for a while, which ends its tasks/,
     never: /running tasks stay where they are/,
   },
   {
     name: 'a short outage of the leader costs other nodes their tasks',
     moves: ['!cable-cut node1', 'wait 13', '!cable-mend node1', 'wait 30'],
-    says: /node2, node3 and node5 were marked Down for a while/,
+    says: /node2, node3 and node5 were not heard in time and were marked Down for a while/,
   },
   {
     name: 'the old entry of a working manager costs the quorum',
@@ -982,7 +982,7 @@ testSentences([
   {
     name: 'a leader behind a firewall gives up on a node',
     moves: ['!port-close node1 2377/tcp', 'wait 38'],
-    says: /node3 was marked Down for a while/,
+    says: /node3 was not heard in time and was marked Down for a while/,
   },
   {
     name: 'all managers are disconnected',
@@ -1541,5 +1541,49 @@ testSentences([
       'wait 20',
     ],
     says: /node2 has not finished joining.*No other host is a manager.*Run docker swarm leave --force on node2\.$/m,
+  },
+  {
+    name: 'only the link from a manager to a follower is restored',
+    moves: ['!partition node2', 'wait 60', '!link-mend node2 node3', '!link-mend node3 node2', 'wait 60'],
+    says: /node2 is marked Down\. Its link to the leader node1 is cut\./,
+    never: /back in contact|a way back/,
+  },
+  {
+    name: 'a manager is powered on after its link to the leader was cut',
+    moves: [
+      '!power-off node2',
+      'wait 30',
+      '!link-cut node1 node2',
+      '!link-cut node2 node1',
+      '!power-on node2',
+      'wait 30',
+    ],
+    says: /node2 is marked Down\. Its link to the leader node1 is cut\./,
+    never: /has not rejoined/,
+  },
+  {
+    name: 'the remedy prefers a manager that knows of the latest promotion',
+    moves: [
+      '!power-off node1',
+      'wait 60',
+      docker('node promote node4 node5', 2),
+      'wait 20',
+      '!power-off node2',
+      '!power-off node3',
+      'wait 40',
+    ],
+    says: /Bring back enough managers for a majority\. Power on node2/,
+  },
+  {
+    name: 'the time until Down leaves out a lost quorum',
+    moves: ['!power-off node2', '!power-off node3', 'wait 100', '!power-on node3', 'wait 90'],
+    says: /node2 is marked Down/,
+    never: /marked Down after 1\d\d s/,
+  },
+  {
+    name: 'with autolock, no new cluster can be forced',
+    moves: [docker('swarm update --autolock=true'), '!power-off node2', '!power-off node3', 'wait 40'],
+    says: /Power on node2.*With autolock on, docker swarm init --force-new-cluster fails/,
+    never: /on a manager that is left/,
   },
 ]);

@@ -583,7 +583,7 @@ testSentences([
       docker('node update --availability drain node4'),
       'wait 40',
     ],
-    says: /^web is back at its previous version, \d+ s after the update began\. A new task failed or ended early/,
+    says: /^web is back at its previous version, \d+ s after the update began\. A new task was stopped, because its node was drained/,
   },
   {
     name: 'a node fails with the only task of a job',
@@ -2024,7 +2024,7 @@ testSentences([
     name: 'a crash loop mentions the slots that are about to join it',
     start: 'voting-app',
     moves: [docker('service scale -d worker=8'), 'wait 4', docker('service scale -d db=0'), 'wait 40'],
-    says: /keeps exiting with code 1.*7 more of its tasks have exited twice/,
+    says: /keeps exiting with code 1.*In 7 more replicas, two tasks in a row have exited/,
   },
   {
     name: 'a node gets no address on a full subnet',
@@ -2069,5 +2069,64 @@ testSentences([
       'wait 8',
     ],
     says: /web\.\d stays Pending, because no node suits it\. With start-first/,
+  },
+  {
+    name: 'a drain pauses an update',
+    moves: [
+      docker('service update -d --image nginx:1.27 web'),
+      'wait 8',
+      docker('node update --availability drain node4'),
+      'wait 30',
+    ],
+    says: /update of web is paused\. A new task was stopped, because its node was drained\..*--force web/,
+  },
+  {
+    name: 'the return of a node pauses the update that waited for it',
+    moves: [
+      '!power-off node4',
+      'wait 1',
+      docker('service update -d --image nginx:1.27 web'),
+      'wait 60',
+      '!power-on node4',
+      'wait 30',
+    ],
+    says: /update of web is paused\. A new task was given up, because its node was marked Down\./,
+  },
+  {
+    name: 'the only node of a global service returns paused',
+    moves: [
+      docker('service create -d --name g --mode global --constraint node.hostname==node4 nginx'),
+      'wait 15',
+      '!power-off node4',
+      'wait 30',
+      docker('node update --availability pause node4'),
+      '!power-on node4',
+      'wait 30',
+    ],
+    says: /g runs nowhere.*Make node4 Ready and Active\.$/m,
+  },
+  {
+    name: 'a rollback has nothing to replace on a paused node',
+    moves: [
+      docker('service create -d --name g --mode global nginx'),
+      'wait 20',
+      docker('node update --availability pause node4'),
+      docker('service update -d --image nginx:1.27 g'),
+      'wait 40',
+      docker('service rollback -d g'),
+      'wait 30',
+    ],
+    says: /^g was rolled back(?!.*was not replaced)/,
+  },
+  {
+    name: 'the task of a removed service is slow to stop beside its namesake',
+    moves: [
+      docker('service create -d --name s alpine sleep 1d'),
+      'wait 6',
+      docker('service rm s'),
+      docker('service create -d --name s alpine sleep 1d'),
+      'wait 5',
+    ],
+    says: /The removed task s\.1 on node\d has not exited on SIGTERM/,
   },
 ]);
