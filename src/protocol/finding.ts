@@ -398,7 +398,15 @@ export interface FindingFigures {
   'task-failed': ExitFigures & { others?: number; isStartedAgain?: true };
   /** `slots` of the service are in such a loop, and `others` in one with another exit code. In `nearly` of them two tasks have exited, which is no loop yet. Tasks of the `regained` services had ended just before the latest exit, and the running task reaches those services. It uses the service `lacks`, which runs no task. */
   'crash-loop': ExitFigures &
-    Unreached & { slots: number; others?: number; nearly?: number; regained?: string[]; lacks?: string; isJob?: true };
+    Unreached & {
+      slots: number;
+      others?: number;
+      nearly?: number;
+      regained?: string[];
+      lacks?: string;
+      isJob?: true;
+      isGlobal?: true;
+    };
   /** `others` of its tasks are paused too. */
   'task-paused': { task: string; node: string; container: string; others: number };
   /** `stopped` tasks in a row were stopped as unhealthy, and some in `others` slots. `output` is the check's; it is empty on a watched swarm. */
@@ -478,6 +486,7 @@ export interface FindingFigures {
     /** If its host is in no swarm: the manager of one. */
     manager?: string;
     isOnLaptop?: true;
+    hasAutolock?: true;
     /** The daemon accepted one of its changes. */
     isPartial?: true;
   };

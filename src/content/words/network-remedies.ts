@@ -25,13 +25,17 @@ export function idleRemedy(service: string): string[] {
   ];
 }
 
+/** `docker stack deploy` refuses a network of its own name that it has not created. */
+const inStackFile = (): string =>
+  t`If a stack created it, set that in the stack file instead, remove the stack and deploy it again.`;
+
 export function mtuRemedy(network: string, mtu: number): string[] {
   const option = `--opt com.docker.network.driver.mtu=${mtu}`;
   return [
     t`Docker does not adapt an overlay network to the hosts' MTU, and VXLAN adds 50 bytes to each packet. Small requests work, while large ones hang.`,
     network === 'ingress'
       ? t`While no service publishes a port, remove ${network} and create it again with -d overlay --ingress and ${option}.`
-      : t`While no service uses ${network}, remove it and create it again with -d overlay and ${option}.`,
+      : `${t`While no service uses ${network}, remove it and create it again with -d overlay and ${option}.`} ${inStackFile()}`,
   ];
 }
 
@@ -43,6 +47,6 @@ export function overlapRemedy(network: string, isIngress: boolean): string[] {
       ]
     : [
         t`A container looks for every address of that subnet on its own network, so it cannot reach the hosts there.`,
-        t`While no service uses ${network}, remove it and create it again with -d overlay and a --subnet that your hosts do not use.`,
+        `${t`While no service uses ${network}, remove it and create it again with -d overlay and a --subnet that your hosts do not use.`} ${inStackFile()}`,
       ];
 }

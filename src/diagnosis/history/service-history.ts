@@ -6,7 +6,7 @@ import type { QuietEnd, ServiceChange } from '../../protocol/story.ts';
 import { append, type EventRef, isAfter, latest, objectId, refOf } from './event-ref.ts';
 import type { NodeHistory } from './node-history.ts';
 import type { Proposals } from './proposals.ts';
-import { type Failure, failureOf, isOfSpec, quietEndOf, type TaskRecord } from './task-record.ts';
+import { type Displacement, type Failure, failureOf, isOfSpec, quietEndOf, type TaskRecord } from './task-record.ts';
 
 export interface ServiceRecord {
   id: string;
@@ -37,8 +37,6 @@ export interface ServiceRecord {
   forgotten: EventRef | null;
 }
 
-type Displacement = Extract<QuietEnd, 'evicted' | 'drained' | 'down'>;
-
 /** A rolling update or a rollback. It begins with the change of the spec. */
 export interface Update extends EventRef {
   changes: SpecChanges;
@@ -55,6 +53,8 @@ export interface Update extends EventRef {
   rollbackFailure?: Failure;
   /** A task that it created was stopped because its node had changed, which Swarm counts as a failure too. */
   displaced?: Displacement | undefined;
+  /** The same for the task that paused its rollback. */
+  rollbackDisplaced?: Displacement | undefined;
   /** A task that it still waited for when newer ones pushed it out of its slot. */
   outlived?: TaskRecord;
 }
@@ -214,8 +214,10 @@ export class ServiceHistory {
     task.ended ??= ref;
     if (task.failure) task.failure.error = error;
     const { update } = service;
-    if (update && !update.state.endsWith('completed') && isAfter(task.created, update))
-      update.displaced ??= error === EVICTED ? 'evicted' : this.#displacementOf(task);
+    const displaced = error === EVICTED ? 'evicted' : this.#displacementOf(task);
+    if (displaced) task.displaced ??= displaced;
+    if (error === EVICTED && update && !update.state.endsWith('completed') && isAfter(task.created, update))
+      update.displaced ??= 'evicted';
     if (task.failure || state === 'shutdown' || state === 'orphaned' || error === EVICTED) return;
     // A watched swarm may report the end of a task and the decision to replace it at the same time.
     if ((task.stopped && task.stopped.at < ref.at) || this.#wasLostWithNode(task)) return;
@@ -435,8 +437,10 @@ function noteService(service: ServiceRecord, event: TraceEvent): void {
       if (!update) return;
       if (state === 'rollback_started' && !update.isManualRollback) service.specChanged = ref;
       // An update may tolerate some failures, so the first need not be the one that stopped it.
-      const decisive = [...service.slots.values()].flat().find(({ id }) => id === event.data.failedTask)?.failure;
-      if (decisive && update.state === 'updating') update.failure = decisive;
+      const decisive = [...service.slots.values()].flat().find(({ id }) => id === event.data.failedTask);
+      if (decisive?.failure && update.state === 'updating') update.failure = decisive.failure;
+      if (decisive && update.state === 'updating') update.displaced = decisive.displaced;
+      if (state === 'rollback_paused' && !decisive?.failure) update.rollbackDisplaced = decisive?.displaced;
       update.state = state;
       update.stateSet = ref;
       update.took = event.data.took;

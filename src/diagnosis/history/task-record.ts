@@ -29,6 +29,8 @@ export interface TaskRecord {
   /** When the leader learned that it had ended. */
   ended: EventRef | null;
   failure: Failure | null;
+  /** It ended because its node had changed. */
+  displaced?: Displacement;
   /** Its agent has begun to stop it for that, even if a later check has passed. */
   wasUnhealthy?: true;
   /** The first time that the scheduler found no node for it, and its latest working. */
@@ -42,6 +44,8 @@ export interface TaskRecord {
   /** The restart policy allowed no replacement. */
   left: (EventRef & { condition: 'none' | 'on-failure' | 'any'; maxAttempts: number }) | null;
 }
+
+export type Displacement = Extract<QuietEnd, 'evicted' | 'drained' | 'down'>;
 
 /** The end of a task that the swarm wanted to keep running, on a node that was working. */
 export interface Failure extends EventRef {

@@ -149,9 +149,19 @@ function healedBy(restored: EventRef, input: Input): string[] {
   const after = groupBefore(restored.id + 1);
   // That another lone manager stands for the swarm now brings nobody back.
   const before = after.length === 1 ? after : groupBefore(restored.id);
-  return machines
-    .map(({ name }) => name)
-    .filter((name) => !reaches(name, before, restored.id) && reaches(name, after, restored.id + 1));
+  const isHealed = ({ name }: MachineView): boolean =>
+    !reaches(name, before, restored.id) && reaches(name, after, restored.id + 1);
+  return machines.filter((one) => isHealed(one) || regainsLeader(one, restored, input)).map(({ name }) => name);
+}
+
+/** Returns true if a manager was Down for a cut link to the leader, which this event restored. */
+function regainsLeader({ name, nodeId, role }: MachineView, restored: EventRef, { history }: Input): boolean {
+  if (role !== 'manager') return false;
+  const { leader = name, ended } = history.raft.before(restored) ?? {};
+  const { down, ready } = history.nodes.nodes.get(nodeId ?? '') ?? {};
+  const wasDown = Boolean(down) && isAfter(restored, down) && (!isAfter(ready, down) || isAfter(ready, restored));
+  const isCutAt = (event: number): boolean => history.links.cutSince(name, leader, event) !== null;
+  return wasDown && (!ended || isAfter(ended, restored)) && isCutAt(restored.id) && !isCutAt(restored.id + 1);
 }
 
 function rejoinedAt(

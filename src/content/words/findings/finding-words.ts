@@ -36,7 +36,16 @@ export function wordsOf(finding: Finding, findings: readonly Finding[]): Finding
   const describe = WORDS[finding.code] as (finding: Finding, cause: Finding | undefined) => FindingWords;
   const words = withIds(withoutNode(describe(finding, causeOf(finding, findings)), finding, findings), findings);
   const loss = findings.find((one) => one.code === 'quorum-lost');
-  return loss ? withoutQuorum(words, finding, loss) : words;
+  return withoutHost(loss ? withoutQuorum(words, finding, loss) : words, findings);
+}
+
+/** No command can be typed on a host that is off. */
+function withoutHost(words: FindingWords, findings: readonly Finding[]): FindingWords {
+  const isOff = (one: Finding): boolean =>
+    one.subject.name === words.host &&
+    (one.code === 'node-down' || one.code === 'node-silent') &&
+    one.figures.outage === 'power';
+  return words.host && findings.some(isOff) ? { ...words, command: '' } : words;
 }
 
 /** Docker refuses a host name that two entries have. */

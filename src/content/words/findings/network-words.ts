@@ -141,7 +141,10 @@ export const networkWords: WordsTable<Code> = {
   'requests-failing': ({ subject: { name: service }, figures }, cause) => {
     const { from, target, detail } = figures;
     const port = String(figures.port);
-    const entry = detail && 'node' in detail ? detail.node : (figures.via ?? 'localhost');
+    const entry =
+      detail && 'node' in detail
+        ? detail.node
+        : (figures.via ?? ((detail && 'from' in detail && detail.from) || 'localhost'));
     const address = figures.port > 0 ? `${target}:${port}` : target;
     return {
       symptom:

@@ -35,7 +35,7 @@ export const quorumRemedy = (): string =>
 
 /** `node` is the host whose daemon the command was for. */
 export function explainRefusal(
-  { command, reason, names, user, similar, manager, isOnLaptop }: FindingFigures['command-refused'],
+  { command, reason, names, user, similar, manager, isOnLaptop, hasAutolock }: FindingFigures['command-refused'],
   node: string,
 ): Explanation {
   const name = listOf(names);
@@ -71,6 +71,7 @@ export function explainRefusal(
         sentences(
           t`To start or join another swarm, run docker swarm leave first. A manager needs --force for that, and leaving deletes its copy of the swarm's state.`,
           command === 'docker swarm init' &&
+            !hasAutolock &&
             t`To recover from a lost quorum and keep the services, add --force-new-cluster on a manager instead.`,
         ),
         'docker info',
@@ -187,7 +188,11 @@ export function explainRefusal(
     case 'host-port':
       return explain(
         t`Port ${name} was taken on ${node}. A container, another program or the routing mesh already used it.`,
-        t`Publish another port, or stop what uses this one.`,
+        sentences(
+          t`Publish another port, or stop what uses this one.`,
+          command === 'docker run' &&
+            t`If this attempt has left a container, remove it with docker rm before you use its name again.`,
+        ),
         'ss -ltn',
         node,
       );
@@ -258,7 +263,7 @@ export function explainRefusal(
     case 'no-stack':
       return explain(
         sentences(t`The swarm has no task of a stack named ${name}.`, hint),
-        t`Use the name that you gave docker stack deploy. For a single service, run docker service ps.`,
+        t`Check the name that you gave docker stack deploy, and that the stack wants any replicas. For a single service, run docker service ps.`,
         'docker stack ls',
       );
     case 'no-secret':
@@ -277,7 +282,9 @@ export function explainRefusal(
       return explain(
         sentences(
           t`${node} has no container named ${name}.`,
-          hint || t`A daemon knows only the containers on its own node.`,
+          user
+            ? t`That is the ID of the task ${user}, not of its container.`
+            : hint || t`A daemon knows only the containers on its own node.`,
         ),
         t`Use a name or an ID that docker ps shows on that node. The name of a task's container ends with the task's ID.`,
         'docker ps -a',
@@ -305,9 +312,12 @@ export function explainRefusal(
       );
     case 'network-in-use':
       return explain(
-        t`A network cannot be removed while a service, a task or a container uses it. A task counts until it has stopped.`,
+        sentences(
+          t`A network cannot be removed while a service, a task or a container uses it. A task counts until it has stopped.`,
+          user && t`The service ${user} uses it.`,
+        ),
         t`Remove or disconnect what uses it, wait for the containers to stop, and try again.`,
-        name ? `docker network inspect ${name}` : 'docker ps',
+        user ? `docker service inspect --pretty ${user}` : name ? `docker network inspect ${name}` : 'docker ps',
         node,
       );
     case 'immutable':
@@ -367,7 +377,7 @@ export function explainRefusal(
     case 'cut-off-manager-leaves':
       return explain(
         t`${node} is out of contact with the leader, so it would not learn of a demotion.`,
-        t`Bring it back in contact, and demote it. Or add --force, and then demote and remove its entry on another manager.`,
+        t`Bring it back in contact, and demote it if nobody has yet. Or add --force, and then demote and remove its entry on another manager.`,
         'docker node ls',
       );
     case 'removed-manager-leaves':

@@ -59,10 +59,15 @@ export const taskWords: WordsTable<
             other: '# more tasks keep exiting with other codes.',
           }),
         nearly > 0 &&
-          plural(nearly, {
-            one: 'In one more replica, two tasks in a row have exited.',
-            other: 'In # more replicas, two tasks in a row have exited.',
-          }),
+          (figures.isGlobal
+            ? plural(nearly, {
+                one: 'On one more node, two tasks in a row have exited.',
+                other: 'On # more nodes, two tasks in a row have exited.',
+              })
+            : plural(nearly, {
+                one: 'In one more replica, two tasks in a row have exited.',
+                other: 'In # more replicas, two tasks in a row have exited.',
+              })),
       ),
       remedy,
       command: figures.reason.is === 'error' ? logsOf(service) : servicePs(service),

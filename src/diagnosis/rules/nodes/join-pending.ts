@@ -18,7 +18,7 @@ export const joinPending: Rule<'join-pending'> = {
       const { removed } = situation.history.nodes.nodes.get(machine.nodeId ?? '') ?? {};
       if (removed || situation.now - join.at < JOINS_WITHIN) return [];
       const isAlone = !situation.snapshot.machines.some(
-        ({ role, swarm }) => (role === 'manager' && swarm !== 'pending') || swarm === 'locked',
+        ({ name: other, role, swarm }) => other !== name && (role === 'manager' || swarm === 'locked'),
       );
       return {
         severity: 'problem',

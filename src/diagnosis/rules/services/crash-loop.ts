@@ -37,6 +37,7 @@ export const crashLoop = serviceRule<'crash-loop'>('api', (service, situation, f
       ...lackedBy(service, situation),
       ...unreachedBy(service, failure.at, situation),
       ...(isJob(service) && { isJob: true }),
+      ...(service.mode === 'global' && { isGlobal: true }),
     },
   };
 });

@@ -8,7 +8,8 @@ export const updatePaused = serviceRule<'update-paused'>('api', (service, situat
   const status = service.updateStatus;
   if (!status?.state.endsWith('paused')) return null;
   const update = situation.historyOf(service)?.update;
-  const failure = update?.rollbackFailure ?? update?.failure;
+  const end = status.state === 'rollback_paused' ? update?.rollbackDisplaced : undefined;
+  const failure = end ? null : (update?.rollbackFailure ?? update?.failure);
   const error = failure?.error ?? '';
   const similar = similarImage(/^No such image: (\S+)/.exec(error)?.[1] ?? '');
   // A later attempt on another disk shows that the full one was not the only obstacle.
@@ -21,6 +22,7 @@ export const updatePaused = serviceRule<'update-paused'>('api', (service, situat
       isRollback: status.state === 'rollback_paused',
       error,
       ...(!(hasOtherReason && failure?.wasDiskFull) && quietEndIn(update, failure)),
+      ...(end && { end }),
       ...(similar && { similar }),
     },
   };

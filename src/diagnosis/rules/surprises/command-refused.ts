@@ -2,6 +2,7 @@
 import type { Refusal } from '../../../protocol/finding.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
+import { nameOf } from '../../../protocol/task-slot.ts';
 import { SECOND } from '../../history/event-ref.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { CLUSTER, type Found, machineSubject, type Rule } from '../rule.ts';
@@ -9,6 +10,8 @@ import { refusalOf } from './refusals.ts';
 import { similarName } from './similar-name.ts';
 
 const SHOWN_FOR = 20 * SECOND;
+/** A shorter name may be the beginning of an ID by chance. */
+const SHORT_ID = 6;
 
 /** These reasons compare a manager with those of the swarm that is shown. */
 const ABOUT_MANAGERS: readonly Refusal[] = [
@@ -60,7 +63,8 @@ export const commandRefused: Rule<'command-refused'> = {
           command,
           reason: isService ? 'service-as-container' : reason,
           names,
-          user: refusal.user,
+          user: userOf(reason, refusal.user, names[0] ?? '', situation),
+          ...(snapshot.cluster?.settings.autoLock && { hasAutolock: true }),
           ...(similar && { similar }),
           ...(failed.isPartial && { isPartial: true }),
           ...(manager && { manager }),
@@ -70,6 +74,15 @@ export const commandRefused: Rule<'command-refused'> = {
     ];
   },
 };
+
+/** Returns the service behind the ID in Docker's error, or the task whose ID was taken for a container's. */
+function userOf(reason: Refusal, user: string, name: string, situation: Situation): string {
+  const { snapshot, tasks } = situation;
+  if (reason === 'network-in-use') return situation.serviceWithId(tasks.get(user)?.serviceId ?? user)?.name ?? '';
+  const task =
+    reason === 'no-container' && name.length >= SHORT_ID && snapshot.tasks.find(({ id }) => id.startsWith(name));
+  return task ? nameOf(task) : user;
+}
 
 const anyManager = ({ reach, snapshot }: Situation): string | undefined =>
   reach.leader ??
@@ -96,7 +109,8 @@ function currentReason(
     case 'in-swarm':
       return swarm === 'pending' && !role ? 'joining' : reason;
     case 'no-leader':
-      return isApart ? 'out-of-contact' : raft?.leader && hasLeader ? null : reason;
+      if (isApart || (hasLeader && raft && !raft.leader)) return 'out-of-contact';
+      return raft?.leader && hasLeader ? null : reason;
     case 'timed-out':
       return isApart ? 'out-of-contact' : reason;
     case 'manager-leaves': {

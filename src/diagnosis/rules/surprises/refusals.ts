@@ -48,7 +48,7 @@ const PATTERNS: readonly (readonly [Refusal, RegExp, command?: RegExp])[] = [
   ['no-image', /manifest for (?<name>\S+) not found: manifest unknown/],
   [
     'network-in-use',
-    /network (?<name>\S+) is in use by (service|task)|has active endpoints|^ingress network cannot be removed because service/,
+    /network (?<name>\S+) is in use by (service|task) (?<user>\w+)|has active endpoints|^ingress network cannot be removed because service/,
   ],
   ['immutable', /only updates to Labels are allowed/],
   ['file-in-use', /(secret|config) '(?<name>[^']+)' is in use by the following services?: (?<user>.+)/],

@@ -642,7 +642,7 @@ testSentences([
       'wait 40',
     ],
     says: /Gossip is blocked on node5/,
-    offers: 'curl -m 2 node5:80',
+    offers: /curl -m 2 node5:80/,
   },
   {
     name: 'an election does not wait for a manager that its candidate cannot reach',
@@ -657,5 +657,45 @@ testSentences([
     ],
     says: /^No candidate has 3 votes in term 7/,
     never: /still waits for node2/,
+  },
+  {
+    name: 'the command for requests across a cut link enters at one of its ends',
+    moves: ['!link-cut node4 node5', '!link-cut node5 node4', 'wait 40'],
+    says: /Client requests to web on port 80 fail/,
+    offers: /^curl -m 2 node[45]:80$/m,
+  },
+  {
+    name: 'no command is offered on a host that is off',
+    moves: ['!link-cut node4 node5', '!link-cut node5 node4', '!power-off node4', 'wait 30'],
+    says: /node4 and node5/,
+    offers: /^(?!.*ping)/s,
+  },
+  {
+    name: 'the link from a manager to the leader is restored',
+    moves: [
+      '!link-cut node1 node2',
+      '!link-cut node2 node1',
+      'wait 60',
+      '!link-mend node1 node2',
+      '!link-mend node2 node1',
+      'wait 2',
+    ],
+    says: /^The links to node2 are restored\. Out of contact, node2 keeps starting elections/,
+  },
+  {
+    name: 'a network is in use by a service on another node',
+    moves: [
+      docker('network create -d overlay n'),
+      docker('service create -d --name a --network n --constraint node.hostname==node4 nginx'),
+      'wait 15',
+      docker('network rm n; true'),
+    ],
+    says: /The service a uses it/,
+    offers: /docker service inspect --pretty a/,
+  },
+  {
+    name: 'a failed docker run leaves its container behind',
+    moves: [docker('run -d -p 80:80 --name site nginx; true')],
+    says: /Port 80 was taken.*remove it with docker rm/,
   },
 ]);

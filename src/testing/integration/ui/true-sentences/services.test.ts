@@ -2129,4 +2129,28 @@ testSentences([
     ],
     says: /The removed task s\.1 on node\d has not exited on SIGTERM/,
   },
+  {
+    name: 'an update is paused by a removal, after a harmless drain',
+    moves: [
+      docker('service update -d --update-delay 20s --image nginx:1.27 web'),
+      'wait 20',
+      docker('node update --availability drain node2'),
+      'wait 5',
+      docker('node rm -f node4'),
+      'wait 5',
+    ],
+    says: /update of web is paused/,
+    never: /its node was drained/,
+  },
+  {
+    name: 'a crash loop of a global service counts no replicas',
+    moves: [docker("service create -d --name c --mode global alpine sh -c 'sleep 20; exit 1'"), 'wait 75'],
+    says: /5 tasks of c keep exiting/,
+    never: /more replica/,
+  },
+  {
+    name: 'the ID of a task is taken for that of a container',
+    moves: [docker('logs $(docker service ps -q -f name=web.1 web); true')],
+    says: /That is the ID of the task web\.1, not of its container/,
+  },
 ]);
