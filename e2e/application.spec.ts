@@ -254,7 +254,7 @@ test('lists the failing services, and brings the chosen one into sight @long', a
   const box = button(swarm, /^production-webshop-search_synonyms-database,/);
   await expect(view(swarm).locator('[data-scroll-cue]')).toBeInViewport();
   await expect(box).not.toBeInViewport();
-  await button(swarm, '2 failing').click();
+  await button(swarm, '2 failing services').click();
   const items = swarm.page.getByRole('menuitem');
   await expect(items).toContainText(['orders-database', 'synonyms-database']);
   await items.last().click();

@@ -147,8 +147,8 @@ export type StoryPhase =
   | { is: 'recovering'; tasks: string[] }
   | { is: 'task-failed'; task: string; node: string; exitCode: number | null }
   | { is: 'restart-delay'; placement: Placement; isDelayed: boolean }
-  /** The containers of these new tasks run, and none has passed its health check yet. */
-  | { is: 'checking'; tasks: string[] }
+  /** The containers of these new tasks run, and none has passed its health check yet. With `hasPassed` all have, and the leader has yet to learn of it. */
+  | { is: 'checking'; tasks: string[]; hasPassed?: true }
   /** New tasks have only just started, and may still exit. */
   | { is: 'verifying'; tasks: string[] }
   | { is: 'job'; service: string; completed: number; running: number; total: number }

@@ -94,6 +94,9 @@ export class Situation {
   /** Returns true if the task's container runs, and the task waits for its first health check to pass. */
   readonly awaitsCheck = (task: TaskView): boolean => this.#healthOfStarting(task) === 'starting';
 
+  /** Returns true if its first health check has passed, which the leader does not know yet. */
+  readonly hasPassedCheck = (task: TaskView): boolean => this.#healthOfStarting(task) === 'healthy';
+
   /** Returns true if the task is being stopped, because its health check has never passed. */
   readonly hasFailedCheck = (task: TaskView): boolean => this.#healthOfStarting(task) === 'unhealthy';
 

@@ -10,12 +10,14 @@ import { type Moving, scheduling } from './telling.ts';
 /** Returns null unless that is all that these tasks wait for. */
 export function healthWait(starting: TaskView[], step: StoryStep, key: number, situation: Situation): Moving | null {
   const [first] = starting;
-  if (!first || !starting.every(situation.awaitsCheck)) return null;
-  const tasks = sorted(starting).map(nameOf);
+  if (!first || !starting.every((task) => situation.awaitsCheck(task) || situation.hasPassedCheck(task))) return null;
+  const waiting = starting.filter(situation.awaitsCheck);
+  const hasPassed = waiting.length === 0;
+  const tasks = sorted(hasPassed ? starting : waiting).map(nameOf);
   return {
     step,
     cause: first.lastEvent,
-    phase: { is: 'checking', tasks },
+    phase: { is: 'checking', tasks, ...(hasPassed && { hasPassed }) },
     pacing: scheduling(`checking ${key}`, 3500, 3.5, true),
   };
 }

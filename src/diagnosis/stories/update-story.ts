@@ -334,8 +334,10 @@ function nodesOf({ id, constraints }: ServiceView, situation: Situation): number
 
 /** With `start-first`, the old task still runs beside the new one. */
 function isReplacing(record: TaskRecord | undefined, found: Found): boolean {
+  // A task that was given up earlier may be reported as running again when its node returns.
+  const wasGivenUp = ({ stopped }: TaskRecord): boolean => stopped !== null && isAfter(record?.running, stopped);
   return (record?.slot.slice(0, -1) ?? []).some(
-    ({ running, ended, nodeId }) => running && !ended && !found.absenceOf(nodeId),
+    (old) => old.running && !old.ended && !wasGivenUp(old) && !found.absenceOf(old.nodeId),
   );
 }
 

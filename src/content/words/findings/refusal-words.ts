@@ -331,7 +331,7 @@ export function explainRefusal(
     case 'volume-in-use':
       return explain(
         t`A volume cannot be removed while a container refers to it, even one that has stopped.`,
-        t`Remove those containers first. If they belong to a service, remove the service or its mount before that.`,
+        t`Remove those containers first. If a service still runs tasks on this node, remove the service or its mount before that.`,
         `docker ps -a --filter volume=${name}`,
         node,
       );

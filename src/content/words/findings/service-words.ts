@@ -41,13 +41,14 @@ export const servicePs = (service: string): string => `docker service ps --no-tr
 
 export const serviceWords: WordsTable<Code> = {
   'tasks-missing': ({ subject: { name: service }, figures }) => {
-    const { running, counted, desired, unreported = 0 } = figures;
+    const { running, counted, desired, unreported = 0, paused = 0 } = figures;
     const nodes = listOf(figures.lostOn ?? []);
     return {
       symptom: figures.isOutdated
         ? t`Only ${running} of the tasks of ${service} that the remaining managers know are running.`
         : t`${service} has ${running} of ${desired} tasks running.`,
       cause: sentences(
+        paused > 0 && plural(paused, { one: 'One of these is paused.', other: '# of these are paused.' }),
         nodes && t`It has lost tasks on ${nodes}.`,
         figures.isStopping && t`Old tasks that are still stopping are not counted.`,
         unreported > 0 &&

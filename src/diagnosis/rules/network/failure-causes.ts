@@ -82,6 +82,12 @@ function containersByPort(
   return { current, old: own.length - current };
 }
 
+/** A locked manager opens no published port. `via` is null if the requests entered at several nodes. */
+const lockedEntry = (via: FailureRun['via'], found: Found): Entry | undefined =>
+  [...found.withCode('node-silent'), ...found.withCode('node-down')].find(
+    ({ subject, figures }) => figures.outage === 'locked' && (via === null || via === subject.name),
+  );
+
 function causeOf(
   run: FailureRun,
   port: number,
@@ -162,9 +168,12 @@ function causeOf(
     !isEmpty &&
     service?.ports.some((one) => one.published === port && one.mode === 'ingress')
   )
-    return found
-      .withCode('port-blocked')
-      .findLast(({ subject, figures }) => figures.carries === 'gossip' && !figures.from && subject.name === via);
+    return (
+      found
+        .withCode('port-blocked')
+        .findLast(({ subject, figures }) => figures.carries === 'gossip' && !figures.from && subject.name === via) ??
+      lockedEntry(via, found)
+    );
   // A host outside the swarm, or without a task in host mode, is not meant to answer.
   if (drop === 'port not published')
     return (

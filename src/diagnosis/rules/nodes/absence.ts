@@ -9,10 +9,13 @@ import { hasBadLink } from '../network/link-degraded.ts';
 import { CLUSTER, type Entry, type Found } from '../rule.ts';
 import { silencingClock } from './clock-wrong.ts';
 
-export function rejoining({ returned, now }: Situation, found: Found): ReturnedMachine[] {
+export function rejoining({ returned, now, reach }: Situation, found: Found): ReturnedMachine[] {
   // A node may work in the other swarm, and never return to this one.
   if (found.get(CLUSTER.id, 'several-swarms')) return [];
-  return returned.filter(({ rejoined, repaired }) => rejoined === null && now - repaired.at < REJOINS_WITHIN);
+  // Without a quorum, a worker cannot rejoin however long it waits.
+  const isInTime = ({ machine, repaired }: ReturnedMachine): boolean =>
+    now - repaired.at < REJOINS_WITHIN || (!reach.hasQuorum && machine.role === 'worker');
+  return returned.filter((one) => one.rejoined === null && isInTime(one));
 }
 
 /** The absent nodes that have neither left nor been repaired. */

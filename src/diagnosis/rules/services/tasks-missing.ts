@@ -15,6 +15,8 @@ const SAMPLE = 32;
 interface Gap {
   since: EventRef | null | undefined;
   cause: Entry | undefined;
+  /** The host of a task that the managers still count, even if no finding is about it. */
+  node?: string | null;
   /** The slot's last task never ran, so its node has taken nothing away. */
   wasEmpty?: boolean;
 }
@@ -33,10 +35,12 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
 
   const waiting = situation.tasks.waiting(id).slice(0, SAMPLE);
   const gaps: Gap[] = [
-    ...lost.map(({ task, since }) => ({ since, cause: found.absenceOf(task.nodeId) })),
+    ...lost.map(({ task, since }) => ({ since, cause: found.absenceOf(task.nodeId), node: task.machine })),
     ...(isExpected ? [] : waiting.map((task) => gapBefore(task, situation, found))),
   ];
-  const lostOn = [...new Set(gaps.flatMap(({ cause, wasEmpty }) => (!wasEmpty && cause?.subject.name) || []))].sort();
+  const lostOn = [
+    ...new Set(gaps.flatMap(({ cause, node, wasEmpty }) => (!wasEmpty && (cause?.subject.name ?? node)) || [])),
+  ].sort();
   const lastEvent = situation.historyOf(service)?.lastEvent;
   const since = earliest(gaps.map((gap) => gap.since)) ?? lastEvent;
   const needsNode = lost.length > 0 || waiting.some(({ nodeId }) => found.absenceOf(nodeId));
@@ -48,6 +52,9 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
   const waitsFor = !situation.hasLeader ? 'leader' : needsNode ? 'node' : isStarting ? step : null;
   const isStopping = waiting.some((task) => isBehindRunning(task, situation, found));
   const unreported = situation.hasLeader ? 0 : waiting.filter((task) => situation.hasContainer(task)).length;
+  const paused = situation.pausedTasks.filter(
+    ({ task }) => task.serviceId === id && situation.nodeWithId(task.nodeId ?? '')?.state !== 'down',
+  ).length;
   const isOverdue = since && situation.now - Math.max(since.at, lastEvent?.at ?? 0) > STARTS_WITHIN;
   // Each task keeps the restart policy of its own spec.
   const isMixed = service.restarts && service.updateStatus?.state.endsWith('completed') === false;
@@ -63,6 +70,7 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
       waitsFor,
       ...(waitsFor === 'node' && awaited && { awaited }),
       ...(lostOn.length > 1 && { lostOn }),
+      ...(paused > 0 && { paused }),
       ...(isStopping && { isStopping }),
       ...(!situation.reach.hasQuorum && isOutdated(service, situation) && { isOutdated: true }),
       ...(situation.withStaleCount.has(id) && { hasStaleCount: true }),
@@ -91,13 +99,9 @@ function accountedFor(service: ServiceView, situation: Situation, found: Found):
   const unhealthy = situation.failingChecks.filter(
     ({ task }) => task.serviceId === service.id && task.state !== 'running',
   );
-  // A container that was started again by hand counts as running.
   const failed = situation
     .failuresOf(service)
-    .filter(
-      ({ record, current }) =>
-        current.id !== record.id || current.state !== 'running' || !situation.hasContainer(current),
-    );
+    .filter(({ record, current }) => current.id !== record.id || !situation.runs(current));
   return stuck + failed.length + unhealthy.length;
 }
 

@@ -1,6 +1,7 @@
 /** A command has not returned, and what it waits for cannot happen now. A wait that is merely slow is no finding. */
 import type { CommandWait } from '../../../protocol/command-report.ts';
 import type { Obstacle } from '../../../protocol/finding.ts';
+import { electedManager } from '../../../protocol/reachability.ts';
 import type { MachineView, ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { isWanted } from '../../situation/task-index.ts';
@@ -39,6 +40,8 @@ function blockedBy(wait: CommandWait, machine: MachineView, situation: Situation
     if (machine.role !== 'manager') return null;
     // A manager that has stopped is not cut off, and has a finding of its own.
     if ((!machine.raft || machine.troubles?.diskFull) && reach.hasQuorum) return null;
+    // The winner of the election is about to take over.
+    if (isInMajority && electedManager(reach)) return null;
     const is = !reach.hasQuorum ? 'quorum' : isInMajority ? 'election' : 'cut-off';
     return reachesLeader ? null : { obstacle: { is }, cause: found.standstill };
   }

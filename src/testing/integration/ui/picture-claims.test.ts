@@ -216,3 +216,15 @@ test('a task whose container was started again by hand is drawn as stopped, even
   const { tiles } = modelOf(snapshot).nodes.find(({ name }) => name === 'node4')!;
   expect(tiles.map(({ states }) => states[0])).toEqual(['Stopped', 'Unmanaged']);
 });
+
+test('a waiting command does not deny the winner of an election', async () => {
+  const moves = ['!power-off node2', '!power-off node1', 'wait 10', '!power-on node2', 'wait 2'];
+  const reader = await CaptionReader.of(scenarioNamed('first-swarm')!, ...moves);
+  const { world, sandbox } = reader.player;
+  sandbox.runner.start('node3', 'docker service scale web=7', 120);
+  await reader.play('wait 0.01');
+  const hasWon = () => world.snapshot().machines.some(({ raft }) => raft?.role === 'leader');
+  while (!hasWon()) world.advance(world.now + 1000);
+  await reader.play('wait 0.0001');
+  expect(reader.caption).toMatch(/^node\d is the new leader(?!.*No leader has taken over)/);
+});

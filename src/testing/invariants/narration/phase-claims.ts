@@ -226,12 +226,14 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
     const exit = event?.kind === 'container.exited' || event?.kind === 'task.state' ? event : undefined;
     return { 'it exited there with that code': concernsHost(exit, node) && exit?.data.exitCode === exitCode };
   },
-  checking: ({ tasks }, { truth }) => ({
-    'their containers wait for a check': tasks.every((name) =>
+  checking: ({ tasks, hasPassed }, { truth }) => ({
+    'their containers wait for a check, or have passed it': tasks.every((name) =>
       truth
         .tasksNamed(name)
         .some(({ id }) =>
-          truth.containers().some(({ taskId, health }) => taskId === id && health.status === 'starting'),
+          truth
+            .containers()
+            .some(({ taskId, health }) => taskId === id && health.status === (hasPassed ? 'healthy' : 'starting')),
         ),
     ),
   }),

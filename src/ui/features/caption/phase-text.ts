@@ -256,6 +256,11 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
     }
     case 'checking': {
       const tasks = taskList(phase.tasks);
+      if (phase.hasPassed)
+        return say(
+          t`A health check of ${tasks} has passed.`,
+          t`A task counts as Running once its node has reported that to the leader.`,
+        );
       return say(
         t`Swarm waits for a health check of ${tasks} to pass.`,
         t`Until then a task stays Starting and gets no requests from a load balancer, although its container runs.`,

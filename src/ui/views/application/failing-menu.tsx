@@ -1,5 +1,5 @@
 /** Lists the failing services. Choosing one opens its stack and selects it, which brings its box into sight. */
-import { t } from '@lingui/core/macro';
+import { plural } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { Menu } from '../../components/menu.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -29,7 +29,7 @@ export function FailingMenu({ diagram, collapsing }: Props): JSX.Element | null 
   if (count === 0) return null;
   return (
     <Menu variant="danger" size="small" placement="top" sections={[{ items }]}>
-      {t`${count} failing`}
+      {plural(count, { one: '# failing service', other: '# failing services' })}
     </Menu>
   );
 }

@@ -187,7 +187,7 @@ function NextProblem({ problems, emphasis }: { problems: readonly Link[]; emphas
   if (!next || next === problems[shown]) return null;
   return (
     <Button variant="danger" size="small" tooltip={t`Explain the next one`} onClick={() => emphasis.onPick(next)}>
-      {plural(count, { one: '# failing', other: '# failing' })}
+      {plural(count, { one: '# failing arrow', other: '# failing arrows' })}
     </Button>
   );
 }

@@ -1621,4 +1621,14 @@ testSentences([
     says: /node3 has not finished joining/,
     never: /No other host is a manager/,
   },
+  {
+    name: 'a worker restarts long before the quorum is back',
+    moves: ['!power-off node2', '!power-off node3', 'wait 25', '!daemon-restart node4', 'wait 130'],
+    says: /^(?=.*node4 is back, and has not rejoined)(?=.*lost tasks on node2, node3 and node4)/s,
+  },
+  {
+    name: 'clients are refused by locked managers',
+    moves: [docker('swarm update --autolock=true'), '!daemon-restart node2', '!daemon-restart node1', 'wait 50'],
+    says: /Client requests to web on port 80 fail\. node\d is locked/,
+  },
 ]);

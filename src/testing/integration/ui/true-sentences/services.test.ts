@@ -178,7 +178,7 @@ testSentences([
       '!daemon-stop node1',
       'wait 30',
     ],
-    says: /The swarm has no quorum.*No task is running/,
+    says: /The swarm has no quorum.*No container is running/,
   },
   {
     name: 'a job goes on after its attempts are used up',
@@ -2152,5 +2152,42 @@ testSentences([
     name: 'the ID of a task is taken for that of a container',
     moves: [docker('logs $(docker service ps -q -f name=web.1 web); true')],
     says: /That is the ID of the task web\.1, not of its container/,
+  },
+  {
+    name: 'the only task left is paused',
+    moves: [
+      'node5: docker pause $(docker ps -q)',
+      '!power-off node2',
+      '!power-off node3',
+      '!power-off node4',
+      '!daemon-restart node1',
+      'wait 30',
+    ],
+    says: /web has 1 of 6 tasks running\. One of these is paused\./,
+    never: /No task is running/,
+  },
+  {
+    name: 'an old task returns during an update',
+    start: 'drupal',
+    moves: [
+      '!cable-cut node2',
+      'wait 27',
+      '!cable-mend node2',
+      docker('service update -d --env-add A=1 psql'),
+      'wait 15',
+    ],
+    says: /^psql was updated/,
+    never: /All tasks of psql are replaced.*Now replacing/s,
+  },
+  {
+    name: 'a health check has just passed',
+    moves: [
+      docker('service create -d --name hc --health-cmd true --health-interval 10s nginx'),
+      'wait 10',
+      ...Array(100).fill('wait 0.02'),
+      'wait 8',
+    ],
+    says: /hc was deployed/,
+    never: /waits for a health check.*pulls the image/s,
   },
 ]);
