@@ -124,11 +124,17 @@ function obstacleTo(
   }
 }
 
+/** After this time, a running task would seem to be waiting like the others. */
+const NAMED_FOR = 5 * SECOND;
+
 /** Returns the starting tasks, and those of `started` that were placed with them. A task that had to wait for a node was placed alone. */
 export function placedTogether({ starting, started }: SlotProgress, situation: Situation): Placement[] {
   const records = starting.map((task) => situation.recordOf(task));
   const round = records.some((record) => record?.unfit) ? null : earliest(records.map((record) => record?.created));
-  const own = started.filter((task) => round && (situation.recordOf(task)?.created?.at ?? 0) >= round.at - SECOND);
+  const own = started.filter((task) => {
+    const { created, running } = situation.recordOf(task) ?? {};
+    return round && (created?.at ?? 0) >= round.at - SECOND && situation.now - (running?.at ?? 0) < NAMED_FOR;
+  });
   const isLate = (task: TaskView): boolean => Boolean(situation.recordOf(task)?.unfit);
   return placementsOf(
     sorted(

@@ -194,7 +194,7 @@ export const nodeWords: WordsTable<Code> = {
     return {
       symptom: t`${node} is paused.`,
       cause: sentences(
-        t`A paused node keeps its tasks, but gets no new ones.`,
+        t`Pausing stops no task, but a paused node gets no new ones.`,
         services &&
           plural(lacks.length, {
             one: `The global service ${services} has no task there.`,

@@ -309,7 +309,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
         total > phase.tasks.length
           ? t`The orchestrator removes ${total} tasks, among them ${tasks}.`
           : t`The orchestrator removes ${tasks}.`,
-        t`Each container leaves the load balancer, then stops.`,
+        t`Each container leaves the load balancer, if its service has one, and then stops.`,
       );
     }
     case 'update-started': {

@@ -1631,4 +1631,10 @@ testSentences([
     moves: [docker('swarm update --autolock=true'), '!daemon-restart node2', '!daemon-restart node1', 'wait 50'],
     says: /Client requests to web on port 80 fail\. node\d is locked/,
   },
+  {
+    name: 'a failed node is paused',
+    moves: ['!power-off node4', 'wait 2', docker('node update --availability pause node4'), 'wait 30'],
+    says: /node4 is paused/,
+    never: /keeps its tasks/,
+  },
 ]);

@@ -2190,4 +2190,24 @@ testSentences([
     says: /hc was deployed/,
     never: /waits for a health check.*pulls the image/s,
   },
+  {
+    name: 'a service without a load balancer is scaled down',
+    moves: [
+      docker('service create -d --name a --replicas 3 alpine sleep 1d'),
+      'wait 10',
+      docker('service scale -d a=1'),
+      'wait 1',
+    ],
+    says: /leaves the load balancer, if its service has one/,
+  },
+  {
+    name: 'a long restart delay holds up only one of two replacements',
+    moves: [
+      docker('service create -d --name slow --restart-delay 60s --replicas 5 redis:7'),
+      'wait 10',
+      '!power-off node5',
+      'wait 50',
+    ],
+    says: /^The scheduler places slow\.\d on node\d\. New tasks wait/,
+  },
 ]);
