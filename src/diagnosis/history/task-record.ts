@@ -29,10 +29,10 @@ export interface TaskRecord {
   /** When the leader learned that it had ended. */
   ended: EventRef | null;
   failure: Failure | null;
-  /** It ended because its node had changed. */
-  displaced?: Displacement;
   /** Its agent has begun to stop it for that, even if a later check has passed. */
   wasUnhealthy?: true;
+  /** It ended because its node was drained, was marked Down or no longer met its constraints. */
+  displaced?: Displacement;
   /** The first time that the scheduler found no node for it, and its latest working. */
   unfit: (EventRef & { last: EventRef; detail: EventPayloads['scheduler.unfit'] | null }) | null;
   unallocated: (EventRef & { reason: AllocationFailure }) | null;

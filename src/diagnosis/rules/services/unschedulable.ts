@@ -31,7 +31,9 @@ const PHRASES: Record<SchedulerFilter, string> = {
 };
 
 export const unschedulable = serviceRule<'unschedulable'>('api', (service, situation, found) => {
-  const stuck = situation.tasks.waiting(service.id).filter((task) => isStuck(task, situation));
+  const waiting = situation.tasks.waiting(service.id);
+  const mayGetRoom = waiting.some(({ err }) => lacksRoom(err)) && isMakingRoom(service, situation);
+  const stuck = waiting.filter((task) => isStuck(task, mayGetRoom, situation));
   const specChanged = situation.historyOf(service)?.specChanged ?? null;
   const isCurrent = (one: TaskView): boolean => !isAfter(specChanged, situation.recordOf(one)?.created ?? specChanged);
   const task = stuck.find(isCurrent) ?? stuck[0];
@@ -130,15 +132,17 @@ function waitsForOwnPlace(
   );
 }
 
-function isStuck(task: TaskView, situation: Situation): boolean {
+const lacksRoom = (error: string): boolean => OF_ROOM.some((filter) => error.includes(PHRASES[filter]));
+
+function isStuck(task: TaskView, mayGetRoom: boolean, situation: Situation): boolean {
   if (task.state !== 'pending' || !task.err) return false;
   const record = situation.recordOf(task);
   const before = record && predecessorOf(record);
   const isBehind =
-    OF_ROOM.some((filter) => task.err.includes(PHRASES[filter])) &&
+    lacksRoom(task.err) &&
     before?.running &&
     !before.ended &&
-    (before.stopped || isMakingRoom(task, situation)) &&
+    (before.stopped || mayGetRoom) &&
     situation.nodeWithId(before.nodeId ?? '')?.state === 'ready';
   // The scheduler tries again once the other one has ended.
   const since = Math.max(record?.unfit?.at ?? task.since, before?.ended?.at ?? 0);
@@ -146,13 +150,13 @@ function isStuck(task: TaskView, situation: Situation): boolean {
 }
 
 /** With `start-first`, room becomes free only after the new task of another slot has started. */
-function isMakingRoom({ serviceId }: TaskView, situation: Situation): boolean {
+function isMakingRoom(service: ServiceView, situation: Situation): boolean {
   const isMoving = ({ nodeId, running, stopped, ended }: TaskRecord): boolean =>
     nodeId !== null && !ended && (!running || stopped !== null);
-  const isStopping = (slot: readonly TaskRecord[]): boolean =>
+  const runsTwoTasks = (slot: readonly TaskRecord[]): boolean =>
     slot.filter(({ running, ended }) => running && !ended).length > 1;
-  const { slots } = situation.history.services.services.get(serviceId ?? '') ?? {};
-  return [...(slots?.values() ?? [])].some((slot) => slot.some(isMoving) || isStopping(slot));
+  const { slots } = situation.historyOf(service) ?? {};
+  return [...(slots?.values() ?? [])].some((slot) => slot.some(isMoving) || runsTwoTasks(slot));
 }
 
 /** A node that is only Unknown suits the task as soon as a leader hears from it. */
