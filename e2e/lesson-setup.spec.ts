@@ -61,3 +61,21 @@ test('time that is asked for during the setup does not change its result @long',
   const play = () => swarm.timeBar.getByRole('button', { name: /^Play/ }).click();
   expect(await lastActionTime(swarm, play)).toBe(undisturbed);
 });
+
+test('the end of the setup leaves the keyboard on the answer that it has reached @long', async ({ swarm }) => {
+  const lesson = new LessonColumn(swarm);
+  const setup = Array(20).fill('node1: docker node ls\nwait 300').join('\n');
+  const question =
+    '```predict\nquestion: Which?\nanswers:\n  - { say: This, right: true, feedback: Yes. }\n  - { say: That, feedback: No. }\n```';
+  const stored = JSON.stringify({
+    'own-sample': { markdown: lessonWith(setup).replace('```goals', `${question}\n\n$&`) },
+  });
+  await swarm.page.addInitScript((text) => localStorage.setItem('swarmscope.own-lessons', text), stored);
+  await swarm.openRunning('./?lesson=own-sample');
+  await expect.poll(async () => (await swarm.snapshot()).machines.length, { intervals: [20] }).toBe(2);
+  await lesson.button('That').focus();
+  await expect(lesson.region).toContainText('Setting up the cluster');
+  await expect(lesson.region).not.toContainText('Setting up the cluster', { timeout: 60_000 });
+  await swarm.page.keyboard.press('Enter');
+  await expect(lesson.button('That')).toHaveAttribute('aria-pressed', 'true');
+});

@@ -79,7 +79,10 @@ test('a test is failed, survives being opened again, and is passed on a retry', 
   await test.step('the retry has other questions, names and numbers, and a reload keeps its answers', async () => {
     await lesson.button('Retry').click();
     await expect(lesson.step).toHaveText('Three');
+    // The step is drawn anew for the new cluster, and gets the focus once that is set up.
+    await expect(lesson.step).toBeFocused();
     await lesson.answer([0]);
+    await expect(lesson.region).toContainText('Correct. Feedback 0.');
     await page.evaluate(() => window.swarmscope.share());
     await page.reload();
     await expect(lesson.step).toHaveText('Three');

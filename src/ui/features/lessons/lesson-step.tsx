@@ -32,9 +32,10 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
   const isDiagnosis = useLesson(isDiagnosing);
   const isAssigned = useLesson((state) => state.assigned !== null);
   const [wasAsking] = useState(isAsking);
-  // Keyboard and screen reader users continue at the title of the new step.
+  // Keyboard and screen reader users continue at the title of the new step, unless they have entered it during the setup.
   useEffect(() => {
-    if (!isBeginning) heading.current?.focus({ preventScroll: true });
+    const isInside = heading.current?.parentElement?.contains(document.activeElement);
+    if (!isBeginning && !isInside) heading.current?.focus({ preventScroll: true });
   }, [isBeginning]);
   const blocks = blocksOf(step);
   const questionEnd = blocks.findIndex(({ kind }) => kind === 'question') + 1 || blocks.length;
