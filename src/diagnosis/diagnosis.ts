@@ -14,6 +14,7 @@ import { type SwarmId, Swarms } from './history/swarms.ts';
 import { severalSwarms } from './rules/cluster/several-swarms.ts';
 import { Found } from './rules/rule.ts';
 import { withoutFormerManagers } from './situation/former-managers.ts';
+import { Selections } from './situation/selections.ts';
 import { Situation } from './situation/situation.ts';
 import { TaskIndex } from './situation/task-index.ts';
 import { type RequestCounter, type Told, tell } from './tell.ts';
@@ -36,6 +37,7 @@ export class Diagnosis {
   /** The history of the shown swarm alone, once a second swarm has disturbed `history`. */
   #own: { swarm: SwarmId; history: History } | null = null;
   readonly #tasks = new TaskIndex();
+  readonly #selections = new Selections();
   readonly #recording: Recording | undefined;
   #verdict: Verdict = { findings: [], story: null, pacing: null };
   #snapshot: Snapshot | null = null;
@@ -60,7 +62,7 @@ export class Diagnosis {
     const history = this.#historyFor(snapshot);
     const corrected = withoutFormerManagers(snapshot, history);
     this.#tasks.follow(corrected.tasks);
-    const situation = new Situation(corrected, history, this.#tasks);
+    const situation = new Situation(corrected, history, this.#tasks, this.#selections);
     const seen = this.#seen;
     const found = runRules(situation, (id) =>
       situation.isWatched ? (seen.get(id) ?? { id: 0, at: snapshot.now }) : { id: 0, at: history.first.at },
@@ -82,7 +84,9 @@ export class Diagnosis {
   #historyFor(snapshot: Snapshot): History {
     const swarm = this.#shownSwarm(snapshot);
     if (!this.#recording || swarm === undefined || !this.#swarms.hadRival(swarm)) return this.history;
-    if (severalSwarms.find(new Situation(snapshot, this.history, this.#tasks), new Found()).length > 0)
+    if (
+      severalSwarms.find(new Situation(snapshot, this.history, this.#tasks, this.#selections), new Found()).length > 0
+    )
       return this.history;
     if (this.#own?.swarm === swarm) return this.#own.history;
     const history = new History();

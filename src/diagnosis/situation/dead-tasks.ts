@@ -1,8 +1,9 @@
 /** Finds the tasks that the managers count as running, although their containers do not run. */
-import type { ContainerView, MachineView, NodeView, TaskView } from '../../protocol/snapshot.ts';
+import type { ContainerView, MachineView, NodeView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import { type EventRef, isAfter, refOf } from '../history/event-ref.ts';
 import type { History } from '../history/history.ts';
 import type { AbsentNode } from './absent-nodes.ts';
+import type { Selections } from './selections.ts';
 import type { TaskIndex } from './task-index.ts';
 
 export interface DeadTask {
@@ -11,7 +12,7 @@ export interface DeadTask {
 }
 
 interface Input {
-  nodes: readonly NodeView[];
+  snapshot: Snapshot;
   absent: readonly AbsentNode[];
   history: History;
   tasks: TaskIndex;
@@ -20,15 +21,20 @@ interface Input {
 
 const NO_CONTAINERS: readonly ContainerView[] = [];
 
-export function deadTasks({ nodes, absent, history, tasks, machineNamed }: Input): DeadTask[] {
-  return nodes.flatMap(({ id, machine: name, state }) => {
-    if (state === 'down') return [];
+export function deadTasks(
+  { snapshot, absent, history, tasks, machineNamed }: Input,
+  selections: Selections,
+): DeadTask[] {
+  const deadOn = ({ id, machine: name }: NodeView): TaskView[] => {
     const machine = machineNamed(name);
-    const dead = withoutContainer(tasks.runningOn(id), machine?.power ? machine.containers : NO_CONTAINERS);
-    if (dead.length === 0) return [];
+    return withoutContainer(tasks.runningOn(id), machine?.power ? machine.containers : NO_CONTAINERS);
+  };
+  const nodes = selections.withDeadTasks(snapshot, (node) => node.state !== 'down' && deadOn(node).length > 0);
+  return nodes.flatMap((row) => {
+    const { id, machine: name } = row;
     const halted = history.nodes.machines.get(name)?.halted;
     const outage = absent.find((node) => node.id === id)?.since ?? null;
-    return dead.map((task) => {
+    return deadOn(row).map((task) => {
       const { failure, exited, created } = history.services.tasks.get(task.id) ?? {};
       const end = failure ?? exited ?? (isAfter(halted, created) ? halted : outage);
       return { task, since: end ? refOf(end) : null };

@@ -11,6 +11,7 @@ import type { TaskRecord } from '../history/task-record.ts';
 import { type AbsentNode, absentNodes, hasDeparted, lostMembers } from './absent-nodes.ts';
 import { type DeadTask, deadTasks } from './dead-tasks.ts';
 import { type ReturnedMachine, returnedMachines } from './returned-nodes.ts';
+import type { Selections } from './selections.ts';
 import { type SlotFailure, slotFailures } from './slot-failures.ts';
 import { isRunning, isWanted, type TaskIndex } from './task-index.ts';
 
@@ -35,6 +36,7 @@ export class Situation {
   readonly reach: Reachability;
   /** Only the Engine API is known, not the machines behind it. */
   readonly isWatched: boolean;
+  readonly #selections: Selections;
   #absent?: AbsentNode[];
   #returned?: ReturnedMachine[];
   #dead?: DeadTask[];
@@ -45,14 +47,16 @@ export class Situation {
   readonly #failures = new Map<string, SlotFailure[]>();
 
   /** `tasks` must have followed the snapshot. */
-  constructor(snapshot: Snapshot, history: History, tasks: TaskIndex) {
+  constructor(snapshot: Snapshot, history: History, tasks: TaskIndex, selections: Selections) {
     this.snapshot = snapshot;
     this.history = history;
     this.tasks = tasks;
     this.now = snapshot.now;
-    const machines = snapshot.machines.map((one) => asVoter(one, history));
-    this.reach = reachabilityOf({ ...snapshot, machines }, lostMembers(snapshot, history).length);
+    this.#selections = selections;
     this.isWatched = snapshot.machines[0]?.known === 'node' || Boolean(snapshot.stale);
+    // A watched manager that is being demoted has the role of a worker, and is still a member.
+    const machines = this.isWatched ? snapshot.machines : this.managers.map((one) => asVoter(one, history));
+    this.reach = reachabilityOf({ ...snapshot, machines }, lostMembers(snapshot, history).length);
   }
 
   get quorum(): QuorumFigures {
@@ -68,6 +72,30 @@ export class Situation {
   readonly machineNamed = (name: string): MachineView | undefined => lookUp(this.snapshot.machines, 'name', name);
 
   readonly nodeWithId = (id: string): NodeView | undefined => lookUp(this.snapshot.nodes, 'id', id);
+
+  get managers(): readonly MachineView[] {
+    return this.#selections.managers(this.snapshot);
+  }
+
+  get faultyMachines(): readonly MachineView[] {
+    return this.#selections.faulty(this.snapshot);
+  }
+
+  get withAilingContainers(): readonly MachineView[] {
+    return this.#selections.withAilingContainers(this.snapshot);
+  }
+
+  get strays(): readonly MachineView[] {
+    return this.#selections.strays(this.snapshot, this.nodeWithId);
+  }
+
+  get inactiveNodes(): readonly NodeView[] {
+    return this.#selections.inactive(this.snapshot);
+  }
+
+  get emptyNodes(): readonly NodeView[] {
+    return this.#selections.empty(this.snapshot, ({ id }) => this.tasks.countOn(id) === 0);
+  }
 
   serviceWithId(id: string): ServiceView | undefined {
     return lookUp(this.snapshot.services, 'id', id);
@@ -134,7 +162,9 @@ export class Situation {
 
   get deadTasks(): DeadTask[] {
     const { snapshot, absent, history, tasks, machineNamed } = this;
-    this.#dead ??= this.isWatched ? [] : deadTasks({ nodes: snapshot.nodes, absent, history, tasks, machineNamed });
+    this.#dead ??= this.isWatched
+      ? []
+      : deadTasks({ snapshot, absent, history, tasks, machineNamed }, this.#selections);
     return this.#dead;
   }
 
@@ -185,8 +215,8 @@ export class Situation {
   }
 
   get pausedTasks(): PausedTask[] {
-    this.#paused ??= this.snapshot.machines.flatMap(({ power, containers }) =>
-      failingAmong(containers).flatMap((container) => {
+    this.#paused ??= this.withAilingContainers.flatMap(({ power, containers }) =>
+      containers.flatMap((container) => {
         const task = power && container.state === 'paused' ? this.tasks.get(container.taskId ?? '') : undefined;
         return task && isRunning(task) ? { task, container } : [];
       }),
@@ -195,8 +225,8 @@ export class Situation {
   }
 
   get failingChecks(): FailingCheck[] {
-    this.#failingChecks ??= this.snapshot.machines.flatMap(({ power, containers }) =>
-      failingAmong(containers).flatMap(({ state, taskId, failedCheck }) => {
+    this.#failingChecks ??= this.withAilingContainers.flatMap(({ power, containers }) =>
+      containers.flatMap(({ state, taskId, failedCheck }) => {
         const task = this.tasks.get(taskId ?? '');
         return power && state === 'running' && failedCheck && task && isWanted(task) ? { task, ...failedCheck } : [];
       }),
@@ -209,18 +239,6 @@ export class Situation {
 function asVoter(machine: MachineView, { nodes }: History): MachineView {
   const record = machine.troubles?.diskFull ? nodes.machines.get(machine.name) : undefined;
   return isAfter(record?.managerFailed, record?.faults.get('disk-full')) ? { ...machine, raft: null } : machine;
-}
-
-const failingByList = new WeakMap<readonly ContainerView[], ContainerView[]>();
-
-/** Returns the containers that fail their health check or are paused. */
-function failingAmong(containers: readonly ContainerView[]): ContainerView[] {
-  let failing = failingByList.get(containers);
-  if (!failing) {
-    failing = containers.filter(({ state, failedCheck }) => failedCheck || state === 'paused');
-    failingByList.set(containers, failing);
-  }
-  return failing;
 }
 
 const indexes = new WeakMap<readonly object[], Map<unknown, object>>();

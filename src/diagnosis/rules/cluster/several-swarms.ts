@@ -9,7 +9,7 @@ import { CLUSTER, type Rule } from '../rule.ts';
 
 export const severalSwarms: Rule<'several-swarms'> = {
   needs: 'simulator',
-  find({ snapshot, history, nodeWithId }) {
+  find({ snapshot, managers, history, nodeWithId }) {
     const leadershipOf = ({ name }: MachineView): Leadership | undefined =>
       history.raft.leaderships.findLast(({ leader }) => leader === name);
     const lacks = (a: MachineView, b: MachineView): boolean => !a.raft?.memberIds.includes(b.raft?.raftId ?? '');
@@ -22,7 +22,7 @@ export const severalSwarms: Rule<'several-swarms'> = {
     const hasDropped = (a: MachineView, b: MachineView): boolean => lacks(a, b) && (lacks(b, a) || wasForcedOut(a, b));
     const isOwnMember = (one: MachineView): boolean => !lacks(one, one) && (one.raft?.memberIds.length ?? 0) > 1;
     const isFounder = ({ name }: MachineView): boolean => history.raft.founder === name;
-    const leading = snapshot.machines.filter(({ isLeader, raft }) => isLeader && raft);
+    const leading = managers.filter(({ isLeader, raft }) => isLeader && raft);
     const hasStrayWorker = (): boolean =>
       snapshot.machines.some(
         ({ role, nodeId }) =>
@@ -38,7 +38,7 @@ export const severalSwarms: Rule<'several-swarms'> = {
       !nodeWithId(one.nodeId ?? '') &&
       (isAfter(leadershipOf(one)?.ended, history.raft.founded) || hasStrayWorker());
     // A swarm is still there between two leaders, and while the one that led beside the new swarm is out.
-    const waiting = snapshot.machines.find(
+    const waiting = managers.find(
       (one) =>
         leading.length > 0 &&
         (isOwnMember(one) || isStoppedRival(one)) &&

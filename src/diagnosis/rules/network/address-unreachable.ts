@@ -6,8 +6,8 @@ import { machineSubject, type Rule } from '../rule.ts';
 
 export const addressUnreachable: Rule<'address-unreachable'> = {
   needs: 'simulator',
-  find: ({ snapshot: { machines }, history, nodeWithId }) =>
-    machines.flatMap((machine) => {
+  find: ({ snapshot: { machines }, managers, history, nodeWithId }) =>
+    managers.flatMap((machine) => {
       if (machine.role !== 'manager' || machines.length < 2) return [];
       const address = nodeWithId(machine.nodeId ?? '')?.manager?.address.replace(/:\d+$/, '') ?? '';
       if (address === '' || address === machine.address) return [];

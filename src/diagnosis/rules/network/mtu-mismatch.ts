@@ -6,8 +6,8 @@ const ENCRYPTED_VXLAN_BYTES = 76;
 
 export const mtuMismatch: Rule<'mtu-mismatch'> = {
   needs: 'simulator',
-  find: ({ snapshot: { machines, nodes, network }, history }) =>
-    machines.flatMap((machine) => {
+  find: ({ snapshot: { nodes, network }, faultyMachines, history }) =>
+    faultyMachines.flatMap((machine) => {
       const { mtu, name } = machine;
       if (mtu === undefined || nodes.length < 2) return [];
       const tooLarge = (network?.overlays ?? [])

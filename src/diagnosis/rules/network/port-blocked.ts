@@ -8,8 +8,8 @@ import { droppedPorts } from './dropped-ports.ts';
 
 export const portBlocked: Rule<'port-blocked'> = {
   needs: 'simulator',
-  find: ({ snapshot, history, tasks }) =>
-    snapshot.machines.flatMap((machine) =>
+  find: ({ snapshot, faultyMachines, history, tasks }) =>
+    faultyMachines.flatMap((machine) =>
       droppedPorts(machine, snapshot.machines).flatMap(({ port, protocol, by, from }) => {
         const carries = machine.nodeId && trafficOn(port, protocol, machine, snapshot.services, tasks);
         if (!carries) return [];

@@ -6,8 +6,8 @@ import { droppedPorts } from './dropped-ports.ts';
 
 export const vxlanBlocked: Rule<'vxlan-blocked'> = {
   needs: 'simulator',
-  find: ({ snapshot, history }) =>
-    snapshot.machines.flatMap((machine) => {
+  find: ({ snapshot, faultyMachines, history }) =>
+    faultyMachines.flatMap((machine) => {
       const { dataPathPort: port = VXLAN_PORT } = machine;
       const closed = droppedPorts(machine, snapshot.machines).find(
         (one) => one.port === port && one.protocol === 'udp',

@@ -18,7 +18,7 @@ const isTooSlow = (machine: MachineView | undefined, situation: Situation): bool
 export const clockWrong: Rule<'clock-wrong'> = {
   needs: 'simulator',
   find: (situation) =>
-    situation.snapshot.machines.flatMap((machine) => {
+    situation.faultyMachines.flatMap((machine) => {
       const { clockRate: rate = 1, clockOffset: aheadSeconds = 0 } = machine.troubles ?? {};
       // `date -s` sets whole seconds.
       if ((rate === 1 && Math.abs(aheadSeconds) < 1) || !machine.nodeId || !machine.power) return [];

@@ -4,8 +4,8 @@ import { machineSubject, type Rule } from '../rule.ts';
 
 export const diskFull: Rule<'disk-full'> = {
   needs: 'simulator',
-  find: ({ snapshot, history }) =>
-    snapshot.machines
+  find: ({ faultyMachines, history }) =>
+    faultyMachines
       .filter(({ troubles }) => troubles?.diskFull)
       .map((machine) => {
         const record = history.nodes.machines.get(machine.name);

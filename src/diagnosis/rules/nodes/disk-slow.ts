@@ -6,8 +6,8 @@ const HARMFUL_MS = 1000;
 
 export const diskSlow: Rule<'disk-slow'> = {
   needs: 'simulator',
-  find: ({ snapshot, history }) =>
-    snapshot.machines.flatMap((machine) => {
+  find: ({ faultyMachines, history }) =>
+    faultyMachines.flatMap((machine) => {
       const syncMs = machine.troubles?.diskSync;
       if (!syncMs || machine.role !== 'manager') return [];
       const since = history.nodes.machines.get(machine.name)?.faults.get('disk-slow');

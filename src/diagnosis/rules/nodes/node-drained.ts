@@ -5,7 +5,7 @@ import { nodeSubject, type Rule } from '../rule.ts';
 export const nodeDrained: Rule<'node-drained'> = {
   needs: 'api',
   find: (situation, found) =>
-    situation.snapshot.nodes.flatMap(({ id, machine, availability }) => {
+    situation.inactiveNodes.flatMap(({ id, machine, availability }) => {
       // A node has no host name until its agent has connected once.
       if (availability !== 'drain' || machine === '' || situation.isGone(id)) return [];
       const { history, tasks } = situation;

@@ -1,15 +1,18 @@
 /** A node is available and empty, while a service without constraints that was placed before it arrived has two tasks on another node. */
+import type { NodeView } from '../../../protocol/snapshot.ts';
 import { isAfter, latest } from '../../history/event-ref.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
 import { silencingClock } from './clock-wrong.ts';
+
+const isAvailable = ({ state, availability }: NodeView): boolean => state === 'ready' && availability === 'active';
 
 export const nodeIdle: Rule<'node-idle'> = {
   needs: 'api',
   find(situation, found) {
     const { snapshot, history, tasks } = situation;
-    const available = snapshot.nodes.filter(
-      ({ state, availability }) => state === 'ready' && availability === 'active',
-    );
+    const empty = situation.emptyNodes.filter(isAvailable);
+    if (empty.length === 0) return [];
+    const available = snapshot.nodes.filter(isAvailable);
     const crowded = snapshot.services.filter(
       ({ mode, running, desired, isConstrained }) =>
         mode === 'replicated' && !isConstrained && running === desired && running >= available.length,
@@ -20,8 +23,8 @@ export const nodeIdle: Rule<'node-idle'> = {
     const inUse = new Set(
       available.filter(({ id }) => tasks.countOn(id) > 0).map((one) => architectureOf(one.machine)),
     );
-    return available.flatMap(({ id, machine }) => {
-      if (tasks.countOn(id) > 0 || found.absenceOf(id) || found.get(id, 'disk-full')) return [];
+    return empty.flatMap(({ id, machine }) => {
+      if (found.absenceOf(id) || found.get(id, 'disk-full')) return [];
       if (silencingClock(machine, situation, found) || !inUse.has(architectureOf(machine))) return [];
       const { ready, activated } = history.nodes.nodes.get(id) ?? {};
       const since = latest([ready, activated]);

@@ -5,15 +5,12 @@ import { CLUSTER, machineSubject, type Rule } from '../rule.ts';
 
 export const nodeOrphaned: Rule<'node-orphaned'> = {
   needs: 'simulator',
-  find({ snapshot, history, hasLeader, nodeWithId }, found) {
+  find({ managers, strays, history, hasLeader, nodeWithId }, found) {
     if (!hasLeader || found.get(CLUSTER.id, 'several-swarms')) return [];
-    return snapshot.machines.flatMap((machine) => {
+    return strays.flatMap((machine) => {
       const { nodeId, role, power, daemon, sessionWith } = machine;
-      if (!nodeId || nodeWithId(nodeId) || role !== 'worker' || !power || daemon !== 'running' || sessionWith)
-        return [];
-      const hasOldManager = snapshot.machines.some(
-        (other) => other.role === 'manager' && !nodeWithId(other.nodeId ?? ''),
-      );
+      if (!nodeId || role !== 'worker' || !power || daemon !== 'running' || sessionWith) return [];
+      const hasOldManager = managers.some((other) => other.role === 'manager' && !nodeWithId(other.nodeId ?? ''));
       const since = hasOldManager ? null : orphanedSince(nodeId, history);
       return since ? { severity: 'problem', subject: machineSubject(machine), since, figures: {} } : [];
     });

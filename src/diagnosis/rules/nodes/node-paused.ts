@@ -7,7 +7,7 @@ import { nodeSubject, type Rule } from '../rule.ts';
 export const nodePaused: Rule<'node-paused'> = {
   needs: 'api',
   find: (situation) =>
-    situation.snapshot.nodes.flatMap((node) => {
+    situation.inactiveNodes.flatMap((node) => {
       const { id, machine, availability } = node;
       // A node has no host name until its agent has connected once.
       if (availability !== 'pause' || machine === '' || situation.isGone(id)) return [];

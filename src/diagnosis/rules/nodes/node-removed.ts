@@ -5,11 +5,11 @@ import { machineSubject, type Rule } from '../rule.ts';
 
 export const nodeRemoved: Rule<'node-removed'> = {
   needs: 'simulator',
-  find: ({ snapshot, history, reach, nodeWithId }) =>
-    snapshot.machines.flatMap((machine) => {
+  find: ({ snapshot, history, reach, strays }) =>
+    strays.flatMap((machine) => {
       const { nodeId, power, daemon } = machine;
       const removed = nodeId && history.nodes.nodes.get(nodeId)?.removed;
-      if (!removed || !power || daemon !== 'running' || !snapshot.quorum || nodeWithId(nodeId)) return [];
+      if (!removed || !power || daemon !== 'running' || !snapshot.quorum) return [];
       // A host that was off at its removal finds out when it returns.
       const since = latest([removed, history.nodes.machines.get(machine.name)?.repaired]);
       const isOnlyManager = reach.total === 1 && reach.leader === machine.name;

@@ -1,6 +1,5 @@
 /** A container has had its stop signal and runs on, so Docker waits for the grace period. There is one note for each service or host. */
 
-import type { ContainerView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { SECOND, toSeconds } from '../../history/event-ref.ts';
 import { machineSubject, type Report, type Rule, serviceSubject } from '../rule.ts';
@@ -11,10 +10,10 @@ const NOTICEABLE = 2 * SECOND;
 export const stopWaiting: Rule<'stop-waiting'> = {
   needs: 'simulator',
   find(situation) {
-    const { snapshot, now } = situation;
+    const { withAilingContainers, now } = situation;
     const oldest = new Map<string, Report<'stop-waiting'>>();
-    for (const machine of snapshot.machines)
-      for (const { name, taskId, stopping } of stoppingAmong(machine.containers)) {
+    for (const machine of withAilingContainers)
+      for (const { name, taskId, stopping } of machine.containers) {
         if (!stopping || !machine.power || now - stopping.since < NOTICEABLE || now > stopping.killAt) continue;
         const task = situation.tasks.get(taskId ?? '');
         const service = situation.serviceWithId(task?.serviceId ?? '');
@@ -40,14 +39,3 @@ export const stopWaiting: Rule<'stop-waiting'> = {
     return [...oldest.values()];
   },
 };
-
-const stoppingByList = new WeakMap<readonly ContainerView[], ContainerView[]>();
-
-function stoppingAmong(containers: readonly ContainerView[]): ContainerView[] {
-  let stopping = stoppingByList.get(containers);
-  if (!stopping) {
-    stopping = containers.filter((container) => container.stopping);
-    stoppingByList.set(containers, stopping);
-  }
-  return stopping;
-}
