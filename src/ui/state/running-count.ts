@@ -11,6 +11,7 @@ import {
 } from '../../protocol/snapshot.ts';
 import { isOutOfContact, isUnreachable } from './actual-state.ts';
 import { machineNamed, nodeWithId, taskWithId } from './rows.ts';
+import { taskTally } from './task-tally.ts';
 
 type Counts = Map<string, number>;
 
@@ -19,15 +20,17 @@ interface HostCount {
   /** Its node is Down or removed, or no decision of the managers reaches it. */
   isOutOfReach: boolean;
   counts: Counts;
+  confirmed: Counts;
 }
 
 /** The counts by service for one snapshot, and each powered host's share of them. */
 interface Tally extends Pick<Snapshot, 'machines' | 'nodes' | 'tasks' | 'links'> {
   hosts: Map<string, HostCount>;
   total: Counts;
+  confirmed: Counts;
 }
 
-let latest: Tally = { machines: [], nodes: [], tasks: [], hosts: new Map(), total: new Map() };
+let latest: Tally = { machines: [], nodes: [], tasks: [], hosts: new Map(), total: new Map(), confirmed: new Map() };
 
 export interface TaskCounts {
   /** The containers that run. On a watched swarm, the running tasks on nodes that are not Down. */
@@ -40,7 +43,7 @@ export interface TaskCounts {
 
 export function taskCounts(snapshot: Snapshot, service: ServiceView): TaskCounts {
   const { id, left = 0, completed } = service;
-  const finished = left > 0 && completed === undefined ? Math.min(left, finishedTasks(snapshot.tasks).get(id) ?? 0) : 0;
+  const finished = left > 0 && completed === undefined ? Math.min(left, taskTally(snapshot.tasks, id).finished) : 0;
   if (!hidesContainers(snapshot)) return { running: tallyOf(snapshot).total.get(id) ?? 0, unconfirmed: 0, finished };
   return {
     running: service.live ?? service.running,
@@ -48,6 +51,10 @@ export function taskCounts(snapshot: Snapshot, service: ServiceView): TaskCounts
     finished,
   };
 }
+
+/** Counts a service's containers that run, and that the managers rely on. */
+export const confirmedTasks = (snapshot: Snapshot, { id }: ServiceView): number =>
+  tallyOf(snapshot).confirmed.get(id) ?? 0;
 
 /** Returns the names of the hosts that are known to run a task of the service, in the order of the snapshot. */
 export function hostsRunning(snapshot: Snapshot, { id }: ServiceView): string[] {
@@ -59,18 +66,6 @@ export function hostsRunning(snapshot: Snapshot, { id }: ServiceView): string[] 
 const hidesContainers = ({ machines }: Snapshot): boolean => machines[0]?.known === 'node';
 const isStopping = ({ desiredState }: TaskView): boolean => desiredState === 'shutdown' || desiredState === 'remove';
 const countOne = (counts: Counts, service: string): Counts => counts.set(service, (counts.get(service) ?? 0) + 1);
-
-const finishedByTasks = new WeakMap<readonly TaskView[], Counts>();
-
-function finishedTasks(tasks: readonly TaskView[]): Counts {
-  let counts = finishedByTasks.get(tasks);
-  if (counts) return counts;
-  finishedByTasks.set(tasks, (counts = new Map()));
-  for (const { serviceId, state, desiredState, successor } of tasks)
-    if (serviceId && state === 'complete' && desiredState === 'shutdown' && successor === null)
-      countOne(counts, serviceId);
-  return counts;
-}
 
 /** The running tasks that a watched swarm reports: by host where the node answers, and in total where it is unreachable. */
 interface Report extends Pick<Snapshot, 'nodes' | 'tasks'> {
@@ -107,11 +102,11 @@ function updateTally(before: Tally, snapshot: Snapshot): Tally {
   const { machines, nodes, tasks, links } = snapshot;
   const { removed, added } = changedRows(before.tasks, tasks);
   const changed = removed.concat(added);
-  const touched = new Set(changed.map(({ machine }) => machine));
+  const touched = new Set([...changed, ...changedRows(before.nodes, nodes).added].map(({ machine }) => machine));
   // The task of a removed node names no host, but may still have a container on any.
   const isAnywhere = changed.some(({ machine, nodeId }) => machine === null && nodeId !== null);
   const hosts = new Map<string, HostCount>();
-  const total = new Map(before.total);
+  const [total, confirmed] = [new Map(before.total), new Map(before.confirmed)];
   for (const machine of machines) {
     const { name, power, containers, nodeId } = machine;
     if (!power) continue;
@@ -123,11 +118,17 @@ function updateTally(before: Tally, snapshot: Snapshot): Tally {
       continue;
     }
     const counts = countContainers(snapshot, containers, isOutOfReach);
-    hosts.set(name, { containers, isOutOfReach, counts });
+    const host = { containers, isOutOfReach, counts, confirmed: countConfirmed(snapshot, containers) };
+    hosts.set(name, host);
     add(total, counts, 1);
+    add(confirmed, host.confirmed, 1);
   }
-  for (const [name, known] of before.hosts) if (hosts.get(name) !== known) add(total, known.counts, -1);
-  return { machines, nodes, tasks, links, hosts, total };
+  for (const [name, known] of before.hosts) {
+    if (hosts.get(name) === known) continue;
+    add(total, known.counts, -1);
+    add(confirmed, known.confirmed, -1);
+  }
+  return { machines, nodes, tasks, links, hosts, total, confirmed };
 }
 
 function add(total: Counts, counts: Counts, sign: 1 | -1): void {
@@ -145,6 +146,16 @@ function countContainers(snapshot: Snapshot, containers: MachineView['containers
     // A container can outlive the record of its task.
     const service = task ? task.serviceId : rowWith(endpoints, networkKeys.endpoints, id)?.service;
     if (service) countOne(counts, service);
+  }
+  return counts;
+}
+
+function countConfirmed(snapshot: Snapshot, containers: MachineView['containers']): Counts {
+  const counts: Counts = new Map();
+  for (const { state, taskId, isRerun } of containers) {
+    const task = state === 'running' && !isRerun ? taskWithId(snapshot, taskId) : undefined;
+    if (!task?.serviceId || task.state !== 'running' || task.desiredState !== 'running') continue;
+    if (nodeWithId(snapshot, task.nodeId)?.state !== 'down') countOne(counts, task.serviceId);
   }
   return counts;
 }

@@ -1,8 +1,8 @@
 /** Describes how far a service is from its desired state. */
 import { t } from '@lingui/core/macro';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
-import { nodeWithId } from './rows.ts';
-import { type TaskCounts, taskCounts } from './running-count.ts';
+import { confirmedTasks, type TaskCounts, taskCounts } from './running-count.ts';
+import { taskTally } from './task-tally.ts';
 
 export interface ServiceStatus {
   /** Tasks that really run; for a job, tasks that have completed. */
@@ -59,14 +59,13 @@ function recordedIn(snapshot: Snapshot, service: ServiceView, { running }: TaskC
   const isShort = snapshot.findings?.some(
     (one) => one.code === 'tasks-missing' && one.subject.id === service.id && one.figures.running < running,
   );
-  return service.live === undefined && (running !== service.running || isShort)
-    ? recordsOf(snapshot).get(service.id)
-    : undefined;
+  if (service.live !== undefined || (running === service.running && !isShort)) return undefined;
+  const { listed } = taskTally(snapshot.tasks, service.id);
+  return listed > 0 ? { listed, confirmed: confirmedTasks(snapshot, service) } : undefined;
 }
 
 function troubleOf({ findings = [], tasks }: Snapshot, { id }: ServiceView): TaskTrouble | undefined {
-  const waitsOn = (node: string): boolean =>
-    tasks.some(({ serviceId, nodeId, containerId }) => serviceId === id && nodeId === node && containerId === null);
+  const waitsOn = (node: string): boolean => Boolean(taskTally(tasks, id).withoutContainer.get(node));
   const has = (wanted: string): boolean => findings.some(({ code, subject }) => code === wanted && subject.id === id);
   const isStalled = findings.some(
     ({ code, subject }) =>
@@ -75,27 +74,6 @@ function troubleOf({ findings = [], tasks }: Snapshot, { id }: ServiceView): Tas
       ((code === 'node-silent' || code === 'node-left') && waitsOn(subject.id)),
   );
   return isStalled || has('unallocated') ? 'stalled' : (['crash-loop', 'task-rejected'] as const).find(has);
-}
-
-const recordsBySnapshot = new WeakMap<Snapshot, Map<string | null, Recorded>>();
-
-function recordsOf(snapshot: Snapshot): ReadonlyMap<string | null, Recorded> {
-  let records = recordsBySnapshot.get(snapshot);
-  if (records) return records;
-  recordsBySnapshot.set(snapshot, (records = new Map()));
-  const running = new Set<string | null>();
-  for (const { power, containers } of snapshot.machines)
-    for (const { state, taskId, isRerun } of containers)
-      if (power && state === 'running' && !isRerun) running.add(taskId);
-  for (const { id, serviceId, nodeId, state, desiredState } of snapshot.tasks) {
-    if (state !== 'running') continue;
-    const record = records.get(serviceId) ?? { listed: 0, confirmed: 0 };
-    records.set(serviceId, record);
-    record.listed++;
-    if (running.has(id) && desiredState === 'running' && nodeWithId(snapshot, nodeId)?.state !== 'down')
-      record.confirmed++;
-  }
-  return records;
 }
 
 /** Returns how many more tasks should run. Finished ones are not missed, and a global service no longer counts them as desired. */
