@@ -47,6 +47,8 @@ export interface PlaybackHost {
 /** A served cluster that no page watches is checked this often. */
 const UNWATCHED_CHECK_MS = 1000;
 const PLAY_SLICE = 250_000;
+/** A longer story gets checkpoints all the same, or going back would have to replay all of it. */
+const CHECKPOINT_WAITS_FOR: Micros = 60_000_000;
 
 /** How often to check whether the swarm is only waiting for a timer. */
 const LOOK_AHEAD_MS = 300;
@@ -72,8 +74,8 @@ export class Playback {
   readonly loaded: LoadedWorld;
   /** Playing pauses once at this time. */
   pauseAt: Micros | null = null;
-  /** A story was moving when the simulation was last diagnosed. */
-  #hasStory = false;
+  /** The beginning of the story that was moving when the simulation was last diagnosed. */
+  #storySince: Micros | null = null;
   readonly #frame = new FrameSnapshot();
   readonly #throttle = new PublishThrottle();
   /** The pacer was last told of a story in progress, so it must also be told of its end. */
@@ -125,9 +127,16 @@ export class Playback {
     if (!isLed) this.#lookAhead();
     await this.#play(isLed ? 0 : pacer.tick(startedAt), startedAt + budget);
     await this.#host.syncFollower();
-    this.loaded.travel.saveCheckpoint(() => platform.wallNow());
+    if (!this.#mustNotFreeze) this.loaded.travel.saveCheckpoint(() => platform.wallNow());
     this.lookAround();
     this.flushTerminals();
+  }
+
+  /** A checkpoint of a large cluster can take seconds, so it waits for the end of a story that is playing. */
+  get #mustNotFreeze(): boolean {
+    const { isLarge, now } = this.loaded.travel.shown;
+    const isTelling = this.#storySince !== null && now - this.#storySince < CHECKPOINT_WAITS_FOR;
+    return Boolean(isLarge) && isTelling && this.#host.pacer.playing;
   }
 
   /** Periodically tells the pacer which timer the swarm is waiting for. */
@@ -475,8 +484,12 @@ export class Playback {
     const { shown, isPast, branch } = this.loaded.travel;
     const verdict = diagnose(shown, snapshot);
     if (!isPast) noteOutages(branch, verdict.findings);
-    this.#hasStory = verdict.story !== null && verdict.story.phase.is !== 'recap';
+    this.#storySince = verdict.story && verdict.story.phase.is !== 'recap' ? verdict.story.startedAt : null;
     return verdict;
+  }
+
+  get #hasStory(): boolean {
+    return this.#storySince !== null;
   }
 
   /** Adds the invariants to a snapshot. The first violation of each is logged, or stops time where the platform has no log. */

@@ -1,5 +1,6 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
+import { Cluster } from '../../engine/cluster.ts';
 import { createCluster, restoreCluster } from '../../images/clusters.ts';
 import { applyDelta } from '../../protocol/apply-delta.ts';
 import type { Fault } from '../../protocol/faults.ts';
@@ -612,4 +613,31 @@ test.each([
   expect(outcome).toMatchObject({ started, problem: null });
   expect(seconds).toBeGreaterThan(1);
   expect(viewer.snapshot.services[0]?.running).toBe(replicas);
+});
+
+describe('a large cluster, whose checkpoints freeze the picture,', () => {
+  async function openLarge() {
+    onTestFinished(() => void vi.restoreAllMocks());
+    vi.spyOn(Cluster.prototype, 'isLarge', 'get').mockReturnValue(true);
+    const viewer = await Viewer.of();
+    return { viewer, checkpoint: vi.spyOn(Cluster.prototype, 'checkpoint') };
+  }
+
+  test('is copied only after the story that is playing', async () => {
+    const { viewer, checkpoint } = await openLarge();
+    await viewer.kill('node5');
+    await viewer.phase('rescheduling');
+    expect(checkpoint).not.toHaveBeenCalled();
+    await viewer.recap();
+    expect(checkpoint).toHaveBeenCalled();
+  });
+
+  test('is copied during a story that lasts for minutes', async () => {
+    const { viewer, checkpoint } = await openLarge();
+    await viewer.run('docker service update -d --force --update-delay 50s web');
+    await viewer.phase('updating');
+    checkpoint.mockClear();
+    await viewer.until(() => checkpoint.mock.calls.length > 0);
+    expect(viewer.story?.phase.is).toBe('updating');
+  });
 });
