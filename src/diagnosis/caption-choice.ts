@@ -40,7 +40,7 @@ export function chooseCaption(story: StoryView | null, findings: readonly Findin
     const blocker = findings.find(({ id }) => id === blockedBy);
     if (blocker) return { is: 'finding', finding: blocker, story };
     const note = notes.find(
-      (one) => one.since >= story.startedAt && !TOLD_BY_RECAPS.has(one.code) && !isOfOtherNode(one, story),
+      (one) => one.since >= story.startedAt && !TOLD_BY_RECAPS.has(one.code) && !isBesideThePoint(one, story),
     );
     return { is: 'story', story, note: note ?? null };
   }
@@ -51,5 +51,8 @@ export function chooseCaption(story: StoryView | null, findings: readonly Findin
   return finding ? { is: 'finding', finding, story: null } : { is: 'healthy' };
 }
 
-const isOfOtherNode = ({ code, figures }: Finding, { nodes }: StoryView): boolean =>
-  code === 'volume-left-behind' && nodes.length > 0 && !nodes.includes(figures.from);
+/** A note shortens the recap, which must not lose the tasks that have moved. */
+function isBesideThePoint({ code, subject, figures }: Finding, { nodes, steps }: StoryView): boolean {
+  if (code === 'node-paused') return steps.includes('rescheduled') && nodes.includes(subject.name);
+  return code === 'volume-left-behind' && nodes.length > 0 && !nodes.includes(figures.from);
+}

@@ -119,6 +119,8 @@ export interface MachineView {
   swarm: 'inactive' | 'pending' | 'active' | 'error' | 'locked';
   /** Its daemon is starting, and will find its keys locked. */
   startsLocked?: true;
+  /** It is a manager, and the keys on its disk need the unlock key. */
+  hasLockedKeys?: true;
   nodeId: string | null;
   /** Role by certificate; null outside a swarm. */
   role: 'manager' | 'worker' | null;

@@ -3,6 +3,7 @@ import type { SpecChanges, UpdateStateName } from '../../protocol/event-payloads
 import type { EventId, EventOf, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { AllocationFailure } from '../../protocol/reasons.ts';
 import type { QuietEnd, ServiceChange } from '../../protocol/story.ts';
+import { imageMeantIn } from '../similar-image.ts';
 import { append, type EventRef, isAfter, latest, objectId, refOf } from './event-ref.ts';
 import type { NodeHistory } from './node-history.ts';
 import type { Proposals } from './proposals.ts';
@@ -223,7 +224,8 @@ export class ServiceHistory {
     if ((task.stopped && task.stopped.at < ref.at) || this.#wasLostWithNode(task)) return;
     const hasRun = state !== 'rejected' && !error.startsWith('starting container failed');
     const kind = !hasRun ? 'rejected' : error.includes('unhealthy container') ? 'unhealthy' : 'exited';
-    const wasDiskFull = task.wasOnFullDisk && !hasRun && /No such image|no space left/.test(error);
+    const wasDiskFull =
+      task.wasOnFullDisk && !hasRun && /No such image|no space left/.test(error) && !imageMeantIn(error);
     this.#fail(service, task, ref, {
       kind,
       exitCode: hasRun ? exitCode : null,

@@ -75,6 +75,7 @@ export class MachineRows {
       ...(hardware.architecture && { architecture: hardware.architecture }),
       swarm: swarm.state.localState,
       ...(machine.state.daemon === 'starting' && swarm.hasLockedKeys && { startsLocked: true }),
+      ...(swarm.state.identity?.role === 'manager' && swarm.hasLockedKeys && { hasLockedKeys: true }),
       nodeId: swarm.state.identity?.nodeId ?? null,
       role: swarm.state.identity?.role ?? null,
       isLeader: manager?.isLeading ?? false,

@@ -40,6 +40,8 @@ export const quorumLost: Rule<'quorum-lost'> = {
     const since = wasReduced ? memberRemoved : lost;
     const fault = latest(missing.map((manager) => (isAfter(manager.since, since) ? null : manager.since)));
     const forcing = forcingHost(situation);
+    const isAutolocked = ({ node, outage }: Missing): boolean =>
+      outage === 'locked' || situation.machineNamed(node)?.hasLockedKeys === true;
     const figures = {
       quorum: situation.quorum,
       missing: missing.map(({ since: _, isStarting: __, ...manager }) => manager),
@@ -48,9 +50,7 @@ export const quorumLost: Rule<'quorum-lost'> = {
       ...(forcing && { forcing }),
       ...(wasReduced && { wasReduced }),
       ...(outdated && { outdated }),
-      ...((snapshot.cluster?.settings.autoLock ?? missing.some(({ outage }) => outage === 'locked')) && {
-        hasAutolock: true as const,
-      }),
+      ...((snapshot.cluster?.settings.autoLock ?? missing.some(isAutolocked)) && { hasAutolock: true as const }),
       containers: isWatched ? null : allRunningContainers(snapshot),
     };
     return [{ severity: isReturning ? 'progress' : 'problem', subject: CLUSTER, since, causes: [fault], figures }];

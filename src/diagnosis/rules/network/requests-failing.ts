@@ -2,6 +2,7 @@
 import type { ConnectionView, FailureRun } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { FindingCode, Severity } from '../../../protocol/finding.ts';
+import type { EndpointView } from '../../../protocol/network-view.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { latest, SECOND } from '../../history/event-ref.ts';
 import type { Situation } from '../../situation/situation.ts';
@@ -59,13 +60,13 @@ export const requestsFailing: Rule<'requests-failing'> = {
       });
       const removedAt = restart || !service ? removalOf(connection, caller, situation) : 0;
       const loopSince = restart?.loopSince && Math.max(restart.loopSince, removedAt);
-      const shouldResolve =
+      const isUnlearned = (run: FailureRun): boolean | undefined =>
+        run.reason === 'name not found' &&
         caller &&
         service &&
         situation.runningOf(service) > 0 &&
         resolves(caller, service, target.host) &&
-        // A task that an update has yet to replace may lack that network.
-        !found.get(caller.id, 'update-running', 'update-paused');
+        !mayLackNetwork(caller, run, situation, found);
       return toReport(current).map(({ run, cause, isPassedOn }) => ({
         severity: severityOf(cause, situation),
         // Nothing is known against the target, so the caller may have the wrong name, network or port.
@@ -81,7 +82,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
           reason: run.drop ?? run.reason,
           detail: run.detail,
           ...(run.refusal && { refusal: run.refusal }),
-          ...(shouldResolve && run.reason === 'name not found' ? { isUnlearned: true } : {}),
+          ...(isUnlearned(run) && { isUnlearned: true as const }),
           ...(run.refusal &&
             service &&
             isNamed(service, target.host) &&
@@ -98,6 +99,18 @@ export const requestsFailing: Rule<'requests-failing'> = {
       }));
     }),
 };
+
+/** The request may have come from a task that an update has yet to replace or has just replaced, and that is on other networks. */
+function mayLackNetwork(caller: ServiceView, run: FailureRun, situation: Situation, found: Found): boolean {
+  if (!found.get(caller.id, 'update-running', 'update-paused')) return false;
+  const lacksOne = ({ service, interfaces }: EndpointView): boolean =>
+    service === caller.id && !caller.networks?.every(({ id }) => interfaces.some(({ network }) => network === id));
+  const tasks = [...(situation.historyOf(caller)?.slots.values() ?? [])].flat();
+  return (
+    tasks.some(({ ended }) => ended && ended.at >= run.at) ||
+    (situation.snapshot.network?.endpoints ?? []).some(lacksOne)
+  );
+}
 
 function otherHost({ detail }: FailureRun, { snapshot }: Situation): { tryFrom: string } | undefined {
   if (detail?.code !== 'port-closed') return undefined;

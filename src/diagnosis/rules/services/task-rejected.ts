@@ -5,10 +5,10 @@ import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { type EventRef, earliest, isAfter } from '../../history/event-ref.ts';
 import { isOfSpec } from '../../history/task-record.ts';
+import { similarImage } from '../../similar-image.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { isJob, type SlotFailure } from '../../situation/slot-failures.ts';
 import { serviceRule } from '../rule.ts';
-import { similarImage } from '../similar-image.ts';
 
 type Reason = FindingFigures['task-rejected']['reason'];
 
@@ -36,7 +36,7 @@ export const taskRejected = serviceRule<'task-rejected'>('api', (service, situat
   const { error } = failure;
   const known = record.pullRefusal ?? REASONS.find(([pattern]) => pattern.test(error))?.[1] ?? null;
   const similar = known === 'no-image' && similarImage(current.image);
-  const reason = failure.wasDiskFull && known === 'no-image' && !similar ? 'disk-full' : known;
+  const reason = failure.wasDiskFull && known === 'no-image' ? 'disk-full' : known;
   return {
     severity: 'problem',
     since: (isJob(service) && firstRejection(service, situation)) || first.failure.streakSince,

@@ -1,8 +1,8 @@
 /** An update or a rollback has stopped at a failed task, and waits for a person. */
 
 import { quietEndIn } from '../../history/service-history.ts';
+import { imageMeantIn } from '../../similar-image.ts';
 import { serviceRule } from '../rule.ts';
-import { similarImage } from '../similar-image.ts';
 
 export const updatePaused = serviceRule<'update-paused'>('api', (service, situation, found) => {
   const status = service.updateStatus;
@@ -11,7 +11,7 @@ export const updatePaused = serviceRule<'update-paused'>('api', (service, situat
   const end = status.state === 'rollback_paused' ? update?.rollbackDisplaced : undefined;
   const failure = end ? null : (update?.rollbackFailure ?? update?.failure);
   const error = failure?.error ?? '';
-  const similar = similarImage(/^No such image: (\S+)/.exec(error)?.[1] ?? '');
+  const similar = imageMeantIn(error);
   // A later attempt on another disk shows that the full one was not the only obstacle.
   const hasOtherReason = (found.get(service.id, 'task-rejected')?.figures.reason ?? 'disk-full') !== 'disk-full';
   return {

@@ -3,7 +3,7 @@
 import { suggestSpellings } from '../../../lib/spelling-suggestions.ts';
 import type { Refusal } from '../../../protocol/finding.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
-import { similarImage } from '../similar-image.ts';
+import { similarImage } from '../../similar-image.ts';
 
 /** Besides a misspelling, it recognises a task's name for its service's, and a name without its stack's prefix. */
 export function similarName(reason: Refusal, name: string, host: MachineView, snapshot: Snapshot): string | undefined {

@@ -698,4 +698,16 @@ testSentences([
     moves: [docker('run -d -p 80:80 --name site nginx; true')],
     says: /Port 80 was taken.*remove it with docker rm/,
   },
+  {
+    name: 'an update meets a restarted node',
+    start: 'blog',
+    moves: [
+      '!daemon-restart node1',
+      'wait 30',
+      docker('service update -d --constraint-add node.hostname==node1 blogstack_app'),
+      'wait 10',
+    ],
+    says: /to db:3306 fail\. The service runs on a shared network/,
+    never: /That name is unknown/,
+  },
 ]);

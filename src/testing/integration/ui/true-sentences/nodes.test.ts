@@ -1637,4 +1637,22 @@ testSentences([
     says: /node4 is paused/,
     never: /keeps its tasks/,
   },
+  {
+    name: 'autolock, all managers off',
+    moves: [
+      docker('swarm update --autolock=true'),
+      'wait 2',
+      '!power-off node1',
+      '!power-off node2',
+      '!power-off node3',
+      'wait 10',
+    ],
+    says: /With autolock on, docker swarm init --force-new-cluster fails/,
+    never: /on a manager that is left/,
+  },
+  {
+    name: 'a failed node is paused',
+    moves: ['!power-off node4', 'wait 2', docker('node update --availability pause node4'), 'wait 30'],
+    says: /node4 was marked Down after \d+ s\..*web\.5 on node5/,
+  },
 ]);

@@ -2210,4 +2210,11 @@ testSentences([
     ],
     says: /^The scheduler places slow\.\d on node\d\. New tasks wait/,
   },
+  {
+    name: 'a typo meets a full disk',
+    start: 'voting-app',
+    moves: ['!disk-full node2', 'wait 4', docker('service update -d --image ngnix worker'), 'wait 8'],
+    says: /Did you mean nginx/,
+    never: /on a node whose disk was full/,
+  },
 ]);

@@ -1,9 +1,0 @@
-/** Finds the well-known image that a reference may be a typo of. */
-import { meantImage } from '../../images/catalogue/spelling.ts';
-import { familiarRepository, parseImageReference } from '../../lib/image-reference.ts';
-
-export function similarImage(text: string): string | undefined {
-  const reference = parseImageReference(text);
-  const meant = reference && meantImage({ repository: familiarRepository(reference), tag: reference.tag ?? 'latest' });
-  return meant?.replace(/:latest$/, '');
-}
