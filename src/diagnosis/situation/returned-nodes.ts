@@ -44,6 +44,9 @@ export function returnedMachines(input: Input): ReturnedMachine[] {
   if (disconnectedManager(input.reach)) return [];
   const repairs = new Map<string, Pick<ReturnedMachine, 'repaired' | 'isHealed'>>();
   const isRelevant = (ref: EventRef): boolean => now - ref.at < REJOINS_WITHIN || !isAfter(history.lastInput, ref);
+  const leaderless = input.reach.hasQuorum ? null : history.raft.leaderships.at(-1)?.ended;
+  const awaitsQuorum = (name: string, repaired: EventRef): boolean =>
+    Boolean(leaderless) && isAfter(repaired, leaderless) && input.machineNamed(name)?.role === 'worker';
   const { restored } = history.links;
   if (restored && isRelevant(restored))
     for (const name of healedBy(restored, input)) repairs.set(name, { repaired: restored, isHealed: true });
@@ -51,7 +54,7 @@ export function returnedMachines(input: Input): ReturnedMachine[] {
     if (isAfter(repaired, repairs.get(name)?.repaired)) repairs.set(name, { repaired, isHealed });
   };
   for (const [name, { repaired, reconnected }] of history.nodes.machines) {
-    if (!repaired || !isRelevant(repaired)) continue;
+    if (!repaired || !(isRelevant(repaired) || awaitsQuorum(name, repaired))) continue;
     // The only manager has led all along without its cable, so it is the others that return.
     const [only, second] = repaired === reconnected ? managersAt(repaired, input) : [];
     const hasLed = only === name && second === undefined;

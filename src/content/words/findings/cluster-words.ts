@@ -68,7 +68,7 @@ export const clusterWords: WordsTable<
         firewalled && obstacleText({ node: firewalled, outage: null, obstacle: 'firewall' }),
         ...new Set(missing.map(obstacleText)),
         severity === 'progress' && t`A manager is starting.`,
-        containers === 0 ? t`No container is running.` : keepRunning(containers),
+        containers === 0 ? t`No container is running in the swarm.` : keepRunning(containers),
       ),
       command: 'docker node ls',
       remedy: quorumRemedy(quorum, figures),

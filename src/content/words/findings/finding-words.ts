@@ -75,7 +75,10 @@ function withoutQuorum(words: FindingWords, { code }: Finding, { figures }: Find
     return { ...words, remedy: t`Restore the quorum first.` };
   // A forced cluster has dropped the other managers from Raft, after which they cannot be demoted.
   if (demotes && figures.quorum && isLostForGood(figures.quorum, figures.missing))
-    return { ...words, remedy: t`After a new cluster has been forced, remove its entry with docker node rm.` };
+    return {
+      ...words,
+      remedy: figures.hasAutolock ? '' : t`After a new cluster has been forced, remove its entry with docker node rm.`,
+    };
   const isHalted = REPEATING.has(code);
   const isBlocked = words.remedy !== '' && (isHalted || NEEDS_QUORUM.test(words.remedy));
   return {

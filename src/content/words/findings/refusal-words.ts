@@ -313,7 +313,7 @@ export function explainRefusal(
     case 'network-in-use':
       return explain(
         sentences(
-          t`A network cannot be removed while a service, a task or a container uses it. A task counts until it has stopped.`,
+          t`A network cannot be removed while a service, a task or a container uses it.`,
           user && t`The service ${user} uses it.`,
         ),
         t`Remove or disconnect what uses it, wait for the containers to stop, and try again.`,

@@ -1,6 +1,6 @@
 /** Fewer than a majority of the managers can reach each other, whether they failed, were cut off or left. */
 
-import type { MissingManager, NodeOutage } from '../../../protocol/finding.ts';
+import { canReturn, type MissingManager, type NodeOutage } from '../../../protocol/finding.ts';
 import { allRunningContainers, dropsRaft, type RaftBlock, raftBlockOf } from '../../../protocol/reachability.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { type EventRef, earliest, isAfter, latest, SECOND } from '../../history/event-ref.ts';
@@ -40,8 +40,6 @@ export const quorumLost: Rule<'quorum-lost'> = {
     const since = wasReduced ? memberRemoved : lost;
     const fault = latest(missing.map((manager) => (isAfter(manager.since, since) ? null : manager.since)));
     const forcing = forcingHost(situation);
-    const isAutolocked = ({ node, outage }: Missing): boolean =>
-      outage === 'locked' || situation.machineNamed(node)?.hasLockedKeys === true;
     const figures = {
       quorum: situation.quorum,
       missing: missing.map(({ since: _, isStarting: __, ...manager }) => manager),
@@ -50,12 +48,18 @@ export const quorumLost: Rule<'quorum-lost'> = {
       ...(forcing && { forcing }),
       ...(wasReduced && { wasReduced }),
       ...(outdated && { outdated }),
-      ...((snapshot.cluster?.settings.autoLock ?? missing.some(isAutolocked)) && { hasAutolock: true as const }),
+      ...((snapshot.cluster?.settings.autoLock ?? areAutolocked(missing, situation)) && { hasAutolock: true as const }),
       containers: isWatched ? null : allRunningContainers(snapshot),
     };
     return [{ severity: isReturning ? 'progress' : 'problem', subject: CLUSTER, since, causes: [fault], figures }];
   },
 };
+
+/** A manager that was off can have missed the end of autolock, so one with locked keys proves nothing. */
+function areAutolocked(missing: readonly Missing[], { machineNamed }: Situation): boolean {
+  const left = missing.filter(canReturn);
+  return left.length > 0 && left.every(({ node, outage }) => outage === 'locked' || machineNamed(node)?.hasLockedKeys);
+}
 
 /** A manager stops before it starts the cluster that was forced on it. */
 function forcingHost({ history, machineNamed }: Situation): string | undefined {

@@ -1,5 +1,6 @@
 /** A container has had its stop signal and runs on, so Docker waits for the grace period. There is one note for each service or host. */
 
+import type { MachineView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { SECOND, toSeconds } from '../../history/event-ref.ts';
 import { machineSubject, type Report, type Rule, serviceSubject } from '../rule.ts';
@@ -11,6 +12,8 @@ export const stopWaiting: Rule<'stop-waiting'> = {
   needs: 'simulator',
   find(situation) {
     const { withAilingContainers, now } = situation;
+    // The snapshot lacks the services of a second swarm.
+    const isElsewhere = (machine: MachineView): boolean => situation.strays.includes(machine);
     const oldest = new Map<string, Report<'stop-waiting'>>();
     for (const machine of withAilingContainers)
       for (const { name, taskId, stopping } of machine.containers) {
@@ -30,7 +33,7 @@ export const stopWaiting: Rule<'stop-waiting'> = {
             container: task && service ? nameOf(task) : name,
             node: machine.name,
             isTask: taskId !== null,
-            ...(taskId && !service && situation.hasLeader && { isRemoved: true }),
+            ...(taskId && !service && situation.hasLeader && !isElsewhere(machine) && { isRemoved: true }),
             signal: stopping.signal,
             graceSeconds: toSeconds(stopping.killAt - stopping.since),
           },

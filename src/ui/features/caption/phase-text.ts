@@ -198,7 +198,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       );
     case 'still-serving':
       if (phase.containers === 0)
-        return say(t`No container is running.`, t`No task can be started until the quorum is back.`);
+        return say(t`No container is running in the swarm.`, t`No task can be started until the quorum is back.`);
       return say(
         plural(phase.containers, { one: '# container keeps running.', other: '# containers keep running.' }),
         t`Running tasks and the routing mesh do not need a leader.`,
