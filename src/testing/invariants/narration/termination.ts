@@ -71,6 +71,8 @@ function isHealthy(truth: TrueState): boolean {
   return (
     !hasFaults &&
     truth.containers(truth.machines, ['paused']).length === 0 &&
+    // A host that is joining may wait long for its next attempt, and no member or node shows that.
+    truth.machines.every(({ swarm }) => swarm.state.localState !== 'pending') &&
     truth.leader !== undefined &&
     truth.members.every(({ machine }) => raftOf(machine)?.leader === raftOf(truth.leader)?.leader) &&
     truth.nodes.every(({ id }) => truth.isHeard(id)) &&
