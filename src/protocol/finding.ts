@@ -449,7 +449,8 @@ export interface FindingFigures {
   };
   /** `error` is that of the task that failed, or empty if it is not known. */
   'update-paused': { isRollback: boolean; error: string; end?: QuietEnd; similar?: string };
-  'update-rolled-back': { error: string; end?: QuietEnd };
+  /** `isKept`: the rollback has undone a later command instead. */
+  'update-rolled-back': { error: string; end?: QuietEnd; isKept?: true };
   /** `awaits` is an unfinished task on a node that is Down. Its node is null if it has been removed from the swarm. */
   'job-running': {
     completed: number;

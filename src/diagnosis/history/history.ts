@@ -1,6 +1,6 @@
 /**
  * The recent history that a snapshot lacks: when things began, and why. It is a fold over the events and nothing else, so it
- * is the same however time was sliced. Its size is bounded by the number of machines and slots.
+ * is the same however time was sliced. Its size is bounded by the number of machines, slots and named volumes.
  */
 
 import type { EventId, TraceEvent } from '../../protocol/events.ts';
@@ -36,6 +36,8 @@ export class History {
   readonly networks = new Map<string, EventRef & { unallocated?: AllocationFailure }>();
   /** The nodes that have joined another swarm on the same hosts, by id. */
   readonly strangers = new Map<string, EventRef & { admittedBy: string }>();
+  /** When each named volume was first created, by `MACHINE NAME`. */
+  readonly volumes = new Map<string, EventRef>();
   /** The first event that it has seen. */
   first: EventRef = { id: 0, at: 0 };
   lastId: EventId = 0;
@@ -64,6 +66,10 @@ export class History {
     this.links.note(event);
     if (event.kind === 'network.created') this.networks.set(objectId(event, 'network') ?? '', refOf(event));
     if (event.kind === 'network.removed') this.networks.delete(objectId(event, 'network') ?? '');
+    if (event.kind === 'volume.created' && !event.data.anonymous) {
+      const key = `${event.machine} ${event.data.volume}`;
+      if (!this.volumes.has(key)) this.volumes.set(key, refOf(event));
+    }
     const waiting = event.kind === 'allocator.waiting' && this.networks.get(objectId(event, 'network') ?? '');
     if (waiting) waiting.unallocated = event.data.reasonCode;
     this.raft.note(event);

@@ -50,7 +50,9 @@ export interface Update extends EventRef {
   resumes?: EventRef | undefined;
   /** The failure that paused it or rolled it back, or else the first of a task that it created. */
   failure: Failure | null;
-  /** The same for its automatic rollback. */
+  /** Another command had followed it, so its automatic rollback undoes that one instead. */
+  isKept?: boolean;
+  /** The `failure` of its automatic rollback. */
   rollbackFailure?: Failure;
   /** A task that it created was stopped because its node had changed, which Swarm counts as a failure too. */
   displaced?: Displacement | undefined;
@@ -437,7 +439,11 @@ function noteService(service: ServiceRecord, event: TraceEvent): void {
         beginUpdate(service, ref);
       const { update } = service;
       if (!update) return;
-      if (state === 'rollback_started' && !update.isManualRollback) service.specChanged = ref;
+      if (state === 'rollback_started' && !update.isManualRollback) {
+        service.specChanged = ref;
+        if (update.state === 'updating')
+          update.isKept = isAfter(service.changed, update) && !service.changed?.changes?.rollback;
+      }
       // An update may tolerate some failures, so the first need not be the one that stopped it.
       const decisive = [...service.slots.values()].flat().find(({ id }) => id === event.data.failedTask);
       if (decisive?.failure && update.state === 'updating') update.failure = decisive.failure;

@@ -32,7 +32,10 @@ export const exitStories: Teller = (situation, found) =>
     if (failure.kind !== 'killed' && found.get(service.id, 'update-running')) return [];
     const reading = read(exit, service, situation, found);
     const findings = [found.get(service.id, 'task-failed')];
-    return reading
+    // An update may have created the slot's next task already, and then nothing is restarted.
+    const last = record.slot.at(-1);
+    const isSucceeded = last !== record && isAfter(failure, last?.created);
+    return reading && ('stuck' in reading || !isSucceeded)
       ? {
           trigger: failure,
           action: failure.kind === 'killed' ? failure : null,

@@ -230,7 +230,7 @@ function heartbeats({ nodes }: Loss, action: EventRef, hasElection: boolean, sit
     phase: {
       is: 'heartbeats',
       node: first.name,
-      hasLeft: hasDeparted(first.outage),
+      hasLeft: first.outage === 'left',
       seconds,
       running: counted - dead.length,
       counted,

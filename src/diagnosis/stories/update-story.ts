@@ -174,6 +174,7 @@ function read(
   }
   if (state.endsWith('completed'))
     return hasTrouble(row.id, found) ||
+      update.isKept ||
       isAfter(record.specChanged, stateSet) ||
       // With the failure action `continue`, Docker completes an update whose tasks do not run yet.
       (update.failure !== null && (lastStart?.at ?? 0) > stateSet.at + SEEN_WITHIN) ||

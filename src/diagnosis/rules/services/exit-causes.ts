@@ -7,6 +7,7 @@ import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { SECOND } from '../../history/event-ref.ts';
 import type { Failure } from '../../history/task-record.ts';
 import type { Situation } from '../../situation/situation.ts';
+import { GOSSIP, RECENT } from '../network/failure-causes.ts';
 import type { Entry, Found } from '../rule.ts';
 
 const JUST_BEFORE = 5 * SECOND;
@@ -43,16 +44,31 @@ export function unreachedBy(service: ServiceView, at: Micros, situation: Situati
     hasJustEnded(to.id, at, situation);
   if (open) return situation.snapshot.network?.connections.some(isRival) ? {} : { unreached: open.host };
   const recovered = calls.find(({ lastSuccessAt }) => lastSuccessAt > from);
-  return recovered ? { unreached: recovered.host, isReached: true } : {};
+  return recovered && hasStoppedFailing(service, recovered.host, situation)
+    ? { unreached: recovered.host, isReached: true }
+    : {};
+}
+
+/** All containers of a service share a connection's record, so the success of one proves nothing while another's requests fail. */
+function hasStoppedFailing({ id }: ServiceView, host: string, situation: Situation): boolean {
+  const { network, now } = situation.snapshot;
+  const containers = network?.endpoints.filter(({ service }) => service === id).length ?? 0;
+  if (containers <= 1 && !hasJustEnded(id, now, situation)) return true;
+  // A request that hangs shows its failure late.
+  const isFresh = ({ at, reason }: FailureRun): boolean => now - at < (reason === 'timed out' ? RECENT : GOSSIP);
+  return !network?.connections.some(
+    ({ from, target, failures = [] }) => from?.id === id && target.host === host && failures.some(isFresh),
+  );
 }
 
 /** Returns the figure that names the services whose task ended just before this one's, and which this one has reached since. */
 export function regainedBy(service: ServiceView, at: Micros, situation: Situation): { regained?: string[] } {
-  const names = (situation.snapshot.network?.connections ?? []).flatMap(({ from, to, lastSuccessAt }) =>
+  const names = (situation.snapshot.network?.connections ?? []).flatMap(({ from, to, target, lastSuccessAt }) =>
     from?.id === service.id &&
     to &&
     to.id !== service.id &&
     (lastSuccessAt ?? 0) > at &&
+    hasStoppedFailing(service, target.host, situation) &&
     hasJustEnded(to.id, at, situation)
       ? to.name
       : [],

@@ -13,6 +13,7 @@ export const updateRolledBack = serviceRule<'update-rolled-back'>('simulator', (
     figures: {
       error: update.failure?.error ?? '',
       ...quietEndIn(update),
+      ...(update.isKept && { isKept: true }),
     },
   };
 });

@@ -8,6 +8,8 @@ import { isJob } from '../../situation/slot-failures.ts';
 import { hasEnded, isWanted } from '../../situation/task-index.ts';
 import { serviceRule } from '../rule.ts';
 
+const RESUMES_WITHIN = 5 * SECOND;
+
 export const updateRunning = serviceRule<'update-running'>('api', (service, situation, found) => {
   // No updater runs for a job, so the status of its rollback never changes.
   if (isJob(service)) return null;
@@ -62,12 +64,16 @@ function hasNothingToReplace(service: ServiceView, situation: Situation): boolea
 
 /** A command that repeats the spec of a running update clears its status for good, while the updater goes on. */
 function hasLostStatus(service: ServiceView, situation: Situation): boolean {
-  const { update, changed, specChanged = null, slots } = situation.historyOf(service) ?? {};
+  const { update, changed, specChanged = null, slots, lastEvent } = situation.historyOf(service) ?? {};
   const isOpen = update?.state === 'updating' || update?.state === 'rollback_started';
   if (service.updateStatus || !isOpen || !changed || !isAfter(changed, update) || isAfter(specChanged, update))
     return false;
   // The status is also empty for a moment before the updater starts again.
   if (situation.now - changed.at < SECOND || !situation.hasLeader) return false;
+  // Without a delay, the updater pauses only for a task that does not run yet.
+  const quiet = situation.now - (latest([lastEvent, situation.history.raft.leaderships.at(-1)])?.at ?? 0);
+  const isAtRest = quiet >= RESUMES_WITHIN && situation.tasks.waiting(service.id).length === 0;
+  if (update.state === 'updating' && !service.hasUpdateDelay && isAtRest) return false;
   // A new constraint leaves the tasks that meet it alone, and a rollback those that the update had not reached.
   const isOld = (record: TaskRecord | undefined): boolean => {
     const task = situation.tasks.get(record?.id ?? '');

@@ -17,11 +17,21 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (
     situation.machineNamed(node ?? '')?.volumes?.find((volume) => volume.name === name);
   const hasData = ({ node }: TaskRecord): boolean => names.some((name) => volumeOn(node, name)?.empty === false);
   const history = situation.historyOf(service);
+  // A task of an earlier spec may not have mounted the volume. It did not if the volume was created after it, or for another container.
+  const mayHaveMounted = ({ id, node, created, running }: TaskRecord, name: string): boolean => {
+    if (!isAfter(history?.specChanged, created)) return true;
+    const container = situation.machineNamed(node ?? '')?.containers.find(({ taskId }) => taskId === id);
+    if (container) return volumeOn(node, name)?.containers.includes(container.id) ?? false;
+    const createdAt = situation.history.volumes.get(`${node} ${name}`)?.at ?? volumeOn(node, name)?.createdAt;
+    return createdAt !== undefined && createdAt <= (running?.at ?? 0);
+  };
   for (const recent of history?.slots.values() ?? []) {
     const slot = [...(history?.earlier.get(recent) ?? []), ...recent];
     const record = slot.at(-1);
     const task = record && situation.tasks.get(record.id);
-    const ran = slot.filter(({ node, running }) => running && node !== record?.node);
+    const ran = slot.filter(
+      (one) => one.running && one.node !== record?.node && names.some((name) => mayHaveMounted(one, name)),
+    );
     const before = ran.findLast(hasData) ?? ran.at(-1);
     if (!record?.node || !task || !situation.runs(task) || !before?.node || !before.running) continue;
     // A task that is back with the oldest data has left nothing behind.
@@ -31,7 +41,13 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (
     const isWiped = !situation.machineNamed(before.node) || isAfter(faults?.get('disk-lost'), before.running);
     const volume = names.find((name) => {
       const [old, own] = [volumeOn(before.node, name), volumeOn(record.node, name)];
-      return own && isLocal(own) && own.createdAt > startedAt && (old ? isLocal(old) && !old.empty : isWiped);
+      return (
+        mayHaveMounted(before, name) &&
+        own &&
+        isLocal(own) &&
+        own.createdAt > startedAt &&
+        (old ? isLocal(old) && !old.empty : isWiped)
+      );
     });
     if (!volume) continue;
     const earlier = ran.flatMap(({ node }) => (node && node !== before.node ? node : []));

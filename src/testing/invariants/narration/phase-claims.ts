@@ -146,7 +146,7 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
     return {
       'a leader is at work': truth.leader !== undefined,
       'the node is not Down yet': truth.nodesOn(node).some(({ status }) => status.state !== 'down'),
-      'it has left': !hasLeft || isOutage(node, 'left', observation) || isOutage(node, 'state-lost', observation),
+      'it has left': !hasLeft || isOutage(node, 'left', observation),
       'the managers count that many tasks': counted === tasks.length,
       'that many run': running === tasks.filter(truth.isAlive).length,
     };

@@ -412,7 +412,12 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
         ),
     'tasks are left': figures.completed < figures.total,
   }),
-  'volume-left-behind': ({ figures: { task, volume, from, to, isLost = false } }, { truth }) => ({
+  'volume-left-behind': ({ figures: { task, volume, from, to, isLost = false } }, { truth, trace }) => ({
+    'the slot ran there after the volume was created': trace.has(
+      trace.since(0, 'volume.created', ({ machine, data }) => machine === from && data.volume === volume)[0]?.at ?? 0,
+      'container.started',
+      ({ machine, data }) => machine === from && data.name.startsWith(`${task}.`),
+    ),
     'the second node has such a volume': from !== to && truth.machine(to)?.runtime.state.volumes.has(volume) === true,
     'the first has one unless it is lost': isLost === !truth.machine(from)?.runtime.state.volumes.has(volume),
     'the task is on the second': truth.tasksNamed(task, to).some(isWanted),

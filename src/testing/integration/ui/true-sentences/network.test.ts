@@ -710,4 +710,11 @@ testSentences([
     says: /to db:3306 fail\. The service runs on a shared network/,
     never: /That name is unknown/,
   },
+  {
+    name: 'only a replaced task reaches db',
+    start: 'blog',
+    moves: ['wait 0.5', '!cable-cut node1', 'wait 80', '!cable-mend node1', 'wait 2'],
+    says: /blogstack_app\.1 fails its health check/,
+    never: /It reaches db again/,
+  },
 ]);

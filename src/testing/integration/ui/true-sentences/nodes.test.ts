@@ -1723,4 +1723,10 @@ testSentences([
     says: /No container is running in the swarm/,
     never: /No container is running\./,
   },
+  {
+    name: 'a node that lost its disk has not left',
+    moves: [docker('service scale -d web=0'), 'wait 12', '!disk-lost node4 everything', 'wait 10'],
+    says: /gives up on node4\. Missing heartbeats/,
+    never: /A node that leaves/,
+  },
 ]);

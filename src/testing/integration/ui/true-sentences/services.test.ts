@@ -2217,4 +2217,41 @@ testSentences([
     says: /Did you mean nginx/,
     never: /on a node whose disk was full/,
   },
+  {
+    name: 'an update adds a volume and replicas',
+    moves: [
+      docker('service create -d --name db -e POSTGRES_PASSWORD=x postgres:16'),
+      'wait 15',
+      docker('service update -d --mount-add type=volume,src=pg,dst=/var/lib/postgresql/data --replicas 5 db'),
+      'wait 40',
+    ],
+    says: /db/,
+    never: /its data stayed on/,
+  },
+  {
+    name: 'a crash loop gets a volume',
+    moves: [
+      docker('service create -d --name db postgres:16'),
+      'wait 30',
+      docker(
+        'service update -d --env-add POSTGRES_PASSWORD=x --mount-add type=volume,src=pg,dst=/var/lib/postgresql/data --replicas 2 db',
+      ),
+      'wait 20',
+    ],
+    says: /db/,
+    never: /its data stayed on/,
+  },
+  {
+    name: 'a rollback undoes only a later scale',
+    moves: [
+      docker(
+        "service update -d --health-cmd 'curl -f localhost:81' --health-interval 3s --update-failure-action rollback --update-parallelism 3 web",
+      ),
+      'wait 4',
+      docker('service scale -d web=8'),
+      'wait 70',
+    ],
+    says: /An update of web failed, and is still in effect\..*only the latest command/,
+    never: /has rolled it back/,
+  },
 ]);
