@@ -38,6 +38,8 @@ export class History {
   readonly strangers = new Map<string, EventRef & { admittedBy: string }>();
   /** When each named volume was first created, by `MACHINE NAME`. */
   readonly volumes = new Map<string, EventRef>();
+  /** The latest value to which autolock has been changed, for times when no manager shows the setting. */
+  autoLock: boolean | undefined;
   /** The first event that it has seen. */
   first: EventRef = { id: 0, at: 0 };
   lastId: EventId = 0;
@@ -70,6 +72,8 @@ export class History {
       const key = `${event.machine} ${event.data.volume}`;
       if (!this.volumes.has(key)) this.volumes.set(key, refOf(event));
     }
+    if (event.kind === 'swarm.init') this.autoLock = undefined;
+    if (event.kind === 'cluster.updated') this.autoLock = event.data.autoLock?.to ?? this.autoLock;
     const waiting = event.kind === 'allocator.waiting' && this.networks.get(objectId(event, 'network') ?? '');
     if (waiting) waiting.unallocated = event.data.reasonCode;
     this.raft.note(event);

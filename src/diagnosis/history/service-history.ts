@@ -442,7 +442,8 @@ function noteService(service: ServiceRecord, event: TraceEvent): void {
       if (state === 'rollback_started' && !update.isManualRollback) {
         service.specChanged = ref;
         if (update.state === 'updating')
-          update.isKept = isAfter(service.changed, update) && !service.changed?.changes?.rollback;
+          update.isKept =
+            Boolean(update.resumes) || (isAfter(service.changed, update) && !service.changed?.changes?.rollback);
       }
       // An update may tolerate some failures, so the first need not be the one that stopped it.
       const decisive = [...service.slots.values()].flat().find(({ id }) => id === event.data.failedTask);

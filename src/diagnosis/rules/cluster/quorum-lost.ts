@@ -1,6 +1,6 @@
 /** Fewer than a majority of the managers can reach each other, whether they failed, were cut off or left. */
 
-import { canReturn, type MissingManager, type NodeOutage } from '../../../protocol/finding.ts';
+import type { MissingManager, NodeOutage } from '../../../protocol/finding.ts';
 import { allRunningContainers, dropsRaft, type RaftBlock, raftBlockOf } from '../../../protocol/reachability.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { type EventRef, earliest, isAfter, latest, SECOND } from '../../history/event-ref.ts';
@@ -55,10 +55,11 @@ export const quorumLost: Rule<'quorum-lost'> = {
   },
 };
 
-/** A manager that was off can have missed the end of autolock, so one with locked keys proves nothing. */
-function areAutolocked(missing: readonly Missing[], { machineNamed }: Situation): boolean {
-  const left = missing.filter(canReturn);
-  return left.length > 0 && left.every(({ node, outage }) => outage === 'locked' || machineNamed(node)?.hasLockedKeys);
+/** A manager that was off can have missed a change of the setting, so its keys tell only if there has been none. */
+function areAutolocked(missing: readonly Missing[], { history, machineNamed }: Situation): boolean {
+  return (
+    history.autoLock ?? missing.some(({ node, outage }) => outage === 'locked' || machineNamed(node)?.hasLockedKeys)
+  );
 }
 
 /** A manager stops before it starts the cluster that was forced on it. */

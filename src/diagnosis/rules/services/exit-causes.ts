@@ -44,9 +44,11 @@ export function unreachedBy(service: ServiceView, at: Micros, situation: Situati
     hasJustEnded(to.id, at, situation);
   if (open) return situation.snapshot.network?.connections.some(isRival) ? {} : { unreached: open.host };
   const recovered = calls.find(({ lastSuccessAt }) => lastSuccessAt > from);
-  return recovered && hasStoppedFailing(service, recovered.host, situation)
-    ? { unreached: recovered.host, isReached: true }
-    : {};
+  if (!recovered) return {};
+  return {
+    unreached: recovered.host,
+    ...(hasStoppedFailing(service, recovered.host, situation) && { isReached: true }),
+  };
 }
 
 /** All containers of a service share a connection's record, so the success of one proves nothing while another's requests fail. */

@@ -1,5 +1,5 @@
 /** A rolling update or a rollback is under way. It is stuck if it waits for a new task on a node that is Down. */
-import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
+import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { earliest, isAfter, latest, SECOND } from '../../history/event-ref.ts';
 import { isOfSpec, type TaskRecord } from '../../history/task-record.ts';
@@ -72,9 +72,15 @@ function hasLostStatus(service: ServiceView, situation: Situation): boolean {
   if (situation.now - changed.at < SECOND || !situation.hasLeader) return false;
   // Without a delay, the updater pauses only for a task that does not run yet.
   const quiet = situation.now - (latest([lastEvent, situation.history.raft.leaderships.at(-1)])?.at ?? 0);
-  const isUnstarted = ({ serviceId, state }: TaskView): boolean => serviceId === service.id && state !== 'running';
-  const awaitsAbsent = situation.absent.some(({ id }) => situation.tasks.on(id).some(isUnstarted));
-  const isAtRest = quiet >= RESUMES_WITHIN && !awaitsAbsent && situation.tasks.waiting(service.id).length === 0;
+  const isStranded = ({ isOfUpdate, created, running, nodeId }: TaskRecord): boolean =>
+    isOfUpdate &&
+    isAfter(created, update) &&
+    !running &&
+    nodeId !== null &&
+    (!situation.nodeWithId(nodeId) || situation.absent.some(({ id }) => id === nodeId));
+  const awaitsNode =
+    update.outlived !== undefined || [...(slots?.values() ?? [])].some((slot) => slot.some(isStranded));
+  const isAtRest = quiet >= RESUMES_WITHIN && !awaitsNode && situation.tasks.waiting(service.id).length === 0;
   if (update.state === 'updating' && !service.hasUpdateDelay && isAtRest) return false;
   // A new constraint leaves the tasks that meet it alone, and a rollback those that the update had not reached.
   const isOld = (record: TaskRecord | undefined): boolean => {

@@ -714,7 +714,7 @@ testSentences([
     name: 'only a replaced task reaches db',
     start: 'blog',
     moves: ['wait 0.5', '!cable-cut node1', 'wait 80', '!cable-mend node1', 'wait 2'],
-    says: /blogstack_app\.1 fails its health check/,
+    says: /blogstack_app\.1 fails its health check.*why it cannot reach db/,
     never: /It reaches db again/,
   },
 ]);

@@ -1729,4 +1729,18 @@ testSentences([
     says: /gives up on node4\. Missing heartbeats/,
     never: /A node that leaves/,
   },
+  {
+    name: 'one manager has missed the start of autolock',
+    moves: [
+      '!power-off node3',
+      'wait 20',
+      docker('swarm update --autolock=true'),
+      'wait 3',
+      '!power-off node2',
+      '!daemon-restart node1',
+      'wait 25',
+    ],
+    says: /With autolock on/,
+    never: /on a manager that is left/,
+  },
 ]);

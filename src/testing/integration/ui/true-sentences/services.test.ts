@@ -2254,4 +2254,30 @@ testSentences([
     says: /An update of web failed, and is still in effect\..*only the latest command/,
     never: /has rolled it back/,
   },
+  {
+    name: 'a repeated update awaits a removed node',
+    moves: [
+      docker('service update -d --image httpd web'),
+      'wait 1',
+      docker('service update -d --image httpd web'),
+      'wait 0.1',
+      '!power-off node2',
+      'wait 40',
+      docker('node demote node2'),
+      docker('node rm -f node2'),
+      'wait 60',
+    ],
+    says: /The update of web is unfinished/,
+  },
+  {
+    name: 'a rollback undoes only the command that resumed an update',
+    moves: [
+      docker("service update -d --health-cmd 'curl -f localhost:81' --health-interval 3s --update-parallelism 3 web"),
+      'wait 20',
+      docker('service update -d --update-failure-action rollback web'),
+      'wait 70',
+    ],
+    says: /An update of web failed, and is still in effect/,
+    never: /has rolled it back/,
+  },
 ]);
