@@ -95,7 +95,9 @@ function outageSince(
     // A host can leave several times, and each time leaves a node behind.
     const down = node?.state === 'down' ? history.nodes.nodes.get(id)?.down : null;
     const earlier = record?.departures.filter((one) => !down || one.id < down.id) ?? [];
-    const own = joined(id) && earlier.find((one) => one.isFinal && isAfter(one, joined(id)));
+    // The founder of a swarm has never joined it.
+    const entered = joined(id) ?? history.raft.founded;
+    const own = entered && earlier.find((one) => one.isFinal && isAfter(one, entered));
     const departure = own ?? earlier.at(-1) ?? record?.departures[0];
     return { outage: departure?.how ?? 'left', since: departure ? refOf(departure) : null };
   }

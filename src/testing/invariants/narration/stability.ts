@@ -41,11 +41,16 @@ export class StabilityChecker {
       if (!before || finding.since - before.since <= SECOND) continue;
       // Its condition may have ended and begun again between two checks.
       const isOwn = (event: TraceEvent): boolean => idIn(event, 'node') === finding.subject.id;
+      const availability = finding.code === 'node-paused' ? 'pause' : 'drain';
       const hadEnded =
         finding.code === 'node-down'
           ? trace.has(this.datedAt, 'node.state', (one) => isOwn(one) && one.data.state === 'ready')
           : ['node-paused', 'node-drained'].includes(finding.code) &&
-            trace.has(this.datedAt, 'node.updated', (one) => isOwn(one) && one.data.availability?.to === 'active');
+            trace.has(
+              this.datedAt,
+              'node.updated',
+              (one) => isOwn(one) && one.data.availability?.from === availability,
+            );
       if (!hadEnded) throw new Violation(INVARIANT, `an age started again: ${JSON.stringify([before, finding])}`);
     }
     this.dated = new Map(dated.map((finding) => [finding.id, finding]));
