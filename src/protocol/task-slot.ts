@@ -11,3 +11,7 @@ export const nameOf = ({ serviceName, slot }: Pick<TaskView, 'serviceName' | 'sl
 
 /** Returns true for a name from `nameOf` that has a slot's number. A service's own name has no dot. */
 export const isNumbered = (name: string): boolean => name.includes('.');
+
+/** Returns true if the task was given up before its node was told of it. No agent reports its end, so it keeps its state. */
+export const isAbandoned = ({ state, desiredState }: Pick<TaskView, 'state' | 'desiredState'>): boolean =>
+  (state === 'new' || state === 'pending') && (desiredState === 'shutdown' || desiredState === 'remove');

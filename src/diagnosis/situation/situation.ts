@@ -185,11 +185,17 @@ export class Situation {
     return machines.reduce((sum, { power, containers }) => sum + (power ? containers.filter(isOld).length : 0), 0);
   }
 
-  /** The ids of the services for which `docker service ls` also counts unwanted tasks that an absent node last reported as running. */
+  /** The ids of the services for which `docker service ls` also counts tasks that an absent node last reported as running, and that are unwanted or on a node that is Down. */
   get withStaleCount(): ReadonlySet<string | null> {
     this.#withStaleCount ??= new Set(
-      this.absent.flatMap(({ id }) =>
-        this.tasks.on(id).flatMap((task) => (task.state === 'running' && !isWanted(task) ? task.serviceId : [])),
+      this.absent.flatMap(({ id, node }) =>
+        this.tasks
+          .on(id)
+          .flatMap((task) =>
+            task.state === 'running' && (!isWanted(task) || (node?.state === 'down' && task.desiredState === 'running'))
+              ? task.serviceId
+              : [],
+          ),
       ),
     );
     return this.#withStaleCount;

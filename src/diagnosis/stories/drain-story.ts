@@ -1,7 +1,7 @@
 /** A node is drained: the leader stops its tasks, and replaces those of replicated services elsewhere. */
 
 import type { StoryStep } from '../../protocol/story.ts';
-import { nameOf } from '../../protocol/task-slot.ts';
+import { isAbandoned, nameOf } from '../../protocol/task-slot.ts';
 import { latest } from '../history/event-ref.ts';
 import type { Entry, Found } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
@@ -44,9 +44,9 @@ function read(
   // A drain leaves standalone containers alone, and lets the task of a job finish.
   const stopping = found.absenceOf(id)
     ? []
-    : situation.tasks.on(id).filter(({ serviceId }) => {
-        const service = situation.serviceWithId(serviceId ?? '');
-        return serviceId && !(service && isJob(service));
+    : situation.tasks.on(id).filter((task) => {
+        const service = situation.serviceWithId(task.serviceId ?? '');
+        return task.serviceId && !isAbandoned(task) && !(service && isJob(service));
       });
   if (situation.now - trigger.at < PATIENCE) {
     const isPlacing = tasks.unfilled + tasks.pending.length > 0;

@@ -1,4 +1,5 @@
 /** A node's availability is Drain. */
+import { isAbandoned } from '../../../protocol/task-slot.ts';
 import { latest } from '../../history/event-ref.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
 
@@ -16,7 +17,8 @@ export const nodeDrained: Rule<'node-drained'> = {
       const left =
         found.absenceOf(id) || !situation.hasLeader
           ? 0
-          : tasks.on(id).filter(({ serviceId, desiredState }) => serviceId && desiredState !== 'complete').length;
+          : tasks.on(id).filter((task) => task.serviceId && task.desiredState !== 'complete' && !isAbandoned(task))
+              .length;
       return {
         severity: left > 0 ? 'progress' : 'note',
         subject: nodeSubject(id, machine),

@@ -107,6 +107,7 @@ function currentReason(
     case 'locked':
       return standing === reason ? reason : null;
     case 'in-swarm':
+      if (standing === 'no-swarm') return null;
       return swarm === 'pending' && !role ? 'joining' : reason;
     case 'no-leader':
       if (isApart || (hasLeader && raft && !raft.leader)) return 'out-of-contact';

@@ -40,6 +40,12 @@ describe('the model of the Overview', () => {
     expect(labelled({ zone: 'a', disk: 'ssd', rack: '1' })).toEqual(['Worker', 'disk=ssd', '2 more labels']);
   });
 
+  it('has no tile for a global task that was given up before it started', () => {
+    const given = taskOf('web', 0, 9, 'node1', 'pending', steady.now, { desiredState: 'shutdown' });
+    const { tiles } = nodeOf({ ...steady, tasks: [...steady.tasks, given] }, 'node1');
+    expect(tiles).toHaveLength(nodeOf(steady, 'node1').tiles.length);
+  });
+
   it('drops an old failure in a slot that was scaled away, but not one that was never restarted', () => {
     const failed = taskOf('web', 0, 9, 'node1', 'failed', steady.now, { desiredState: 'shutdown', successor: null });
     const later = { ...steady, now: steady.now + 60e6, tasks: [...steady.tasks, failed] };

@@ -717,4 +717,9 @@ testSentences([
     says: /blogstack_app\.1 fails its health check.*why it cannot reach db/,
     never: /It reaches db again/,
   },
+  {
+    name: 'a node is Down, and its task is not replaced yet',
+    moves: ['wait 0.2', '!link-quality node1 node2 loss=0.9', '!link-quality node1 node3 delayMs=8000', 'wait 40'],
+    says: /web has 5 of 6 tasks running\. Old tasks on nodes that do not answer are not counted/,
+  },
 ]);

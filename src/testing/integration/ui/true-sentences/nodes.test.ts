@@ -1743,4 +1743,26 @@ testSentences([
     says: /With autolock on/,
     never: /on a manager that is left/,
   },
+  {
+    name: 'a drained node has a global task that never started',
+    moves: [
+      docker('service create -d --name agent --mode global --reserve-cpu 4 nginx:1.26'),
+      'wait 10',
+      docker('node update --availability drain node5'),
+      'wait 60',
+    ],
+    says: /A drained node stays in the swarm/,
+    never: /task of agent there/,
+  },
+  {
+    name: 'a join is refused just before an earlier one fails',
+    moves: [
+      docker('swarm leave', 4),
+      'node4: timeout 9 docker swarm join --token {{worker-token}} node5:2377; true',
+      `${join('worker', 4)}; true`,
+      'wait 3',
+    ],
+    says: /node4/,
+    never: /had already entered one/,
+  },
 ]);

@@ -6,7 +6,7 @@
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../../../protocol/events.ts';
 import type { MachineView, NodeView, Snapshot, TaskStateName, TaskView } from '../../../../../protocol/snapshot.ts';
-import { nameOf } from '../../../../../protocol/task-slot.ts';
+import { isAbandoned, nameOf } from '../../../../../protocol/task-slot.ts';
 import { isUnreachable, liveContainer, stopCause } from '../../../../state/actual-state.ts';
 import { taskWithId } from '../../../../state/rows.ts';
 import { shortMachineName } from './node-info.ts';
@@ -105,6 +105,7 @@ export function ghostUntil(task: TaskView): Micros | null {
 
 /** Returns true if the task is visible at `now`. */
 export function isVisible(task: TaskView, now: Micros): boolean {
+  if (task.nodeId !== null && isAbandoned(task)) return false;
   const until = ghostUntil(task);
   return until === null || now < until;
 }
