@@ -34,8 +34,8 @@ export const exitStories: Teller = (situation, found) =>
     const findings = [found.get(service.id, 'task-failed')];
     // An update may have created the slot's next task already, and then nothing is restarted.
     const last = record.slot.at(-1);
-    const isSucceeded = last !== record && isAfter(failure, last?.created);
-    return reading && ('stuck' in reading || !isSucceeded)
+    const hasEarlierSuccessor = last !== record && isAfter(failure, last?.created);
+    return reading && ('stuck' in reading || !hasEarlierSuccessor)
       ? {
           trigger: failure,
           action: failure.kind === 'killed' ? failure : null,
