@@ -260,6 +260,10 @@ export class Machine {
     return this.state.daemon === 'running';
   }
 
+  get isFrozen(): boolean {
+    return this.kernel.isFrozen(this.name);
+  }
+
   // ---- power and daemon
 
   /** Powers the machine on. The daemon starts after the boot time. */

@@ -1,6 +1,7 @@
 /** Chooses the manager whose store stands for the cluster's state. */
 import type { Machine } from './machine.ts';
 import type { Manager } from './manager/manager.ts';
+import { lastTerm } from './raft/log.ts';
 
 /** Returns the leader, else the manager with the highest term that answers; null if there is none. Saved runs depend on this order. */
 export function referenceManager(machines: readonly Machine[]): Manager | null {
@@ -24,7 +25,8 @@ export function bestInformedManager(machines: readonly Machine[]): Manager | nul
 
 /** Returns the best informed manager of the swarm with the most nodes, so that an election does not hand the page to a stray swarm. */
 export function shownManager(machines: readonly Machine[]): Manager | null {
-  const running = machines.filter(({ swarm, answers }) => swarm.manager && answers);
+  const answering = machines.filter(({ swarm, answers }) => swarm.manager && answers);
+  const running = answering.filter((machine) => !isSuperseded(machine, answering));
   const swarms = new Set(running.map(swarmOf).filter(Boolean));
   if (swarms.size < 2) return bestInformedManager(running);
   const sizeOf = (id: string | undefined): number => {
@@ -33,6 +35,16 @@ export function shownManager(machines: readonly Machine[]): Manager | null {
   };
   const most = Math.max(...[...swarms].map(sizeOf));
   return bestInformedManager(running.filter((machine) => sizeOf(swarmOf(machine)) === most));
+}
+
+/** A frozen leader never steps down, so its old store would return to the page whenever its successor is lost. */
+function isSuperseded(machine: Machine, others: readonly Machine[]): boolean {
+  const own = machine.swarm.manager?.raftNode.raft.state;
+  if (own?.role !== 'leader' || !machine.isFrozen) return false;
+  return others.some((other) => {
+    const log = other.swarm.manager?.raftNode.raft.state.log;
+    return log && lastTerm(log) > own.term && swarmOf(other) === swarmOf(machine);
+  });
 }
 
 /** Returns the id of the swarm that the machine manages. */

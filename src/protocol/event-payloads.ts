@@ -45,8 +45,14 @@ export interface InputPayloads {
 
 /** Raft and the manager process. Members are given by host name. */
 export interface RaftPayloads {
-  /** `silentFor`: seconds since it heard from any other manager; 0 if it never has since it started. */
-  'raft.election.started': { term: number; silentFor: number; lastLeader: string | null; members: number };
+  /** `silentFor`: seconds since it heard from any other manager; 0 if it never has since it started. `isHandover`: the leader asked it to stand. */
+  'raft.election.started': {
+    term: number;
+    silentFor: number;
+    lastLeader: string | null;
+    members: number;
+    isHandover?: true;
+  };
   /** Emitted on the voter. */
   'raft.vote.asked': { candidate: string; term: number; lastIndex: number; lastTerm: number };
   /** Emitted on the candidate, when the reply arrives. */

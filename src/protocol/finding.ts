@@ -238,6 +238,7 @@ export interface FindingFigures {
   /** `lacks` are the global services whose task on it has ended. */
   'node-paused': { lacks: string[] };
   'node-idle': Record<never, never>;
+  'rotation-blocked': Record<string, never>;
   /** `hasStoppedManager`: its manager has failed on a write, and fails again whenever it is restarted. */
   'disk-full': { isManager: boolean; hasStoppedManager: boolean };
   'disk-slow': { syncMs: number };
@@ -475,6 +476,11 @@ export interface FindingFigures {
     /** Its spec has changed since the task ran on the first node. */
     isUpdated?: true;
   };
+  /** `from` has a volume of that name which is older than the service. */
+  'volume-not-reused': Pick<
+    FindingFigures['volume-left-behind'],
+    'task' | 'volume' | 'from' | 'to' | 'isConstrained' | 'isInStack'
+  >;
 
   /**
    * The subject is the daemon's node. `names` are what the error is about, and `user` is what holds on to that. `similar` is an
@@ -490,6 +496,8 @@ export interface FindingFigures {
     manager?: string;
     isOnLaptop?: true;
     hasAutolock?: true;
+    /** Its host is in another swarm than the one that is shown. */
+    isElsewhere?: true;
     /** The daemon accepted one of its changes. */
     isPartial?: true;
   };

@@ -419,8 +419,8 @@ export interface ClusterView {
   settings: ClusterSettings;
   /** Digest of the root certificate, as join tokens have it. */
   rootDigest: string;
-  /** During a root rotation, how many of the nodes still lack a certificate from the new root. Null otherwise. */
-  rootRotation: { left: number; nodes: number } | null;
+  /** During a root rotation, how many of the nodes still lack a certificate from the new root, and the ids of those among them that are Down. Null otherwise. */
+  rootRotation: { left: number; nodes: number; down: readonly string[] } | null;
   /** Address pools that networks are cut from, and the length of their masks. */
   addressPools: readonly string[];
   subnetSize: number;

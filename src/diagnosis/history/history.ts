@@ -40,6 +40,8 @@ export class History {
   readonly volumes = new Map<string, EventRef>();
   /** The latest value to which autolock has been changed, for times when no manager shows the setting. */
   autoLock: boolean | undefined;
+  /** The beginning of the latest rotation of the root certificate. */
+  rotation: EventRef | null = null;
   /** The first event that it has seen. */
   first: EventRef = { id: 0, at: 0 };
   lastId: EventId = 0;
@@ -72,6 +74,7 @@ export class History {
       const key = `${event.machine} ${event.data.volume}`;
       if (!this.volumes.has(key)) this.volumes.set(key, refOf(event));
     }
+    if (event.kind === 'ca.rotation.started') this.rotation = refOf(event);
     if (event.kind === 'swarm.init') this.autoLock = undefined;
     if (event.kind === 'cluster.updated') this.autoLock = event.data.autoLock?.to ?? this.autoLock;
     const waiting = event.kind === 'allocator.waiting' && this.networks.get(objectId(event, 'network') ?? '');

@@ -25,8 +25,6 @@ export interface Leadership extends EventRef {
   forced: EventRef | null;
 }
 
-/** In seconds. No election timeout is this short. */
-const HANDOVER_SILENCE = 0.1;
 export const MOST_CAMPAIGNS = 256;
 const MOST_LEADERSHIPS = 64;
 
@@ -50,9 +48,7 @@ export class RaftHistory {
     const machine = event.machine ?? '';
     switch (event.kind) {
       case 'raft.election.started': {
-        const { term, silentFor, lastLeader } = event.data;
-        const isHandover =
-          silentFor < HANDOVER_SILENCE && lastLeader !== null && this.leaderships.at(-1)?.ended === null;
+        const { term, isHandover = false } = event.data;
         const campaign = { ...refOf(event), candidate: machine, term, isHandover, lastVoteAt: event.at };
         return append(this.campaigns, campaign, MOST_CAMPAIGNS);
       }

@@ -11,6 +11,7 @@ import { type Displacement, type Failure, failureOf, isOfSpec, quietEndOf, type 
 
 export interface ServiceRecord {
   id: string;
+  created: EventRef | null;
   /** Its creation or latest change of replicas. Scaling up again before the new tasks run extends the change. */
   scaled: (EventRef & ServiceChange & { extended: EventRef }) | null;
   /** Its creation or latest change of any kind. */
@@ -328,6 +329,7 @@ export class ServiceHistory {
     if (!service) {
       service = {
         id,
+        created: null,
         scaled: null,
         changed: null,
         specChanged: null,
@@ -387,6 +389,7 @@ function noteService(service: ServiceRecord, event: TraceEvent): void {
   switch (event.kind) {
     case 'service.created':
       service.scaled = { ...ref, name: event.data.name, from: null, to: event.data.replicas ?? null, extended: ref };
+      service.created = ref;
       service.changed = { ...ref, changes: null };
       if (event.data.replicas === 0) service.emptied = ref;
       return;

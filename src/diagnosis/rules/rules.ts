@@ -29,6 +29,7 @@ import { nodePaused } from './nodes/node-paused.ts';
 import { nodeRejoining } from './nodes/node-rejoining.ts';
 import { nodeRemoved } from './nodes/node-removed.ts';
 import { nodeSilent } from './nodes/node-silent.ts';
+import { rotationBlocked } from './nodes/rotation-blocked.ts';
 import type { Rule } from './rule.ts';
 import { crashLoop } from './services/crash-loop.ts';
 import { jobRunning } from './services/job-running.ts';
@@ -47,6 +48,7 @@ import { updatePaused } from './services/update-paused.ts';
 import { updateRolledBack } from './services/update-rolled-back.ts';
 import { updateRunning } from './services/update-running.ts';
 import { volumeLeftBehind } from './services/volume-left-behind.ts';
+import { volumeNotReused } from './services/volume-not-reused.ts';
 import { checkNeedsOwnName } from './surprises/check-needs-own-name.ts';
 import { commandRefused } from './surprises/command-refused.ts';
 import { commandWaiting } from './surprises/command-waiting.ts';
@@ -82,6 +84,7 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'node-orphaned': nodeOrphaned,
   'node-drained': nodeDrained,
   'node-paused': nodePaused,
+  'rotation-blocked': rotationBlocked,
   'no-leader': noLeader,
   'idle-timeout': idleTimeout,
   unschedulable: unschedulable,
@@ -101,6 +104,7 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'job-running': jobRunning,
   'tasks-missing': tasksMissing,
   'volume-left-behind': volumeLeftBehind,
+  'volume-not-reused': volumeNotReused,
   'requests-failing': requestsFailing,
   'server-errors': serverErrors,
   'node-idle': nodeIdle,

@@ -153,9 +153,10 @@ function awaitedVoters(candidates: readonly MachineView[], { reach: { group, nee
     const open = group.filter((voter) => {
       const { name, raft } = voter;
       const hasVotedOtherwise = raft?.term === own.term && raft.votedFor !== null && raft.votedFor !== candidate.name;
+      const hasVotedForIt = raft?.term === own.term && raft.votedFor === candidate.name;
       return (
         raft?.raftId !== own.raftId &&
-        knows(voter, candidate) &&
+        (hasVotedForIt || knows(voter, candidate)) &&
         knows(candidate, voter) &&
         !history.links.cutSince(name, candidate.name) &&
         !hasVotedOtherwise &&

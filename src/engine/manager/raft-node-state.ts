@@ -43,6 +43,8 @@ export interface RaftNodeState {
   lastLeader: string | null;
   /** The role and term last written to the trace. */
   traced: { role: Role; term: number };
+  /** The latest term for which it stood because the leader had asked it to. */
+  handoverTerm: number | null;
   /** The machines that granted their vote in the current candidacy, itself first. */
   grantedBy: string[];
   /** The machines that rejected it, and why. */
@@ -178,6 +180,7 @@ function memberState(
     ticksWithNoLeader: 0,
     lastLeader: null,
     traced: { role: 'follower', term: raft.term },
+    handoverTerm: null,
     grantedBy: [],
     refusals: [],
     restored: null,

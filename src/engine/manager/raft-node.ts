@@ -296,7 +296,10 @@ export class RaftNode {
 
   private step(message: Message, envelope: Envelope): void {
     this.traceReceived(message, envelope);
+    const { term } = this.raft.state;
     this.raft.step(message);
+    if (message.type === 'timeout-now' && this.raft.state.role === 'candidate' && this.raft.state.term > term)
+      this.state.handoverTerm = this.raft.state.term;
     this.drive();
     // A removal notice leaves nothing to write or send, so it produces no `Ready`.
     if (this.raft.state.notifiedRemoved) this.owner.removed();
@@ -637,6 +640,7 @@ export class RaftNode {
         silentFor: this.silence(),
         lastLeader,
         members: this.raft.state.configuration.members.size,
+        ...(this.state.handoverTerm === term && { isHandover: true as const }),
       };
       this.kernel.begin('raft.election.started', this.machine, objects, payload, why || this.kernel.cause);
     } else if (role === 'leader') {

@@ -9,11 +9,13 @@ export function clusterView(store: Store): ClusterView | null {
   const cluster = theCluster(store);
   if (!cluster) return null;
   const { id, spec, rootCa, rootRotation, defaultAddressPool, subnetSize } = cluster;
+  const left = rootRotation ? unconvergedNodes(store, cluster) : [];
+  const down = left.filter(({ status }) => status.state === 'down').map((node) => node.id);
   return {
     id,
     settings: settingsOf(spec),
     rootDigest: rootCa.digest,
-    rootRotation: rootRotation && { left: unconvergedNodes(store, cluster).length, nodes: store.count('node') },
+    rootRotation: rootRotation && { left: left.length, nodes: store.count('node'), down },
     addressPools: defaultAddressPool.length > 0 ? defaultAddressPool : DEFAULT_POOLS,
     subnetSize,
   };

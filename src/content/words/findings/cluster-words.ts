@@ -196,7 +196,11 @@ function quorumRemedy(
   const command = FORCE_NEW_CLUSTER;
   const first = missing.find(canReturn);
   const repair = first && repairOf(first);
-  if (quorum.total === 1 && repair) return repair;
+  const unlock =
+    hasAutolock &&
+    missing.some(({ outage }) => outage === 'power' || outage === 'daemon') &&
+    t`Autolock is on: if a manager starts locked, run docker swarm unlock there.`;
+  if (quorum.total === 1 && repair) return sentences(repair, unlock);
   const lacking = quorum.needed - quorum.reachable;
   const simple = missing
     .filter((manager) => canReturn(manager) && !manager.hasSeveralFaults)
@@ -209,6 +213,7 @@ function quorumRemedy(
       ...(simple.length >= lacking || missing.length === 0
         ? new Set(simple.slice(0, lacking).map(repairOf))
         : [t`Some have several faults, which this list names.`]),
+      unlock,
       missing.every(({ outage }) => outage === 'locked') && missing.length > 0 ? '' : lastResort(hasAutolock),
     );
   if (quorum.reachable === 0 && !first) return restoreBackup();

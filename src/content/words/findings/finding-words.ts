@@ -34,9 +34,26 @@ const REPEATING: ReadonlySet<FindingCode> = new Set(['crash-loop', 'unhealthy', 
 /** `findings` are all current ones. */
 export function wordsOf(finding: Finding, findings: readonly Finding[]): FindingWords {
   const describe = WORDS[finding.code] as (finding: Finding, cause: Finding | undefined) => FindingWords;
-  const words = withIds(withoutNode(describe(finding, causeOf(finding, findings)), finding, findings), findings);
+  const own = behindStuckUpdate(describe(finding, causeOf(finding, findings)), finding, findings);
+  const words = withIds(withoutNode(own, finding, findings), findings);
   const loss = findings.find((one) => one.code === 'quorum-lost');
   return withoutHost(loss ? withoutQuorum(words, finding, loss) : words, findings);
+}
+
+/** Waiting does not help tasks with the previous spec if the update cannot go on. */
+function behindStuckUpdate(words: FindingWords, finding: Finding, findings: readonly Finding[]): FindingWords {
+  if (finding.code !== 'unschedulable' || !finding.figures.isOutdated) return words;
+  const isStuck = findings.some(
+    ({ code, severity, subject }) =>
+      code === 'update-running' && severity === 'problem' && subject.id === finding.subject.id,
+  );
+  return isStuck
+    ? {
+        ...words,
+        cause: sentences(words.cause, t`The update is stuck.`),
+        remedy: t`First get the stuck update going again.`,
+      }
+    : words;
 }
 
 /** No command can be typed on a host that is off. */

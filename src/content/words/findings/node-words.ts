@@ -20,6 +20,7 @@ type Code =
   | 'node-paused'
   | 'node-idle'
   | 'manager-stopped'
+  | 'rotation-blocked'
   | 'disk-full'
   | 'disk-slow'
   | 'clock-wrong';
@@ -221,6 +222,12 @@ export const nodeWords: WordsTable<Code> = {
       remedy: t`Remove the cause of the error. The daemon on ${node} keeps trying to start the manager again.`,
     };
   },
+  'rotation-blocked': ({ subject: { name: node } }) => ({
+    symptom: t`The rotation of the root certificate cannot finish without ${node}.`,
+    cause: t`Every node has to renew its certificate, and ${node} is Down.`,
+    command: "docker info --format '{{.Swarm.Cluster.RootRotationInProgress}}'",
+    remedy: t`The rotation stops waiting for that node once it has returned, or its entry has been removed.`,
+  }),
   'disk-full': ({ subject: { name: node }, figures: { isManager, hasStoppedManager } }) => ({
     symptom: t`The disk of ${node} is full.`,
     cause: sentences(

@@ -20,7 +20,8 @@ type Code =
   | 'update-paused'
   | 'update-rolled-back'
   | 'job-running'
-  | 'volume-left-behind';
+  | 'volume-left-behind'
+  | 'volume-not-reused';
 
 /** Names a task at the start of a sentence. That of a global service has no number, so its node tells it from the service. */
 export function taskName(task: string, node: string | null | undefined): string {
@@ -252,11 +253,27 @@ export const serviceWords: WordsTable<Code> = {
         figures.hasSeveral
           ? t`The replicas of a service cannot each be tied to a node. Run a service for each, with a constraint, or use storage that all nodes share.`
           : pinRemedy(service, first, isConstrained),
-        figures.isInStack && t`Put the change in the stack file too, or the next deployment undoes it.`,
+        figures.isInStack && stackFileRemedy(),
       ),
     };
   },
+  'volume-not-reused': ({
+    subject: { name: service },
+    figures: { task, volume, from, to, isConstrained, isInStack },
+  }) => ({
+    symptom: t`${task} runs on ${to}, with a new volume named ${volume}.`,
+    cause: t`${from} has an older volume of that name, with files in it. A volume belongs to one node, so the task does not see them.`,
+    command: `docker volume inspect ${volume}`,
+    host: from,
+    remedy: sentences(
+      t`This matters only if the service needs those files.`,
+      pinRemedy(service, from, isConstrained),
+      isInStack && stackFileRemedy(),
+    ),
+  }),
 };
+
+const stackFileRemedy = (): string => t`Put the change in the stack file too, or the next deployment undoes it.`;
 
 const waitText = (task: string, node: string): string =>
   isNumbered(task)
@@ -359,7 +376,7 @@ function updateObstacle(
 ): { cause: string; remedy: string } | null {
   if (isOutdated)
     return {
-      cause: t`Pending tasks still have the previous spec, until their turn comes.`,
+      cause: t`Pending tasks still have the previous spec.`,
       remedy: isPaused
         ? t`First get the paused update going again.`
         : t`Wait until the update or the rollback reaches them.`,

@@ -1,6 +1,6 @@
 /** The words for refused and hanging commands, and for the ways in which Swarm differs from `docker run` and `docker compose`. */
 import { t } from '@lingui/core/macro';
-import type { Finding, FindingCode, Obstacle } from '../../../protocol/finding.ts';
+import type { Finding, FindingCode, Obstacle, Refusal } from '../../../protocol/finding.ts';
 import { shortContainerName } from '../docker-terms.ts';
 import { duration, listOf } from '../wording.ts';
 import {
@@ -26,12 +26,32 @@ type Code =
   | 'stop-waiting'
   | 'update-drops-requests';
 
+/** The swarm that got the command lacks an object, which the one on the page may have. */
+const MISSING_FROM_SWARM: ReadonlySet<Refusal> = new Set([
+  'no-service',
+  'no-node',
+  'no-stack',
+  'no-network',
+  'external-network',
+  'no-secret',
+  'no-config',
+]);
+
 export const surpriseWords: WordsTable<Code> = {
   'command-refused': ({ subject: { name: node }, figures }) => {
     const { command } = figures;
     const words = explainRefusal(figures, node);
-    const cause = sentences(words.cause, figures.isPartial && t`At least one of its changes was accepted.`);
-    return { symptom: t`${command} failed on ${node}.`, ...words, cause };
+    const isOtherSwarm = figures.isElsewhere && MISSING_FROM_SWARM.has(figures.reason);
+    return {
+      symptom: t`${command} failed on ${node}.`,
+      ...words,
+      cause: sentences(
+        isOtherSwarm && t`${node} is in a separate swarm, which the page does not show.`,
+        words.cause,
+        figures.isPartial && t`At least one of its changes was accepted.`,
+      ),
+      ...(isOtherSwarm && { remedy: t`To reach the swarm on the page, run the command on one of its managers.` }),
+    };
   },
   'command-waiting': ({ subject: { name: host }, figures: { command, obstacle } }) =>
     explainWait(command, host, obstacle),

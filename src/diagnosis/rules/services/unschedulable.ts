@@ -43,12 +43,14 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
   const outdated = isCurrent(task) ? stuck.filter((one) => !isCurrent(one)).length : 0;
   const unfit = situation.recordOf(task)?.unfit;
   if (awaitsUnknownNode(unfit?.detail, situation)) return null;
-  const unavailable = unavailableNodes(unfit, [], situation).filter(({ id }) => !losesPortOn(id, service, situation));
+  const unavailableBut = (ignored: readonly SchedulerFilter[]): Unavailable[] =>
+    unavailableNodes(unfit, ignored, situation).filter(({ id }) => !losesPortOn(id, service, situation));
+  const unavailable = unavailableBut([]);
   const hasFreed = ({ id, is }: Unavailable): boolean =>
     situation.history.services
       .on(id)
       .some(({ stopped, ended }) => isAfter(ended, unfit?.last) || (is === 'down' && stopped && !ended));
-  const crowded = unavailable.length > 0 ? [] : unavailableNodes(unfit, OF_ROOM, situation).filter(hasFreed);
+  const crowded = unavailable.length > 0 ? [] : unavailableBut(OF_ROOM).filter(hasFreed);
   const filters = (Object.keys(PHRASES) as SchedulerFilter[]).filter((filter) => task.err.includes(PHRASES[filter]));
   const rival =
     filters.includes('host-ports') && situation.snapshot.services.find((other) => sharesHostPort(service, other));

@@ -1,18 +1,21 @@
 /** A task runs on another node than its predecessor, and got a new volume of the same name there. The data stayed behind, or is lost. */
 
-import type { VolumeView } from '../../../protocol/snapshot.ts';
+import type { ServiceView, VolumeView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { isAfter } from '../../history/event-ref.ts';
 import type { TaskRecord } from '../../history/task-record.ts';
 import { serviceRule } from '../rule.ts';
 
-const isLocal = ({ shared, mounts }: VolumeView): boolean => !shared && (mounts === undefined || mounts === 'bind');
+export const isLocal = ({ shared, mounts }: VolumeView): boolean =>
+  !shared && (mounts === undefined || mounts === 'bind');
+
+/** Only the tasks of a replicated service can move. */
+export const namedVolumesOf = ({ mode, mounts = [] }: ServiceView): string[] =>
+  mounts.filter(({ type, source }) => mode === 'replicated' && type === 'volume' && source).map(({ source }) => source);
 
 export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (service, situation) => {
-  const names = (service.mounts ?? [])
-    .filter(({ type, source }) => type === 'volume' && source)
-    .map(({ source }) => source);
-  if (names.length === 0 || service.mode !== 'replicated') return null;
+  const names = namedVolumesOf(service);
+  if (names.length === 0) return null;
   const volumeOn = (node: string | null, name: string): VolumeView | undefined =>
     situation.machineNamed(node ?? '')?.volumes?.find((volume) => volume.name === name);
   const hasData = ({ node }: TaskRecord): boolean => names.some((name) => volumeOn(node, name)?.empty === false);

@@ -65,6 +65,7 @@ export const commandRefused: Rule<'command-refused'> = {
           names,
           user: userOf(reason, refusal.user, names[0] ?? '', situation),
           ...(snapshot.cluster?.settings.autoLock && { hasAutolock: true }),
+          ...(isElsewhere && { isElsewhere }),
           ...(similar && { similar }),
           ...(failed.isPartial && { isPartial: true }),
           ...(manager && { manager }),

@@ -21,6 +21,7 @@ const POSSIBLE_CAUSES: Partial<Record<FindingCode, readonly FindingCode[]>> = {
   'no-leader': [...ABSENCES, ...SILENCERS, 'disk-slow'],
   'manager-stopped': ['disk-full'],
   'join-pending': ['port-blocked', 'address-unreachable'],
+  'rotation-blocked': ['node-down', 'node-left'],
   'node-silent': SILENCERS,
   'node-down': [...SILENCERS, 'several-swarms'],
   'tasks-missing': [...ABSENCES, 'node-drained'],

@@ -95,7 +95,7 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
     'no manager that it has asked to take over is still waiting for votes': !trace.has(
       truth.now - SECOND / 500,
       'raft.election.started',
-      ({ data }) => !by && data.lastLeader !== null && data.silentFor < 0.1,
+      ({ data }) => !by && data.isHandover === true,
     ),
     'that manager had raised the term':
       !by || trace.has(0, 'raft.election.started', ({ machine, data }) => machine === by.node && data.term === by.term),
@@ -110,8 +110,11 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
       ({ machine }) => machine?.name === first && raftOf(machine)?.role !== 'leader',
     ),
   }),
-  election: ({ candidates, term, needed }, { truth }) => ({
+  election: ({ candidates, term, needed, isHandover }, { truth, trace }) => ({
     ...awaitsElection(truth),
+    'the leader asked for it':
+      !isHandover ||
+      trace.has(0, 'raft.election.started', ({ data }) => data.term === term && data.isHandover === true),
     'they are candidates in that term': candidates.every(
       (host) => raftOf(truth.machine(host))?.term === term && raftOf(truth.machine(host))?.role.endsWith('candidate'),
     ),

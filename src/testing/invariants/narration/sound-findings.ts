@@ -118,6 +118,15 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
     };
   },
 
+  'rotation-blocked': ({ subject: { id } }, { truth }) => {
+    const [cluster] = truth.manager?.store.all('cluster') ?? [];
+    const { status, description } = truth.node(id) ?? {};
+    return {
+      'the node is Down': status?.state === 'down',
+      'it lacks a certificate from a new root':
+        Boolean(cluster?.rootRotation) && description?.tls?.issuer.publicKey !== cluster?.rootRotation?.to.publicKey,
+    };
+  },
   'join-pending': ({ subject: { name }, since, figures }, { truth, trace }) => {
     const { localState, identity } = truth.machine(name)?.swarm.state ?? {};
     const join = trace.last('swarm.join', ({ machine }) => machine === name);
@@ -422,6 +431,17 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
     'the first has one unless it is lost': isLost === !truth.machine(from)?.runtime.state.volumes.has(volume),
     'the task is on the second': truth.tasksNamed(task, to).some(isWanted),
   }),
+  'volume-not-reused': ({ figures: { task, volume, from, to } }, { truth, trace }) => {
+    const createdOn = (host: string): number | undefined =>
+      trace.last('volume.created', ({ machine, data }) => machine === host && data.volume === volume)?.id;
+    return {
+      'both nodes have such a volume': [from, to].every((host) =>
+        truth.machine(host)?.runtime.state.volumes.has(volume),
+      ),
+      'that of the first is older': (createdOn(from) ?? 0) < (createdOn(to) ?? 0),
+      'the task runs on the second': truth.tasksNamed(task, to).some(truth.runs),
+    };
+  },
 };
 
 export function jobClaims(

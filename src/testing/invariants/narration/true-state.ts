@@ -2,6 +2,8 @@
 import type { Cluster } from '../../../engine/cluster.ts';
 import type { Machine } from '../../../engine/machine.ts';
 import type { Manager } from '../../../engine/manager/manager.ts';
+import { lastTerm } from '../../../engine/raft/log.ts';
+import { swarmOf } from '../../../engine/reference-manager.ts';
 import type { Container } from '../../../engine/runtime/container.ts';
 import { type Node, type Service, type Task, TaskState } from '../../../engine/store/objects.ts';
 import type { Micros } from '../../../protocol/events.ts';
@@ -46,7 +48,9 @@ export class TrueState {
     this.trace = trace;
     this.now = cluster.now;
     this.machines = cluster.machines.filter(({ hardwareState }) => !hardwareState.removed);
-    const answering = this.machines.filter(({ swarm, answers }) => swarm.manager && answers).sort(byAuthority);
+    const answering = this.machines
+      .filter((one) => one.swarm.manager && one.answers && !this.isFrozenPredecessor(one))
+      .sort(byAuthority);
     const managers = this.areAllDropped(answering) ? [] : answering;
     this.manager = managers[0]?.swarm.manager ?? undefined;
     const { raftNode, store } = this.manager ?? {};
@@ -63,6 +67,16 @@ export class TrueState {
     this.nodes = store ? [...store.all('node')] : [];
     this.services = store ? [...store.all('service')] : [];
     this.tasks = store ? [...store.all('task')] : [];
+  }
+
+  /** Returns true for a frozen leader if a running manager of its swarm holds an entry of a later leader. */
+  private isFrozenPredecessor(machine: Machine): boolean {
+    const own = raftOf(machine);
+    if (own?.role !== 'leader' || !this.isFrozen(machine)) return false;
+    return this.machines.some((other) => {
+      const log = other.answers && swarmOf(other) === swarmOf(machine) && raftOf(other)?.log;
+      return log && lastTerm(log) > own.term;
+    });
   }
 
   /** Managers that the Raft group has dropped speak for the swarm only if they are a majority of their old group, or have led it since. */

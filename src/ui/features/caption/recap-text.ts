@@ -50,7 +50,7 @@ function describeOutcome(outcome: StoryOutcome, time: string): string[] {
           one: 'Its task completed, and is not restarted.',
           other: 'Its # tasks completed, and are not restarted.',
         }),
-        nodes && t`The managers have no result from ${nodes}.`,
+        nodes && t`The managers count no completed task on ${nodes}.`,
       ];
     }
     case 'changed': {

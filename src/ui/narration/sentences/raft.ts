@@ -17,15 +17,14 @@ const memberName = ({ nodeId, raftId }: RaftPayloads['raft.member.add'], names: 
 const LONG_SILENCE = 9;
 
 export const raftSentences: SentenceTable<RaftPayloads> = {
-  'raft.election.started': ({ term, silentFor, members }, { host }) => {
+  'raft.election.started': ({ term, silentFor, members, isHandover }, { host }) => {
     const lead = t`${host} is a candidate in term ${term}.`;
     if (members === 1) return say(lead, t`It is the only manager, so its own vote is a majority.`);
     const needed = majorityOf(members);
     const silence = spanText(silentFor * 1e6);
-    // Election timeouts are whole seconds. A shorter silence means that the leader handed over, or that this manager just started.
     return say(
       lead,
-      silentFor >= 1 ? t`Its election timer ran out.` : '',
+      isHandover ? t`The leader has asked it to take over.` : t`Its election timer ran out.`,
       // Some messages, such as a vote request that it refuses, do not restart that timer.
       silentFor >= LONG_SILENCE ? t`It had last heard from another manager ${silence} before.` : '',
       t`It needs ${needed} of ${members} votes.`,

@@ -1765,4 +1765,44 @@ testSentences([
     says: /node4/,
     never: /had already entered one/,
   },
+  {
+    name: 'a command goes to a second swarm',
+    moves: [docker('swarm leave', 4), docker('swarm init', 4), `${docker('service scale web=3', 4)}; true`, 'wait 1'],
+    says: /node4 is in a separate swarm, which the page does not show/,
+    never: /Use the whole name/,
+  },
+  {
+    name: 'a manager is off under autolock',
+    moves: [docker('swarm update --autolock'), 'wait 2', '!power-off node2', '!power-off node3', 'wait 40'],
+    says: /Power on node2.*if a manager starts locked, run docker swarm unlock/,
+  },
+  {
+    name: 'a rotation waits for a node that is Down',
+    moves: ['!power-off node5', 'wait 20', docker('swarm ca --rotate -d'), 'wait 60'],
+    says: /The rotation of the root certificate cannot finish without node5.*node5 is Down/,
+  },
+  {
+    name: 'a rotation ends with the entry of that node',
+    moves: [
+      '!power-off node5',
+      'wait 20',
+      docker('swarm ca --rotate -d'),
+      'wait 60',
+      docker('node rm node5'),
+      'wait 9',
+    ],
+    says: /^(?!.*The rotation of)/s,
+  },
+  {
+    name: 'the successor of a frozen leader is lost',
+    moves: [
+      '!daemon-pause node1',
+      'wait 60',
+      docker('service scale -d web=9', 2),
+      'wait 20',
+      '!power-off node2',
+      'wait 60',
+    ],
+    says: /web has \d of 9 tasks running.*node1 is marked Down/s,
+  },
 ]);

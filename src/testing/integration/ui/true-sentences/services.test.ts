@@ -1,6 +1,7 @@
 /** Sentences about services and their tasks that are true of one fault and false beside a second. */
 import { docker, reboot, testSentences, WEB } from '../../../fixtures/ui/sentence-cases.ts';
 
+const DATABASE = 'service create -d --name db -e POSTGRES_PASSWORD=x --mount src=pg,dst=/var/lib/postgresql/data';
 const UPDATE = docker('service update -d --image nginx:1.27 web');
 const LONG_JOB = docker('service create -d --name j --mode replicated-job --replicas 5 alpine sleep 60');
 
@@ -65,7 +66,7 @@ testSentences([
       '!power-off node4',
       'wait 30',
     ],
-    says: /4 tasks completed.*no result from node4/,
+    says: /4 tasks completed.*no completed task on node4/,
   },
   {
     name: 'a task fails on a node that is then cut off',
@@ -2279,5 +2280,69 @@ testSentences([
     ],
     says: /An update of web failed, and is still in effect/,
     never: /has rolled it back/,
+  },
+  {
+    name: 'Pending tasks behind a stuck update',
+    moves: [
+      docker('service update -d --constraint-add node.role==wroker web'),
+      'wait 5',
+      '!power-off node4',
+      docker('service update -d --constraint-add node.role==worker web'),
+      'wait 1',
+      docker('service update -d --constraint-rm node.role==wroker web'),
+      'wait 300',
+    ],
+    says: /First get the stuck update going again/,
+    never: /Wait until the update|until their turn comes/,
+  },
+  {
+    name: 'a killed task of a global job',
+    moves: [
+      docker('service create -d --name j --mode global-job alpine sleep 40'),
+      'wait 5',
+      docker('node update --availability drain node5'),
+      'wait 10',
+      docker('kill $(docker ps -qf name=j.)', 5),
+      'wait 40',
+    ],
+    says: /count no completed task on node5/,
+  },
+  {
+    name: 'a global service would retake the port',
+    moves: [
+      docker('service create -d --name agent --mode global -p mode=host,published=9100,target=80 nginx:1.26'),
+      'wait 8',
+      docker('service create -d --name api -p mode=host,published=9100,target=80 nginx:1.26'),
+      'wait 5',
+      docker('node update --availability drain node5'),
+      'wait 10',
+    ],
+    says: /Give one of the two services another port/,
+    never: /Make node5 available/,
+  },
+  {
+    name: 'a database is created again on another node',
+    moves: [
+      docker(`${DATABASE} --constraint node.hostname==node4 postgres:16`),
+      'wait 30',
+      docker('service rm db'),
+      'wait 15',
+      docker(`${DATABASE} --constraint node.hostname==node5 postgres:16`),
+      'wait 30',
+    ],
+    says: /db\.1 runs on node5, with a new volume named pg\..*node4 has an older volume of that name/,
+  },
+  {
+    name: 'a database is created again on its node',
+    moves: [
+      docker(`${DATABASE} --constraint node.hostname==node4 postgres:16`),
+      'wait 30',
+      docker('service rm db'),
+      'wait 15',
+      docker(`${DATABASE} --constraint node.hostname==node4 postgres:16`),
+      'wait 30',
+    ],
+    says: /db was deployed/,
+    never: /new volume/,
   },
 ]);
