@@ -49,10 +49,10 @@ export function slotFailures(
     // Once a replacement has been evicted, a single failure is no longer what keeps the slot empty.
     const hasRecovered = later
       .slice(1)
-      .some(({ running, stopped, ended }) =>
+      .some(({ running, stopped, ended, failure: rejection }) =>
         running
           ? (stopped?.at ?? now) - running.at >= needed
-          : ended && (!stopped || (!isRepeating && ended.id < stopped.id)),
+          : ended && !rejection && (!stopped || (!isRepeating && ended.id < stopped.id)),
       );
     if (!hasRecovered) found.push({ record, failure, current, isRepeating });
   }
