@@ -238,7 +238,8 @@ export interface FindingFigures {
   /** `lacks` are the global services whose task on it has ended. */
   'node-paused': { lacks: string[] };
   'node-idle': Record<never, never>;
-  'rotation-blocked': Record<string, never>;
+  /** `hasLeft`: the host has left, or lost its identity. */
+  'rotation-blocked': { hasLeft: boolean };
   /** `hasStoppedManager`: its manager has failed on a write, and fails again whenever it is restarted. */
   'disk-full': { isManager: boolean; hasStoppedManager: boolean };
   'disk-slow': { syncMs: number };

@@ -222,11 +222,19 @@ export const nodeWords: WordsTable<Code> = {
       remedy: t`Remove the cause of the error. The daemon on ${node} keeps trying to start the manager again.`,
     };
   },
-  'rotation-blocked': ({ subject: { name: node } }) => ({
-    symptom: t`The rotation of the root certificate cannot finish without ${node}.`,
-    cause: t`Every node has to renew its certificate, and ${node} is Down.`,
+  'rotation-blocked': ({ subject: { name: node }, figures: { hasLeft } }) => ({
     command: "docker info --format '{{.Swarm.Cluster.RootRotationInProgress}}'",
-    remedy: t`The rotation stops waiting for that node once it has returned, or its entry has been removed.`,
+    ...(hasLeft
+      ? {
+          symptom: t`The rotation of the root certificate cannot finish while an old entry of ${node} remains.`,
+          cause: t`Every node in the list has to renew its certificate.`,
+          remedy: t`Remove that entry.`,
+        }
+      : {
+          symptom: t`The rotation of the root certificate cannot finish without ${node}.`,
+          cause: t`Every node has to renew its certificate, and ${node} is Down.`,
+          remedy: t`The rotation stops waiting for that node once it has returned, or its entry has been removed.`,
+        }),
   }),
   'disk-full': ({ subject: { name: node }, figures: { isManager, hasStoppedManager } }) => ({
     symptom: t`The disk of ${node} is full.`,

@@ -13,7 +13,7 @@ export const rotationBlocked: Rule<'rotation-blocked'> = {
         subject: nodeSubject(id, absence.subject.name),
         since: latest([history.rotation, absence.since]),
         causes: [absence],
-        figures: {},
+        figures: { hasLeft: absence.code === 'node-left' },
       };
     });
   },

@@ -1805,4 +1805,17 @@ testSentences([
     ],
     says: /web has \d of 9 tasks running.*node1 is marked Down/s,
   },
+  {
+    name: 'a rotation waits for the old entry of a host',
+    moves: [
+      docker('swarm leave', 5),
+      'wait 20',
+      docker('swarm ca --rotate -d'),
+      'wait 9',
+      join('worker', 5),
+      'wait 30',
+    ],
+    says: /cannot finish while an old entry of node5 remains/,
+    never: /node5 is Down/,
+  },
 ]);
